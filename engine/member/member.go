@@ -94,7 +94,7 @@ func (m Member) Annotate(ctx context.Context, gvk schema.GroupVersionKind, seen 
 // Machine reads one machine. It returns false if the machine does not exist.
 func (m Member) Machine(ctx context.Context, r client.Reader, key types.NamespacedName) (capi.Machine, bool, error) {
 	o := capi.Object(m.Kinds.Machine)
-	if err := r.Get(ctx, key, o); err != nil {
+	if err := r.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err != nil {
 		return capi.Machine{}, false, ignoreNotFound("machine", key, err)
 	}
 	return capi.ParseMachine(o), true, nil
@@ -103,7 +103,7 @@ func (m Member) Machine(ctx context.Context, r client.Reader, key types.Namespac
 // Cluster reads one cluster. It returns false if the cluster does not exist.
 func (m Member) Cluster(ctx context.Context, r client.Reader, key types.NamespacedName) (capi.Cluster, bool, error) {
 	o := capi.Object(m.Kinds.Cluster)
-	if err := r.Get(ctx, key, o); err != nil {
+	if err := r.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err != nil {
 		return capi.Cluster{}, false, ignoreNotFound("cluster", key, err)
 	}
 	return capi.ParseCluster(o), true, nil

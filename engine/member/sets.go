@@ -13,11 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// MachineSets reads all MachineSets of a pool, including old ones.
-func (m Member) MachineSets(ctx context.Context, r client.Reader, pool types.NamespacedName) ([]capi.MachineSet, error) {
+// MachineSets reads all MachineSets of a pool, including old ones. The cache of a hub finds them by their cluster.
+func (m Member) MachineSets(ctx context.Context, r client.Reader, cluster string, pool types.NamespacedName) ([]capi.MachineSet, error) {
 	list := capi.List(m.Kinds.MachineSet)
 	err := r.List(ctx, list, client.InNamespace(pool.Namespace),
-		client.MatchingLabels{capi.DeploymentNameLabel: pool.Name})
+		client.MatchingLabels{capi.ClusterNameLabel: cluster, capi.DeploymentNameLabel: pool.Name}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return nil, fmt.Errorf("listing the MachineSets of pool %s: %w", pool, err)
 	}

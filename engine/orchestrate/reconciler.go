@@ -90,7 +90,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 		return snapshot{}, false, err
 	}
 	o := capi.Object(gvk)
-	if err := from.Get(ctx, req.NamespacedName, o); err != nil {
+	if err := from.Get(ctx, req.NamespacedName, o, client.UnsafeDisableDeepCopy); err != nil {
 		if apierrors.IsNotFound(err) {
 			return snapshot{}, false, nil
 		}
@@ -149,7 +149,7 @@ func (r *Reconciler) controlPlaneAsked(ctx context.Context, from client.Reader, 
 	}
 	o := capi.Object(gvk)
 	key := types.NamespacedName{Namespace: c.Namespace, Name: c.ControlPlaneRef.Name}
-	if err := from.Get(ctx, key, o); err != nil {
+	if err := from.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err != nil {
 		return "", client.IgnoreNotFound(err)
 	}
 	if !protocol.Own.Read(o.GetAnnotations()).HasTo {
@@ -169,7 +169,7 @@ func (r *Reconciler) rollsOut(
 	if s.Subject.Serial {
 		return owner.RollsOut(o, nil, machines), nil
 	}
-	sets, err := r.Member.MachineSets(ctx, from, s.Subject.Key())
+	sets, err := r.Member.MachineSets(ctx, from, s.Subject.Cluster, s.Subject.Key())
 	if err != nil {
 		return "", err
 	}

@@ -9,10 +9,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	engine "github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// A look at a cluster costs the same, however many others are in its namespace.
+// A look of the hub or of its engine at a cluster costs the same, however many others are in its namespace.
 func TestTheCostOfALookDoesNotGrowWithTheNamespace(t *testing.T) {
 	cost := func(clusters int) float64 {
 		p, _ := started(t, member.Options{})
@@ -30,6 +31,10 @@ func TestTheCostOfALookDoesNotGrowWithTheNamespace(t *testing.T) {
 			w, err := m.Read(t.Context(), types.NamespacedName{Namespace: "shop", Name: "eu-1"}, "")
 			if err != nil || len(w.Machines) != 5 {
 				t.Fatalf("%d machines, %v", len(w.Machines), err)
+			}
+			sets, err := engine.Member{Kinds: m.Kinds}.MachineSets(t.Context(), m.Cluster.GetCache(), "eu-1", w.Cluster.Key())
+			if err != nil || len(sets) != 1 {
+				t.Fatalf("%d MachineSets, %v", len(sets), err)
 			}
 		})
 	}

@@ -229,9 +229,9 @@ func (s *server) list(w http.ResponseWriter, resource string) {
 	items := []object{}
 	for _, name := range s.clusters {
 		for n := range s.machines {
-			if kind == "Machine" {
+			if kind == "Machine" || kind == "MachineSet" && n == 0 {
 				items = append(items, object{"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": kind, "metadata": object{
-					"namespace": "shop", "name": fmt.Sprint(name, "-", n), "labels": object{capi.ClusterNameLabel: name},
+					"namespace": "shop", "name": fmt.Sprint(name, "-", n), "labels": object{capi.ClusterNameLabel: name, capi.DeploymentNameLabel: name},
 				}})
 			}
 		}
