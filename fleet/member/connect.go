@@ -9,13 +9,13 @@ import (
 	"fmt"
 	"net/http"
 
+	"golang.org/x/sync/semaphore"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/discovery"
-	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,31 +42,18 @@ type Connection struct {
 	Urgent bool
 }
 
-// connectQueue is where a management cluster that has answered waits until it is read. A hub that starts would otherwise read all at once,
-// and so slowly that they look silent. Those of one queue never wait for those of another.
-type connectQueue int
+// connectQueue is where a management cluster waits until it is dialled, and then until it is read. A hub that starts would otherwise read
+// all at once, and so slowly that they look silent. Those of one queue never wait for those of another.
+type connectQueue struct{ dialing, reading *semaphore.Weighted }
 
-const (
-	ordinary connectQueue = iota
-	urgent
-	failedBefore
-	connectQueues
-)
-
-// waitForTurn returns when a management cluster may be read. The caller calls done afterwards.
-func (p *Provider) waitForTurn(ctx context.Context, name multicluster.ClusterName, c Connection) (done func(), err error) {
-	queue := ordinary
+func (p *Provider) queueOf(name multicluster.ClusterName, c Connection) connectQueue {
 	switch {
 	case p.Health(name).Failures > 0:
-		queue = failedBefore
+		return p.failedBefore
 	case c.Urgent:
-		queue = urgent
-	}
-	select {
-	case p.connecting[queue] <- struct{}{}:
-		return func() { <-p.connecting[queue] }, nil
-	case <-ctx.Done():
-		return nil, ctx.Err()
+		return p.urgent
+	default:
+		return p.ordinary
 	}
 }
 
@@ -113,15 +100,19 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 	if err != nil {
 		return nil, "", err
 	}
+	queue := p.queueOf(name, c)
+	if err := queue.dialing.Acquire(ctx, 1); err != nil {
+		return nil, "", err
+	}
 	version, err := p.serverVersion(ctx, probe.RESTClient())
+	queue.dialing.Release(1)
 	if err != nil {
 		return nil, "", err
 	}
-	done, err := p.waitForTurn(ctx, name, c)
-	if err != nil {
+	if err := queue.reading.Acquire(ctx, 1); err != nil {
 		return nil, "", err
 	}
-	defer done()
+	defer queue.reading.Release(1)
 	ctx, cancel := context.WithTimeout(ctx, p.opts.ConnectTimeout)
 	defer cancel()
 	e := &entry{Member: Member{Name: name}, hash: c.Hash, probe: probe.RESTClient()}
@@ -129,7 +120,7 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 	if err != nil {
 		return nil, "", err
 	}
-	stream, err := dynamic.NewForConfigAndClient(cfg, watches)
+	stream, err := newWatchClient(cfg, watches)
 	if err != nil {
 		return nil, "", err
 	}

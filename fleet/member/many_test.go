@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"runtime"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -58,9 +59,9 @@ func TestC138_MembersThatAreRemovedLeaveNeitherMemoryNorGoroutines(t *testing.T)
 	})
 }
 
-func TestC143_AHubThatStartsReadsFewMembersAtOnceAndUrgentOnesFirst(t *testing.T) {
+func TestC143_AHubThatStartsDialsAndReadsFewMembersAtOnceAndUrgentOnesFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const most = 4
+		const most, mostDials = 4, 128
 		p := startedWith(t, member.Options{MaxConnecting: most}, nobody{})
 		connect := func(name string, c member.Connection) (connected bool) {
 			go func() { _ = p.Connect(t.Context(), member.Name("fleet", name), c) }()
@@ -70,7 +71,9 @@ func TestC143_AHubThatStartsReadsFewMembersAtOnceAndUrgentOnesFirst(t *testing.T
 		}
 		good, _ := serveInMemory(t)
 		dead := to(good, "1")
+		var dials atomic.Int32
 		dead.Config.Dial = func(context.Context, string, string) (net.Conn, error) {
+			dials.Add(1)
 			<-t.Context().Done()
 			return nil, net.ErrClosed
 		}
@@ -85,11 +88,14 @@ func TestC143_AHubThatStartsReadsFewMembersAtOnceAndUrgentOnesFirst(t *testing.T
 		for n := range 900 {
 			connect(fmt.Sprint("slow-", n), to(slow, "1"))
 		}
-		for _, want := range []int32{1, most} {
-			if got := slow.reviews.Load() / good.reviews.Load(); got != want {
-				t.Errorf("%d are read at once, want %d", got, want)
-			}
-			time.Sleep(5 * time.Second)
+		if got := slow.reviews.Load() / good.reviews.Load(); got != most {
+			t.Errorf("%d are read at once, want %d", got, most)
+		}
+		for n := range 100 {
+			connect(fmt.Sprint("dead-too-", n), dead)
+		}
+		if got := dials.Load(); got != mostDials {
+			t.Errorf("%d are dialled at once, want %d", got, mostDials)
 		}
 		urgent := to(good, "1")
 		urgent.Urgent = true

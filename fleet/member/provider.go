@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/sync/semaphore"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
@@ -34,6 +35,9 @@ type Options struct {
 	ControlPlanes []schema.GroupKind
 	// ConnectTimeout limits one Connect, from when it is its turn. Default 30 s.
 	ConnectTimeout time.Duration
+	// MaxDialing limits how many management clusters of each connectQueue are asked for their first answer at once. It is high, since
+	// one that is silent keeps its place for ProbeTimeout. Default 128.
+	MaxDialing int
 	// MaxConnecting limits how many management clusters of each connectQueue are read for the first time at once. Default 16.
 	MaxConnecting int
 	// ProbeTimeout limits one probe. Default 5 s.
@@ -55,6 +59,7 @@ func (o Options) withDefaults() Options {
 	o.ConnectTimeout = cmp.Or(o.ConnectTimeout, 30*time.Second)
 	o.ProbeTimeout = cmp.Or(o.ProbeTimeout, 5*time.Second)
 	o.RequestTimeout = cmp.Or(o.RequestTimeout, 10*time.Second)
+	o.MaxDialing = cmp.Or(o.MaxDialing, 128)
 	o.MaxConnecting = cmp.Or(o.MaxConnecting, 16)
 	o.QPS = cmp.Or(o.QPS, 50)
 	o.Burst = cmp.Or(o.Burst, 100)
@@ -106,8 +111,7 @@ type Provider struct {
 	newContext  func() (context.Context, context.CancelFunc)
 	controllers multicluster.Aware
 
-	// connecting has an element for each management cluster that is read for the first time now.
-	connecting [connectQueues]chan struct{}
+	ordinary, urgent, failedBefore connectQueue
 
 	mu      sync.RWMutex
 	members map[multicluster.ClusterName]*entry
@@ -128,8 +132,8 @@ func NewProvider(opts Options) *Provider {
 		members: map[multicluster.ClusterName]*entry{},
 		health:  map[multicluster.ClusterName]Health{},
 	}
-	for i := range p.connecting {
-		p.connecting[i] = make(chan struct{}, p.opts.MaxConnecting)
+	for _, q := range [...]*connectQueue{&p.ordinary, &p.urgent, &p.failedBefore} {
+		q.dialing, q.reading = semaphore.NewWeighted(int64(p.opts.MaxDialing)), semaphore.NewWeighted(int64(p.opts.MaxConnecting))
 	}
 	return p
 }
@@ -138,10 +142,6 @@ func NewProvider(opts Options) *Provider {
 func (p *Provider) Start(ctx context.Context, aware multicluster.Aware) error {
 	p.controllers = aware
 	p.newContext = func() (context.Context, context.CancelFunc) { return context.WithCancel(ctx) }
-	for i := 1; i < p.opts.MaxConnecting; i++ { // one more each second: upgrades in flight and the first decisions come first
-		p.connecting[ordinary] <- struct{}{}
-		time.AfterFunc(time.Duration(i)*time.Second, func() { <-p.connecting[ordinary] })
-	}
 	close(p.started)
 	<-ctx.Done()
 	return nil

@@ -57,8 +57,9 @@ func (o Owner) ID() string { return o.GVK.Kind + "/" + o.Name }
 func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UID) (World, error) {
 	object := capi.Object(m.Kinds.Cluster)
 	another := func() bool { return uid != "" && object.GetUID() != uid }
-	err := m.Cluster.GetClient().Get(ctx, key, object)
+	err := m.Cluster.GetClient().Get(ctx, key, object, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) || (err == nil && another()) {
+		object = capi.Object(m.Kinds.Cluster) // the first belongs to the cache
 		err = m.Cluster.GetAPIReader().Get(ctx, key, object)
 	}
 	switch {
@@ -83,7 +84,7 @@ func (w *World) readControlPlane(ctx context.Context, m Member) error {
 	}
 	object := capi.Object(gvk)
 	key := types.NamespacedName{Namespace: w.Cluster.Namespace, Name: w.Cluster.ControlPlaneRef.Name}
-	err := m.Cluster.GetClient().Get(ctx, key, object)
+	err := m.Cluster.GetClient().Get(ctx, key, object, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) {
 		return nil
 	}
