@@ -4,16 +4,22 @@
 package inventory
 
 import (
+	"context"
+	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
@@ -128,5 +134,53 @@ func TestMachinesAreCountedLessOftenDuringAnUpgrade(t *testing.T) {
 	next.ClaimedBy = ""
 	if wrote, _, err := r.writeStatus(t.Context(), wc, next); !wrote || err != nil {
 		t.Errorf("at its end: wrote %t, %v", wrote, err)
+	}
+}
+
+func TestFewClustersAreRecordedAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+		mc.Status.ClusterID = "system"
+		mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
+		clusters := make([]client.Object, 20)
+		for i := range clusters {
+			clusters[i] = fakeapi.Object(fakeapi.Kinds.Cluster, fmt.Sprint("eu-", i))
+		}
+		var sent atomic.Int32
+		r, answer := newReconciler(t, time.Unix(0, 0), clusters, mc), make(chan struct{})
+		r.Hub = interceptor.NewClient(r.Hub.(client.WithWatch), interceptor.Funcs{
+			Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+				sent.Add(1)
+				<-answer
+				return context.DeadlineExceeded
+			},
+		})
+		for _, c := range clusters {
+			go func() { _, _ = r.Reconcile(t.Context(), member.Request("fleet/a", client.ObjectKeyFromObject(c))) }()
+		}
+		synctest.Wait()
+		atOnce := sent.Load()
+		close(answer)
+		synctest.Wait()
+		if atOnce != writesAtOnce || sent.Load() != 20 {
+			t.Errorf("%d writes at once, %d in all", atOnce, sent.Load())
+		}
+	})
+}
+
+func TestOnlyTheEventOfItsOwnStatusWakesNobody(t *testing.T) {
+	r, wc := newReconciler(t, time.Unix(0, 0), nil), &fleetv1.WorkloadCluster{}
+	wakes := func(after *fleetv1.WorkloadCluster) bool {
+		return r.notOwnWrite(t.Context()).Update(event.TypedUpdateEvent[*fleetv1.WorkloadCluster]{ObjectOld: wc, ObjectNew: after})
+	}
+	if !wakes(wc) {
+		t.Error("the write of somebody else is not looked at")
+	}
+	r.RateLimit.Wrote(clusterOfRecord(t.Context(), wc)[0])
+	if wakes(wc) {
+		t.Error("its own write is looked at")
+	}
+	if !wakes(&fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"by": "hand"}}}) {
+		t.Error("a label that somebody sets at that moment stays")
 	}
 }

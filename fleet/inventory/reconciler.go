@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -39,7 +40,15 @@ type Reconciler struct {
 
 	// RateLimit of writes.
 	RateLimit *ratelimit.Limiter[mcreconcile.Request]
+
+	// writing has an element for each cluster that is recorded now.
+	writing chan struct{}
+	once    sync.Once
 }
+
+// writesAtOnce is how many clusters are recorded at a time. When many management clusters are registered, all workers together would keep
+// the hub's API server from answering people, and from renewing the hub's Lease.
+const writesAtOnce = 8
 
 // Reconcile updates the WorkloadCluster of a Cluster. If the member does not answer, nothing changes, since the
 // Cluster may still be there.
@@ -55,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, nil // usually its ManagementCluster tells sooner that it is back
 	}
 	mc := &fleetv1.ManagementCluster{}
-	if err := r.Hub.Get(ctx, member.Key(req.ClusterName), mc); err != nil {
+	if err := r.Hub.Get(ctx, member.Key(req.ClusterName), mc, client.UnsafeDisableDeepCopy); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	if mc.Status.ClusterID == "" || !member.Accepted(mc) {
@@ -68,6 +77,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if err != nil {
 		return reconcile.Result{}, err
 	}
+	r.once.Do(func() { r.writing = make(chan struct{}, writesAtOnce) })
+	r.writing <- struct{}{} // only now: a member that does not answer must not keep a place
+	defer func() { <-r.writing }()
 	if err := r.deleteReplaced(ctx, mc, req.NamespacedName, w.Cluster.UID); err != nil || !w.Present {
 		return reconcile.Result{}, err
 	}
@@ -197,7 +209,7 @@ func (r *Reconciler) deleteReplaced(
 	ctx context.Context, mc *fleetv1.ManagementCluster, key types.NamespacedName, uid types.UID,
 ) error {
 	list, err := objects.List[fleetv1.WorkloadCluster](ctx, r.Hub, client.InNamespace(mc.Namespace),
-		client.MatchingFields{pathField: clusterPath(mc.Name, key)})
+		client.MatchingFields{pathField: clusterPath(mc.Name, key)}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return err
 	}
