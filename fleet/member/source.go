@@ -139,10 +139,12 @@ func Local[T client.Object](
 // Changes is a source for changes of ManagementClusters. A new time of the last probe is none.
 func Changes[R comparable](c cache.Cache, wake func(context.Context, *fleetv1.ManagementCluster) []R) source.TypedSource[R] {
 	return source.TypedKind(c, &fleetv1.ManagementCluster{}, handler.TypedEnqueueRequestsFromMapFunc(wake),
-		predicate.TypedFuncs[*fleetv1.ManagementCluster]{UpdateFunc: func(e event.TypedUpdateEvent[*fleetv1.ManagementCluster]) bool {
-			before, after := e.ObjectOld, *e.ObjectNew
-			after.ResourceVersion, after.ManagedFields = before.ResourceVersion, before.ManagedFields
-			after.Status.LastProbeTime = before.Status.LastProbeTime
-			return !equality.Semantic.DeepEqual(before, &after)
-		}})
+		predicate.TypedFuncs[*fleetv1.ManagementCluster]{UpdateFunc: moreThanProbed})
+}
+
+func moreThanProbed(e event.TypedUpdateEvent[*fleetv1.ManagementCluster]) bool {
+	before, after := e.ObjectOld, *e.ObjectNew
+	after.ResourceVersion, after.ManagedFields = before.ResourceVersion, before.ManagedFields
+	after.Status.LastProbeTime = before.Status.LastProbeTime
+	return !equality.Semantic.DeepEqual(before, &after)
 }
