@@ -115,10 +115,11 @@ func (r *Reconciler) writeStatus(ctx context.Context, cu *fleetv1.ClusterUpgrade
 }
 
 // firstStatusAt spreads the first statuses of a large plan over time, in the order of the plan: all at once they would keep the API server
-// from the rest of the plan and from other rollouts. Zero: at once.
+// from the rest of the plan and from other rollouts. Zero: at once. No rollout waits for a cluster that is not eligible, so that one
+// would get its status after the end.
 func firstStatusAt(cu *fleetv1.ClusterUpgrade) time.Time {
 	const atOnce, perSecond, planning = 100, 50, 30 * time.Second
-	if cu.Status.Phase != "" || cu.Spec.Intent != fleetv1.IntentWait || cu.Spec.Position < atOnce {
+	if cu.Status.Phase != "" || cu.Spec.Intent != fleetv1.IntentWait || cu.Spec.Position < atOnce || cu.Spec.Ineligible != nil {
 		return time.Time{}
 	}
 	return cu.CreationTimestamp.Add(planning + time.Duration(cu.Spec.Position)*time.Second/perSecond)

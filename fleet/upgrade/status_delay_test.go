@@ -75,6 +75,10 @@ func TestOnlyClustersFarBackInAPlanWaitForTheirFirstStatus(t *testing.T) {
 		if got := firstStatusAt(cu); !got.Equal(c.want) {
 			t.Errorf("%+v: %s", c, got)
 		}
+		cu.Spec.Ineligible = &fleetv1.Ineligible{}
+		if got := firstStatusAt(cu); !got.IsZero() {
+			t.Errorf("%+v, not eligible: %s", c, got)
+		}
 	}
 }
 
