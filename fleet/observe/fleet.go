@@ -217,7 +217,7 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 	for i, w := range waves {
 		index[w.Name] = i
 	}
-	var list []policy.Cluster
+	list := slices.Grow([]policy.Cluster(nil), len(b.mine))
 	calendars, rivals, estimator := newCalendarFinder(b.hub), b.rivals(), b.workEstimator()
 	for _, cu := range b.mine {
 		wave, found := index[cu.Spec.Wave]

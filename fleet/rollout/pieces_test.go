@@ -18,8 +18,8 @@ import (
 // The only worker decides about all rollouts. None may keep it while it writes a large plan, starts or stops many clusters, or
 // deletes it.
 func TestALargeRolloutLetsOthersInBetween(t *testing.T) {
-	const most = 50 // writes in one turn
-	clusters := numbered(2*most + 25)
+	const most = 25 // writes in one turn
+	clusters := numbered(2*most + 10)
 	p := newPolicy("k8s")
 	p.Spec.Waves[0].MaxConcurrency = new(intstr.FromString("100%"))
 	h, name := newRollout(t, p, clusters...)
@@ -81,7 +81,7 @@ func TestALargeRolloutIsPredictedAndRecordedInTurns(t *testing.T) {
 			}
 			synctest.Wait()
 		}
-		for range 14 {
+		for range 24 {
 			turn()
 		}
 		if got := len(h.predictions(name)); h.status(name).Plan == nil || got != len(clusters) {
@@ -90,7 +90,7 @@ func TestALargeRolloutIsPredictedAndRecordedInTurns(t *testing.T) {
 		for _, c := range clusters {
 			h.succeed(name + "-" + c)
 		}
-		for _, want := range []int{10, 12} {
+		for _, want := range []int{4, 8, 12} {
 			turn()
 			if got, ended := len(h.records()), h.status(name).EndedAt != nil; got != want || ended != (want == 12) {
 				t.Errorf("%d parts, want %d; ended: %t", got, want, ended)
@@ -108,9 +108,9 @@ func TestLaw21AnUnknownFieldStopsAPlanThatIsHalfWritten(t *testing.T) {
 			t.Fatalf("%d ClusterUpgrades, want %d: %v", len(h.upgrades()), want, err)
 		}
 	}
+	turn(0, 25)
 	turn(0, 50)
-	turn(0, 100)
 	h.patchPolicySpecs(`{"pasued": true}`)
-	turn(2*time.Second, 100)
-	turn(0, 100)
+	turn(2*time.Second, 50)
+	turn(0, 50)
 }

@@ -28,6 +28,8 @@ const (
 	delayedPredictionInterval = 10 * time.Minute
 	// quickPrediction is the number of clusters up to which a prediction takes less time than the writes of a turn.
 	quickPrediction = 250
+	// predictionsAtOnce is how many are written in a predictionInterval.
+	predictionsAtOnce = 50
 	// minPredictionChange is how much a prediction must change before it is written again.
 	minPredictionChange = 10 * time.Minute
 )
@@ -145,7 +147,7 @@ func (r *Reconciler) writePredictions(
 		if !predictionChanged(cu.Spec.Predicted, next) {
 			continue
 		}
-		if wrote == pieceSize {
+		if wrote == predictionsAtOnce {
 			return true, nil
 		}
 		wrote++

@@ -4,30 +4,45 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/record"
 )
 
 // record creates the record of a Rollout that ends with this status. It must exist before the status is written: a
-// Rollout that has ended is not looked at again. A large one is written from its last part on.
+// Rollout that has ended is not looked at again.
 func (r *Reconciler) record(ctx context.Context, h observe.Hub, s fleetv1.RolloutStatus) error {
 	if s.EndedAt == nil || h.Rollout.Status.EndedAt != nil {
 		return nil
 	}
 	m, parts := r.remembered(h.Rollout), record.Parts(h, s)
-	left := parts[:len(parts)-min(m.recorded, len(parts)-1)]
-	if len(left) <= recordsPerTurn {
-		return record.Write(ctx, r.Hub, left)
+	if m.toRecord == nil {
+		m.toRecord = parts[1:]
 	}
-	if err := record.Write(ctx, r.Hub, left[len(left)-recordsPerTurn:]); err != nil {
+	if len(m.toRecord) > recordsPerTurn {
+		return cmp.Or(r.recordPiece(ctx, m), errMore)
+	}
+	if err := record.Write(ctx, r.Hub, slices.Concat(parts[:1], m.toRecord)); err != nil {
+		m.toRecord = nil
 		return err
 	}
-	m.recorded += recordsPerTurn
-	return errMore
+	m.toRecord = m.toRecord[:0]
+	return nil
+}
+
+// recordPiece creates the next parts of a record that lacks more than those of one turn.
+func (r *Reconciler) recordPiece(ctx context.Context, m *memory) error {
+	err := objects.Create(ctx, r.Hub, m.toRecord[:recordsPerTurn]...)
+	if m.toRecord = m.toRecord[recordsPerTurn:]; err != nil {
+		m.toRecord = nil // it is begun again
+	}
+	return err
 }
 
 // endedBy is a status with the time of its end, for a deleted Rollout that could not end in time.

@@ -19,8 +19,8 @@ import (
 // One worker decides about all rollouts, so it works on a large one in turns.
 const (
 	// pieceSize is how many ClusterUpgrades are written in a turn, and recordsPerTurn how many parts of a record.
-	pieceSize      = 50
-	recordsPerTurn = 10
+	pieceSize      = 25
+	recordsPerTurn = 4
 	// lookInterval is how long objects are only created or deleted before the hub is read again.
 	lookInterval = 2 * time.Second
 	// nextTurn is when work goes on unless an event comes first.
@@ -40,8 +40,8 @@ type memory struct {
 	looked time.Time
 	// toCreate are the ClusterUpgrades that its plan still lacks, toDelete those that are left after its deletion.
 	toCreate, toDelete []*fleetv1.ClusterUpgrade
-	// recorded is how many parts of its record exist.
-	recorded   int
+	// toRecord are the parts with clusters that its record still lacks; nil: it is not begun.
+	toRecord   []*fleetv1.RolloutRecord
 	prediction prediction
 }
 
@@ -61,6 +61,8 @@ func (r *Reconciler) goOn(ctx context.Context, ro *fleetv1.Rollout) error {
 	m, now := r.remembered(ro), r.Clock.Now()
 	switch {
 	case now.Sub(m.looked) >= lookInterval:
+	case len(m.toRecord) > recordsPerTurn:
+		return cmp.Or(r.recordPiece(ctx, m), errMore)
 	case len(m.toDelete) > 0:
 		return cmp.Or(r.deletePiece(ctx, m), errMore)
 	case len(m.toCreate) > 0 && isPlanning(ro):
