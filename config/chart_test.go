@@ -6,6 +6,7 @@ package config_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -199,5 +200,32 @@ func TestTheMemoryOfProgramsIsLimited(t *testing.T) {
 	}
 	if found != 2 {
 		t.Errorf("%d Deployments, want those of hub and engine", found)
+	}
+}
+
+func TestTheHubsMemoryFollowsTheSizeOfTheFleet(t *testing.T) {
+	for values, want := range map[string]string{
+		"{}": "100m 256Mi 4Gi",
+		"fleet: {managementClusters: 300, machines: 15000}":  "100m 896Mi 4Gi",
+		"fleet: {managementClusters: 1000, machines: 50000}": "100m 2690Mi 5380Mi",
+		"resources: {limits: {memory: 1Gi}}":                 "100m 256Mi 1Gi",
+		"resources: {requests: {memory: 1Gi}}":               "100m 1Gi 4Gi",
+	} {
+		var parsed map[string]any
+		if err := kubeyaml.Unmarshal([]byte(values), &parsed); err != nil {
+			t.Fatal(err)
+		}
+		all, err := render(t, parsed)
+		if err != nil {
+			t.Fatal(err)
+		}
+		hub, d := slices.IndexFunc(all, func(o *unstructured.Unstructured) bool { return o.GetKind() == "Deployment" }), appsv1.Deployment{}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(all[hub].Object, &d); err != nil {
+			t.Fatal(err)
+		}
+		r := d.Spec.Template.Spec.Containers[0].Resources
+		if got := fmt.Sprint(r.Requests.Cpu(), r.Requests.Memory(), r.Limits.Memory()); got != want {
+			t.Errorf("%s: %s, want %s", values, got, want)
+		}
 	}
 }

@@ -60,7 +60,11 @@ spec:
             path: /readyz
             port: health
         resources:
-          {{- toYaml .Values.resources | nindent 10 }}
+          {{- /* In MiB, as docs/scale.md says. The limit has room for the worst answer that a cluster may give. */}}
+          {{- $need := add 128 .Values.fleet.managementClusters (div .Values.fleet.machines 32) }}
+          {{- $request := dict "memory" (printf "%dMi" $need) }}
+          {{- $limit := dict "memory" (printf "%dMi" (max 4096 (mul 2 $need))) }}
+          {{- mergeOverwrite (dict "requests" $request "limits" $limit) (.Values.resources | default dict) | toYaml | nindent 10 }}
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
