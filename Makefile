@@ -86,8 +86,8 @@ bench: apiservers ## Run the benchmarks of the decisions and of the engine: some
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
 
 .PHONY: bench-scale
-bench-scale: apiservers ## Measure what management clusters cost a hub, with 50, 150 and 300 of them (docs/scale.md).
-	go test -run '^$$' -bench 'Members|ChangedMachine|Plan' -benchtime 1x -timeout 2h ./test/integration/scale/
+bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: 40 minutes (docs/scale.md).
+	go test -run '^$$' -bench . -benchtime 1x -timeout 2h ./test/integration/scale/
 
 # fuzz and search look for new inputs that break a test. They are for people and not part of CI, since two runs may differ.
 # What they find is written to testdata: commit it, and make test tries it every time.

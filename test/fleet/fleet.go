@@ -198,11 +198,19 @@ const (
 // StartHub starts the hub's program. It may be called again after KillHub: the Lease of the one that was killed counts as
 // expired. More flags go after its own, and win.
 func (f *Fleet) StartHub(flags ...string) error {
+	if err := f.ExpireLease(); err != nil {
+		return err
+	}
+	return f.StartNextHub(flags...)
+}
+
+// ExpireLease lets the next hub lead at once.
+func (f *Fleet) ExpireLease() error {
 	held := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: config.Namespace, Name: "windlass-hub"}}
 	if err := client.IgnoreNotFound(f.Hub.Delete(context.Background(), held)); err != nil {
 		return fmt.Errorf("letting the hub's Lease expire: %w", err)
 	}
-	return f.StartNextHub(flags...)
+	return nil
 }
 
 // StartNextHub is StartHub for a hub that waits until the Lease of the last one has expired.
@@ -222,6 +230,9 @@ func (f *Fleet) StartNextHub(flags ...string) error {
 	}, flags...)...)
 	return err
 }
+
+// RunningHub is the hub's program that was started last.
+func (f *Fleet) RunningHub() *env.Program { return f.running }
 
 // KillHub ends the hub's program with SIGKILL.
 func (f *Fleet) KillHub() { f.running.Kill() }

@@ -31,6 +31,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
@@ -76,6 +77,8 @@ func until(tb testing.TB, every time.Duration, is func() bool) time.Duration {
 
 func name(member int) string { return fmt.Sprintf("m-%04d", member) }
 
+func clusterName(cluster int) string { return fmt.Sprintf("wc-%04d", cluster) }
+
 // start makes namespaces with healthy clusters, and starts a hub that knows none of them.
 func start(tb testing.TB, namespaces, clusters int, flags ...string) *hub {
 	tb.Helper()
@@ -83,7 +86,7 @@ func start(tb testing.TB, namespaces, clusters int, flags ...string) *hub {
 	f, err := fleet.Start(ctx, io.Discard)
 	must(tb, err)
 	tb.Cleanup(func() { _ = f.Close() })
-	h := &hub{Fleet: f, tb: tb}
+	h := &hub{Fleet: f, tb: tb, flags: flags}
 	h.api, err = f.World.Management(ctx, "members")
 	must(tb, err)
 	must(tb, h.api.Client.Create(ctx, &coordinationv1.Lease{
@@ -93,7 +96,7 @@ func start(tb testing.TB, namespaces, clusters int, flags ...string) *hub {
 	var all errgroup.Group
 	all.SetLimit(16)
 	for i := range namespaces * clusters {
-		cluster := fmt.Sprint("wc-", i%clusters)
+		cluster := clusterName(i % clusters)
 		spec := build.Cluster(name(i/clusters), cluster).ControlPlane(3).Pool("a", machinesOfCluster-3).Label("name", cluster)
 		all.Go(func() error { return h.api.AddSimulated(ctx, spec, "v1.33.9") })
 	}
@@ -101,20 +104,33 @@ func start(tb testing.TB, namespaces, clusters int, flags ...string) *hub {
 	for i := range namespaces * clusters {
 		until(tb, time.Second, func() bool {
 			c := &clusterv1.Cluster{}
-			must(tb, h.api.Client.Get(ctx, client.ObjectKey{Namespace: name(i / clusters), Name: fmt.Sprint("wc-", i%clusters)}, c))
+			must(tb, h.api.Client.Get(ctx, client.ObjectKey{Namespace: name(i / clusters), Name: clusterName(i % clusters)}, c))
 			return meta.IsStatusConditionTrue(c.Status.Conditions, clusterv1.AvailableCondition)
 		})
 	}
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config}
 	must(tb, admin.Allow(ctx, register.Registration{Name: "members", Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade}}))
-	free, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
-	must(tb, err)
-	h.metrics = free.Addr().String()
-	must(tb, free.Close())
-	h.flags = append([]string{"--metrics-bind-address=" + h.metrics, "--probe-interval=30s"}, flags...) // the default
-	must(tb, h.StartHub(h.flags...))
-	h.usageAfter(0) // it has its port before a management cluster can take it
+	h.run(h.StartHub)
 	return h
+}
+
+// run starts a hub, which is measured from then on.
+func (h *hub) run(start func(flags ...string) error) {
+	free, err := (&net.ListenConfig{}).Listen(h.tb.Context(), "tcp", "127.0.0.1:0")
+	must(h.tb, err)
+	h.metrics = free.Addr().String()
+	must(h.tb, free.Close())
+	must(h.tb, start(append([]string{"--metrics-bind-address=" + h.metrics, "--probe-interval=30s"}, h.flags...)...)) // the default
+	h.usageAfter(0)                                                                                                   // it has its port before a management cluster can take it
+}
+
+// fill copies the first namespace or cluster, until there are so many.
+func (h *hub) fill(named func(int) string, have, want int) {
+	var others []string
+	for i := have; i < want; i++ {
+		others = append(others, named(i))
+	}
+	must(h.tb, h.api.Copy(h.tb.Context(), named(0), others...))
 }
 
 // register makes one more management cluster known to the hub, as `windlass register` does.
@@ -181,6 +197,7 @@ func (h *hub) usageAfter(pause time.Duration) usage {
 	time.Sleep(pause)
 	var u usage
 	until(h.tb, time.Second, func() bool {
+		must(h.tb, h.RunningHub().Ended())
 		var err error
 		u, err = h.readMetrics(h.tb.Context())
 		return err == nil
@@ -198,14 +215,21 @@ func (h *hub) await(is func() bool) {
 	})
 }
 
-// awaitHealthy waits until the hub has found so many clusters healthy.
-func (h *hub) awaitHealthy(want int) {
+// awaitHealthy waits until the hub has found so many clusters healthy in each management cluster.
+func (h *hub) awaitHealthy(each int) {
+	left := h.members
 	h.await(func() bool {
-		clusters := &fleetv1.WorkloadClusterList{}
-		must(h.tb, h.Hub.List(h.tb.Context(), clusters))
-		return len(clusters.Items) == want && !slices.ContainsFunc(clusters.Items, func(wc fleetv1.WorkloadCluster) bool {
-			return !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
-		})
+		for ; len(left) > 0; left = left[1:] {
+			clusters := &fleetv1.WorkloadClusterList{}
+			must(h.tb, h.Hub.List(h.tb.Context(), clusters, client.MatchingLabels{inventory.ManagementClusterLabel: left[0].Name},
+				&client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})) // from the API server's cache
+			if len(clusters.Items) != each || slices.ContainsFunc(clusters.Items, func(wc fleetv1.WorkloadCluster) bool {
+				return !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
+			}) {
+				return false
+			}
+		}
+		return true
 	})
 }
 

@@ -25,22 +25,26 @@ import (
 // upgraded is how many management clusters have a cluster that is upgraded.
 const upgraded = 20
 
-// namespaces is how many there are. Each management cluster in which something is upgraded has its own, and all others show the last one:
-// the hub cannot tell, and an API server needs ten minutes to fill 300.
-const namespaces = upgraded + 1
+// mostNamespaces is how many management clusters have a namespace of their own. Those after them show the last one again: the hub cannot
+// tell, and the API server goes through all its objects for each watch that begins.
+const mostNamespaces = 300
+
+// defaultLease are the flags for the times of an installed hub.
+var defaultLease = []string{"--leader-election-lease-duration=15s", "--leader-election-renew-deadline=10s"}
 
 // figures are what management clusters cost, by unit. Those that are seconds depend on the machine.
 type figures map[string]float64
 
 // measure registers management clusters, does nothing for a while, and upgrades some clusters at once.
 func (h *hub) measure(members int, quiet time.Duration) (f figures, base usage) {
+	h.fill(name, upgraded, min(members, mostNamespaces))
 	h.register(name(0))
 	h.awaitHealthy(clustersOfMember)
 	base = h.usageAfter(0) // a hub with one
 	for i := 1; i < members; i++ {
-		h.register(name(min(i, upgraded)))
+		h.register(name(min(i, mostNamespaces-1)))
 	}
-	h.awaitHealthy(members * clustersOfMember)
+	h.awaitHealthy(clustersOfMember)
 	before := h.usageAfter(quiet / 8) // what was begun ends
 	after, each := h.usageAfter(quiet), float64(members-1)
 	f = figures{
@@ -50,7 +54,7 @@ func (h *hub) measure(members int, quiet time.Duration) (f figures, base usage) 
 	p, begin := policy("first", ""), time.Now()
 	p.Spec.Clusters = fleetv1.ClusterSelection{}
 	for i := range upgraded {
-		p.Spec.Clusters.Names = append(p.Spec.Clusters.Names, name(i)+"/"+name(i)+"/wc-0")
+		p.Spec.Clusters.Names = append(p.Spec.Clusters.Names, name(i)+"/"+name(i)+"/"+clusterName(0))
 	}
 	writes := h.writes()
 	must(h.tb, h.Hub.Create(h.tb.Context(), p))
@@ -85,11 +89,12 @@ func (h *hub) writes() map[string]int {
 	return all
 }
 
-// restart kills the hub while all clusters are planned and one is upgraded, pauses that one, and has next start another hub.
-func (h *hub) restart(f figures, next func(flags ...string) error) {
+// restart kills the hub while all clusters are planned and one is upgraded, and pauses that one. As in the chart, a second replica
+// waits for the Lease; expire may shorten that.
+func (h *hub) restart(f figures, expire func()) {
 	ctx, last := h.tb.Context(), name(upgraded-1)
 	all, one := policy("all", ""), policy("one", "")
-	all.Spec.Paused, one.Spec.Clusters = true, fleetv1.ClusterSelection{Names: []string{last + "/" + last + "/wc-1"}}
+	all.Spec.Paused, one.Spec.Clusters = true, fleetv1.ClusterSelection{Names: []string{last + "/" + last + "/" + clusterName(1)}}
 	must(h.tb, h.Hub.Create(ctx, all))
 	count := func(is func(*fleetv1.ClusterUpgrade) bool) (n float64) {
 		list := &fleetv1.ClusterUpgradeList{}
@@ -106,22 +111,25 @@ func (h *hub) restart(f figures, next func(flags ...string) error) {
 	})
 	permission := func() time.Time {
 		c := &clusterv1.Cluster{}
-		must(h.tb, h.api.Client.Get(ctx, client.ObjectKey{Namespace: last, Name: "wc-1"}, c))
+		must(h.tb, h.api.Client.Get(ctx, client.ObjectKey{Namespace: last, Name: clusterName(1)}, c))
 		until, _ := protocol.ParseStartBefore(c.Annotations[protocol.StartBeforeKey]) // zero: there is none
 		return until
 	}
+	leader := h.RunningHub()
+	h.run(h.StartNextHub)
+	h.usageAfter(time.Duration(len(h.members)) * 30 * time.Millisecond) // it fills its caches
 	must(h.tb, h.Hub.Create(ctx, one))
 	until(h.tb, 100*time.Millisecond, func() bool { return permission().After(time.Now()) })
-	h.KillHub()
+	leader.Kill()
 	killed := time.Now()
 	pause(h.tb, h.Hub, one, true)
 	for _, m := range h.members {
 		m.Probes.Store(0)
 	}
-	must(h.tb, next(h.flags...))
+	expire()
 	until(h.tb, 100*time.Millisecond, func() bool { return !permission().After(time.Now()) })
 	f["s/next-hub-acts"] = time.Since(killed).Seconds()
-	until(h.tb, time.Second, func() bool { // one probe is before a connection, and one after it
+	h.await(func() bool { // one probe is before a connection, and one after it
 		return !slices.ContainsFunc(h.members, func(m *env.Proxy) bool { return m.Probes.Load() < 2 })
 	})
 	f["s/all-connected"] = time.Since(killed).Seconds()
@@ -150,9 +158,9 @@ func (h *hub) silenceHalf(f figures) {
 
 // TestThirtyMembers fails on counts, which are nearly the same on every machine. A slow one writes progress more often.
 func TestThirtyMembers(t *testing.T) {
-	h := start(t, namespaces, clustersOfMember)
+	h := start(t, upgraded, clustersOfMember)
 	f, _ := h.measure(30, 10*time.Second)
-	h.restart(f, h.StartHub)
+	h.restart(f, func() { must(t, h.ExpireLease()) })
 	t.Log(f)
 	for unit, most := range (figures{"goroutines/member": 25, "idle-calls/member/min": 10, "hub-writes/cluster": 15, "unreachable-after-restart": 0}) {
 		if got, found := f[unit]; !found || got > most {
@@ -164,12 +172,12 @@ func TestThirtyMembers(t *testing.T) {
 func benchmarkMembers(b *testing.B, members int) {
 	b.Helper()
 	for b.Loop() {
-		h := start(b, namespaces, clustersOfMember, "--leader-election-lease-duration=15s", "--leader-election-renew-deadline=10s")
-		f, base := h.measure(members, 2*time.Minute) // Go collects garbage at least once in this time
-		h.restart(f, h.StartNextHub)
+		h := start(b, upgraded, clustersOfMember, defaultLease...)
+		f, base := h.measure(members, 2*time.Minute)    // Go collects garbage at least once in this time
+		b.Cleanup(func() { h.print(f, base, members) }) // also what was measured before a failure
+		h.restart(f, func() {})
 		h.usageAfter(15 * time.Second)
 		h.silenceHalf(f)
-		h.print(f, base, members)
 	}
 }
 
@@ -191,7 +199,7 @@ func BenchmarkMembers(b *testing.B) {
 // BenchmarkThousand upgrades clusters with a hub of the largest size.
 func BenchmarkThousand(b *testing.B) {
 	for b.Loop() {
-		h := start(b, namespaces, clustersOfMember)
+		h := start(b, upgraded, clustersOfMember, defaultLease...)
 		f, base := h.measure(1000, 2*time.Minute)
 		h.print(f, base, 1000)
 	}
@@ -201,23 +209,25 @@ func BenchmarkThousand(b *testing.B) {
 func BenchmarkChangedMachine(b *testing.B) {
 	for _, clusters := range [...]int{10, 300, 1000} {
 		b.Run(fmt.Sprint(clusters), func(b *testing.B) {
-			const changes = 200
-			h := start(b, 1, clusters)
+			const changes, period = 200, 30 * time.Second // with one probe; no two changes of a cluster are written together
+			h := start(b, 1, 1)
+			empty := h.usageAfter(time.Second)
+			h.fill(clusterName, 1, clusters)
 			h.register(name(0))
 			h.awaitHealthy(clusters)
 			for b.Loop() {
-				quiet := h.usageAfter(5 * time.Second)
-				before, begin := h.usageAfter(10*time.Second), time.Now()
+				quiet := h.usageAfter(2 * time.Second)
+				before, next := h.usageAfter(period), time.Tick(period/changes)
 				for i := range changes {
-					m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: name(0), Name: fmt.Sprintf("wc-%d-a-0", i%clusters)}}
+					m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: name(0), Name: clusterName(i%clusters) + "-a-0"}}
 					release := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"revision=%d"}}}`, protocol.OnMachine.Release, i+1)
 					must(b, h.api.Client.Patch(b.Context(), m, client.RawPatch(types.MergePatchType, release)))
-					time.Sleep(120 * time.Millisecond) // so that no two changes of a cluster are written together
+					<-next
 				}
-				used := h.usageAfter(2*time.Second).cpu - before.cpu
-				idle := (before.cpu - quiet.cpu) / 10 * time.Since(begin).Seconds()
-				b.ReportMetric(1000*idle/changes, "idle-CPU-ms/change")
+				used, idle := h.usageAfter(0).cpu-before.cpu, before.cpu-quiet.cpu
 				b.ReportMetric(1000*(used-idle)/changes, "CPU-ms/change")
+				b.ReportMetric(float64(h.writes()["patch/workloadclusters/status"]-clusters)/changes, "writes/change")
+				b.ReportMetric((h.peak-empty.memory)/1e6, "MB")
 			}
 		})
 	}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package scale_test measures how the hub's work grows with the fleet, on a real API server: make bench runs it.
+// Package scale_test measures how the hub's work grows with the fleet, on a real API server: make bench-scale runs it.
 package scale_test
 
 import (
