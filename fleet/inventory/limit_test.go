@@ -135,6 +135,30 @@ func TestMachinesAreCountedLessOftenDuringAnUpgrade(t *testing.T) {
 	if wrote, _, err := r.writeStatus(t.Context(), wc, next); !wrote || err != nil {
 		t.Errorf("at its end: wrote %t, %v", wrote, err)
 	}
+	got := &fleetv1.WorkloadCluster{}
+	if err := r.Hub.Get(t.Context(), client.ObjectKeyFromObject(wc), got); err != nil || got.Status.ClaimedBy != "" || got.Status.Kubelets != next.Kubelets {
+		t.Errorf("after it: %+v, %v", got.Status, err)
+	}
+}
+
+func TestTheEndOfAnUpgradeIsAwaitedOnlyIfItIsNear(t *testing.T) {
+	for name, c := range map[string]struct {
+		phase         fleetv1.UpgradePhase
+		intent        fleetv1.Intent
+		claimed, want bool
+	}{
+		"at work":     {fleetv1.UpgradeProgressing, fleetv1.IntentRun, true, true},
+		"verifying":   {fleetv1.UpgradeVerifying, fleetv1.IntentRun, true, true},
+		"ended":       {fleetv1.UpgradeSucceeded, fleetv1.IntentRun, true, false},
+		"held":        {fleetv1.UpgradeProgressing, fleetv1.IntentHold, true, false},
+		"not claimed": {fleetv1.UpgradeProgressing, fleetv1.IntentRun, false, false},
+	} {
+		cu := &fleetv1.ClusterUpgrade{}
+		cu.Spec.Intent, cu.Status.Phase, cu.Status.Claimed = c.intent, c.phase, c.claimed
+		if got := isEnding(cu); got != c.want {
+			t.Errorf("%s: %t, want %t", name, got, c.want)
+		}
+	}
 }
 
 func TestFewClustersAreRecordedAtOnce(t *testing.T) {

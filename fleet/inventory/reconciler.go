@@ -5,6 +5,7 @@ package inventory
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -200,8 +201,21 @@ func (r *Reconciler) writeStatus(ctx context.Context, wc *fleetv1.WorkloadCluste
 		return false, wait, nil
 	}
 	next.ObservedTime = &now
-	wrote, err = objects.WriteStatus(ctx, r.Hub, wc, &wc.Status, next)
-	return wrote, 0, err
+	if err := r.replaceStatus(ctx, wc, &next); err != nil {
+		return false, 0, fmt.Errorf("writing the status of WorkloadCluster %s: %w", wc.Name, err)
+	}
+	return true, 0, nil
+}
+
+// replaceStatus is the hub's most frequent write. Unlike objects.WriteStatus it calculates no difference, and gets no status back.
+func (r *Reconciler) replaceStatus(ctx context.Context, wc *fleetv1.WorkloadCluster, status *fleetv1.WorkloadClusterStatus) error {
+	patch, err := json.Marshal([]map[string]any{{"op": "add", "path": "/status", "value": status}})
+	if err != nil {
+		return err
+	}
+	named := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: wc.Namespace, Name: wc.Name}}
+	named.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
+	return r.Hub.Status().Patch(ctx, named, client.RawPatch(types.JSONPatchType, patch))
 }
 
 // deleteReplaced deletes WorkloadClusters whose Cluster is gone, or was replaced by another one with the same name.

@@ -199,6 +199,9 @@ func (s *server) patch(o client.Object, p client.Patch) error {
 	if err != nil {
 		return err
 	}
+	if p.Type() == types.JSONPatchType {
+		return s.replace(o, text)
+	}
 	change := map[string]any{}
 	if err := json.Unmarshal(text, &change); err != nil {
 		return err
@@ -217,6 +220,28 @@ func (s *server) patch(o client.Object, p client.Patch) error {
 	}
 	s.put(next)
 	set(o, next)
+	return nil
+}
+
+// replace applies the only form of a JSON patch that the hub sends: one that sets a field at the top.
+func (s *server) replace(o client.Object, text []byte) error {
+	var steps [1]struct {
+		Path  string `json:"path"`
+		Value any    `json:"value"`
+	}
+	if err := json.Unmarshal(text, &steps); err != nil {
+		return err
+	}
+	next, err := s.current(o, "")
+	if err != nil {
+		return err
+	}
+	for _, value := range []any{nil, steps[0].Value} {
+		if next, err = merged(next, map[string]any{strings.TrimPrefix(steps[0].Path, "/"): value}); err != nil {
+			return err
+		}
+	}
+	s.put(next)
 	return nil
 }
 
