@@ -8,22 +8,17 @@ package main
 import (
 	"fmt"
 	"os"
-	"runtime"
 	"runtime/debug"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
 func main() {
-	var room []byte
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(50) // nearly all of its memory is what it has cached, which is there to stay
-		// Never touched, so it takes no memory. It gives a small hub 32 MiB between two collections, each of which reads 2,000 stacks.
-		room = make([]byte, 64<<20)
 	}
 	if err := command().ExecuteContext(ctrl.SetupSignalHandler()); err != nil {
 		fmt.Fprintln(os.Stderr, "windlass-hub:", err)
 		os.Exit(1)
 	}
-	runtime.KeepAlive(room)
 }
