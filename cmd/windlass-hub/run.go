@@ -86,7 +86,7 @@ func run(ctx context.Context, o options) error {
 // controllers is everything that runs in the hub.
 func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, mayWrite func() error, o options) error {
 	local, now := mgr.GetLocalManager(), clock.RealClock{}
-	hub, live := local.GetClient(), local.GetAPIReader()
+	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
 	authors := &approval.Authors{Hub: hub, Live: live}
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
 	upgrades := &upgrade.Reconciler{

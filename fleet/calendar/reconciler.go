@@ -58,12 +58,11 @@ func (r *Reconciler) timeZones(ctx context.Context, cal *fleetv1.MaintenanceCale
 	if cal.Spec.TimeZoneFrom != fleetv1.TimeZoneFromCluster {
 		return []string{cmp.Or(observe.WindowSpec(&cal.Spec, "").TimeZone, time.UTC.String())}, nil
 	}
-	inNamespace, shared := client.InNamespace(cal.Namespace), client.UnsafeDisableDeepCopy // they are only read
-	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, r.Hub, inNamespace, shared)
+	clusters, err := objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, cal.Namespace)
 	if err != nil {
 		return nil, err
 	}
-	members, err := objects.List[fleetv1.ManagementCluster](ctx, r.Hub, inNamespace, shared)
+	members, err := objects.Shared[fleetv1.ManagementCluster](ctx, r.Hub, cal.Namespace)
 	if err != nil {
 		return nil, err
 	}

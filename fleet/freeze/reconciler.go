@@ -8,6 +8,7 @@ package freeze
 import (
 	"context"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -65,17 +66,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 
 // countClusters returns how many clusters a Freeze covers.
 func (r *Reconciler) countClusters(ctx context.Context, fz *fleetv1.Freeze) (int, error) {
-	where := []client.ListOption{client.UnsafeDisableDeepCopy} // they are only read
-	if fz.Namespace != r.HubNamespace {
-		where = append(where, client.InNamespace(fz.Namespace))
+	namespace := fz.Namespace
+	if namespace == r.HubNamespace {
+		namespace = metav1.NamespaceAll
 	}
-	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, r.Hub, where...)
+	clusters, err := objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
 	if err != nil {
 		return 0, err
 	}
 	var byPolicy map[string]map[types.UID]bool
 	if len(fz.Spec.Scope.Policies) > 0 {
-		if byPolicy, err = r.clustersByPolicy(ctx, where); err != nil {
+		if byPolicy, err = r.clustersByPolicy(ctx, namespace); err != nil {
 			return 0, err
 		}
 	}
@@ -83,10 +84,8 @@ func (r *Reconciler) countClusters(ctx context.Context, fz *fleetv1.Freeze) (int
 }
 
 // clustersByPolicy returns the clusters of rollouts that have not ended, by the name of their policy.
-func (r *Reconciler) clustersByPolicy(ctx context.Context, where []client.ListOption) (
-	map[string]map[types.UID]bool, error,
-) {
-	rollouts, err := objects.List[fleetv1.Rollout](ctx, r.Hub, where...)
+func (r *Reconciler) clustersByPolicy(ctx context.Context, namespace string) (map[string]map[types.UID]bool, error) {
+	rollouts, err := objects.Shared[fleetv1.Rollout](ctx, r.Hub, namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +95,7 @@ func (r *Reconciler) clustersByPolicy(ctx context.Context, where []client.ListOp
 			policies[ro.UID] = ro.Spec.Policy.Name
 		}
 	}
-	upgrades, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, where...)
+	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace)
 	if err != nil {
 		return nil, err
 	}

@@ -94,20 +94,19 @@ type fleet struct {
 }
 
 func read(ctx context.Context, c client.Reader) (f fleet, err error) {
-	shared := client.UnsafeDisableDeepCopy
-	if f.members, err = objects.List[fleetv1.ManagementCluster](ctx, c, shared); err != nil {
+	if f.members, err = objects.Shared[fleetv1.ManagementCluster](ctx, c, metav1.NamespaceAll); err != nil {
 		return f, err
 	}
-	if f.calendars, err = objects.List[fleetv1.MaintenanceCalendar](ctx, c, shared); err != nil {
+	if f.calendars, err = objects.Shared[fleetv1.MaintenanceCalendar](ctx, c, metav1.NamespaceAll); err != nil {
 		return f, err
 	}
-	if f.policies, err = objects.List[fleetv1.RolloutPolicy](ctx, c, shared); err != nil {
+	if f.policies, err = objects.Shared[fleetv1.RolloutPolicy](ctx, c, metav1.NamespaceAll); err != nil {
 		return f, err
 	}
-	if f.rollouts, err = objects.List[fleetv1.Rollout](ctx, c, shared); err != nil {
+	if f.rollouts, err = objects.Shared[fleetv1.Rollout](ctx, c, metav1.NamespaceAll); err != nil {
 		return f, err
 	}
-	f.upgrades, err = objects.List[fleetv1.ClusterUpgrade](ctx, c, shared)
+	f.upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, c, metav1.NamespaceAll)
 	return f, err
 }
 

@@ -31,7 +31,7 @@ func (r *PolicyReconciler) behind(ctx context.Context, p *fleetv1.RolloutPolicy,
 		return nil, err
 	}
 	h := observe.Hub{Rollout: ro, Policy: p}
-	if h.Upgrades, err = objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if h.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, p.Namespace); err != nil {
 		return nil, err
 	}
 	paths, err := observe.Behind(h, inv)
@@ -78,10 +78,10 @@ func (r *PolicyReconciler) hasClustersBehind(ctx context.Context, p *fleetv1.Rol
 		return false, err
 	}
 	h := observe.Hub{Rollout: next, Policy: p}
-	if h.Upgrades, err = objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if h.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, p.Namespace); err != nil {
 		return false, err
 	}
-	if h.Rollouts, err = objects.List[fleetv1.Rollout](ctx, r.Hub, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if h.Rollouts, err = objects.Shared[fleetv1.Rollout](ctx, r.Hub, p.Namespace); err != nil {
 		return false, err
 	}
 	in, err := observe.BehindInput(h, inv)

@@ -70,7 +70,7 @@ func versioned[T any, P interface {
 	*T
 	client.Object
 }](ctx context.Context, c client.Reader, namespace string, seen map[types.UID]string) ([]P, error) {
-	all, err := objects.List[T, P](ctx, c, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
+	all, err := objects.Shared[T, P](ctx, c, namespace)
 	for _, o := range all {
 		seen[o.GetUID()] = o.GetResourceVersion()
 	}
@@ -132,13 +132,13 @@ func (r *Reconciler) freezeNamespaces(namespace string) []string {
 
 func inventory(ctx context.Context, hub client.Reader, namespace string) (inv observe.Inventory, err error) {
 	inv.Members = map[string]*fleetv1.ManagementCluster{}
-	members, err := objects.List[fleetv1.ManagementCluster](ctx, hub, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
+	members, err := objects.Shared[fleetv1.ManagementCluster](ctx, hub, namespace)
 	if err != nil {
 		return inv, err
 	}
 	for _, mc := range members {
 		inv.Members[mc.Name] = mc
 	}
-	inv.Clusters, err = objects.List[fleetv1.WorkloadCluster](ctx, hub, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
+	inv.Clusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, hub, namespace)
 	return inv, err
 }
