@@ -282,11 +282,14 @@ const PredictionAnnotation = "fleet.windlass.dev/predicted-generation"
 
 // NeverAsked reports whether the cluster was never asked to start: apart from the prediction its spec has not changed.
 func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
-	predicted, err := strconv.ParseInt(cu.Annotations[PredictionAnnotation], 10, 64)
-	if err != nil {
-		predicted = 1
+	if cu.Spec.Intent != fleetv1.IntentWait {
+		return false
 	}
-	return cu.Spec.Intent == fleetv1.IntentWait && cu.Generation <= max(1, predicted)
+	if cu.Generation <= 1 {
+		return true
+	}
+	predicted, err := strconv.ParseInt(cu.Annotations[PredictionAnnotation], 10, 64)
+	return err == nil && cu.Generation <= predicted
 }
 
 func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {

@@ -88,11 +88,11 @@ func Fits(kubelet, want string) bool {
 
 // Same reports whether two texts stand for the same version. Texts that cannot be read are compared as text.
 func Same(a, b string) bool {
-	left, right, ok := parseBoth(a, b)
-	if !ok {
-		return a == b
+	if a == b {
+		return true
 	}
-	return left.minorOnly == right.minorOnly && left.Compare(right) == 0
+	left, right, ok := parseBoth(a, b)
+	return ok && left.minorOnly == right.minorOnly && left.Compare(right) == 0
 }
 
 // Newer reports whether a is newer than b, if only by its patch. A version that can be read is newer than one that
