@@ -127,7 +127,7 @@ func urgentUntil(a *fleetv1.RolloutAction) time.Time {
 	return a.CreationTimestamp.Add(maxUrgent)
 }
 
-// actOnClusters writes on the ClusterUpgrades what an action changes.
+// actOnClusters writes on the ClusterUpgrades what an action changes, a piece in each turn.
 func (r *Reconciler) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction, ids []string) error {
 	var wants []desiredSpec
 	for _, cu := range h.Upgrades {
@@ -148,7 +148,10 @@ func (r *Reconciler) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv
 		}
 		wants = append(wants, desiredSpec{cu, spec})
 	}
-	return r.writeSpecs(ctx, wants)
+	if err := r.writeSpecs(ctx, piece(wants)); err != nil || len(wants) <= pieceSize {
+		return err
+	}
+	return errMore
 }
 
 // answer writes the result of an action, once.

@@ -6,6 +6,7 @@ package rollout_test
 import (
 	"fmt"
 	"maps"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -59,6 +60,33 @@ func TestALargeRolloutLetsOthersInBetween(t *testing.T) {
 	turns("deleting", func() bool { return len(h.allRollouts()) == 0 })
 	if left := len(h.upgrades()); left != 0 {
 		t.Errorf("%d ClusterUpgrades are left", left)
+	}
+}
+
+func TestAnActionAboutManyClustersIsCarriedOutInTurnsAndAnsweredLast(t *testing.T) {
+	clusters := numbered(61)
+	h, name := newRollout(t, newPolicy("k8s"), clusters...)
+	h.settle(name)
+	var paths []string
+	for _, c := range clusters[1:] {
+		paths = append(paths, "mgmt-a/shop/"+c)
+	}
+	h.ask("not-these", name, fleetv1.VerbSkip, paths...)
+	for _, want := range []int{25, 50, 60} {
+		result, err := h.rollouts.Reconcile(t.Context(), request(name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		skipped := 0
+		for _, cu := range h.upgrades() {
+			if cu.Spec.Skip {
+				skipped++
+			}
+		}
+		answer, last := h.result("not-these"), want == len(paths)
+		if skipped != want || strings.HasPrefix(answer, "Done") != last || (result.RequeueAfter == 0) != last {
+			t.Errorf("%d are left out, want %d; answer %q, next turn after %s", skipped, want, answer, result.RequeueAfter)
+		}
 	}
 }
 
