@@ -20,6 +20,7 @@ import (
 	"github.com/prometheus/common/model"
 	"golang.org/x/sync/errgroup"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -136,6 +137,8 @@ func (h *hub) fill(named func(int) string, have, want int) {
 // register makes one more management cluster known to the hub, as `windlass register` does.
 func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	ctx := h.tb.Context()
+	// Copied objects have no Namespace, and without one the API server refuses the write that the hub tries until it is confined.
+	must(h.tb, client.IgnoreAlreadyExists(h.api.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})))
 	proxy, err := h.World.Proxy(h.api.Server, name(len(h.members)))
 	must(h.tb, err)
 	h.members = append(h.members, proxy)
