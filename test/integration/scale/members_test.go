@@ -4,11 +4,15 @@
 package scale_test
 
 import (
+	"errors"
 	"fmt"
-	"maps"
+	"math"
+	"os"
 	"path"
 	"slices"
+	"strings"
 	"testing"
+	"text/tabwriter"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -48,6 +52,7 @@ func (h *hub) measure(members int, quiet time.Duration) (f figures, base usage) 
 	before := h.usageAfter(quiet / 8) // what was begun ends
 	after, each := h.usageAfter(quiet), float64(members-1)
 	f = figures{
+		"members":   float64(members),
 		"MB/member": (after.memory - base.memory) / each / 1e6, "goroutines/member": (after.goroutines - base.goroutines) / each,
 		"idle-CPU-s/min": (after.cpu - before.cpu) / quiet.Minutes(), "idle-calls/member/min": (after.calls - before.calls) / quiet.Minutes() / each,
 	}
@@ -169,40 +174,60 @@ func TestThirtyMembers(t *testing.T) {
 	}
 }
 
-func benchmarkMembers(b *testing.B, members int) {
-	b.Helper()
-	for b.Loop() {
-		h := start(b, upgraded, clustersOfMember, defaultLease...)
-		f, base := h.measure(members, 2*time.Minute)    // Go collects garbage at least once in this time
-		b.Cleanup(func() { h.print(f, base, members) }) // also what was measured before a failure
-		h.restart(f, func() {})
-		h.usageAfter(15 * time.Second)
-		h.silenceHalf(f)
-	}
-}
-
-func (h *hub) print(f figures, base usage, members int) {
-	f["MB-peak/member"], f["MB-peak"] = (h.peak-base.memory)/float64(members-1)/1e6, h.peak/1e6
-	fmt.Printf("\n%d management clusters\n", members)
-	for _, unit := range slices.Sorted(maps.Keys(f)) {
-		fmt.Printf("%8.2f  %s\n", f[unit], unit)
-	}
-}
-
-// BenchmarkMembers measures hubs of several sizes: make bench-scale.
+// BenchmarkMembers measures hubs of several sizes, and prints them side by side: make bench-scale.
 func BenchmarkMembers(b *testing.B) {
-	for _, members := range [...]int{50, 150, 300} {
-		b.Run(fmt.Sprint(members), func(b *testing.B) { benchmarkMembers(b, members) })
+	var columns []figures
+	for _, members := range [...]int{50, 150, 300, 1000} {
+		b.Run(fmt.Sprint(members), func(b *testing.B) {
+			for b.Loop() {
+				h := start(b, upgraded, clustersOfMember, defaultLease...)
+				f, base := h.measure(members, 2*time.Minute) // Go collects garbage at least once in this time
+				columns = append(columns, f)                 // it is printed even if the rest fails
+				if members <= mostNamespaces {
+					h.restart(f, func() {})
+					h.usageAfter(15 * time.Second)
+					h.silenceHalf(f)
+				}
+				f["MB-peak/member"], f["MB-peak"] = (h.peak-base.memory)/float64(members-1)/1e6, h.peak/1e6
+			}
+		})
 	}
+	must(b, printTable(columns))
 }
 
-// BenchmarkThousand upgrades clusters with a hub of the largest size.
-func BenchmarkThousand(b *testing.B) {
-	for b.Loop() {
-		h := start(b, upgraded, clustersOfMember, defaultLease...)
-		f, base := h.measure(1000, 2*time.Minute)
-		h.print(f, base, 1000)
+// rows of the table. The aims are those for 300 management clusters.
+var rows = [...]struct{ unit, aim string }{
+	{"members", "aim"},
+	{"MB/member", "< 2"},
+	{"MB-peak/member", "< 3"},
+	{"MB-peak", ""},
+	{"goroutines/member", "< 25"},
+	{"idle-CPU-s/min", "< 3"},
+	{"idle-calls/member/min", ""},
+	{"hub-writes/cluster", "<= 10"},
+	{"CPU-ms/upgraded-machine", ""},
+	{"unreachable-after-restart", "0"},
+	{"s/next-hub-acts", "< 30"},
+	{"s/all-connected", ""},
+	{"probe-rate-half-silent", "1"},
+	{"s/new-member-half-silent", ""},
+}
+
+func printTable(columns []figures) error {
+	var text strings.Builder
+	for _, row := range rows {
+		text.WriteString(row.unit + "\t")
+		for _, f := range columns {
+			if value, measured := f[row.unit]; measured {
+				fmt.Fprintf(&text, "%.4g", math.Round(value*100)/100)
+			}
+			text.WriteString("\t")
+		}
+		text.WriteString(row.aim + "\n")
 	}
+	table := tabwriter.NewWriter(os.Stdout, 0, 0, 3, ' ', 0)
+	_, err := fmt.Fprint(table, "\n", text.String(), "\n")
+	return errors.Join(err, table.Flush())
 }
 
 // BenchmarkChangedMachine measures the hub's CPU for a change that it records, with few and with many clusters in the namespace.
