@@ -94,13 +94,11 @@ func (a *action) ended() Outcome {
 
 // next says when clusters of the rollout begin, if that is not in their turn.
 func (a *action) next() string {
-	switch a.is.phase {
-	case PhasePaused:
+	switch {
+	case paused(a.snapshot) != nil:
 		return "; nothing begins before the pause ends"
-	case PhaseHalted:
+	case a.is.phase == PhaseHalted:
 		return "; the rollout continues by itself after that, unless more have failed than maxFailures allows"
-	case PhasePlanning, PhaseAwaitingApproval, PhaseProgressing, PhaseCatchingUp, PhaseSucceeded, PhaseCompletedWithFailures,
-		PhaseCancelled, PhaseSuperseded:
 	}
 	return ""
 }

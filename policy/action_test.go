@@ -156,6 +156,26 @@ func TestOnlyWhatIsTriedAgainRunsInAHaltedRollout(t *testing.T) {
 	}
 }
 
+func TestLaw22_APauseStopsWhatIsTriedAgainInAHaltedRollout(t *testing.T) {
+	retrying := func(f *policy.Fleet) {
+		f.Stopped, f.StoppedReason, f.Clusters[1].Retries = policy.PhaseHalted, policy.ReasonRetrying, 1
+	}
+	for reason, pause := range map[string]func(*policy.Fleet){
+		policy.ReasonPaused:       func(f *policy.Fleet) { f.Paused = true },
+		policy.ReasonUnknownField: func(f *policy.Fleet) { f.UnknownField = "spec.pasued is unknown" },
+	} {
+		for state, want := range map[string]map[string]policy.Intent{"Wait Pending": nil, "Run Progressing": {"c1": policy.Hold}} {
+			d := policy.Decide(build(fleet(1, 3), sets(done, state), retrying, pause), noon)
+			if d.Phase != policy.PhaseHalted || d.Reason != policy.ReasonRetrying || d.Waiting.Reason != reason || !maps.Equal(intents(d), want) {
+				t.Errorf("%s, %s: %s, waiting for %+v; want the writes %v", reason, state, d, d.Waiting, want)
+			}
+		}
+		if first := policy.Explain(build(fleet(1, 3), sets(done), retrying, pause), "c1", noon)[0]; first.Waiting == nil || first.Waiting.Reason != reason {
+			t.Errorf("%s is explained as %+v", reason, first)
+		}
+	}
+}
+
 // TestWhatHappenedBeforeAPersonContinuedNoLongerHalts, and what happens later does.
 func TestWhatHappenedBeforeAPersonContinuedNoLongerHalts(t *testing.T) {
 	failed, gone := "Withdraw Failed settled", "Withdraw Removed settled"

@@ -15,6 +15,7 @@ func Decide(f Fleet, now time.Time) Decision {
 	if s.current < len(f.Waves) {
 		d.Current = f.Waves[s.current].Name
 	}
+	is = s.forClusters(is)
 	starts, waits := map[int]bool{}, map[int]*Waiting{}
 	s.startEarly(is, starts, waits)
 	begins := is.phase == PhaseProgressing || is.phase == PhaseCatchingUp
@@ -39,7 +40,7 @@ func Decide(f Fleet, now time.Time) Decision {
 	if is.phase.continues() {
 		d.Waves[s.current].Waiting = d.Waiting
 	}
-	if d.Current != "" && (is.phase.continues() || is.phase == PhasePaused) {
+	if d.Current != "" && (d.Phase.continues() || d.Phase == PhasePaused) {
 		d.Missed = s.missed()
 	}
 	d.Ended = is.phase.final() && s.slots.taken == s.slots.silent

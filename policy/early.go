@@ -86,6 +86,15 @@ func (s *snapshot) retrying() *state {
 		"unless more have failed than maxFailures allows", JoinNames(again))}
 }
 
+// forClusters is the state that says what clusters may do. A pause also stops those that are tried again (law 22); their rollout stays
+// halted meanwhile, so that only they run after it.
+func (s *snapshot) forClusters(is state) state {
+	if pause := paused(s); pause != nil && is.reason == ReasonRetrying {
+		return *pause
+	}
+	return is
+}
+
 // forgiven: it ended before a person continued the rollout, so it no longer halts it.
 func (f *Fleet) forgiven(c *Cluster) bool {
 	return !f.ResumedAt.IsZero() && !c.EndedAt.IsZero() && !c.EndedAt.After(f.ResumedAt)

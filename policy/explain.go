@@ -28,7 +28,7 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 		return nil
 	}
 	s := newSnapshot(f, now)
-	is := s.state()
+	is := s.forClusters(s.state())
 	all := []Condition{{"its rollout is under way", is.stops()}}
 	if s.wave() == nil {
 		return all
