@@ -93,6 +93,11 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		Hub: hub, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite,
 		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 	}
+	rollouts := &rollout.Reconciler{
+		Hub: hub, Live: live, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
+		HubNamespace: o.leaseNamespace, AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction,
+		Events: messages,
+	}
 	return objects.Join(
 		crmetrics.Registry.Register(&metrics.Collector{Hub: hub, Elected: mgr.Elected()}),
 		local.Add(messages),
@@ -111,16 +116,12 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 			Hub: hub, Clock: now, Authors: authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 		}).Setup(local),
 		(&rollout.PolicyReconciler{Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders}).Setup(local),
-		(&rollout.Reconciler{
-			Hub: hub, Live: live, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
-			HubNamespace: o.leaseNamespace, AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction,
-			Events: messages,
-		}).Setup(local),
+		rollouts.Setup(local),
 		(&record.Keeper{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
 		upgrades.Setup(ctx, mgr),
 		(&upgrade.Orphans{Upgrades: upgrades, Live: live}).Setup(ctx, mgr),
 		mgr.Add(host{
-			hub: hub, members: members,
+			hub: hub, members: members, rollouts: rollouts, upgrades: upgrades,
 			engine: engine.New(engine.Options{
 				Hub: o.hubID, MayWrite: mayWrite, Workers: engineWorkers, SnapFolders: o.snapFolders,
 				Outbound: o.outbound,

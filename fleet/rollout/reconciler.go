@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -69,6 +70,8 @@ type Reconciler struct {
 	fresh    freshness
 	compiled observe.Calendars
 	memory   map[types.NamespacedName]*memory
+	// decided has the keys of the Rollouts for which Decided is true.
+	decided sync.Map
 	// authorsUnknown is true when the last check of the authors of Approvals failed. No event reports when it works
 	// again, so it is retried.
 	authorsUnknown bool
@@ -79,7 +82,7 @@ type Reconciler struct {
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ro, err := r.read(ctx, req.NamespacedName)
 	if apierrors.IsNotFound(err) {
-		delete(r.memory, req.NamespacedName)
+		r.forget(req.NamespacedName)
 		return reconcile.Result{}, r.answerWithoutRollout(ctx, req.NamespacedName)
 	}
 	if err != nil {
@@ -139,7 +142,7 @@ func (r *Reconciler) again(result reconcile.Result, err error) (reconcile.Result
 // afterEnd does nothing for a Rollout that has ended, unless it is being deleted.
 func (r *Reconciler) afterEnd(ctx context.Context, h observe.Hub) (reconcile.Result, error) {
 	if h.Rollout.DeletionTimestamp.IsZero() {
-		delete(r.memory, client.ObjectKeyFromObject(h.Rollout))
+		r.forget(client.ObjectKeyFromObject(h.Rollout))
 		return reconcile.Result{}, nil
 	}
 	return r.release(ctx, h.Rollout, h, r.Clock.Now())
@@ -241,6 +244,9 @@ func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.D
 		}
 	}
 	wants = slices.DeleteFunc(wants, func(w desiredSpec) bool { return equality.Semantic.DeepEqual(w.spec, w.cu.Spec) })
+	if len(wants) == 0 {
+		r.decided.Store(client.ObjectKeyFromObject(h.Rollout), nil)
+	}
 	return r.writeSpecs(ctx, piece(wants))
 }
 

@@ -56,6 +56,18 @@ func (r *Reconciler) remembered(ro *fleetv1.Rollout) *memory {
 	return r.memory[key]
 }
 
+func (r *Reconciler) forget(rollout types.NamespacedName) {
+	delete(r.memory, rollout)
+	r.decided.Delete(rollout)
+}
+
+// Decided reports whether this process has decided about a Rollout that has not ended, and the cache has had all intents of a decision.
+// Any goroutine may call it.
+func (r *Reconciler) Decided(rollout types.NamespacedName) bool {
+	_, found := r.decided.Load(rollout)
+	return found
+}
+
 // goOn writes the next piece that an earlier turn has left, without reading the fleet, and returns errMore. nil: the turn is an ordinary one.
 func (r *Reconciler) goOn(ctx context.Context, ro *fleetv1.Rollout) error {
 	m, now := r.remembered(ro), r.Clock.Now()

@@ -5,7 +5,6 @@ package upgrade
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,7 +16,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
-	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -96,13 +94,6 @@ func (r *Reconciler) atCluster(
 // upgradesOfMember returns requests for the upgrades in a management cluster.
 func (r *Reconciler) upgradesOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
 	return r.listUpgrades(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
-}
-
-// InFlight reports whether a cluster of a management cluster is being upgraded, or may begin.
-func (r *Reconciler) InFlight(ctx context.Context, mc *fleetv1.ManagementCluster) bool {
-	list, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),
-		client.MatchingFields{memberField: mc.Name}, client.UnsafeDisableDeepCopy)
-	return err == nil && slices.ContainsFunc(list, hubobserve.InFlight)
 }
 
 func (r *Reconciler) listUpgrades(

@@ -170,12 +170,9 @@ func (w *world) wantEnd(t *testing.T) {
 	}
 }
 
-// At each point the world is copied. In the copy the hub ends there, and another one goes on, which remembers nothing.
-func TestC131_AHubThatEndsBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(t *testing.T) {
-	t.Parallel()
-	w := newWorld()
-	var points []string
-	var copies []*world
+// crashPoints runs a world to its end, and copies it before and after each write. In a copy the hub has ended there.
+func crashPoints() (w *world, points []string, copies []*world) {
+	w = newWorld()
 	w.point = func(what string) {
 		if last := len(copies) - 1; last >= 0 && copies[last].isLike(w) {
 			points[last] += " and " + what
@@ -184,6 +181,13 @@ func TestC131_AHubThatEndsBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(t *t
 		points, copies = append(points, what), append(copies, w.copy())
 	}
 	w.run()
+	return w, points, copies
+}
+
+// In each copy another hub goes on, which remembers nothing.
+func TestC131_AHubThatEndsBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(t *testing.T) {
+	t.Parallel()
+	w, points, copies := crashPoints()
 	w.wantEnd(t)
 	if len(points) < 200 {
 		t.Errorf("%d points: the rollout is not what this test is about", len(points))

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
@@ -36,6 +37,13 @@ type hub struct {
 	controllers map[string][]controller
 	// looks are the last looks of the controllers at each object.
 	looks map[string][]look
+
+	rollouts *rollout.Reconciler
+	upgrades *upgrade.Reconciler
+	// engineRuns from when the hub is up to date.
+	engineRuns bool
+	// slow: each controller is as late as it can be. That of clusters waits for the decision, and all but the engine stop when that runs.
+	slow bool
 }
 
 type controller func(context.Context, types.NamespacedName) (reconcile.Result, error)
@@ -62,12 +70,13 @@ func (w *world) newHub() *hub {
 			return owners.Reconcile(ctx, orchestrate.Request{GroupKind: kind.GroupKind(), NamespacedName: key})
 		}
 	}
-	return &hub{world: w, looks: map[string][]look{}, controllers: map[string][]controller{
-		"RolloutPolicy": {on(&rollout.PolicyReconciler{Hub: w, Live: w, Clock: w.clock})},
-		"Rollout": {on(&rollout.Reconciler{
-			Hub: w, Live: w, Clock: w.clock, RateLimit: &ratelimit.Limiter[types.UID]{Clock: w.clock},
-			UnverifiedAction: func(context.Context, *fleetv1.RolloutAction) (string, error) { return "", nil },
-		})},
+	rollouts := &rollout.Reconciler{
+		Hub: w, Live: w, Clock: w.clock, RateLimit: &ratelimit.Limiter[types.UID]{Clock: w.clock},
+		UnverifiedAction: func(context.Context, *fleetv1.RolloutAction) (string, error) { return "", nil },
+	}
+	return &hub{world: w, rollouts: rollouts, upgrades: upgrades, looks: map[string][]look{}, controllers: map[string][]controller{
+		"RolloutPolicy":  {on(&rollout.PolicyReconciler{Hub: w, Live: w, Clock: w.clock})},
+		"Rollout":        {on(rollouts)},
 		"ClusterUpgrade": {in(mcmanager.LocalCluster, upgrades)},
 		"Cluster": {
 			in(memberName, &inventory.Reconciler{
@@ -107,7 +116,7 @@ func (h *hub) work() bool {
 			h.looks[place] = make([]look, len(controllers))
 		}
 		for i, reconcile := range controllers {
-			if _, exists := h.objects[place]; !exists || !h.isDue(&h.looks[place][i]) {
+			if _, exists := h.objects[place]; !exists || !h.mayWork(part[0]) || !h.isDue(&h.looks[place][i]) {
 				continue
 			}
 			worked = true
@@ -115,6 +124,22 @@ func (h *hub) work() bool {
 		}
 	}
 	return worked
+}
+
+// mayWork reports whether the controllers of a kind run now.
+func (h *hub) mayWork(kind string) bool {
+	if !h.engineRuns {
+		h.read = map[string]bool{} // this is no part of a look
+		mc := h.objects["ManagementCluster/"+string(memberName)].(*fleetv1.ManagementCluster)
+		h.engineRuns = h.upgrades.IsUpToDate(context.Background(), mc, h.rollouts.Decided)
+	}
+	switch {
+	case kind == "CK8sControlPlane", kind == "MachineDeployment", kind == "Machine":
+		return h.engineRuns
+	case !h.slow:
+		return true
+	}
+	return !h.engineRuns && (kind != "ClusterUpgrade" || h.rollouts.Decided(client.ObjectKeyFromObject(h.rollout())))
 }
 
 func (h *hub) look(reconcile controller, key types.NamespacedName) look {

@@ -130,7 +130,7 @@ func indexed(o client.Object) []string {
 	case *fleetv1.WorkloadCluster:
 		return []string{o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()}
 	case *fleetv1.ClusterUpgrade:
-		return []string{string(o.UID), string(o.Spec.Cluster.UID)}
+		return []string{string(o.UID), string(o.Spec.Cluster.UID), o.Spec.ManagementCluster}
 	}
 	return nil
 }

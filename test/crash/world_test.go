@@ -73,19 +73,24 @@ func (w *world) copy() *world {
 
 // isLike reports whether nothing has happened between the two: what comes after a write is often the next one.
 func (w *world) isLike(o *world) bool {
-	refreshes := func(w *world) (n int) {
-		for _, node := range w.nodes {
-			n += len(node.refreshes)
-		}
-		return n
+	return w.version == o.version && w.clock.Now().Equal(o.clock.Now()) && w.refreshes() == o.refreshes()
+}
+
+// refreshes counts those of all nodes.
+func (w *world) refreshes() (n int) {
+	for _, node := range w.nodes {
+		n += len(node.refreshes)
 	}
-	return w.version == o.version && w.clock.Now().Equal(o.clock.Now()) && refreshes(w) == refreshes(o)
+	return n
 }
 
 // run lets a hub work until its rollout has ended, and ten minutes longer.
-func (w *world) run() {
+func (w *world) run() { w.newHub().runFor(24 * time.Hour) }
+
+// runFor is run for a hub that gives up after some time.
+func (h *hub) runFor(longest time.Duration) {
 	const steps = 20_000 // a world that needs more is never done
-	h, until := w.newHub(), w.clock.Now().Add(24*time.Hour)
+	w, until := h.world, h.clock.Now().Add(longest)
 	for range steps {
 		if w.show() || h.work() || w.act() {
 			continue

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -128,6 +129,7 @@ func (h *hub) restart(f figures, expire func()) {
 	leader.Kill()
 	killed := time.Now()
 	pause(h.tb, h.Hub, one, true)
+	begun := h.machinesWith(last, clusterName(1), protocol.Own.To, protocol.Provider.Release)
 	for _, m := range h.members {
 		m.Probes.Store(0)
 	}
@@ -138,9 +140,23 @@ func (h *hub) restart(f figures, expire func()) {
 		return !slices.ContainsFunc(h.members, func(m *env.Proxy) bool { return m.Probes.Load() < 2 })
 	})
 	f["s/all-connected"] = time.Since(killed).Seconds()
+	asked := h.machinesWith(last, clusterName(1), protocol.Provider.To, protocol.Provider.Release)
+	f["begun-after-pause"] = float64(asked.Difference(begun).Len())
 	f["unreachable-after-restart"] = count(func(cu *fleetv1.ClusterUpgrade) bool { // their reason has changed, and perhaps back
 		return cu.Spec.ManagementCluster != last && cu.Status.Since.After(killed)
 	})
+}
+
+// machinesWith names the machines of a cluster that have one of these annotations.
+func (h *hub) machinesWith(namespace, cluster string, keys ...string) sets.Set[string] {
+	list, names := &clusterv1.MachineList{}, sets.New[string]()
+	must(h.tb, h.api.Client.List(h.tb.Context(), list, client.InNamespace(namespace), client.MatchingLabels{clusterv1.ClusterNameLabel: cluster}))
+	for _, m := range list.Items {
+		if sets.KeySet(m.Annotations).HasAny(keys...) {
+			names.Insert(m.Name)
+		}
+	}
+	return names
 }
 
 // silenceHalf compares how often the other management clusters are probed with how often they should be, and registers a new one.
@@ -167,7 +183,9 @@ func TestThirtyMembers(t *testing.T) {
 	f, _ := h.measure(30, 10*time.Second)
 	h.restart(f, func() { must(t, h.ExpireLease()) })
 	t.Log(f)
-	for unit, most := range (figures{"goroutines/member": 25, "idle-calls/member/min": 10, "hub-writes/cluster": 15, "unreachable-after-restart": 0}) {
+	for unit, most := range (figures{
+		"goroutines/member": 25, "idle-calls/member/min": 10, "hub-writes/cluster": 15, "unreachable-after-restart": 0, "begun-after-pause": 0,
+	}) {
 		if got, found := f[unit]; !found || got > most {
 			t.Errorf("%.1f %s, want at most %.0f", got, unit, most)
 		}
@@ -207,6 +225,7 @@ var rows = [...]struct{ unit, aim string }{
 	{"hub-writes/cluster", "<= 10"},
 	{"CPU-ms/upgraded-machine", ""},
 	{"unreachable-after-restart", "0"},
+	{"begun-after-pause", "0"},
 	{"s/next-hub-acts", "< 30"},
 	{"s/all-connected", ""},
 	{"probe-rate-half-silent", "1"},

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// InFlight reports whether a cluster of a management cluster is being upgraded, or may begin.
+func (r *Reconciler) InFlight(ctx context.Context, mc *fleetv1.ManagementCluster) bool {
+	list, err := r.upgradesIn(ctx, mc)
+	return err == nil && slices.ContainsFunc(list, hubobserve.InFlight)
+}
+
+func (r *Reconciler) upgradesIn(ctx context.Context, mc *fleetv1.ManagementCluster) ([]*fleetv1.ClusterUpgrade, error) {
+	return objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),
+		client.MatchingFields{memberField: mc.Name}, client.UnsafeDisableDeepCopy)
+}
+
+// IsUpToDate reports whether nothing is left to write on the clusters that are being upgraded in place in a management cluster. Until then
+// they may carry a permission of the last leader that people have ended since (law 22). decided tells whether the intents of a Rollout
+// are those of this leader.
+func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementCluster, decided func(types.NamespacedName) bool) bool {
+	list, err := r.upgradesIn(ctx, mc)
+	if err != nil {
+		return false
+	}
+	for _, cu := range list {
+		if !hubobserve.InFlight(cu) || cu.Spec.ClusterAPI != nil {
+			continue
+		}
+		if ended, _ := r.rolloutEnded(ctx, cu); ended {
+			continue // it is not decided again
+		}
+		if !decided(types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}) ||
+			!r.hasNoStep(ctx, client.ObjectKeyFromObject(cu)) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasNoStep reports whether the cluster of an upgrade can be read, and nothing is to be written there now. The upgrade is read again: the
+// list may be from before the decision.
+func (r *Reconciler) hasNoStep(ctx context.Context, key types.NamespacedName) bool {
+	cu := &fleetv1.ClusterUpgrade{}
+	if err := r.Hub.Get(ctx, key, cu); err != nil {
+		return false
+	}
+	s, _, err := r.readMember(ctx, cu)
+	return err == nil && s.reach.Ready && s.decide(cu, r.Clock.Now()).Step.Action == cluster.None
+}
