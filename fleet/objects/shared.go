@@ -22,7 +22,7 @@ type CachedClient struct {
 
 // Shared returns the objects of a kind in a namespace; without one, in all. They belong to the cache and must not be changed.
 //
-// A client's List copies each struct into the list, even with UnsafeDisableDeepCopy. With 10,000 clusters that was half of the hub's
+// A client's List copies each struct into the list, even with UnsafeDisableDeepCopy. With 10,000 clusters that was over a quarter of the hub's
 // work, so the objects of a CachedClient are taken from its informer.
 func Shared[T any, P object[T]](ctx context.Context, c client.Reader, namespace string) ([]P, error) {
 	cached, is := c.(CachedClient)
