@@ -16,12 +16,12 @@ import (
 	"github.com/windlass-dev/windlass/engine/member"
 )
 
-// Watches returns the watches of the reconciler: machines, the pause and permission of their clusters, and the
-// requests of their owners.
+// Watches returns the watches of the reconciler: machines that are not idle, the pause and permission of their
+// clusters, and the requests of their owners.
 func (r *Reconciler) Watches() []member.Watch[reconcile.Request] {
 	k := r.Member.Kinds
 	watches := []member.Watch[reconcile.Request]{
-		{GVK: k.Machine, Requests: requestFor},
+		{GVK: k.Machine, Requests: requestFor, Matters: member.NotIdle},
 		{GVK: k.Cluster, Requests: r.machinesOfCluster, Matters: member.PermissionChanged},
 	}
 	for _, gvk := range append([]schema.GroupVersionKind{k.MachineDeployment}, k.ControlPlanes...) {

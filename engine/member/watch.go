@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // Watch describes a watch of one kind for a controller. The host sets it up.
@@ -22,6 +23,11 @@ type Watch[R comparable] struct {
 	Requests func(ctx context.Context, o *unstructured.Unstructured) []R
 	// Matters reports whether a change is relevant. Nil: every change is.
 	Matters func(before, after *unstructured.Unstructured) bool
+}
+
+// NotIdle reports whether a changed machine has an upgrade, or had one before the change. Most machines of a fleet have none.
+func NotIdle(before, after *unstructured.Unstructured) bool {
+	return !protocol.IsIdle(before.GetAnnotations()) || !protocol.IsIdle(after.GetAnnotations())
 }
 
 // Event is something that happened to an object.

@@ -6,6 +6,8 @@ package orchestrate_test
 import (
 	"testing"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/windlass-dev/windlass/engine/orchestrate"
 )
 
@@ -40,4 +42,38 @@ func TestLaw19_AControlPlaneThatIsDoneWakesItsPools(t *testing.T) {
 		return
 	}
 	t.Error("pools are not woken by their control plane")
+}
+
+func TestAChangedMachineWakesItsOwnersUnlessAllAreIdle(t *testing.T) {
+	asked := map[string]string{keys.To: target}
+	for name, c := range map[string]struct {
+		granted, machine string
+		before, after    map[string]string
+		want             []string
+	}{
+		"nothing is asked":              {machine: "cp-0", after: map[string]string{onMachine.Release: target}},
+		"its pool is asked":             {granted: "a", machine: "a-0", want: []string{"a"}},
+		"a pool may wait for it":        {granted: "a", machine: "cp-0", want: []string{"a"}},
+		"only another owner is asked":   {granted: "cp", machine: "a-0"},
+		"it is asked by hand":           {machine: "a-0", after: asked, want: []string{"a"}},
+		"it is done, and needs no lock": {machine: "cp-0", before: asked, want: []string{"a", "cp"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, 1, 1)
+			if c.granted != "" {
+				w.grant(c.granted)
+			}
+			before, after, woken := w.get(c.machine), w.get(c.machine), sets.New[string]()
+			before.SetAnnotations(c.before)
+			after.SetAnnotations(c.after)
+			for _, watch := range w.orchestrator(nil).Watches() {
+				if watch.GVK == kinds.Machine && (watch.Matters == nil || watch.Matters(before, after)) {
+					for _, r := range watch.Requests(t.Context(), after) {
+						woken.Insert(r.Name)
+					}
+				}
+			}
+			same(t, "woken", sets.New(c.want...), woken)
+		})
+	}
 }

@@ -5,6 +5,7 @@ package orchestrate
 
 import (
 	"context"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
@@ -17,12 +18,14 @@ import (
 )
 
 // Watches returns the watches of the reconciler: owners, their machines and MachineSets, the pause and permission of
-// their clusters, and requests to control planes, for which pools wait.
+// their clusters, and requests to control planes, for which pools wait. An idle machine does not wake an idle owner: for
+// a control plane that would read the lock in the workload cluster.
 func (r *Reconciler) Watches() []member.Watch[Request] {
 	k := r.Member.Kinds
 	watches := []member.Watch[Request]{
 		{GVK: k.MachineDeployment, Requests: requestFor},
-		{GVK: k.Machine, Requests: r.ownersOfMachine},
+		{GVK: k.Machine, Requests: r.ownersOfMachine, Matters: member.NotIdle},
+		{GVK: k.Machine, Requests: r.activeOwnersOfMachine},
 		{GVK: k.MachineSet, Requests: r.poolOfSet, Matters: sizeChanged},
 		{GVK: k.Cluster, Requests: r.ownersOfCluster, Matters: member.PermissionChanged},
 	}
@@ -60,6 +63,16 @@ func (r *Reconciler) ownersOfMachine(ctx context.Context, o *unstructured.Unstru
 		return nil
 	}
 	return r.owners(ctx, c)
+}
+
+// activeOwnersOfMachine is ownersOfMachine without those that are idle. The others may wait for any machine to become healthy.
+func (r *Reconciler) activeOwnersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
+	return slices.DeleteFunc(r.ownersOfMachine(ctx, o), func(req Request) bool {
+		_, gvk, err := r.kind(req.GroupKind)
+		owner := capi.Object(gvk)
+		return err == nil && r.Member.Cache.Get(ctx, req.NamespacedName, owner, client.UnsafeDisableDeepCopy) == nil &&
+			protocol.IsIdle(owner.GetAnnotations())
+	})
 }
 
 func (r *Reconciler) poolOfSet(_ context.Context, o *unstructured.Unstructured) []Request {

@@ -3,6 +3,9 @@
 
 package protocol
 
+// ownPrefix begins all keys of Windlass.
+const ownPrefix = "windlass.dev/"
+
 // Annotations of Windlass beside the protocol's own. They never carry the protocol's prefix.
 const (
 	// PlanKey stands on an owner, and on a machine that the owner has marked: what the engine needs to know beyond
@@ -46,7 +49,7 @@ type Keys struct {
 // The keys in use.
 var (
 	// Own are the keys that owners are asked under, and that the engine answers.
-	Own = under("windlass.dev/")
+	Own = under(ownPrefix)
 	// Provider are the keys that the existing controllers answer.
 	Provider = under("v1beta2.k8sd.io/")
 	// OnMachine are the engine's keys on machines. What a machine was last refreshed to is one annotation for everybody,

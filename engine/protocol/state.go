@@ -3,7 +3,10 @@
 
 package protocol
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // State is what the five annotations of a machine mean together.
 type State string
@@ -82,6 +85,17 @@ func (m Marks) inFlight() State {
 
 // Busy reports whether the machine is asked to upgrade or may still be upgrading.
 func (m Marks) Busy() bool { return m.HasTo || m.HasChangeID }
+
+// IsIdle reports whether the annotations of a machine or an owner tell of no upgrade, or only that one is done. Then the engine has
+// nothing to do for it.
+func IsIdle(annotations map[string]string) bool {
+	for key := range annotations {
+		if strings.HasPrefix(key, ownPrefix) && key != Own.Status && key != Own.Release {
+			return false
+		}
+	}
+	return Own.Read(annotations).State() == Idle && !Foreign(annotations)
+}
 
 // FormatFailedAt writes an instant for the LastFailed annotation, in UTC.
 func FormatFailedAt(t time.Time) string { return t.UTC().Format(time.RFC1123Z) }

@@ -126,6 +126,24 @@ func TestAMachineIsBusyAsLongAsItIsAskedOrMayStillRun(t *testing.T) {
 	})
 }
 
+func TestOnlyTheResultOfAnUpgradeLeavesAnObjectIdle(t *testing.T) {
+	own, provider := protocol.Own, protocol.Provider
+	done := map[string]string{own.Status: protocol.StatusDone, own.Release: "revision=1", provider.Release: "revision=1", "note": ""}
+	if !protocol.IsIdle(nil) || !protocol.IsIdle(done) {
+		t.Error("an object is not idle before its first upgrade, or after it")
+	}
+	for _, key := range []string{
+		own.To, own.ChangeID, own.LastFailed, own.Status, provider.To, provider.ChangeID, protocol.PlanKey, protocol.HolderKey,
+		protocol.AttemptKey, protocol.WaitingKey, protocol.SkipRemediationKey, protocol.RequestKey, protocol.DrainKey,
+	} {
+		a := maps.Clone(done)
+		a[key] = protocol.StatusInProgress
+		if protocol.IsIdle(a) {
+			t.Errorf("an object with %s is idle", key)
+		}
+	}
+}
+
 func TestMarksUnderOnePrefixMeanNothingUnderTheOther(t *testing.T) {
 	provider, own := protocol.Provider, protocol.Own
 	combinations(provider, func(a map[string]string, _ int) {
