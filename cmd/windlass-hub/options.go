@@ -56,7 +56,7 @@ func command() *cobra.Command {
 			if err := o.validate(); err != nil {
 				return err
 			}
-			ctrl.SetLogger(zap.New(zap.UseFlagOptions(&o.log)))
+			ctrl.SetLogger(newLogger(&o.log))
 			return run(c.Context(), o)
 		},
 	}

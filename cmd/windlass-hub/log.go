@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"github.com/go-logr/logr"
+	uberzap "go.uber.org/zap"
+	"go.uber.org/zap/zapcore"
+	"sigs.k8s.io/controller-runtime/pkg/log/zap"
+)
+
+// newLogger returns the hub's logger. It encodes the values of WithValues only when a line is written: each reconcile gets a logger with
+// values of its own, and most write nothing.
+func newLogger(o *zap.Options) logr.Logger {
+	lazy := uberzap.WrapCore(func(c zapcore.Core) zapcore.Core { return lazyCore{c} })
+	return zap.New(zap.UseFlagOptions(o), zap.RawZapOpts(lazy))
+}
+
+// lazyCore makes each With of zap a WithLazy, which logr cannot ask for.
+type lazyCore struct{ zapcore.Core }
+
+func (c lazyCore) With(fields []zapcore.Field) zapcore.Core {
+	return lazyCore{zapcore.NewLazyWith(c.Core, fields)}
+}
