@@ -61,7 +61,9 @@ type WorkloadClusterSpec struct {
 	Cluster ObjectRef `json:"cluster"`
 }
 
-// WorkloadClusterStatus is what was seen of a workload cluster.
+// WorkloadClusterStatus is what was seen of a workload cluster. The hub writes it as a whole, so managedFields need not list each field:
+// that list was a third of the object.
+// +structType=atomic
 type WorkloadClusterStatus struct {
 	// conditions: Healthy, Paused, ExternalChange.
 	// +optional

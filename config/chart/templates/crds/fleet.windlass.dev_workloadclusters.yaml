@@ -580,6 +580,7 @@ spec:
                 maxLength: 1024
                 type: string
             type: object
+            x-kubernetes-map-type: atomic
         required:
         - spec
         type: object
