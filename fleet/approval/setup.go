@@ -81,7 +81,7 @@ func (r *Reconciler) allInNamespace(ctx context.Context, o client.Object) []reco
 }
 
 func (r *Reconciler) requests(ctx context.Context, namespace, rollout string) []reconcile.Request {
-	return objects.Requests(ctx, r.Hub, func(a *fleetv1.Approval) bool {
+	return objects.Requests(ctx, r.Hub, namespace, func(a *fleetv1.Approval) bool {
 		return rollout == "" || a.Spec.Rollout == rollout
-	}, client.InNamespace(namespace))
+	})
 }

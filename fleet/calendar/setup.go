@@ -46,7 +46,7 @@ func zoneOfMember(o client.Object) string { return o.GetAnnotations()[fleetv1.Ti
 
 // withClusterZones returns the calendars with timeZoneFrom: Cluster.
 func (r *Reconciler) withClusterZones(ctx context.Context, o client.Object) []reconcile.Request {
-	return objects.Requests(ctx, r.Hub, func(cal *fleetv1.MaintenanceCalendar) bool {
+	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(cal *fleetv1.MaintenanceCalendar) bool {
 		return cal.Spec.TimeZoneFrom == fleetv1.TimeZoneFromCluster
-	}, client.InNamespace(o.GetNamespace()))
+	})
 }

@@ -51,7 +51,7 @@ func (r *Reconciler) freezesFor(ctx context.Context, o client.Object) []reconcil
 		namespaces = append(namespaces, r.HubNamespace)
 	}
 	for _, namespace := range namespaces {
-		requests = append(requests, objects.Requests(ctx, r.Hub, every, client.InNamespace(namespace))...)
+		requests = append(requests, objects.Requests(ctx, r.Hub, namespace, every)...)
 	}
 	return requests
 }

@@ -51,11 +51,10 @@ func List[T any, P object[T]](ctx context.Context, c client.Reader, opts ...clie
 	return all, err
 }
 
-// Requests returns a request for each object of a kind that take accepts, for the watch of another kind.
-func Requests[T any, P object[T]](
-	ctx context.Context, c client.Reader, take func(P) bool, opts ...client.ListOption,
-) []reconcile.Request {
-	all, err := List[T, P](ctx, c, opts...)
+// Requests returns a request for each object of a kind that take accepts, for the watch of another kind. It looks in a namespace;
+// without one, in all.
+func Requests[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, take func(P) bool) []reconcile.Request {
+	all, err := Shared[T, P](ctx, c, namespace)
 	if err != nil {
 		return nil // reading from the cache fails only when the hub stops
 	}

@@ -77,14 +77,14 @@ func policyOf(_ context.Context, o client.Object) []reconcile.Request {
 
 // policiesOfCalendar returns requests for the policies that name a calendar.
 func (r *PolicyReconciler) policiesOfCalendar(ctx context.Context, o client.Object) []reconcile.Request {
-	return objects.Requests(ctx, r.Hub, func(p *fleetv1.RolloutPolicy) bool {
+	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(p *fleetv1.RolloutPolicy) bool {
 		return slices.Contains(p.Spec.Calendars, o.GetName())
-	}, client.InNamespace(o.GetNamespace()))
+	})
 }
 
 // openRollouts returns requests for the rollouts of a namespace that have not ended.
 func (r *Reconciler) openRollouts(ctx context.Context, o client.Object) []reconcile.Request {
-	return r.listRollouts(ctx, o.GetNamespace(), isOpen)
+	return objects.Requests(ctx, r.Hub, o.GetNamespace(), isOpen)
 }
 
 // isOpen reports whether a rollout has not ended.
@@ -105,7 +105,7 @@ func (r *Reconciler) rolloutsOfFreeze(ctx context.Context, o client.Object) []re
 	if o.GetNamespace() != r.HubNamespace {
 		return r.openRollouts(ctx, o)
 	}
-	return r.listRollouts(ctx, "", isOpen)
+	return objects.Requests(ctx, r.Hub, "", isOpen)
 }
 
 // rolloutOfApproval returns a request for the rollout that an Approval names.
@@ -128,7 +128,7 @@ func relevantChange() predicate.Predicate {
 
 // unplannedRollouts returns requests for the rollouts without a plan, which depends on the inventory.
 func (r *Reconciler) unplannedRollouts(ctx context.Context, o client.Object) []reconcile.Request {
-	return r.listRollouts(ctx, o.GetNamespace(), func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil })
+	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil })
 }
 
 // rolloutsOfUpgrade returns requests for the rollout of a ClusterUpgrade, and for all that have not ended: they may
@@ -143,12 +143,6 @@ func (r *Reconciler) rolloutsOfUpgrade(ctx context.Context, o client.Object) []r
 		return []reconcile.Request{own} // it is only planned
 	}
 	return append(r.openRollouts(ctx, o), own)
-}
-
-func (r *Reconciler) listRollouts(
-	ctx context.Context, namespace string, take func(*fleetv1.Rollout) bool,
-) []reconcile.Request {
-	return objects.Requests(ctx, r.Hub, take, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
 }
 
 func request(namespace, name string) reconcile.Request {
