@@ -253,7 +253,8 @@ func printTable(columns []figures) error {
 func BenchmarkChangedMachine(b *testing.B) {
 	for _, clusters := range [...]int{10, 300, 1000} {
 		b.Run(fmt.Sprint(clusters), func(b *testing.B) {
-			const changes, period = 200, 30 * time.Second // with one probe; no two changes of a cluster are written together
+			// Go collects garbage at least once in this time. No two changes of a cluster are written together.
+			const changes, period = 800, 2 * time.Minute
 			h := start(b, 1, 1)
 			empty := h.usageAfter(time.Second)
 			h.fill(clusterName, 1, clusters)
