@@ -205,10 +205,10 @@ func ParseMachineSet(u *unstructured.Unstructured) MachineSet {
 // MachineSet.
 func ParseMachine(u *unstructured.Unstructured) Machine {
 	o := object{u.Object}
-	labels := u.GetLabels()
-	_, controlPlane := labels[ControlPlaneLabel]
+	meta := metaOf(u)
+	_, controlPlane := meta.Labels[ControlPlaneLabel]
 	return Machine{
-		Meta: metaOf(u), Cluster: clusterOf(u), ControlPlane: controlPlane, Deployment: labels[DeploymentNameLabel],
+		Meta: meta, Cluster: clusterOf(u), ControlPlane: controlPlane, Deployment: meta.Labels[DeploymentNameLabel],
 		Set:            controllerOf(u, "MachineSet"),
 		Created:        u.GetCreationTimestamp().Time,
 		Version:        o.text("spec", "version"),
@@ -226,12 +226,18 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 }
 
 func metaOf(u *unstructured.Unstructured) Meta {
-	_, paused := u.GetAnnotations()[PausedAnnotation]
+	annotations := u.GetAnnotations()
+	_, paused := annotations[PausedAnnotation]
 	return Meta{
 		Kind: u.GetKind(), Namespace: u.GetNamespace(), Name: u.GetName(), UID: u.GetUID(),
-		ResourceVersion: u.GetResourceVersion(), Labels: u.GetLabels(), Annotations: u.GetAnnotations(),
+		ResourceVersion: u.GetResourceVersion(), Labels: u.GetLabels(), Annotations: annotations,
 		Deleting: u.GetDeletionTimestamp() != nil, Paused: paused,
 	}
+}
+
+// Label returns one label of an object. Unlike GetLabels it does not copy all of them.
+func Label(u *unstructured.Unstructured, key string) string {
+	return object{u.Object}.text("metadata", "labels", key)
 }
 
 // controllerOf returns the name of the controlling owner if it has this kind.
@@ -249,7 +255,7 @@ func clusterOf(u *unstructured.Unstructured) string {
 	if name := (object{u.Object}).text("spec", "clusterName"); name != "" {
 		return name
 	}
-	if name := u.GetLabels()[ClusterNameLabel]; name != "" {
+	if name := Label(u, ClusterNameLabel); name != "" {
 		return name
 	}
 	for _, ref := range u.GetOwnerReferences() {

@@ -4,8 +4,6 @@
 package capi
 
 import (
-	"slices"
-
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
@@ -85,9 +83,11 @@ func (o object) topologyPools() []TopologyPool {
 
 // ref reads a reference, which has an apiGroup in v1beta2 and an apiVersion in v1beta1.
 func (o object) ref(path ...string) Ref {
-	field := func(name string) string { return o.text(append(slices.Clone(path), name)...) }
-	ref := Ref{Group: field("apiGroup"), Kind: field("kind"), Name: field("name")}
-	if gv, err := schema.ParseGroupVersion(field("apiVersion")); err == nil && ref.Group == "" {
+	value, _, _ := unstructured.NestedFieldNoCopy(o.fields, path...)
+	fields, _ := value.(map[string]any)
+	to := object{fields}
+	ref := Ref{Group: to.text("apiGroup"), Kind: to.text("kind"), Name: to.text("name")}
+	if gv, err := schema.ParseGroupVersion(to.text("apiVersion")); err == nil && ref.Group == "" {
 		ref.Group = gv.Group
 	}
 	return ref

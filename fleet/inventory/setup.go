@@ -82,7 +82,7 @@ func (r *Reconciler) notOwnWrite(ctx context.Context) predicate.TypedPredicate[*
 }
 
 // clusterOf returns the cluster that an object of a member belongs to.
-func clusterOf(_ context.Context, name multicluster.ClusterName, o client.Object) []mcreconcile.Request {
+func clusterOf(_ context.Context, name multicluster.ClusterName, o *unstructured.Unstructured) []mcreconcile.Request {
 	return []mcreconcile.Request{member.Request(name, member.ClusterKey(o))}
 }
 

@@ -40,8 +40,8 @@ func kubeletsText(machines []capi.Machine) string {
 func templateText(w member.World) string {
 	var versions []string
 	for _, o := range w.Owners {
-		differs := slices.ContainsFunc(w.MachinesOf(o), func(m capi.Machine) bool {
-			return m.KubeletVersion != "" && !version.Same(m.KubeletVersion, o.Version)
+		differs := slices.ContainsFunc(w.Machines, func(m capi.Machine) bool {
+			return o.Owns(m) && m.KubeletVersion != "" && !version.Same(m.KubeletVersion, o.Version)
 		})
 		if o.Version != "" && differs && !slices.Contains(versions, o.Version) {
 			versions = append(versions, o.Version)

@@ -59,7 +59,7 @@ const clusterIndex = "cluster"
 
 func clusterOf(o any) ([]string, error) {
 	u, _ := o.(*unstructured.Unstructured)
-	if name := u.GetLabels()[capi.ClusterNameLabel]; name != "" {
+	if name := capi.Label(u, capi.ClusterNameLabel); name != "" {
 		return []string{u.GetNamespace() + "/" + name}, nil
 	}
 	return nil, nil
@@ -191,8 +191,8 @@ func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 	if o.LabelSelector != nil && o.Namespace != "" {
 		if name, one := o.LabelSelector.RequiresExactMatch(capi.ClusterNameLabel); one {
 			found, err := k.objects.ByIndex(clusterIndex, o.Namespace+"/"+name)
-			if err != nil {
-				return nil, err
+			if wanted, _ := o.LabelSelector.Requirements(); err != nil || len(wanted) == 1 {
+				return found, err
 			}
 			all = func() []any { return found }
 		}

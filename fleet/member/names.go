@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -40,14 +39,13 @@ func RequestFor(cu *fleetv1.ClusterUpgrade) mcreconcile.Request {
 }
 
 // ClusterKey is the Cluster that an object belongs to; for a Cluster it is its own key.
-func ClusterKey(o client.Object) types.NamespacedName {
-	key := types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[capi.ClusterNameLabel]}
-	u, ok := o.(*unstructured.Unstructured)
+func ClusterKey(o *unstructured.Unstructured) types.NamespacedName {
+	key := types.NamespacedName{Namespace: o.GetNamespace(), Name: capi.Label(o, capi.ClusterNameLabel)}
 	switch {
-	case ok && u.GetKind() == "Cluster":
+	case o.GetKind() == "Cluster":
 		key.Name = o.GetName()
-	case key.Name == "" && ok:
-		key.Name = capi.ParseControlPlane(u).Cluster
+	case key.Name == "":
+		key.Name = capi.ParseControlPlane(o).Cluster
 	}
 	return key
 }

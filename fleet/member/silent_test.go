@@ -20,6 +20,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -184,7 +185,7 @@ func TestARotatedCredentialLeavesNothingRunning(t *testing.T) {
 		}
 		p := startedWith(t, member.Options{}, c)
 		c.WatchMembers(p, capi.Kinds.All, func(
-			_ context.Context, name multicluster.ClusterName, o client.Object,
+			_ context.Context, name multicluster.ClusterName, o *unstructured.Unstructured,
 		) []mcreconcile.Request {
 			return []mcreconcile.Request{member.Request(name, client.ObjectKeyFromObject(o))}
 		})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -29,7 +30,7 @@ import (
 )
 
 // Map returns the requests for an object of a management cluster.
-type Map func(ctx context.Context, name multicluster.ClusterName, object client.Object) []mcreconcile.Request
+type Map func(ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured) []mcreconcile.Request
 
 // Controller watches objects on the hub and in every management cluster. A controller of multicluster-runtime would
 // keep a goroutine for each connection and source, also when the connection has ended (docs/decisions/0023).
@@ -73,13 +74,12 @@ func (c *Controller) Engage(ctx context.Context, name multicluster.ClusterName, 
 }
 
 func (w memberWatch) sources(m Member, cl cluster.Cluster) sourceList {
-	h := handler.TypedEnqueueRequestsFromMapFunc[client.Object, mcreconcile.Request](
-		func(ctx context.Context, object client.Object) []mcreconcile.Request {
-			return w.wake(ctx, m.Name, object)
-		})
+	h := handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, object *unstructured.Unstructured) []mcreconcile.Request {
+		return w.wake(ctx, m.Name, object)
+	})
 	var all sourceList
 	for _, gvk := range w.pick(m.Kinds) {
-		all = append(all, source.TypedKind[client.Object](cl.GetCache(), capi.Object(gvk), h))
+		all = append(all, source.TypedKind(cl.GetCache(), capi.Object(gvk), h))
 	}
 	return all
 }

@@ -52,6 +52,11 @@ type Owner struct {
 // ID is "Kind/Name".
 func (o Owner) ID() string { return o.GVK.Kind + "/" + o.Name }
 
+// Owns reports whether a machine of the same cluster is one of this owner.
+func (o Owner) Owns(m capi.Machine) bool {
+	return m.ControlPlane == o.ControlPlane && (o.ControlPlane || m.Deployment == o.Name)
+}
+
 // Read reads a workload cluster from the cache. A cluster with another UID counts as missing (law 1); without a UID it
 // is the one that has this name now. Before it is reported as missing it is read live, because the cache may be old.
 func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UID) (World, error) {
@@ -126,6 +131,7 @@ func (w *World) readWorkers(ctx context.Context, m Member) error {
 			SpecNotObserved: md.SpecNotObserved,
 		})
 	}
+	w.Machines = slices.Grow(w.Machines, len(machines.Items))
 	for i := range machines.Items {
 		w.Machines = append(w.Machines, capi.ParseMachine(&machines.Items[i]))
 	}
@@ -136,7 +142,7 @@ func (w *World) readWorkers(ctx context.Context, m Member) error {
 func (w *World) MachinesOf(o Owner) []capi.Machine {
 	var of []capi.Machine
 	for _, m := range w.Machines {
-		if m.ControlPlane == o.ControlPlane && (o.ControlPlane || m.Deployment == o.Name) {
+		if o.Owns(m) {
 			of = append(of, m)
 		}
 	}

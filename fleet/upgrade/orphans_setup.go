@@ -7,6 +7,7 @@ import (
 	"context"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -56,7 +57,7 @@ func clusterOfDeleted(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconci
 
 // atCluster returns a request for the cluster of an object if it names an unknown upgrade, or is being cleaned up.
 func (o *Orphans) atCluster(
-	ctx context.Context, name multicluster.ClusterName, object client.Object,
+	ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	req := member.Request(name, member.ClusterKey(object))
 	if o.isClearing(req) || o.namesUnknownUpgrade(ctx, object) {

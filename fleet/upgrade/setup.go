@@ -7,6 +7,7 @@ import (
 	"context"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
@@ -85,7 +86,7 @@ func requestFor(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Req
 
 // atCluster returns requests for the upgrades of the cluster that an object belongs to.
 func (r *Reconciler) atCluster(
-	ctx context.Context, name multicluster.ClusterName, o client.Object,
+	ctx context.Context, name multicluster.ClusterName, o *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	key := member.Request(name, member.ClusterKey(o)).String()
 	return r.listUpgrades(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: key})
