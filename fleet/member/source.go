@@ -117,7 +117,7 @@ func NewController(
 		},
 		LogConstructor: func(req *mcreconcile.Request) logr.Logger {
 			if req == nil {
-				return named
+				return named.V(1) // it would log "Starting EventSource" for each management cluster
 			}
 			return named.WithValues("member", req.ClusterName, key, req.NamespacedName.String())
 		},
