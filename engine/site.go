@@ -37,8 +37,8 @@ type Site struct {
 	// Provider: the controllers that are there refresh the machines. The engine then needs no rights but to read Kinds and
 	// to patch annotations.
 	Provider bool
-	// Answers reports whether the management cluster answers. While it does not, nothing is tried there. Nil: it does.
-	Answers func() bool
+	// Ready reports whether anything may be tried there now. A management cluster that does not answer is not ready. Nil: it always is.
+	Ready func() bool
 }
 
 // Serve lets the engine work on a site until ctx ends, and returns when what was under way there is finished. It may be
@@ -60,8 +60,8 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 	if !s.Cluster.GetCache().WaitForCacheSync(ctx) {
 		return nil
 	}
-	defer e.machines.serve(ctx, s.Name, whileAnswering(s, machines))()
-	defer e.owners.serve(ctx, s.Name, whileAnswering(s, owners))()
+	defer e.machines.serve(ctx, s.Name, whileReady(s, machines))()
+	defer e.owners.serve(ctx, s.Name, whileReady(s, owners))()
 	for gvk, informer := range informers {
 		handler, err := informer.AddEventHandler(handle(ctx, gvk, wakes))
 		if err != nil {
@@ -73,14 +73,14 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 	return nil
 }
 
-// silentRetry is when a request is looked at again whose site does not answer.
-const silentRetry = 10 * time.Second
+// notReadyRetry is when a request is looked at again whose site is not ready.
+const notReadyRetry = 10 * time.Second
 
-// whileAnswering leaves a site alone that does not answer: each try would hold a worker until it times out, and log that.
-func whileAnswering[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcile.TypedReconciler[R] {
+// whileReady leaves a site alone that is not ready. In one that does not answer each try would hold a worker until it times out, and log that.
+func whileReady[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcile.TypedReconciler[R] {
 	return reconcile.TypedFunc[R](func(ctx context.Context, object R) (reconcile.Result, error) {
-		if s.Answers != nil && !s.Answers() {
-			return reconcile.Result{RequeueAfter: silentRetry}, nil
+		if s.Ready != nil && !s.Ready() {
+			return reconcile.Result{RequeueAfter: notReadyRetry}, nil
 		}
 		return r.Reconcile(ctx, object)
 	})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -22,10 +23,6 @@ import (
 
 // engineWorkers are many, since most of their time is waiting for members and nodes.
 const engineWorkers = 64
-
-// upToDateWithin is how long the engine waits for the hub's first writes on a member. One rollout that cannot be decided must not keep it
-// from the machines of all others.
-const upToDateWithin = time.Minute
 
 // host lets the hub's engine serve every engaged member that has none of its own, on the caches that the hub has of it
 // anyway.
@@ -50,29 +47,23 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 	if !engaged || mc.Spec.Access != fleetv1.AccessUpgrade || mc.Spec.Engine == fleetv1.EngineAgent {
 		return nil
 	}
-	site := engine.Site{
-		Name: string(name), Cluster: cl, Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd,
-		Answers: func() bool { return h.members.Health(name).State == member.Ready },
+	logger := log.FromContext(ctx).WithValues("member", name)
+	g := &gate{
+		health:   func() member.Health { return h.members.Health(name) },
+		upToDate: func() bool { return h.upgrades.IsUpToDate(ctx, mc, h.rollouts.Decided) },
+		clock:    clock.RealClock{}, logger: logger,
 	}
+	site := engine.Site{Name: string(name), Cluster: cl, Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, Ready: g.isOpen}
 	last := "" // a member that is silent for days is worth one line
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
-		h.awaitUpToDate(ctx, mc)
+		// The engine would ask the gate again only after seconds.
+		if wait.PollUntilContextCancel(ctx, 250*time.Millisecond, true, func(context.Context) (bool, error) { return g.isOpen(), nil }) != nil {
+			return
+		}
 		if err := h.engine.Serve(ctx, site); err != nil && err.Error() != last {
 			last = err.Error()
-			log.FromContext(ctx).Info("the engine cannot reach a member, and goes on trying", "member", name, "error", last)
+			logger.Info("the engine cannot reach a member, and goes on trying", "error", last)
 		}
 	}, 5*time.Second)
 	return nil
-}
-
-// awaitUpToDate returns when the member's clusters carry what this hub wants. The engine would otherwise begin machines with the permission
-// of the last leader, though people have paused or frozen them since (law 22).
-func (h host) awaitUpToDate(ctx context.Context, mc *fleetv1.ManagementCluster) {
-	err := wait.PollUntilContextTimeout(ctx, 250*time.Millisecond, upToDateWithin, true, func(ctx context.Context) (bool, error) {
-		return h.upgrades.IsUpToDate(ctx, mc, h.rollouts.Decided), nil
-	})
-	if err != nil && ctx.Err() == nil {
-		log.FromContext(ctx).Info("the engine starts before all upgrades of a member are up to date",
-			"member", member.Name(mc.Namespace, mc.Name), "waited", upToDateWithin.String())
-	}
 }

@@ -43,7 +43,9 @@ type Health struct {
 	// LastAnswer is when it last answered; zero if it has not since this process started.
 	LastAnswer time.Time
 	// Failures since the last answer.
-	Failures       int
+	Failures int
+	// Returns counts how often it has answered again after a failure.
+	Returns        int
 	ServerVersion  string
 	lastWatchError string
 	// cause of the last error, for the log; Message does not tell it.
@@ -99,6 +101,9 @@ func (p *Provider) recordAnswer(name multicluster.ClusterName, version string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	h := p.health[name]
+	if h.Failures > 0 {
+		h.Returns++
+	}
 	h.State, h.Message, h.Failures, h.cause = Ready, "", 0, ""
 	h.LastAnswer, h.ServerVersion = p.opts.Clock.Now(), version
 	p.health[name] = h

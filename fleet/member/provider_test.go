@@ -160,8 +160,11 @@ func TestProbe(t *testing.T) {
 		t.Error("a member that is silent is forgotten")
 	}
 	s.gone.Store(false)
-	if h := p.Probe(t.Context(), "fleet/a"); h.State != member.Ready || h.Failures != 0 || h.Message != "" {
+	if h := p.Probe(t.Context(), "fleet/a"); h.State != member.Ready || h.Failures != 0 || h.Message != "" || h.Returns != 1 {
 		t.Errorf("back: %+v", h)
+	}
+	if h := p.Probe(t.Context(), "fleet/a"); h.Returns != 1 {
+		t.Errorf("still there: %+v", h)
 	}
 }
 

@@ -28,7 +28,7 @@ func (r *Reconciler) upgradesIn(ctx context.Context, mc *fleetv1.ManagementClust
 }
 
 // IsUpToDate reports whether nothing is left to write on the clusters that are being upgraded in place in a management cluster. Until then
-// they may carry a permission of the last leader that people have ended since (law 22). decided tells whether the intents of a Rollout
+// they may carry a permission that people have ended while no hub could write there (law 22). decided tells whether the intents of a Rollout
 // are those of this leader.
 func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementCluster, decided func(types.NamespacedName) bool) bool {
 	list, err := r.upgradesIn(ctx, mc)
