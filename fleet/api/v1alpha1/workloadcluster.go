@@ -61,9 +61,10 @@ type WorkloadClusterSpec struct {
 	Cluster ObjectRef `json:"cluster"`
 }
 
+// +structType=atomic
+
 // WorkloadClusterStatus is what was seen of a workload cluster. The hub writes it as a whole, so managedFields need not list each field:
 // that list was a third of the object.
-// +structType=atomic
 type WorkloadClusterStatus struct {
 	// conditions: Healthy, Paused, ExternalChange.
 	// +optional
