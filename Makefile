@@ -86,7 +86,7 @@ bench: apiservers ## Run the benchmarks of the decisions and of the engine: some
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
 
 .PHONY: bench-scale
-bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: 50 minutes (docs/scale.md).
+bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: 45 minutes (docs/scale.md).
 	go test -run '^$$' -bench . -benchtime 1x -timeout 2h ./test/integration/scale/
 
 # fuzz and search look for new inputs that break a test. They are for people and not part of CI, since two runs may differ.
