@@ -14,6 +14,7 @@ import (
 	"net"
 	"net/http"
 	"strconv"
+	"sync"
 	"time"
 )
 
@@ -38,6 +39,8 @@ type change struct {
 	message string
 	ready   bool
 	pruned  bool
+	// polled ends the wait for the first call for its status.
+	polled func()
 }
 
 // Add starts the k8sd of a node that runs kubeletVersion and expects token, and returns the address on which it
@@ -151,11 +154,12 @@ func (s *Simulator) begin(n *node, target string) (string, Step) {
 	if id == "" {
 		return id, step
 	}
-	n.changes[id] = &change{status: StatusDoing, pruned: step.pruned}
+	polled := make(chan struct{})
+	n.changes[id] = &change{status: StatusDoing, pruned: step.pruned, polled: sync.OnceFunc(func() { close(polled) })}
 	version := s.released[target]
 	if !step.endless && s.ctx().Err() == nil {
 		taken := s.timer(step.takes) // counts from now, whenever the change is looked after
-		s.work.Go(func() { s.run(n, id, step, version, taken) })
+		s.work.Go(func() { s.run(n, id, step, version, taken, polled) })
 	}
 	return id, step
 }
@@ -196,6 +200,9 @@ func (s *Simulator) status(n *node, w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c := n.changes[req.ChangeID]
+	if c != nil {
+		c.polled()
+	}
 	if c == nil || c.pruned {
 		reply(w, changeStatus{}) // k8sd ignores snapd's 404
 		return

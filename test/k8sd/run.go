@@ -15,8 +15,8 @@ import (
 const writeAgain = 200 * time.Millisecond
 
 // run carries one change to its end: the Node runs the new version, then the change is ready, then what follows.
-func (s *Simulator) run(n *node, id string, step Step, version string, taken clock.Timer) {
-	if !s.wait(taken) || !s.pass(step.opened) {
+func (s *Simulator) run(n *node, id string, step Step, version string, taken clock.Timer, polled <-chan struct{}) {
+	if !s.wait(taken) || !s.pass(step.opened) || step.awaitPoll && !s.pass(polled) {
 		return
 	}
 	if step.succeeds() && step.lag == 0 && !s.install(n, version, step.blip > 0) {

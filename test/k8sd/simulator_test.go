@@ -254,6 +254,21 @@ func (w *world) fail(f k8sd.Fault) {
 	}
 }
 
+func TestChangeGoesOnUntilItIsPolled(t *testing.T) {
+	w := newWorld(t)
+	w.script(k8sd.Done(0).UntilPolled())
+	w.ask(refreshPath, toClassic)
+	if code, body, err := w.call(t.Context(), refreshPath, token, toClassic); code != http.StatusInternalServerError {
+		t.Errorf("a second refresh is not refused: %d, %v: %s", code, err, body)
+	}
+	if got := w.ask(statusPath, `{"changeId":"1"}`); !strings.Contains(got, k8sd.StatusDoing) {
+		t.Errorf("the first poll shows %s, want a change that runs", got)
+	}
+	if got := <-w.nodes.wrote; got != after {
+		t.Errorf("after the poll the Node is %s, want %s", got, after)
+	}
+}
+
 func TestChangeEndsAsScripted(t *testing.T) {
 	const takes = 30 * time.Second
 	type end struct {

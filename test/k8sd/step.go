@@ -28,6 +28,7 @@ type Step struct {
 	lag       time.Duration
 	fault     *Fault
 	opened    <-chan struct{}
+	awaitPoll bool
 }
 
 // Done is a refresh that succeeds after d.
@@ -62,6 +63,9 @@ func (s Step) Restarting(d time.Duration) Step { s.outage = d; return s }
 
 // Until keeps the refresh going until gate is closed, so that a test sees what it wants to see however slow its machine is.
 func (s Step) Until(gate <-chan struct{}) Step { s.opened = gate; return s }
+
+// UntilPolled keeps the refresh going until somebody has asked for its status. A real one takes so long that this is certain.
+func (s Step) UntilPolled() Step { s.awaitPoll = true; return s }
 
 // Blip makes the Node not ready for d after the refresh is Done.
 func (s Step) Blip(d time.Duration) Step { s.blip = d; return s }

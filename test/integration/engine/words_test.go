@@ -179,11 +179,14 @@ func (s *scene) script(machine string, steps ...k8sd.Step) {
 }
 
 // held keeps the next refresh of machines going until it is let go, so that what happens meanwhile happens meanwhile.
+//
+// It also goes on until its sender has polled it. The existing controllers poll only when their cache shows the change id.
+// Before that they may send the refresh again, and if the first has ended by then they wait for the second for ever (fault 4).
 func (s *scene) held(machines ...string) (letGo func()) {
 	GinkgoHelper()
 	gate := make(chan struct{})
 	for _, m := range machines {
-		s.script(m, k8sd.Done(0).Until(gate))
+		s.script(m, k8sd.Done(0).Until(gate).UntilPolled())
 	}
 	return func() { close(gate) }
 }
