@@ -129,7 +129,7 @@ func TestASiteThatDoesNotAnswerIsLeftAloneUntilItDoes(t *testing.T) {
 		m, e := newMemory(t, 1), running(t, 4)
 		var answers atomic.Bool
 		background(t, func(ctx context.Context) error {
-			return e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: simKinds, Ready: answers.Load})
+			return e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: simKinds, MayWork: answers.Load})
 		})
 		m.ask(t)
 		time.Sleep(time.Hour)

@@ -37,8 +37,8 @@ type Site struct {
 	// Provider: the controllers that are there refresh the machines. The engine then needs no rights but to read Kinds and
 	// to patch annotations.
 	Provider bool
-	// Ready reports whether anything may be tried there now. A management cluster that does not answer is not ready. Nil: it always is.
-	Ready func() bool
+	// MayWork reports whether the engine may work there now. It should not while the management cluster does not answer. Nil: always.
+	MayWork func() bool
 }
 
 // Serve lets the engine work on a site until ctx ends, and returns when what was under way there is finished. It may be
@@ -60,8 +60,8 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 	if !s.Cluster.GetCache().WaitForCacheSync(ctx) {
 		return nil
 	}
-	defer e.machines.serve(ctx, s.Name, whileReady(s, machines))()
-	defer e.owners.serve(ctx, s.Name, whileReady(s, owners))()
+	defer e.machines.serve(ctx, s.Name, whileAllowed(s, machines))()
+	defer e.owners.serve(ctx, s.Name, whileAllowed(s, owners))()
 	for gvk, informer := range informers {
 		handler, err := informer.AddEventHandler(handle(ctx, gvk, wakes))
 		if err != nil {
@@ -73,14 +73,14 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 	return nil
 }
 
-// notReadyRetry is when a request is looked at again whose site is not ready.
-const notReadyRetry = 10 * time.Second
+// notAllowedRetry is when a request is looked at again that came while the engine was not allowed to work on its site.
+const notAllowedRetry = 10 * time.Second
 
-// whileReady leaves a site alone that is not ready. In one that does not answer each try would hold a worker until it times out, and log that.
-func whileReady[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcile.TypedReconciler[R] {
+// whileAllowed obeys Site.MayWork. In a site that does not answer each try would hold a worker until it times out, and log that.
+func whileAllowed[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcile.TypedReconciler[R] {
 	return reconcile.TypedFunc[R](func(ctx context.Context, object R) (reconcile.Result, error) {
-		if s.Ready != nil && !s.Ready() {
-			return reconcile.Result{RequeueAfter: notReadyRetry}, nil
+		if s.MayWork != nil && !s.MayWork() {
+			return reconcile.Result{RequeueAfter: notAllowedRetry}, nil
 		}
 		return r.Reconcile(ctx, object)
 	})

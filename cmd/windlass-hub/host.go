@@ -53,10 +53,12 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 		upToDate: func() bool { return h.upgrades.IsUpToDate(ctx, mc, h.rollouts.Decided) },
 		clock:    clock.RealClock{}, logger: logger,
 	}
-	site := engine.Site{Name: string(name), Cluster: cl, Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, Ready: g.isOpen}
+	site := engine.Site{
+		Name: string(name), Cluster: cl, Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, MayWork: g.isOpen,
+	}
 	last := "" // a member that is silent for days is worth one line
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
-		// The engine would ask the gate again only after seconds.
+		// An engine that finds the gate closed tries again after 10 s. Waiting for the gate here saves that time at each start.
 		if wait.PollUntilContextCancel(ctx, 250*time.Millisecond, true, func(context.Context) (bool, error) { return g.isOpen(), nil }) != nil {
 			return
 		}
