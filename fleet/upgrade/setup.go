@@ -73,7 +73,7 @@ func rolloutToWatch(cu *fleetv1.ClusterUpgrade) string {
 
 // upgradesOfRollout returns requests for the upgrades that depend on whether their wave is open.
 func (r *Reconciler) upgradesOfRollout(ctx context.Context, ro *fleetv1.Rollout) []mcreconcile.Request {
-	return r.listUpgrades(ctx, ro.Namespace, client.MatchingFields{rolloutField: ro.Name})
+	return r.requestsFor(ctx, ro.Namespace, client.MatchingFields{rolloutField: ro.Name})
 }
 
 // requestFor returns the request of an upgrade. It names the management cluster, so that the upgrades of each get their share
@@ -89,18 +89,16 @@ func (r *Reconciler) atCluster(
 	ctx context.Context, name multicluster.ClusterName, o *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	key := member.Request(name, member.ClusterKey(o)).String()
-	return r.listUpgrades(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: key})
+	return r.requestsFor(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: key})
 }
 
 // upgradesOfMember returns requests for the upgrades in a management cluster.
 func (r *Reconciler) upgradesOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
-	return r.listUpgrades(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
+	return r.requestsFor(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
 }
 
-func (r *Reconciler) listUpgrades(
-	ctx context.Context, namespace string, by client.MatchingFields,
-) []mcreconcile.Request {
-	list, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(namespace), by, client.UnsafeDisableDeepCopy)
+func (r *Reconciler) requestsFor(ctx context.Context, namespace string, by client.MatchingFields) []mcreconcile.Request {
+	list, err := r.listUpgrades(ctx, namespace, by)
 	if err != nil {
 		return nil // a cached read fails only when the hub shuts down
 	}
