@@ -8,7 +8,9 @@ import (
 	"testing"
 
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	engine "github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
@@ -40,5 +42,31 @@ func TestTheCostOfALookDoesNotGrowWithTheNamespace(t *testing.T) {
 	}
 	if few, many := cost(2), cost(400); many > 3*few { // watches that have just begun allocate, too
 		t.Errorf("%.0f allocations among 2 clusters, %.0f among 400", few, many)
+	}
+}
+
+// The cache finds the objects of a cluster by an index. Other labels count all the same.
+func TestAListHeedsEveryLabelOfItsSelector(t *testing.T) {
+	p, _ := started(t, member.Options{})
+	s := serve(t, func(s *server) { s.machines, s.clusters = 2, []string{"eu-1", "eu-2"} })
+	if err := p.Connect(t.Context(), "fleet/a", to(s, "1")); err != nil {
+		t.Fatal(err)
+	}
+	m, _ := p.Member("fleet/a")
+	for _, test := range []struct {
+		labels client.MatchingLabels
+		want   int
+	}{
+		{client.MatchingLabels{}, 4},
+		{client.MatchingLabels{capi.ClusterNameLabel: "eu-1"}, 2},
+		{client.MatchingLabels{capi.DeploymentNameLabel: "eu-2"}, 2},
+		{client.MatchingLabels{capi.ClusterNameLabel: "eu-1", capi.DeploymentNameLabel: "eu-1"}, 2},
+		{client.MatchingLabels{capi.ClusterNameLabel: "eu-1", capi.DeploymentNameLabel: "eu-2"}, 0},
+	} {
+		list := capi.List(m.Kinds.Machine)
+		err := m.Cluster.GetCache().List(t.Context(), list, client.InNamespace("shop"), test.labels)
+		if err != nil || len(list.Items) != test.want {
+			t.Errorf("%v: %d machines, want %d: %v", test.labels, len(list.Items), test.want, err)
+		}
 	}
 }
