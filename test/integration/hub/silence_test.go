@@ -11,11 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
 )
 
 // silence is law 14: a member stops answering while one of its machines is in flight. It is frozen, not stopped: every
-// connection to it stays open and is answered by nothing.
+// connection to it stays open and is answered by nothing. It is law 22, too: a pause of that time holds from the
+// moment at which the member answers again, though its cluster still carries the permission to begin machines.
 func silence(ctx context.Context, g Gomega) {
 	const name, silent, well = "silence", "east/silence/ea-1", "north/silence/eu-1"
 	clusters(ctx, g, name, silent, well)
@@ -24,7 +26,7 @@ func silence(ctx context.Context, g Gomega) {
 	p := policyFor(name)
 	p.Spec.Waves = []fleetv1.Wave{rest(2)}
 	apply(ctx, g, p)
-	_, err := world.AwaitMachine(ctx, silent, inFlight)
+	begun, err := world.AwaitMachine(ctx, silent, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
 	left := owe(ctx, g)
 	defer left.open()
@@ -46,9 +48,17 @@ func silence(ctx context.Context, g Gomega) {
 	g.Expect(ro.Status.Failed).To(BeZero())
 
 	left.disown(ctx, g)
+	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
+	g.Eventually(func(g Gomega) { // the hub knows what it has to write there
+		cu := upgrade(ctx, g, name, silent)
+		g.Expect(cu.Spec.Hold).To(HaveField("Reason", Equal(policy.ReasonPaused)))
+		g.Expect(cu.Status.ObservedGeneration).To(Equal(cu.Generation))
+	}).WithContext(ctx).Should(Succeed())
 
 	g.Expect(world.Members[east].Thaw()).To(Succeed())
 	left.settled(ctx, g)
+	stopsAfter(ctx, g, name, silent, begun.Name, open)
+	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	upgradedOnce(ctx, g, nextTarget, nextVersion, silent, well)
 }
