@@ -19,7 +19,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kubeyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 )
 
 // refused are objects that only the hub's admission policies refuse, one for each policy: those called misspelt for a
@@ -69,12 +68,12 @@ spec: {scope: {all: true}, reason: holidays, by: windlass-test, liftedBy: somebo
 
 // guard installs the hub's admission policies and waits until they refuse.
 func (s *Server) guard(ctx context.Context, root string) error {
-	for _, file := range []string{"unknown_fields.yaml", "acts.yaml"} {
+	for _, file := range []string{"unknown_fields.yaml", "acts.yaml", "secrets.yaml"} {
 		data, err := os.ReadFile(filepath.Join(root, "config", "chart", "templates", "admission", file))
 		if err != nil {
 			return err
 		}
-		policies, err := documents(data)
+		policies, err := Documents(data)
 		if err != nil {
 			return err
 		}
@@ -105,7 +104,7 @@ func (s *Server) Unguarded(ctx context.Context) error {
 
 // tryUntil offers each refused object, without leaving anything behind, until the answer is the one that is waited for.
 func (s *Server) tryUntil(ctx context.Context, answer func(name string, err error) bool) error {
-	objects, err := documents([]byte(refused))
+	objects, err := Documents([]byte(refused))
 	if err != nil {
 		return err
 	}
@@ -128,8 +127,8 @@ func (s *Server) tryUntil(ctx context.Context, answer func(name string, err erro
 	return nil
 }
 
-// documents reads objects, however many a file holds.
-func documents(data []byte) ([]*unstructured.Unstructured, error) {
+// Documents reads objects, however many a file holds.
+func Documents(data []byte) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	reader := kubeyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(data)))
 	for {
@@ -141,7 +140,7 @@ func documents(data []byte) ([]*unstructured.Unstructured, error) {
 			return nil, err
 		}
 		o := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal(text, &o.Object); err != nil {
+		if err := kubeyaml.Unmarshal(text, &o.Object); err != nil {
 			return nil, err
 		}
 		if len(o.Object) > 0 {

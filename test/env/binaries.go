@@ -4,6 +4,7 @@
 package env
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,13 +13,25 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 
 	"github.com/Masterminds/semver/v3"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// KubernetesVersion is the version of kube-apiserver that is built; another patch release of its minor is used too.
-const KubernetesVersion = "v1.36.3"
+// The supported versions of Kubernetes.
+const (
+	// KubernetesVersion is the newest, which is built from source if necessary. Another patch release of its minor is used too.
+	KubernetesVersion = "v1.36.3"
+	// OldestKubernetes is the oldest minor version.
+	OldestKubernetes = "1.30"
+)
+
+// VersionVariable selects the Kubernetes of the tests: a minor version such as 1.30, or AnyVersion. Default: the newest.
+const (
+	VersionVariable = "KUBERNETES_VERSION"
+	AnyVersion      = "any"
+)
 
 const module = "module github.com/windlass-dev/windlass\n"
 
@@ -32,15 +45,16 @@ type Search struct {
 	Store string
 	// Log receives what is built and how far it is. Nil: discarded.
 	Log io.Writer
-	// Fetch has setup-envtest bring ready binaries into its store when there are none. Nil: from where it gets them.
-	Fetch func(ctx context.Context) error
+	// Fetch has setup-envtest download a minor version into its store. Nil: from where it gets them.
+	Fetch func(ctx context.Context, minor string) error
+	// Conda installs a version between two minor versions from conda-forge into dir. Nil: with micromamba.
+	Conda func(ctx context.Context, oldest, newest, dir string) error
 	// Build makes both binaries in dir when none could be fetched. Nil: from the Go module proxy.
 	Build func(ctx context.Context, root, dir string, log io.Writer) error
 }
 
-// Binaries returns a folder that holds etcd and kube-apiserver: that of KUBEBUILDER_ASSETS where it is set, else the
-// newest v1.36 in setup-envtest's store, else bin/ of the repository. If there are none, setup-envtest is asked for ready ones,
-// and where it gets none they are built, once (say 10 minutes).
+// Binaries returns a folder that holds etcd and kube-apiserver: that of KUBEBUILDER_ASSETS where it is set, else one that an earlier
+// run has left. If there is none they are downloaded by setup-envtest or from conda-forge, and compiled only as a last resort.
 // Progress goes to standard error.
 func Binaries(ctx context.Context) (string, error) {
 	return Search{Log: os.Stderr}.Dir(ctx)
@@ -55,27 +69,79 @@ func (s Search) Dir(ctx context.Context) (string, error) {
 		}
 		return dir, nil
 	}
-	if dir := s.stored(); dir != "" {
-		return dir, nil
+	want, err := parseVersions(s.Getenv(VersionVariable))
+	if err != nil {
+		return "", err
 	}
 	root, err := s.root()
 	if err != nil {
 		return "", err
 	}
-	dir := filepath.Join(root, "bin", "k8s", KubernetesVersion)
-	if complete(dir) == nil {
+	built, conda := builtDir(root), filepath.Join(root, "bin", "k8s", "conda-"+want.String())
+	buildable := want.contains(semver.MustParse(KubernetesVersion))
+	switch stored := s.stored(want); {
+	case stored != "":
+		return stored, nil
+	case buildable && complete(built) == nil:
+		return built, nil
+	case complete(conda) == nil:
+		return conda, nil
+	}
+	if dir := s.download(ctx, want, conda); dir != "" {
 		return dir, nil
 	}
-	if err := s.Fetch(ctx); err != nil {
-		say(s.Log, "setup-envtest gets no ready API server (%v), so it is built", err)
-	} else if ready := s.stored(); ready != "" {
-		say(s.Log, "using the API server that setup-envtest has brought to %s", ready)
-		return ready, nil
+	if !buildable {
+		return "", fmt.Errorf("no source has Kubernetes %s: install micromamba, or set KUBEBUILDER_ASSETS", want)
 	}
-	if err := s.Build(ctx, root, dir, s.Log); err != nil {
+	if err := s.Build(ctx, root, built, s.Log); err != nil {
 		return "", err
 	}
-	return dir, complete(dir)
+	return built, complete(built)
+}
+
+func builtDir(root string) string { return filepath.Join(root, "bin", "k8s", KubernetesVersion) }
+
+// download returns the folder of ready-made binaries; empty if no source has any.
+func (s Search) download(ctx context.Context, want versions, conda string) string {
+	if err := s.Fetch(ctx, want.newest); err != nil {
+		say(s.Log, "setup-envtest cannot download an API server: %v", err)
+	} else if dir := s.stored(want); dir != "" {
+		say(s.Log, "using the API server that setup-envtest has downloaded to %s", dir)
+		return dir
+	}
+	if err := cmp.Or(s.Conda(ctx, want.oldest, want.newest, conda), complete(conda)); err != nil {
+		say(s.Log, "conda-forge provides no API server: %v", err)
+		return ""
+	}
+	say(s.Log, "using the API server of conda-forge in %s", conda)
+	return conda
+}
+
+// versions is a range of minor versions, such as 1.30 to 1.36.
+type versions struct{ oldest, newest string }
+
+func parseVersions(text string) (versions, error) {
+	newest := semver.MustParse(KubernetesVersion)
+	supported := versions{OldestKubernetes, fmt.Sprintf("%d.%d", newest.Major(), newest.Minor())}
+	switch v, err := semver.NewVersion(text); {
+	case text == "":
+		return versions{supported.newest, supported.newest}, nil
+	case text == AnyVersion:
+		return supported, nil
+	case err == nil && text == fmt.Sprintf("%d.%d", v.Major(), v.Minor()) && supported.contains(v):
+		return versions{text, text}, nil
+	}
+	return versions{}, fmt.Errorf("%s %q must be a minor version from %s to %s, or %s", VersionVariable, text, supported.oldest,
+		supported.newest, AnyVersion)
+}
+
+func (r versions) contains(v *semver.Version) bool {
+	return !v.LessThan(semver.MustParse(r.oldest)) && v.LessThan(new(semver.MustParse(r.newest).IncMinor()))
+}
+
+// String is a minor version, or two.
+func (r versions) String() string {
+	return strings.Join(slices.Compact([]string{r.oldest, r.newest}), "-")
 }
 
 func (s Search) withDefaults() Search {
@@ -88,6 +154,9 @@ func (s Search) withDefaults() Search {
 	if s.Fetch == nil {
 		s.Fetch = fetchBinaries
 	}
+	if s.Conda == nil {
+		s.Conda = installFromConda
+	}
 	if s.Build == nil {
 		s.Build = buildBinaries
 	}
@@ -97,23 +166,21 @@ func (s Search) withDefaults() Search {
 	return s
 }
 
-// stored is the newest complete folder of our minor version in setup-envtest's store, empty if there is none. They are
+// stored is the newest complete folder of a wanted version in setup-envtest's store, empty if there is none. They are
 // named <version>-<os>-<arch>.
-func (s Search) stored() string {
-	want := semver.MustParse(KubernetesVersion)
+func (s Search) stored(want versions) string {
 	type found struct {
 		version *semver.Version
 		dir     string
 	}
-	dirs, _ := filepath.Glob(filepath.Join(s.Store, "*-"+runtime.GOOS+"-"+runtime.GOARCH))
+	platform := "-" + runtime.GOOS + "-" + runtime.GOARCH
+	dirs, _ := filepath.Glob(filepath.Join(s.Store, "*"+platform))
 	var all []found
 	for _, dir := range dirs {
-		name := filepath.Base(dir)
-		v, err := semver.NewVersion(name[:len(name)-len("-"+runtime.GOOS+"-"+runtime.GOARCH)])
-		if err != nil || v.Major() != want.Major() || v.Minor() != want.Minor() || complete(dir) != nil {
-			continue
+		v, err := semver.NewVersion(strings.TrimSuffix(filepath.Base(dir), platform))
+		if err == nil && want.contains(v) && complete(dir) == nil {
+			all = append(all, found{v, dir})
 		}
-		all = append(all, found{v, dir})
 	}
 	if len(all) == 0 {
 		return ""

@@ -29,6 +29,8 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		partial []string // folders that hold etcd alone
 		assets  string   // KUBEBUILDER_ASSETS
 		fetched string   // the folder into which setup-envtest brings both; empty: it cannot
+		version string   // KUBERNETES_VERSION
+		conda   string   // the minor version that conda-forge has
 		want    string
 		wantErr string
 		built   bool
@@ -53,6 +55,17 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		"what it brings of another minor is no use": {fetched: stored("1.35.9"), want: repository, built: true},
 		"without it they are built":                 {want: repository, built: true},
 		"with one there the other is built":         {partial: []string{repository}, want: repository, built: true},
+		"any supported version that is stored will do": {
+			version: "any", have: []string{stored("1.29.9"), stored("1.31.2"), stored("1.37.0")}, want: stored("1.31.2"),
+		},
+		"setup-envtest comes before conda-forge":            {version: "any", fetched: stored("1.36.4"), conda: "1.34", want: stored("1.36.4")},
+		"conda-forge comes before the compiler":             {version: "any", conda: "1.34", want: "root/bin/k8s/conda-1.30-1.36"},
+		"an older version of conda-forge is not the newest": {conda: "1.34", want: repository, built: true},
+		"the newest is not used for an older version": {
+			version: "1.30", have: []string{repository}, conda: "1.30", want: "root/bin/k8s/conda-1.30",
+		},
+		"an older version is not built": {version: "1.30", wantErr: "install micromamba"},
+		"an unsupported version":        {version: "1.29", wantErr: "must be a minor version from 1.30"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			base := t.TempDir()
@@ -73,9 +86,16 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 					if key == "KUBEBUILDER_ASSETS" && test.assets != "" {
 						return filepath.Join(base, test.assets)
 					}
-					return ""
+					return map[string]string{env.VersionVariable: test.version}[key]
 				},
-				Fetch: func(context.Context) error {
+				Conda: func(_ context.Context, oldest, newest, dir string) error {
+					if test.conda < oldest || test.conda > newest {
+						return errors.New("no such package")
+					}
+					both(dir)
+					return nil
+				},
+				Fetch: func(context.Context, string) error {
 					if test.fetched == "" {
 						return errors.New("no such host")
 					}
@@ -139,7 +159,8 @@ out="$2"
 	log = &bytes.Buffer{}
 	return env.Search{
 		Root: root, Store: filepath.Join(base, "store"), Getenv: func(string) string { return "" }, Log: log,
-		Fetch: func(context.Context) error { return errors.New("no such host") },
+		Fetch: func(context.Context, string) error { return errors.New("no such host") },
+		Conda: func(context.Context, string, string, string) error { return errors.New("no micromamba") },
 	}, log, calls
 }
 

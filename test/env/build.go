@@ -31,17 +31,14 @@ type Recipe struct {
 	Usual string
 }
 
-func recipes() []Recipe {
+// kubernetesRecipe builds a command of Kubernetes. Cluster API reads the version; a plain build calls itself v0.0.0-master.
+func kubernetesRecipe(name, usual string) Recipe {
 	const version = "-X k8s.io/component-base/version.git"
 	minor := strings.Split(strings.TrimPrefix(KubernetesVersion, "v"), ".")
-	return []Recipe{
-		{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 to 3 minutes"},
-		{
-			Name: "kube-apiserver", Package: "k8s.io/kubernetes/cmd/kube-apiserver", Usual: "5 to 12 minutes",
-			// Cluster API reads the version; a plain build calls itself v0.0.0-master.
-			Flags: []string{"-ldflags", fmt.Sprintf("-s -w %[1]sVersion=%[2]s %[1]sMajor=%[3]s %[1]sMinor=%[4]s",
-				version, KubernetesVersion, minor[0], minor[1])},
-		},
+	return Recipe{
+		Name: name, Package: "k8s.io/kubernetes/cmd/" + name, Usual: usual,
+		Flags: []string{"-ldflags", fmt.Sprintf("-s -w %[1]sVersion=%[2]s %[1]sMajor=%[3]s %[1]sMinor=%[4]s",
+			version, KubernetesVersion, minor[0], minor[1])},
 	}
 }
 
@@ -51,11 +48,10 @@ const setupEnvtest = "sigs.k8s.io/controller-runtime/tools/setup-envtest@v0.24.1
 // fetchTime is enough for a download; without a network the program gives up by itself within seconds.
 const fetchTime = 90 * time.Second
 
-// fetchBinaries has setup-envtest bring the newest patch release of our minor into its store.
-func fetchBinaries(ctx context.Context) error {
+// fetchBinaries has setup-envtest bring the newest patch release of a minor version into its store.
+func fetchBinaries(ctx context.Context, minor string) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchTime)
 	defer cancel()
-	minor := KubernetesVersion[1:strings.LastIndex(KubernetesVersion, ".")]
 	var said bytes.Buffer
 	cmd := goCommand(ctx, "", "run", setupEnvtest, "use", minor+".x", "-p", "path")
 	cmd.Stderr = &said
@@ -67,7 +63,9 @@ func fetchBinaries(ctx context.Context) error {
 }
 
 func buildBinaries(ctx context.Context, root, dir string, log io.Writer) error {
-	return Build(ctx, filepath.Join(root, "test", "binaries"), dir, log, recipes()...)
+	return Build(ctx, filepath.Join(root, "test", "binaries"), dir, log,
+		Recipe{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 to 3 minutes"},
+		kubernetesRecipe("kube-apiserver", "5 to 12 minutes"))
 }
 
 // Build builds the programs that dir lacks, from the module in a folder of that name. Only one process builds into dir

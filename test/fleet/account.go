@@ -4,17 +4,13 @@
 package fleet
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"strings"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -36,7 +32,7 @@ func HubsAccount(ctx context.Context, hub *env.Server) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	manifests, err := documents(bytes.NewReader(text))
+	manifests, err := env.Documents(text)
 	if err != nil {
 		return nil, err
 	}
@@ -81,21 +77,6 @@ func apply(ctx context.Context, s *env.Server, manifests []*unstructured.Unstruc
 		}
 	}
 	return nil
-}
-
-func documents(r io.Reader) ([]*unstructured.Unstructured, error) {
-	var objects []*unstructured.Unstructured
-	for d := yaml.NewYAMLOrJSONDecoder(r, 4096); ; {
-		o := &unstructured.Unstructured{}
-		switch err := d.Decode(o); {
-		case errors.Is(err, io.EOF):
-			return objects, nil
-		case err != nil:
-			return nil, err
-		case o.GetKind() != "":
-			objects = append(objects, o)
-		}
-	}
 }
 
 func kubeconfig(name string, cfg *rest.Config, token string) ([]byte, error) {

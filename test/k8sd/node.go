@@ -144,6 +144,16 @@ func (s *Simulator) refresh(n *node, w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// Begin starts a refresh as if an earlier process had requested it, and returns the ID of its change.
+func (s *Simulator) Begin(name, target string) (string, error) {
+	var found *node
+	if err := s.with(name, func(n *node) { found = n }); err != nil {
+		return "", err
+	}
+	id, _ := s.begin(found, target)
+	return id, nil
+}
+
 // begin is the snap command: it starts the change of the node's next step and returns its id, which is empty when
 // there is nothing to change or the step says to refuse.
 func (s *Simulator) begin(n *node, target string) (string, Step) {

@@ -6,6 +6,7 @@ package main
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"os/signal"
@@ -16,7 +17,12 @@ import (
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	controllerManager := flag.Bool("controller-manager", false, "also provide kube-controller-manager")
+	flag.Parse()
 	dir, err := env.Binaries(ctx)
+	if err == nil && *controllerManager {
+		_, err = env.ControllerManager(ctx, dir, os.Stderr)
+	}
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package env
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+)
+
+const controllerManager = "kube-controller-manager"
+
+// ControllerManager returns the path of kube-controller-manager: the one beside the API server in dir, or else one that is built
+// once, since setup-envtest has none.
+func ControllerManager(ctx context.Context, dir string, log io.Writer) (string, error) {
+	if _, err := os.Stat(filepath.Join(dir, controllerManager)); err == nil {
+		return filepath.Join(dir, controllerManager), nil
+	}
+	root, err := RepositoryRoot()
+	if err != nil {
+		return "", err
+	}
+	return filepath.Join(builtDir(root), controllerManager), Build(ctx, filepath.Join(root, "test", "binaries"), builtDir(root), log,
+		kubernetesRecipe(controllerManager, "2 minutes after kube-apiserver"))
+}
+
+// RunControllerManager starts the controllers of Kubernetes that delete namespaces, collect garbage and type-check admission
+// policies. Each uses its own ServiceAccount, as in a cluster of kubeadm.
+func (w *World) RunControllerManager(ctx context.Context, s *Server) error {
+	path, err := ControllerManager(ctx, w.binaries, w.opts.Log)
+	if err != nil {
+		return fmt.Errorf("finding %s: %w", controllerManager, err)
+	}
+	kubeconfig := filepath.Join(w.dir, s.Name, "kubeconfig")
+	if err := os.WriteFile(kubeconfig, s.Kubeconfig(), 0o600); err != nil {
+		return err
+	}
+	_, err = w.Run(s.Name+"-controller-manager", path, "--kubeconfig="+kubeconfig, "--leader-elect=false", "--secure-port=0",
+		"--use-service-account-credentials", "--kube-api-qps=200", "--kube-api-burst=200",
+		"--controllers=namespace-controller,garbage-collector-controller,validatingadmissionpolicy-status-controller")
+	return err
+}
