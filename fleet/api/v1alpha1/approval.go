@@ -12,6 +12,8 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=apv,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=3"
+// +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.rollout`
 // +kubebuilder:printcolumn:name="Rollout",type=string,JSONPath=`.spec.rollout`
 // +kubebuilder:printcolumn:name="Wave",type=string,JSONPath=`.spec.wave`
@@ -126,4 +128,8 @@ type ApprovalStatus struct {
 	// observedGeneration is the generation that this status is about.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// authorVerified reports whether the API server verified spec.by. Once true, it survives changes of the admission policy
+	// windlass-acts, such as an upgrade of Windlass, as long as that policy stays in force.
+	// +optional
+	AuthorVerified *bool `json:"authorVerified,omitempty"`
 }

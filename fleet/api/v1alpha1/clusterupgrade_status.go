@@ -229,4 +229,7 @@ type MachineProgress struct {
 	// endedAt is when it was proven or given up.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
+	// grant is deprecated: only a hub of storage format 1 writes it.
+	// +optional
+	Grant *MachineGrant `json:"grant,omitempty"`
 }

@@ -46,6 +46,9 @@ const (
 // ManagementClusters could make the hub use any kubeconfig of the namespace.
 const CredentialLabel = "fleet.windlass.dev/credential" //nolint:gosec // it is a label, and no credential
 
+// RolloutFinalizer keeps a deleted Rollout until its running upgrades are withdrawn. It is removed when the Rollout ends.
+const RolloutFinalizer = "fleet.windlass.dev/rollout"
+
 // Annotations that the owner of a cluster may write on the Cluster in its management cluster.
 const (
 	// TimeZoneAnnotation names the time zone of a Cluster, or of the clusters of a ManagementCluster, for calendars with

@@ -23,7 +23,8 @@ const (
 	// WriteConfinedCondition tells whether a management cluster refuses all changes by the hub that upgrades do not need. It is
 	// absent with access: ReadOnly.
 	WriteConfinedCondition = "WriteConfined"
-	// CredentialExpiresCondition is True from 14 days before the hub's credential for a management cluster ends; else it is absent.
+	// CredentialExpiresCondition is True from 14 days before the hub's credential for a management cluster expires, or, with
+	// spec.renewToken, while the renewal fails; else it is absent.
 	CredentialExpiresCondition = "CredentialExpires" //nolint:gosec // it holds no credential
 
 	// HealthyCondition tells whether a workload cluster is healthy as Cluster API sees it.
@@ -71,6 +72,10 @@ const (
 	NotConfinedReason = "NotConfined"
 	// ExpiresSoonReason: the hub's credential ends within 14 days, or has ended; the message says when.
 	ExpiresSoonReason = "ExpiresSoon"
+	// RenewalFailedReason: the hub could not renew its token (spec.renewToken); the message has the cause and the expiry.
+	RenewalFailedReason = "RenewalFailed"
+	// MigrationRequiredReason: it was stored in format 1, where engine: Hub had another meaning; windlass migrate converts it.
+	MigrationRequiredReason = "MigrationRequired"
 	// NotAManagementClusterReason: it answers and does not serve Cluster API.
 	NotAManagementClusterReason = "NotAManagementCluster"
 	// InstalledReason: it serves Cluster API.

@@ -9,7 +9,7 @@ import (
 )
 
 // Engine says where the engine runs that upgrades the machines of a management cluster.
-// +kubebuilder:validation:Enum=Hub;Agent
+// +kubebuilder:validation:Enum=Hub;Agent;Provider
 type Engine string
 
 // Where the engine runs.
@@ -57,6 +57,8 @@ const PoliciesFromSame PoliciesFromKind = "Same"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=mc,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=3"
+// +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Engine",type=string,JSONPath=`.spec.engine`
 // +kubebuilder:printcolumn:name="Refresh",type=string,JSONPath=`.spec.refresh`
 // +kubebuilder:printcolumn:name="Access",type=string,JSONPath=`.spec.access`
@@ -107,6 +109,9 @@ type ManagementClusterList struct {
 	Items []ManagementCluster `json:"items"`
 }
 
+// RenewedTokenSecret is the name of the Secret in which the hub keeps the token that it renews (spec.renewToken).
+func (mc *ManagementCluster) RenewedTokenSecret() string { return mc.Name + "-renewed-token" }
+
 // SecretRef names a Secret of the same namespace.
 type SecretRef struct {
 	// name of the Secret.
@@ -118,7 +123,7 @@ type SecretRef struct {
 
 // ManagementClusterSpec says how a member is reached and what may be done to it.
 //
-// +kubebuilder:validation:XValidation:rule=`self.engine != 'Agent' || self.refresh == 'K8sd'`,message="spec.refresh: must be K8sd where spec.engine is Agent; write refresh: K8sd",fieldPath=".refresh",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`self.engine != 'Provider' || self.refresh == 'Provider'`,message="spec.engine: Provider is deprecated and cannot be combined with refresh: K8sd; write engine: Hub",fieldPath=".engine",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.policiesFrom) || self.policiesFrom.from == 'Same'`,message="spec.policiesFrom.from: All and Selector are not supported yet; use Same",fieldPath=".policiesFrom.from",reason=FieldValueForbidden
 type ManagementClusterSpec struct {
 	// kubeconfigSecretRef names the Secret, of the same namespace, whose key "value" or "kubeconfig" holds the kubeconfig.
@@ -126,15 +131,22 @@ type ManagementClusterSpec struct {
 	// +required
 	KubeconfigSecretRef SecretRef `json:"kubeconfigSecretRef"`
 	// engine says where the engine runs that upgrades the machines: Hub (the default) or Agent (windlass-engine in the
-	// management cluster; it needs refresh: K8sd).
+	// management cluster). Provider is deprecated and means Hub with refresh: Provider.
 	// +optional
 	// +kubebuilder:default=Hub
 	Engine Engine `json:"engine,omitempty"`
 	// refresh says who refreshes a machine for the engine: Provider (the default: the controllers that the management cluster
-	// already has) or K8sd (k8sd on the node, asked by the engine itself).
+	// already has) or K8sd (k8sd on the node, asked by the engine itself). With engine: Agent it is always k8sd.
 	// +optional
 	// +kubebuilder:default=Provider
 	Refresh Refresh `json:"refresh,omitempty"`
+	// grant is deprecated and has no effect: the engine orders the machines in every management cluster.
+	// +optional
+	Grant Grant `json:"grant,omitempty"`
+	// renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
+	// permission to create its own tokens, so a stolen token can be renewed too. Default: false.
+	// +optional
+	RenewToken bool `json:"renewToken,omitempty"`
 	// access says what may be done: ReadOnly (default: inventory, plans, reports) or Upgrade.
 	// +optional
 	// +kubebuilder:default=ReadOnly
@@ -165,6 +177,14 @@ type ManagementClusterSpec struct {
 
 	// Unknown are the paths of the fields that were read and that no field here has. Such a registration is inert.
 	Unknown []string `json:"-"`
+}
+
+// Refresher returns what refreshes the machines. An agent always calls k8sd; a schema default cannot depend on another field.
+func (s *ManagementClusterSpec) Refresher() Refresh {
+	if s.Engine == EngineAgent || s.Refresh == RefreshK8sd {
+		return RefreshK8sd
+	}
+	return RefreshProvider
 }
 
 // PoliciesFrom says which namespaces' policies may reach a member.
@@ -237,4 +257,9 @@ type EngineStatus struct {
 	// drain: nodes can be drained, since the hub may read the kubeconfig Secrets of the workload clusters.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
+	// keyPrefix is the annotation prefix of an engine of storage format 1. It is absent once the management cluster is migrated and
+	// its agent, if it has one, is upgraded.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	KeyPrefix string `json:"keyPrefix,omitempty"`
 }

@@ -118,6 +118,15 @@ type CatchUp struct {
 	// the next one begins for them, with the limits, approval and soak of the last wave.
 	// +optional
 	Behind Behind `json:"behind,omitempty"`
+	// lateJoiners is deprecated and has no effect: clusters that are selected late are listed in status.behind. To upgrade them,
+	// set behind: Upgrade.
+	// +optional
+	LateJoiners LateJoiners `json:"lateJoiners,omitempty"`
+	// drift is deprecated and has no effect: clusters that leave the target are listed in status.behind. To upgrade them, set
+	// behind: Upgrade.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`self != 'Correct'`,message="catchUp.drift: Correct is not supported; write catchUp.behind: Upgrade instead",reason=FieldValueForbidden
+	Drift Drift `json:"drift,omitempty"`
 	// until is how long catch-up goes on after the last wave. Default 720h.
 	// +optional
 	// +kubebuilder:validation:Type=string

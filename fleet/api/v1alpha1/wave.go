@@ -28,6 +28,9 @@ const (
 	OnDeadlineContinue OnDeadline = "Continue"
 )
 
+// The rules of maxConcurrency and maxFailures list the percentages. Before Kubernetes 1.34 the cost estimate ignores the
+// maxLength of an int-or-string, so a regular expression exceeds the budget and the CRD is rejected.
+
 // Wave is an ordered group of clusters. It takes exactly one of names, selector, percent and rest.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.names), has(self.selector), has(self.percent), has(self.rest)].filter(given, given).size() == 1`,message="waves[]: exactly one of names, selector, percent and rest is required, for example percent: 10, or rest: true in the last wave"
@@ -62,14 +65,14 @@ type Wave struct {
 	// maxConcurrency bounds the clusters in flight: a number, or a percentage of the wave as planned, rounded down, at least
 	// 1. Default 1.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 1 && self <= 10000 : self.matches('^([1-9][0-9]?|100)%$')`,message="waves[].maxConcurrency: must be a number from 1 or a percentage from 1% to 100%, for example 2, 25%"
+	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 1 && self <= 10000 : self in ['1%', '2%', '3%', '4%', '5%', '6%', '7%', '8%', '9%', '10%', '11%', '12%', '13%', '14%', '15%', '16%', '17%', '18%', '19%', '20%', '21%', '22%', '23%', '24%', '25%', '26%', '27%', '28%', '29%', '30%', '31%', '32%', '33%', '34%', '35%', '36%', '37%', '38%', '39%', '40%', '41%', '42%', '43%', '44%', '45%', '46%', '47%', '48%', '49%', '50%', '51%', '52%', '53%', '54%', '55%', '56%', '57%', '58%', '59%', '60%', '61%', '62%', '63%', '64%', '65%', '66%', '67%', '68%', '69%', '70%', '71%', '72%', '73%', '74%', '75%', '76%', '77%', '78%', '79%', '80%', '81%', '82%', '83%', '84%', '85%', '86%', '87%', '88%', '89%', '90%', '91%', '92%', '93%', '94%', '95%', '96%', '97%', '98%', '99%', '100%']`,message="waves[].maxConcurrency: must be a number from 1 or a percentage from 1% to 100%, for example 2, 25%"
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=16
 	MaxConcurrency *intstr.IntOrString `json:"maxConcurrency,omitempty"`
 	// maxFailures is how many clusters may fail before the rollout halts: a number, or a percentage of the wave as planned,
 	// rounded down. Default 0.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 0 && self <= 10000 : self.matches('^([0-9]|[1-9][0-9]|100)%$')`,message="waves[].maxFailures: must be a number from 0 or a percentage from 0% to 100%, for example 0, 2, 10%"
+	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 0 && self <= 10000 : self in ['0%', '1%', '2%', '3%', '4%', '5%', '6%', '7%', '8%', '9%', '10%', '11%', '12%', '13%', '14%', '15%', '16%', '17%', '18%', '19%', '20%', '21%', '22%', '23%', '24%', '25%', '26%', '27%', '28%', '29%', '30%', '31%', '32%', '33%', '34%', '35%', '36%', '37%', '38%', '39%', '40%', '41%', '42%', '43%', '44%', '45%', '46%', '47%', '48%', '49%', '50%', '51%', '52%', '53%', '54%', '55%', '56%', '57%', '58%', '59%', '60%', '61%', '62%', '63%', '64%', '65%', '66%', '67%', '68%', '69%', '70%', '71%', '72%', '73%', '74%', '75%', '76%', '77%', '78%', '79%', '80%', '81%', '82%', '83%', '84%', '85%', '86%', '87%', '88%', '89%', '90%', '91%', '92%', '93%', '94%', '95%', '96%', '97%', '98%', '99%', '100%']`,message="waves[].maxFailures: must be a number from 0 or a percentage from 0% to 100%, for example 0, 2, 10%"
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=16
 	MaxFailures *intstr.IntOrString `json:"maxFailures,omitempty"`

@@ -58,6 +58,7 @@ waves:
 	Entry("waves without a rest", "RolloutPolicy", `waves: [{name: half, percent: 50}]`),
 	Entry("a paused policy", "RolloutPolicy", `paused: true`),
 	Entry("one that upgrades clusters that are behind", "RolloutPolicy", `catchUp: {behind: Upgrade}`),
+	Entry("the deprecated fields of a policy", "RolloutPolicy", `catchUp: {lateJoiners: Include, drift: Report}`),
 	Entry("a policy that keeps its newest rollout alone", "RolloutPolicy", `historyLimit: 0`),
 	Entry("the budget that counts what was seen", "RolloutPolicy", `failureBudget: Observed`),
 	Entry("every upgrade setting", "RolloutPolicy", `
@@ -72,6 +73,9 @@ upgrade:
 	Entry("the least management cluster", "ManagementCluster", ``),
 	Entry("one with the controllers that it has", "ManagementCluster", `{engine: Hub, refresh: Provider}`),
 	Entry("one whose nodes the hub asks", "ManagementCluster", `{engine: null, refresh: K8sd}`),
+	Entry("one with an agent and without refresh", "ManagementCluster", `{engine: Agent}`),
+	Entry("one with deprecated values", "ManagementCluster", `{engine: Provider, grant: Machine}`),
+	Entry("one whose token the hub renews", "ManagementCluster", `{renewToken: true}`),
 	Entry("every setting of one", "ManagementCluster", `
 engine: Hub
 refresh: K8sd

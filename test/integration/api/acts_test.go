@@ -21,7 +21,7 @@ var _ = DescribeTable("an act is refused with the field and a form that works",
 	func(ctx SpecContext, kind, change, field, words string) {
 		err := try(ctx, strict, object(kind, least(kind), change))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(words))))
+		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(asWorded(words)))))
 	},
 
 	Entry("a Freeze of nothing", "Freeze", `scope: null`, "spec.scope",

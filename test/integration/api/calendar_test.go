@@ -22,7 +22,7 @@ var _ = DescribeTable("a MaintenanceCalendar is refused with the field and a for
 	func(ctx SpecContext, change, field, words string) {
 		err := try(ctx, strict, object("MaintenanceCalendar", leastCalendar, change))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(words))))
+		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(asWorded(words)))))
 	},
 
 	Entry("C028: windows left out", `windows: null`, "spec.windows",

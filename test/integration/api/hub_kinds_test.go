@@ -139,6 +139,11 @@ var _ = Describe("what is frozen", func() {
 })
 
 var _ = It("selects ClusterUpgrades by rollout, wave and phase", func(ctx SpecContext) {
+	if minor < 31 {
+		Expect(hub.List(ctx, &fleetv1.ClusterUpgradeList{}, client.MatchingFields{"spec.wave": "early"})).
+			To(MatchError(ContainSubstring("field label not supported")), "the docs say that this needs Kubernetes 1.31")
+		return
+	}
 	for i, at := range []struct{ rollout, wave string }{{"a", "early"}, {"a", "late"}, {"b", "early"}} {
 		create(ctx, upgrade(fmt.Sprintf("selected-%d", i), at.rollout, at.wave))
 	}
@@ -168,7 +173,11 @@ var _ = It("bounds the messages of a status where Bound cuts them", func(ctx Spe
 	cu.Status.LastError = fleetv1.Bound(long)
 	Expect(hub.Status().Update(ctx, cu)).To(Succeed())
 	cu.Status.LastError = long
-	Expect(hub.Status().Update(ctx, cu)).To(MatchError(ContainSubstring("status.lastError: ")))
+	path := "status.lastError: "
+	if minor < currentWording {
+		path = "lastError: "
+	}
+	Expect(hub.Status().Update(ctx, cu)).To(MatchError(ContainSubstring(path)))
 })
 
 var _ = DescribeTable("kubectl get shows", func(ctx SpecContext, resource string, columns ...string) {

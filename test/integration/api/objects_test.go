@@ -6,13 +6,16 @@ package api_test
 import (
 	"context"
 	"errors"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -116,7 +119,7 @@ func try(ctx context.Context, c client.Client, o client.Object) error {
 				online = append(online, cause.Field+": "+cause.Message)
 			}
 		}
-		Expect(offline).To(ConsistOf(online), "windlass must say what the API server says")
+		Expect(online).To(ConsistOf(messages(offline)), "windlass must say what the API server says")
 	case !apierrors.IsBadRequest(err): // there the object could not even be read
 		Expect(offline).To(BeEmpty(), "windlass must not refuse what the schema accepts: %v", err)
 	}
@@ -124,7 +127,7 @@ func try(ctx context.Context, c client.Client, o client.Object) error {
 }
 
 // refusals are what windlass says of an object that is going to be created, where it is of the hub's kinds.
-func refusals(o client.Object) (all []string, ours bool) {
+func refusals(o client.Object) (all field.ErrorList, ours bool) {
 	GinkgoHelper()
 	u, is := o.(*unstructured.Unstructured)
 	if !is || u.GroupVersionKind().GroupVersion() != fleetv1.GroupVersion {
@@ -136,8 +139,33 @@ func refusals(o client.Object) (all []string, ours bool) {
 	Expect(json.Unmarshal(data, &values)).To(Succeed())
 	errs, err := admit.Create(values)
 	Expect(err).NotTo(HaveOccurred())
+	return errs, true
+}
+
+// currentWording is the oldest minor version whose API server words validation errors as the library in windlass does.
+const currentWording = 34
+
+// messages match the causes that the API server reports for these errors. An older one prints the rejected value in another way,
+// and does not repeat that a number is not an integer.
+func messages(errs field.ErrorList) []types.GomegaMatcher {
+	var all []types.GomegaMatcher
 	for _, e := range errs {
-		all = append(all, e.Field+": "+e.ErrorBody())
+		switch {
+		case minor >= currentWording:
+			all = append(all, Equal(e.Field+": "+e.ErrorBody()))
+		case !strings.HasPrefix(e.Detail, "Checked value must be of type integer"):
+			all = append(all, And(HavePrefix("%s: %s", e.Field, e.Type), HaveSuffix("%s", e.Detail)))
+		}
 	}
-	return all, true
+	return all
+}
+
+var invalidText = regexp.MustCompile(`^Invalid value: "[^"]*"`)
+
+// asWorded adapts the message of a validation rule to an older API server, which prints the type in place of the value.
+func asWorded(message string) string {
+	if minor >= currentWording {
+		return message
+	}
+	return invalidText.ReplaceAllLiteralString(message, `Invalid value: "string"`)
 }

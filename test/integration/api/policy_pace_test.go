@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"strconv"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -134,6 +135,12 @@ var _ = Describe("C055: an amount", func() {
 			Expect(err).To(MatchError(And(ContainSubstring("spec.waves[0].maxConcurrency: "), ContainSubstring(words))))
 		})
 	}
+	It("may be every percentage, since the rules list them one by one", func(ctx SpecContext) {
+		for percent := 1; percent <= 100; percent++ {
+			Expect(try(ctx, strict, wave("maxConcurrency", strconv.Itoa(percent)+"%"))).To(Succeed())
+			Expect(try(ctx, strict, wave("maxFailures", strconv.Itoa(percent)+"%"))).To(Succeed())
+		}
+	})
 	for _, amount := range []string{`0`, `0%`, `10%`, `100%`, `2`} {
 		It(amount+" is a number of failures", func(ctx SpecContext) {
 			Expect(try(ctx, strict, wave("maxFailures", amount))).To(Succeed())

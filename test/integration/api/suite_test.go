@@ -13,6 +13,8 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/version"
+	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,6 +31,8 @@ var (
 	strict  client.Client
 	lenient client.Client
 	config  *rest.Config
+	// minor is the minor version of the API server.
+	minor uint
 )
 
 func TestAPI(t *testing.T) {
@@ -47,6 +51,9 @@ var _ = BeforeSuite(func() {
 	server, err = world.Hub(ctx, fleetv1.AddToScheme)
 	Expect(err).NotTo(HaveOccurred())
 	hub, config = server.Client, server.Config
+	served, err := discovery.NewDiscoveryClientForConfigOrDie(config).ServerVersion()
+	Expect(err).NotTo(HaveOccurred())
+	minor = version.MustParseGeneric(served.GitVersion).Minor()
 	strict = client.WithFieldValidation(hub, metav1.FieldValidationStrict)
 	lenient = client.WithFieldValidation(hub, metav1.FieldValidationIgnore)
 })

@@ -191,8 +191,8 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      access, clusterAPI, engine, kubeconfigSecretRef, maxConcurrentClusters, minApprovals,
-      namespaces, policiesFrom, refresh"'
+      access, clusterAPI, engine, grant, kubeconfigSecretRef, maxConcurrentClusters,
+      minApprovals, namespaces, policiesFrom, refresh, renewToken"'
   - expression: variables.spec_kubeconfigSecretRef == ""
     messageExpression: '"spec.kubeconfigSecretRef: unknown field " + variables.spec_kubeconfigSecretRef
       + "; known fields: name"'
@@ -201,8 +201,8 @@ spec:
       + "; known fields: from"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "engine",
-      "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals", "namespaces",
-      "policiesFrom", "refresh"]), "\"" + k + "\"").join(", ")
+      "grant", "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals", "namespaces",
+      "policiesFrom", "refresh", "renewToken"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'
@@ -298,7 +298,7 @@ spec:
       key, operator, values"'
   - expression: variables.spec_catchUp == ""
     messageExpression: '"spec.catchUp: unknown field " + variables.spec_catchUp +
-      "; known fields: behind, until"'
+      "; known fields: behind, drift, lateJoiners, until"'
   - expression: variables.spec_change == ""
     messageExpression: '"spec.change: unknown field " + variables.spec_change + ";
       known fields: reference, requestedBy"'
@@ -388,7 +388,8 @@ spec:
       ")).filter(s, s != "").join(", ") : ""'
     name: spec_canaries_selector_matchExpressions_each
   - expression: 'has(object.spec.catchUp) ? dyn(object.spec.catchUp).map(k, !(k in
-      ["behind", "until"]), "\"" + k + "\"").join(", ") : ""'
+      ["behind", "drift", "lateJoiners", "until"]), "\"" + k + "\"").join(", ") :
+      ""'
     name: spec_catchUp
   - expression: 'has(object.spec.change) ? dyn(object.spec.change).map(k, !(k in ["reference",
       "requestedBy"]), "\"" + k + "\"").join(", ") : ""'

@@ -4,7 +4,10 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
+    fleet.windlass.dev/revision: "3"
     helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/part-of: windlass
   name: approvals.fleet.windlass.dev
 spec:
   group: fleet.windlass.dev
@@ -187,6 +190,11 @@ spec:
           status:
             description: status is whether it counts.
             properties:
+              authorVerified:
+                description: |-
+                  authorVerified reports whether the API server verified spec.by. Once true, it survives changes of the admission policy
+                  windlass-acts, such as an upgrade of Windlass, as long as that policy stays in force.
+                type: boolean
               conditions:
                 description: 'conditions: Valid (it counts; the reason says why or
                   why not).'

@@ -4,7 +4,10 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
+    fleet.windlass.dev/revision: "3"
     helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/part-of: windlass
   name: managementclusters.fleet.windlass.dev
 spec:
   group: fleet.windlass.dev
@@ -89,10 +92,18 @@ spec:
                 default: Hub
                 description: |-
                   engine says where the engine runs that upgrades the machines: Hub (the default) or Agent (windlass-engine in the
-                  management cluster; it needs refresh: K8sd).
+                  management cluster). Provider is deprecated and means Hub with refresh: Provider.
                 enum:
                 - Hub
                 - Agent
+                - Provider
+                type: string
+              grant:
+                description: 'grant is deprecated and has no effect: the engine orders
+                  the machines in every management cluster.'
+                enum:
+                - Owner
+                - Machine
                 type: string
               kubeconfigSecretRef:
                 description: |-
@@ -156,21 +167,26 @@ spec:
                 default: Provider
                 description: |-
                   refresh says who refreshes a machine for the engine: Provider (the default: the controllers that the management cluster
-                  already has) or K8sd (k8sd on the node, asked by the engine itself).
+                  already has) or K8sd (k8sd on the node, asked by the engine itself). With engine: Agent it is always k8sd.
                 enum:
                 - Provider
                 - K8sd
                 type: string
+              renewToken:
+                description: |-
+                  renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
+                  permission to create its own tokens, so a stolen token can be renewed too. Default: false.
+                type: boolean
             required:
             - kubeconfigSecretRef
             type: object
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
-            - fieldPath: .refresh
-              message: 'spec.refresh: must be K8sd where spec.engine is Agent; write
-                refresh: K8sd'
+            - fieldPath: .engine
+              message: 'spec.engine: Provider is deprecated and cannot be combined
+                with refresh: K8sd; write engine: Hub'
               reason: FieldValueForbidden
-              rule: self.engine != 'Agent' || self.refresh == 'K8sd'
+              rule: self.engine != 'Provider' || self.refresh == 'Provider'
             - fieldPath: .policiesFrom.from
               message: 'spec.policiesFrom.from: All and Selector are not supported
                 yet; use Same'
@@ -283,6 +299,12 @@ spec:
                     description: 'drain: nodes can be drained, since the hub may read
                       the kubeconfig Secrets of the workload clusters.'
                     type: boolean
+                  keyPrefix:
+                    description: |-
+                      keyPrefix is the annotation prefix of an engine of storage format 1. It is absent once the management cluster is migrated and
+                      its agent, if it has one, is upgraded.
+                    maxLength: 64
+                    type: string
                   providerPresent:
                     description: 'providerPresent: controllers that refresh machines
                       are alive there. Without them nothing begins with refresh: Provider.'

@@ -4,7 +4,10 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
+    fleet.windlass.dev/revision: "3"
     helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/part-of: windlass
   name: rolloutpolicies.fleet.windlass.dev
 spec:
   group: fleet.windlass.dev
@@ -233,6 +236,27 @@ spec:
                     enum:
                     - Report
                     - Upgrade
+                    type: string
+                  drift:
+                    description: |-
+                      drift is deprecated and has no effect: clusters that leave the target are listed in status.behind. To upgrade them, set
+                      behind: Upgrade.
+                    enum:
+                    - Report
+                    - Correct
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'catchUp.drift: Correct is not supported; write catchUp.behind:
+                        Upgrade instead'
+                      reason: FieldValueForbidden
+                      rule: self != 'Correct'
+                  lateJoiners:
+                    description: |-
+                      lateJoiners is deprecated and has no effect: clusters that are selected late are listed in status.behind. To upgrade them,
+                      set behind: Upgrade.
+                    enum:
+                    - Include
+                    - Ignore
                     type: string
                   until:
                     description: until is how long catch-up goes on after the last
@@ -915,7 +939,22 @@ spec:
                       x-kubernetes-validations:
                       - message: 'waves[].maxConcurrency: must be a number from 1
                           or a percentage from 1% to 100%, for example 2, 25%'
-                        rule: 'type(self) == int ? self >= 1 && self <= 10000 : self.matches(''^([1-9][0-9]?|100)%$'')'
+                        rule: 'type(self) == int ? self >= 1 && self <= 10000 : self
+                          in [''1%'', ''2%'', ''3%'', ''4%'', ''5%'', ''6%'', ''7%'',
+                          ''8%'', ''9%'', ''10%'', ''11%'', ''12%'', ''13%'', ''14%'',
+                          ''15%'', ''16%'', ''17%'', ''18%'', ''19%'', ''20%'', ''21%'',
+                          ''22%'', ''23%'', ''24%'', ''25%'', ''26%'', ''27%'', ''28%'',
+                          ''29%'', ''30%'', ''31%'', ''32%'', ''33%'', ''34%'', ''35%'',
+                          ''36%'', ''37%'', ''38%'', ''39%'', ''40%'', ''41%'', ''42%'',
+                          ''43%'', ''44%'', ''45%'', ''46%'', ''47%'', ''48%'', ''49%'',
+                          ''50%'', ''51%'', ''52%'', ''53%'', ''54%'', ''55%'', ''56%'',
+                          ''57%'', ''58%'', ''59%'', ''60%'', ''61%'', ''62%'', ''63%'',
+                          ''64%'', ''65%'', ''66%'', ''67%'', ''68%'', ''69%'', ''70%'',
+                          ''71%'', ''72%'', ''73%'', ''74%'', ''75%'', ''76%'', ''77%'',
+                          ''78%'', ''79%'', ''80%'', ''81%'', ''82%'', ''83%'', ''84%'',
+                          ''85%'', ''86%'', ''87%'', ''88%'', ''89%'', ''90%'', ''91%'',
+                          ''92%'', ''93%'', ''94%'', ''95%'', ''96%'', ''97%'', ''98%'',
+                          ''99%'', ''100%'']'
                     maxFailures:
                       anyOf:
                       - type: integer
@@ -928,7 +967,22 @@ spec:
                       x-kubernetes-validations:
                       - message: 'waves[].maxFailures: must be a number from 0 or
                           a percentage from 0% to 100%, for example 0, 2, 10%'
-                        rule: 'type(self) == int ? self >= 0 && self <= 10000 : self.matches(''^([0-9]|[1-9][0-9]|100)%$'')'
+                        rule: 'type(self) == int ? self >= 0 && self <= 10000 : self
+                          in [''0%'', ''1%'', ''2%'', ''3%'', ''4%'', ''5%'', ''6%'',
+                          ''7%'', ''8%'', ''9%'', ''10%'', ''11%'', ''12%'', ''13%'',
+                          ''14%'', ''15%'', ''16%'', ''17%'', ''18%'', ''19%'', ''20%'',
+                          ''21%'', ''22%'', ''23%'', ''24%'', ''25%'', ''26%'', ''27%'',
+                          ''28%'', ''29%'', ''30%'', ''31%'', ''32%'', ''33%'', ''34%'',
+                          ''35%'', ''36%'', ''37%'', ''38%'', ''39%'', ''40%'', ''41%'',
+                          ''42%'', ''43%'', ''44%'', ''45%'', ''46%'', ''47%'', ''48%'',
+                          ''49%'', ''50%'', ''51%'', ''52%'', ''53%'', ''54%'', ''55%'',
+                          ''56%'', ''57%'', ''58%'', ''59%'', ''60%'', ''61%'', ''62%'',
+                          ''63%'', ''64%'', ''65%'', ''66%'', ''67%'', ''68%'', ''69%'',
+                          ''70%'', ''71%'', ''72%'', ''73%'', ''74%'', ''75%'', ''76%'',
+                          ''77%'', ''78%'', ''79%'', ''80%'', ''81%'', ''82%'', ''83%'',
+                          ''84%'', ''85%'', ''86%'', ''87%'', ''88%'', ''89%'', ''90%'',
+                          ''91%'', ''92%'', ''93%'', ''94%'', ''95%'', ''96%'', ''97%'',
+                          ''98%'', ''99%'', ''100%'']'
                     name:
                       description: 'name of the wave: a DNS label, and neither canaries
                         nor catch-up.'

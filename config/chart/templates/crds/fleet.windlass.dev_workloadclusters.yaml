@@ -4,7 +4,10 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
+    fleet.windlass.dev/revision: "3"
     helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/part-of: windlass
   name: workloadclusters.fleet.windlass.dev
 spec:
   group: fleet.windlass.dev
