@@ -46,6 +46,7 @@ func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	}
 	held := lease.NewLock(&resourcelock.LeaseLock{
 		LeaseMeta: metav1.ObjectMeta{Namespace: opts.LeaseNamespace, Name: LeaseName}, Client: leases,
+		Labels: map[string]string{protocol.FormatLabel: protocol.Format},
 		// No two calls take themselves for one.
 		LockConfig: resourcelock.ResourceLockConfig{Identity: hostname() + "_" + string(uuid.NewUUID())},
 	}, opts.RenewDeadline, opts.Clock)

@@ -39,7 +39,7 @@ func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
 		if len(given) > 0 {
 			why.Message += ": from " + strings.Join(given, ", ")
 		}
-		if f.RequestedBy == "" {
+		if f.requesterMissing() {
 			why.Message += "; none counts until the policy says in spec.change.requestedBy who asked for the change"
 		}
 		if len(given) >= w.Approvals {
@@ -69,6 +69,8 @@ func (f *Fleet) Requested(by string) bool {
 	return by == f.RequestedBy || slices.Contains(f.RequestedBefore, by)
 }
 
+func (f *Fleet) requesterMissing() bool { return f.RequestedBy == "" && !f.RequesterOptional }
+
 // latestApprovals are the newest Approval or rejection of each author, by author, without those that have expired. Only
 // those for this wave and digest count, and neither unverified ones nor those of people who requested the change. If the
 // newest has expired an older one does not count again.
@@ -85,7 +87,7 @@ func (f *Fleet) latestApprovals(wave string, m *moment) []Approval {
 	all = slices.CompactFunc(all, func(x, y Approval) bool { return x.By == y.By })
 	return slices.DeleteFunc(all, func(a Approval) bool {
 		m.recheckAt(a.ExpiresAt)
-		return !a.ExpiresAt.IsZero() && !m.now.Before(a.ExpiresAt) || !a.Rejected && f.RequestedBy == ""
+		return !a.ExpiresAt.IsZero() && !m.now.Before(a.ExpiresAt) || !a.Rejected && f.requesterMissing()
 	})
 }
 

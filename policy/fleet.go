@@ -56,6 +56,8 @@ type Fleet struct {
 	// RequestedBy is who requested the change, whose own approval does not count. Empty: the policy does not say, so no approval
 	// counts, since it could be theirs.
 	RequestedBy string
+	// RequesterOptional: approvals count without RequestedBy, as they did when a rollout of storage format 1 was planned.
+	RequesterOptional bool
 	// RequestedBefore are those who requested an earlier version of it. Their approvals do not count either.
 	RequestedBefore []string
 	// Limits over all waves, besides those of waves and members.

@@ -67,6 +67,7 @@ func command() *cobra.Command {
 	f.IntVar(&o.burst, "kube-api-burst", 100, "requests to the API server beyond that for a moment")
 	f.StringVar(&o.metricsAddress, "metrics-bind-address", "0", "address of the metrics; 0: none")
 	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0: none")
+	f.String("key-prefix", "auto", "deprecated, has no effect: the engine always uses the annotation prefix "+protocol.OwnPrefix)
 	standard := flag.NewFlagSet("", flag.ContinueOnError)
 	config.RegisterFlags(standard)
 	o.engine.Outbound.AddFlags(standard)

@@ -139,3 +139,18 @@ func TestASimulationThatMustSucceedIsAGate(t *testing.T) {
 		})
 	}
 }
+
+func TestDeprecatedFieldsAreReadWithAWarning(t *testing.T) {
+	newFleet(t)
+	_, text, _ := windlass(t, "policy", "new")
+	path := filepath.Join(t.TempDir(), "policy.yaml")
+	if err := os.WriteFile(path, []byte(text+"  catchUp: {lateJoiners: Include, drift: Report}\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	code, _, errs := windlass(t, "plan", "-f", path)
+	for _, want := range []string{"spec.catchUp.lateJoiners is deprecated", "spec.catchUp.drift is deprecated", "catchUp.behind"} {
+		if code != exitOK || !strings.Contains(errs, want) {
+			t.Errorf("exit %d, and no %q in: %s", code, want, errs)
+		}
+	}
+}

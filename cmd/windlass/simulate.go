@@ -26,7 +26,7 @@ func simulateCommand() *cobra.Command {
 			"  windlass simulate -f - -f inventory.yaml --approve --must-succeed < policy.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s.Stdin = c.InOrStdin()
+			s.Stdin, s.Warnings = c.InOrStdin(), c.ErrOrStderr()
 			return s.Run(c.OutOrStdout(), time.Now())
 		},
 	}

@@ -70,7 +70,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, err
 	}
 	o, err := r.observe(ctx, seen)
-	if err != nil || o.Marked && o.PlanErr == nil && o.Plan.Hub != r.Hub {
+	if err != nil || o.Marked && o.PlanErr == nil && o.Plan.Hub != r.Hub || protocol.IsFormat1(seen.Annotations) {
 		return reconcile.Result{}, err
 	}
 	step := Next(o, r.now())

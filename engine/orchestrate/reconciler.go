@@ -131,6 +131,9 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 // worksFor reports whether the engine of this hub is responsible for the owner. Empty: the engine in the management
 // cluster. An owner without a plan was requested by hand; any engine may upgrade it.
 func (s snapshot) worksFor(hub string) bool {
+	if protocol.IsFormat1(s.Subject.Annotations) || slices.ContainsFunc(s.Machines, func(m Machine) bool { return protocol.IsFormat1(m.Annotations) }) {
+		return false
+	}
 	if _, planned := s.Subject.Annotations[protocol.PlanKey]; planned {
 		return s.Plan.Hub == hub
 	}

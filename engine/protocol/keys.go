@@ -3,8 +3,13 @@
 
 package protocol
 
-// ownPrefix begins all keys of Windlass.
-const ownPrefix = "windlass.dev/"
+// Prefixes of the annotation keys.
+const (
+	// OwnPrefix is that of all keys of Windlass.
+	OwnPrefix = "windlass.dev/"
+	// ProviderPrefix is that of the keys of the Canonical Kubernetes providers.
+	ProviderPrefix = "v1beta2.k8sd.io/"
+)
 
 // Annotations of Windlass beside the protocol's own. They never carry the protocol's prefix.
 const (
@@ -49,9 +54,9 @@ type Keys struct {
 // The keys in use.
 var (
 	// Own are the keys that owners are asked under, and that the engine answers.
-	Own = under(ownPrefix)
+	Own = under(OwnPrefix)
 	// Provider are the keys that the existing controllers answer.
-	Provider = under("v1beta2.k8sd.io/")
+	Provider = under(ProviderPrefix)
 	// OnMachine are the engine's keys on machines. What a machine was last refreshed to is one annotation for everybody,
 	// whoever refreshed it: that of the existing controllers.
 	OnMachine = Keys{
@@ -59,6 +64,11 @@ var (
 		unsure: RequestKey,
 	}
 )
+
+// KeysFor returns the keys under a prefix that ends in a slash.
+//
+// Deprecated: Use Own, Provider or OnMachine.
+func KeysFor(prefix string) Keys { return under(prefix) }
 
 func under(prefix string) Keys {
 	name := prefix + "in-place-upgrade-"

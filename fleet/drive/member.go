@@ -24,6 +24,8 @@ type Member struct {
 	// MayWrite returns an error when this hub may no longer be the leader.
 	MayWrite func() error
 	Holder   Holder
+	// Format1Agent means that the agent in the management cluster uses the annotation keys of storage format 1 (see View).
+	Format1Agent bool
 }
 
 // Owner is an owner as it was observed, and what is granted to it.

@@ -16,6 +16,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 // Hub is everything on the hub that a decision about a rollout depends on.
@@ -100,6 +101,7 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	f.Clusters, f.Calendars = b.clusters(f.Waves)
 	f.Digest, _ = Terms(h, f)
+	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
 	return f
 }
 

@@ -23,7 +23,11 @@ func Terms(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
 		return !a.Rejected && a.Digest == h.Rollout.Status.Digest && !f.Requested(a.By)
 	})
 	if stored, err := plan.ParseSettings(h.Rollout.Status.Settings); err == nil {
+		stored = stored.WithFullHashes(covered)
 		covered = plan.Covered(stored, covered, approved)
+		if digest := h.Rollout.Status.Digest; plan.IsFormat1Digest(digest) && !plan.Widens(stored, covered) && !plan.Widens(covered, stored) {
+			return digest, covered // Approvals name it
+		}
 	}
 	return plan.Digest(string(h.Rollout.UID), h.Rollout.Status.Plan.Hash, covered), covered
 }

@@ -57,6 +57,7 @@ func (r *Reconciler) hasNoStep(ctx context.Context, key types.NamespacedName) bo
 	if err := r.Hub.Get(ctx, key, cu); err != nil {
 		return false
 	}
-	s, _, err := r.readMember(ctx, cu)
-	return err == nil && s.reach.Ready && s.decide(cu, r.Clock.Now()).Step.Action == cluster.None
+	s, d, err := r.readMember(ctx, cu)
+	now := r.Clock.Now()
+	return err == nil && s.reach.Ready && len(s.migrations(cu, d, now)) == 0 && s.decide(cu, now).Step.Action == cluster.None
 }

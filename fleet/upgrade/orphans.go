@@ -82,8 +82,11 @@ func (o *Orphans) Reconcile(ctx context.Context, req mcreconcile.Request) (recon
 func (o *Orphans) step(
 	ctx context.Context, req mcreconcile.Request, cu *fleetv1.ClusterUpgrade, s *snapshot, d drive.Member,
 ) (reconcile.Result, error) {
-	s.keepOwnMarks(d)
 	now := o.Upgrades.Clock.Now()
+	if pending := s.migrations(cu, d, now); len(pending) > 0 {
+		return migrate(ctx, d, pending)
+	}
+	s.keepOwnMarks(d)
 	l := s.decide(cu, now)
 	o.remember(req, cu, report.Upgrade(cu, l, now))
 	result, _, err := o.Upgrades.apply(ctx, l.Step, s, d)

@@ -105,6 +105,9 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		return reconcile.Result{RequeueAfter: connectDelay}, nil
 	}
 	now := r.Clock.Now()
+	if pending := s.migrations(cu, d, now); len(pending) > 0 {
+		return migrate(ctx, d, pending)
+	}
 	l := s.decide(cu, now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
@@ -193,6 +196,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	d := drive.Member{MayWrite: r.MayWrite, Holder: drive.Holder{
 		Hub: r.HubID, UID: cu.UID, Rollout: types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name},
 	}}
+	d.Format1Agent = hasFormat1Agent(mc)
 	w := member.World{}
 	if reach.Ready {
 		d.Client, d.Live, d.Kinds = m.Cluster.GetClient(), m.Cluster.GetAPIReader(), m.Kinds
@@ -201,7 +205,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 			reach.Ready, reach.Message = false, err.Error()
 		}
 	}
-	s := observe(cu, reach, w, d)
+	s := observe(cu, reach, d.View(w), d)
 	if asks(cu) && reach.Access && w.Present {
 		var err error
 		if s.observation.Refused, err = s.method.refusal(ctx); err != nil {
@@ -263,7 +267,7 @@ func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, repla
 
 // providerAbsent reports whether a provider's controllers should refresh machines there, but none is running.
 func providerAbsent(mc *fleetv1.ManagementCluster) bool {
-	return mc.Spec.Refresh != fleetv1.RefreshK8sd && (mc.Status.Engine == nil || !mc.Status.Engine.ProviderPresent)
+	return mc.Spec.Refresher() != fleetv1.RefreshK8sd && (mc.Status.Engine == nil || !mc.Status.Engine.ProviderPresent)
 }
 
 // engineAbsent reports whether the engine should run there, and does not.

@@ -140,14 +140,17 @@ func (s Settings) Text() string {
 func ParseSettings(text string) (Settings, error) {
 	decoder := json.NewDecoder(strings.NewReader(text))
 	decoder.DisallowUnknownFields()
-	var s Settings
+	var s struct {
+		Settings
+		LateJoiners bool `json:"lateJoiners"` // of storage format 1; it has no effect
+	}
 	if err := decoder.Decode(&s); err != nil {
 		return Settings{}, fmt.Errorf("reading the settings of a digest: %w", err)
 	}
 	if decoder.More() {
 		return Settings{}, fmt.Errorf("reading the settings of a digest: %q has more than one", text)
 	}
-	return s, nil
+	return s.Settings, nil
 }
 
 // The values of BeforeStart and SingleControlPlane.

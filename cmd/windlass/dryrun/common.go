@@ -8,6 +8,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
@@ -16,6 +17,8 @@ type Common struct {
 	// Files and folders with the policy and the inventory; "-" means Stdin.
 	Files []string
 	Stdin io.Reader
+	// Warnings receives a note for each deprecated field. It may be nil.
+	Warnings io.Writer
 	// Policy by name; empty: the only one.
 	Policy string
 	// From is when the rollout starts: a date or a time; empty means now.
@@ -39,4 +42,21 @@ func (c Common) parse(now time.Time) (from time.Time, zone *time.Location, err e
 	}
 	from, err = format.Instant("--from", c.From, zone, now.UTC().Truncate(time.Second))
 	return from, zone, err
+}
+
+// warn prints the notes on deprecated fields.
+func (c Common) warn(objects *files.Objects) {
+	note := func(kind, name string, notes []string) {
+		for _, text := range notes {
+			if c.Warnings != nil {
+				_, _ = fmt.Fprintf(c.Warnings, "Warning: %s %s: %s\n", kind, name, text)
+			}
+		}
+	}
+	for _, p := range objects.Policies {
+		note("RolloutPolicy", p.Name, p.Spec.Deprecations())
+	}
+	for _, mc := range objects.Members {
+		note("ManagementCluster", mc.Name, mc.Spec.Deprecations())
+	}
 }

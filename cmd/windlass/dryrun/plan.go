@@ -30,6 +30,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 			return err
 		}
 	}
+	p.warn(objects)
 	if len(objects.Members) == 0 {
 		namespace := ""
 		if len(objects.Policies) == 1 {

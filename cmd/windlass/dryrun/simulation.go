@@ -63,6 +63,7 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if err != nil {
 		return err
 	}
+	s.warn(objects)
 	r, err := forecast.New(objects, s.Policy, s.HubNamespace, from)
 	if err != nil {
 		return err
