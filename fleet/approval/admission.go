@@ -12,6 +12,7 @@ import (
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -65,6 +66,18 @@ type admission struct {
 	problem string
 	// changedAt is when one of them was last changed.
 	changedAt time.Time
+	// createdAt is when the younger one was created.
+	createdAt time.Time
+}
+
+// VerifiesFrom returns when the API server starts to verify the authors of new Approvals and RolloutActions. It is zero if the
+// admission policy is not in force.
+func VerifiesFrom(ctx context.Context, c client.Reader) (time.Time, error) {
+	s, err := readAdmission(ctx, c, approvals)
+	if err != nil || s.problem != "" {
+		return time.Time{}, err
+	}
+	return s.changedAt.Add(AdmissionDelay + time.Second), nil // timestamps have whole seconds
 }
 
 func readAdmission(ctx context.Context, c client.Reader, k kind) (admission, error) {
@@ -97,11 +110,11 @@ func checkAdmission(
 			kind: k, problem: fmt.Sprintf(format, "ValidatingAdmissionPolicyBinding", AdmissionPolicy, problem, k.install()),
 		}
 	}
-	changedAt := lastChange(p)
-	if at := lastChange(b); at.After(changedAt) {
-		changedAt = at
+	return admission{
+		kind:      k,
+		changedAt: slices.MaxFunc([]time.Time{lastChange(p), lastChange(b)}, time.Time.Compare),
+		createdAt: slices.MaxFunc([]time.Time{p.CreationTimestamp.Time, b.CreationTimestamp.Time}, time.Time.Compare),
 	}
-	return admission{kind: k, changedAt: changedAt}
 }
 
 func (k kind) policyProblem(p *admissionv1.ValidatingAdmissionPolicy) string {
@@ -191,4 +204,30 @@ func (s admission) unverified(by string, created time.Time) string {
 			created.UTC().Format(time.RFC3339), s.kind.createAnother())
 	}
 	return ""
+}
+
+// unverifiedApproval is unverified for an Approval. One that was verified before the last change stays verified, so that approvals
+// and rejections survive an upgrade of Windlass.
+func (s admission) unverifiedApproval(a *fleetv1.Approval) string {
+	if s.problem == "" && a.CreationTimestamp.After(s.createdAt) && s.wasVerified(a) {
+		return ""
+	}
+	return s.unverified(a.Spec.By, a.CreationTimestamp.Time)
+}
+
+// wasVerified reads from the status, which only the hub writes, whether the author was verified before the last change.
+func (s admission) wasVerified(a *fleetv1.Approval) bool {
+	if a.Status.AuthorVerified != nil {
+		return *a.Status.AuthorVerified
+	}
+	// Older hubs record the result only in the condition. They report AuthorUnverified as soon as the upgrade changes the policy.
+	c := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
+	switch {
+	case c == nil, c.Reason == fleetv1.UnknownFieldReason, c.Reason == fleetv1.UnknownRolloutReason: // the author was not checked
+		return false
+	case c.Reason != fleetv1.AuthorUnverifiedReason:
+		return true
+	}
+	changeStarted := s.changedAt.Add(-AdmissionDelay)
+	return a.CreationTimestamp.Time.Before(changeStarted) && !c.LastTransitionTime.Time.Before(changeStarted)
 }

@@ -15,8 +15,8 @@ import (
 )
 
 // Authors checks whether the API server has verified the author of an Approval. It has if the admission policy is in
-// force now and has not changed since before the Approval was created. In case of doubt the author is not verified
-// (law 3).
+// force now and has not changed since before the Approval was created, or since the hub verified it. In case of doubt the author
+// is not verified (law 3).
 type Authors struct {
 	// Hub reads from the cache, Live from the API server.
 	Hub, Live client.Reader
@@ -58,7 +58,7 @@ func (v *Authors) Unverified(ctx context.Context, given []*fleetv1.Approval) (
 			return nil, err
 		}
 		for _, a := range given {
-			if reasons[a.UID] = cached.unverified(a.Spec.By, a.CreationTimestamp.Time); reasons[a.UID] == "" {
+			if reasons[a.UID] = cached.unverifiedApproval(a); reasons[a.UID] == "" {
 				reasons[a.UID] = live[a.UID]
 			}
 		}
@@ -85,7 +85,7 @@ func (v *Authors) checkLive(ctx context.Context, given []*fleetv1.Approval) (map
 		}
 		for _, a := range given {
 			if v.isNew(a) {
-				v.results[client.ObjectKeyFromObject(a)] = result{uid: a.UID, unverified: live.unverified(a.Spec.By, a.CreationTimestamp.Time)}
+				v.results[client.ObjectKeyFromObject(a)] = result{uid: a.UID, unverified: live.unverifiedApproval(a)}
 			}
 		}
 	}

@@ -195,3 +195,41 @@ func TestAnApprovalWithTheSameNameIsCheckedAgain(t *testing.T) {
 		t.Errorf("the author of the second one is verified: %v", err)
 	}
 }
+
+func TestAnUpgradeOfTheAdmissionPolicyKeepsWhatWasVerified(t *testing.T) {
+	changed := noon.Add(time.Hour)
+	condition := func(reason string, at time.Time) fleetv1.ApprovalStatus {
+		return fleetv1.ApprovalStatus{
+			Conditions: []metav1.Condition{{Type: fleetv1.ValidCondition, Reason: reason, LastTransitionTime: metav1.NewTime(at)}},
+		}
+	}
+	for name, c := range map[string]struct {
+		status    fleetv1.ApprovalStatus
+		recreated bool
+		want      bool
+	}{
+		"verified":                           {status: fleetv1.ApprovalStatus{AuthorVerified: new(true)}, want: true},
+		"found unverified":                   {status: fleetv1.ApprovalStatus{AuthorVerified: new(false)}},
+		"never checked":                      {},
+		"verified, and the policy recreated": {status: fleetv1.ApprovalStatus{AuthorVerified: new(true)}, recreated: true},
+		"counted by an older hub":            {status: condition("Counted", noon), want: true},
+		"not checked by an older hub":        {status: condition(fleetv1.UnknownRolloutReason, noon)},
+		"found unverified by an older hub":   {status: condition(fleetv1.AuthorUnverifiedReason, noon)},
+		"discarded by an older hub because of the upgrade": {
+			status: condition(fleetv1.AuthorUnverifiedReason, changed.Add(time.Second)), want: true,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, b := admissionObjects(t)
+			p.ManagedFields = written(changed, "")
+			if c.recreated {
+				p.CreationTimestamp = metav1.NewTime(changed)
+			}
+			a := newApproval("a", "jane")
+			a.Status = c.status
+			if got := statusOf(t, newWorld(t, p, b), a); (got == "True Counted") != c.want {
+				t.Errorf("status %q, want it to count: %t", got, c.want)
+			}
+		})
+	}
+}

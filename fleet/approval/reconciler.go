@@ -22,6 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=approvals;rollouts;rolloutpolicies,verbs=get;list;watch
@@ -89,7 +90,7 @@ func (r *Reconciler) gate(ctx context.Context, a *fleetv1.Approval) (report.Gate
 		if p != nil && p.Spec.Change != nil {
 			g.RequestedBy = p.Spec.Change.RequestedBy
 		}
-		g.RequesterUnknown = p != nil && g.RequestedBy == ""
+		g.RequesterUnknown = p != nil && g.RequestedBy == "" && !plan.IsFormat1Digest(ro.Status.Digest)
 	case !apierrors.IsNotFound(err):
 		return g, fmt.Errorf("reading Rollout %s: %w", key.Name, err)
 	}

@@ -39,7 +39,7 @@ type Gate struct {
 // never. The rules are those of package policy.
 func Approval(a *fleetv1.Approval, g Gate, now time.Time) (s fleetv1.ApprovalStatus, next time.Time) {
 	s = *a.Status.DeepCopy()
-	s.ObservedGeneration = a.Generation
+	s.ObservedGeneration, s.AuthorVerified = a.Generation, new(g.Unverified(a) == "")
 	c := metav1.Condition{
 		Type: fleetv1.ValidCondition, Status: metav1.ConditionFalse, ObservedGeneration: a.Generation,
 		LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
