@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -25,9 +26,6 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
-
-// finalizer keeps a deleted Rollout until its running upgrades are withdrawn: deleting a Rollout cancels it.
-const finalizer = "fleet.windlass.dev/rollout"
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rolloutpolicies,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rolloutpolicies/status,verbs=patch
@@ -185,7 +183,7 @@ func newRollout(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) *
 			Namespace: p.Namespace, Name: Name(p, target, number),
 			Labels:      map[string]string{observe.PolicyLabel: p.Name},
 			Annotations: fleetv1.NotPruned(),
-			Finalizers:  []string{finalizer},
+			Finalizers:  []string{fleetv1.RolloutFinalizer},
 		},
 		Spec: fleetv1.RolloutSpec{
 			Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: number,
@@ -253,6 +251,9 @@ func (r *PolicyReconciler) report(
 		if w := ro.Status.Waiting; w != nil {
 			c.Reason, c.Message = w.Reason, w.Message
 		}
+	}
+	if notes := p.Spec.Deprecations(); len(notes) > 0 {
+		c.Message = fleetv1.Bound(strings.TrimPrefix(c.Message+"; "+strings.Join(notes, "; "), "; "))
 	}
 	meta.SetStatusCondition(&s.Conditions, c)
 	if ro != nil {

@@ -20,7 +20,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -78,12 +77,12 @@ type Reconciler struct {
 }
 
 // Reconcile plans a Rollout that has no plan; for any other it decides which clusters may start. What people ask of it
-// comes first. A Rollout that has ended is never written again.
+// comes first. The status of a Rollout that has ended is never written again.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ro, err := r.read(ctx, req.NamespacedName)
 	if apierrors.IsNotFound(err) {
 		r.forget(req.NamespacedName)
-		return reconcile.Result{}, r.answerWithoutRollout(ctx, req.NamespacedName)
+		return r.again(reconcile.Result{}, cmp.Or(r.answerWithoutRollout(ctx, req.NamespacedName), r.deleteUpgradesOf(ctx, req.NamespacedName)))
 	}
 	if err != nil {
 		return reconcile.Result{}, err
@@ -139,11 +138,11 @@ func (r *Reconciler) again(result reconcile.Result, err error) (reconcile.Result
 	return result, err
 }
 
-// afterEnd does nothing for a Rollout that has ended, unless it is being deleted.
+// afterEnd removes the finalizer of a Rollout that has ended, so that it does not block the deletion of its namespace when no hub runs.
 func (r *Reconciler) afterEnd(ctx context.Context, h observe.Hub) (reconcile.Result, error) {
 	if h.Rollout.DeletionTimestamp.IsZero() {
 		r.forget(client.ObjectKeyFromObject(h.Rollout))
-		return reconcile.Result{}, nil
+		return r.removeFinalizer(ctx, h.Rollout)
 	}
 	return r.release(ctx, h.Rollout, h, r.Clock.Now())
 }
@@ -317,41 +316,4 @@ func (r *Reconciler) writeStatus(ctx context.Context, ro *fleetv1.Rollout, s fle
 		r.RateLimit.Wrote(ro.UID)
 	}
 	return nil
-}
-
-// release removes the finalizer of a deleted Rollout when none of its upgrades is in flight, or after releaseTimeout:
-// a management cluster that does not answer must not keep the object forever.
-func (r *Reconciler) release(ctx context.Context, ro *fleetv1.Rollout, h observe.Hub, now time.Time) (reconcile.Result, error) {
-	left := ro.DeletionTimestamp.Add(releaseTimeout).Sub(now)
-	var mine []*fleetv1.ClusterUpgrade
-	for _, cu := range h.Upgrades {
-		if cu.Spec.Rollout.UID != ro.UID {
-			continue
-		}
-		if observe.InFlight(cu) && left > 0 {
-			return reconcile.Result{RequeueAfter: left}, nil
-		}
-		mine = append(mine, cu)
-	}
-	if err := r.record(ctx, h, endedBy(ro.Status, now)); err != nil {
-		return reconcile.Result{}, err
-	}
-	m := r.remembered(ro)
-	m.toDelete = slices.DeleteFunc(mine, func(cu *fleetv1.ClusterUpgrade) bool { return !cu.DeletionTimestamp.IsZero() })
-	if err := r.deletePiece(ctx, m); err != nil {
-		return reconcile.Result{}, err
-	}
-	if len(m.toDelete) > 0 {
-		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
-	}
-	base := ro.DeepCopy()
-	if !controllerutil.RemoveFinalizer(ro, finalizer) {
-		return reconcile.Result{}, nil
-	}
-	// The patch replaces the whole list. The lock keeps finalizers that others have added since.
-	err := r.Hub.Patch(ctx, ro, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))
-	if apierrors.IsConflict(err) {
-		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
-	}
-	return reconcile.Result{}, client.IgnoreNotFound(err)
 }

@@ -9,6 +9,10 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -28,7 +32,7 @@ func (r *Reconciler) record(ctx context.Context, h observe.Hub, s fleetv1.Rollou
 	if len(m.toRecord) > recordsPerTurn {
 		return cmp.Or(r.recordPiece(ctx, m), errMore)
 	}
-	if err := record.Write(ctx, r.Hub, slices.Concat(parts[:1], m.toRecord)); err != nil {
+	if err := record.Write(ctx, unlessTerminating{r.Hub}, slices.Concat(parts[:1], m.toRecord)); err != nil {
 		m.toRecord = nil
 		return err
 	}
@@ -38,11 +42,23 @@ func (r *Reconciler) record(ctx context.Context, h observe.Hub, s fleetv1.Rollou
 
 // recordPiece creates the next parts of a record that lacks more than those of one turn.
 func (r *Reconciler) recordPiece(ctx context.Context, m *memory) error {
-	err := objects.Create(ctx, r.Hub, m.toRecord[:recordsPerTurn]...)
+	err := objects.Create(ctx, unlessTerminating{r.Hub}, m.toRecord[:recordsPerTurn]...)
 	if m.toRecord = m.toRecord[recordsPerTurn:]; err != nil {
 		m.toRecord = nil // it is begun again
 	}
 	return err
+}
+
+// unlessTerminating creates nothing in a namespace that is being deleted. The API server refuses records there, and they would be
+// deleted with the namespace.
+type unlessTerminating struct{ client.Writer }
+
+// Create creates an object.
+func (w unlessTerminating) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
+	if err := w.Writer.Create(ctx, o, opts...); !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+		return err
+	}
+	return nil
 }
 
 // endedBy is a status with the time of its end, for a deleted Rollout that could not end in time.

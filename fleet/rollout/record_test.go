@@ -126,3 +126,19 @@ func TestToDeleteARolloutThatHasEndedDoesNotCancelIt(t *testing.T) {
 		t.Errorf("the record (-before +after):\n%s", diff)
 	}
 }
+
+func TestAnEndedRolloutHasNoFinalizerAndItsUpgradesAreDeletedWithIt(t *testing.T) {
+	h, name := started(t)
+	h.finish(name)
+	ro := &fleetv1.Rollout{}
+	h.get(name, ro)
+	if len(ro.Finalizers) > 0 || len(h.upgrades()) == 0 {
+		t.Fatalf("finalizers %v, %d ClusterUpgrades", ro.Finalizers, len(h.upgrades()))
+	}
+	written := h.records()
+	h.delete(ro)
+	h.settle(name)
+	if diff := cmp.Diff(written, h.records()); diff != "" || len(h.upgrades()) > 0 {
+		t.Errorf("%d ClusterUpgrades are left; records (-before +after):\n%s", len(h.upgrades()), diff)
+	}
+}

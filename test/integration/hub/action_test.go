@@ -120,10 +120,7 @@ func cancelled(ctx context.Context, g Gomega) {
 		}
 	}).WithContext(ctx).Should(Succeed())
 	open()
-	g.Eventually(func(g Gomega) {
-		g.Expect(newest(ctx, g, name).Status.EndedAt).NotTo(BeNil())
-	}).WithContext(ctx).Should(Succeed())
-	ended := newest(ctx, g, name)
+	ended := awaitEnd(ctx, g, name)
 	counts := refreshes(ctx, g, path)
 	g.Expect(counts).To(HaveKeyWithValue(begun.Name, 1))
 	delete(counts, begun.Name)

@@ -35,9 +35,7 @@ func joinsLater(ctx context.Context, g Gomega) {
 	p := policyFor(name)
 	apply(ctx, g, p)
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	g.Eventually(func(g Gomega) { g.Expect(newest(ctx, g, name).Status.EndedAt).NotTo(BeNil()) }).
-		WithContext(ctx).Should(Succeed())
-	ended := newest(ctx, g, name)
+	ended := awaitEnd(ctx, g, name)
 	clusters(ctx, g, name, late)
 	before, err := world.Objects(ctx, late)
 	g.Expect(err).NotTo(HaveOccurred())

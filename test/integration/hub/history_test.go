@@ -34,8 +34,10 @@ func history(ctx context.Context, g Gomega) {
 		g.Expect(apierrors.IsNotFound(err)).To(BeTrue(), "%v", err)
 	}).WithContext(ctx).Should(Succeed())
 	var left fleetv1.ClusterUpgradeList
-	g.Expect(world.Hub.List(ctx, &left, client.MatchingLabels{observe.PolicyLabel: name})).To(Succeed())
-	g.Expect(left.Items).To(HaveLen(1))
+	g.Eventually(func(g Gomega) { // they are deleted after their Rollout
+		g.Expect(world.Hub.List(ctx, &left, client.MatchingLabels{observe.PolicyLabel: name})).To(Succeed())
+		g.Expect(left.Items).To(HaveLen(1))
+	}).WithContext(ctx).Should(Succeed())
 	g.Expect(left.Items[0].Spec.Rollout.Name).To(Equal(second.Name))
 	g.Expect(part(ctx, g, first.Name, 1).Phase).To(Equal(fleetv1.RolloutSucceeded))
 }

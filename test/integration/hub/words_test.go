@@ -280,3 +280,15 @@ func controlPlane(m *clusterv1.Machine) bool {
 }
 
 func key(o client.Object) client.ObjectKey { return client.ObjectKeyFromObject(o) }
+
+// awaitEnd waits until the last rollout of a policy has ended and lost its finalizer, which is the last write.
+func awaitEnd(ctx context.Context, g Gomega, policy string) fleetv1.Rollout {
+	GinkgoHelper()
+	var ro fleetv1.Rollout
+	g.Eventually(func(g Gomega) {
+		ro = newest(ctx, g, policy)
+		g.Expect(ro.Status.EndedAt).NotTo(BeNil())
+		g.Expect(ro.Finalizers).To(BeEmpty())
+	}).WithContext(ctx).Should(Succeed())
+	return ro
+}

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// release removes the finalizer of a deleted Rollout when none of its upgrades is in flight, or after releaseTimeout:
+// a management cluster that does not answer must not keep the object forever.
+func (r *Reconciler) release(ctx context.Context, ro *fleetv1.Rollout, h observe.Hub, now time.Time) (reconcile.Result, error) {
+	left := ro.DeletionTimestamp.Add(releaseTimeout).Sub(now)
+	var mine []*fleetv1.ClusterUpgrade
+	for _, cu := range h.Upgrades {
+		if cu.Spec.Rollout.UID != ro.UID {
+			continue
+		}
+		if observe.InFlight(cu) && left > 0 {
+			return reconcile.Result{RequeueAfter: left}, nil
+		}
+		mine = append(mine, cu)
+	}
+	if err := r.record(ctx, h, endedBy(ro.Status, now)); err != nil {
+		return reconcile.Result{}, err
+	}
+	m := r.remembered(ro)
+	m.toDelete = slices.DeleteFunc(mine, func(cu *fleetv1.ClusterUpgrade) bool { return !cu.DeletionTimestamp.IsZero() })
+	if err := r.deletePiece(ctx, m); err != nil {
+		return reconcile.Result{}, err
+	}
+	if len(m.toDelete) > 0 {
+		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
+	}
+	return r.removeFinalizer(ctx, ro)
+}
+
+func (r *Reconciler) removeFinalizer(ctx context.Context, base *fleetv1.Rollout) (reconcile.Result, error) {
+	ro := base.DeepCopy()
+	if !controllerutil.RemoveFinalizer(ro, fleetv1.RolloutFinalizer) {
+		return reconcile.Result{}, nil
+	}
+	// The patch replaces the whole list. The lock keeps finalizers that others have added since.
+	err := r.Hub.Patch(ctx, ro, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))
+	if apierrors.IsConflict(err) {
+		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
+	}
+	return reconcile.Result{}, client.IgnoreNotFound(err)
+}
+
+// deleteUpgradesOf deletes the ClusterUpgrades of a Rollout that no longer exists, in pieces. One that has ended has no finalizer, so
+// they outlive it.
+func (r *Reconciler) deleteUpgradesOf(ctx context.Context, key types.NamespacedName) error {
+	all, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, key.Namespace)
+	left := slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Rollout.Name != key.Name || !cu.DeletionTimestamp.IsZero()
+	})
+	if err != nil || len(left) == 0 {
+		return err
+	}
+	if err := r.Live.Get(ctx, key, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
+		return err // the cache has not seen the Rollout yet
+	}
+	return cmp.Or(objects.Delete(ctx, r.Hub, piece(left)...), errMore)
+}
