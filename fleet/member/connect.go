@@ -116,7 +116,7 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 	ctx, cancel := context.WithTimeout(ctx, p.opts.ConnectTimeout)
 	defer cancel()
 	e := &entry{Member: Member{Name: name}, hash: c.Hash, probe: probe.RESTClient()}
-	mapper, err := p.discover(e, cfg, requests, probe)
+	mapper, err := p.discover(ctx, e, cfg, requests, probe, &c.Spec)
 	if err != nil {
 		return nil, "", err
 	}
@@ -143,7 +143,9 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 
 // discover finds the kinds of Cluster API that a management cluster serves. The mapper that it returns knows these, and asks when it
 // needs another one: most management clusters serve a hundred that the hub never does.
-func (p *Provider) discover(e *entry, cfg *rest.Config, requests *http.Client, d discovery.DiscoveryInterface) (meta.RESTMapper, error) {
+func (p *Provider) discover(
+	ctx context.Context, e *entry, cfg *rest.Config, requests *http.Client, d discovery.DiscoveryInterface, spec *fleetv1.ManagementClusterSpec,
+) (meta.RESTMapper, error) {
 	all, err := apiutil.NewDynamicRESTMapper(cfg, requests)
 	if err != nil {
 		return nil, err
@@ -153,6 +155,15 @@ func (p *Provider) discover(e *entry, cfg *rest.Config, requests *http.Client, d
 	}
 	if e.Kinds.OtherControlPlanes, err = otherControlPlanes(d, e.Kinds.ControlPlanes); err != nil {
 		return nil, err
+	}
+	if !spec.ClusterAPI {
+		reviews, err := client.New(cfg, client.Options{HTTPClient: requests, Mapper: coreKinds})
+		if err != nil {
+			return nil, err
+		}
+		if e.Kinds.OtherControlPlanes, err = listable(ctx, reviews, all, e.Kinds.OtherControlPlanes, spec.Namespaces); err != nil {
+			return nil, err
+		}
 	}
 	known := meta.NewDefaultRESTMapper(nil)
 	for _, gvk := range e.Kinds.All() {
@@ -169,7 +180,7 @@ func (p *Provider) discover(e *entry, cfg *rest.Config, requests *http.Client, d
 // coreKinds are those that every API server has and the hub uses in management clusters.
 var coreKinds = func() meta.RESTMapper {
 	m := meta.NewDefaultRESTMapper(nil)
-	for _, kind := range []string{"Secret", "ConfigMap", "Event"} {
+	for _, kind := range []string{"Secret", "ConfigMap", "Event", "ServiceAccount"} {
 		m.Add(corev1.SchemeGroupVersion.WithKind(kind), meta.RESTScopeNamespace)
 	}
 	m.Add(corev1.SchemeGroupVersion.WithKind("Namespace"), meta.RESTScopeRoot)

@@ -4,11 +4,14 @@
 package member
 
 import (
+	"context"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // controlPlaneGroup is the API group in which providers of Cluster API have their kinds of control planes.
@@ -41,6 +44,28 @@ func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVe
 					found = append(found, schema.FromAPIVersionAndKind(v.GroupVersion, r.Kind))
 				}
 			}
+		}
+	}
+	return found, nil
+}
+
+// listable returns the kinds that the hub may list. A registration of storage format 1 has no permissions for other control planes;
+// their clusters are reported as unsupported, and the management cluster stays usable.
+func listable(
+	ctx context.Context, c client.Client, mapper meta.RESTMapper, kinds []schema.GroupVersionKind, namespaces []string,
+) ([]schema.GroupVersionKind, error) {
+	var found []schema.GroupVersionKind
+	for _, gvk := range kinds {
+		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
+		if err != nil {
+			return nil, err
+		}
+		_, may, err := allowed(ctx, c, right{verb: "list", resource: mapping.Resource.GroupResource()}, namespaces)
+		if err != nil {
+			return nil, err
+		}
+		if may {
+			found = append(found, gvk)
 		}
 	}
 	return found, nil

@@ -6,6 +6,7 @@ package member
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -28,13 +29,15 @@ type info struct {
 	// provider means that a provider's controllers are running there; agent, that windlass-engine is; drain, that nodes
 	// can be drained.
 	provider, agent, drain bool
+	// format1Agent means that the Lease of the agent lacks the label that agents set since format 2.
+	format1Agent bool
 	// readAt is zero if not all of it could be read.
 	readAt time.Time
 }
 
 // isFresh reports whether it need not be read again now. Controllers that should run there and do not are looked for at each probe.
 func (s info) isFresh(spec *fleetv1.ManagementClusterSpec, now time.Time) bool {
-	return now.Sub(s.readAt) < infoInterval && (s.provider || spec.Refresh == fleetv1.RefreshK8sd) &&
+	return now.Sub(s.readAt) < infoInterval && (s.provider || spec.Refresher() == fleetv1.RefreshK8sd) &&
 		(s.agent || spec.Engine != fleetv1.EngineAgent)
 }
 
@@ -51,9 +54,12 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 		return s, err
 	}
 	if spec.Engine == fleetv1.EngineAgent {
-		if s.agent, err = r.isAlive(ctx, live, protocol.AgentLease); err != nil {
+		leases, err := listLeases(ctx, live, protocol.AgentLease)
+		if err != nil {
 			return s, err
 		}
+		s.agent = isRenewed(leases, r.Clock.Now())
+		s.format1Agent = !slices.ContainsFunc(leases, func(l coordinationv1.Lease) bool { return l.Labels[protocol.FormatLabel] != "" })
 	}
 	secrets := right{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 	if _, s.drain, err = allowed(ctx, m.Cluster.GetClient(), secrets, spec.Namespaces); err != nil {
@@ -66,15 +72,24 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 // isAlive reports whether one of these leader Leases was renewed recently, in whatever namespace.
 func (r *Reconciler) isAlive(ctx context.Context, live client.Reader, leases ...string) (bool, error) {
 	for _, lease := range leases {
-		var l coordinationv1.LeaseList
-		if err := live.List(ctx, &l, client.MatchingFields{"metadata.name": lease}); err != nil {
-			return false, fmt.Errorf("looking for the Lease %s: %w", lease, err)
+		found, err := listLeases(ctx, live, lease)
+		if err != nil {
+			return false, err
 		}
-		if isRenewed(l.Items, r.Clock.Now()) {
+		if isRenewed(found, r.Clock.Now()) {
 			return true, nil
 		}
 	}
 	return false, nil
+}
+
+// listLeases returns the Leases of a name in all namespaces.
+func listLeases(ctx context.Context, live client.Reader, name string) ([]coordinationv1.Lease, error) {
+	var l coordinationv1.LeaseList
+	if err := live.List(ctx, &l, client.MatchingFields{"metadata.name": name}); err != nil {
+		return nil, fmt.Errorf("looking for the Lease %s: %w", name, err)
+	}
+	return l.Items, nil
 }
 
 // isRenewed reports whether one of the Leases was renewed recently.

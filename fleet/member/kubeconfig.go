@@ -45,7 +45,7 @@ func ParseKubeconfig(data map[string][]byte, rules outbound.Rules) (*rest.Config
 // if neither says so.
 func credentialExpiry(cfg *rest.Config) *metav1.Time {
 	var first *metav1.Time
-	for _, end := range [...]time.Time{certificateExpiry(cfg.CertData), tokenExpiry(cfg.BearerToken)} {
+	for _, end := range [...]time.Time{certificateExpiry(cfg.CertData), claimsOf(cfg.BearerToken).expiry()} {
 		if !end.IsZero() && (first == nil || end.Before(first.Time)) {
 			first = new(metav1.NewTime(end))
 		}
@@ -66,22 +66,34 @@ func certificateExpiry(data []byte) time.Time {
 	return cert.NotAfter
 }
 
-// tokenExpiry reads when the token of a ServiceAccount expires, which is a JWT. Whether the token is valid is for the
-// API server to say. It is zero for other tokens, and for those that do not expire.
-func tokenExpiry(token string) time.Time {
+// tokenClaims are the claims of a ServiceAccount token, which is a JWT. Only the API server can tell whether it is valid.
+type tokenClaims struct {
+	Subject  string  `json:"sub"`
+	IssuedAt float64 `json:"iat"`
+	Expires  float64 `json:"exp"`
+}
+
+// claimsOf returns no claims for any other token.
+func claimsOf(token string) tokenClaims {
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {
+		return tokenClaims{}
+	}
+	var claims tokenClaims
+	if payload, err := base64.RawURLEncoding.DecodeString(parts[1]); err != nil || json.Unmarshal(payload, &claims) != nil {
+		return tokenClaims{}
+	}
+	return claims
+}
+
+// expiry is zero for a token that does not expire.
+func (c tokenClaims) expiry() time.Time {
+	if c.Expires <= 0 {
 		return time.Time{}
 	}
-	payload, err := base64.RawURLEncoding.DecodeString(parts[1])
-	if err != nil {
-		return time.Time{}
-	}
-	var claims struct {
-		Expires float64 `json:"exp"`
-	}
-	if err := json.Unmarshal(payload, &claims); err != nil || claims.Expires <= 0 {
-		return time.Time{}
-	}
-	return time.Unix(int64(claims.Expires), 0).UTC()
+	return time.Unix(int64(c.Expires), 0).UTC()
+}
+
+func (c tokenClaims) lifetime() time.Duration {
+	return time.Duration(c.Expires-c.IssuedAt) * time.Second
 }

@@ -255,3 +255,15 @@ func TestOnlyTheLeaderConnects(t *testing.T) {
 		t.Errorf("health %+v", h)
 	}
 }
+
+func TestControlPlanesThatTheHubMayNotListAreLeftOut(t *testing.T) {
+	p, _ := started(t, member.Options{})
+	s := serve(t, func(s *server) { s.kubeadm = true })
+	s.deny("list kubeadmcontrolplanes.controlplane.cluster.x-k8s.io")
+	if err := p.Connect(t.Context(), "fleet/a", to(s, "1")); err != nil {
+		t.Fatal(err)
+	}
+	if m, _ := p.Member("fleet/a"); len(m.Kinds.OtherControlPlanes) > 0 {
+		t.Errorf("it watches %v", m.Kinds.OtherControlPlanes)
+	}
+}

@@ -132,7 +132,11 @@ func (r *Reconciler) inspect(
 	f := findings{
 		registeredID: mc.Status.ClusterID, unknown: mc.Spec.WhyUnknown(), expires: mc.Status.CredentialExpiry,
 	}
-	c, err := r.readCredential(ctx, name, mc)
+	if f.unmigrated = needsMigration(mc); f.unmigrated {
+		r.Provider.Disconnect(name)
+		return f, nil
+	}
+	registered, err := r.readCredential(ctx, name, mc)
 	if _, is := errors.AsType[*credentialError](err); is {
 		r.Provider.Disconnect(name) // who takes the credential away ends its use
 		f.credential = err
@@ -145,7 +149,12 @@ func (r *Reconciler) inspect(
 		f.health = r.Provider.Probe(ctx, name) // uses the connection from before the field was added, if any
 		return f, nil
 	}
-	f.expires = c.expires
+	token, err := r.readRenewal(ctx, mc, registered)
+	if err != nil {
+		return f, err
+	}
+	c, renewAt := token.current(r.Clock.Now())
+	f.expires, f.renewAt = c.expires, renewAt
 	err = r.Provider.Connect(ctx, name, Connection{
 		Config: c.config,
 		Hash:   fmt.Sprint(c.hash, mc.Spec.Namespaces, mc.Spec.Engine, mc.Spec.Refresh, mc.Spec.Access),
@@ -159,12 +168,21 @@ func (r *Reconciler) inspect(
 		f.health = r.Provider.Health(name)
 		return f, nil //nolint:nilerr // a member that does not answer is a finding
 	}
-	r.Provider.entry(name).credential = c
+	r.Provider.entry(name).credential = registered
 	f.health = r.Provider.Probe(ctx, name)
 	if f.health.State != Ready {
 		return f, nil
 	}
-	return f, r.readDetails(ctx, name, mc, &f)
+	r.renewIfDue(ctx, mc, token, &f)
+	err = r.readDetails(ctx, name, mc, &f)
+	return f, err
+}
+
+// needsMigration reports whether a hub of storage format 1 was the last to read a ManagementCluster with engine: Hub. That meant
+// k8sd, and the default of spec.refresh would now make it the providers.
+func needsMigration(mc *fleetv1.ManagementCluster) bool {
+	return mc.Status.Engine != nil && mc.Status.Engine.KeyPrefix != "" &&
+		mc.Spec.Engine == fleetv1.EngineHub && mc.Spec.Refresh != fleetv1.RefreshK8sd
 }
 
 // credentialError says why the Secret of a registration is not used.

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -47,6 +48,11 @@ type findings struct {
 	clustersUntil *metav1.Time
 	leftOut       int
 	expires       *metav1.Time
+	// renewAt is when the hub renews its token next; zero if it has renewed none. renewalError is why that failed just now.
+	renewAt      time.Time
+	renewalError error
+	// unmigrated means that the registration has storage format 1, and is not used until it is migrated.
+	unmigrated bool
 }
 
 // identityChanged reports whether another cluster answers than the one that was registered.
@@ -63,7 +69,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	}
 	setSilent(s, now)
 	s.CredentialExpiry = f.expires
-	set(s, generation, fleetv1.CredentialExpiresCondition, expiresSoon(f.expires, now), now)
+	set(s, generation, fleetv1.CredentialExpiresCondition, credentialExpires(f, now), now)
 	if f.clusterID == "" || f.identityChanged() {
 		return
 	}
@@ -73,11 +79,20 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	}
 	set(s, generation, fleetv1.WriteConfinedCondition, f.confined, now)
 	s.ServerVersion, s.ClusterAPIVersions = f.health.ServerVersion, f.served
-	s.Engine = &fleetv1.EngineStatus{ProviderPresent: f.provider, AgentPresent: f.agent, Drain: f.drain}
+	s.Engine = engineStatus(s.Engine, f.info)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
 	if s.LastProbeTime == nil || now.Sub(s.LastProbeTime.Time) >= probeTimeInterval {
 		s.LastProbeTime = new(metav1.NewTime(now))
 	}
+}
+
+// engineStatus keeps the key prefix that a hub of format 1 reported for as long as an agent of that format uses it.
+func engineStatus(old *fleetv1.EngineStatus, i info) *fleetv1.EngineStatus {
+	s := &fleetv1.EngineStatus{ProviderPresent: i.provider, AgentPresent: i.agent, Drain: i.drain}
+	if old != nil && old.KeyPrefix == protocol.ProviderPrefix && i.format1Agent && !i.provider {
+		s.KeyPrefix = old.KeyPrefix
+	}
+	return s
 }
 
 func setSilent(s *fleetv1.ManagementClusterStatus, now time.Time) {
@@ -101,6 +116,19 @@ func set(s *fleetv1.ManagementClusterStatus, generation int64, kind string, is *
 	meta.SetStatusCondition(&s.Conditions, c)
 }
 
+// credentialExpires is the condition CredentialExpires. It is absent while the hub renews the token on schedule.
+func credentialExpires(f findings, now time.Time) *metav1.Condition {
+	switch {
+	case f.renewalError != nil:
+		c := holds(fleetv1.CredentialExpiresCondition, fleetv1.RenewalFailedReason)
+		c.Message = "the hub cannot renew its token: " + stableText(f.renewalError) + "; run windlass register with --renew-token"
+		return &c
+	case now.Before(f.renewAt):
+		return nil
+	}
+	return expiresSoon(f.expires, now)
+}
+
 // expiresSoon is the condition CredentialExpires, if people should renew the credential. The alert WindlassCredentialExpires rings as
 // early.
 func expiresSoon(end *metav1.Time, now time.Time) *metav1.Condition {
@@ -120,6 +148,9 @@ func holds(kind, reason string) metav1.Condition {
 func reachable(f findings) metav1.Condition {
 	c := holds(fleetv1.ReachableCondition, fleetv1.ReachableReason)
 	switch {
+	case f.unmigrated:
+		c.Status, c.Reason = metav1.ConditionUnknown, fleetv1.MigrationRequiredReason
+		c.Message = "it has storage format 1, in which engine: Hub meant refresh: K8sd; run windlass migrate"
 	case f.credential != nil:
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, fleetv1.KubeconfigInvalidReason, f.credential.Error()
 	case f.unknown != "" && f.health.State == Connecting:

@@ -69,6 +69,10 @@ type server struct {
 	answered atomic.Int32
 	// kubeadm: it serves the control planes of kubeadm.
 	kubeadm bool
+	// tokens handles requests before the rest of the server, and reports whether it has answered.
+	tokens func(http.ResponseWriter, *http.Request) bool
+	// leaseLabels are those of every Lease.
+	leaseLabels map[string]string
 	// changes are sent for the first cluster, as many as it says.
 	changes chan int
 	// dial replaces the network.
@@ -105,6 +109,7 @@ func (s *server) answer(w http.ResponseWriter, r *http.Request) {
 	}
 	token, checked := s.token.Load().(string)
 	switch {
+	case s.tokens != nil && s.tokens(w, r):
 	case checked && r.Header.Get("Authorization") != "Bearer "+token:
 		reply(w, http.StatusUnauthorized, object{"kind": "Status", "status": "Failure", "code": 401, "reason": "Unauthorized"})
 	case s.gone.Load():
@@ -193,7 +198,7 @@ func (s *server) leases(selector string) []object {
 	if s.renewed == "" || s.lease != "" && selector != "metadata.name="+s.lease {
 		return nil
 	}
-	return []object{{"metadata": object{"name": "l", "namespace": "x"}, "spec": object{"renewTime": s.renewed}}}
+	return []object{{"metadata": object{"name": "l", "namespace": "x", "labels": s.leaseLabels}, "spec": object{"renewTime": s.renewed}}}
 }
 
 // review answers whether the hub has a right.

@@ -41,6 +41,7 @@ var (
 	ready    = metric("member_ready", "1 if a management cluster answers and can be worked with.", "member", "reason")
 	answer   = metric("member_last_answer_timestamp_seconds", "When a management cluster last answered, to within five minutes.", "member")
 	expiry   = metric("member_credential_expiry_timestamp_seconds", "When the credential for a management cluster expires.", "member")
+	renewing = metric("member_credential_renewing", "1 if the hub renews the credential on schedule, 0 if that fails (spec.renewToken).", "member")
 	open     = metric("calendar_open", "1 if maintenance is allowed in all time zones of a calendar, 0.5 if in some.", "calendar")
 	opening  = metric("calendar_next_opening_timestamp_seconds", "When a calendar opens next in any time zone.", "calendar")
 	duration = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt to their proof.", "policy")
@@ -154,6 +155,13 @@ func (s *series) member(mc *fleetv1.ManagementCluster) {
 	s.add(ready, is, mc.Namespace, mc.Name, reason)
 	s.at(answer, mc.Status.LastProbeTime, mc.Namespace, mc.Name)
 	s.at(expiry, mc.Status.CredentialExpiry, mc.Namespace, mc.Name)
+	if mc.Spec.RenewToken {
+		onSchedule := 1.0
+		if meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.CredentialExpiresCondition) {
+			onSchedule = 0
+		}
+		s.add(renewing, onSchedule, mc.Namespace, mc.Name)
+	}
 }
 
 func (s *series) calendar(c *fleetv1.MaintenanceCalendar) {

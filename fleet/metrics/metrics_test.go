@@ -35,7 +35,11 @@ func world() []client.Object {
 		Conditions:    []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: "Available"}},
 		LastProbeTime: at(-time.Minute), CredentialExpiry: at(240 * time.Hour),
 	}
-	silent := &fleetv1.ManagementCluster{ObjectMeta: named("mgmt-b")}
+	mc.Spec.RenewToken = true
+	silent := &fleetv1.ManagementCluster{ObjectMeta: named("mgmt-b"), Spec: fleetv1.ManagementClusterSpec{RenewToken: true}}
+	silent.Status.Conditions = []metav1.Condition{
+		{Type: fleetv1.CredentialExpiresCondition, Status: metav1.ConditionTrue, Reason: fleetv1.RenewalFailedReason},
+	}
 	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: named("nights")}
 	calendar.Status = fleetv1.MaintenanceCalendarStatus{Open: fleetv1.CalendarIsPartlyOpen, Zones: []fleetv1.CalendarZone{
 		{TimeZone: "Asia/Tokyo", Next: []fleetv1.CalendarOpening{{OpensAt: *at(9 * time.Hour)}}},

@@ -36,7 +36,9 @@ groups:
       summary: Management cluster {{ $labels.member }} in namespace {{ $labels.namespace }} cannot be worked with ({{ $labels.reason }})
       description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n {{ $labels.namespace }} {{ $labels.member }}"
   - alert: WindlassCredentialExpires
-    expr: windlass_member_credential_expiry_timestamp_seconds - time() < 14 * 86400
+    expr: >-
+      windlass_member_credential_expiry_timestamp_seconds - time() < 14 * 86400
+      unless on (namespace, member) windlass_member_credential_renewing == 1
     labels: {severity: warning}
     annotations:
       summary: The credential for management cluster {{ $labels.member }} expires in {{ $value | humanizeDuration }}

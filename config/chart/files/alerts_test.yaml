@@ -63,6 +63,9 @@ tests:
   - {series: 'windlass_member_ready{namespace="fleet",member="mgmt-b",reason="Available"}', values: '1x60'}
   - {series: 'windlass_member_credential_expiry_timestamp_seconds{namespace="fleet",member="mgmt-b"}', values: '865800x60'} # ten days and 30m
   - {series: 'windlass_member_credential_expiry_timestamp_seconds{namespace="fleet",member="mgmt-c"}', values: '1300000x60'}
+  - {series: 'windlass_member_credential_renewing{namespace="fleet",member="mgmt-b"}', values: '0x60'}
+  - {series: 'windlass_member_credential_expiry_timestamp_seconds{namespace="fleet",member="mgmt-d"}', values: '86400x60'}
+  - {series: 'windlass_member_credential_renewing{namespace="fleet",member="mgmt-d"}', values: '1x60'}
   alert_rule_test:
   - {alertname: WindlassMemberSilent, eval_time: 14m}
   - alertname: WindlassMemberSilent
