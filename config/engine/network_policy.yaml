@@ -21,6 +21,10 @@ spec:
     - ipBlock:
         cidr: "::/0"
         except: ["fe80::/10", "fd00:ec2::254/128"]
+    - namespaceSelector: {} # Cilium does not match pods by ipBlock
+  - ports: # nor nodes, on which the API server runs; windlass register --engine-api-ports replaces this list
+    - {protocol: TCP, port: 443}
+    - {protocol: TCP, port: 6443}
   - ports: # DNS, which some clusters serve at a link-local address
     - {protocol: UDP, port: 53}
     - {protocol: TCP, port: 53}

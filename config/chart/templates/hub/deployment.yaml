@@ -4,6 +4,10 @@
 {{- if ne .Release.Namespace "windlass-system" }}
 {{- fail "the hub runs in the namespace windlass-system: add --namespace windlass-system --create-namespace" }}
 {{- end }}
+{{- if not .Values.local }}
+{{- if not (and .Values.image.repository (or .Values.image.tag .Values.image.digest)) }}
+{{- fail "the hub needs an image: set image.repository, and image.tag or image.digest" }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -35,7 +39,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: hub
-        image: {{ .Values.image.repository }}@{{ .Values.image.digest }}
+        image: {{ .Values.image.repository }}{{ with .Values.image.tag }}:{{ . }}{{ else }}@{{ .Values.image.digest }}{{ end }}
         args:
         - --hub-id={{ .Values.hubID }}
         {{- range .Values.args }}
@@ -70,3 +74,4 @@ spec:
           readOnlyRootFilesystem: true
           capabilities:
             drop: [ALL]
+{{- end }}

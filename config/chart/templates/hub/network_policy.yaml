@@ -25,6 +25,13 @@ spec:
     - ipBlock:
         cidr: "::/0"
         except: ["fe80::/10", "fd00:ec2::254/128"]
+    - namespaceSelector: {} # Cilium does not match pods by ipBlock
+  {{- with .Values.apiServerPorts }}
+  - ports: # nor nodes, on which the API server runs
+    {{- range . }}
+    - {protocol: TCP, port: {{ . }}}
+    {{- end }}
+  {{- end }}
   - ports: # DNS, which some clusters serve at a link-local address
     - {protocol: UDP, port: 53}
     - {protocol: TCP, port: 53}
