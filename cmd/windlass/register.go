@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/client-go/util/cert"
 
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
@@ -23,7 +24,8 @@ import (
 func registerCommand(o *options) *cobra.Command {
 	var given register.Options
 	var there member
-	var drain, clusterAPI bool
+	var drain, clusterAPI, renewToken, skipVerify bool
+	var engineImage string
 	command := &cobra.Command{
 		Use:   "register <name> --member-context <context>",
 		Short: "Register a management cluster, change its registration, or renew the hub's token for it",
@@ -39,12 +41,8 @@ func registerCommand(o *options) *cobra.Command {
 			"  windlass register mgmt-eu --member-context mgmt-eu --member-out member.yaml --hub-out hub.yaml",
 		Args: oneManagementCluster,
 		RunE: func(c *cobra.Command, args []string) error {
-			if c.Flags().Changed("drain") {
-				given.Drain = &drain
-			}
-			if c.Flags().Changed("cluster-api") {
-				given.ClusterAPI = &clusterAPI
-			}
+			given.Drain, given.ClusterAPI = ifSet(c, "drain", &drain), ifSet(c, "cluster-api", &clusterAPI)
+			given.RenewToken, given.EngineImage = ifSet(c, "renew-token", &renewToken), ifSet(c, "engine-image", &engineImage)
 			if there.context == "" && there.kubeconfig == "" && given.MemberOut == "" {
 				return errors.New("--member-context is required: the context of your kubeconfig for the management cluster; " +
 					"kubectl config get-contexts lists them")
@@ -53,25 +51,48 @@ func registerCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if !skipVerify {
+				p.Connect = o.connect
+			}
 			return p.Register(c.Context(), mc, given)
 		},
 	}
 	flags := command.Flags()
 	there.flags(flags)
 	flags.StringVar(&there.server, "member-server", "",
-		"The address at which the hub reaches the management cluster. Default: that of the kubeconfig")
+		"The address at which the hub reaches the management cluster. Default: that of the registration, or else of the kubeconfig")
+	flags.StringVar(&there.caFile, "member-certificate-authority", "",
+		"A file with the CA certificate of that address. Default: that of the registration, or else of the kubeconfig")
+	flags.BoolVar(&skipVerify, "skip-verify", false, "Do not try the new credential from this machine; the hub still verifies it")
+	flags.BoolVar(&renewToken, "renew-token", false, "Let the hub renew its token, for API servers that limit its lifetime, such as EKS and GKE")
+	flags.StringVar(&engineImage, "engine-image", "", "The image of the agent with a tag or digest, or the repository of a mirror")
+	flags.BoolVar(&drain, "drain", false, "Let the hub read the Secrets that it needs to drain nodes")
+	flags.BoolVar(&clusterAPI, "cluster-api", false, "Let policies with target.clusterAPI have Cluster API replace machines")
+	registrationFlags(flags, &given)
+	return command
+}
+
+// ifSet returns the variable of a flag, or nil if the flag was not given.
+func ifSet[T any](c *cobra.Command, flag string, value *T) *T {
+	if !c.Flags().Changed(flag) {
+		return nil
+	}
+	return value
+}
+
+func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringVar(&given.Access, "access", "", "What the hub may do: ReadOnly or Upgrade. Default: ReadOnly")
 	flags.StringVar(&given.Engine, "engine", "", "Where the engine runs: Hub or Agent. Default: Hub")
 	flags.StringVar(&given.Refresh, "refresh", "",
 		"Who refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")
 	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "The namespaces with clusters, or '*'. Default: all")
-	flags.BoolVar(&drain, "drain", false, "Let the hub read the Secrets that it needs to drain nodes")
-	flags.BoolVar(&clusterAPI, "cluster-api", false, "Let policies with target.clusterAPI have Cluster API replace machines")
+	flags.StringSliceVar(&given.EnginePullSecrets, "engine-pull-secret", nil, "Secrets in windlass-system with which the agent's image is pulled")
+	flags.IntSliceVar(&given.EngineAPIPorts, "engine-api-ports", nil,
+		"Ports of the API server that the agent's NetworkPolicy opens to every destination. Default: 443,6443")
 	flags.DurationVar(&given.TokenDuration, "token-duration", 365*24*time.Hour, "How long the hub's token lasts")
 	flags.DurationVar(&given.Timeout, "timeout", time.Minute, "How long to wait until the hub has connected")
 	flags.StringVar(&given.MemberOut, "member-out", "", "Write the objects of the management cluster to this file instead of applying them")
 	flags.StringVar(&given.HubOut, "hub-out", "", "Write the objects of the hub to this file instead of applying them")
-	return command
 }
 
 // unregisterCommand takes a registration away.
@@ -95,7 +116,7 @@ func unregisterCommand(o *options) *cobra.Command {
 		},
 	}
 	there.flags(command.Flags())
-	command.Flags().BoolVar(&force, "force", false, "Also while clusters are being upgraded: the hub's marks on them stay")
+	command.Flags().BoolVar(&force, "force", false, "Also while clusters are being upgraded: windlass cleanup removes the annotations that stay")
 	return command
 }
 
@@ -108,7 +129,7 @@ func oneManagementCluster(c *cobra.Command, args []string) error {
 }
 
 // member says how a person reaches a management cluster. The flags without "member" are about the hub, as everywhere.
-type member struct{ context, kubeconfig, server string }
+type member struct{ context, kubeconfig, server, caFile string }
 
 func (m *member) flags(flags *pflag.FlagSet) {
 	flags.StringVar(&m.context, "member-context", "", "The context of your kubeconfig for the management cluster")
@@ -133,12 +154,28 @@ func (m *member) config(hubs string) (*rest.Config, error) {
 	return config, nil
 }
 
+// certificateAuthority reads --member-certificate-authority; nil if it is not given.
+func (m *member) certificateAuthority() ([]byte, error) {
+	if m.caFile == "" {
+		return nil, nil
+	}
+	certificates, err := cert.CertsFromFile(m.caFile)
+	if err != nil {
+		return nil, fmt.Errorf("--member-certificate-authority %q must be a file with PEM certificates: %w", m.caFile, err)
+	}
+	return cert.EncodeCertificates(certificates...) // without a private key that the file may contain
+}
+
 // registrar connects to both sides of a registration, and returns the ManagementCluster as it is on the hub. If the hub is not
 // needed it is as a new one.
 func (o *options) registrar(
 	c *cobra.Command, there member, name string, needsHub bool,
 ) (*register.Person, *fleetv1.ManagementCluster, error) {
-	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: c.Root().CommandPath(), EngineImage: release.EngineImage}
+	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: c.Root().CommandPath(), EngineImage: release.EngineImage, Now: o.now}
+	ca, err := there.certificateAuthority()
+	if err != nil {
+		return nil, nil, err
+	}
 	config, err := there.config(*o.flags.KubeConfig)
 	if err != nil {
 		return nil, nil, err
@@ -148,7 +185,7 @@ func (o *options) registrar(
 		if err != nil {
 			return nil, nil, fmt.Errorf("connecting to the management cluster at %s: %w", config.Host, err)
 		}
-		p.Member = &register.Member{Client: client, Config: config, Server: there.server}
+		p.Member = &register.Member{Client: client, Config: config, Server: there.server, CertificateAuthority: ca}
 	}
 	if !needsHub {
 		p.Hub.Namespace, err = o.namespace()

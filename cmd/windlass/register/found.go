@@ -39,12 +39,24 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 			lines = append(lines, "Warning: "+c.Reason+": "+c.Message)
 		}
 	}
-	lines = append(lines, fmt.Sprintf("The hub's token expires on %s. To renew it, run this command again.", day(expires)))
+	lines = append(lines, token(r, mc, expires))
 	next := "Next: " + program + " policy new prints a first policy for its clusters (docs/first-policy.md)."
 	if r.Spec.Access != fleetv1.AccessUpgrade {
 		next += " The hub may only read there; to have clusters upgraded, register again with --access Upgrade."
 	}
 	return append(lines, next)
+}
+
+// token says how the hub's token is renewed.
+func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) string {
+	c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition)
+	switch {
+	case c != nil && c.Reason == fleetv1.RenewalFailedReason:
+		return "Warning: " + c.Reason + ": " + c.Message
+	case r.Spec.RenewToken:
+		return "The hub renews its token when half of its lifetime has passed."
+	}
+	return fmt.Sprintf("The hub's token expires on %s. To renew it, run this command again.", day(expires))
 }
 
 // refreshers says who refreshes machines there, and what is missing for it.
@@ -57,8 +69,8 @@ func refreshers(r Registration, s *fleetv1.EngineStatus) string {
 	case r.Spec.Engine == fleetv1.EngineAgent && r.EngineImage != "":
 		return "windlass-engine was installed there and is starting; it will upgrade the machines."
 	case r.Spec.Engine == fleetv1.EngineAgent:
-		return "windlass-engine does not run there yet, and without it nothing is upgraded. This program belongs to no release, so it " +
-			"knows no image of it: apply config/engine/deployment.yaml with yours."
+		return "windlass-engine does not run there yet, and without it nothing is upgraded. This build has no embedded image: " +
+			"register again with --engine-image."
 	case r.Spec.Refresh == fleetv1.RefreshK8sd && s.ProviderPresent:
 		return "The hub asks k8sd on the nodes. Controllers that refresh machines run there, too, and are not used."
 	case r.Spec.Refresh == fleetv1.RefreshK8sd:

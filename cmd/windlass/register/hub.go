@@ -8,10 +8,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,54 +35,15 @@ func (h Hub) Find(ctx context.Context, name string) (*fleetv1.ManagementCluster,
 	return mc, err
 }
 
-// write creates the Secret and has the ManagementCluster use it. If that fails, the hub is as before.
-func (h Hub) write(ctx context.Context, old *fleetv1.ManagementCluster, secret *corev1.Secret, mc *fleetv1.ManagementCluster) error {
-	if err := h.Create(ctx, secret, owner); err != nil {
-		return fmt.Errorf("creating Secret %s/%s: %w", secret.Namespace, secret.Name, err)
-	}
-	var err error
-	if old.UID == "" {
-		err = h.Create(ctx, mc, owner)
-	} else {
-		changed := old.DeepCopy()
-		changed.Spec = mc.Spec
-		// Not a server-side apply, which would add the namespaces to those that somebody else has written.
-		err = h.Patch(ctx, changed, client.MergeFromWithOptions(old, client.MergeFromWithOptimisticLock{}), owner)
-		changed.DeepCopyInto(mc)
-	}
-	if err == nil {
-		return nil
-	}
-	err = fmt.Errorf("writing ManagementCluster %s/%s: %w", mc.Namespace, mc.Name, err)
-	if left := h.Delete(context.WithoutCancel(ctx), secret); client.IgnoreNotFound(left) != nil {
-		err = fmt.Errorf("%w; Secret %s/%s is of no use now, and deleting it failed: %w", err, secret.Namespace, secret.Name, left)
-	}
-	return err
-}
-
-// deleteSecret deletes the Secret that a ManagementCluster names, if it was made for its registration. It returns the name of
-// one that was not.
-func (h Hub) deleteSecret(ctx context.Context, mc *fleetv1.ManagementCluster) (others string, err error) {
-	name := mc.Spec.KubeconfigSecretRef.Name
-	if !strings.HasPrefix(name, (Registration{Name: mc.Name}).secretPrefix()) {
-		return name, nil
-	}
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: name}}
-	if err := client.IgnoreNotFound(h.Delete(ctx, secret)); err != nil {
-		return "", fmt.Errorf("deleting Secret %s/%s: %w", mc.Namespace, name, err)
-	}
-	return "", nil
-}
-
 // upgrading are the clusters of a management cluster that upgrades have begun on, each with its rollout.
-func (h Hub) upgrading(ctx context.Context, name string) ([]string, error) {
+func (h Hub) upgrading(ctx context.Context, name string, exempt func(*fleetv1.ClusterUpgrade) bool) ([]string, error) {
 	var all fleetv1.ClusterUpgradeList
 	if err := h.List(ctx, &all, client.InNamespace(h.Namespace)); err != nil {
 		return nil, fmt.Errorf("listing ClusterUpgrades: %w", err)
 	}
 	var clusters []string
 	for _, cu := range all.Items {
-		if cu.Spec.ManagementCluster == name && observe.InFlight(&cu) {
+		if cu.Spec.ManagementCluster == name && observe.InFlight(&cu) && (exempt == nil || !exempt(&cu)) {
 			clusters = append(clusters, cu.Spec.Cluster.Namespace+"/"+cu.Spec.Cluster.Name+" by rollout "+cu.Spec.Rollout.Name)
 		}
 	}
@@ -107,6 +66,9 @@ func (h Hub) await(ctx context.Context, mc *fleetv1.ManagementCluster, timeout t
 		}
 		select {
 		case <-ctx.Done():
+			if errors.Is(ctx.Err(), context.Canceled) {
+				return nil, errors.New("interrupted while waiting for the hub to connect")
+			}
 			return clusters, notReady(mc, timeout)
 		case <-time.After(look):
 		}

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"net/netip"
 	"net/url"
 	"strings"
@@ -24,8 +23,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -38,14 +35,18 @@ const owner = client.FieldOwner("windlass-register")
 type Member struct {
 	client.Client
 	Config *rest.Config
-	// Server is the address at which the hub reaches it; empty: the same.
+	// Server is the address at which the hub reaches it; empty: that of the existing registration, or else the same.
 	Server string
+	// CertificateAuthority is the PEM bundle with which the hub verifies that server; nil: likewise.
+	CertificateAuthority []byte
+
+	kept endpoint
 }
 
 // Address is where the hub reaches the management cluster. It is an error if that is not said and cannot be guessed.
 func (m Member) Address() (string, error) {
-	if m.Server != "" {
-		return m.Server, nil
+	if server := cmp.Or(m.Server, m.kept.Server); server != "" {
+		return server, nil
 	}
 	address, err := url.Parse(m.Config.Host)
 	if err != nil {
@@ -59,8 +60,10 @@ func (m Member) Address() (string, error) {
 	return m.Config.Host, nil
 }
 
-// check returns an error if the management cluster cannot be reached, or is registered under another name.
-func (m Member) check(ctx context.Context, name string) error {
+// check returns an error if the management cluster cannot be reached, is registered under another name, or is not the one that the
+// ManagementCluster stands for.
+func (m Member) check(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+	name := mc.Name
 	user := &corev1.ServiceAccount{}
 	if err := m.Get(ctx, client.ObjectKey{Namespace: system, Name: account}, user); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("looking into the management cluster at %s: %w", m.Config.Host, err)
@@ -68,6 +71,11 @@ func (m Member) check(ctx context.Context, name string) error {
 	if other := user.Labels[madeFor]; other != "" && other != name {
 		return fmt.Errorf("the management cluster is registered as %s already: its ServiceAccount %s/%s says so; use that name, "+
 			"or run windlass unregister %[1]s with --member-context first", other, system, account)
+	}
+	identity := &corev1.Namespace{}
+	if id := mc.Status.ClusterID; id != "" && m.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, identity) == nil && id != string(identity.UID) {
+		return fmt.Errorf("%s is not the cluster that is registered as %s: its namespace kube-system has UID %s instead of %s; "+
+			"choose another --member-context, or unregister %[2]s first", m.Config.Host, name, identity.UID, id)
 	}
 	return nil
 }
@@ -137,7 +145,7 @@ func (m Member) remove(ctx context.Context, name string, except map[string]bool)
 
 // Credential is a kubeconfig of the hub's user, with a new token, and when that expires. The API server may shorten it.
 func (m Member) Credential(ctx context.Context, name string, lasts time.Duration) ([]byte, time.Time, error) {
-	server, err := m.Address()
+	e, err := m.endpoint()
 	if err != nil {
 		return nil, time.Time{}, err
 	}
@@ -148,34 +156,6 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 	if err := m.SubResource("token").Create(ctx, user, token); err != nil {
 		return nil, time.Time{}, fmt.Errorf("asking for a token of ServiceAccount %s/%s: %w", system, account, err)
 	}
-	text, err := kubeconfig(name, server, m.Config, token.Status.Token)
+	text, err := e.kubeconfig(name, token.Status.Token)
 	return text, token.Status.ExpirationTimestamp.Time, err
-}
-
-// kubeconfig reaches a cluster in the same way as a connection, but for its address and with a token.
-func kubeconfig(name, server string, like *rest.Config, token string) ([]byte, error) {
-	like = rest.CopyConfig(like)
-	if err := rest.LoadTLSFiles(like); err != nil {
-		return nil, err
-	}
-	cluster := &clientcmdapi.Cluster{
-		Server: server, CertificateAuthorityData: like.CAData, TLSServerName: like.ServerName, InsecureSkipTLSVerify: like.Insecure,
-	}
-	if like.Proxy != nil {
-		to, err := url.Parse(server)
-		if err != nil {
-			return nil, err
-		}
-		proxy, err := like.Proxy(&http.Request{URL: to})
-		if err != nil {
-			return nil, err
-		}
-		cluster.ProxyURL = cmp.Or(proxy, &url.URL{}).String()
-	}
-	return clientcmd.Write(clientcmdapi.Config{
-		Clusters:       map[string]*clientcmdapi.Cluster{name: cluster},
-		AuthInfos:      map[string]*clientcmdapi.AuthInfo{name: {Token: token}},
-		Contexts:       map[string]*clientcmdapi.Context{name: {Cluster: name, AuthInfo: name}},
-		CurrentContext: name,
-	})
 }

@@ -6,20 +6,24 @@ package register
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // width of the text that is printed.
@@ -38,6 +42,10 @@ type Person struct {
 	Program string
 	// EngineImage is the image of an agent, if this program knows one.
 	EngineImage string
+	// Connect returns a client, with which a new credential is verified before the hub gets it. Nil: only the hub verifies it.
+	Connect func(*rest.Config) (client.WithWatch, error)
+	// Now tells whether the API server shortened a token. It may be nil.
+	Now func() time.Time
 }
 
 // Options of a registration, beside its settings.
@@ -59,15 +67,19 @@ func (p *Person) say(text string, args ...any) {
 // Register makes both sides of a registration, the management cluster's first. Done again, it changes what is different and
 // renews the token. The ManagementCluster is as Find returns it.
 func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) error {
-	name := old.Name
 	r, err := o.Registration(old)
 	if err != nil {
 		return err
 	}
+	if r.EngineImage, err = r.Agent.image(p.EngineImage); err != nil {
+		return err
+	}
+	if p.Member != nil && o.HubOut == "" {
+		p.Member.kept = p.Hub.keptEndpoint(ctx, old)
+	}
 	if err := p.check(ctx, old, r, o); err != nil {
 		return err
 	}
-	r.EngineImage = p.EngineImage
 	if err := p.allow(ctx, r, o.MemberOut); err != nil {
 		return err
 	}
@@ -75,60 +87,104 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 		p.say("Apply it to the management cluster. Then run this command again with --member-context, for the side of the hub.")
 		return nil
 	}
-	kubeconfig, expires, err := p.Member.Credential(ctx, name, o.TokenDuration)
+	kubeconfig, expires, err := p.Member.Credential(ctx, r.Name, o.TokenDuration)
 	if o.MemberOut != "" && apierrors.IsNotFound(err) {
 		p.say("Apply it to the management cluster. Then run this command again for the side of the hub: the hub's user, whose token " +
 			"that needs, does not exist yet.")
 		return nil
 	}
-	if err != nil {
-		return p.halfDone(name, err)
+	if err == nil {
+		err = p.verify(ctx, kubeconfig)
 	}
+	if err != nil {
+		return p.halfDone(r.Name, err)
+	}
+	return p.deliver(ctx, old, r, o, kubeconfig, expires)
+}
+
+// deliver gives the hub its side of the registration, or writes it to a file.
+func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
 		if err := write(o.HubOut, secret, mc); err != nil {
-			return p.halfDone(name, err)
+			return p.halfDone(r.Name, err)
 		}
 		p.say("%s has the hub's side, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
 			o.HubOut, day(expires))
+		p.warnIfShortened(r, o, expires)
 		return nil
 	}
-	if err := p.Hub.write(ctx, old, secret, mc); err != nil {
-		return p.halfDone(name, err)
-	}
-	clusters, err := p.Hub.await(ctx, mc, o.Timeout)
-	if old.UID != "" { // the hub has had time to take the new one, and may be using the old one until then
-		if _, left := p.Hub.deleteSecret(context.WithoutCancel(ctx), old); left != nil {
-			err = errors.Join(err, left)
-		}
-	}
+	clusters, err := p.activate(ctx, old, r, secret, mc, o.Timeout)
 	if err != nil {
-		return fmt.Errorf("%w. Both sides exist; when that is solved the hub connects by itself. To change the registration run this "+
-			"command again, to take it away %s unregister %s", err, p.Program, name)
+		return err
 	}
 	for _, line := range found(r, mc, clusters, expires, p.Program) {
 		p.say("%s", line)
 	}
+	p.warnIfShortened(r, o, expires)
 	return nil
+}
+
+// activate gives the hub a new credential and waits until it has connected. The old Secret is deleted only then. If the hub does not
+// connect, or the wait is interrupted, it gets the old one back.
+func (p *Person) activate(
+	ctx context.Context, old *fleetv1.ManagementCluster, r Registration, secret *corev1.Secret, mc *fleetv1.ManagementCluster, timeout time.Duration,
+) ([]fleetv1.WorkloadCluster, error) {
+	e, err := p.Member.endpoint()
+	if err != nil {
+		return nil, err
+	}
+	replaced := ownSecrets(old, append(stateOf(old).Replaced, old.Spec.KubeconfigSecretRef.Name)...)
+	state{Endpoint: e, Agent: r.Agent, Replaced: replaced}.writeTo(mc)
+	if err := p.Hub.write(ctx, old, secret, mc); err != nil {
+		return nil, p.halfDone(r.Name, err)
+	}
+	clusters, err := p.Hub.await(ctx, mc, timeout)
+	switch {
+	case err == nil && old.UID == "":
+		return clusters, nil
+	case err == nil:
+		return clusters, p.Hub.deleteReplaced(ctx, mc)
+	case old.UID == "":
+		return nil, fmt.Errorf("%w. Both sides exist; when that is solved the hub connects by itself. To change the registration run this "+
+			"command again, to take it away %s unregister %s", err, p.Program, r.Name)
+	}
+	if failed := p.Hub.restore(ctx, old, mc, secret); failed != nil {
+		return nil, fmt.Errorf("%w. The previous Secret still exists, but %w", err, failed)
+	}
+	return nil, fmt.Errorf("%w. The new credential for %s was discarded, and the hub keeps the previous one", err, e.Server)
+}
+
+// warnIfShortened recommends --renew-token if the API server granted a shorter lifetime than was requested.
+func (p *Person) warnIfShortened(r Registration, o Options, expires time.Time) {
+	const clockSkew = 10 * time.Minute
+	if p.Now == nil || r.Spec.RenewToken {
+		return
+	}
+	if granted := expires.Sub(p.Now()); granted < o.TokenDuration-clockSkew {
+		p.say("Warning: the API server shortened the token to %s, so a rollout may outlive it. Run this command again with "+
+			"--renew-token to let the hub renew it.", duration.HumanDuration(granted.Round(clockSkew)))
+	}
 }
 
 // check finds out, before anything is changed, what speaks against it.
 func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
 	if p.Member != nil {
-		if _, err := p.Member.Address(); err != nil {
+		if _, err := p.Member.endpoint(); err != nil {
 			return err
 		}
 	}
 	if o.MemberOut == "" {
-		if err := p.Member.check(ctx, r.Name); err != nil {
+		if err := p.Member.check(ctx, old); err != nil {
 			return err
 		}
 	}
 	if o.HubOut != "" {
 		return nil
 	}
-	if same, err := (Settings{}).Registration(old); old.UID != "" && (err != nil || !reflect.DeepEqual(same, r)) {
-		if err := p.refuse(ctx, r.Name, "what the hub may do there is not changed meanwhile"); err != nil {
+	same, err := Settings{RenewToken: o.RenewToken}.Registration(old)
+	if old.UID != "" && (err != nil || same.Drain != r.Drain || !reflect.DeepEqual(same.Spec, r.Spec)) {
+		if err := p.refuse(ctx, r.Name, "what the hub may do there is not changed meanwhile", r.unblocks); err != nil {
 			return err
 		}
 	}
@@ -137,9 +193,16 @@ func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Re
 	return trying.write(ctx, old, secret, mc)
 }
 
-// refuse returns an error while clusters of a management cluster are being upgraded.
-func (p *Person) refuse(ctx context.Context, name, because string) error {
-	clusters, err := p.Hub.upgrading(ctx, name)
+// unblocks reports whether an upgrade waits because nothing refreshes machines, and can continue with this registration.
+func (r Registration) unblocks(cu *fleetv1.ClusterUpgrade) bool {
+	waits := cu.Status.Reason == policy.ReasonProviderAbsent || cu.Status.Reason == policy.ReasonEngineAbsent
+	return waits && r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine == fleetv1.EngineHub &&
+		(len(r.Spec.Namespaces) == 0 || slices.Contains(r.Spec.Namespaces, cu.Spec.Cluster.Namespace))
+}
+
+// refuse returns an error while clusters of a management cluster are being upgraded. exempt may be nil.
+func (p *Person) refuse(ctx context.Context, name, because string, exempt func(*fleetv1.ClusterUpgrade) bool) error {
+	clusters, err := p.Hub.upgrading(ctx, name, exempt)
 	if err != nil || len(clusters) == 0 {
 		return err
 	}
@@ -207,7 +270,7 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 			"add --member-context", name, mc.Namespace)
 	}
 	if !force {
-		if err := p.refuse(ctx, name, "use --force if the management cluster is gone"); err != nil {
+		if err := p.refuse(ctx, name, "use --force if the management cluster is gone", nil); err != nil {
 			return err
 		}
 	}
@@ -220,16 +283,17 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	if mc.UID == "" {
 		return nil
 	}
-	others, err := p.Hub.deleteSecret(ctx, mc)
-	if err != nil {
+	current := mc.Spec.KubeconfigSecretRef.Name
+	own := ownSecrets(mc, append(stateOf(mc).Replaced, current)...)
+	if err := p.Hub.deleteSecrets(ctx, append(own, mc.RenewedTokenSecret())...); err != nil {
 		return err
 	}
 	if err := client.IgnoreNotFound(p.Hub.Delete(ctx, mc)); err != nil {
 		return fmt.Errorf("deleting ManagementCluster %s/%s: %w; run this command again", mc.Namespace, name, err)
 	}
 	p.say("Removed ManagementCluster %s/%s from the hub.", mc.Namespace, name)
-	if others != "" {
-		p.say("Its Secret %s was not made by %s register, and stays.", others, p.Program)
+	if !slices.Contains(own, current) {
+		p.say("Its Secret %s was not made by %s register, and stays.", current, p.Program)
 	}
 	if p.Member == nil {
 		until := ""

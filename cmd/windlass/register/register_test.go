@@ -38,6 +38,7 @@ func TestWhatIsMadeInAManagementCluster(t *testing.T) {
 			Access: "Upgrade", Refresh: "K8sd", Namespaces: []string{"shop"},
 		}},
 		{"--access Upgrade --cluster-api", register.Settings{Access: "Upgrade", ClusterAPI: new(true)}},
+		{"--renew-token", register.Settings{RenewToken: new(true)}},
 		{"--access Upgrade --engine Agent", register.Settings{Access: "Upgrade", Engine: "Agent"}},
 	} {
 		r, err := c.settings.Registration(&fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Name: name}})
@@ -88,6 +89,9 @@ func TestSettingsThatCannotBeAreExplained(t *testing.T) {
 		"--cluster-api needs --access Upgrade":                 {ClusterAPI: new(true)},
 		"--drain does not work with --engine Agent":            {Access: "Upgrade", Engine: "Agent", Drain: new(true)},
 		"say in which namespaces there are clusters":           {Access: "Upgrade", Refresh: "K8sd"},
+		"need --engine Agent":                                  {EngineImage: new("registry.example.com/engine:v1")},
+		`--engine-pull-secret "A B" is not`:                    {Engine: "Agent", EnginePullSecrets: []string{"A B"}},
+		"--engine-api-ports 0 is not a port":                   {Engine: "Agent", EngineAPIPorts: []int{0}},
 		"for example --namespaces shop":                        {Access: "Upgrade", Drain: new(true)},
 	} {
 		if _, err := s.Registration(&fleetv1.ManagementCluster{}); err == nil || !strings.Contains(err.Error(), says) {

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"path"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,8 +38,10 @@ type Registration struct {
 	Spec fleetv1.ManagementClusterSpec
 	// Drain allows the hub to drain nodes. With refresh: K8sd it always may, with engine: Agent never.
 	Drain bool
-	// EngineImage is that of the agent, by its digest. Without one the agent's Deployment is left as it is.
+	// EngineImage is that of the agent. Without one the agent's Deployment is left as it is.
 	EngineImage string
+	// Agent has the settings of the agent.
+	Agent Agent
 }
 
 // hosted reports whether the hub's engine works in the management cluster.
@@ -57,7 +60,7 @@ func (r Registration) roles() []string {
 	roles := []string{"windlass-member-read"}
 	if r.Spec.Access == fleetv1.AccessUpgrade {
 		roles = append(roles, "windlass-member-upgrade")
-		if r.Spec.Refresh != fleetv1.RefreshK8sd {
+		if r.Spec.Refresher() != fleetv1.RefreshK8sd {
 			roles = append(roles, "windlass-member-provider")
 		}
 	}
@@ -92,6 +95,10 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 			if o.GetName() != account && !slices.Contains(roles, o.GetName()) {
 				continue
 			}
+		case "Role", "RoleBinding": // config/member/token.yaml
+			if !r.Spec.RenewToken {
+				continue
+			}
 		case "ClusterRoleBinding":
 			bindings = append(bindings, o)
 			for _, role := range roles {
@@ -110,36 +117,6 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 		if o.GetKind() != "Namespace" { // it may have been there, and others may use it
 			o.SetLabels(map[string]string{madeFor: r.Name})
 		}
-	}
-	return objects, nil
-}
-
-// agent is the engine that works in the management cluster, if there is one.
-func (r Registration) agent() ([]*unstructured.Unstructured, error) {
-	if r.Spec.Access != fleetv1.AccessUpgrade || r.Spec.Engine != fleetv1.EngineAgent {
-		return nil, nil
-	}
-	manifests, err := readManifests("engine")
-	if err != nil {
-		return nil, err
-	}
-	var objects []*unstructured.Unstructured
-	for _, o := range manifests {
-		switch {
-		case o.GetKind() == "RoleBinding" && o.GetNamespace() == "": // for each namespace with clusters
-			o.SetKind("ClusterRoleBinding")
-			objects = append(objects, bind(o, o.GetName(), r.Spec.Namespaces)...)
-			continue
-		case o.GetKind() == "Deployment" && r.EngineImage == "":
-			continue
-		case o.GetKind() == "Deployment":
-			containers, _, _ := unstructured.NestedSlice(o.Object, "spec", "template", "spec", "containers")
-			containers[0].(map[string]any)["image"] = r.EngineImage
-			if err := unstructured.SetNestedSlice(o.Object, containers, "spec", "template", "spec", "containers"); err != nil {
-				return nil, err
-			}
-		}
-		objects = append(objects, o)
 	}
 	return objects, nil
 }
@@ -169,7 +146,7 @@ func readManifests(folder string) ([]*unstructured.Unstructured, error) {
 		return nil, err
 	}
 	var objects []*unstructured.Unstructured
-	for _, file := range files {
+	for _, file := range slices.DeleteFunc(files, func(file string) bool { return path.Base(file) == "kustomization.yaml" }) {
 		text, err := config.Files.ReadFile(file)
 		if err != nil {
 			return nil, err

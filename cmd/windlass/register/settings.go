@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/utils/ptr"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -20,6 +22,12 @@ type Settings struct {
 	Drain      *bool
 	// ClusterAPI lets the hub have Cluster API replace machines.
 	ClusterAPI *bool
+	// RenewToken lets the hub renew its token.
+	RenewToken *bool
+	// EngineImage, EnginePullSecrets and EngineAPIPorts set the fields of Agent; nil: they stay as they are.
+	EngineImage       *string
+	EnginePullSecrets []string
+	EngineAPIPorts    []int
 }
 
 // everywhere stands for all namespaces.
@@ -27,14 +35,20 @@ const everywhere = "*"
 
 // Registration is what the settings make of a ManagementCluster, which is new if it has no UID.
 func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, error) {
-	r := Registration{Name: old.Name, Spec: *old.Spec.DeepCopy()}
+	old = old.DeepCopy()
+	if old.Spec.Engine == fleetv1.EngineProvider { //nolint:staticcheck // it is replaced here
+		old.Spec.Engine = fleetv1.EngineHub
+	}
+	old.Spec.Refresh = old.Spec.Refresher()
+	r := Registration{Name: old.Name, Spec: old.Spec, Agent: s.agent(stateOf(old).Agent)}
+	r.Spec.RenewToken = ptr.Deref(s.RenewToken, old.Spec.RenewToken)
 	drains := old.Status.Engine != nil && old.Status.Engine.Drain
 	if err := s.check(); err != nil {
 		return r, err
 	}
 	r.Spec.Access = fleetv1.Access(cmp.Or(s.Access, string(old.Spec.Access), string(fleetv1.AccessReadOnly)))
 	r.Spec.Engine = fleetv1.Engine(cmp.Or(s.Engine, string(old.Spec.Engine), string(fleetv1.EngineHub)))
-	refresh := cmp.Or(string(old.Spec.Refresh), string(fleetv1.RefreshProvider))
+	refresh := string(old.Spec.Refresh)
 	if r.Spec.Engine == fleetv1.EngineAgent {
 		refresh = string(fleetv1.RefreshK8sd) // it can do nothing else
 	}
@@ -45,9 +59,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	case len(s.Namespaces) > 0:
 		r.Spec.Namespaces = s.Namespaces
 	}
-	if s.ClusterAPI != nil {
-		r.Spec.ClusterAPI = *s.ClusterAPI
-	}
+	r.Spec.ClusterAPI = ptr.Deref(s.ClusterAPI, r.Spec.ClusterAPI)
 	if s.Drain != nil {
 		r.Drain = *s.Drain
 	} else { // a change of who refreshes machines is not to leave a right behind
@@ -56,7 +68,26 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api needs --access Upgrade")
 	}
-	return r, s.suit(r, drains)
+	return r, cmp.Or(s.suit(r, drains), s.checkAgent(r))
+}
+
+// agent returns the settings of the agent with those that are given.
+func (s Settings) agent(a Agent) Agent {
+	a.Image = ptr.Deref(s.EngineImage, a.Image)
+	if s.EnginePullSecrets != nil {
+		a.PullSecrets = s.EnginePullSecrets
+	}
+	if s.EngineAPIPorts != nil {
+		a.APIPorts = s.EngineAPIPorts
+	}
+	return a
+}
+
+func (s Settings) checkAgent(r Registration) error {
+	if r.Spec.Engine != fleetv1.EngineAgent && (s.EngineImage != nil || s.EnginePullSecrets != nil || s.EngineAPIPorts != nil) {
+		return errors.New("--engine-image, --engine-pull-secret and --engine-api-ports need --engine Agent")
+	}
+	return r.Agent.validate()
 }
 
 // suit says which settings do not go together. drains: the hub may read Secrets there already.

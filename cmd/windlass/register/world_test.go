@@ -43,6 +43,9 @@ type world struct {
 	// denies is the error of the API server of the hub for each object of this kind that is written, dry runs left out.
 	denies string
 	runs   int
+	// beforePatch is called before the ManagementCluster is patched, and afterSecret after a Secret is created. Both may be nil.
+	beforePatch func() error
+	afterSecret func()
 }
 
 func newWorld(t *testing.T, objects ...client.Object) *world {
@@ -94,7 +97,13 @@ func (w *world) create(ctx context.Context, c client.WithWatch, o client.Object,
 	if err := w.denied(o, given.ApplyOptions(opts).DryRun); err != nil {
 		return err
 	}
-	return c.Create(ctx, o, opts...)
+	if err := c.Create(ctx, o, opts...); err != nil {
+		return err
+	}
+	if _, is := o.(*corev1.Secret); is && w.afterSecret != nil && len(given.DryRun) == 0 {
+		w.afterSecret()
+	}
+	return nil
 }
 
 func (w *world) patch(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
@@ -102,6 +111,14 @@ func (w *world) patch(ctx context.Context, c client.WithWatch, o client.Object, 
 	given.ApplyOptions(opts)
 	if err := w.denied(o, given.DryRun); err != nil {
 		return err
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	if w.beforePatch != nil && len(given.DryRun) == 0 {
+		if err := w.beforePatch(); err != nil {
+			return err
+		}
 	}
 	return c.Patch(ctx, o, p, opts...)
 }

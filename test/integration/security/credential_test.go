@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package security_test
+
+import (
+	"context"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/build"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/fleet"
+)
+
+var _ = Describe("A registration", Ordered, func() {
+	const name = "depot"
+	var member *env.Management
+	var hub register.Hub
+
+	// registrar returns who registers the management cluster, and its ManagementCluster.
+	registrar := func(ctx context.Context, suffix string) (*register.Person, *fleetv1.ManagementCluster) {
+		GinkgoHelper()
+		mc, err := hub.Find(ctx, name)
+		Expect(err).NotTo(HaveOccurred())
+		return &register.Person{
+			Hub: hub, Member: &register.Member{Client: member.Client, Config: member.Config}, Out: io.Discard, Suffix: suffix, Program: "windlass",
+			Connect: func(c *rest.Config) (client.WithWatch, error) { return client.NewWithWatch(c, client.Options{}) },
+		}, mc
+	}
+	with := func(s register.Settings) register.Options {
+		return register.Options{Settings: s, TokenDuration: time.Hour, Timeout: time.Minute}
+	}
+	secrets := func(ctx context.Context) []string {
+		return left(ctx, world.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))
+	}
+	current := func(ctx context.Context) (*fleetv1.ManagementCluster, error) { return hub.Find(ctx, name) }
+	isReady := Satisfy(func(mc *fleetv1.ManagementCluster) bool {
+		ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
+		return ready != nil && ready.Status == metav1.ConditionTrue && ready.ObservedGeneration == mc.Generation
+	})
+
+	BeforeAll(func(ctx SpecContext) {
+		var err error
+		member, err = world.World.Management(ctx, name)
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(member.Stop)
+		Expect(member.Cluster(ctx, build.Cluster("shop", "fr-1").ControlPlane(3))).Error().NotTo(HaveOccurred())
+		hub = register.Hub{Client: person(ctx, "registrar", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
+		p, mc := registrar(ctx, "a")
+		p.Member.Server = member.Config.Host
+		Expect(p.Register(ctx, mc, with(register.Settings{Access: "Upgrade"}))).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) error {
+			p, mc := registrar(ctx, "")
+			return p.Unregister(ctx, mc, true)
+		})
+	}, NodeTimeout(2*time.Minute))
+
+	It("keeps its credential if the hub cannot connect with a new one", func(ctx SpecContext) {
+		gateway := httptest.NewUnstartedServer(http.NotFoundHandler())
+		gateway.Config.ErrorLog = log.New(io.Discard, "", 0)
+		gateway.StartTLS()
+		DeferCleanup(gateway.Close)
+		p, mc := registrar(ctx, "b")
+		p.Member.Server = gateway.URL
+		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(MatchError(ContainSubstring("--member-certificate-authority")))
+
+		p, mc = registrar(ctx, "c")
+		p.Member.Server, p.Connect = gateway.URL, nil // --skip-verify
+		Expect(p.Register(ctx, mc, register.Options{TokenDuration: time.Hour, Timeout: 2 * time.Second})).
+			To(MatchError(ContainSubstring("the hub keeps the previous one")))
+		Expect(secrets(ctx)).To(And(ContainElement("depot-kubeconfig-a"), Not(ContainElement(MatchRegexp("depot-kubeconfig-[bc]")))))
+		Eventually(ctx, current).Should(isReady)
+	}, SpecTimeout(time.Minute))
+
+	It("keeps its server when it is renewed from the context of a gateway", func(ctx SpecContext) {
+		p, mc := registrar(ctx, "d")
+		p.Member.Config = &rest.Config{Host: "https://gateway.invalid/k8s/clusters/c-1"}
+		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(Succeed())
+		Expect(secrets(ctx)).To(And(ContainElement("depot-kubeconfig-d"), Not(ContainElement("depot-kubeconfig-a"))))
+	}, SpecTimeout(time.Minute))
+
+	It("lets the hub renew its own token with --renew-token, and no other", func(ctx SpecContext) {
+		p, mc := registrar(ctx, "e")
+		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(true)}))).To(Succeed())
+		renewed := &corev1.Secret{}
+		Eventually(ctx, world.Hub.Get).WithArguments(client.ObjectKey{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}, renewed).Should(Succeed())
+		Eventually(ctx, current).Should(And(isReady, HaveField("Status.Conditions", Not(ContainElement(HaveField("Type", fleetv1.CredentialExpiresCondition))))))
+
+		config := rest.AnonymousClientConfig(member.Config)
+		config.BearerToken = string(renewed.Data["token"])
+		asHub, err := client.New(config, client.Options{})
+		Expect(err).NotTo(HaveOccurred())
+		token := func(account string) error {
+			return asHub.SubResource("token").Create(ctx,
+				&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: account}}, &authenticationv1.TokenRequest{})
+		}
+		Expect(token("windlass-member")).To(Succeed())
+		Expect(token("windlass-engine")).To(MatchError(ContainSubstring("forbidden")))
+
+		p, mc = registrar(ctx, "f")
+		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(false)}))).To(Succeed())
+		Expect(secrets(ctx)).NotTo(ContainElement(mc.RenewedTokenSecret()))
+		Eventually(ctx, func() error { return token("windlass-member") }).Should(MatchError(ContainSubstring("forbidden")))
+	}, SpecTimeout(time.Minute))
+
+	It("can switch to k8sd while a cluster waits for providers that do not run", func(ctx SpecContext) {
+		healthy(ctx, name+"/shop/fr-1")
+		world.World.Sim().Release("channel=1.33-classic/candidate", "v1.33.9")
+		rp := policyOf(name, "")
+		rp.Spec.Target.Channel = new("1.33-classic/candidate")
+		rp.Spec.Clusters.Names, rp.Spec.Change = []string{name + "/shop/fr-1"}, nil
+		Expect(world.Hub.Create(ctx, rp)).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) error { return world.Hub.Delete(ctx, rp) })
+		upgrades := func() (states []string, err error) {
+			var all fleetv1.ClusterUpgradeList
+			err = world.Hub.List(ctx, &all, client.MatchingLabels{"fleet.windlass.dev/policy": name})
+			for _, cu := range all.Items {
+				states = append(states, string(cu.Status.Phase)+" "+cu.Status.Reason+": "+cu.Status.Message)
+			}
+			return states, err
+		}
+		Eventually(ctx, upgrades).Should(ConsistOf(ContainSubstring(policy.ReasonProviderAbsent)))
+
+		p, mc := registrar(ctx, "g")
+		Expect(p.Register(ctx, mc, with(register.Settings{Refresh: "K8sd", Namespaces: []string{"shop"}}))).To(Succeed())
+		Eventually(ctx, upgrades).Should(ConsistOf(HavePrefix("Succeeded ")))
+	}, SpecTimeout(2*time.Minute))
+})
+
+var _ = DescribeTable("The hub may write only the Secrets of renewed tokens", func(ctx SpecContext, name string, kind corev1.SecretType, allowed bool) {
+	kubeconfig, err := fleet.ServiceAccount(ctx, world.Server, "windlass-hub")
+	Expect(err).NotTo(HaveOccurred())
+	config, err := clientcmd.RESTConfigFromKubeConfig(kubeconfig)
+	Expect(err).NotTo(HaveOccurred())
+	asHub, err := client.New(config, client.Options{})
+	Expect(err).NotTo(HaveOccurred())
+	err = asHub.Create(ctx, &corev1.Secret{Type: kind, ObjectMeta: metav1.ObjectMeta{
+		Namespace: env.HubNamespace, Name: name, Annotations: map[string]string{corev1.ServiceAccountNameKey: "default"},
+	}}, client.DryRunAll)
+	if allowed {
+		Expect(err).NotTo(HaveOccurred())
+	} else {
+		Expect(err).To(MatchError(ContainSubstring("windlass-hub-secrets")))
+	}
+},
+	Entry("a renewed token", "x-renewed-token", corev1.SecretTypeOpaque, true),
+	Entry("no other name", "x-kubeconfig", corev1.SecretTypeOpaque, false),
+	Entry("no token of a ServiceAccount", "x-renewed-token", corev1.SecretTypeServiceAccountToken, false),
+)
