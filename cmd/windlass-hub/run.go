@@ -4,7 +4,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 
@@ -64,20 +66,26 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
-	members := member.NewProvider(member.Options{
-		Scheme: clientgoscheme.Scheme, ControlPlanes: kinds, QPS: o.memberQPS, Burst: o.memberBurst, Clock: clock.RealClock{},
-	})
-	mgr, err := mcmanager.New(cfg, members, managerOptions(o, lock))
+	installed, err := awaitInstallation(ctx, cfg, o.healthAddress)
 	if err != nil {
 		return err
 	}
-	if err := controllers(ctx, mgr, members, lock.MayWrite, o); err != nil {
+	mayWrite := func() error { return cmp.Or(lock.MayWrite(), installed.MayWrite()) }
+	members := member.NewProvider(member.Options{
+		Scheme: clientgoscheme.Scheme, ControlPlanes: kinds, QPS: o.memberQPS, Burst: o.memberBurst, Clock: clock.RealClock{},
+	})
+	mgr, err := mcmanager.New(cfg, members, managerOptions(o, lock, mayWrite))
+	if err != nil {
 		return err
 	}
-	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
+	if err := controllers(ctx, mgr, members, mayWrite, o); err != nil {
 		return err
 	}
-	if err := mgr.AddReadyzCheck("ping", healthz.Ping); err != nil {
+	err = errors.Join(
+		mgr.GetLocalManager().Add(installed), mgr.AddHealthzCheck("ping", healthz.Ping),
+		mgr.AddReadyzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("installation", installed.Ready),
+	)
+	if err != nil {
 		return err
 	}
 	return mgr.Start(ctx)
@@ -148,7 +156,7 @@ func leaderLease(cfg *rest.Config, o options) (*lease.Lock, error) {
 	return lease.NewLock(lock, o.renewDeadline, clock.RealClock{}), nil
 }
 
-func managerOptions(o options, lock *lease.Lock) mcmanager.Options {
+func managerOptions(o options, lock *lease.Lock, mayWrite func() error) mcmanager.Options {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
 	utilruntime.Must(fleetv1.AddToScheme(scheme))
@@ -160,7 +168,7 @@ func managerOptions(o options, lock *lease.Lock) mcmanager.Options {
 		Scheme:                              scheme,
 		Logger:                              ctrl.Log,
 		Cache:                               cache.Options{ByObject: cached},
-		NewClient:                           leaderClient(lock.MayWrite),
+		NewClient:                           leaderClient(mayWrite),
 		Client:                              client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}}}},
 		Controller:                          config.Controller{RecoverPanic: new(true)},
 		LeaderElection:                      true,

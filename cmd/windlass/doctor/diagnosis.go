@@ -59,11 +59,13 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	if !d.installed(s, own.CRDs) {
 		return *d
 	}
-	d.kinds(s, own.CRDs)
-	d.admission(s, own.CRDs)
+	readable := d.manifests(s)
 	d.leader(s, now)
 	d.version(s, own.Version)
-	if s.Fleet != nil {
+	switch {
+	case !readable: // advice that is based on objects of an older release would be wrong
+		d.NotLookedAt = append(d.NotLookedAt, "management clusters and clusters, until the CRDs are up to date")
+	case s.Fleet != nil:
 		d.members(*s.Fleet)
 		d.clusters(*s.Fleet)
 	}

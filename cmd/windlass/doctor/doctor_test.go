@@ -6,7 +6,6 @@ package doctor_test
 import (
 	"bytes"
 	"context"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -24,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
@@ -44,6 +44,8 @@ type world struct {
 	policy      *fleetv1.RolloutPolicy
 	more        []client.Object
 	withoutRule string
+	// changedPolicy lacks a validation.
+	changedPolicy string
 	// clock of the API server.
 	clock time.Time
 	// viewer: the person may read nothing but the hub's kinds.
@@ -98,24 +100,44 @@ func cluster(managementCluster, name string) *fleetv1.WorkloadCluster {
 	}
 }
 
-// admissionPolicies are the names of those that windlass init installs.
-func admissionPolicies(t *testing.T) []string {
+// admissionPolicies are those that windlass init installs.
+func admissionPolicies(t *testing.T) []*admissionv1.ValidatingAdmissionPolicy {
 	t.Helper()
-	var names []string
-	for _, file := range []string{"acts", "unknown_fields"} {
+	var all []*admissionv1.ValidatingAdmissionPolicy
+	for _, file := range []string{"acts", "secrets", "unknown_fields"} {
 		text, err := config.Files.ReadFile("chart/templates/admission/" + file + ".yaml")
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, found := range regexp.MustCompile(`kind: ValidatingAdmissionPolicy\nmetadata:\n  name: (.+)`).FindAllSubmatch(text, -1) {
-			names = append(names, string(found[1]))
+		for document := range strings.SplitSeq(string(text), "\n---\n") {
+			p := &admissionv1.ValidatingAdmissionPolicy{}
+			if err := yaml.Unmarshal([]byte(document), p); err != nil {
+				t.Fatal(err)
+			}
+			if p.Kind == "ValidatingAdmissionPolicy" {
+				all = append(all, p)
+			}
 		}
 	}
-	return names
+	return all
+}
+
+func TestOtherContentIsReported(t *testing.T) {
+	w := newWorld(t)
+	w.changedPolicy = "windlass-acts"
+	w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["by"].XValidations[0].Rule = "true"
+	want := []doctor.Finding{
+		{Message: "these CRDs are older than this windlass, or were modified: approvals.fleet.windlass.dev", Command: "windlass init"},
+		{Message: "these admission policies are older than this windlass, or were modified: windlass-acts", Command: "windlass init"},
+	}
+	if diff := cmp.Diff(want, w.judge(t).ToDo); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
 }
 
 func TestEachAdmissionPolicyIsMissed(t *testing.T) {
-	for _, name := range admissionPolicies(t) {
+	for _, p := range admissionPolicies(t) {
+		name := p.Name
 		w := newWorld(t)
 		w.withoutRule = name
 		if got := w.judge(t).ToDo; len(got) != 1 || !strings.HasSuffix(got[0].Message, ": "+name) {
@@ -136,7 +158,8 @@ func (w *world) judge(t *testing.T) doctor.Diagnosis {
 		}
 	}
 	objects := append([]client.Object{w.mgmtA, w.eu1, w.policy, w.deployment, w.lease}, w.more...)
-	for _, name := range admissionPolicies(t) {
+	for _, p := range admissionPolicies(t) {
+		name := p.Name
 		binding := &admissionv1.ValidatingAdmissionPolicyBinding{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		binding.Spec = admissionv1.ValidatingAdmissionPolicyBindingSpec{
 			PolicyName: name, ValidationActions: []admissionv1.ValidationAction{admissionv1.Deny},
@@ -144,7 +167,10 @@ func (w *world) judge(t *testing.T) doctor.Diagnosis {
 		if name != w.withoutRule {
 			objects = append(objects, binding)
 		}
-		objects = append(objects, &admissionv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}})
+		if name == w.changedPolicy {
+			p.Spec.Validations = p.Spec.Validations[1:]
+		}
+		objects = append(objects, p)
 	}
 	for i := range w.crds {
 		objects = append(objects, &w.crds[i])
@@ -204,6 +230,7 @@ func TestWhatMustBeDone(t *testing.T) {
 		"a CRD is newer": {
 			func(w *world) {
 				w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["new"] = apiextensionsv1.JSONSchemaProps{}
+				w.crds[0].Annotations["fleet.windlass.dev/revision"] = "1000"
 			}, nil,
 		},
 		"nobody leads": {

@@ -59,6 +59,9 @@ func (d *Diagnosis) member(mc *fleetv1.ManagementCluster) {
 	}
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition); c != nil {
 		message, _, _ := strings.Cut(c.Message, "; ")
+		if mc.Spec.RenewToken {
+			again += " --renew-token"
+		}
 		d.toDo(again, "%s: %s: %s", name, c.Reason, message)
 	}
 }
@@ -68,6 +71,8 @@ func mends(mc *fleetv1.ManagementCluster, reason string) string {
 	switch reason {
 	case fleetv1.KubeconfigInvalidReason, fleetv1.UnauthorizedReason, fleetv1.UpgradeNotPermittedReason:
 		return register(mc)
+	case fleetv1.MigrationRequiredReason:
+		return "windlass migrate"
 	case fleetv1.UnreachableReason: // the log has the cause
 		return "kubectl logs deployment/" + program + " -n " + config.Namespace
 	}
@@ -82,7 +87,7 @@ func (d *Diagnosis) refreshers(mc *fleetv1.ManagementCluster) {
 	case mc.Spec.Engine == fleetv1.EngineAgent && !e.AgentPresent:
 		d.toDo(register(mc), "management cluster %s: %s: windlass-engine does not run there",
 			mc.Name, policy.ReasonEngineAbsent)
-	case mc.Spec.Refresh == fleetv1.RefreshProvider && !e.ProviderPresent:
+	case mc.Spec.Refresher() == fleetv1.RefreshProvider && !e.ProviderPresent:
 		d.toDo(register(mc)+" --refresh=K8sd --namespaces=…", "management cluster %s: %s: no controllers that refresh machines run there; "+
 			"start them, or have the hub ask k8sd on the nodes", mc.Name, policy.ReasonProviderAbsent)
 	}

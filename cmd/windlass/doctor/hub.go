@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
-	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/windlass-dev/windlass/cmd/internal/installation"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -23,7 +23,7 @@ import (
 
 const (
 	// install makes the hub that of this program's version.
-	install = "windlass init"
+	install = installation.Command
 	// tolerance is how far clocks may be apart, and how long the hub may be without a leader when another replica takes over.
 	tolerance = time.Minute
 )
@@ -39,28 +39,51 @@ func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefini
 	return false
 }
 
-// kinds compares the CRDs of the hub with those of this program, by their fields.
-func (d *Diagnosis) kinds(s Seen, own []apiextensionsv1.CustomResourceDefinition) {
-	if s.CRDs == nil {
-		return
+// manifests compares the content of the CRDs and admission policies with that of this build. It returns false if CRDs lack fields.
+func (d *Diagnosis) manifests(s Seen) bool {
+	var installed installation.Objects
+	if s.CRDs != nil {
+		installed.CRDs = s.CRDs.Items
 	}
-	wrong := false
-	for _, want := range own {
-		crd := s.crd(want.Name)
-		if crd == nil {
-			d.toDo(install, "CRD %s does not exist", want.Name)
-			wrong = true
-			continue
-		}
-		has := fieldsOf(crd)
-		lacks := slices.DeleteFunc(slices.Sorted(maps.Keys(fieldsOf(&want))), func(field string) bool { return has[field] })
-		if len(lacks) > 0 {
-			d.toDo(install, "CRD %s is older than this windlass, and lacks %s", want.Name, more(lacks, 1))
-			wrong = true
-		}
+	policiesRead := s.Policies != nil && s.Bindings != nil
+	if policiesRead {
+		installed.Policies, installed.Bindings = s.Policies.Items, s.Bindings.Items
 	}
-	if !wrong {
-		d.fine("the hub has the %d CRDs of this windlass, or newer ones", len(own))
+	differences := installation.Own().Compare(installed.Fingerprint())
+	if s.CRDs != nil {
+		d.crds(differences)
+	}
+	if policiesRead {
+		d.admission(differences)
+	}
+	return s.CRDs == nil || !differences.LosesData()
+}
+
+func (d *Diagnosis) crds(differences installation.Differences) {
+	for _, name := range differences.MissingCRDs {
+		d.toDo(install, "CRD %s does not exist", name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(differences.MissingFields)) {
+		d.toDo(install, "CRD %s is older than this windlass, and lacks %s", name, more(differences.MissingFields[name], 1))
+	}
+	if len(differences.ChangedCRDs) > 0 {
+		d.toDo(install, "these CRDs are older than this windlass, or were modified: %s", strings.Join(differences.ChangedCRDs, ", "))
+	} else if !differences.LosesData() {
+		d.fine("the hub has the %d CRDs of this windlass, or newer ones", len(installation.Own().CRDs))
+	}
+}
+
+func (d *Diagnosis) admission(differences installation.Differences) {
+	missing, changed := differences.MissingPolicies, differences.ChangedPolicies
+	if len(missing) > 0 {
+		d.toDo(install, "these admission policies or their bindings are missing, so changes are not checked and approvals may not count: %s",
+			strings.Join(missing, ", "))
+	}
+	if len(changed) > 0 {
+		d.toDo(install, "these admission policies are older than this windlass, or were modified: %s", strings.Join(changed, ", "))
+	}
+	if len(missing)+len(changed) == 0 {
+		d.fine("its %d admission policies are in force", len(installation.Own().Policies))
 	}
 }
 
@@ -72,54 +95,6 @@ func (s Seen) crd(name string) *apiextensionsv1.CustomResourceDefinition {
 		}
 	}
 	return nil
-}
-
-// fieldsOf are the paths of all fields of a kind.
-func fieldsOf(crd *apiextensionsv1.CustomResourceDefinition) map[string]bool {
-	all := map[string]bool{}
-	var add func(string, *apiextensionsv1.JSONSchemaProps)
-	add = func(path string, s *apiextensionsv1.JSONSchemaProps) {
-		if s.Items != nil && s.Items.Schema != nil {
-			add(path+"[]", s.Items.Schema)
-		}
-		for name, field := range s.Properties {
-			at := strings.TrimPrefix(path+"."+name, ".")
-			all[at] = true
-			add(at, &field)
-		}
-	}
-	for _, v := range crd.Spec.Versions {
-		if v.Schema != nil && v.Schema.OpenAPIV3Schema != nil {
-			add("", v.Schema.OpenAPIV3Schema)
-		}
-	}
-	return all
-}
-
-// admission looks for the admission policies, each of which has a binding of the same name.
-func (d *Diagnosis) admission(s Seen, own []apiextensionsv1.CustomResourceDefinition) {
-	if s.Policies == nil || s.Bindings == nil {
-		return
-	}
-	wanted := []string{"windlass-acts", "windlass-freezes", "windlass-verbs"}
-	for _, crd := range own {
-		spec := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
-		if ptr.Deref(spec.XPreserveUnknownFields, false) { // people write it, and the API server keeps what they misspell
-			wanted = append(wanted, "unknown-fields."+crd.Name)
-		}
-	}
-	missing := slices.DeleteFunc(slices.Clone(wanted), func(name string) bool {
-		return slices.ContainsFunc(s.Policies.Items, func(p admissionv1.ValidatingAdmissionPolicy) bool { return p.Name == name }) &&
-			slices.ContainsFunc(s.Bindings.Items, func(b admissionv1.ValidatingAdmissionPolicyBinding) bool {
-				return b.Spec.PolicyName == name && slices.Contains(b.Spec.ValidationActions, admissionv1.Deny)
-			})
-	})
-	if len(missing) == 0 {
-		d.fine("its %d admission policies are in force", len(wanted))
-		return
-	}
-	d.toDo(install, "without these admission policies or their bindings no approval counts, or misspelt fields are accepted: %s",
-		strings.Join(missing, ", "))
 }
 
 // leader looks whether a replica of the hub is at work.

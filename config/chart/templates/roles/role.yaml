@@ -7,6 +7,24 @@ rules:
 - apiGroups:
   - admissionregistration.k8s.io
   resourceNames:
+  - unknown-fields.approvals.fleet.windlass.dev
+  - unknown-fields.freezes.fleet.windlass.dev
+  - unknown-fields.maintenancecalendars.fleet.windlass.dev
+  - unknown-fields.managementclusters.fleet.windlass.dev
+  - unknown-fields.rolloutactions.fleet.windlass.dev
+  - unknown-fields.rolloutpolicies.fleet.windlass.dev
+  - windlass-acts
+  - windlass-freezes
+  - windlass-hub-secrets
+  - windlass-verbs
+  resources:
+  - validatingadmissionpolicies
+  - validatingadmissionpolicybindings
+  verbs:
+  - get
+- apiGroups:
+  - admissionregistration.k8s.io
+  resourceNames:
   - windlass-acts
   resources:
   - validatingadmissionpolicies
@@ -15,6 +33,23 @@ rules:
   - get
   - list
   - watch
+- apiGroups:
+  - apiextensions.k8s.io
+  resourceNames:
+  - approvals.fleet.windlass.dev
+  - clusterupgrades.fleet.windlass.dev
+  - freezes.fleet.windlass.dev
+  - maintenancecalendars.fleet.windlass.dev
+  - managementclusters.fleet.windlass.dev
+  - rolloutactions.fleet.windlass.dev
+  - rolloutpolicies.fleet.windlass.dev
+  - rolloutrecords.fleet.windlass.dev
+  - rollouts.fleet.windlass.dev
+  - workloadclusters.fleet.windlass.dev
+  resources:
+  - customresourcedefinitions
+  verbs:
+  - get
 - apiGroups:
   - events.k8s.io
   resources:

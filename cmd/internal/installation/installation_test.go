@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package installation_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	"k8s.io/apimachinery/pkg/util/yaml"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/windlass-dev/windlass/cmd/internal/installation"
+	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/test/golden"
+)
+
+func newScheme(t *testing.T) *runtime.Scheme {
+	t.Helper()
+	scheme := runtime.NewScheme()
+	if err := errors.Join(admissionv1.AddToScheme(scheme), apiextensionsv1.AddToScheme(scheme)); err != nil {
+		t.Fatal(err)
+	}
+	return scheme
+}
+
+// chart reads the CRDs and admission policies of the chart.
+func chart(t *testing.T) installation.Objects {
+	t.Helper()
+	crds, _ := fs.Glob(config.Files, "chart/templates/crds/*.yaml")
+	policies, _ := fs.Glob(config.Files, "chart/templates/admission/*.yaml")
+	decoder := serializer.NewCodecFactory(newScheme(t)).UniversalDeserializer()
+	var all installation.Objects
+	for _, file := range slices.Concat(crds, policies) {
+		text, err := config.Files.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for documents := yaml.NewYAMLToJSONDecoder(bytes.NewReader(text)); ; {
+			var document runtime.RawExtension
+			if err := documents.Decode(&document); errors.Is(err, io.EOF) {
+				break
+			} else if err != nil {
+				t.Fatal(err)
+			}
+			switch o, _ := runtime.Decode(decoder, document.Raw); o := o.(type) {
+			case *apiextensionsv1.CustomResourceDefinition:
+				all.CRDs = append(all.CRDs, *o)
+			case *admissionv1.ValidatingAdmissionPolicy:
+				all.Policies = append(all.Policies, *o)
+			case *admissionv1.ValidatingAdmissionPolicyBinding:
+				all.Bindings = append(all.Bindings, *o)
+			}
+		}
+	}
+	return all
+}
+
+// make generate runs this test with -update.
+func TestFingerprintIsCurrent(t *testing.T) {
+	text, err := json.MarshalIndent(chart(t).Fingerprint(), "", " ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	golden.Equal(t, "fingerprint.json", string(text)+"\n")
+}
+
+const approvals, acts = "approvals.fleet.windlass.dev", "windlass-acts"
+
+// The first CRD is that of approvals, and the first policy is windlass-acts.
+func dropField(o *installation.Objects) {
+	delete(o.CRDs[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties, "wave")
+}
+
+func dropRule(o *installation.Objects) {
+	o.CRDs[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["by"].XValidations[0].Rule = "true"
+}
+
+func addVariable(o *installation.Objects) {
+	o.Policies[0].Spec.Variables = append(o.Policies[0].Spec.Variables, admissionv1.Variable{Name: "mine", Expression: "true"})
+}
+
+func newerRevision(o *installation.Objects) {
+	o.CRDs[0].Annotations["fleet.windlass.dev/revision"] = "1000"
+}
+
+func TestCompare(t *testing.T) {
+	type changes = []func(*installation.Objects)
+	for name, tc := range map[string]struct {
+		changes changes
+		want    installation.Differences
+	}{
+		"the same": {},
+		"a missing CRD": {
+			changes{func(o *installation.Objects) { o.CRDs = o.CRDs[1:] }}, installation.Differences{MissingCRDs: []string{approvals}},
+		},
+		"a missing field":  {changes{dropField}, installation.Differences{MissingFields: map[string][]string{approvals: {"spec.wave"}}}},
+		"another rule":     {changes{dropRule}, installation.Differences{ChangedCRDs: []string{approvals}}},
+		"another variable": {changes{addVariable}, installation.Differences{ChangedPolicies: []string{acts}}},
+		"a binding that only warns": {
+			changes{func(o *installation.Objects) {
+				o.Bindings[0].Spec.ValidationActions = []admissionv1.ValidationAction{admissionv1.Warn}
+			}},
+			installation.Differences{MissingPolicies: []string{acts}},
+		},
+		"other content of a newer release": {changes{newerRevision, dropRule, addVariable}, installation.Differences{}},
+		"a missing field despite a newer revision": {
+			changes{newerRevision, dropField}, installation.Differences{MissingFields: map[string][]string{approvals: {"spec.wave"}}},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			installed := chart(t)
+			for _, change := range tc.changes {
+				change(&installed)
+			}
+			if diff := cmp.Diff(tc.want, installation.Own().Compare(installed.Fingerprint()), cmpopts.EquateEmpty()); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func reader(t *testing.T, change func(*installation.Objects), fails error) client.Reader {
+	t.Helper()
+	o, b := chart(t), fake.NewClientBuilder().WithScheme(newScheme(t))
+	if change != nil {
+		change(&o)
+	}
+	b.WithLists(&apiextensionsv1.CustomResourceDefinitionList{Items: o.CRDs}, &admissionv1.ValidatingAdmissionPolicyList{Items: o.Policies},
+		&admissionv1.ValidatingAdmissionPolicyBindingList{Items: o.Bindings})
+	if fails != nil {
+		b.WithInterceptorFuncs(interceptor.Funcs{
+			Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+				return fails
+			},
+		})
+	}
+	return b.Build()
+}
+
+func TestMonitor(t *testing.T) {
+	current, unreachable := reader(t, nil, nil), reader(t, nil, errors.New("connection refused"))
+	oldCRD, oldPolicy := reader(t, dropField, nil), reader(t, addVariable, nil)
+	oldRBAC := reader(t, nil, apierrors.NewForbidden(schema.GroupResource{Resource: "customresourcedefinitions"}, approvals, errors.New("no")))
+	type result struct{ Ready, Writes, NamesCommand bool }
+	for name, tc := range map[string]struct {
+		checks []client.Reader
+		want   result
+	}{
+		"current":                       {[]client.Reader{current}, result{Ready: true, Writes: true}},
+		"an old CRD":                    {[]client.Reader{oldCRD}, result{NamesCommand: true}},
+		"a CRD that becomes old":        {[]client.Reader{current, oldCRD}, result{NamesCommand: true}},
+		"a CRD that is upgraded":        {[]client.Reader{oldCRD, current}, result{Ready: true, Writes: true}},
+		"an old policy":                 {[]client.Reader{oldPolicy}, result{Writes: true, NamesCommand: true}},
+		"old RBAC permissions":          {[]client.Reader{oldRBAC}, result{NamesCommand: true}},
+		"unreachable from the start":    {[]client.Reader{unreachable}, result{}},
+		"unreachable after a good read": {[]client.Reader{current, unreachable}, result{Ready: true, Writes: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := &installation.Monitor{}
+			for _, m.Reader = range tc.checks {
+				m.Check(t.Context())
+			}
+			err := m.Ready(nil)
+			got := result{err == nil, m.MayWrite() == nil, err != nil && strings.Contains(err.Error(), "windlass init")}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("%v (-want +got):\n%s", err, diff)
+			}
+		})
+	}
+}
