@@ -5,6 +5,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -19,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/install"
 	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // initCommand installs a hub, or upgrades it.
@@ -34,6 +36,7 @@ func initCommand(o *options) *cobra.Command {
 			"What can be set is in the chart's values.yaml: docs/install.md.",
 		Example: "  windlass init\n" +
 			"  windlass init --set 'namespaces={fleet,bank}' --set monitoring.alerts=true\n" +
+			"  windlass init --set image.repository=registry.example.com/windlass-hub --set image.tag=v0.1.0\n" +
 			"  windlass init --out hub.yaml    # for Git: write the objects instead",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -46,26 +49,29 @@ func initCommand(o *options) *cobra.Command {
 				return err
 			}
 			if out != "" {
+				if err := install.CheckImage(chart, values); err != nil {
+					return err
+				}
 				text, err := config.Manifests(chart, values)
 				if err != nil {
-					return wrongValue(err)
+					return err
 				}
 				return os.WriteFile(out, text, 0o600)
 			}
 			client, _, err := o.hub()
 			if err != nil {
-				return err
+				return cmp.Or(install.CheckImage(chart, values), err)
 			}
-			if err := (install.Hub{Getter: o.flags, Client: client, Timeout: timeout}).Install(c.Context(), chart, values); err != nil {
-				if apierrors.IsForbidden(err) {
-					return fmt.Errorf("%w; only an administrator of the cluster can install a hub there", err)
-				}
-				return explain(wrongValue(err))
+			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout()}
+			if err := hub.Install(c.Context(), chart, values); err != nil {
+				return explainSetup(err)
 			}
-			_, err = fmt.Fprint(c.OutOrStdout(), format.Wrap(format.Width, "", "  ", fmt.Sprintf("The hub runs, at version %s.\n"+
-				"Next: %s register <name> --member-context <context> makes a management cluster known to it (docs/register.md).\n",
-				chart.Metadata.Version, c.Root().CommandPath())))
-			return err
+			var registered fleetv1.ManagementClusterList
+			if client.List(c.Context(), &registered) == nil && len(registered.Items) > 0 {
+				return say(c, "Next: %s doctor checks the hub and its management clusters.", c.Root().CommandPath())
+			}
+			return say(c, "Next: %s register <name> --member-context <context> makes a management cluster known to it (docs/register.md).",
+				c.Root().CommandPath())
 		},
 	}
 	flags := command.Flags()
@@ -89,18 +95,49 @@ func given(file string, set []string) (map[string]any, error) {
 		}
 	}
 	for _, text := range set {
-		if err := strvals.ParseInto(text, values); err != nil {
+		parse := strvals.ParseInto
+		if strings.HasPrefix(text, "image.tag=") && !strings.Contains(text, ",") {
+			parse = strvals.ParseIntoString // a tag such as 20261226 is no number
+		}
+		if err := parse(text, values); err != nil {
 			return nil, fmt.Errorf("--set %q: %w; write name=value, for example replicas=3", text, err)
 		}
 	}
 	return values, nil
 }
 
-// wrongValue adds to an error of the chart what only a program that no release has built must be told.
-func wrongValue(err error) error {
-	if strings.Contains(err.Error(), "at '/image/digest'") {
-		return fmt.Errorf("%w. A released windlass knows the hub's image; to this one say --set image.repository=<repository> --set "+
-			"image.digest=sha256:<digest>", err)
+// migrateCommand converts what an older release has stored.
+func migrateCommand(o *options) *cobra.Command {
+	return &cobra.Command{
+		Use:   "migrate",
+		Short: "Convert the ManagementClusters of storage format 1 after an upgrade with Helm, kustomize or GitOps",
+		Long: "migrate sets spec.refresh of ManagementClusters of storage format 1, labels their Secrets, and lets the hub read\n" +
+			"Secrets in their namespaces. windlass init does this by itself. Running it again changes nothing.",
+		Args: flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			client, _, err := o.hub()
+			if err != nil {
+				return err
+			}
+			migrated, err := install.Hub{Client: client, Timeout: time.Minute, Out: c.OutOrStdout()}.Migrate(c.Context())
+			if err != nil || migrated > 0 {
+				return explainSetup(err)
+			}
+			return say(c, "No ManagementCluster needs a migration.")
+		},
 	}
+}
+
+// explainSetup is explain for commands that need an administrator.
+func explainSetup(err error) error {
+	if apierrors.IsForbidden(err) {
+		return fmt.Errorf("%w; only an administrator of the cluster can run this command", err)
+	}
+	return explain(err)
+}
+
+// say prints a paragraph.
+func say(c *cobra.Command, text string, args ...any) error {
+	_, err := fmt.Fprint(c.OutOrStdout(), format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 	return err
 }

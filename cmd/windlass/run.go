@@ -102,7 +102,9 @@ func root(name string, w outside) *cobra.Command {
 	command.AddCommand(statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o), planCommand(o), simulateCommand(),
 		policyCommand(o), versionCommand())
 	command.AddGroup(&cobra.Group{ID: "setup", Title: "Commands that set up the hub and its management clusters:"})
-	for _, c := range []*cobra.Command{initCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o)} {
+	for _, c := range []*cobra.Command{
+		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o), uninstallCommand(o), cleanupCommand(o),
+	} {
 		c.GroupID = "setup"
 		command.AddCommand(c)
 	}

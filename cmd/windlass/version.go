@@ -29,7 +29,7 @@ type version struct {
 }
 
 func (v version) text(out io.Writer) error {
-	const none = "(no image: this is not a release)"
+	const none = "(no embedded image: this is not a release)"
 	_, err := fmt.Fprintf(out, "windlass %s\nhub     %s\nengine  %s\nhub API %s\nreport  %s\nbuilt   %s %s\n", v.Windlass,
 		cmp.Or(v.HubImage, none), cmp.Or(v.EngineImage, none), v.HubAPI, v.Report, v.Go, v.Platform)
 	return err

@@ -8,7 +8,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
+	"strings"
 	"time"
 
 	"helm.sh/helm/v4/pkg/action"
@@ -17,6 +19,7 @@ import (
 	"helm.sh/helm/v4/pkg/release/common"
 	release "helm.sh/helm/v4/pkg/release/v1"
 	"helm.sh/helm/v4/pkg/storage/driver"
+	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,7 +29,9 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/fleet/approval"
 )
 
 // Hub is where a hub is installed.
@@ -36,23 +41,72 @@ type Hub struct {
 	Client client.Client
 	// Timeout is how long to wait until a replica leads.
 	Timeout time.Duration
+	// Out receives what was done. It may be nil.
+	Out io.Writer
+}
+
+func (h Hub) say(text string, args ...any) {
+	if h.Out != nil {
+		_, _ = io.WriteString(h.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...))) // it is done all the same
+	}
+}
+
+// print writes an indented line that is not wrapped, so that it can be copied.
+func (h Hub) print(line string) {
+	if h.Out != nil {
+		_, _ = fmt.Fprintln(h.Out, " ", line)
+	}
+}
+
+// hubKey names the Deployment of the hub, and its Lease.
+var hubKey = types.NamespacedName{Namespace: config.Namespace, Name: "windlass-hub"}
+
+// helmManager is the field manager of Helm's own CLI, which must be able to change what is written here.
+const helmManager = "helm"
+
+func (h Hub) helm() (*action.Configuration, error) {
+	kube.ManagedFieldsManager = helmManager
+	helm := action.NewConfiguration(action.ConfigurationSetLogger(slog.DiscardHandler))
+	return helm, helm.Init(h.Getter, config.Namespace, "")
+}
+
+// deployment returns the Deployment of the hub; nil if there is none.
+func (h Hub) deployment(ctx context.Context) (*appsv1.Deployment, error) {
+	d := &appsv1.Deployment{}
+	if err := h.Client.Get(ctx, hubKey, d); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return d, nil
 }
 
 // Install installs the chart, or upgrades what is there; values that were set earlier stay. It waits until the hub leads.
 func (h Hub) Install(ctx context.Context, c *chart.Chart, values map[string]any) error {
-	kube.ManagedFieldsManager = "helm" // so that Helm's own program may change what this one has written
-	if err := h.makeNamespace(ctx); err != nil {
+	helm, err := h.helm()
+	if err != nil {
 		return err
 	}
-	helm := action.NewConfiguration(action.ConfigurationSetLogger(slog.DiscardHandler))
-	if err := helm.Init(h.Getter, config.Namespace, ""); err != nil {
-		return err
+	running, err := h.deployment(ctx)
+	if err != nil {
+		return errors.Join(CheckImage(c, values), err)
 	}
 	old, err := last(helm, h.Timeout)
 	if err != nil {
 		return err
 	}
-	if old == nil || old.Info.Status == common.StatusUninstalled {
+	if old != nil && old.Info.Status == common.StatusUninstalled {
+		old = nil
+	}
+	if values, err = resolveValues(c, values, old, running); err != nil {
+		return err
+	}
+	manifests, err := config.Manifests(c, values) // invalid values stop here, before anything is changed
+	if err != nil {
+		return err
+	}
+	if err := h.prepare(ctx, manifests); err != nil {
+		return err
+	}
+	if old == nil {
 		err = h.install(ctx, helm, c, values)
 	} else {
 		err = h.upgrade(ctx, helm, c, values)
@@ -60,7 +114,54 @@ func (h Hub) Install(ctx context.Context, c *chart.Chart, values map[string]any)
 	if err != nil {
 		return err
 	}
-	return h.awaitLeader(ctx)
+	return h.report(ctx, c)
+}
+
+// prepare does what Helm cannot: it creates the namespace, and converts what was installed without Helm or by an older release.
+func (h Hub) prepare(ctx context.Context, manifests []byte) error {
+	if err := h.makeNamespace(ctx); err != nil {
+		return err
+	}
+	if err := h.stopFormat1Hub(ctx); err != nil {
+		return err
+	}
+	if err := h.replacePolicies(ctx, manifests); err != nil {
+		return err
+	}
+	_, err := h.Migrate(ctx)
+	return err
+}
+
+// report waits until the hub leads, if a replica is to run, and says what runs.
+func (h Hub) report(ctx context.Context, c *chart.Chart) error {
+	d, err := h.deployment(ctx)
+	if err != nil {
+		return err
+	}
+	if d == nil || ptr.Deref(d.Spec.Replicas, 1) == 0 {
+		h.say("The CRDs, admission policies and roles are installed. No hub runs in the cluster.")
+		return nil
+	}
+	if err := h.awaitLeader(ctx); err != nil {
+		return err
+	}
+	if err := h.awaitAdmission(ctx); err != nil {
+		return err
+	}
+	embedded, image := imageOf(c.Values), d.Spec.Template.Spec.Containers[0].Image
+	switch {
+	case embedded.digest == "":
+		h.say("The hub runs, with this image:")
+		h.print(image)
+	case strings.HasSuffix(image, "@"+embedded.digest):
+		h.say("The hub runs, at version %s.", c.Metadata.Version)
+	default:
+		h.say("The hub runs, with an image that a value has set:")
+		h.print(image)
+		h.say("To run version %s, add:", c.Metadata.Version)
+		h.print("--set image.digest=" + embedded.digest)
+	}
+	return nil
 }
 
 // makeNamespace makes the hub's namespace, with the rules for its pods.
@@ -106,7 +207,7 @@ func (h Hub) install(ctx context.Context, helm *action.Configuration, c *chart.C
 func (h Hub) upgrade(ctx context.Context, helm *action.Configuration, c *chart.Chart, values map[string]any) error {
 	u := action.NewUpgrade(helm)
 	u.Namespace = config.Namespace
-	u.ResetThenReuseValues = true
+	u.ResetValues = true // values contains those of the old release
 	u.TakeOwnership, u.ForceConflicts = true, true
 	u.MaxHistory = 10
 	u.WaitStrategy, u.Timeout = kube.StatusWatcherStrategy, h.Timeout
@@ -114,13 +215,26 @@ func (h Hub) upgrade(ctx context.Context, helm *action.Configuration, c *chart.C
 	return err
 }
 
+// awaitAdmission waits until the hub accepts new approvals and actions. The wait is limited, since clocks may differ.
+func (h Hub) awaitAdmission(ctx context.Context) error {
+	from, err := approval.VerifiesFrom(ctx, h.Client)
+	if err != nil {
+		return err
+	}
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(min(time.Until(from), approval.AdmissionDelay)):
+		return nil
+	}
+}
+
 // awaitLeader waits until some replica renews the hub's Lease. Times are not compared: clocks may differ.
 func (h Hub) awaitLeader(ctx context.Context) error {
 	var first *metav1.MicroTime
 	lease := &coordinationv1.Lease{}
-	name := types.NamespacedName{Namespace: config.Namespace, Name: "windlass-hub"}
 	err := wait.PollUntilContextTimeout(ctx, 250*time.Millisecond, h.Timeout, true, func(ctx context.Context) (bool, error) {
-		if err := h.Client.Get(ctx, name, lease); err != nil || ptr.Deref(lease.Spec.HolderIdentity, "") == "" {
+		if err := h.Client.Get(ctx, hubKey, lease); err != nil || ptr.Deref(lease.Spec.HolderIdentity, "") == "" {
 			return false, client.IgnoreNotFound(err)
 		}
 		if first == nil {

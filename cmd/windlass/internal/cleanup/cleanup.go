@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package cleanup removes what upgrades have left in a management cluster, without a hub.
+package cleanup
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/lock"
+)
+
+// Cleaner cleans one management cluster.
+type Cleaner struct {
+	Client    client.Client
+	Discovery discovery.DiscoveryInterface
+	// DryRun has the API server check each change without storing it.
+	DryRun bool
+	Out    io.Writer
+}
+
+// Run removes the leftovers. Node groups come first and claims last, so that an agent starts no further machine, and an interrupted
+// run can be repeated. An object that fails does not stop the others of its kind, but keeps the claims.
+func (c Cleaner) Run(ctx context.Context) error {
+	if c.DryRun {
+		c.Client = client.NewDryRunClient(c.Client)
+	}
+	kinds, err := c.kinds()
+	if err != nil {
+		return err
+	}
+	cleaned := 0
+	for _, gvk := range slices.Concat(kinds.ControlPlanes, []schema.GroupVersionKind{kinds.MachineDeployment, kinds.Machine, lockKind, kinds.Cluster}) {
+		n, err := c.cleanKind(ctx, gvk)
+		if cleaned += n; err != nil {
+			return fmt.Errorf("%w; run this command again to complete the cleanup", err)
+		}
+	}
+	switch {
+	case cleaned == 0:
+		_, err = fmt.Fprintln(c.Out, "Windlass has left nothing in this management cluster.")
+	case c.DryRun:
+		_, err = fmt.Fprintf(c.Out, "Would clean %s. Nothing was changed.\n", format.Plural(cleaned, "object"))
+	default:
+		_, err = fmt.Fprintf(c.Out, "Cleaned %s.\n", format.Plural(cleaned, "object"))
+	}
+	return err
+}
+
+var lockKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
+
+// kinds finds the kinds of Cluster API, with every kind of control plane.
+func (c Cleaner) kinds() (capi.Kinds, error) {
+	served, err := c.Discovery.ServerPreferredResources()
+	if err != nil && !discovery.IsGroupDiscoveryFailedError(err) { // an unavailable aggregated API does not matter
+		return capi.Kinds{}, fmt.Errorf("reading the management cluster: %w", err)
+	}
+	var controlPlanes []schema.GroupKind
+	for _, list := range served {
+		for _, r := range list.APIResources {
+			gk := schema.FromAPIVersionAndKind(list.GroupVersion, r.Kind).GroupKind()
+			if strings.HasSuffix(gk.Kind, "ControlPlane") && strings.HasPrefix(gk.Group, "controlplane.") {
+				controlPlanes = append(controlPlanes, gk)
+			}
+		}
+	}
+	kinds, err := capi.Discover(c.Client.RESTMapper(), controlPlanes)
+	if meta.IsNoMatchError(err) {
+		return kinds, errors.New("this cluster does not serve Cluster API; choose a management cluster with --member-context")
+	}
+	return kinds, err
+}
+
+// cleanKind returns how many objects it has cleaned.
+func (c Cleaner) cleanKind(ctx context.Context, gvk schema.GroupVersionKind) (int, error) {
+	list, clean := capi.List(gvk), c.removeLeftovers
+	var selector []client.ListOption
+	if gvk == lockKind {
+		clean, selector = c.deleteLock, []client.ListOption{client.HasLabels{capi.ClusterNameLabel}}
+	}
+	if err := c.Client.List(ctx, list, selector...); err != nil {
+		return 0, fmt.Errorf("listing %s objects: %w", gvk.Kind, err)
+	}
+	cleaned, errs := 0, []error{}
+	for _, o := range list.Items {
+		name := gvk.Kind + " " + client.ObjectKeyFromObject(&o).String()
+		l, err := clean(ctx, &o)
+		if client.IgnoreNotFound(err) != nil {
+			errs = append(errs, fmt.Errorf("cleaning %s: %w", name, err))
+		}
+		if err != nil || len(l.names) == 0 {
+			continue
+		}
+		cleaned++
+		_, _ = fmt.Fprintf(c.Out, "%s: %s\n", name, strings.Join(l.names, ", "))
+		for _, warning := range l.warnings {
+			_, _ = fmt.Fprintf(c.Out, "  Warning: %s\n", warning)
+		}
+	}
+	return cleaned, errors.Join(errs...)
+}
+
+// deleteLock deletes a ConfigMap if it is a control plane lock that the engine has taken.
+func (c Cleaner) deleteLock(ctx context.Context, o *unstructured.Unstructured) (leftovers, error) {
+	if _, ours := o.GetAnnotations()[lock.MachineKey]; !ours {
+		return leftovers{}, nil
+	}
+	return leftovers{names: []string{"lock"}}, c.Client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())})
+}
+
+// operation of a JSON patch.
+type operation struct {
+	Op    string `json:"op"`
+	Path  string `json:"path"`
+	Value string `json:"value,omitempty"`
+}
+
+// removeLeftovers uses a JSON patch, which removes a hold whichever field manager owns it.
+func (c Cleaner) removeLeftovers(ctx context.Context, o *unstructured.Unstructured) (l leftovers, err error) {
+	stale := false
+	err = retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		if stale {
+			if err := c.Client.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
+				return err
+			}
+		}
+		if stale, l = true, leftoversOf(o); len(l.paths) == 0 {
+			return nil
+		}
+		patch := []operation{{"replace", "/metadata/resourceVersion", o.GetResourceVersion()}}
+		for _, path := range l.paths {
+			patch = append(patch, operation{Op: "remove", Path: path})
+		}
+		body, err := json.Marshal(patch)
+		if err != nil {
+			return err
+		}
+		return c.Client.Patch(ctx, o, client.RawPatch(types.JSONPatchType, body))
+	})
+	return l, err
+}

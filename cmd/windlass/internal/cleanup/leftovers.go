@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cleanup
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/fleet/drive"
+)
+
+// leftovers are what Windlass has left on one object.
+type leftovers struct {
+	// paths are JSON pointers of the fields to remove.
+	paths []string
+	// names says what they are, and warnings what remains to be done.
+	names, warnings []string
+}
+
+func annotationPath(key string) string {
+	return "/metadata/annotations/" + strings.ReplaceAll(key, "/", "~1")
+}
+
+// leftoversOf finds the leftovers on a Cluster, a Machine or a node group. The annotations of cluster owners stay, and so does
+// the release of a machine, which says what it runs.
+func leftoversOf(o *unstructured.Unstructured) leftovers {
+	var l leftovers
+	annotations := o.GetAnnotations()
+	for _, key := range slices.Sorted(maps.Keys(annotations)) {
+		if isOurs(key, annotations) {
+			l.paths = append(l.paths, annotationPath(key))
+			l.names = append(l.names, describe(key))
+		}
+	}
+	if paused, _, _ := unstructured.NestedBool(o.Object, "spec", "paused"); paused && drive.WasPaused(capi.Meta{Annotations: annotations}) {
+		l.paths, l.names = append(l.paths, "/spec/paused"), append(l.names, "hold")
+	}
+	pools, _, _ := unstructured.NestedSlice(o.Object, "spec", "topology", "workers", "machineDeployments")
+	for i, item := range pools {
+		pool, _ := item.(map[string]any)
+		if by, _, _ := unstructured.NestedString(pool, "metadata", "annotations", capi.DeferAnnotation); by == capi.DeferredByWindlass {
+			// Cluster API refuses empty metadata, so the outermost field goes that has nothing else.
+			path := annotationPath(capi.DeferAnnotation)
+			if others, _, _ := unstructured.NestedMap(pool, "metadata", "annotations"); len(others) == 1 {
+				path = "/metadata/annotations"
+				if metadata, _, _ := unstructured.NestedMap(pool, "metadata"); len(metadata) == 1 {
+					path = "/metadata"
+				}
+			}
+			l.paths = append(l.paths, fmt.Sprintf("/spec/topology/workers/machineDeployments/%d%s", i, path))
+			l.names = append(l.names, fmt.Sprintf("hold of %v", pool["name"]))
+		}
+	}
+	slices.Sort(l.names)
+	l.names = slices.Compact(l.names)
+	if o.GetKind() == "Machine" && len(l.paths) > 0 {
+		l.warnings = warnings(annotations)
+	}
+	return l
+}
+
+// isOurs reports whether Windlass has written an annotation.
+func isOurs(key string, annotations map[string]string) bool {
+	_, protected := annotations[protocol.SkipRemediationKey]
+	_, requested := annotations[protocol.RequestKey]
+	switch theirs := protocol.Provider; key {
+	case drive.ClaimKey:
+		return true
+	case capi.SkipRemediationAnnotation:
+		return protected && annotations[key] == "" // a user has set any other value
+	case theirs.To, theirs.Status, theirs.ChangeID, theirs.LastFailed:
+		return requested && !protocol.Foreign(annotations) || protocol.IsFormat1(annotations)
+	}
+	return strings.HasPrefix(key, protocol.OwnPrefix)
+}
+
+func describe(key string) string {
+	switch key {
+	case drive.ClaimKey:
+		return "claim"
+	case capi.SkipRemediationAnnotation:
+		return "skip-remediation"
+	}
+	return "upgrade annotations"
+}
+
+// warnings says what the removal of a machine's annotations does not undo.
+func warnings(annotations map[string]string) []string {
+	var all []string
+	attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // an unreadable one is none
+	if protocol.OnMachine.Read(annotations).InFlight(attempt) || protocol.Provider.Read(annotations).Busy() {
+		all = append(all, "its refresh may still be running; check on the node with: snap changes k8s")
+	}
+	if drain, err := protocol.ParseNodeDrain(annotations[protocol.DrainKey]); err == nil && drain.Node != "" {
+		all = append(all, "its node may still be cordoned; in the workload cluster run: kubectl uncordon "+drain.Node)
+	}
+	return all
+}

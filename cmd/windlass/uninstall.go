@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/discovery"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/install"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/cleanup"
+)
+
+// uninstallCommand removes the hub.
+func uninstallCommand(o *options) *cobra.Command {
+	var force bool
+	var timeout time.Duration
+	command := &cobra.Command{
+		Use:   "uninstall",
+		Short: "Remove the hub from the current context",
+		Long: "uninstall removes the Helm release of the hub, and the finalizers of Rollouts, so that their namespaces can be\n" +
+			"deleted. It also completes a helm uninstall. The CRDs stay, with all policies and records.",
+		Args: flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			client, _, err := o.hub()
+			if err != nil {
+				return err
+			}
+			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout()}
+			if err := hub.Uninstall(c.Context(), force); err != nil {
+				return explainSetup(err)
+			}
+			_, err = fmt.Fprint(c.OutOrStdout(), "The CRDs and namespaces are kept. To delete all policies and records, run:\n"+
+				"  kubectl delete crd -l app.kubernetes.io/part-of=windlass\n")
+			return err
+		},
+	}
+	command.Flags().BoolVar(&force, "force", false, "Also while clusters are being upgraded; windlass cleanup removes the annotations that stay")
+	command.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the objects are deleted")
+	return command
+}
+
+// cleanupCommand removes what upgrades have left in a management cluster.
+func cleanupCommand(o *options) *cobra.Command {
+	var there member
+	var dryRun bool
+	command := &cobra.Command{
+		Use:   "cleanup --member-context <context>",
+		Short: "Remove all claims, holds, locks and annotations of Windlass from a management cluster",
+		Long: "cleanup removes what interrupted upgrades have left in a management cluster. It needs no hub, and no hub may be\n" +
+			"upgrading clusters there. Cluster API continues to replace the machines of a MachineDeployment whose hold is\n" +
+			"removed, so try --dry-run first.",
+		Example: "  windlass cleanup --member-context mgmt-eu --dry-run\n  windlass cleanup --member-context mgmt-eu",
+		Args:    flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			config, err := there.config(*o.flags.KubeConfig)
+			if err != nil {
+				return err
+			}
+			if config == nil {
+				return errors.New("--member-context is required: the context of your kubeconfig for the management cluster")
+			}
+			client, err := o.connect(config)
+			if err != nil {
+				return err
+			}
+			served, err := discovery.NewDiscoveryClientForConfig(config)
+			if err != nil {
+				return err
+			}
+			return cleanup.Cleaner{Client: client, Discovery: served, DryRun: dryRun, Out: c.OutOrStdout()}.Run(c.Context())
+		},
+	}
+	there.flags(command.Flags())
+	command.Flags().BoolVar(&dryRun, "dry-run", false, "Print what would be removed, and change nothing")
+	return command
+}
