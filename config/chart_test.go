@@ -16,9 +16,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	kubeyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"github.com/windlass-dev/windlass/config"
 )
@@ -226,6 +229,97 @@ func TestTheHubsMemoryFollowsTheSizeOfTheFleet(t *testing.T) {
 		r := d.Spec.Template.Spec.Containers[0].Resources
 		if got := fmt.Sprint(r.Requests.Cpu(), r.Requests.Memory(), r.Limits.Memory()); got != want {
 			t.Errorf("%s: %s, want %s", values, got, want)
+		}
+	}
+}
+
+// typed returns the first object of a kind.
+func typed[T any](t *testing.T, all []*unstructured.Unstructured, kind string) *T {
+	t.Helper()
+	i, o := slices.IndexFunc(all, func(o *unstructured.Unstructured) bool { return o.GetKind() == kind }), new(T)
+	if i < 0 {
+		return nil
+	}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(all[i].Object, o, true); err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+func renderYAML(t *testing.T, values string) []*unstructured.Unstructured {
+	t.Helper()
+	var parsed map[string]any
+	if err := kubeyaml.Unmarshal([]byte(values), &parsed); err != nil {
+		t.Fatal(err)
+	}
+	all, err := render(t, parsed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+func TestTheImageOfTheHub(t *testing.T) {
+	for values, want := range map[string]string{
+		"{}": image,
+		"image: {repository: mirror.example.com/hub}":          "mirror.example.com/hub@sha256:" + strings.Repeat("a", 64),
+		"image: {repository: mirror.example.com/hub, tag: v1}": "mirror.example.com/hub:v1",
+		"{local: true, image: {repository: '', digest: ''}}":   "",
+	} {
+		got := ""
+		if d := typed[appsv1.Deployment](t, renderYAML(t, values), "Deployment"); d != nil {
+			got = d.Spec.Template.Spec.Containers[0].Image
+		}
+		if got != want {
+			t.Errorf("%s: %q, want %q", values, got, want)
+		}
+	}
+}
+
+// Cilium does not match nodes by ipBlock, so only a rule without destinations reaches the API server.
+func TestAPIPortsAreOpenWithoutADestination(t *testing.T) {
+	agent, err := os.ReadFile("engine/network_policy.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		objects []*unstructured.Unstructured
+		want    []int32
+	}{
+		"the hub":      {renderYAML(t, "{}"), []int32{443, 6443, 53}},
+		"another port": {renderYAML(t, "apiServerPorts: [16443]"), []int32{16443, 53}},
+		"no port":      {renderYAML(t, "apiServerPorts: []"), []int32{53}},
+		"the agent":    {objects(t, agent), []int32{443, 6443, 53}},
+	} {
+		var got []int32
+		for _, rule := range typed[networkingv1.NetworkPolicy](t, c.objects, "NetworkPolicy").Spec.Egress {
+			if len(rule.To) == 0 && len(rule.Ports) == 0 {
+				t.Errorf("%s: a rule allows everything", name)
+			}
+			for _, port := range rule.Ports {
+				if len(rule.To) == 0 && *port.Protocol == "TCP" {
+					got = append(got, port.Port.IntVal)
+				}
+			}
+		}
+		if diff := cmp.Diff(c.want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
+func TestTheKustomizeDirectoriesBuild(t *testing.T) {
+	for dir, want := range map[string]string{
+		"crd": "CustomResourceDefinition", "admission": "ValidatingAdmissionPolicy", "rbac": "ClusterRole", "hub": "Deployment",
+		"member": "ServiceAccount", "engine": "Deployment",
+	} {
+		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), dir)
+		if err != nil {
+			t.Fatalf("%s: %v", dir, err)
+		}
+		text, err := built.AsYaml()
+		if err != nil || len(names(objects(t, text), want)) == 0 {
+			t.Errorf("%s has no %s: %v", dir, want, err)
 		}
 	}
 }
