@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Command compat checks that nothing which a release published has been removed or changed.
+//
+// The public interface is described as facts, one per line: a CRD field with its type, an enum value, a flag, an exported Go
+// declaration. The directory released has the facts of each release, and each of them must still hold.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+const records = "test/compat/released"
+
+func main() {
+	root := flag.String("root", ".", "checkout to describe; make build must have run in it")
+	record := flag.String("record", "", "record the facts as those of this release instead of checking them")
+	flag.Parse()
+	if err := run(*root, *record); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func run(root, record string) error {
+	current, err := describe(root)
+	if err != nil {
+		return err
+	}
+	if record != "" {
+		return os.WriteFile(filepath.Join(records, record+".txt"), []byte(strings.Join(current, "\n")+"\n"), 0o644)
+	}
+	if err := check(os.DirFS(records), current); err != nil {
+		return err
+	}
+	fmt.Println("the released interfaces are intact")
+	return nil
+}
+
+// describe returns the sorted facts of a checkout.
+func describe(root string) ([]string, error) {
+	var all []string
+	for _, source := range []func(root string) ([]string, error){crdFacts, chartFacts, metricFacts, flagFacts, literalFacts, goFacts} {
+		facts, err := source(root)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, facts...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all), nil
+}
+
+// check returns an error that lists the released facts that are missing from current, which must be sorted.
+func check(released fs.FS, current []string) error {
+	files, err := fs.Glob(released, "*.txt")
+	if err != nil || len(files) == 0 {
+		return errors.Join(errors.New("no release is recorded in "+records), err)
+	}
+	var errs []error
+	for _, file := range files {
+		text, err := fs.ReadFile(released, file)
+		if err != nil {
+			return err
+		}
+		if broken := brokenFacts(strings.Split(strings.TrimSpace(string(text)), "\n"), current); len(broken) > 0 {
+			errs = append(errs, fmt.Errorf("removed or changed since release %s (restore it, and mark it as deprecated):\n  %s",
+				strings.TrimSuffix(file, ".txt"), strings.Join(broken, "\n  ")))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func brokenFacts(released, current []string) []string {
+	return slices.DeleteFunc(released, func(fact string) bool {
+		_, holds := slices.BinarySearch(current, fact)
+		return holds || strings.HasPrefix(fact, "#")
+	})
+}

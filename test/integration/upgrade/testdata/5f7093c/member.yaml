@@ -1,0 +1,27 @@
+# The manifests of this release, one object per line, without descriptions.
+---
+{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"windlass-system"}}
+---
+{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"windlass-member","namespace":"windlass-system"}}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole","metadata":{"name":"windlass-member-hosted-engine"},"rules":[{"apiGroups":[""],"resources":["secrets"],"verbs":["get"]},{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","create","update","delete"]},{"apiGroups":["coordination.k8s.io"],"resources":["leases"],"verbs":["get","create","update"]},{"apiGroups":["events.k8s.io"],"resources":["events"],"verbs":["create","patch"]}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole","metadata":{"name":"windlass-member-read"},"rules":[{"apiGroups":["cluster.x-k8s.io"],"resources":["clusters","machines","machinesets","machinedeployments","machinepools"],"verbs":["get","list","watch"]},{"apiGroups":["controlplane.cluster.x-k8s.io"],"resources":["ck8scontrolplanes"],"verbs":["get","list","watch"]},{"apiGroups":["coordination.k8s.io"],"resources":["leases"],"verbs":["get","list"]},{"apiGroups":[""],"resourceNames":["kube-system"],"resources":["namespaces"],"verbs":["get"]}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole","metadata":{"name":"windlass-member-upgrade"},"rules":[{"apiGroups":["cluster.x-k8s.io"],"resources":["clusters","machines","machinedeployments"],"verbs":["patch"]},{"apiGroups":["controlplane.cluster.x-k8s.io"],"resources":["ck8scontrolplanes"],"verbs":["patch"]},{"apiGroups":[""],"resources":["events"],"verbs":["list"]}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRoleBinding","metadata":{"name":"windlass-member-hosted-engine"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole","name":"windlass-member-hosted-engine"},"subjects":[{"kind":"ServiceAccount","name":"windlass-member","namespace":"windlass-system"}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRoleBinding","metadata":{"name":"windlass-member-read"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole","name":"windlass-member-read"},"subjects":[{"kind":"ServiceAccount","name":"windlass-member","namespace":"windlass-system"}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRoleBinding","metadata":{"name":"windlass-member-upgrade"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole","name":"windlass-member-upgrade"},"subjects":[{"kind":"ServiceAccount","name":"windlass-member","namespace":"windlass-system"}]}
+---
+{"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"windlass-engine","namespace":"windlass-system"}}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"Role","metadata":{"name":"windlass-engine-lease","namespace":"kube-system"},"rules":[{"apiGroups":["coordination.k8s.io"],"resources":["leases"],"verbs":["create"]},{"apiGroups":["coordination.k8s.io"],"resourceNames":["windlass-engine"],"resources":["leases"],"verbs":["get","update"]}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole","metadata":{"name":"windlass-engine"},"rules":[{"apiGroups":["cluster.x-k8s.io"],"resources":["clusters","machinesets"],"verbs":["get","list","watch"]},{"apiGroups":["cluster.x-k8s.io"],"resources":["machines","machinedeployments"],"verbs":["get","list","watch","patch"]},{"apiGroups":["controlplane.cluster.x-k8s.io"],"resources":["ck8scontrolplanes"],"verbs":["get","list","watch","patch"]},{"apiGroups":[""],"resources":["secrets"],"verbs":["get"]},{"apiGroups":[""],"resources":["configmaps"],"verbs":["get","create","update","delete"]},{"apiGroups":["events.k8s.io"],"resources":["events"],"verbs":["create","patch"]},{"apiGroups":["coordination.k8s.io"],"resourceNames":["6b2b21b1.k8s.io","148fa072.controlplane.cluster.x-k8s.io"],"resources":["leases"],"verbs":["list"]}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"RoleBinding","metadata":{"name":"windlass-engine-lease","namespace":"kube-system"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"windlass-engine-lease"},"subjects":[{"kind":"ServiceAccount","name":"windlass-engine","namespace":"windlass-system"}]}
+---
+{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRoleBinding","metadata":{"name":"windlass-engine"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io","kind":"ClusterRole","name":"windlass-engine"},"subjects":[{"kind":"ServiceAccount","name":"windlass-engine","namespace":"windlass-system"}]}

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade_test
+
+import (
+	"context"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/kubelet"
+	"github.com/windlass-dev/windlass/test/released"
+)
+
+// releases says how the users of each release have installed it.
+var releases = map[string]func(installation, context.Context){
+	"5f7093c": installation.withKubectl,
+	"2b1470d": installation.withHelm,
+}
+
+var _ = It("Every release with a compatibility record is upgraded", func() {
+	records, err := os.ReadDir(filepath.Join("..", "..", "compat", "released"))
+	Expect(err).NotTo(HaveOccurred())
+	Expect(records).To(HaveLen(len(releases)))
+	for _, record := range records {
+		Expect(releases).To(HaveKey(strings.TrimSuffix(record.Name(), ".txt")))
+	}
+})
+
+var _ = Describe("Release", func() {
+	for _, release := range slices.Sorted(maps.Keys(releases)) {
+		Describe(release+": its hub", Ordered, func() { upgradeSpecs(release) })
+	}
+})
+
+func upgradeSpecs(release string) {
+	var in installation
+
+	BeforeAll(func(ctx SpecContext) {
+		in = start(ctx, release)
+		releases[release](in, ctx)
+		Expect(in.Restore(ctx)).To(Succeed())
+		_, err := in.Run(ctx, in.Members[released.Agent].Server, in.programs["windlass-engine"], "--allow-member-addresses=127.0.0.0/8")
+		Expect(err).NotTo(HaveOccurred())
+		in.runKubelet()
+	}, NodeTimeout(30*time.Minute)) // the binaries may have to be built
+
+	It("is not ready, changes nothing and names the command if only its image is upgraded", func(ctx SpecContext) {
+		before := in.upgrades(ctx)
+		Eventually(ctx, func() string { return string(kubelet.Log(in.World, in.Hub)) }).
+			Should(MatchRegexp(`The hub is not ready.*windlass init`))
+		Consistently(ctx, func() int32 { return in.deployment(ctx).Status.ReadyReplicas }, time.Second).Should(BeZero())
+		Expect(in.upgrades(ctx)).To(Equal(before))
+
+		out, err := in.windlass(ctx, "doctor")
+		Expect(err).To(HaveOccurred())
+		Expect(strings.Join(strings.Fields(out), " ")).To(And(
+			ContainSubstring("CRD managementclusters.fleet.windlass.dev is older than this windlass"),
+			ContainSubstring("windlass-hub-secrets"), ContainSubstring("windlass init")))
+	}, SpecTimeout(time.Minute))
+
+	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
+		Expect(in.windlass(ctx, "init", "--timeout=1m", "--set=image.repository=registry.example.com/windlass-hub", "--set=image.tag=next")).
+			To(ContainSubstring("The hub runs"))
+		Expect(in.deployment(ctx).Spec.Template.Spec.Containers[0].Args).To(ContainElement("--hub-id=" + released.HubID))
+		var all fleetv1.ManagementClusterList
+		Expect(in.Hub.Client.List(ctx, &all)).To(Succeed())
+		got := map[string]fleetv1.Refresh{}
+		for _, mc := range all.Items {
+			got[mc.Name] = mc.Spec.Refresher()
+		}
+		Expect(got).To(Equal(map[string]fleetv1.Refresh{
+			released.Provider: fleetv1.RefreshProvider, released.K8sd: fleetv1.RefreshK8sd,
+			released.Beside: fleetv1.RefreshK8sd, released.Agent: fleetv1.RefreshK8sd,
+		}))
+	}, SpecTimeout(2*time.Minute))
+
+	It("finishes its rollout with the approval that it had, and refreshes no machine twice", func(ctx SpecContext) {
+		Expect(in.windlass(ctx, "cancel", "canceled", "--reason=wrong cluster")).Error().NotTo(HaveOccurred())
+		in.Continue()
+		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "waves").Status }).Should(HaveField("Phase", fleetv1.RolloutSucceeded))
+		for _, c := range [][2]string{
+			{released.Provider, "first"},
+			{released.K8sd, "first"},
+			{released.Beside, "first"},
+			{released.Agent, "first"},
+			{released.Provider, "approved"},
+			{released.K8sd, "ended"},
+		} {
+			Expect(in.refreshes(c[0], c[1])).To(Equal([]int{1, 1, 1, 1}), "%v", c)
+			Eventually(ctx, in.leftovers).WithArguments(c[0], c[1]).Should(BeEmpty(), "%v", c)
+		}
+	}, SpecTimeout(3*time.Minute))
+
+	It("leaves nothing behind of a rollout that is canceled after the upgrade", func(ctx SpecContext) {
+		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "canceled").Status }).Should(HaveField("EndedAt", Not(BeNil())))
+		Eventually(ctx, in.leftovers).WithArguments(released.K8sd, "canceled").Should(BeEmpty())
+		Expect(in.refreshes(released.K8sd, "canceled")).To(Equal([]int{1, 1, 0, 0}))
+	}, SpecTimeout(time.Minute))
+
+	It("still holds the wave that was rejected", func(ctx SpecContext) {
+		Expect(in.Rollout(ctx, "rejected").Status.Waiting).To(HaveField("Reason", ContainSubstring("Rejected")))
+		Expect(in.refreshes(released.Beside, "rejected")).To(Equal([]int{0, 0, 0, 0}))
+	})
+
+	It("keeps each Rollout, records those that end, and removes the finalizers of all that have ended", func(ctx SpecContext) {
+		Eventually(ctx, func(g Gomega) {
+			var rollouts fleetv1.RolloutList
+			var records fleetv1.RolloutRecordList
+			g.Expect(in.Hub.Client.List(ctx, &rollouts)).To(Succeed())
+			g.Expect(in.Hub.Client.List(ctx, &records)).To(Succeed())
+			got := map[string]int{}
+			for _, ro := range rollouts.Items {
+				got[ro.Spec.Policy.Name] = len(ro.Finalizers)
+			}
+			g.Expect(got).To(Equal(map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}))
+			g.Expect(rollouts.Items).To(HaveLen(len(got)), "a policy has a second Rollout")
+			g.Expect(records.Items).To(ContainElements(
+				HaveField("Spec.Rollout.Name", HavePrefix("waves-")), HaveField("Spec.Rollout.Name", HavePrefix("canceled-"))))
+		}).Should(Succeed())
+	}, SpecTimeout(time.Minute))
+
+	It("has the CRDs and admission policies of this version, and nothing left to migrate", func(ctx SpecContext) {
+		out, _ := in.windlass(ctx, "doctor") // the rejected wave requires action
+		Expect(out).To(And(ContainSubstring("CRDs of this windlass"), ContainSubstring("admission policies are in force")))
+		Expect(in.windlass(ctx, "migrate")).To(Equal("No ManagementCluster needs a migration.\n"))
+	}, SpecTimeout(time.Minute))
+}
+
+func (in installation) deployment(ctx context.Context) *appsv1.Deployment {
+	GinkgoHelper()
+	d := &appsv1.Deployment{}
+	Expect(in.Hub.Client.Get(ctx, client.ObjectKey{Namespace: config.Namespace, Name: "windlass-hub"}, d)).To(Succeed())
+	return d
+}
+
+// upgrades returns the resourceVersion of each ClusterUpgrade.
+func (in installation) upgrades(ctx context.Context) map[string]string {
+	GinkgoHelper()
+	var all fleetv1.ClusterUpgradeList
+	Expect(in.Hub.Client.List(ctx, &all)).To(Succeed())
+	versions := map[string]string{}
+	for _, cu := range all.Items {
+		versions[cu.Name] = cu.ResourceVersion
+	}
+	return versions
+}
+
+// refreshes counts the refreshes of each node of a cluster.
+func (in installation) refreshes(member, cluster string) []int {
+	var counts []int
+	for _, node := range released.Nodes(member, cluster) {
+		counts = append(counts, in.World.Sim().Refreshes(node))
+	}
+	return counts
+}
+
+// leftovers returns the locks, claims and unfinished requests of a cluster.
+func (in installation) leftovers(ctx context.Context, member, cluster string) ([]string, error) {
+	objects, err := in.Annotations(ctx, member, cluster)
+	var found []string
+	for name, annotations := range objects {
+		_, held := annotations[protocol.HolderKey]
+		if held || strings.HasPrefix(name, "ConfigMap/") || protocol.Own.Read(annotations).Busy() || protocol.Provider.Read(annotations).Busy() {
+			found = append(found, name)
+		}
+		for key := range annotations {
+			if strings.HasPrefix(key, fleetv1.GroupVersion.Group) || strings.HasSuffix(key, "skip-remediation") {
+				found = append(found, name+" "+key)
+			}
+		}
+	}
+	return found, err
+}

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Command record runs the hub and the agent of a release on real API servers, and records what they have stored in the middle of their
+// rollouts: docs/release.md.
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/go-logr/logr"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/windlass-dev/windlass/test/released"
+)
+
+func main() {
+	ctrl.SetLogger(logr.Discard())
+	dir := flag.String("dir", "", "directory with install.yaml, member.yaml and scenario.yaml; stored.yaml is written to it")
+	bin := flag.String("bin", "", "directory with the binaries of the release; further arguments are flags for both")
+	flag.Parse()
+	if err := run(*dir, *bin, flag.Args()); err != nil {
+		fmt.Fprintln(os.Stderr, "record:", err)
+		os.Exit(1)
+	}
+}
+
+func run(dir, bin string, args []string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
+	defer cancel()
+	f, err := released.Start(ctx, dir, os.Stderr)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }()
+	if err := f.Create(ctx, f.Hub, "install.yaml"); err != nil {
+		return err
+	}
+	if _, err := f.Run(ctx, f.Members[released.Agent].Server, filepath.Join(bin, "windlass-engine"), args...); err != nil {
+		return err
+	}
+	if _, err := f.Run(ctx, f.Hub, filepath.Join(bin, "windlass-hub"), append(args, "--hub-id="+released.HubID, "--probe-interval=1s")...); err != nil {
+		return err
+	}
+	if err := f.Play(ctx); err != nil {
+		return err
+	}
+	return f.Record(ctx)
+}

@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package released records what a release of Windlass has stored in the middle of its rollouts, and restores that on real API servers.
+// docs/release.md says how a release is recorded.
+package released
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/build"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/provider"
+)
+
+// The upgrade of every scenario, and the ID of its hub.
+const (
+	Target  = "channel=1.33-classic/stable"
+	Version = "v1.33.9"
+	HubID   = "eu"
+)
+
+// The management clusters. In Provider the providers refresh machines. In the others k8sd is called: by the hub in K8sd, by the hub
+// although the providers run in Beside, and by an agent in Agent.
+const (
+	Provider = "provider"
+	K8sd     = "k8sd"
+	Beside   = "beside"
+	Agent    = "agent"
+)
+
+// clusters are the workload clusters of each management cluster, named after the policy or the wave that selects them.
+var clusters = map[string][]string{
+	Provider: {"first", "approved"}, K8sd: {"first", "canceled", "ended"}, Beside: {"first", "rejected"}, Agent: {"first"},
+}
+
+const namespace = "shop"
+
+// Fleet is an empty hub cluster and the management clusters of a scenario.
+type Fleet struct {
+	World   *env.World
+	Hub     *env.Server
+	Members map[string]*env.Management
+	// Dir has the files of the release.
+	Dir string
+
+	// held keeps the refreshes running that are in progress at the time of the record.
+	held    chan struct{}
+	stop    context.CancelFunc
+	running sync.WaitGroup
+}
+
+// Start starts the API servers, and creates the workload clusters and the release's RBAC permissions in the management clusters.
+func Start(ctx context.Context, dir string, log io.Writer) (*Fleet, error) {
+	w, err := env.Start(ctx, env.Options{Log: log})
+	if err != nil {
+		return nil, err
+	}
+	w.Sim().Default(k8sd.Done(300 * time.Millisecond))
+	w.Sim().Release(Target, Version)
+	f := &Fleet{World: w, Dir: dir, Members: map[string]*env.Management{}, held: make(chan struct{}), stop: func() {}}
+	var parts errgroup.Group
+	var mu sync.Mutex
+	parts.Go(func() (err error) { f.Hub, err = w.APIServer(ctx, "hub", fleetv1.AddToScheme); return err })
+	for name := range clusters {
+		parts.Go(func() error {
+			m, err := f.startMember(ctx, name)
+			mu.Lock()
+			defer mu.Unlock()
+			f.Members[name] = m
+			return err
+		})
+	}
+	if err := parts.Wait(); err != nil {
+		_ = f.Close()
+		return nil, err
+	}
+	return f, nil
+}
+
+func (f *Fleet) startMember(ctx context.Context, name string) (*env.Management, error) {
+	m, err := f.World.Management(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	for _, cluster := range clusters[name] {
+		if _, err := m.Cluster(ctx, build.Cluster(namespace, cluster).ControlPlane(3).Pool("a", 1)); err != nil {
+			return nil, err
+		}
+	}
+	return m, f.Create(ctx, m.Server, "member.yaml")
+}
+
+// Close ends everything.
+func (f *Fleet) Close() error {
+	f.stop()
+	f.running.Wait()
+	return f.World.Close()
+}
+
+// Continue lets the refreshes finish that were in progress at the time of the record.
+func (f *Fleet) Continue() { close(f.held) }
+
+// Create creates the objects of a file of the release, as kubectl apply does.
+func (f *Fleet) Create(ctx context.Context, s *env.Server, file string) error {
+	objects, err := f.read(file)
+	if err != nil {
+		return err
+	}
+	for _, o := range objects {
+		if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, o, client.FieldOwner("kubectl-client-side-apply"))); err != nil {
+			return fmt.Errorf("creating %s %s of %s: %w", o.GetKind(), o.GetName(), file, err)
+		}
+	}
+	return nil
+}
+
+func (f *Fleet) read(file string) ([]*unstructured.Unstructured, error) {
+	text, err := os.ReadFile(filepath.Join(f.Dir, file))
+	if err != nil {
+		return nil, err
+	}
+	return env.Documents(text)
+}
+
+// createSecrets creates the namespace of the fleet and the credentials of the hub, with the labels of the scenario.
+func (f *Fleet) createSecrets(ctx context.Context, scenario []*unstructured.Unstructured) error {
+	if err := client.IgnoreAlreadyExists(f.Hub.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.HubNamespace}})); err != nil {
+		return err
+	}
+	for _, o := range scenario {
+		if o.GetKind() != "Secret" {
+			continue
+		}
+		kubeconfig, err := fleet.ServiceAccount(ctx, f.Members[o.GetName()].Server, "windlass-member")
+		if err != nil {
+			return err
+		}
+		err = f.Hub.Client.Create(ctx, &corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: o.GetName(), Labels: o.GetLabels()},
+			Data:       map[string][]byte{"kubeconfig": kubeconfig},
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// runProviders starts the stand-ins for the Canonical Kubernetes providers.
+func (f *Fleet) runProviders() {
+	var ctx context.Context
+	ctx, f.stop = context.WithCancel(context.Background())
+	for _, name := range []string{Provider, Beside} {
+		p := provider.New(f.Members[name].Config, provider.Options{Requeue: 200 * time.Millisecond})
+		f.running.Go(func() { _ = p.Run(ctx) }) // without them no rollout finishes
+	}
+}
+
+// Run starts windlass-hub or windlass-engine with the permissions of its ServiceAccount.
+func (f *Fleet) Run(ctx context.Context, s *env.Server, path string, args ...string) (*env.Program, error) {
+	name := filepath.Base(path)
+	text, err := fleet.ServiceAccount(ctx, s, name)
+	if err != nil {
+		return nil, err
+	}
+	kubeconfig := filepath.Join(f.World.Dir(), name+".kubeconfig")
+	if err := os.WriteFile(kubeconfig, text, 0o600); err != nil {
+		return nil, err
+	}
+	return f.World.Run(name, path, append(args, "--kubeconfig="+kubeconfig, "--metrics-bind-address=0", "--health-probe-bind-address=0")...)
+}
+
+// Nodes returns the names of the nodes of a workload cluster, in the order of their upgrade.
+func Nodes(member, cluster string) []string {
+	var nodes []string
+	for _, machine := range []string{"cp-0", "cp-1", "cp-2", "a-0"} {
+		nodes = append(nodes, strings.Join([]string{cluster + "-" + machine, namespace, member}, "."))
+	}
+	return nodes
+}

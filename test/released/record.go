@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package released
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/approval"
+	"github.com/windlass-dev/windlass/test/build"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/k8sd"
+)
+
+// snapshot is the file stored.yaml.
+type snapshot struct {
+	Time time.Time `json:"time"`
+	// Hub has all objects of the fleet API.
+	Hub     []*unstructured.Unstructured `json:"hub"`
+	Members map[string]memberSnapshot    `json:"members"`
+	// Refreshed nodes are at the target, and Refreshing ones have a change in progress.
+	Refreshed  []string `json:"refreshed"`
+	Refreshing []string `json:"refreshing"`
+}
+
+type memberSnapshot struct {
+	ClusterID types.UID `json:"clusterID"`
+	// Objects have only their name, UID and annotations.
+	Objects []metav1.PartialObjectMetadata `json:"objects"`
+	Locks   []corev1.ConfigMap             `json:"locks,omitempty"`
+}
+
+// held are the nodes whose refresh is in progress in the record: control plane machines, and one worker.
+func held() []string {
+	return []string{
+		Nodes(Provider, "first")[1], Nodes(K8sd, "first")[1], Nodes(K8sd, "canceled")[1], Nodes(Beside, "first")[3], Nodes(Agent, "first")[1],
+	}
+}
+
+// Play applies the scenario to the running hub and agent of the release, and returns in the middle of the rollouts.
+func (f *Fleet) Play(ctx context.Context) error {
+	scenario, err := f.read("scenario.yaml")
+	if err != nil {
+		return err
+	}
+	for _, node := range held() {
+		if err := f.World.Sim().Script(node, k8sd.Done(0).Until(f.held)); err != nil {
+			return err
+		}
+	}
+	f.runProviders()
+	if err := f.createSecrets(ctx, scenario); err != nil {
+		return err
+	}
+	time.Sleep(approval.AdmissionDelay) // earlier approvals are not verified
+	for _, o := range scenario {
+		if o.GetKind() == "RolloutPolicy" {
+			time.Sleep(2 * time.Second) // for the inventory
+		}
+		if o.GetKind() != "Secret" {
+			if err := f.Hub.Client.Create(ctx, o); err != nil {
+				return err
+			}
+		}
+	}
+	for _, a := range []struct {
+		policy, by string
+		decision   fleetv1.Decision
+	}{
+		{"waves", "approver", fleetv1.DecisionApproved},
+		{"rejected", "objector", fleetv1.DecisionRejected},
+		{"rejected", "approver", fleetv1.DecisionApproved},
+	} {
+		if err := f.decide(ctx, a.policy, a.by, a.decision); err != nil {
+			return err
+		}
+	}
+	err = poll(ctx, func() bool {
+		ended := f.Rollout(ctx, "ended").Status.EndedAt != nil
+		return ended && !slices.ContainsFunc(held(), func(node string) bool { return f.World.Sim().Refreshes(node) == 0 })
+	})
+	time.Sleep(3 * time.Second) // for the annotations and the status
+	return err
+}
+
+func poll(ctx context.Context, done func() bool) error {
+	return wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(context.Context) (bool, error) { return done(), nil })
+}
+
+// Rollout returns the first Rollout of a policy; an empty one if it cannot be read.
+func (f *Fleet) Rollout(ctx context.Context, policy string) fleetv1.Rollout {
+	var all fleetv1.RolloutList
+	if err := f.Hub.Client.List(ctx, &all, client.MatchingLabels{"fleet.windlass.dev/policy": policy}); err != nil || len(all.Items) == 0 {
+		return fleetv1.Rollout{}
+	}
+	return all.Items[0]
+}
+
+// decide creates an Approval for the last wave of a policy, and waits until it counts.
+func (f *Fleet) decide(ctx context.Context, policy, by string, decision fleetv1.Decision) error {
+	if err := poll(ctx, func() bool { return f.Rollout(ctx, policy).Status.Digest != "" }); err != nil {
+		return fmt.Errorf("waiting for the plan of %s: %w", policy, err)
+	}
+	ro := f.Rollout(ctx, policy)
+	a := &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: policy + "-" + by}, Spec: fleetv1.ApprovalSpec{
+		Rollout: ro.Name, Wave: "rest", PlanDigest: ro.Status.Digest, Decision: decision, By: by, Reason: "reviewed", Reference: "CHG0042",
+	}}
+	if err := f.Hub.Client.Create(ctx, a); err != nil {
+		return err
+	}
+	return poll(ctx, func() bool {
+		return f.Hub.Client.Get(ctx, client.ObjectKeyFromObject(a), a) == nil && meta.IsStatusConditionTrue(a.Status.Conditions, fleetv1.ValidCondition)
+	})
+}
+
+// Record writes stored.yaml.
+func (f *Fleet) Record(ctx context.Context) error {
+	s := snapshot{Time: time.Now().UTC().Truncate(time.Second), Members: map[string]memberSnapshot{}, Refreshing: held()}
+	for _, post := range f.World.Sim().Log() {
+		if post.ChangeID != "" && !slices.Contains(s.Refreshing, post.Node) {
+			s.Refreshed = append(s.Refreshed, post.Node)
+		}
+	}
+	for _, kind := range []string{
+		"ManagementCluster", "WorkloadCluster", "MaintenanceCalendar", "RolloutPolicy", "Rollout", "ClusterUpgrade", "Approval", "RolloutRecord",
+	} {
+		list := capi.List(fleetv1.GroupVersion.WithKind(kind))
+		if err := f.Hub.Client.List(ctx, list); err != nil && !meta.IsNoMatchError(err) {
+			return err
+		}
+		for _, o := range list.Items {
+			o.SetManagedFields(nil)
+			s.Hub = append(s.Hub, &o)
+		}
+	}
+	for name, m := range f.Members {
+		var err error
+		if s.Members[name], err = readMember(ctx, m.Client); err != nil {
+			return err
+		}
+	}
+	text, err := yaml.Marshal(s)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(f.Dir, "stored.yaml"), text, 0o644)
+}
+
+func readMember(ctx context.Context, c client.Client) (memberSnapshot, error) {
+	system, locks := &corev1.Namespace{}, &corev1.ConfigMapList{}
+	if err := c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system); err != nil {
+		return memberSnapshot{}, err
+	}
+	if err := c.List(ctx, locks, client.InNamespace(namespace)); err != nil {
+		return memberSnapshot{}, err
+	}
+	s := memberSnapshot{ClusterID: system.UID}
+	for _, lock := range locks.Items {
+		lock.ManagedFields, lock.ResourceVersion, lock.UID = nil, "", ""
+		s.Locks = append(s.Locks, lock)
+	}
+	core := clusterv1.GroupVersion
+	for _, gvk := range []schema.GroupVersionKind{
+		core.WithKind("Cluster"), build.ControlPlaneGVK(), core.WithKind("MachineDeployment"), core.WithKind("Machine"),
+	} {
+		list := capi.List(gvk)
+		if err := c.List(ctx, list); err != nil {
+			return s, err
+		}
+		for _, o := range list.Items {
+			s.Objects = append(s.Objects, metav1.PartialObjectMetadata{
+				TypeMeta:   metav1.TypeMeta{APIVersion: o.GetAPIVersion(), Kind: o.GetKind()},
+				ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), Annotations: o.GetAnnotations()},
+			})
+		}
+	}
+	return s, nil
+}
+
+// Annotations returns the annotations of a workload cluster's objects and its lock, by "<kind>/<name>".
+func (f *Fleet) Annotations(ctx context.Context, member, cluster string) (map[string]map[string]string, error) {
+	s, err := readMember(ctx, f.Members[member].Client)
+	all := map[string]map[string]string{}
+	for _, o := range s.Objects {
+		if strings.HasPrefix(o.Name, cluster) {
+			all[o.Kind+"/"+o.Name] = o.Annotations
+		}
+	}
+	for _, lock := range s.Locks {
+		if strings.HasPrefix(lock.Name, cluster) {
+			all["ConfigMap/"+lock.Name] = lock.Annotations
+		}
+	}
+	return all, err
+}

@@ -1,0 +1,167 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package released
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/test/k8sd"
+)
+
+// Restore loads the record into a fleet whose hub cluster has the manifests of the release, as if its hub had just stopped.
+func (f *Fleet) Restore(ctx context.Context) error {
+	s, err := f.load(ctx)
+	if err != nil {
+		return err
+	}
+	scenario, err := f.read("scenario.yaml")
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(f.restoreNodes(ctx, s), f.createSecrets(ctx, scenario), f.backdatePolicies(ctx)); err != nil {
+		return err
+	}
+	for name, m := range s.Members {
+		if err := m.restore(ctx, f.Members[name].Client); err != nil {
+			return err
+		}
+	}
+	for _, o := range s.Hub {
+		if err := f.World.Store(ctx, f.Hub, o); err != nil {
+			return err
+		}
+	}
+	f.runProviders()
+	return nil
+}
+
+var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z`)
+
+// load reads the record with the UIDs of this fleet, and with all times moved so that it was made just now.
+func (f *Fleet) load(ctx context.Context) (snapshot, error) {
+	var recorded, s snapshot
+	text, err := os.ReadFile(filepath.Join(f.Dir, "stored.yaml"))
+	if err != nil {
+		return s, err
+	}
+	if err := yaml.Unmarshal(text, &recorded); err != nil {
+		return s, err
+	}
+	var pairs []string
+	for name, old := range recorded.Members {
+		now, err := readMember(ctx, f.Members[name].Client)
+		if err != nil {
+			return s, err
+		}
+		pairs = append(pairs, string(old.ClusterID), string(now.ClusterID))
+		for i, o := range old.Objects {
+			pairs = append(pairs, string(o.UID), string(now.Objects[i].UID))
+			if o.Kind == "Cluster" { // names contain a hash of its identity
+				ref := func(uid types.UID) fleetv1.ObjectRef {
+					return fleetv1.ObjectRef{Namespace: o.Namespace, Name: o.Name, UID: uid}
+				}
+				pairs = append(pairs, inventory.Hash(string(old.ClusterID), ref(o.UID)), inventory.Hash(string(now.ClusterID), ref(now.Objects[i].UID)))
+			}
+		}
+	}
+	age := time.Since(recorded.Time).Truncate(time.Second)
+	moved := timestamp.ReplaceAllStringFunc(strings.NewReplacer(pairs...).Replace(string(text)), func(text string) string {
+		t, _ := time.Parse(time.RFC3339Nano, text) // it matches the pattern
+		return t.Add(age).Format(time.RFC3339Nano)
+	})
+	return s, yaml.Unmarshal([]byte(moved), &s)
+}
+
+// restoreNodes repeats the refreshes of the record, and waits until the Machines show the versions of their nodes.
+func (f *Fleet) restoreNodes(ctx context.Context, s snapshot) error {
+	sim := f.World.Sim()
+	for _, node := range s.Refreshing {
+		if err := sim.Script(node, k8sd.Done(0).Until(f.held)); err != nil {
+			return err
+		}
+	}
+	for _, node := range slices.Concat(s.Refreshed, s.Refreshing) {
+		if _, err := sim.Begin(node, Target); err != nil {
+			return err
+		}
+	}
+	return poll(ctx, func() bool {
+		upgraded := 0
+		for _, m := range f.Members {
+			var machines clusterv1.MachineList
+			_ = m.Client.List(ctx, &machines) // it is read again
+			for _, machine := range machines.Items {
+				if info := machine.Status.NodeInfo; info != nil && info.KubeletVersion == Version {
+					upgraded++
+				}
+			}
+		}
+		return upgraded == len(s.Refreshed)
+	})
+}
+
+func (m memberSnapshot) restore(ctx context.Context, c client.Client) error {
+	for _, o := range m.Objects {
+		patch, err := json.Marshal(map[string]map[string]map[string]string{"metadata": {"annotations": o.Annotations}})
+		if err != nil {
+			return err
+		}
+		target := capi.Object(o.GroupVersionKind())
+		target.SetNamespace(o.Namespace)
+		target.SetName(o.Name)
+		if err := c.Patch(ctx, target, client.RawPatch(types.MergePatchType, patch)); err != nil {
+			return err
+		}
+	}
+	for _, lock := range m.Locks {
+		if err := c.Create(ctx, &lock); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// backdatePolicies makes the admission policies older than the recorded Approvals.
+func (f *Fleet) backdatePolicies(ctx context.Context) error {
+	installed := metav1.NewTime(time.Now().Add(-time.Hour))
+	var all []unstructured.Unstructured
+	for _, kind := range []string{"ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"} {
+		list := capi.List(admissionv1.SchemeGroupVersion.WithKind(kind))
+		if err := f.Hub.Client.List(ctx, list); err != nil {
+			return err
+		}
+		all = append(all, list.Items...)
+	}
+	for _, o := range all {
+		entries := o.GetManagedFields()
+		for i := range entries {
+			entries[i].Time = &installed
+		}
+		o.SetManagedFields(entries)
+		o.SetCreationTimestamp(installed)
+		if err := f.World.Store(ctx, f.Hub, &o); err != nil {
+			return err
+		}
+	}
+	return nil
+}
