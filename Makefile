@@ -25,19 +25,52 @@ MODULES := . test/binaries test/capistack/binaries test/tools
 
 .PHONY: help
 help: ## Show the targets.
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: generate
 generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, the hub's role and tables of the docs from the Go types.
 	$(CONTROLLER_GEN) object:headerFile=test/tools/boilerplate.go.txt paths=./fleet/api/...
 	$(CONTROLLER_GEN) crd paths=./fleet/api/... output:crd:dir=config/chart/templates/crds
-	$(CONTROLLER_GEN) rbac:roleName=windlass-hub paths=./fleet/... output:rbac:dir=config/chart/templates/roles
+	$(CONTROLLER_GEN) rbac:roleName=windlass-hub paths=./fleet/... paths=./cmd/internal/... output:rbac:dir=config/chart/templates/roles
 	go run ./test/admission
+	go test -count=1 ./cmd/internal/installation -run TestFingerprintIsCurrent -update
+	go run ./test/kustomize
 	go run ./test/specpages
 
 .PHONY: build
 build: ## Build the three programs into bin/.
 	go build -o $(BIN)/ ./cmd/...
+
+# BINDIR is the first writable one of Go's bin directory, ~/.local/bin and /usr/local/bin that is on the PATH.
+BINDIR ?=
+.PHONY: install
+install: ## Build the windlass CLI and put it on the PATH, or into BINDIR.
+	@gobin=$$(go env GOBIN); gobin=$${gobin:-$$(go env GOPATH | cut -d: -f1)/bin}; dir='$(BINDIR)'
+	on_path() { [[ ":$$PATH:" == *":$$1:"* ]]; }
+	for candidate in "$$gobin" "$$HOME/.local/bin" /usr/local/bin; do
+		if [ -z "$$dir" ] && on_path "$$candidate" && mkdir -p "$$candidate" 2> /dev/null && [ -w "$$candidate" ]; then dir=$$candidate; fi
+	done
+	dir=$${dir:-$$gobin}
+	go build -o "$$dir/windlass" ./cmd/windlass
+	echo "Installed $$dir/windlass."
+	on_path "$$dir" || echo "That directory is not on the PATH. Add it: export PATH=\"$$dir:\$$PATH\""
+
+# ARGS are passed to windlass init by deploy, and to windlass-hub by run.
+ARGS ?=
+.PHONY: deploy
+deploy: ## Build the images, push them to IMAGES=<registry>, and install the hub in the current context.
+	@if [ '$(origin IMAGES)' = file ]; then echo 'IMAGES is required, for example: make deploy IMAGES=registry.example.com/windlass' >&2; exit 1; fi
+	go build -o $(BIN)/ ./cmd/windlass
+	go run ./test/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))' \
+		$(BIN)/windlass init $(ARGS)
+
+.PHONY: run
+run: ## Run a hub on this machine against the current context, without an image. For evaluation; Ctrl-C stops it.
+	@go build -o $(BIN)/ ./cmd/windlass ./cmd/windlass-hub
+	$(BIN)/windlass init --set local=true
+	echo "Starting the hub on this machine. Continue in another terminal."
+	exec $(BIN)/windlass-hub --hub-id=hub --allow-member-addresses=127.0.0.0/8,::1/128 --metrics-bind-address=0 \
+		--health-probe-bind-address=0 --zap-encoder=console $(ARGS)
 
 # A commit that passed once passes again: make test tries properties with the same inputs in each run, make search with new
 # ones.
@@ -47,6 +80,13 @@ test: export RAPID_SEED := $(RAPID_SEED)
 test: binaries ## Run the unit, architecture and integration tests, and print what ran.
 	@go run ./test/summary -timeout 25m -alone './test/integration/...' ./...
 
+# These suites depend most on the version of the hub's API server.
+.PHONY: test-oldest
+test-oldest: export KUBERNETES_VERSION ?= 1.30
+test-oldest: export KUBEBUILDER_ASSETS :=
+test-oldest: controller-manager ## Run the API and install suites on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
+	@go run ./test/summary -timeout 25m ./test/integration/api ./test/integration/install
+
 # Packages whose tests start no API server.
 UNIT = $(shell go list -f '{{$$starts := false}}{{range .XTestImports}}{{if eq . "github.com/windlass-dev/windlass/test/env"}}{{$$starts = true}}{{end}}{{end}}{{if not $$starts}}{{.ImportPath}}{{end}}' ./...)
 .PHONY: unit
@@ -55,11 +95,12 @@ unit: ## Run the tests that need no API server: two minutes.
 	@go run ./test/summary -timeout 10m $(UNIT)
 
 .PHONY: demo
+demo: export KUBERNETES_VERSION ?= any
 demo: apiservers ## Upgrade six clusters in two management clusters before your eyes. BOARD=1: in a browser, too.
 	@go run ./test/demo
 
 .PHONY: demo-clusterapi
-demo-clusterapi: binaries ## Upgrade four clusters whose machines the real Cluster API replaces.
+demo-clusterapi: apiservers ## Upgrade four clusters whose machines the real Cluster API replaces.
 	@go run ./test/demo -clusterapi
 
 .PHONY: test-ui
@@ -120,7 +161,7 @@ lint: $(GOLANGCI_LINT) ## Run the linters of .golangci.yml.
 	$(GOLANGCI_LINT) run --allow-parallel-runners ./...
 
 .PHONY: verify
-verify: verify-format verify-tidy verify-generate lint verify-alerts verify-vulnerabilities ## Check that generated files, modules and formatting are current, lint, and look for known vulnerabilities.
+verify: verify-format verify-tidy verify-generate verify-compatibility lint verify-alerts verify-vulnerabilities ## Check that generated files, modules and formatting are current and released interfaces intact, lint, and look for known vulnerabilities.
 
 .PHONY: verify-format
 verify-format:
@@ -140,12 +181,17 @@ verify-tidy:
 verify-generate: $(CONTROLLER_GEN)
 	@scratch=$$(mktemp -d)
 	trap 'rm -rf "$$scratch"' EXIT
-	cp -rp --parents Makefile go.mod go.sum config docs engine fleet policy test/admission test/specpages test/tools "$$scratch/"
+	cp -rp --parents Makefile go.mod go.sum cmd config docs engine fleet policy test/admission test/golden test/kustomize test/specpages test/tools "$$scratch/"
 	$(MAKE) --no-print-directory -C "$$scratch" generate TOOLS=$(TOOLS)
+	diff -ru cmd "$$scratch/cmd"
 	diff -ru config "$$scratch/config"
 	diff -ru docs "$$scratch/docs"
 	diff -ru fleet "$$scratch/fleet"
 	echo "generated files are current"
+
+.PHONY: verify-compatibility
+verify-compatibility: build
+	@go run ./test/compat
 
 .PHONY: verify-alerts
 verify-alerts:
@@ -183,8 +229,12 @@ clean: ## Remove what was built, but for bin/k8s and bin/capi, which take long.
 
 # What the tests run beside our programs: found, or built once.
 .PHONY: binaries
-binaries: apiservers
+binaries: controller-manager
 	@go run ./test/capistack/cmd/binaries > /dev/null
+
+.PHONY: controller-manager
+controller-manager:
+	@go run ./test/env/cmd/binaries -controller-manager > /dev/null
 
 # make demo needs no more.
 .PHONY: apiservers

@@ -49,15 +49,7 @@ func (r Release) Make(ctx context.Context, platforms []v1.Platform) error {
 	if len(linux) == 0 {
 		return fmt.Errorf("the platforms %v have none for the images; add linux/amd64", platforms)
 	}
-	images, err := layout.Write(filepath.Join(r.Dist, "images"), empty.Index)
-	if err != nil {
-		return err
-	}
-	hub, err := r.images(ctx, images, "windlass-hub", linux)
-	if err != nil {
-		return err
-	}
-	engine, err := r.images(ctx, images, "windlass-engine", linux)
+	hub, engine, err := r.MakeImages(ctx, linux)
 	if err != nil {
 		return err
 	}
@@ -78,6 +70,19 @@ func (r Release) Make(ctx context.Context, platforms []v1.Platform) error {
 		fmt.Fprintf(&plugin, krewPlatform, p.OS, p.Architecture, r.URL, filepath.Base(archive), sum, "windlass"+ending(p))
 	}
 	return os.WriteFile(filepath.Join(r.Dist, "krew.yaml"), []byte(plugin.String()), 0o644)
+}
+
+// MakeImages builds the images of hub and engine into the OCI layout Dist/images, and returns their references.
+func (r Release) MakeImages(ctx context.Context, platforms []v1.Platform) (hub, engine string, err error) {
+	images, err := layout.Write(filepath.Join(r.Dist, "images"), empty.Index)
+	if err != nil {
+		return "", "", err
+	}
+	if hub, err = r.images(ctx, images, "windlass-hub", platforms); err != nil {
+		return "", "", err
+	}
+	engine, err = r.images(ctx, images, "windlass-engine", platforms)
+	return hub, engine, err
 }
 
 func ending(p v1.Platform) string {

@@ -5,9 +5,7 @@ package install_test
 
 import (
 	"context"
-	"log/slog"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -23,7 +21,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/config"
@@ -35,22 +33,14 @@ var (
 	hubImage = regexp.MustCompile(regexp.QuoteMeta(images) + `/windlass-hub@(\S+)`)
 	// command is one with what it prints, in a block of the page.
 	command = regexp.MustCompile("(?m)^\\$ (.*)\n((?:[^$`\n].*\n|\n)*)")
-	// varies is what differs in each run: times, and durations that are rounded.
-	varies = regexp.MustCompile(`(Mon|Tue|Wed|Thu|Fri|Sat|Sun) |\d{4}-\d\d-\d\d|\d\d:\d\d|\d+h\d+m`)
+	// varies is what differs in each run: times, durations that are rounded, and the version of the API server.
+	varies = regexp.MustCompile(`(Mon|Tue|Wed|Thu|Fri|Sat|Sun) |\d{4}-\d\d-\d\d|\d\d:\d\d|\d+h\d+m|Kubernetes v[\d.]+`)
 )
 
 // run runs a command of the page with the release, as an administrator of both clusters.
 func run(ctx context.Context, dir, line string) string {
 	GinkgoHelper()
-	if strings.Contains(line, " register ") { // people have no management cluster at a loopback address
-		line += " --member-server " + management.Config.Host
-	}
-	c := exec.CommandContext(ctx, "bash", "-c", line)
-	c.Dir = dir
-	c.Env = append(os.Environ(), "KUBECONFIG="+kubeconfig, "PATH="+filepath.Dir(program("windlass"))+":"+os.Getenv("PATH"))
-	out, err := c.CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), "%s\n%s", line, out)
-	return string(out)
+	return shell{dir: dir, kubeconfig: kubeconfig, bin: filepath.Dir(program("windlass")), member: management}.run(ctx, line)
 }
 
 var _ = Describe("A hub", Ordered, func() {
@@ -75,6 +65,20 @@ var _ = Describe("A hub", Ordered, func() {
 		}
 	}, SpecTimeout(2*time.Minute))
 
+	It("has admission policies without type-check warnings", func(ctx SpecContext) {
+		// The controller manager skips kinds whose schemas it does not know yet, so first a misspelled field must be reported.
+		acts := &admissionv1.ValidatingAdmissionPolicy{}
+		Expect(hub.Client.Get(ctx, client.ObjectKey{Name: "windlass-acts"}, acts)).To(Succeed())
+		acts.Spec.Validations = []admissionv1.Validation{{Expression: "object.spec.misspelled == 1"}}
+		Eventually(ctx, typeWarnings).WithArguments(acts.Spec).ShouldNot(BeEmpty())
+
+		var all admissionv1.ValidatingAdmissionPolicyList
+		Expect(hub.Client.List(ctx, &all)).To(Succeed())
+		for _, p := range all.Items {
+			Expect(typeWarnings(ctx, p.Spec)).To(BeEmpty(), p.Name)
+		}
+	}, SpecTimeout(2*time.Minute))
+
 	It("keeps its values and its approvals when it is upgraded, and brings its kinds up to date", func(ctx SpecContext) {
 		before := guardChanged(ctx)
 		kind := &apiextensionsv1.CustomResourceDefinition{}
@@ -95,23 +99,14 @@ var _ = Describe("A hub", Ordered, func() {
 	}, SpecTimeout(2*time.Minute))
 
 	It("leaves the fleet where it is when it is rolled back and removed, and finds it again", func(ctx SpecContext) {
-		kube.ManagedFieldsManager = "helm" // as Helm's own program
-		helm := action.NewConfiguration(action.ConfigurationSetLogger(slog.DiscardHandler))
-		flags := genericclioptions.NewConfigFlags(false)
-		flags.KubeConfig = &kubeconfig
-		Expect(helm.Init(flags, config.Namespace, "")).To(Succeed())
-
-		back := action.NewRollback(helm)
+		back := action.NewRollback(helm(kubeconfig))
 		back.Version = 1
 		back.WaitStrategy, back.Timeout = kube.StatusWatcherStrategy, time.Minute
 		Expect(back.Run(config.Release)).To(Succeed())
 		Expect(deployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 		fleetIsThere(ctx)
 
-		remove := action.NewUninstall(helm)
-		remove.WaitStrategy, remove.Timeout = kube.StatusWatcherStrategy, time.Minute
-		_, err := remove.Run(config.Release)
-		Expect(err).NotTo(HaveOccurred())
+		helmUninstall(kubeconfig)
 		Expect(apierrors.IsNotFound(hub.Client.Get(ctx, client.ObjectKey{Namespace: config.Namespace, Name: "windlass-hub"}, &appsv1.Deployment{}))).
 			To(BeTrue())
 		fleetIsThere(ctx)
@@ -120,6 +115,19 @@ var _ = Describe("A hub", Ordered, func() {
 		fleetIsThere(ctx)
 	}, SpecTimeout(2*time.Minute))
 })
+
+// typeWarnings has the controller manager type-check an admission policy.
+func typeWarnings(ctx context.Context, spec admissionv1.ValidatingAdmissionPolicySpec) []admissionv1.ExpressionWarning {
+	GinkgoHelper()
+	p := &admissionv1.ValidatingAdmissionPolicy{ObjectMeta: metav1.ObjectMeta{GenerateName: "unbound-"}, Spec: spec}
+	Expect(hub.Client.Create(ctx, p)).To(Succeed())
+	Eventually(ctx, func() (*admissionv1.TypeChecking, error) {
+		err := hub.Client.Get(ctx, client.ObjectKeyFromObject(p), p)
+		return p.Status.TypeChecking, err
+	}).ShouldNot(BeNil())
+	Expect(hub.Client.Delete(ctx, p)).To(Succeed())
+	return p.Status.TypeChecking.ExpressionWarnings
+}
 
 func deployment(ctx context.Context) *appsv1.Deployment {
 	GinkgoHelper()

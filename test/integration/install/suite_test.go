@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package install_test claims that a stranger gets from an empty cluster to a plan for a fleet with a release and the page
-// docs/install.md, and that what is installed can be upgraded, rolled back and removed without a loss.
+// docs/install.md, and that what is installed can be upgraded, rolled back and removed without a loss. It also follows the README
+// from a checkout to a finished rollout, and back to an empty cluster.
 package install_test
 
 import (
 	"context"
+	"fmt"
 	"os/exec"
 	"path/filepath"
 	"runtime"
@@ -19,11 +21,13 @@ import (
 	. "github.com/onsi/gomega"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/kubelet"
 	"github.com/windlass-dev/windlass/test/release"
 )
 
@@ -43,6 +47,8 @@ var (
 	made       release.Release
 	kubeconfig string
 )
+
+var platform = v1.Platform{OS: "linux", Architecture: runtime.GOARCH}
 
 func TestInstall(t *testing.T) {
 	RegisterFailHandler(Fail)
@@ -65,7 +71,7 @@ var _ = BeforeSuite(func() {
 		Root: world.Root(), Dist: filepath.Join(world.Dir(), "dist"), Log: GinkgoWriter,
 	}
 	var parts errgroup.Group
-	parts.Go(func() error { return made.Make(ctx, []v1.Platform{{OS: "linux", Architecture: runtime.GOARCH}}) })
+	parts.Go(func() error { return made.Make(ctx, []v1.Platform{platform}) })
 	parts.Go(func() (err error) { hub, err = world.APIServer(ctx, "hub", fleetv1.AddToScheme); return err })
 	parts.Go(func() (err error) {
 		if management, err = world.Management(ctx, member); err != nil {
@@ -80,22 +86,31 @@ var _ = BeforeSuite(func() {
 	})
 	Expect(parts.Wait()).To(Succeed())
 
-	all, err := clientcmd.Load(hub.Kubeconfig())
-	Expect(err).NotTo(HaveOccurred())
-	more, err := clientcmd.Load(management.Kubeconfig())
-	Expect(err).NotTo(HaveOccurred())
-	all.Clusters[member], all.AuthInfos[member], all.Contexts[member] = more.Clusters[member], more.AuthInfos[member], more.Contexts[member]
-	kubeconfig = filepath.Join(world.Dir(), "kubeconfig")
-	Expect(clientcmd.WriteToFile(*all, kubeconfig)).To(Succeed())
-
-	n := &node{world: world, server: hub, root: filepath.Join(world.Dir(), "image")}
-	n.name, n.image = image(ctx)
-	Expect(unpack(n.image, n.root)).To(Succeed())
-	working, end := context.WithCancel(context.Background())
-	ended := make(chan struct{})
-	go func() { defer close(ended); n.work(working) }()
-	DeferCleanup(func() { end(); <-ended })
+	Expect(world.RunControllerManager(ctx, hub)).To(Succeed())
+	kubeconfig = kubeconfigOf(hub, management.Server)
+	name, released := image(ctx)
+	DeferCleanup(kubelet.Start(world, hub, func(image, root string) (v1.Config, error) {
+		if image != name {
+			return v1.Config{}, fmt.Errorf("there is no image %s, but %s", image, name)
+		}
+		return kubelet.Extract(released, root)
+	}))
 })
+
+// kubeconfigOf writes the kubeconfig of an administrator of servers, with the first as its current context.
+func kubeconfigOf(servers ...*env.Server) string {
+	GinkgoHelper()
+	all := clientcmdapi.NewConfig()
+	for _, s := range servers {
+		one, err := clientcmd.Load(s.Kubeconfig())
+		Expect(err).NotTo(HaveOccurred())
+		all.Clusters[s.Name], all.AuthInfos[s.Name], all.Contexts[s.Name] = one.Clusters[s.Name], one.AuthInfos[s.Name], one.Contexts[s.Name]
+	}
+	all.CurrentContext = servers[0].Name
+	file := filepath.Join(world.Dir(), all.CurrentContext+".kubeconfig")
+	Expect(clientcmd.WriteToFile(*all, file)).To(Succeed())
+	return file
+}
 
 // program is the path of a program of the release.
 func program(name string) string {

@@ -9,12 +9,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
-	"strconv"
-	"strings"
-	"time"
-
-	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"github.com/windlass-dev/windlass/test/release"
 )
@@ -34,27 +28,13 @@ func main() {
 }
 
 func run(ctx context.Context, r release.Release, names, tool string) error {
-	var platforms []v1.Platform
-	for name := range strings.SplitSeq(names, ",") {
-		p, err := v1.ParsePlatform(name)
-		if err != nil {
-			return err
-		}
-		platforms = append(platforms, *p)
-	}
-	var err error
-	if r.Commit, err = git("describe", "--always", "--abbrev=40", "--dirty", "--exclude=*"); err != nil {
-		return err
-	}
-	at, err := git("log", "-1", "--format=%ct")
+	platforms, err := release.ParsePlatforms(names)
 	if err != nil {
 		return err
 	}
-	seconds, err := strconv.ParseInt(at, 10, 64)
-	if err != nil {
+	if err := r.ReadCommit(ctx); err != nil {
 		return err
 	}
-	r.Time = time.Unix(seconds, 0).UTC()
 	if err := os.RemoveAll(r.Dist); err != nil {
 		return err
 	}
@@ -65,12 +45,4 @@ func run(ctx context.Context, r release.Release, names, tool string) error {
 		return err
 	}
 	return r.Checksums()
-}
-
-func git(args ...string) (string, error) {
-	out, err := exec.Command("git", args...).Output()
-	if err != nil {
-		return "", fmt.Errorf("git %s: %w", args[0], err)
-	}
-	return strings.TrimSpace(string(out)), nil
 }

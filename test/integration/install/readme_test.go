@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package install_test
+
+import (
+	"context"
+	"io"
+	"log"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/google/go-containerregistry/pkg/name"
+	"github.com/google/go-containerregistry/pkg/registry"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/build"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/kubelet"
+	"github.com/windlass-dev/windlass/test/provider"
+)
+
+// checkout starts an empty cluster with a controller manager, and a management cluster with providers and two workload clusters.
+func checkout(ctx context.Context, member string) shell {
+	GinkgoHelper()
+	s := shell{dir: GinkgoT().TempDir(), bin: filepath.Join(world.Dir(), "gobin")}
+	var err error
+	s.hub, err = world.APIServer(ctx, "hub-of-"+member, fleetv1.AddToScheme)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(s.hub.Stop)
+	Expect(world.RunControllerManager(ctx, s.hub)).To(Succeed())
+	s.member, err = world.Management(ctx, member)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(s.member.Stop)
+	for _, name := range []string{"eu-1", "eu-2"} {
+		Expect(s.member.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1))).Error().NotTo(HaveOccurred())
+	}
+	world.Sim().Default(k8sd.Done(100 * time.Millisecond))
+	world.Sim().Release("channel=1.33-classic/stable", "v1.33.9")
+	running, stop := context.WithCancel(context.Background())
+	DeferCleanup(stop)
+	go func() {
+		_ = provider.New(s.member.Config, provider.Options{Requeue: 200 * time.Millisecond}).Run(running)
+	}()
+	s.kubeconfig = kubeconfigOf(s.hub, s.member.Server)
+	return s
+}
+
+// pull is the kubelet's side of a registry.
+func pull(image, root string) (v1.Config, error) {
+	reference, err := name.ParseReference(image)
+	if err != nil {
+		return v1.Config{}, err
+	}
+	pulled, err := remote.Image(reference, remote.WithPlatform(platform))
+	if err != nil {
+		return v1.Config{}, err
+	}
+	return kubelet.Extract(pulled, root)
+}
+
+var codeBlock = regexp.MustCompile("(?s)```\n(.*?)\n```")
+
+// quickStart returns the commands of that section of the README, without their comments.
+func quickStart() []string {
+	GinkgoHelper()
+	text, err := os.ReadFile(filepath.Join(world.Root(), "README.md"))
+	Expect(err).NotTo(HaveOccurred())
+	Expect(string(text)).To(ContainSubstring("\nmake install "))
+	_, section, _ := strings.Cut(string(text), "\n## Quick start\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	var commands []string
+	for _, block := range codeBlock.FindAllStringSubmatch(section, -1) {
+		for line := range strings.Lines(block[1]) {
+			line, _, _ = strings.Cut(line, "#")
+			commands = append(commands, strings.TrimSpace(line))
+		}
+	}
+	Expect(commands).To(ContainElements(HavePrefix("make deploy "), "windlass watch --until-done", "windlass uninstall"))
+	return commands
+}
+
+var _ = It("The README leads from a checkout to a finished rollout, and back to empty clusters", func(ctx SpecContext) {
+	s := checkout(ctx, "mgmt-a")
+	memory := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
+	DeferCleanup(memory.Close)
+	DeferCleanup(kubelet.Start(world, s.hub, pull))
+
+	s.run(ctx, "make install")
+	out, err := s.try(ctx, "windlass init")
+	Expect(err).To(HaveOccurred())
+	Expect(strings.Join(strings.Fields(out), " ")).To(MatchRegexp(
+		`^Error: this build of windlass has no embedded hub image: run make deploy .* make run .* image.tag=<tag>$`))
+
+	for _, line := range quickStart() {
+		if strings.HasPrefix(line, "windlass promote ") {
+			Eventually(ctx, s.rollouts).Should(ConsistOf(HaveField("Status.Waiting.Reason", "Soaking")))
+		}
+		s.run(ctx, strings.Replace(line, "registry.example.com", memory.Listener.Addr().String(), 1))
+		if strings.HasPrefix(line, "windlass watch ") {
+			Expect(s.rollouts(ctx)).To(ConsistOf(HaveField("Status", And(
+				HaveField("Phase", fleetv1.RolloutSucceeded),
+				HaveField("Waves", HaveExactElements(HaveField("Succeeded", int32(1)), HaveField("Succeeded", int32(1))))))))
+		}
+	}
+
+	for _, cluster := range []string{"eu-1", "eu-2"} {
+		for _, machine := range []string{"cp-0", "cp-1", "cp-2", "a-0"} {
+			Expect(world.Sim().Version(cluster + "-" + machine + ".shop.mgmt-a")).To(Equal("v1.33.9"))
+		}
+	}
+	Expect(clusterScoped(ctx, s.hub)).NotTo(ContainElement(ContainSubstring("windlass")))
+	Expect(clusterScoped(ctx, s.member.Server)).NotTo(ContainElement(ContainSubstring("windlass")))
+}, SpecTimeout(10*time.Minute))
+
+func (s shell) rollouts(ctx context.Context) ([]fleetv1.Rollout, error) {
+	var all fleetv1.RolloutList
+	err := s.hub.Client.List(ctx, &all)
+	return all.Items, err
+}
+
+// clusterScoped returns the names of the cluster-scoped objects of the kinds that Windlass installs.
+func clusterScoped(ctx context.Context, s *env.Server) []string {
+	GinkgoHelper()
+	var names []string
+	for _, list := range []client.ObjectList{
+		&apiextensionsv1.CustomResourceDefinitionList{}, &rbacv1.ClusterRoleList{}, &rbacv1.ClusterRoleBindingList{},
+		&admissionv1.ValidatingAdmissionPolicyList{}, &admissionv1.ValidatingAdmissionPolicyBindingList{},
+	} {
+		Expect(s.Client.List(ctx, list)).To(Succeed())
+		Expect(meta.EachListItem(list, func(o runtime.Object) error {
+			names = append(names, o.(client.Object).GetName())
+			return nil
+		})).To(Succeed())
+	}
+	return names
+}
