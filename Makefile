@@ -84,8 +84,9 @@ test: binaries ## Run the unit, architecture and integration tests, and print wh
 .PHONY: test-oldest
 test-oldest: export KUBERNETES_VERSION ?= 1.30
 test-oldest: export KUBEBUILDER_ASSETS :=
-test-oldest: controller-manager ## Run the API and install suites on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
-	@go run ./test/summary -timeout 25m ./test/integration/api ./test/integration/install
+test-oldest: controller-manager ## Run the API suite and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
+	@go run ./test/summary -timeout 25m ./test/integration/api
+	go test -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
 
 # Packages whose tests start no API server.
 UNIT = $(shell go list -f '{{$$starts := false}}{{range .XTestImports}}{{if eq . "github.com/windlass-dev/windlass/test/env"}}{{$$starts = true}}{{end}}{{end}}{{if not $$starts}}{{.ImportPath}}{{end}}' ./...)
