@@ -70,18 +70,24 @@ func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Targe
 	return "", &k8sd.Error{Class: k8sd.Unknown, Err: err}
 }
 
-// ask is the request. A change of before that may run is left, so that it is followed; every other mark of before goes, since
-// the controllers would take it for one of this request.
+// ask returns the request. A change that the controllers repeated after an earlier attempt of this upgrade is kept, so that it is
+// followed. All other annotations are removed, since the controllers would report their result as that of this request.
 func ask(annotations map[string]string, target string) member.Patch {
 	marks := theirs.Read(annotations)
 	text, requested := annotations[protocol.RequestKey]
 	request := protocol.ParseRequest(text)
+	attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // the engine has just written it
+	unfinished := requested && marks.HasChangeID && (marks.Status == protocol.StatusInProgress || marks.Status == protocol.StatusDone)
+	follow := unfinished && request.Target == target && attempt.Count > 1
 	request.Target, request.Release = target, cmp.Or(marks.Release, request.Release)
+	if unfinished && !follow { // it may still run, and may have changed the node
+		request.Again, request.Release = true, ""
+	}
 	p := member.Patch{
 		theirs.To: target, theirs.LastFailed: nil, theirs.Release: nil, protocol.RequestKey: request.Format(),
 		ours.Status: protocol.StatusInProgress, ours.ChangeID: protocol.ChangeAsked,
 	}
-	if !requested || !marks.HasChangeID || marks.Status != protocol.StatusInProgress && marks.Status != protocol.StatusDone {
+	if !follow {
 		p[theirs.Status], p[theirs.ChangeID] = nil, nil
 	}
 	return p

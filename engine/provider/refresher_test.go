@@ -71,10 +71,9 @@ func TestTheReasonOfAFailureMayFollowIt(t *testing.T) {
 	}
 }
 
-// What the controllers have sent by themselves after the last attempt goes on, and nobody follows it. The next upgrade does.
-func TestARefreshThatNobodyFollowsIsFollowedByTheNextUpgrade(t *testing.T) {
-	w := newWorld(t, map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","maxAttempts":1}`})
-	w.outcomes = []string{"cannot download", ""}
+// abandon lets the last attempt fail. The controllers repeat the refresh before the request is removed, and nothing follows that one.
+func (w *world) abandon() {
+	w.t.Helper()
 	w.engine()
 	for range 4 { // it fails, and is sent again
 		w.controllers()
@@ -84,14 +83,40 @@ func TestARefreshThatNobodyFollowsIsFollowedByTheNextUpgrade(t *testing.T) {
 	w.annotate(nil, theirs.To)
 	w.pass(time.Minute, 0)
 	a := w.machine().GetAnnotations()
-	same(t, "given up", true, w.attempt().Quarantined)
-	same(t, "in flight for nobody else", false, protocol.Foreign(a))
-	same(t, "the release says nothing meanwhile", "", ours.Read(a).Release)
+	same(w.t, "given up", true, w.attempt().Quarantined)
+	same(w.t, "in flight for nobody else", false, protocol.Foreign(a))
+	same(w.t, "the release says nothing meanwhile", "", ours.Read(a).Release)
 	w.annotate(nil, ours.To, ours.Status, ours.ChangeID, ours.LastFailed, protocol.AttemptKey) // the upgrade is withdrawn
-	w.annotate(map[string]string{ours.To: target})
-	w.pass(time.Hour, 1)
-	same(t, "refreshes", 2, w.sent)
-	same(t, "release", target, ours.Read(w.machine().GetAnnotations()).Release)
+}
+
+func TestTheNextUpgradeDoesNotUseTheResultOfAnAbandonedRefresh(t *testing.T) {
+	for name, c := range map[string]struct{ next, abandoned string }{
+		"another channel after a success": {"channel=1.34-classic/candidate", ""},
+		"the same target after a success": {target, ""},
+		"the same target after a failure": {target, "cannot download"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","maxAttempts":1}`})
+			w.outcomes = []string{"cannot download", c.abandoned, ""}
+			w.abandon()
+			w.annotate(map[string]string{ours.To: c.next})
+			w.pass(time.Hour, 1)
+			same(t, "refreshes", 3, w.sent)
+			same(t, "release", c.next, ours.Read(w.machine().GetAnnotations()).Release)
+		})
+	}
+}
+
+func TestAVersionThatAnAbandonedRefreshInstallsProvesNothing(t *testing.T) {
+	w := newWorld(t, map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","maxAttempts":2}`})
+	w.annotate(map[string]string{
+		protocol.RequestKey: protocol.Request{Target: "channel=1.34-classic/candidate"}.Format(), theirs.Status: "in-progress", theirs.ChangeID: "7",
+	})
+	w.engine()
+	w.runs(newVersion)
+	w.pass(3*time.Hour, 0) // k8sd refuses the new refresh
+	same(t, "release", "", ours.Read(w.machine().GetAnnotations()).Release)
+	same(t, "quarantined", true, w.attempt().Quarantined)
 }
 
 func TestC104_NothingToRefreshTo(t *testing.T) {

@@ -45,8 +45,10 @@ func status(m capi.Machine, a protocol.Attempt, now time.Time) k8sd.Status {
 func unasked(m capi.Machine, a protocol.Attempt, p protocol.Plan) k8sd.Status {
 	marks := theirs.Read(m.Annotations)
 	arrived := p.ExpectedVersion != "" && m.KubeletVersion != a.From && version.Fits(m.KubeletVersion, p.ExpectedVersion)
+	// While no change of this request was seen, an earlier refresh may have changed the version.
+	earlier := protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Again && ours.Read(m.Annotations).ChangeID == protocol.ChangeAsked
 	switch {
-	case marks.Status == protocol.StatusDone && (marks.HasChangeID || marks.Release == a.Target), arrived:
+	case marks.Status == protocol.StatusDone && (marks.HasChangeID || marks.Release == a.Target), arrived && !earlier:
 		return k8sd.Status{Status: k8sd.StatusDone, Completed: true}
 	case !a.FailedAt.IsZero():
 		return ended("") // taken back since it failed

@@ -33,6 +33,8 @@ type member struct {
 	// requeue is the time between two reconciles of what is in progress.
 	requeue time.Duration
 	clock   clock.Clock
+	// winsRace may be nil.
+	winsRace func(namespace string) bool
 }
 
 // registered is a controller and what it watches: the objects of one kind, and the machines that they control.

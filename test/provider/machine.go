@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -135,6 +136,8 @@ func (s scope) poll(ctx context.Context) (reconcile.Result, error) {
 		return reconcile.Result{}, err
 	case !status.Completed:
 		return reconcile.Result{RequeueAfter: s.requeue}, nil
+	case status.Status == k8sd.StatusError && s.winsRace != nil && s.winsRace(s.machine.GetNamespace()):
+		return reconcile.Result{}, s.failAndRepeat(ctx, status.ErrorMessage)
 	case status.Status == k8sd.StatusError:
 		return reconcile.Result{}, s.fail(ctx, status.ErrorMessage)
 	case status.Status != k8sd.StatusDone:
@@ -171,6 +174,28 @@ func (s scope) fail(ctx context.Context, why string) error {
 	s.events.Eventf(s.machine, corev1.EventTypeWarning, protocol.EventFailed,
 		"Failed to perform in place upgrade with %s: %s", s.option, why)
 	return nil
+}
+
+// failAndRepeat reports a failure, waits until the request is removed, and then continues as if it had not seen that.
+func (s scope) failAndRepeat(ctx context.Context, why string) error {
+	if err := s.fail(ctx, why); err != nil {
+		return err
+	}
+	err := wait.PollUntilContextTimeout(ctx, connecting, time.Minute, true, func(ctx context.Context) (bool, error) {
+		now := capi.Object(s.kinds.Machine)
+		err := s.client.Get(ctx, client.ObjectKeyFromObject(s.machine), now)
+		_, asked := now.GetAnnotations()[keys.To]
+		return !asked, err
+	})
+	if err != nil {
+		return err
+	}
+	s.helper = s.machines.helper(s.machine)
+	if err := s.retry(ctx); err != nil {
+		return err
+	}
+	s.helper = s.machines.helper(s.machine)
+	return s.request(ctx)
 }
 
 func (s scope) tokenThere(ctx context.Context) error {

@@ -49,6 +49,9 @@ type Options struct {
 	Resync time.Duration
 	// Renew is how often the leader Leases are renewed. Default 2s.
 	Renew time.Duration
+	// WinsRace selects the namespaces in which a failed refresh is always repeated although its request is removed. The real controller
+	// does that when it reads the machine before the removal. Default: as the timing has it.
+	WinsRace func(namespace string) bool
 	// Logger of the controllers. Default: none.
 	Logger logr.Logger
 }
@@ -91,7 +94,7 @@ func (p *Provider) Run(ctx context.Context) error {
 	}
 	m := member{
 		client: client.WithFieldOwner(mgr.GetClient(), fieldOwner), nodes: connections{mgr.GetClient()},
-		kinds: kinds, requeue: p.opts.Requeue, clock: clock.RealClock{},
+		kinds: kinds, requeue: p.opts.Requeue, clock: clock.RealClock{}, winsRace: p.opts.WinsRace,
 	}
 	for _, c := range m.controllers(mgr.GetEventRecorderFor) { // they record events of the older API
 		if err := c.add(mgr, kinds.Machine); err != nil {

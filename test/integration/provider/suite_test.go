@@ -40,6 +40,9 @@ const (
 	nextTarget, nextVersion = "channel=1.33-classic/stable", "v1.33.9"
 )
 
+// raced is the spec in which the controllers repeat each failed refresh before they see that the request is removed.
+const raced = "raced"
+
 // world is shared by all specs: each has clusters and policies of its own. It is written once, before the first spec.
 var world *fleet.Fleet
 
@@ -74,7 +77,9 @@ var _ = BeforeSuite(func() {
 // run lets the existing controllers live in a member until the suite ends.
 func run(member string) {
 	GinkgoHelper()
-	p := provider.New(world.Members[member].Config, provider.Options{Requeue: 200 * time.Millisecond, Logger: GinkgoLogr})
+	p := provider.New(world.Members[member].Config, provider.Options{
+		Requeue: 200 * time.Millisecond, Logger: GinkgoLogr, WinsRace: func(namespace string) bool { return namespace == raced },
+	})
 	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() {

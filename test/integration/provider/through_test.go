@@ -79,6 +79,28 @@ var _ = Describe("refresh: Provider", func() {
 			}).WithContext(ctx).WithTimeout(patience).Should(Succeed())
 		}, SpecTimeout(5*time.Minute))
 
+	It("law 3: refreshes a machine to the next target although the controllers have repeated a failed refresh of it", func(ctx SpecContext) {
+		const bad, otherChannel = "eu-1-cp-0", "1.33-classic/candidate"
+		world.World.Sim().Release("channel="+otherChannel, nextVersion)
+		path := clusterFor(ctx, raced, through)
+		script(path, bad, k8sd.Error(time.Second, refused))
+		first := policyFor(raced)
+		first.Name, first.Spec.Target.Channel, first.Spec.Upgrade.Machine.MaxAttempts = "raced-first", new(otherChannel), new(int32(1))
+		Expect(world.Hub.Create(ctx, first)).To(Succeed())
+		phase(ctx, first.Name, fleetv1.RolloutHalted)
+		Eventually(func(g Gomega) {
+			g.Expect(posts(ctx, g, path)).To(HaveKeyWithValue(bad, 2))
+			g.Expect(upgradeOf(ctx, g, first.Name).Status.Settled).To(BeTrue())
+		}).WithContext(ctx).Should(Succeed())
+		Expect(world.Hub.Delete(ctx, first)).To(Succeed())
+
+		Expect(world.Hub.Create(ctx, policyFor(raced))).To(Succeed())
+		phase(ctx, raced, fleetv1.RolloutSucceeded)
+		node, err := world.Node(path, bad)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(world.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
+	}, SpecTimeout(5*time.Minute))
+
 	It("fault 4, C104: takes machines for done that have nothing to refresh and run what is wanted", func(ctx SpecContext) {
 		const name = "nothing"
 		path := clusterAt(ctx, name, through, nextVersion, oldTarget)
