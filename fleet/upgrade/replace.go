@@ -48,8 +48,8 @@ func (m *replacement) judge(o fleetv1.UpgradeOwner) {
 	}
 	m.readHold(seen, &out)
 	next := drive.Owner{Meta: seen.Meta, GVK: seen.GVK, Target: o.Target, Template: m.newTemplate(seen)}
-	asked, given := m.asked(seen, o, next.Template), version.Fits(seen.Version, o.Version) && !seen.SpecNotObserved
-	out.HasVersion = version.Fits(seen.Version, o.Version)
+	asked, given := m.asked(seen, o, next.Template), version.SpecFits(seen.Version, o.Version) && !seen.SpecNotObserved
+	out.HasVersion = version.SpecFits(seen.Version, o.Version)
 	out.HasTo = !asked // it has another target, also where it has no machines or they have the version
 	for _, machine := range m.world.MachinesOf(seen) {
 		m.machines[machine.Name] = machine
@@ -103,9 +103,9 @@ func (m *replacement) newTemplate(of member.Owner) capi.Template {
 // asked reports whether Cluster API was asked for all that an owner is to have. template is one that it still lacks, if any.
 func (m *replacement) asked(seen member.Owner, o fleetv1.UpgradeOwner, template capi.Template) bool {
 	if c := m.world.Cluster; c.Class != "" {
-		return version.Fits(c.TopologyVersion, o.Version) && (m.wants.Class == "" || m.wants.Class == c.Class)
+		return version.SpecFits(c.TopologyVersion, o.Version) && (m.wants.Class == "" || m.wants.Class == c.Class)
 	}
-	return version.Fits(seen.Version, o.Version) && template.Name == ""
+	return version.SpecFits(seen.Version, o.Version) && template.Name == ""
 }
 
 // readHold reads what keeps Cluster API from replacing the machines of a pool: a hold of ours, or somebody else.
@@ -125,7 +125,7 @@ func replacedMachine(m capi.Machine, o fleetv1.UpgradeOwner, waits bool) cluster
 	}
 	health := m.Health()
 	switch {
-	case version.Fits(m.Version, o.Version):
+	case version.SpecFits(m.Version, o.Version):
 		is.Release, is.Created = o.Target, m.Created
 	case waits && health.Status == capi.False:
 		is.LastError = health.Message
@@ -156,7 +156,7 @@ func (m *replacement) grant(ctx context.Context, o drive.Owner) error {
 // and only a pause is certain to stop the pool.
 func (m *replacement) takeBack(ctx context.Context, o drive.Owner) error {
 	c := m.world.Cluster
-	if c.Pool(o.Meta).Name != "" && !version.Fits(c.TopologyVersion, m.wants.Version) {
+	if c.Pool(o.Meta).Name != "" && !version.SpecFits(c.TopologyVersion, m.wants.Version) {
 		return m.member.SetDeferred(ctx, c, o, true)
 	}
 	return m.member.SetPaused(ctx, c, o, true)
@@ -188,7 +188,7 @@ func (m *replacement) release(ctx context.Context, pool drive.Owner) error {
 // replaced checks whether a machine is one that Cluster API has made for a version.
 func replaced(m capi.Machine, expected string) capi.Verdict {
 	switch {
-	case !version.Fits(m.Version, expected), !version.Fits(m.KubeletVersion, expected):
+	case !version.SpecFits(m.Version, expected), !version.Fits(m.KubeletVersion, expected):
 		return capi.Verdict{Status: capi.False, Message: fmt.Sprintf("machine %s is made for %s and runs kubelet %q, expected %s", m.Name,
 			m.Version, m.KubeletVersion, expected)}
 	case m.SpecUpToDate == capi.False:

@@ -89,6 +89,32 @@ func TestClusterAPIIsAtWorkUntilEachMachineIsNew(t *testing.T) {
 	}
 }
 
+func TestANewBuildOfTheSameVersionIsRolledOut(t *testing.T) {
+	const r1, r2 = "v1.33.4+rke2r1", "v1.33.4+rke2r2"
+	type state struct{ Next, AtWork, Done bool }
+	for name, c := range map[string]struct {
+		owner, machine string
+		want           state
+	}{
+		"not written yet":  {r1, r1, state{Next: true}},
+		"not replaced yet": {r2, r1, state{AtWork: true}},
+		"replaced":         {r2, r2, state{Done: true}},
+	} {
+		cu := planned(r2)
+		cu.Spec.ClusterAPI, cu.Spec.Owners, cu.Spec.Upgrade.Order = &fleetv1.ClusterAPITarget{}, cu.Spec.Owners[:1], fleetv1.OrderControlPlaneOnly
+		m := healthy("a", "", "v1.33.4", nil) // its kubelet does not report the build
+		m.Version = c.machine
+		w := worldOf(m)
+		w.Owners = w.Owners[:1]
+		w.Owners[0].Replicas, w.Owners[0].Version = new(int32(1)), c.owner
+		s := observe(cu, reachable, w, ours)
+		o := s.observation.Owners[0]
+		if diff := cmp.Diff(c.want, state{s.method.(*replacement).next != nil, o.Machines[0].InFlight, !o.HasTo}); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
 // A pool without machines would else keep its old version, and could not grow any more.
 func TestAPoolWithoutMachinesIsGivenTheVersionToo(t *testing.T) {
 	const before, after = "v1.33.4", "v1.34.2"

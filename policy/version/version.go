@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package version compares Kubernetes versions and decides which upgrades between them are allowed (law 19 of
-// docs/laws.md). Build metadata and vendor suffixes ("v1.33.9-gke.1") are ignored. A Kubernetes pre-release (alpha,
+// docs/laws.md). Only SpecFits compares build metadata and vendor suffixes ("v1.33.9-gke.1"). A Kubernetes pre-release (alpha,
 // beta, rc) is older than its release. Plans and proofs use the same functions, so that what a plan calls upgraded is
 // also proven.
 package version
@@ -11,6 +11,8 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/Masterminds/semver/v3"
 )
@@ -20,12 +22,13 @@ type Version struct {
 	number *semver.Version
 	// minorOnly is true for a version without a patch, such as "v1.33".
 	minorOnly bool
-	text      string
+	// build is what a vendor has appended, such as "+rke2r1".
+	text, build string
 }
 
 // numbers matches major, minor and, if there is one, patch; then the suffix of a Kubernetes pre-release. Vendors write
 // anything after them.
-var numbers = regexp.MustCompile(`^v?((?:0|[1-9][0-9]*)\.[0-9]+(\.[0-9]+)?)(-(?:alpha|beta|rc)[0-9A-Za-z.-]*)?.*$`)
+var numbers = regexp.MustCompile(`^v?((?:0|[1-9][0-9]*)\.[0-9]+(\.[0-9]+)?)(-(?:alpha|beta|rc)[0-9A-Za-z.-]*)?(.*)$`)
 
 // oldestPreRelease is the suffix that is older than all others.
 const oldestPreRelease = "-0"
@@ -43,7 +46,7 @@ func Parse(text string) (Version, error) {
 	if err != nil {
 		return Version{}, fmt.Errorf("%q is not a Kubernetes version: %w", text, err)
 	}
-	return Version{number: number, minorOnly: found[2] == "", text: text}, nil
+	return Version{number: number, minorOnly: found[2] == "", text: text, build: found[4]}, nil
 }
 
 // String returns the text that was parsed.
@@ -84,6 +87,32 @@ func Fits(kubelet, want string) bool {
 		return false
 	}
 	return got.Minors(least) == 0 && got.Compare(least) >= 0
+}
+
+// SpecFits is Fits for the spec.version of a Cluster API object. At the same patch it must also have the build of want, or a later
+// one of the same distribution. Do not use it for kubelets: those of some distributions do not report their build.
+func SpecFits(spec, want string) bool {
+	got, least, _ := parseBoth(spec, want)
+	if !Fits(spec, want) || least.build == "" || got.Compare(least) > 0 {
+		return Fits(spec, want)
+	}
+	name, numbers := splitBuild(got.build)
+	wantName, wantNumbers := splitBuild(least.build)
+	return name == wantName && slices.CompareFunc(numbers, wantNumbers, compareDigits) >= 0
+}
+
+var digits = regexp.MustCompile(`[0-9]+`)
+
+// splitBuild returns the numbers of a build and the text around them, without the leading + or -, which k0s uses alike.
+func splitBuild(build string) (name string, numbers []string) {
+	build = strings.TrimLeft(build, "+-")
+	return digits.ReplaceAllString(build, "0"), digits.FindAllString(build, -1)
+}
+
+// compareDigits compares numbers of any length.
+func compareDigits(a, b string) int {
+	a, b = strings.TrimLeft(a, "0"), strings.TrimLeft(b, "0")
+	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
 }
 
 // Same reports whether two texts stand for the same version. Texts that cannot be read are compared as text.

@@ -314,3 +314,34 @@ func parse(t *testing.T, text string) version.Version {
 	}
 	return v
 }
+
+func TestSpecFits(t *testing.T) {
+	for _, c := range []struct {
+		spec, want string
+		fits       bool
+	}{
+		{"v1.33.4+rke2r1", "v1.33.4+rke2r2", false},
+		{"v1.33.4+rke2r2", "v1.33.4+rke2r2", true},
+		{"v1.33.4+rke2r10", "v1.33.4+rke2r9", true},
+		{"v1.33.4+rke2r9", "v1.33.4+rke2r10", false},
+		{"v1.33.5+rke2r1", "v1.33.4+rke2r2", true},
+		{"v1.33.3+rke2r3", "v1.33.4+rke2r2", false},
+		{"v1.34.0+rke2r3", "v1.33.4+rke2r2", false},
+		{"v1.33.4+k3s1", "v1.33.4+k3s2", false},
+		{"v1.33.4+k0s.0", "v1.33.4+k0s.1", false},
+		{"v1.33.4-k0s.1", "v1.33.4+k0s.1", true},
+		{"v1.21.5-eks-1-21-9", "v1.21.5-eks-1-21-14", false},
+		{"v1.21.5-eks-1-21-14", "v1.21.5-eks-1-21-14", true},
+		{"v1.34.0-rc1+rke2r1", "v1.34.0-rc1+rke2r2", false},
+		{"v1.33.4+k3s9", "v1.33.4+rke2r1", false},
+		{"v1.33.4", "v1.33.4+rke2r1", false},
+		{"v1.33.4+k0s.0", "v1.33.4", true},
+		{"v1.33.4+rke2r1", "v1.33", true},
+		{"v1.33.4+rke2r1", "", true},
+		{"", "v1.33.4+rke2r1", false},
+	} {
+		if got := version.SpecFits(c.spec, c.want); got != c.fits {
+			t.Errorf("SpecFits(%q, %q) is %t", c.spec, c.want, got)
+		}
+	}
+}
