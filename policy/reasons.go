@@ -98,7 +98,7 @@ func NeedsPerson(reason string) bool {
 var (
 	ReasonPlanning            = declare(OfPlanning, "Planning", ByEvent, "the plan is not committed yet")
 	ReasonInventoryIncomplete = declare(OfPlanning, "InventoryIncomplete", ByEvent,
-		"clusters of a management cluster, or versions of a selected one, have not been read yet; it goes on by itself")
+		"clusters of a management cluster, or a selected one, have not been read yet; it goes on by itself")
 	ReasonInvalid = declare(OfPlanning, "Invalid", ByPerson,
 		"a field of the policy cannot be read or has no effect; the message names it and a value that works")
 	ReasonNoClusters = declare(OfPlanning, "NoClusters", ByPerson,

@@ -22,6 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // ManagementClusterLabel is the label of a WorkloadCluster with the name of its ManagementCluster.
@@ -120,13 +121,17 @@ func TimeZone(mc *fleetv1.ManagementCluster, c capi.Cluster) string {
 
 func ownerStatus(o member.Owner, machines []capi.Machine) fleetv1.OwnerStatus {
 	release, kubelet, architecture := map[string]int32{}, map[string]int32{}, map[string]int32{}
+	var outdated int32
 	for _, m := range machines {
+		if m.Version != "" && o.Version != "" && !version.SpecFits(m.Version, o.Version) {
+			outdated++
+		}
 		release[known(protocol.OnMachine.Read(m.Annotations).Release)]++
 		kubelet[known(m.KubeletVersion)]++
 		architecture[known(m.Architecture)]++
 	}
 	return fleetv1.OwnerStatus{
-		Kind: o.GVK.Kind, Name: o.Name, Version: o.Version, Replicas: ptr.Deref(o.Replicas, 0), Ready: o.ReadyReplicas,
+		Kind: o.GVK.Kind, Name: o.Name, Version: o.Version, Replicas: ptr.Deref(o.Replicas, 0), Ready: o.ReadyReplicas, Outdated: outdated,
 		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name),
 		ByRelease:       counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
 	}

@@ -180,19 +180,19 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 	}
 	cp := wc.Status.ControlPlane
 	c.ControlPlaneReplicas = int(cp.Replicas)
-	c.ControlPlaneVersions = names(cp.ByKubelet)
+	c.ControlPlaneVersions = versionsOf(*cp, t)
 	if !t.Replaces { // a new machine is of the architecture that its template says
-		for _, o := range append([]fleetv1.OwnerStatus{*cp}, wc.Status.Pools...) {
-			c.Architectures = append(c.Architectures, names(o.ByArchitecture)...)
-		}
+		c.Architectures = architecturesOf(wc)
 	}
 	for _, pool := range wc.Status.Pools {
-		c.WorkerVersions = append(c.WorkerVersions, names(pool.ByKubelet)...)
+		c.WorkerVersions = append(c.WorkerVersions, versionsOf(pool, t)...)
 	}
 	c.WorkerVersions, c.Architectures = distinct(c.WorkerVersions), distinct(c.Architectures)
-	all := slices.Concat(c.ControlPlaneVersions, c.WorkerVersions, c.Architectures)
-	c.Known = len(c.ControlPlaneVersions) > 0 && !slices.Contains(all, unknown)
-	c.AtTarget = c.Known && c.Unsupported == "" && atTarget(wc, t, order)
+	c.Known = true
+	if len(c.ControlPlaneVersions) == 0 || cp.Replicas == 0 || t.Architecture != "" && len(c.Architectures) == 0 {
+		c.Unsupported = cmp.Or(c.Unsupported, "control plane "+cp.Name+" has no machine that reports its version")
+	}
+	c.AtTarget = c.Unsupported == "" && !slices.Contains(c.Architectures, unknown) && atTarget(wc, t, order)
 	c.Carried = carried(wc, t, order)
 	if versions := distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions)); c.AtTarget && len(versions) == 1 {
 		c.Kubelets = map[string]string{}
@@ -201,6 +201,28 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 		}
 	}
 	return c
+}
+
+func architecturesOf(wc *fleetv1.WorkloadCluster) []string {
+	all := names(wc.Status.ControlPlane.ByArchitecture)
+	for _, pool := range wc.Status.Pools {
+		all = append(all, names(pool.ByArchitecture)...)
+	}
+	return all
+}
+
+// versionsOf returns the versions of an owner's machines. A machine without a node must not keep other clusters from being planned:
+// its own cluster is unhealthy, and waits. The owner's version stands in for it, except where upgrades in place have made that obsolete.
+func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
+	unreadable := func(text string) bool {
+		_, err := version.Parse(text)
+		return err != nil
+	}
+	known := slices.DeleteFunc(names(o.ByKubelet), unreadable)
+	if len(known) < len(o.ByKubelet) && (t.Replaces || len(known) == 0) && !unreadable(o.Version) {
+		return distinct(append(known, o.Version))
+	}
+	return known
 }
 
 // atTarget reports whether every machine that the order includes is proven: it has the target's release and a kubelet
@@ -233,10 +255,10 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 }
 
 // hasRelease reports whether every machine of an owner was last upgraded to the target. Where Cluster API replaces machines the
-// owner's version says that.
+// owner's version says that, once all its machines have it.
 func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
 	if t.Replaces {
-		return version.Fits(o.Version, t.Version)
+		return version.SpecFits(o.Version, t.Version) && o.Outdated == 0
 	}
 	return all(o.ByRelease, func(release string) bool { return release == t.Text })
 }

@@ -133,13 +133,13 @@ func TestAClusterThatWasNotObservedIsUnknown(t *testing.T) {
 		"seen":             {func(*fleetv1.WorkloadCluster) {}, true},
 		"never observed":   {func(wc *fleetv1.WorkloadCluster) { wc.Status.ObservedTime = nil }, false},
 		"no control plane": {func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane = nil }, false},
-		"no machine of it": {func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane.ByKubelet = nil }, false},
+		"no machine of it": {func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane.ByKubelet = nil }, true},
 		"an unknown kubelet": {func(wc *fleetv1.WorkloadCluster) {
 			wc.Status.ControlPlane.ByKubelet = append(wc.Status.ControlPlane.ByKubelet, fleetv1.VersionCount{Name: "unknown"})
-		}, false},
+		}, true},
 		"an unknown kubelet of a worker": {func(wc *fleetv1.WorkloadCluster) {
 			wc.Status.Pools = []fleetv1.OwnerStatus{owner("md", nil, map[string]int32{"unknown": 1})}
-		}, false},
+		}, true},
 		"a worker pool without machines": {func(wc *fleetv1.WorkloadCluster) {
 			wc.Status.Pools = []fleetv1.OwnerStatus{{Kind: "MachineDeployment", Name: "md"}}
 		}, true},
@@ -334,5 +334,50 @@ func TestCarriedIncludesOnlyOwnersOfTheOrder(t *testing.T) {
 				t.Errorf("carried by %q, want %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestOneClusterNeverKeepsOthersFromBeingPlanned(t *testing.T) {
+	const r1, r2 = "v1.33.4+rke2r1", "v1.33.4+rke2r2"
+	of := func(spec string, kubelets ...string) fleetv1.OwnerStatus {
+		counts := map[string]int32{}
+		for _, kubelet := range kubelets {
+			counts[kubelet]++
+		}
+		o := owner("o", nil, counts)
+		o.Version = spec
+		return o
+	}
+	outdated := of(r2, "v1.33.4")
+	outdated.Outdated = 1
+	for name, c := range map[string]struct {
+		cp, pool fleetv1.OwnerStatus
+		want     string
+	}{
+		"a worker without a node":            {of(r1, r1), of(r1, r1, "unknown"), "planned"},
+		"a control plane without nodes":      {of(r1, "unknown"), of(r1, r1), "planned"},
+		"a kubelet that cannot be parsed":    {of(r1, r1, "?"), of(r1, r1), "planned"},
+		"a control plane without machines":   {of(r1), of(r1, r1), "Unsupported"},
+		"a newer machine without a node":     {of("v1.34.0", r1, "unknown"), of(r1, r1), "Downgrade"},
+		"all but a machine without a node":   {of(r2, r2), of(r2, r2, "unknown"), "planned"},
+		"the previous build":                 {of(r1, "v1.33.4"), of(r1, "v1.33.4"), "planned"},
+		"machines with the previous build":   {of(r2, "v1.33.4"), outdated, "planned"},
+		"the build, unknown to the kubelets": {of(r2, "v1.33.4"), of(r2, "v1.33.4"), "at the target"},
+	} {
+		target := fleetv1.Target{Version: r2, ClusterAPI: &fleetv1.ClusterAPITarget{}}
+		p, err := plan.Make(plan.Input{
+			Target: observe.Target(target), NoCanaries: true, AllowSingleControlPlane: true,
+			Waves:      []plan.WaveSpec{{Name: "rest", Rest: true, MaxConcurrency: plan.Amount{Value: 1}}},
+			Candidates: []plan.Candidate{planOne(t, at(c.cp, c.pool), target, fleetv1.PolicyUpgrade{})},
+		})
+		got := "at the target"
+		if len(p.Ineligible) > 0 {
+			got = p.Ineligible[0].Reason
+		} else if p.Patch > 0 {
+			got = "planned"
+		}
+		if err != nil || got != c.want {
+			t.Errorf("%s: %s, want %s; %v", name, got, c.want, err)
+		}
 	}
 }

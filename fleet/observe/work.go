@@ -132,8 +132,12 @@ func (e workEstimator) machinesLeft(
 	}
 	releases := count(seen.ByRelease, func(name string) bool { return name == o.Target })
 	kubelets := count(seen.ByKubelet, func(name string) bool { return e.fits(name, o.Version) })
-	if cu.Spec.ClusterAPI != nil {
-		return seen.Replicas - kubelets // a machine that is replaced has no release
+	switch {
+	case cu.Spec.ClusterAPI == nil:
+	case version.Fits(seen.Version, o.Version) && !version.SpecFits(seen.Version, o.Version):
+		return seen.Replicas // only the build differs, which kubelets do not show
+	default:
+		return max(seen.Replicas-kubelets, seen.Outdated) // a machine that is replaced has no release
 	}
 	return seen.Replicas - min(releases, kubelets)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -61,7 +62,15 @@ func (x *index) atTarget(cu *fleetv1.ClusterUpgrade, c Cluster) bool {
 	if c.Phase == string(fleetv1.UpgradeSucceeded) || c.Healthy != string(metav1.ConditionTrue) {
 		return false
 	}
-	return allReached(cu, c)
+	return allReached(cu, c) && (cu.Spec.ClusterAPI == nil || hasBuild(cu, x.recorded(cu)))
+}
+
+// hasBuild reports whether no owner or machine lacks the build of the target, which the versions of kubelets do not show.
+func hasBuild(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
+	return wc != nil && !slices.ContainsFunc(observe.OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)), func(o fleetv1.OwnerStatus) bool {
+		want := cu.Spec.Owners[0].Version
+		return o.Outdated > 0 || version.Fits(o.Version, want) && !version.SpecFits(o.Version, want)
+	})
 }
 
 // allReached reports whether the machines of every owner are at the target now or newer, as the inventory counts them.

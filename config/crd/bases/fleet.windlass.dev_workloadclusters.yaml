@@ -291,6 +291,12 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  outdated:
+                    description: outdated counts the machines whose spec.version is
+                      older than version, if only by its build.
+                    format: int32
+                    minimum: 0
+                    type: integer
                   ready:
                     description: ready replicas.
                     format: int32
@@ -495,6 +501,12 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                    outdated:
+                      description: outdated counts the machines whose spec.version
+                        is older than version, if only by its build.
+                      format: int32
+                      minimum: 0
+                      type: integer
                     ready:
                       description: ready replicas.
                       format: int32

@@ -199,6 +199,10 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`
+	// outdated counts the machines whose spec.version is older than version, if only by its build.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Outdated int32 `json:"outdated,omitempty"`
 	// machineTemplate is the name of the infrastructure's template that its next machine is made of.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

@@ -287,6 +287,12 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  outdated:
+                    description: outdated counts the machines whose spec.version is
+                      older than version, if only by its build.
+                    format: int32
+                    minimum: 0
+                    type: integer
                   ready:
                     description: ready replicas.
                     format: int32
@@ -491,6 +497,12 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                    outdated:
+                      description: outdated counts the machines whose spec.version
+                        is older than version, if only by its build.
+                      format: int32
+                      minimum: 0
+                      type: integer
                     ready:
                       description: ready replicas.
                       format: int32
