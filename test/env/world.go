@@ -7,6 +7,7 @@
 package env
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"sync"
 	"time"
@@ -120,10 +122,18 @@ func (w *World) makeDir() error {
 func (w *World) startEtcd(ctx context.Context, clientPort, peerPort int) error {
 	w.etcd = fmt.Sprintf("http://127.0.0.1:%d", clientPort)
 	peer := fmt.Sprintf("http://127.0.0.1:%d", peerPort)
-	p, err := start("etcd", filepath.Join(w.dir, "etcd.log"), filepath.Join(w.binaries, "etcd"),
-		"--data-dir="+filepath.Join(w.dir, fmt.Sprintf("etcd-%d", clientPort)), "--unsafe-no-fsync", "--log-level=warn",
-		"--listen-client-urls="+w.etcd, "--advertise-client-urls="+w.etcd,
-		"--listen-peer-urls="+peer, "--initial-advertise-peer-urls="+peer, "--initial-cluster=default="+peer)
+	path := filepath.Join(w.binaries, "etcd")
+	command := []string{
+		path,
+		"--data-dir=" + filepath.Join(w.dir, fmt.Sprintf("etcd-%d", clientPort)), "--unsafe-no-fsync", "--log-level=warn",
+		"--listen-client-urls=" + w.etcd, "--advertise-client-urls=" + w.etcd,
+		"--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer,
+	}
+	// The API server does not ask conda-forge's etcd 3.4 for its progress, so a watch of a kind that has not changed would time out.
+	if version, _ := exec.CommandContext(ctx, path, "--version").Output(); bytes.Contains(version, []byte("Version: 3.4.")) {
+		command = append(command, "--experimental-watch-progress-notify-interval=250ms")
+	}
+	p, err := start("etcd", filepath.Join(w.dir, "etcd.log"), command...)
 	if err != nil {
 		return err
 	}
