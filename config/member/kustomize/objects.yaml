@@ -48,7 +48,6 @@ rules:
   - machines
   - machinesets
   - machinedeployments
-  - machinepools
   verbs:
   - list
   - watch
