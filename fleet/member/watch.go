@@ -5,20 +5,19 @@ package member
 
 import (
 	"context"
+	"fmt"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/clock"
-
-	"github.com/windlass-dev/windlass/engine/capi"
 )
 
 // origin is where the objects of a cache come from.
@@ -31,17 +30,22 @@ type origin struct {
 	failed func(ctx context.Context, err error)
 }
 
-// kindWatch keeps the objects of a kind in one namespace up to date. It is the store of a client-go Reflector.
+// kindWatch keeps the objects of a kind in one namespace up to date. A client-go Reflector would do the same with one more goroutine for
+// each kind of each management cluster, for a resync that is not needed here.
 type kindWatch struct {
 	*kindCache
 	origin
-
 	gvk       schema.GroupVersionKind
 	namespace string
 	listed    bool
 }
 
-var _ toolscache.TransformingStore = &kindWatch{}
+const (
+	// listPageSize limits how many untrimmed objects are in memory at once.
+	listPageSize = 100
+	// minWatchTimeout is the shortest time after which the API server is asked to close a watch.
+	minWatchTimeout = 5 * time.Minute
+)
 
 // run lists and watches until ctx ends.
 func (w *kindWatch) run(ctx context.Context) {
@@ -51,33 +55,78 @@ func (w *kindWatch) run(ctx context.Context) {
 		return
 	}
 	of := w.client.Resource(mapping.Resource).Namespace(w.namespace)
-	reflector := toolscache.NewReflectorWithOptions(&toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			page, err := of.List(ctx, o)
-			if err != nil {
-				return nil, err
-			}
-			for i := range page.Items { // before the next page is asked for
-				if _, err := w.take(&page.Items[i]); err != nil {
-					return nil, err
-				}
-			}
-			return page, nil
-		},
-		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) { return of.Watch(ctx, o) },
-	}, capi.Object(w.gvk), w, toolscache.ReflectorOptions{Name: "member"})
 	again := wait.Backoff{Duration: 800 * time.Millisecond, Cap: 30 * time.Second, Steps: 10, Factor: 2, Jitter: 1}.
 		DelayWithReset(clock.RealClock{}, 2*time.Minute)
-	_ = again.Until(ctx, true, true, func(ctx context.Context) (bool, error) { // it ends with ctx
-		if err := reflector.ListAndWatchWithContext(ctx); err != nil {
-			w.failed(ctx, err)
+	version := ""
+	_ = again.Until(ctx, true, false, func(ctx context.Context) (bool, error) { // it ends with ctx
+		var err error
+		if version == "" {
+			version, err = w.list(ctx, of)
+		}
+		if err == nil {
+			version, err = w.watch(ctx, of, version)
+		}
+		if err == nil || ctx.Err() != nil {
+			return false, nil
+		}
+		version = ""
+		if !apierrors.IsResourceExpired(err) && !apierrors.IsGone(err) {
+			w.failed(ctx, fmt.Errorf("watching %s objects: %w", w.gvk.Kind, err))
 		}
 		return false, nil
 	})
 }
 
-// Transformer is what a Reflector does with each object before Replace.
-func (w *kindWatch) Transformer() toolscache.TransformFunc { return w.take }
+// list replaces the cached objects, and returns the resourceVersion to watch from.
+func (w *kindWatch) list(ctx context.Context, of dynamic.ResourceInterface) (string, error) {
+	var all []any
+	for options := (metav1.ListOptions{Limit: listPageSize}); ; {
+		page, err := of.List(ctx, options)
+		if err != nil {
+			return "", err
+		}
+		for _, item := range page.Items {
+			small, err := w.take(&item)
+			if err != nil {
+				return "", err
+			}
+			all = append(all, small)
+		}
+		if options.Continue = page.GetContinue(); options.Continue == "" {
+			return page.GetResourceVersion(), w.replace(all)
+		}
+	}
+}
+
+// watch applies events until the API server closes the watch, and returns the resourceVersion to continue from.
+func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, version string) (string, error) {
+	events, err := of.Watch(ctx, metav1.ListOptions{
+		ResourceVersion: version, AllowWatchBookmarks: true, TimeoutSeconds: new(int64(wait.Jitter(minWatchTimeout, 1).Seconds())),
+	})
+	if err != nil {
+		return "", err
+	}
+	defer context.AfterFunc(ctx, events.Stop)()
+	defer events.Stop()
+	for e := range events.ResultChan() {
+		o, is := e.Object.(*unstructured.Unstructured)
+		if e.Type == watch.Error || !is {
+			return "", apierrors.FromObject(e.Object)
+		}
+		version = o.GetResourceVersion()
+		switch {
+		case e.Type == watch.Bookmark, o.GroupVersionKind() != w.gvk:
+		case e.Type == watch.Deleted:
+			err = w.Delete(o)
+		default:
+			err = w.Add(o)
+		}
+		if err != nil {
+			return "", err
+		}
+	}
+	return version, nil
+}
 
 // Add stores an object and tells the handlers.
 func (w *kindWatch) Add(o any) error {
@@ -89,9 +138,6 @@ func (w *kindWatch) Add(o any) error {
 	defer w.mu.Unlock()
 	return w.put(o, false)
 }
-
-// Update is Add.
-func (w *kindWatch) Update(o any) error { return w.Add(o) }
 
 // put stores an object that was made small and tells the handlers, unless it is from a list and was known.
 func (w *kindWatch) put(o any, fromList bool) error {
@@ -137,8 +183,8 @@ func (w *kindWatch) drop(o, told any) error {
 	return nil
 }
 
-// Replace makes these all objects of the namespace.
-func (w *kindWatch) Replace(all []any, _ string) error {
+// replace makes these all objects of the namespace.
+func (w *kindWatch) replace(all []any) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	there := map[string]bool{}
@@ -165,6 +211,3 @@ func (w *kindWatch) Replace(all []any, _ string) error {
 	}
 	return nil
 }
-
-// Resync has nothing to do: each change was told.
-func (*kindWatch) Resync() error { return nil }

@@ -4,13 +4,23 @@
 package member
 
 import (
+	"context"
 	"slices"
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/watch"
+	dynamicfake "k8s.io/client-go/dynamic/fake"
+	clienttesting "k8s.io/client-go/testing"
 	toolscache "k8s.io/client-go/tools/cache"
+
+	"github.com/windlass-dev/windlass/engine/capi"
 )
 
 // After a watch was broken everything is listed again. What was deleted meanwhile must not stay, or a deleted cluster would be upgraded
@@ -44,15 +54,15 @@ func TestAListAfterABrokenWatch(t *testing.T) {
 		told   []string
 	}{
 		{name: "one namespace is listed", do: func() error {
-			return shop.Replace([]any{object("shop", "a", "1"), object("shop", "b", "1"), object("shop", "c", "1")}, "1")
+			return shop.replace([]any{object("shop", "a", "1"), object("shop", "b", "1"), object("shop", "c", "1")})
 		}},
-		{name: "both are", synced: true, do: func() error { return bank.Replace([]any{object("bank", "a", "1")}, "1") }},
+		{name: "both are", synced: true, do: func() error { return bank.replace([]any{object("bank", "a", "1")}) }},
 		{name: "a handler comes later", synced: true, told: []string{"added bank/a", "added shop/a", "added shop/b", "added shop/c"}, do: func() error {
 			_, err := kind.AddEventHandler(handler)
 			return err
 		}},
 		{name: "one namespace is listed again", synced: true, told: []string{"added shop/d", "changed shop/b", "deleted shop/c"}, do: func() error {
-			return shop.Replace([]any{object("shop", "a", "1"), object("shop", "b", "2"), object("shop", "d", "2")}, "2")
+			return shop.replace([]any{object("shop", "a", "1"), object("shop", "b", "2"), object("shop", "d", "2")})
 		}},
 	}
 	for _, step := range steps {
@@ -70,4 +80,60 @@ func TestAListAfterABrokenWatch(t *testing.T) {
 	if diff := cmp.Diff([]string{"bank/a", "shop/a", "shop/b", "shop/d"}, have); diff != "" {
 		t.Errorf("at last (-want +got):\n%s", diff)
 	}
+}
+
+func TestAWatchResumesAndListsAgainOnlyAfterAnError(t *testing.T) {
+	gvk := schema.GroupVersionKind{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: "Machine"}
+	at := func(name, version string) *unstructured.Unstructured {
+		u := capi.Object(gvk)
+		u.SetName(name)
+		u.SetResourceVersion(version)
+		return u
+	}
+	watches := [][]watch.Event{
+		{{Type: watch.Added, Object: at("b", "11")}, {Type: watch.Bookmark, Object: at("", "15")}},
+		{{Type: watch.Deleted, Object: at("b", "16")}, {Type: watch.Error, Object: &apierrors.NewResourceExpired("too old").ErrStatus}},
+		{{Type: watch.Error, Object: &apierrors.NewUnauthorized("token expired").ErrStatus}},
+		{{Type: watch.Added, Object: at("c", "20")}},
+	}
+	synctest.Test(t, func(t *testing.T) {
+		ctx, stop := context.WithCancel(t.Context())
+		var calls []string
+		server := dynamicfake.NewSimpleDynamicClientWithCustomListKinds(runtime.NewScheme(),
+			map[schema.GroupVersionResource]string{gvk.GroupVersion().WithResource("machines"): "MachineList"})
+		server.PrependReactor("list", "*", func(clienttesting.Action) (bool, runtime.Object, error) {
+			calls = append(calls, "list")
+			list := capi.List(gvk)
+			list.SetResourceVersion("10")
+			list.Items = append(list.Items, *at("a", "1"))
+			return true, list, nil
+		})
+		server.PrependWatchReactor("*", func(a clienttesting.Action) (bool, watch.Interface, error) {
+			calls = append(calls, "watch from "+a.(clienttesting.WatchAction).GetWatchRestrictions().ResourceVersion)
+			events := watch.NewRaceFreeFake()
+			if len(watches) == 0 {
+				stop()
+				return true, events, nil
+			}
+			for _, e := range watches[0] {
+				events.Action(e.Type, e.Object)
+			}
+			watches = watches[1:]
+			events.Stop()
+			return true, events, nil
+		})
+		mapper := meta.NewDefaultRESTMapper(nil)
+		mapper.Add(gvk, meta.RESTScopeNamespace)
+		kind := newObjectCache([]schema.GroupVersionKind{gvk}, nil, origin{
+			server, mapper, capi.Trim, func(_ context.Context, err error) { calls = append(calls, err.Error()) },
+		}).kinds[gvk]
+		kind.watches[0].run(ctx)
+		want := []string{
+			"list", "watch from 10", "watch from 15", "list", "watch from 10", "watching Machine objects: token expired",
+			"list", "watch from 10", "watch from 20", "a", "c",
+		}
+		if diff := cmp.Diff(want, append(calls, slices.Sorted(slices.Values(kind.objects.ListKeys()))...)); diff != "" {
+			t.Errorf("requests, then cached objects (-want +got):\n%s", diff)
+		}
+	})
 }
