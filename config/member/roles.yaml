@@ -22,7 +22,7 @@ metadata:
   name: windlass-member-read
 rules:
 - apiGroups: [cluster.x-k8s.io]
-  resources: [clusters, machines, machinesets, machinedeployments]
+  resources: [clusters, machines, machinesets, machinedeployments, machinepools]
   verbs: [list, watch]
 - apiGroups: [cluster.x-k8s.io]
   resources: [clusters] # the hub asks for one by name before it takes it for gone

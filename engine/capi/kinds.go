@@ -45,6 +45,8 @@ type Kinds struct {
 	ControlPlanes []schema.GroupVersionKind
 	// OtherControlPlanes are served, too. Only Cluster API can upgrade their clusters.
 	OtherControlPlanes []schema.GroupVersionKind
+	// MachinePool is empty if MachinePools are not read.
+	MachinePool schema.GroupVersionKind
 }
 
 // Discover finds the served version of every kind. Control plane kinds that are not served are left out. If Cluster
@@ -96,8 +98,11 @@ func DefaultControlPlanes() []schema.GroupKind {
 
 // All returns every kind, core kinds first.
 func (k Kinds) All() []schema.GroupVersionKind {
-	return slices.Concat([]schema.GroupVersionKind{k.Cluster, k.Machine, k.MachineSet, k.MachineDeployment}, k.ControlPlanes,
-		k.OtherControlPlanes)
+	core := []schema.GroupVersionKind{k.Cluster, k.Machine, k.MachineSet, k.MachineDeployment}
+	if !k.MachinePool.Empty() {
+		core = append(core, k.MachinePool)
+	}
+	return slices.Concat(core, k.ControlPlanes, k.OtherControlPlanes)
 }
 
 // ControlPlane returns the served kind of a reference, and whether its machines can be upgraded in place. It is empty if the kind

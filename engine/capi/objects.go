@@ -51,6 +51,8 @@ type Cluster struct {
 	TopologyVersion string
 	// MachinePool is one in spec.topology; empty: there is none.
 	MachinePool string
+	// DesiredWorkers is the number of workers of all kinds that Cluster API has counted; 0 if it reports none.
+	DesiredWorkers int32
 	// Pools are the MachineDeployments of spec.topology, in their order there.
 	Pools []TopologyPool
 	// Available is the condition Available, Connected is RemoteConnectionProbe. Unknown if not reported.
@@ -154,7 +156,9 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 		Meta: metaOf(u), SpecPaused: paused, ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
 		Class: class, TopologyVersion: o.text("spec", "topology", "version"), Pools: o.topologyPools(),
 		MachinePool: o.firstMachinePool(),
-		Available:   o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
+		DesiredWorkers: orZero(o.countOr(
+			[]string{"status", "workers", "desiredReplicas"}, []string{"status", "v1beta2", "workers", "desiredReplicas"})),
+		Available: o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
 	}
 }
 

@@ -31,6 +31,8 @@ var keptFields = [...][]string{
 	{"status", "replicas"},
 	{"status", "upToDateReplicas"},
 	{"status", "updatedReplicas"},
+	{"status", "v1beta2", "workers", "desiredReplicas"},
+	{"status", "workers", "desiredReplicas"},
 }
 
 // generations are kept only while they differ: they are read for nothing else.

@@ -99,6 +99,8 @@ func anyObject(t *rapid.T) *unstructured.Unstructured {
 		{"status", "upToDateReplicas"},
 		{"status", "updatedReplicas"},
 		{"status", "observedGeneration"},
+		{"status", "workers", "desiredReplicas"},
+		{"status", "v1beta2", "workers", "desiredReplicas"},
 	} {
 		set(number.Draw(t, "number"), path...)
 	}

@@ -336,10 +336,17 @@ func TestTheTimeZoneIsThatOfTheClusterOrElseOfItsManagementCluster(t *testing.T)
 func zone(name string) map[string]string { return map[string]string{fleetv1.TimeZoneAnnotation: name} }
 
 func TestUnsupportedClusters(t *testing.T) {
+	counted := func(workers int32, unread bool) func(*member.World) {
+		return func(w *member.World) { w.Cluster.DesiredWorkers, w.MachinePoolsUnread = workers, unread }
+	}
 	for name, c := range map[string]struct {
 		change func(*member.World)
 		want   string
 	}{
+		"a MachinePool":                        {func(w *member.World) { w.MachinePool = "spot" }, "it has MachinePool spot, which is not supported"},
+		"more workers than it can account for": {counted(5, true), "4 of its workers belong to no MachineDeployment; MachinePools are not supported"},
+		"as many":                              {counted(1, true), ""},
+		"an old count, and no MachinePool":     {counted(5, false), ""},
 		"a hosted control plane": {
 			func(w *member.World) {
 				w.Owners[0].InPlace, w.Owners[0].GVK.Kind, w.Machines = false, "KamajiControlPlane", w.Machines[2:]

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -156,14 +157,12 @@ func (p *Provider) discover(
 	if e.Kinds.OtherControlPlanes, err = otherControlPlanes(d, e.Kinds.ControlPlanes); err != nil {
 		return nil, err
 	}
-	if !spec.ClusterAPI {
-		reviews, err := client.New(cfg, client.Options{HTTPClient: requests, Mapper: coreKinds})
-		if err != nil {
-			return nil, err
-		}
-		if e.Kinds.OtherControlPlanes, err = listable(ctx, reviews, all, e.Kinds.OtherControlPlanes, spec.Namespaces); err != nil {
-			return nil, err
-		}
+	reviews, err := client.New(cfg, client.Options{HTTPClient: requests, Mapper: coreKinds})
+	if err != nil {
+		return nil, err
+	}
+	if err := e.chooseOptionalKinds(ctx, reviews, all, spec); err != nil {
+		return nil, err
 	}
 	known := meta.NewDefaultRESTMapper(nil)
 	for _, gvk := range e.Kinds.All() {
@@ -175,6 +174,26 @@ func (p *Provider) discover(
 	}
 	later, err := apiutil.NewDynamicRESTMapper(cfg, requests)
 	return meta.FirstHitRESTMapper{MultiRESTMapper: meta.MultiRESTMapper{known, coreKinds, later}}, err
+}
+
+// chooseOptionalKinds leaves out the kinds that registrations of earlier releases may not list.
+func (m *Member) chooseOptionalKinds(ctx context.Context, c client.Client, mapper meta.RESTMapper, spec *fleetv1.ManagementClusterSpec) error {
+	gvk := m.Kinds.Cluster.GroupVersion().WithKind("MachinePool")
+	switch found, err := listable(ctx, c, mapper, []schema.GroupVersionKind{gvk}, spec.Namespaces); {
+	case meta.IsNoMatchError(err):
+	case err != nil:
+		return err
+	case len(found) == 0:
+		m.MachinePoolsUnread = true
+	default:
+		m.Kinds.MachinePool = gvk
+	}
+	if spec.ClusterAPI {
+		return nil
+	}
+	var err error
+	m.Kinds.OtherControlPlanes, err = listable(ctx, c, mapper, m.Kinds.OtherControlPlanes, spec.Namespaces)
+	return err
 }
 
 // coreKinds are those that every API server has and the hub uses in management clusters.

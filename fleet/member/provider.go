@@ -76,6 +76,8 @@ type Member struct {
 	Cluster cluster.Cluster
 	// Kinds are the Cluster API kinds and versions that it serves.
 	Kinds capi.Kinds
+	// MachinePoolsUnread means that it serves MachinePools, and the hub may not list them.
+	MachinePoolsUnread bool
 }
 
 // Members are the connected management clusters, for controllers that work in them: a Provider, or a test's.

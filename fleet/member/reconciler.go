@@ -239,7 +239,7 @@ func (r *Reconciler) readDetails(
 	if e == nil {
 		return nil
 	}
-	f.served = []string{e.Kinds.Cluster.Version}
+	f.served, f.machinePoolsUnread = []string{e.Kinds.Cluster.Version}, e.MachinePoolsUnread
 	now := r.Clock.Now()
 	if f.notUpgraded, f.readError = e.rights.check(ctx, e.Cluster.GetClient(), now); f.readError != nil {
 		return nil //nolint:nilerr // it is part of the findings

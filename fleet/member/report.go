@@ -51,6 +51,8 @@ type findings struct {
 	// renewAt is when the hub renews its token next; zero if it has renewed none. renewalError is why that failed just now.
 	renewAt      time.Time
 	renewalError error
+	// machinePoolsUnread means that the hub may not list MachinePools.
+	machinePoolsUnread bool
 	// unmigrated means that the registration has storage format 1, and is not used until it is migrated.
 	unmigrated bool
 }
@@ -78,7 +80,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 		return
 	}
 	set(s, generation, fleetv1.WriteConfinedCondition, f.confined, now)
-	s.ServerVersion, s.ClusterAPIVersions = f.health.ServerVersion, f.served
+	s.ServerVersion, s.ClusterAPIVersions, s.MachinePoolsUnread = f.health.ServerVersion, f.served, f.machinePoolsUnread
 	s.Engine = engineStatus(s.Engine, f.info)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
 	if s.LastProbeTime == nil || now.Sub(s.LastProbeTime.Time) >= probeTimeInterval {

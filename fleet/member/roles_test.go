@@ -47,7 +47,8 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 				inPlace := []schema.GroupResource{{Group: controlPlaneGroup, Resource: "ck8scontrolplanes"}}
 				other := []schema.GroupResource{{Group: controlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
 				var needed []string
-				for _, r := range append(rightsFor(&c.spec, inPlace, other), c.beside...) {
+				pools := schema.GroupResource{Group: "cluster.x-k8s.io", Resource: "machinepools"} // used if they are allowed
+				for _, r := range slices.Concat(rightsFor(&c.spec, inPlace, other), c.beside, []right{{verb: "list", resource: pools}, {verb: "watch", resource: pools}}) {
 					where := namespaces
 					if r.everywhere || namespaces == nil {
 						where = []string{""}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -25,6 +26,9 @@ type World struct {
 	// Owners are the control plane, if its kind is served, and then the MachineDeployments by name.
 	Owners   []Owner
 	Machines []capi.Machine
+	// MachinePool is the name of one of its MachinePools. MachinePoolsUnread means that the hub may not list them.
+	MachinePool        string
+	MachinePoolsUnread bool
 }
 
 // Owner is a control plane or a MachineDeployment.
@@ -75,7 +79,7 @@ func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UI
 	case another():
 		return World{}, nil
 	}
-	w := World{Present: true, Cluster: capi.ParseCluster(object)}
+	w := World{Present: true, Cluster: capi.ParseCluster(object), MachinePoolsUnread: m.MachinePoolsUnread}
 	if err := w.readControlPlane(ctx, m); err != nil {
 		return World{}, err
 	}
@@ -135,6 +139,16 @@ func (w *World) readWorkers(ctx context.Context, m Member) error {
 	for i := range machines.Items {
 		w.Machines = append(w.Machines, capi.ParseMachine(&machines.Items[i]))
 	}
+	if m.Kinds.MachinePool.Empty() {
+		return nil
+	}
+	machinePools := capi.List(m.Kinds.MachinePool)
+	if err := m.Cluster.GetClient().List(ctx, machinePools, mine...); err != nil {
+		return fmt.Errorf("listing the MachinePools of cluster %s: %w", w.Cluster.Key(), err)
+	}
+	if len(machinePools.Items) > 0 {
+		w.MachinePool = new(slices.MinFunc(machinePools.Items, byName)).GetName()
+	}
 	return nil
 }
 
@@ -166,8 +180,8 @@ func (w *World) Unaccounted() string {
 	if cp := w.Owners[0]; !cp.InPlace && cp.Template.Name == "" && !slices.ContainsFunc(w.Machines, cp.Owns) {
 		return fmt.Sprintf("control plane %s has no machines; hosted control planes are not supported", cp.ID())
 	}
-	if pool := w.Cluster.MachinePool; pool != "" {
-		return fmt.Sprintf("%s in the Cluster's spec.topology is a MachinePool, which is not supported", pool)
+	if why := w.unsupportedPool(); why != "" {
+		return why
 	}
 	known := map[string]bool{}
 	for _, o := range w.Owners {
@@ -177,6 +191,23 @@ func (w *World) Unaccounted() string {
 		if !m.ControlPlane && !known[m.Deployment] {
 			return fmt.Sprintf("machine %s belongs to no MachineDeployment", m.Name)
 		}
+	}
+	return ""
+}
+
+// unsupportedPool says that the cluster has a MachinePool, which need not have Machine objects; empty if it has none.
+func (w *World) unsupportedPool() string {
+	others := w.Cluster.DesiredWorkers
+	for _, o := range w.Owners[1:] {
+		others -= ptr.Deref(o.Replicas, 0)
+	}
+	switch {
+	case w.Cluster.MachinePool != "":
+		return fmt.Sprintf("%s in the Cluster's spec.topology is a MachinePool, which is not supported", w.Cluster.MachinePool)
+	case w.MachinePool != "":
+		return fmt.Sprintf("it has MachinePool %s, which is not supported", w.MachinePool)
+	case w.MachinePoolsUnread && others > 0:
+		return fmt.Sprintf("%d of its workers belong to no MachineDeployment; MachinePools are not supported", others)
 	}
 	return ""
 }

@@ -301,6 +301,10 @@ func TestWhatMustBeDone(t *testing.T) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.ConnectingReason, "")
 			}, nil,
 		},
+		"it was registered without the permission for MachinePools": {
+			func(w *world) { w.mgmtA.Status.MachinePoolsUnread = true },
+			[][2]string{{"management cluster mgmt-a: the hub may not list MachinePools", "windlass register mgmt-a -n fleet --member-context=…"}},
+		},
 		"nobody refreshes machines": {
 			func(w *world) { w.mgmtA.Status.Engine.ProviderPresent = false },
 			[][2]string{{"management cluster mgmt-a: ProviderAbsent", "windlass register mgmt-a -n fleet --member-context=… --refresh=K8sd"}},

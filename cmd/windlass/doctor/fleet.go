@@ -57,6 +57,9 @@ func (d *Diagnosis) member(mc *fleetv1.ManagementCluster) {
 		message, _, _ := strings.Cut(c.Message, "; apply ")
 		d.toDo(again, "%s: %s: %s", name, c.Reason, message)
 	}
+	if mc.Status.MachinePoolsUnread {
+		d.toDo(again, "%s: the hub may not list MachinePools, and notices them only by the worker counts of a Cluster", name)
+	}
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition); c != nil {
 		message, _, _ := strings.Cut(c.Message, "; ")
 		if mc.Spec.RenewToken {

@@ -48,6 +48,7 @@ rules:
   - machines
   - machinesets
   - machinedeployments
+  - machinepools
   verbs:
   - list
   - watch

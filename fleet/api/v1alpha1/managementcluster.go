@@ -230,6 +230,10 @@ type ManagementClusterStatus struct {
 	// later are left out, unless they were known before.
 	// +optional
 	ClustersUntil *metav1.Time `json:"clustersUntil,omitempty"`
+	// machinePoolsUnread means that the hub may not list MachinePools, and infers them from the worker counts of each Cluster. Run
+	// windlass register again to grant the permission.
+	// +optional
+	MachinePoolsUnread bool `json:"machinePoolsUnread,omitempty"`
 	// machines of these clusters.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

@@ -9,20 +9,25 @@ import (
 	"log"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
@@ -142,6 +147,36 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(p.Register(ctx, mc, with(register.Settings{Refresh: "K8sd", Namespaces: []string{"shop"}}))).To(Succeed())
 		Eventually(ctx, upgrades).Should(ConsistOf(HavePrefix("Succeeded ")))
 	}, SpecTimeout(2*time.Minute))
+
+	It("reports a cluster with a MachinePool as unsupported, and stays ready if it may not list them", func(ctx SpecContext) {
+		pool := &clusterv1.MachinePool{ObjectMeta: metav1.ObjectMeta{
+			Namespace: "shop", Name: "spot", Labels: map[string]string{clusterv1.ClusterNameLabel: "fr-1"},
+		}}
+		pool.Spec.ClusterName, pool.Spec.Template.Spec = "fr-1", clusterv1.MachineSpec{
+			ClusterName: "fr-1", Bootstrap: clusterv1.Bootstrap{DataSecretName: new("spot")},
+			InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "AWSMachinePool", Name: "spot"},
+		}
+		Expect(member.Client.Create(ctx, pool)).To(Succeed())
+		clusters := func() ([]fleetv1.WorkloadCluster, error) {
+			var all fleetv1.WorkloadClusterList
+			err := world.Hub.List(ctx, &all, client.MatchingLabels{inventory.ManagementClusterLabel: name})
+			return all.Items, err
+		}
+		Eventually(ctx, clusters).Should(ConsistOf(HaveField("Status.Unsupported", "it has MachinePool spot, which is not supported")))
+
+		By("restoring the role of an earlier release, and connecting again")
+		role := &rbacv1.ClusterRole{}
+		Expect(member.Client.Get(ctx, client.ObjectKey{Name: "windlass-member-read"}, role)).To(Succeed())
+		role.Rules[0].Resources = slices.DeleteFunc(role.Rules[0].Resources, func(r string) bool { return r == "machinepools" })
+		Expect(member.Client.Update(ctx, role)).To(Succeed())
+		_, mc := registrar(ctx, "")
+		Expect(world.Hub.Patch(ctx, mc, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"access":"ReadOnly"}}`)))).To(Succeed())
+		Eventually(ctx, current).Should(And(isReady, HaveField("Status.MachinePoolsUnread", true)))
+
+		p, mc := registrar(ctx, "h")
+		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(Succeed())
+		Expect(current(ctx)).To(HaveField("Status.MachinePoolsUnread", false))
+	}, SpecTimeout(time.Minute))
 })
 
 var _ = DescribeTable("The hub may write only the Secrets of renewed tokens", func(ctx SpecContext, name string, kind corev1.SecretType, allowed bool) {

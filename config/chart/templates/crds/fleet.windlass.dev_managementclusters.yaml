@@ -315,6 +315,11 @@ spec:
                   on a change of state, else at most every 5 minutes (law 18).
                 format: date-time
                 type: string
+              machinePoolsUnread:
+                description: |-
+                  machinePoolsUnread means that the hub may not list MachinePools, and infers them from the worker counts of each Cluster. Run
+                  windlass register again to grant the permission.
+                type: boolean
               machines:
                 description: machines of these clusters.
                 format: int32
