@@ -14,19 +14,20 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// simPatience is more than any single wait of the engine: an attempt's timeout and all back-offs.
-const simPatience = 12 * time.Hour
+// patience is more than any single wait of the engine: an attempt's timeout and all back-offs.
+const patience = 12 * time.Hour
 
 // upgrade is the world of the crash tests: three control plane machines, three workers, two of them at once, and one
 // worker whose first refresh fails.
-func upgrade(t failer) *simulation {
+func upgrade(t failer) *fixture {
 	t.Helper()
-	s := newSimulation(t, 3, 3)
-	s.nodes["a-1"].outcomes = []simOutcome{fails, succeeds}
-	s.start()
-	s.grant()
+	s := newFixture(t, 3, 3)
+	s.script("eu-md-2", virtual.Fails, virtual.Succeeds)
+	s.StartAgent(mgmt)
+	s.grant(defaultPlan)
 	return s
 }
 
@@ -34,18 +35,18 @@ func upgrade(t failer) *simulation {
 func pointsOf(t *testing.T) int {
 	t.Helper()
 	s := upgrade(t)
-	s.run(simPatience)
-	s.wantUpgraded(simPlan)
-	s.wantPosts(once("a-1"))
-	if s.points < 80 || s.points%2 != 0 {
-		t.Fatalf("%d points: the upgrade is not what this test is about", s.points)
+	s.Run(patience)
+	s.wantUpgraded(defaultPlan)
+	s.wantPosts(once("eu-md-2"))
+	if s.Points < 80 || s.Points%2 != 0 {
+		t.Fatalf("%d points: the upgrade is not what this test is about", s.Points)
 	}
-	return s.points
+	return s.Points
 }
 
 // marks are the annotations of an object that the engine or the hub may have written.
-func (s *simulation) marks(name string) map[string]string {
-	found := maps.Clone(s.get(simKindOf(name), name).GetAnnotations())
+func (s *fixture) marks(name string) map[string]string {
+	found := maps.Clone(s.Object(mgmt, kindOf(name), name).GetAnnotations())
 	if found == nil {
 		found = map[string]string{}
 	}
@@ -53,16 +54,16 @@ func (s *simulation) marks(name string) map[string]string {
 }
 
 // wantUpgraded compares the world with the end of an upgrade: all is at the target, and nothing else is left.
-func (s *simulation) wantUpgraded(plan string) {
+func (s *fixture) wantUpgraded(plan string) {
 	s.t.Helper()
 	got, want := map[string]any{}, map[string]any{}
-	for _, m := range s.machines() {
-		got[m.Name], want[m.Name] = s.marks(m.Name), finished(simMachineKeys)
+	for _, m := range s.machines {
+		got[m.Name], want[m.Name] = s.marks(m.Name), finished(protocol.OnMachine)
 		got[m.Name+" runs"], want[m.Name+" runs"] = m.KubeletVersion, version
 	}
-	for _, owner := range []string{"cp", "a"} {
+	for _, owner := range []string{controlPlane, pool} {
 		got[owner] = s.marks(owner)
-		end := finished(simKeys)
+		end := finished(keys)
 		end[protocol.PlanKey], end[protocol.HolderKey] = plan, "hub/1"
 		want[owner] = end
 	}
@@ -73,22 +74,22 @@ func (s *simulation) wantUpgraded(plan string) {
 	s.wantUnbroken()
 }
 
-func (s *simulation) wantUnbroken() {
+func (s *fixture) wantUnbroken() {
 	s.t.Helper()
 	if len(s.broken) > 0 {
 		s.t.Errorf("broken:\n%s", strings.Join(s.broken, "\n"))
 	}
 }
 
-func (s *simulation) posts() map[string]int {
+func (s *fixture) posts() map[string]int {
 	posts := map[string]int{}
-	for name, n := range s.nodes {
-		posts[name] = len(n.posts)
+	for _, name := range s.Nodes() {
+		posts[name] = len(s.Node(name).Requests)
 	}
 	return posts
 }
 
-func (s *simulation) wantPosts(want map[string]int) {
+func (s *fixture) wantPosts(want map[string]int) {
 	s.t.Helper()
 	if diff := cmp.Diff(want, s.posts()); diff != "" {
 		s.t.Errorf("refreshes (-want +got):\n%s", diff)
@@ -102,15 +103,16 @@ func TestC130_AnEngineThatDiesBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(
 	for point := range pointsOf(t) {
 		t.Run(fmt.Sprintf("point %d", point+1), func(t *testing.T) {
 			s, died := upgrade(t), 0
-			s.at = func(p int, e *simEngine) {
+			s.AtPoint = func(at virtual.Point) {
+				p := s.Points
 				if p == point+1 {
-					e.dead = true
+					at.Process.Kill()
 					died++
 				}
 			}
-			s.run(simPatience)
-			s.wantUpgraded(simPlan)
-			s.wantPosts(once("a-1"))
+			s.Run(patience)
+			s.wantUpgraded(defaultPlan)
+			s.wantPosts(once("eu-md-2"))
 			if died != 1 {
 				t.Errorf("the engine died %d times", died)
 			}
@@ -122,21 +124,21 @@ func TestC130_AnEngineThatDiesBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(
 // the plan allows more of them here.
 func TestC130_AnEngineThatDiesAgainAndAgainGetsThere(t *testing.T) {
 	t.Parallel()
-	plan := protocol.Plan{ExpectedVersion: version, MaxConcurrentMachines: simAtOnce, MaxAttempts: 1000}.Format()
+	plan := protocol.Plan{ExpectedVersion: version, MaxConcurrentMachines: atOnce, MaxAttempts: 1000}.Format()
 	for seed := range uint64(20) {
 		random := rand.New(rand.NewPCG(seed, 0)) // the same lives in each run
 		s, born, life := upgrade(t), 0, 0
-		for _, owner := range []string{"cp", "a"} {
-			s.annotate(simKindOf(owner), owner, map[string]any{protocol.PlanKey: plan})
-		}
-		s.at = func(p int, e *simEngine) {
+		s.grant(plan)
+		s.AtPoint = func(at virtual.Point) {
+			p := s.Points
 			if p-born > life {
-				e.dead, born, life = true, p, random.IntN(30)
+				at.Process.Kill()
+				born, life = p, random.IntN(30)
 			}
 		}
-		s.run(1000 * time.Hour)
+		s.Run(1000 * time.Hour)
 		s.wantUpgraded(plan)
-		s.wantPosts(once("a-1"))
+		s.wantPosts(once("eu-md-2"))
 		if t.Failed() {
 			t.Fatalf("with seed %d", seed)
 		}
@@ -145,7 +147,7 @@ func TestC130_AnEngineThatDiesAgainAndAgainGetsThere(t *testing.T) {
 
 // once is one refresh of each machine, and another one of those that fail once.
 func once(failing ...string) map[string]int {
-	posts := map[string]int{"cp-0": 1, "cp-1": 1, "cp-2": 1, "a-0": 1, "a-1": 1, "a-2": 1}
+	posts := map[string]int{"eu-cp-1": 1, "eu-cp-2": 1, "eu-cp-3": 1, "eu-md-1": 1, "eu-md-2": 1, "eu-md-3": 1}
 	for _, name := range failing {
 		posts[name] = 2
 	}

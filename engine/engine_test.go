@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // uncordoned are nodes of which none is cordoned.
@@ -47,7 +48,7 @@ func running(t *testing.T, workers int) *engine.Engine {
 func serving(t *testing.T, e *engine.Engine, name string, m *memory) (stop func()) {
 	t.Helper()
 	return background(t, func(ctx context.Context) error {
-		return e.Serve(ctx, engine.Site{Name: name, Cluster: m, Kinds: simKinds})
+		return e.Serve(ctx, engine.Site{Name: name, Cluster: m, Kinds: fakeapi.Kinds})
 	})
 }
 
@@ -76,7 +77,7 @@ func TestOneEngineServesSitesThatComeAndGo(t *testing.T) {
 	stop := serving(t, e, "goes", goes)
 	one.ask(t)
 	upgraded(one)
-	g.Expect(goes.watched()).To(Equal(len(simKinds.All())), "one handler for each kind")
+	g.Expect(goes.watched()).To(Equal(len(fakeapi.Kinds.All())), "one handler for each kind")
 
 	stop()
 	g.Expect(goes.watched()).To(BeZero())
@@ -96,9 +97,9 @@ func TestASiteThatIsServedAnewStaysServedWhenTheOldOneEnds(t *testing.T) {
 	e := running(t, 4)
 	m := newMemory(t, 1)
 	stop := serving(t, e, "a", m)
-	g.Eventually(m.watched, patient, often).Should(Equal(len(simKinds.All())))
+	g.Eventually(m.watched, patient, often).Should(Equal(len(fakeapi.Kinds.All())))
 	serving(t, e, "a", m)
-	g.Eventually(m.watched, patient, often).Should(Equal(2 * len(simKinds.All())))
+	g.Eventually(m.watched, patient, often).Should(Equal(2 * len(fakeapi.Kinds.All())))
 	stop()
 	m.ask(t)
 	g.Eventually(func() bool { return m.done(t) }, patient, often).Should(BeTrue())
@@ -112,7 +113,7 @@ func TestSitesWhoseCallsHangDelayNoOther(t *testing.T) {
 	for i := range 3 {
 		m := newMemory(t, 2*workers)
 		for n := range 2 * workers {
-			m.annotate(t, simKinds.Machine, fmt.Sprint("a-", n), map[string]string{keys.To: target})
+			m.annotate(t, fakeapi.Kinds.Machine, fmt.Sprint("a-", n), map[string]string{keys.To: target})
 		}
 		m.patched = func(context.Context, client.Object) error { <-hanging; return nil }
 		serving(t, e, fmt.Sprint("hangs-", i), m)
@@ -129,7 +130,7 @@ func TestASiteThatDoesNotAnswerIsLeftAloneUntilItDoes(t *testing.T) {
 		m, e := newMemory(t, 1), running(t, 4)
 		var answers atomic.Bool
 		background(t, func(ctx context.Context) error {
-			return e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: simKinds, MayWork: answers.Load})
+			return e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: fakeapi.Kinds, MayWork: answers.Load})
 		})
 		m.ask(t)
 		time.Sleep(time.Hour)
@@ -163,7 +164,7 @@ func TestWhatHasHappenedIsToldBeforeTheEngineEnds(t *testing.T) {
 		return nil
 	}
 	m.ask(t)
-	if err := e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: simKinds}); err != nil {
+	if err := e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: fakeapi.Kinds}); err != nil {
 		t.Fatal(err)
 	}
 	<-written

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/windlass-dev/windlass/engine"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // leased is a management cluster in memory with a real Lease.
@@ -45,7 +46,7 @@ func (l *leased) GetConfig() *rest.Config { return &rest.Config{Host: l.url} }
 
 func (l *leased) GetRESTMapper() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper(nil)
-	for _, gvk := range simKinds.All() {
+	for _, gvk := range fakeapi.Kinds.All() {
 		mapper.Add(gvk, meta.RESTScopeNamespace)
 	}
 	return mapper

@@ -5,9 +5,11 @@ package engine_test
 
 import (
 	"context"
+	"fmt"
 	"sync"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -18,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // memory is a management cluster without an API server, in real time: its cache shows at once what is written. It has a
@@ -46,7 +49,18 @@ func newMemory(t *testing.T, workers int64) *memory {
 		patched:  func(context.Context, client.Object) error { return nil },
 		handlers: map[*registration]toolscache.ResourceEventHandler{},
 	}
-	m.store = interceptor.NewClient(newSimulation(t, 1, workers).store, interceptor.Funcs{
+	labels := map[string]string{capi.ClusterNameLabel: "eu", capi.DeploymentNameLabel: "a"}
+	md := fakeapi.Object(fakeapi.Kinds.MachineDeployment, "a")
+	md.SetLabels(labels)
+	md.Object["spec"] = map[string]any{"replicas": workers, "clusterName": "eu"}
+	objects := []client.Object{fakeapi.Object(fakeapi.Kinds.Cluster, "eu"), md}
+	for i := range workers {
+		machine := fakeapi.Machine(fmt.Sprint("a-", i), "", "")
+		machine.SetLabels(labels)
+		setReady(machine, "v1.33.4")
+		objects = append(objects, machine)
+	}
+	m.store = interceptor.NewClient(fakeapi.New(t, objects...).Client, interceptor.Funcs{
 		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 			if err := c.Patch(ctx, o, p, opts...); err != nil {
 				return err
@@ -56,6 +70,13 @@ func newMemory(t *testing.T, workers int64) *memory {
 		},
 	})
 	return m
+}
+
+func setReady(machine *unstructured.Unstructured, kubelet string) {
+	machine.Object["status"] = map[string]any{
+		"nodeRef": map[string]any{"name": machine.GetName()}, "nodeInfo": map[string]any{"kubeletVersion": kubelet},
+		"conditions": []any{map[string]any{"type": "NodeReady", "status": "True"}, map[string]any{"type": "NodeHealthy", "status": "True"}},
+	}
 }
 
 // changed tells the handlers of an object.
@@ -145,12 +166,12 @@ func (i memoryInformer) RemoveEventHandler(r toolscache.ResourceEventHandlerRegi
 
 // Refresh upgrades a node at once.
 func (m *memory) Refresh(ctx context.Context, of capi.Machine, _ protocol.Target) (string, error) {
-	o := capi.Object(simKinds.Machine)
-	if err := m.store.Get(ctx, simKey(of.Name), o); err != nil {
+	o := capi.Object(fakeapi.Kinds.Machine)
+	if err := m.store.Get(ctx, of.Key(), o); err != nil {
 		return "", err
 	}
 	before := o.DeepCopy()
-	(&simNode{version: version, ready: true}).shown(o)
+	setReady(o, version)
 	return "1", m.store.Patch(ctx, o, client.MergeFrom(before))
 }
 
@@ -167,7 +188,7 @@ func (m *memory) Status(context.Context, capi.Machine, string) (k8sd.Status, err
 // ask asks the pool for the target, without a hub.
 func (m *memory) ask(t *testing.T) {
 	t.Helper()
-	m.annotate(t, simKinds.MachineDeployment, "a", map[string]string{keys.To: target})
+	m.annotate(t, fakeapi.Kinds.MachineDeployment, "a", map[string]string{keys.To: target})
 }
 
 func (m *memory) annotate(t *testing.T, gvk schema.GroupVersionKind, name string, annotations map[string]string) {
@@ -183,5 +204,5 @@ func (m *memory) annotate(t *testing.T, gvk schema.GroupVersionKind, name string
 // done reports whether the pool is at the target.
 func (m *memory) done(t *testing.T) bool {
 	t.Helper()
-	return get(t, m.store, simKinds.MachineDeployment, "a").GetAnnotations()[keys.Status] == protocol.StatusDone
+	return get(t, m.store, fakeapi.Kinds.MachineDeployment, "a").GetAnnotations()[keys.Status] == protocol.StatusDone
 }

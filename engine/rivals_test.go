@@ -10,33 +10,34 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
 	// rivalSteps bounds how long two engines are interleaved before one of them is left to finish.
 	rivalSteps = 400
 	// rivalDeaths bounds how often an engine dies meanwhile. A death around a refresh costs its machine an attempt, sent
-	// or not; both engines die once more at the end, and the refresh of a-1 fails by itself.
+	// or not; both engines die once more at the end, and the refresh of eu-md-2 fails by itself.
 	rivalDeaths   = 4
 	rivalAttempts = rivalDeaths + 2 + 1 + 1
 )
 
 // rivalPlan has attempts enough that no machine is quarantined for the deaths of engines.
 var rivalPlan = protocol.Plan{
-	ExpectedVersion: version, MaxConcurrentMachines: simAtOnce, AllowSingleControlPlane: true, MaxAttempts: rivalAttempts,
+	ExpectedVersion: version, MaxConcurrentMachines: atOnce, AllowSingleControlPlane: true, MaxAttempts: rivalAttempts,
 }.Format()
 
 // rivals are two engines that both take themselves for the leader: each sees changes late, in its own order, and may
 // be stopped at each of its calls while the other goes on.
 type rivals struct {
-	*simulation
+	*fixture
 
 	t *rapid.T
 	// within: an engine may be stopped within a reconciliation, not between two only.
 	within bool
 	// deaths so far.
 	deaths int
-	turns  map[*simEngine]*turn
+	turns  map[*virtual.Engine]*turn
 }
 
 // turn is a reconciliation that has been stopped at a call.
@@ -58,10 +59,10 @@ func TestFault05_14_C128_C129_TwoEnginesWithStaleCachesRefreshNoMachineTwiceAtOn
 				defer r.end()
 				r.interleave()
 				r.end()
-				r.run(simPatience)
+				r.Run(patience)
 				r.wantUpgraded(rivalPlan)
-				r.wantPosts(once("a-1"))
-				conflicts += r.conflicts
+				r.wantPosts(once("eu-md-2"))
+				conflicts += r.Conflicts
 			})
 			if conflicts == 0 {
 				t.Error("the engines never got in each other's way: this test tests nothing")
@@ -71,24 +72,22 @@ func TestFault05_14_C128_C129_TwoEnginesWithStaleCachesRefreshNoMachineTwiceAtOn
 }
 
 func newRivals(t *rapid.T, within bool) *rivals {
-	r := &rivals{simulation: upgrade(t), t: t, within: within, turns: map[*simEngine]*turn{}}
+	r := &rivals{fixture: upgrade(t), t: t, within: within, turns: map[*virtual.Engine]*turn{}}
 	r.onlyControlPlane = within
-	for _, owner := range []string{"cp", "a"} {
-		r.annotate(simKindOf(owner), owner, map[string]any{protocol.PlanKey: rivalPlan})
-	}
-	r.start()
-	for _, e := range r.engines {
+	r.grant(rivalPlan)
+	r.StartAgent(mgmt)
+	for _, e := range r.Engines {
 		r.prepare(e)
 	}
 	return r
 }
 
 // prepare makes an engine stop at its calls.
-func (r *rivals) prepare(e *simEngine) {
+func (r *rivals) prepare(e *virtual.Engine) {
 	if !r.within {
 		return
 	}
-	e.pause = func() {
+	e.BeforeCall = func() {
 		if t := r.turns[e]; t != nil {
 			t.stopped <- struct{}{}
 			<-t.resume
@@ -100,29 +99,29 @@ func (r *rivals) prepare(e *simEngine) {
 func (r *rivals) interleave() {
 	for range rivalSteps {
 		i := rapid.IntRange(0, 1).Draw(r.t, "engine")
-		e := r.engines[i]
+		e := r.Engines[i]
+		r.SettleModels()
 		switch rapid.SampledFrom([]string{"work", "work", "work", "see", "see", "time", "die"}).Draw(r.t, "does") {
 		case "work":
 			r.step(e)
 		case "see":
-			e.see(rapid.IntRange(0, len(e.unseen)).Draw(r.t, "changes"))
+			e.Sync(rapid.IntRange(0, e.Unseen()).Draw(r.t, "changes"))
 		case "time":
-			r.advance(r.clock.Now().Add(time.Hour))
+			r.Advance(r.Clock.Now().Add(time.Hour))
 		case "die":
 			if rapid.IntRange(0, 9).Draw(r.t, "luck") == 0 && r.deaths < rivalDeaths {
 				r.deaths++
 				r.kill(e)
-				r.engines[i] = r.newEngine()
-				r.prepare(r.engines[i])
+				r.prepare(r.RestartEngine(i))
 			}
 		}
 	}
 }
 
 // step lets an engine go on to its next call, or begin the next reconciliation.
-func (r *rivals) step(e *simEngine) {
+func (r *rivals) step(e *virtual.Engine) {
 	if !r.within {
-		e.work()
+		e.Work()
 		return
 	}
 	t := r.turns[e]
@@ -133,7 +132,7 @@ func (r *rivals) step(e *simEngine) {
 		t = &turn{resume: make(chan struct{}), stopped: make(chan struct{})}
 		r.turns[e] = t
 		go func() {
-			e.work()
+			e.Work()
 			t.ended = true
 			t.stopped <- struct{}{}
 		}()
@@ -145,8 +144,8 @@ func (r *rivals) step(e *simEngine) {
 }
 
 // kill ends an engine where it is; what it was about to do is not done.
-func (r *rivals) kill(e *simEngine) {
-	e.dead = true
+func (r *rivals) kill(e *virtual.Engine) {
+	e.Kill()
 	for r.turns[e] != nil {
 		r.step(e)
 	}
@@ -154,7 +153,7 @@ func (r *rivals) kill(e *simEngine) {
 
 // end kills both, so that nothing is left stopped; run starts them anew.
 func (r *rivals) end() {
-	for _, e := range r.engines {
+	for _, e := range r.Engines {
 		r.kill(e)
 	}
 }

@@ -5,11 +5,13 @@ package engine_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 // The request is taken back at each point once. Machines that have begun finish, nothing else begins, and nothing but
@@ -32,19 +34,22 @@ func TestFault08_13_C115_AWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNo
 				s := upgrade(t)
 				var before map[string]int
 				begun := map[string]bool{}
-				s.at = func(p int, e *simEngine) {
+				s.AtPoint = func(at virtual.Point) {
+					p := s.Points
 					if p != point+1 {
 						return
 					}
 					s.withdraw()
 					if !c.byHand {
-						s.endPermission()
+						s.permit(0)
 					}
-					e.dead = c.dies
+					if c.dies {
+						at.Process.Kill()
+					}
 					before, begun = s.posts(), s.begun()
-					begun[e.writing] = true // decided before
+					begun[at.Object] = true // decided before
 				}
-				s.run(simPatience)
+				s.Run(patience)
 				s.wantWithdrawn(before, begun)
 			})
 		}
@@ -52,9 +57,9 @@ func TestFault08_13_C115_AWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNo
 }
 
 // begun are the machines that have an attempt, whose refresh may be on its way.
-func (s *simulation) begun() map[string]bool {
+func (s *fixture) begun() map[string]bool {
 	begun := map[string]bool{}
-	for _, m := range s.machines() {
+	for _, m := range s.machines {
 		a, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
 		if err != nil {
 			s.t.Fatalf("machine %s: %v", m.Name, err)
@@ -65,25 +70,25 @@ func (s *simulation) begun() map[string]bool {
 }
 
 // wantWithdrawn compares the world with what a withdrawal must leave.
-func (s *simulation) wantWithdrawn(before map[string]int, begun map[string]bool) {
+func (s *fixture) wantWithdrawn(before map[string]int, begun map[string]bool) {
 	s.t.Helper()
 	got, want := map[string]any{}, map[string]any{}
-	for _, m := range s.machines() {
+	for _, m := range s.machines {
 		got[m.Name], want[m.Name] = s.marks(m.Name), map[string]string{}
 		if m.KubeletVersion == version {
-			want[m.Name] = finished(simMachineKeys)
+			want[m.Name] = finished(protocol.OnMachine)
 		}
-		if s.nodes[m.Name].running() {
+		if s.NodeState(m.Name).Refreshing {
 			s.t.Errorf("machine %s is still being refreshed", m.Name)
 		}
-		if posts := len(s.nodes[m.Name].posts); posts > before[m.Name] && !begun[m.Name] {
+		if posts := len(s.Node(m.Name).Requests); posts > before[m.Name] && !begun[m.Name] {
 			s.t.Errorf("machine %s began after the withdrawal: %d refreshes before, %d now", m.Name, before[m.Name], posts)
 		}
 	}
-	for _, owner := range []string{"cp", "a"} {
+	for _, owner := range []string{controlPlane, pool} {
 		got[owner], want[owner] = s.marks(owner), map[string]string{}
-		if s.marks(owner)[simKeys.Status] == protocol.StatusDone { // it had ended before
-			want[owner] = finished(simKeys)
+		if s.marks(owner)[keys.Status] == protocol.StatusDone { // it had ended before
+			want[owner] = finished(keys)
 		}
 	}
 	got["lock"], want["lock"] = s.lockHolder(), ""
@@ -100,7 +105,8 @@ func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T)
 	for points, point := pointsOf(t), 1; point < points; point += 2 { // after each write
 		s := upgrade(t)
 		gone, replacement := "", ""
-		s.at = func(p int, _ *simEngine) {
+		s.AtPoint = func(virtual.Point) {
+			p := s.Points
 			if p != point+1 {
 				return
 			}
@@ -108,23 +114,22 @@ func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T)
 			if gone == "" {
 				return
 			}
-			s.leave(gone)
-			replacement = map[bool]string{true: "cp-9", false: "a-9"}[gone[:2] == "cp"]
-			s.after(simRefresh, func() {
+			s.RemoveObject(mgmt, "Machine", gone)
+			s.After(s.RefreshTime, func() {
 				if holder := s.lockHolder(); holder == gone {
 					t.Errorf("point %d: the lock is held by %s, which is gone", p, gone)
 				}
-				s.join(replacement)
+				replacement = s.AddMachine(mgmt, "eu", gone[:strings.LastIndex(gone, "-")])
 			})
 		}
-		s.run(simPatience)
+		s.Run(patience)
 		if gone == "" {
 			continue
 		}
 		if !t.Run(fmt.Sprintf("point %d, machine %s", point+1, gone), func(t *testing.T) {
 			s.t = t
-			s.wantUpgraded(simPlan)
-			if got := len(s.nodes[replacement].posts); got != 1 {
+			s.wantUpgraded(defaultPlan)
+			if got := len(s.Node(replacement).Requests); got != 1 {
 				t.Errorf("%d refreshes of the machine that took its place", got)
 			}
 		}) {
@@ -134,10 +139,10 @@ func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T)
 }
 
 // atWork is a machine that is asked to upgrade, one of the control plane if there is one.
-func (s *simulation) atWork() string {
+func (s *fixture) atWork() string {
 	name := ""
-	for _, m := range s.machines() {
-		if simMachineKeys.Read(m.Annotations).Busy() && (name == "" || m.ControlPlane) {
+	for _, node := range s.Nodes() {
+		if m := s.machines[node]; protocol.OnMachine.Read(m.Annotations).Busy() && (name == "" || m.ControlPlane) {
 			name = m.Name
 		}
 	}

@@ -30,11 +30,11 @@ const evil = "\x1b[2J\r\u009b2J\nForged: all clusters are done"
 // TestNoTextOfAnObjectReachesTheTerminalAsACommand: whatever the texts of objects are, and whichever command prints them.
 func TestNoTextOfAnObjectReachesTheTerminalAsACommand(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
-	s := &situation{t: t, Hub: examples(t)}
-	s.Cluster("eu-1").Errors["eu-1-cp-2"] = diskFull
+	s := newSituation(t)
+	s.fillDisk("eu-1-cp-2")
 	s.begin(45 * time.Minute)
 	s.freeze()
-	s.Person = interceptor.NewClient(s.Person, interceptor.Funcs{
+	s.hub = interceptor.NewClient(s.hub, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 			err := c.Get(ctx, key, o, opts...)
 			spoil(reflect.ValueOf(o), "")
@@ -63,7 +63,7 @@ func TestNoTextOfAnObjectReachesTheTerminalAsACommand(t *testing.T) {
 	for _, output := range []string{"text", "csv", "json", "yaml"} {
 		s.harmless("report " + ended + " -o " + output)
 	}
-	s.Silence("mgmt-us", "i/o timeout")
+	s.SetUnreachable("mgmt-us", "i/o timeout")
 	s.harmless("doctor")
 }
 
@@ -124,11 +124,11 @@ func (s *situation) inventory() string {
 	for _, all := range []client.ObjectList{
 		&fleetv1.ManagementClusterList{}, &fleetv1.WorkloadClusterList{}, &fleetv1.RolloutPolicyList{}, &fleetv1.FreezeList{},
 	} {
-		if err := s.Person.List(s.t.Context(), all); err != nil {
+		if err := s.hub.List(s.t.Context(), all); err != nil {
 			s.t.Fatal(err)
 		}
 		err := meta.EachListItem(all, func(o runtime.Object) error {
-			kind, err := s.Person.GroupVersionKindFor(o)
+			kind, err := s.hub.GroupVersionKindFor(o)
 			if err != nil {
 				return err
 			}
@@ -151,9 +151,9 @@ func (s *situation) inventory() string {
 // ended is a rollout that has ended.
 func (s *situation) ended() string {
 	s.t.Helper()
-	s.Work(2 * time.Hour)
+	s.Run(2 * time.Hour)
 	var all fleetv1.RolloutRecordList
-	if err := s.Person.List(s.t.Context(), &all); err != nil {
+	if err := s.hub.List(s.t.Context(), &all); err != nil {
 		s.t.Fatal(err)
 	}
 	if len(all.Items) == 0 {

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/fakehub"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
@@ -32,14 +32,22 @@ const widest = 80
 
 // situation is a section of the page, and the hub that it is about.
 type situation struct {
-	*fakehub.Hub
+	*virtual.Env
 	t *testing.T
+	// hub is the client that commands use.
+	hub client.WithWatch
 	// rest of the section that was not played yet, and what it should say.
 	rest, want string
 	// files is a folder for what commands write.
 	files string
 	// acts counts commands.
 	acts int
+}
+
+func newSituation(t *testing.T) *situation {
+	t.Helper()
+	e := examples(t)
+	return &situation{t: t, Env: e, hub: e.Operator(), files: t.TempDir()}
 }
 
 var (
@@ -92,7 +100,8 @@ func play(t *testing.T, name, section string) string {
 		}
 		return section
 	}
-	s := &situation{t: t, Hub: examples(t), rest: section, files: t.TempDir()}
+	s := newSituation(t)
+	s.rest = section
 	story(s)
 	if left := block.FindString(s.rest); left != "" {
 		t.Errorf("the situation ends before this:\n%s", left)
@@ -167,7 +176,7 @@ func (s *situation) windlass(args ...string) string {
 	var out bytes.Buffer
 	s.acts++
 	outside{
-		connect: func(*rest.Config) (client.WithWatch, error) { return s.Person, nil },
+		connect: func(*rest.Config) (client.WithWatch, error) { return s.hub, nil },
 		now:     s.Clock.Now, suffix: func() string { return "x7k2" + string(rune('a'+s.acts)) },
 	}.run(s.t.Context(), append([]string{"windlass"}, args...), &out, &out)
 	s.Settle()

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/fakehub"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
@@ -23,80 +23,80 @@ const (
 // situations say what happens in each section of the pages, before and between its commands.
 var situations = map[string]func(*situation){
 	"A canary failed": func(s *situation) {
-		s.Cluster("eu-1").Errors["eu-1-cp-2"] = diskFull
+		s.fillDisk("eu-1-cp-2")
 		s.begin(45 * time.Minute)
 		s.run("status")
-		delete(s.Cluster("eu-1").Errors, "eu-1-cp-2")
+		s.repair("eu-1-cp-2")
 		s.run("retry")
-		s.Work(15 * time.Minute)
+		s.Run(15 * time.Minute)
 		s.run("status")
 	},
 	"Too many clusters of a wave failed": func(s *situation) {
-		s.Cluster("eu-2").Errors["eu-2-cp-1"] = diskFull
-		s.Cluster("us-1").Errors["us-1-cp-1"] = diskFull
+		s.fillDisk("eu-2-cp-1")
+		s.fillDisk("us-1-cp-1")
 		s.begin(115 * time.Minute)
 		s.run("status")
-		delete(s.Cluster("us-1").Errors, "us-1-cp-1")
+		s.repair("us-1-cp-1")
 		s.run("retry", "skip")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"A management cluster does not answer": func(s *situation) {
 		s.begin(95 * time.Minute)
-		s.Silence("mgmt-us", "dial tcp 10.0.0.7:6443: i/o timeout")
-		s.Work(15 * time.Minute)
+		s.SetUnreachable("mgmt-us", "dial tcp 10.0.0.7:6443: i/o timeout")
+		s.Run(15 * time.Minute)
 		s.run("status", "explain")
-		s.Silence("mgmt-us", "")
-		s.Work(10 * time.Minute)
+		s.SetUnreachable("mgmt-us", "")
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Stop everything now": func(s *situation) {
 		s.begin(95 * time.Minute)
 		s.run("freeze")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status", "thaw")
-		s.Work(5 * time.Minute)
+		s.Run(5 * time.Minute)
 		s.run("status")
 	},
 	"Upgrade one cluster now, in spite of a freeze": func(s *situation) {
 		s.begin(135 * time.Minute)
 		s.freeze()
 		s.run("upgrade-now", "explain", "approve")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Upgrade one cluster now, without its rollout": func(s *situation) {
-		s.Cluster("eu-1").Errors["eu-1-cp-2"] = diskFull
+		s.fillDisk("eu-1-cp-2")
 		s.begin(45 * time.Minute)
 		s.freeze()
 		s.run("upgrade-now")
 		s.apply()
 		s.run("upgrade-now")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Approve a wave": func(s *situation) {
 		s.begin(150 * time.Minute)
 		s.run("status", "approve", "approve")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Clusters are behind": func(s *situation) {
 		s.begin(150 * time.Minute)
 		s.approve()
-		s.Work(100 * time.Minute)
-		s.AddCluster("mgmt-us", "us-4")
-		s.Work(10 * time.Minute)
+		s.Run(100 * time.Minute)
+		s.AddCluster("mgmt-us", exampleCluster("us-4"))
+		s.Run(10 * time.Minute)
 		s.run("status", "restart")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"End a rollout, and start it again": func(s *situation) {
 		s.begin(95 * time.Minute)
 		s.run("cancel")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("explain", "restart")
-		s.Work(10 * time.Minute)
+		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Prove what happened": func(s *situation) {
@@ -104,36 +104,55 @@ var situations = map[string]func(*situation){
 		s.freeze()
 		s.approve()
 		s.windlass("upgrade-now", "k8s-1-33", "us-3", "--bypass=freeze", "--reason=CVE-2026-1234", "--reference=INC4711")
-		s.Work(55 * time.Minute)
+		s.Run(55 * time.Minute)
 		s.windlass("thaw", "holidays", "--reason=all are back")
-		s.Work(55 * time.Minute)
+		s.Run(55 * time.Minute)
 		s.run("report", "report")
 	},
 	fleetSection: func(s *situation) { s.apply() },
 	"From the policy to the end of its rollout": func(s *situation) {
 		s.run("policy", "policy", "plan", "apply")
-		s.Work(65 * time.Minute)
+		s.Run(65 * time.Minute)
 		s.run("status")
-		s.Work(4 * time.Hour)
+		s.Run(4 * time.Hour)
 		s.run("watch")
 	},
 }
 
 // examples is a hub with two management clusters of three clusters each, at midnight.
-func examples(t *testing.T) *fakehub.Hub {
+func examples(t *testing.T) *virtual.Env {
 	t.Helper()
-	h := fakehub.New(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
-	h.AddManagementCluster("mgmt-eu", "eu-1", "eu-2", "eu-3")
-	h.AddManagementCluster("mgmt-us", "us-1", "us-2", "us-3")
-	return h
+	e := virtual.New(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
+	e.RefreshTime = 9 * time.Minute
+	e.Releases["channel=1.33-classic/stable"], e.Releases["channel=1.34-classic/stable"] = "v1.33.9", "v1.34.9"
+	for _, region := range []string{"eu", "us"} {
+		e.AddManagementCluster("mgmt-"+region, virtual.ManagementCluster{})
+		for _, n := range []string{"-1", "-2", "-3"} {
+			e.AddCluster("mgmt-"+region, exampleCluster(region+n))
+		}
+	}
+	e.StartHub()
+	e.Settle()
+	return e
 }
+
+func exampleCluster(name string) virtual.Cluster {
+	return virtual.Cluster{Name: name, ControlPlane: 3, Pools: []int{2}}
+}
+
+// fillDisk makes each refresh of a node fail until it is repaired.
+func (s *situation) fillDisk(node string) {
+	s.EditNode(node, func(n *virtual.Node) { n.Outcomes, n.Error = []virtual.Outcome{virtual.Fails}, diskFull })
+}
+
+func (s *situation) repair(node string) { s.EditNode(node, func(n *virtual.Node) { n.Outcomes = nil }) }
 
 // begin creates the policy that the page shows, and lets its rollout go on for a time.
 func (s *situation) begin(d time.Duration) {
 	s.t.Helper()
 	_, section, _ := strings.Cut(page(s.t, onCallPage), "## "+fleetSection+"\n")
 	s.Create(policyOf(s.t, block.FindStringSubmatch(section)[2]))
-	s.Work(d)
+	s.Run(d)
 }
 
 // freeze stops everything for the holidays.

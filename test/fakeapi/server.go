@@ -8,16 +8,20 @@ package fakeapi
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"maps"
+	"sync"
 	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/managedfields"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/kube-openapi/pkg/validation/spec"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -60,7 +64,7 @@ type Write struct {
 func New(t testing.TB, objects ...client.Object) *Server {
 	t.Helper()
 	scheme := runtime.NewScheme()
-	if err := corev1.AddToScheme(scheme); err != nil {
+	if err := errors.Join(corev1.AddToScheme(scheme), eventsv1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)
 	}
 	s := &Server{
@@ -68,31 +72,27 @@ func New(t testing.TB, objects ...client.Object) *Server {
 		AtWrite: func() error { return nil }, Accepted: func(_, _ client.Object) {},
 	}
 	s.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).
-		WithTypeConverters(clusterType(t), managedfields.NewDeducedTypeConverter()).Build()
+		WithTypeConverters(TypeConverter(), managedfields.NewDeducedTypeConverter()).Build()
 	s.Controller = interceptor.NewClient(s.Client, interceptor.Funcs{Create: s.create, Patch: s.patch, Delete: s.delete})
 	return s
 }
 
-// clusterType says what a server-side apply must know of a Cluster: its pools are merged by their names. The fake client
+// TypeConverter has what a server-side apply must know of a Cluster: its pools are merged by their names. The fake client
 // needs one type for all kinds that are applied.
-func clusterType(t testing.TB) managedfields.TypeConverter {
-	t.Helper()
+var TypeConverter = sync.OnceValue(func() managedfields.TypeConverter {
 	var cluster spec.Schema
 	err := json.Unmarshal([]byte(`{"type": "object",
 		"x-kubernetes-group-version-kind": [{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "Cluster"},
-		{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "MachineDeployment"}],
+		{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "MachineDeployment"},
+		{"group": "controlplane.cluster.x-k8s.io", "version": "v1beta2", "kind": "CK8sControlPlane"}],
 		"properties": {"spec": {"type": "object", "properties": {"topology": {"type": "object", "properties": {"workers": {"type": "object",
 		"properties": {"machineDeployments": {"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"],
 		"items": {"type": "object", "properties": {"name": {"type": "string"}}}}}}}}}}}}`), &cluster)
-	if err != nil {
-		t.Fatal(err)
-	}
+	utilruntime.Must(err)
 	converter, err := managedfields.NewTypeConverter(map[string]*spec.Schema{"Cluster": &cluster}, true)
-	if err != nil {
-		t.Fatal(err)
-	}
+	utilruntime.Must(err)
 	return converter
-}
+})
 
 // Member is how the engine reaches the server.
 func (s *Server) Member() member.Member {

@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+)
+
+// group is a control plane or a MachineDeployment with its machines, oldest first.
+type group struct {
+	env      *Env
+	cluster  key
+	object   *unstructured.Unstructured
+	machines []*unstructured.Unstructured
+}
+
+func (g *group) isControlPlane() bool { return g.object.GetKind() != "MachineDeployment" }
+
+func (g *group) paths() (version, template []string) {
+	if g.isControlPlane() {
+		return []string{"spec", "version"}, []string{"spec", "machineTemplate", "spec", "infrastructureRef", "name"}
+	}
+	return []string{"spec", "template", "spec", "version"}, []string{"spec", "template", "spec", "infrastructureRef", "name"}
+}
+
+func (g *group) version() string {
+	path, _ := g.paths()
+	return text(g.object, path...)
+}
+
+func (g *group) template() string {
+	_, path := g.paths()
+	return text(g.object, path...)
+}
+
+func (g *group) setSpec(version, template string) {
+	if versionPath, templatePath := g.paths(); g.version() != version || g.template() != template {
+		g.object = g.env.edit(keyOf(g.cluster.server, g.object), func(o *unstructured.Unstructured) {
+			g.env.must(unstructured.SetNestedField(o.Object, version, versionPath...))
+			g.env.must(unstructured.SetNestedField(o.Object, template, templatePath...))
+		})
+	}
+}
+
+func (g *group) replicas() int {
+	n, _, _ := unstructured.NestedInt64(g.object.Object, "spec", "replicas")
+	return int(n)
+}
+
+// paused reports whether its controller ignores the group.
+func (g *group) paused() bool {
+	_, paused := g.object.GetAnnotations()[capi.PausedAnnotation]
+	return paused
+}
+
+func (g *group) outdated(m *unstructured.Unstructured) bool {
+	return text(m, "spec", "version") != g.version() || text(m, "spec", "infrastructureRef", "name") != g.template() ||
+		text(m, "metadata", "creationTimestamp") < text(g.object, "spec", "rollout", "after")
+}
+
+func (g *group) upgrading() bool {
+	return slices.ContainsFunc(g.machines, func(m *unstructured.Unstructured) bool { return text(m, "spec", "version") != g.version() })
+}
+
+// node returns the state of a machine's node as Cluster API sees it.
+func (g *group) node(m *unstructured.Unstructured) NodeState {
+	e := g.env
+	return e.nodes[m.GetName()].at(e.Clock.Now().Add(-e.StatusLag), e.RestartTime)
+}
+
+func (g *group) ready(m *unstructured.Unstructured) bool { return g.node(m).Ready }
+
+func deleting(m *unstructured.Unstructured) bool { return m.GetDeletionTimestamp() != nil }
+
+func where(all []*unstructured.Unstructured, is func(*unstructured.Unstructured) bool) (yes, no []*unstructured.Unstructured) {
+	for _, m := range all {
+		if is(m) {
+			yes = append(yes, m)
+		} else {
+			no = append(no, m)
+		}
+	}
+	return yes, no
+}
+
+// scale creates or deletes one machine, with maxSurge 1 and maxUnavailable 0.
+func (g *group) scale(controlPlane *group) {
+	leaving, alive := where(g.machines, deleting)
+	old, current := where(alive, g.outdated)
+	ready, notReady := where(alive, g.ready)
+	broken, _ := where(notReady, g.outdated)
+	switch now := g.env.Clock.Now(); {
+	case g.paused():
+	case g.isControlPlane() && len(notReady)+len(leaving) > 0: // its preflight checks fail, even for an outdated machine
+	case flag(g.object, "spec", "paused"): // it only scales, but to the size that it has during a rollout
+		if len(old) > 0 && len(current) > 0 && len(alive) <= g.replicas() {
+			g.addMachine(now)
+		}
+	case len(broken) > 0:
+		g.env.delete(g.cluster.server, broken[0])
+	case len(ready) > g.replicas():
+		g.env.delete(g.cluster.server, append(old, current...)[0])
+	case !g.isControlPlane() && controlPlane.upgrading():
+	case len(alive) < g.replicas(), len(old) > 0 && len(g.machines) == g.replicas():
+		g.addMachine(now)
+	}
+}
+
+// AddMachine adds a machine that is ready at once to a group, and returns its name.
+func (e *Env) AddMachine(managementCluster, cluster, groupName string) string {
+	groups := e.groupsOf(key{managementCluster, "Cluster", ClusterNamespace, cluster})
+	g := groups[slices.IndexFunc(groups, func(g *group) bool { return g.object.GetName() == groupName })]
+	return g.addMachine(e.Clock.Now().Add(-e.BootTime - e.StatusLag))
+}
+
+func (g *group) addMachine(created time.Time) string {
+	e, counter := g.env, key{g.cluster.server, "machines", "", g.object.GetName()}
+	e.incarnations[counter]++
+	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), e.Object(g.cluster.server, templateKind.Kind, g.template())
+	n := Node{cluster: g.cluster, Image: g.template(), kubelet: cmp.Or(text(image, "spec", "kubelet"), g.version())}
+	if !flag(image, "spec", "neverBoots") {
+		n.bootedAt = created.Add(e.BootTime)
+	}
+	e.nodes[name] = n
+	labels := map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.DeploymentNameLabel: g.object.GetName()}
+	if g.isControlPlane() {
+		labels = map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.ControlPlaneLabel: ""}
+	}
+	m := object(Kinds.Machine, name, labels, fields{
+		"clusterName": g.cluster.name, "group": g.object.GetName(), "version": g.version(), "infrastructureRef": fields{"name": g.template()},
+	})
+	m.SetCreationTimestamp(metav1.NewTime(created))
+	m.SetFinalizers([]string{"machine.cluster.x-k8s.io"})
+	e.create(g.cluster.server, m)
+	g.machines = append(g.machines, m)
+	return name
+}
+
+// reconcileMachines reports the state of nodes and removes drained machines. It returns when that changes next.
+func (g *group) reconcileMachines() (next time.Time) {
+	e, now := g.env, g.env.Clock.Now()
+	for _, m := range g.machines {
+		node := e.nodes[m.GetName()]
+		if deleting(m) && node.DisruptionBudget == "" {
+			drained := m.GetDeletionTimestamp().Add(e.DrainTime)
+			if !now.Before(drained) {
+				e.RemoveObject(g.cluster.server, "Machine", m.GetName())
+				continue
+			}
+			next = earlier(next, drained)
+		}
+		if at := node.nextChange(now.Add(-e.StatusLag), e.RestartTime); !at.IsZero() {
+			next = earlier(next, at.Add(e.StatusLag))
+		}
+		e.setStatus(g.cluster.server, m, g.machineStatus(m))
+	}
+	return next
+}
+
+func (g *group) machineStatus(m *unstructured.Unstructured) fields {
+	node, status := g.node(m), fields{"phase": "Provisioning"}
+	upToDate := condition("UpToDate", !g.outdated(m), "", "")
+	conditions := []any{upToDate}
+	if node.Kubelet != "" {
+		if !g.outdated(m) && node.Kubelet != text(m, "spec", "version") {
+			upToDate["status"], upToDate["reason"] = "False", "Updating"
+		}
+		status = fields{
+			"phase": "Running", "nodeRef": fields{"name": m.GetName()}, "nodeInfo": fields{"kubeletVersion": node.Kubelet, "architecture": "amd64"},
+		}
+		conditions = append(conditions, condition("NodeReady", node.Ready, "", ""), condition("NodeHealthy", node.Ready, "", ""))
+	}
+	if deleting(m) {
+		message := "Drain not completed yet (started at " + text(m, "metadata", "deletionTimestamp") + "):\n* Pod default/web: "
+		if budget := g.env.nodes[m.GetName()].DisruptionBudget; budget != "" {
+			message += "cannot evict pod as it would violate the pod's disruption budget. The disruption budget " + budget +
+				" needs 1 healthy pods and has 1 currently"
+		} else {
+			message += "deletionTimestamp set, but still not removed from the Node"
+		}
+		conditions = append(conditions, condition("Deleting", true, "DrainingNode", message))
+	}
+	status["conditions"] = conditions
+	return status
+}
+
+func (g *group) reportReplicas() {
+	if ready, _ := where(g.machines, g.ready); !g.paused() {
+		g.env.setStatus(g.cluster.server, g.object, fields{
+			"replicas": int64(len(g.machines)), "readyReplicas": int64(len(ready)), "observedGeneration": g.object.GetGeneration(),
+		})
+	}
+}

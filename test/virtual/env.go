@@ -1,0 +1,264 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package virtual runs the real controllers of the hub and of its engine in one goroutine and in virtual time. API servers are in
+// memory. Cluster API, the Canonical Kubernetes provider and the nodes are models, and the connection to management clusters is
+// simulated. Nothing happens except in Run and Settle.
+//
+// The engine is triggered by its own watches, through a cache that a test may delay. A hub controller is triggered when anything that
+// it has read changes, so its watches are tested only on real API servers.
+package virtual
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+)
+
+// Namespaces of the fleet on the hub, and of clusters in management clusters.
+const (
+	Namespace        = "fleet"
+	ClusterNamespace = "shop"
+)
+
+// T is what a test and a property have in common.
+type T interface {
+	Helper()
+	Fatalf(format string, args ...any)
+}
+
+// Settings say how the models behave.
+type Settings struct {
+	// RefreshTime is how long an in-place refresh takes, and RestartTime how long the node is not ready after it.
+	RefreshTime, RestartTime time.Duration
+	// BootTime is how long a new machine takes to get a Node, and DrainTime how long an old one takes to be deleted.
+	BootTime, DrainTime time.Duration
+	// StatusLag is how much later a Machine shows the state of its Node.
+	StatusLag time.Duration
+	// NoScaling keeps Cluster API from creating and deleting machines.
+	NoScaling bool
+	// Releases are the versions that targets install.
+	Releases map[string]string
+	// User is the name under which Operator is authenticated.
+	User string
+}
+
+// Env is a hub with its management clusters.
+type Env struct {
+	Settings
+
+	Clock *clocktesting.FakeClock
+	// Hub is nil while no hub runs. Engines are those that run in management clusters or in the hub.
+	Hub     *Hub
+	Engines []*Engine
+
+	// AtPoint is called before and after each write or refresh by Windlass.
+	AtPoint func(Point)
+	// OnChange is called after each write by any client; before or after is nil when an object is created or deleted.
+	OnChange func(before, after client.Object)
+	// OnRefresh is called when a node receives a request to refresh.
+	OnRefresh func(node, target string)
+
+	// Errors are those that controllers have returned, Conflicts counts the writes that were based on stale objects, and Points the
+	// calls of AtPoint.
+	Errors            []string
+	Conflicts, Points int
+	// Events of engines, by the name of the object that they are about.
+	Events map[string][]string
+
+	t T
+	// objects are those of the API servers, and cached the trimmed copies of Cluster API objects that the hub reads.
+	objects, cached store
+	version         int
+	incarnations    map[key]int
+	members         map[string]ManagementCluster
+	nodes           map[string]Node
+	repeats         map[string]repeat
+	tasks           queue
+	timers          []timer
+	writing         sync.Mutex
+}
+
+type timer struct {
+	at time.Time
+	do func()
+}
+
+// New returns an environment in which no hub runs yet.
+func New(t T, now time.Time) *Env {
+	e := &Env{
+		Settings: Settings{
+			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
+			User: "oncall@example.com",
+		},
+		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{},
+		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
+		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
+		repeats: map[string]repeat{},
+	}
+	for _, o := range authorPolicy(now.Add(-time.Hour)) {
+		e.create(hubServer, o)
+	}
+	return e
+}
+
+// Fork returns an independent copy of API servers and nodes, in which no process of Windlass runs. It can be called from AtPoint.
+func (e *Env) Fork(t T) *Env {
+	c := New(t, e.Clock.Now())
+	c.Settings, c.version = e.Settings, e.version
+	c.objects, c.cached, c.incarnations = maps.Clone(e.objects), maps.Clone(e.cached), maps.Clone(e.incarnations)
+	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
+	c.objects.each(c.triggerModels)
+	return c
+}
+
+// Revision changes with each write and each refresh.
+func (e *Env) Revision() int { return e.version }
+
+// put stores or removes an object, and triggers the controllers.
+func (e *Env) put(k key, o client.Object) {
+	before := e.objects.get(k)
+	if e.version++; o != nil {
+		o.SetResourceVersion(strconv.Itoa(e.version))
+	}
+	e.objects.set(k, o)
+	known := cmp.Or(o, before)
+	if _, is := known.(*unstructured.Unstructured); is {
+		var trimmed client.Object
+		if o != nil {
+			small, _ := capi.Trim(o.DeepCopyObject())
+			trimmed = small.(client.Object)
+		}
+		e.cached.set(k, trimmed)
+		for _, engine := range e.Engines {
+			engine.notify(k, trimmed)
+		}
+	}
+	keys := []key{k, k.list()}
+	for _, value := range indexed(known) {
+		keys = append(keys, k.index(value))
+	}
+	e.tasks.wake(keys...)
+	e.triggerModels(k, known)
+	if e.Hub != nil {
+		e.Hub.trigger(k, known)
+	}
+	e.OnChange(before, o)
+}
+
+// After calls a function later.
+func (e *Env) After(d time.Duration, do func()) {
+	e.timers = append(e.timers, timer{e.Clock.Now().Add(d), do})
+}
+
+// Run lets time pass.
+func (e *Env) Run(d time.Duration) {
+	e.t.Helper()
+	e.RunUntil(d, func() bool { return false })
+}
+
+// RunUntil lets time pass until a condition holds while all controllers are idle, and reports whether that happened in time.
+func (e *Env) RunUntil(limit time.Duration, done func() bool) bool {
+	e.t.Helper()
+	until := e.Clock.Now().Add(limit)
+	for e.Settle(); !done(); e.Settle() {
+		if !e.Advance(until) {
+			e.Clock.SetTime(until)
+			return false
+		}
+	}
+	return true
+}
+
+// Settle runs all controllers until they have nothing more to do at this instant. Processes that were killed are restarted.
+func (e *Env) Settle() {
+	e.t.Helper()
+	const most = 20_000
+	for range most {
+		e.restartKilled()
+		busy := e.work()
+		for _, engine := range e.Engines {
+			engine.Sync(engine.Unseen())
+			busy = engine.Work() || busy
+		}
+		if !busy {
+			return
+		}
+	}
+	e.t.Fatalf("the controllers do not settle at %s; errors: %q", e.Clock.Now(), e.Errors)
+}
+
+// work runs one task of the models or of the hub.
+func (e *Env) work() bool {
+	hub := e.Hub
+	t, err := e.tasks.work(e.Clock.Now, func(controller string) bool { return isModel(controller) || hub.mayRun(controller) })
+	e.report(t, err)
+	return t != nil || hub != nil && hub.startEngines()
+}
+
+// SettleModels runs only the models, for tests that schedule engines themselves.
+func (e *Env) SettleModels() {
+	for {
+		if t, _ := e.tasks.work(e.Clock.Now, isModel); t == nil {
+			return
+		}
+	}
+}
+
+func (e *Env) report(t *task, err error) {
+	if err != nil && !errors.Is(err, errKilled) {
+		e.Errors = append(e.Errors, t.id.controller+" "+t.id.object.name+": "+err.Error())
+	}
+}
+
+// Advance moves the clock to the next instant at which something is due. It returns false if there is none before a limit.
+func (e *Env) Advance(limit time.Time) bool {
+	next := e.tasks.next()
+	for _, engine := range e.Engines {
+		next = earlier(next, engine.tasks.next())
+	}
+	for _, t := range e.timers {
+		next = earlier(next, t.at)
+	}
+	if next.IsZero() || next.After(limit) {
+		return false
+	}
+	if next.After(e.Clock.Now()) {
+		e.Clock.SetTime(next)
+	}
+	due := func(t timer) bool { return !t.at.After(e.Clock.Now()) }
+	for i := slices.IndexFunc(e.timers, due); i >= 0; i = slices.IndexFunc(e.timers, due) {
+		do := e.timers[i].do
+		e.timers = slices.Delete(e.timers, i, i+1)
+		do()
+	}
+	return true
+}
+
+func (e *Env) restartKilled() {
+	if e.Hub != nil && e.Hub.killed {
+		e.StartHub()
+	}
+	for i, engine := range e.Engines {
+		if engine.killed {
+			e.RestartEngine(i)
+		}
+	}
+}
+
+func (e *Env) must(err error) {
+	e.t.Helper()
+	if err != nil {
+		e.t.Fatalf("%v", err)
+	}
+}

@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"fmt"
+	"os"
+	"runtime/debug"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+func TestMain(m *testing.M) {
+	log.SetLogger(logr.Discard())
+	debug.SetGCPercent(800) // a run keeps little memory and throws much away
+	os.Exit(m.Run())
+}
+
+const (
+	mgmt, policyName    = "mgmt", "k8s"
+	channel, newVersion = "1.33-classic/stable", "v1.33.9"
+)
+
+// fixture is a hub with one management cluster. Its first cluster is the canary.
+type fixture struct {
+	*virtual.Env
+
+	t      *testing.T
+	canary string
+}
+
+func newFixture(t *testing.T, mc virtual.ManagementCluster, clusters ...virtual.Cluster) *fixture {
+	t.Helper()
+	f := &fixture{Env: virtual.New(t, fakeapi.Start), t: t, canary: clusters[0].Name}
+	f.Releases["channel="+channel] = newVersion
+	f.AddManagementCluster(mgmt, mc)
+	f.AddImage(mgmt, "good", virtual.Image{})
+	f.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
+	for _, c := range clusters {
+		f.AddCluster(mgmt, c)
+	}
+	f.StartHub()
+	return f
+}
+
+func inPlace() fleetv1.Target { return fleetv1.Target{Channel: new(channel), Version: newVersion} }
+
+// replaceWith is a target that replaces machines with ones of an image.
+func replaceWith(image string) fleetv1.Target {
+	return fleetv1.Target{Version: newVersion, ClusterAPI: &fleetv1.ClusterAPITarget{
+		ClusterClass: image, Templates: fleetv1.MachineTemplates{ControlPlane: image, Workers: image},
+	}}
+}
+
+func minutes(n time.Duration) *metav1.Duration { return &metav1.Duration{Duration: n * time.Minute} }
+
+func path(cluster string) string { return mgmt + "/" + virtual.ClusterNamespace + "/" + cluster }
+
+// apply creates a policy that upgrades the canary and then one cluster after another.
+func (f *fixture) apply(target fleetv1.Target, edits ...func(*fleetv1.RolloutPolicySpec)) {
+	f.t.Helper()
+	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: policyName}, Spec: fleetv1.RolloutPolicySpec{
+		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true),
+		Canaries: fleetv1.Canaries{Names: []string{path(f.canary)}},
+		Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxConcurrency: new(intstr.FromInt32(1))}},
+		Upgrade:  &fleetv1.PolicyUpgrade{},
+	}}
+	if target.Channel != nil {
+		p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
+	}
+	for _, edit := range edits {
+		edit(&p.Spec)
+	}
+	f.Create(p)
+}
+
+func (f *fixture) edit(change func(*fleetv1.RolloutPolicySpec)) {
+	virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) { change(&p.Spec) })
+}
+
+func (f *fixture) script(node string, outcomes ...virtual.Outcome) {
+	f.EditNode(node, func(n *virtual.Node) { n.Outcomes = outcomes })
+}
+
+// rollout is the newest one.
+func (f *fixture) rollout() *fleetv1.Rollout {
+	newest := &fleetv1.Rollout{}
+	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+		if ro.Spec.Number > newest.Spec.Number {
+			newest = ro
+		}
+	}
+	return newest
+}
+
+// upgrade is that of a cluster in the newest rollout.
+func (f *fixture) upgrade(cluster string) *fleetv1.ClusterUpgrade {
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		if cu.Spec.Rollout.UID == f.rollout().UID && cu.Spec.Cluster.Name == cluster {
+			return cu
+		}
+	}
+	return &fleetv1.ClusterUpgrade{}
+}
+
+// request creates an action about the newest rollout.
+func (f *fixture) request(name string, verb fleetv1.Verb, clusters ...string) {
+	f.t.Helper()
+	a := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	a.Spec = fleetv1.RolloutActionSpec{Rollout: f.rollout().Name, Verb: verb, By: f.User, Reason: "test"}
+	for _, c := range clusters {
+		a.Spec.Clusters = append(a.Spec.Clusters, path(c))
+	}
+	f.Create(a)
+}
+
+func (f *fixture) action(name string) *fleetv1.RolloutAction {
+	for _, a := range virtual.List[*fleetv1.RolloutAction](f.Env) {
+		if a.Name == name {
+			return a
+		}
+	}
+	return nil
+}
+
+func (f *fixture) freeze() *fleetv1.Freeze {
+	freeze := &fleetv1.Freeze{
+		ObjectMeta: metav1.ObjectMeta{Name: "stop"}, Spec: fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: f.User, Reason: "test"},
+	}
+	f.Create(freeze)
+	return freeze
+}
+
+// refreshes counts the requests to all nodes.
+func (f *fixture) refreshes() (n int) {
+	for _, name := range f.Nodes() {
+		n += len(f.Node(name).Requests)
+	}
+	return n
+}
+
+func (f *fixture) wantNoErrors() {
+	f.t.Helper()
+	if len(f.Errors) > 0 {
+		f.t.Errorf("errors of controllers:\n%s", strings.Join(f.Errors, "\n"))
+	}
+}
+
+// crashPoint is the state that a hub leaves if it crashes at one point.
+type crashPoint struct {
+	text  string
+	state fixture
+}
+
+func (p crashPoint) fork(t *testing.T) *fixture {
+	t.Helper()
+	return &fixture{Env: p.state.Fork(t), t: t, canary: p.state.canary}
+}
+
+// crashPoints runs a scenario, and returns the different states before and after each write of the hub.
+func (f *fixture) crashPoints(run func()) []crashPoint {
+	var points []crashPoint
+	last := ""
+	f.AtPoint = func(p virtual.Point) {
+		if state := fmt.Sprint(f.Revision(), f.Clock.Now()); state != last {
+			last, points = state, append(points, crashPoint{p.Text, fixture{Env: f.Fork(f.t), canary: f.canary}})
+		}
+	}
+	run()
+	f.AtPoint = func(virtual.Point) {}
+	return points
+}

@@ -1,0 +1,254 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
+)
+
+// InitialVersion is the version of a new cluster, unless it has another one. InitialImage is its machine template or ClusterClass.
+const InitialVersion, InitialImage = "v1.33.4", "initial"
+
+var (
+	// Kinds are the kinds of Cluster API in each management cluster.
+	Kinds = func() capi.Kinds {
+		k := fakeapi.Kinds
+		k.MachinePool = k.Cluster.GroupVersion().WithKind("MachinePool")
+		return k
+	}()
+	classKind    = Kinds.Cluster.GroupVersion().WithKind("ClusterClass")
+	templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "DevMachineTemplate"}
+)
+
+// ManagementCluster describes a management cluster.
+type ManagementCluster struct {
+	// Refresh defaults to K8sd.
+	Refresh fleetv1.Refresh
+	// ProviderWinsRace makes the provider repeat each failed refresh, even if its request is removed at once.
+	ProviderWinsRace bool
+	// OldPermissions is a registration whose role and admission policy allow neither to annotate a MachineDeployment as paused nor to
+	// delete a Machine.
+	OldPermissions bool
+	// Unreachable is the error of all requests from the hub; empty while it is reachable.
+	Unreachable string
+}
+
+// AddManagementCluster registers a management cluster without clusters.
+func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
+	mc.Refresh = cmp.Or(mc.Refresh, fleetv1.RefreshK8sd)
+	e.members[name] = mc
+	e.create(hubServer, &fleetv1.ManagementCluster{
+		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
+		Spec: fleetv1.ManagementClusterSpec{
+			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
+		},
+	})
+	e.AddImage(name, InitialImage, Image{})
+	e.probe(name)
+}
+
+// SetUnreachable makes all requests from the hub to a management cluster fail. An empty error ends that.
+func (e *Env) SetUnreachable(name, err string) {
+	mc := e.members[name]
+	mc.Unreachable = err
+	e.members[name] = mc
+	e.Engines = slices.DeleteFunc(e.Engines, func(engine *Engine) bool { return engine.server == name && err != "" })
+	e.probe(name)
+}
+
+// probe writes the status of a ManagementCluster, as its controller would.
+func (e *Env) probe(name string) {
+	err, now := e.members[name].Unreachable, metav1.NewTime(e.Clock.Now().Truncate(time.Second))
+	Edit(e, name, func(mc *fleetv1.ManagementCluster) {
+		s := &mc.Status
+		s.ObservedGeneration, s.ClusterID = mc.Generation, "uid-"+name
+		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider}
+		for _, c := range []metav1.Condition{
+			{Type: fleetv1.ReachableCondition, Reason: fleetv1.ReachableReason}, {Type: fleetv1.ReadyCondition, Reason: fleetv1.AvailableReason},
+		} {
+			if c.Status, c.LastTransitionTime = metav1.ConditionTrue, now; err != "" {
+				c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UnreachableReason, err
+			}
+			meta.SetStatusCondition(&s.Conditions, c)
+		}
+		if err == "" {
+			s.LastProbeTime = &now
+			s.Clusters, s.Machines = new(int32(len(e.Objects(name, "Cluster")))), new(int32(len(e.Objects(name, "Machine"))))
+		}
+	})
+}
+
+// Image describes a node image.
+type Image struct {
+	// NeverBoots means that its machines get no Node.
+	NeverBoots bool
+	// Kubelet is the version that its machines run, whatever their spec says. Empty: that of their spec.
+	Kubelet string
+	// BrokenClass means that its ClusterClass cannot be reconciled.
+	BrokenClass bool
+}
+
+// AddImage creates a machine template and a ClusterClass that uses it, both with the same name.
+func (e *Env) AddImage(managementCluster, name string, image Image) {
+	e.create(managementCluster, object(templateKind, name, nil, fields{"neverBoots": image.NeverBoots, "kubelet": image.Kubelet}))
+	e.create(managementCluster, object(classKind, name, nil, fields{"broken": image.BrokenClass}))
+}
+
+// Cluster describes a workload cluster. Its control plane is <name>-cp, and its pools are <name>-md, <name>-md2 and so on. Machines are
+// numbered from 1, such as <name>-cp-1.
+type Cluster struct {
+	Name, Version string
+	ControlPlane  int
+	Pools         []int
+	// Class gives it a ClusterClass.
+	Class bool
+	// MachinePool gives it a MachinePool without Machine objects.
+	MachinePool bool
+}
+
+// AddCluster creates a healthy cluster.
+func (e *Env) AddCluster(managementCluster string, c Cluster) {
+	version, labels := cmp.Or(c.Version, InitialVersion), map[string]string{capi.ClusterNameLabel: c.Name}
+	template := func() fields {
+		return fields{"apiGroup": templateKind.Group, "kind": templateKind.Kind, "name": InitialImage}
+	}
+	groups := []*unstructured.Unstructured{object(fakeapi.ControlPlane, c.Name+"-cp", labels, fields{
+		"replicas": int64(c.ControlPlane), "version": version, "machineTemplate": fields{"spec": fields{"infrastructureRef": template()}},
+	})}
+	var entries []any
+	for i, replicas := range c.Pools {
+		pool, labels := []string{"md", "md2", "md3"}[i], maps.Clone(labels)
+		if entries = append(entries, fields{"name": pool}); c.Class {
+			labels[topologyPoolLabel] = pool
+		}
+		groups = append(groups, object(Kinds.MachineDeployment, c.Name+"-"+pool, labels, fields{
+			"clusterName": c.Name, "replicas": int64(replicas), "template": fields{"spec": fields{"version": version, "infrastructureRef": template()}},
+		}))
+	}
+	spec := fields{"controlPlaneRef": fields{"apiGroup": fakeapi.ControlPlane.Group, "kind": fakeapi.ControlPlane.Kind, "name": c.Name + "-cp"}}
+	if c.Class {
+		spec["topology"] = fields{"classRef": fields{"name": InitialImage}, "version": version, "workers": fields{"machineDeployments": entries}}
+	}
+	cluster := object(Kinds.Cluster, c.Name, nil, spec)
+	for _, o := range groups {
+		e.create(managementCluster, o)
+		for g := (&group{env: e, cluster: keyOf(managementCluster, cluster), object: o}); len(g.machines) < g.replicas(); {
+			g.addMachine(e.Clock.Now().Add(-24 * time.Hour))
+		}
+	}
+	if c.MachinePool {
+		e.create(managementCluster, object(Kinds.MachinePool, c.Name+"-mp", labels, fields{
+			"clusterName": c.Name, "template": fields{"spec": fields{"version": version}},
+		}))
+	}
+	e.create(managementCluster, cluster)
+	e.SettleModels()
+	e.probe(managementCluster)
+}
+
+// RemoveCluster deletes a cluster with all its objects at once.
+func (e *Env) RemoveCluster(managementCluster, name string) {
+	e.put(key{managementCluster, "Cluster", ClusterNamespace, name}, nil)
+	for _, gvk := range Kinds.All() {
+		for _, o := range e.objectsOf(key{managementCluster, "Cluster", ClusterNamespace, name}, gvk.Kind) {
+			e.RemoveObject(managementCluster, gvk.Kind, o.GetName())
+		}
+	}
+	e.probe(managementCluster)
+}
+
+// RemoveObject deletes an object of a management cluster at once. A Machine takes its node with it.
+func (e *Env) RemoveObject(managementCluster, kind, name string) {
+	if kind == "Machine" {
+		delete(e.nodes, name)
+	}
+	e.put(key{managementCluster, kind, ClusterNamespace, name}, nil)
+}
+
+// Objects returns the Cluster API objects of a kind in a management cluster. They must not be modified.
+func (e *Env) Objects(managementCluster, kind string) []*unstructured.Unstructured {
+	var all []*unstructured.Unstructured
+	for _, o := range e.objects[key{server: managementCluster, kind: kind}] {
+		all = append(all, o.(*unstructured.Unstructured))
+	}
+	return all
+}
+
+// Object returns a Cluster API object, or nil. It must not be modified.
+func (e *Env) Object(managementCluster, kind, name string) *unstructured.Unstructured {
+	o, _ := e.objects.get(key{managementCluster, kind, ClusterNamespace, name}).(*unstructured.Unstructured)
+	return o
+}
+
+func (e *Env) objectsOf(cluster key, kind string) []*unstructured.Unstructured {
+	return slices.DeleteFunc(e.Objects(cluster.server, kind), func(o *unstructured.Unstructured) bool {
+		return text(o, "metadata", "labels", capi.ClusterNameLabel) != cluster.name
+	})
+}
+
+// Annotate sets and removes annotations of a Cluster API object.
+func (e *Env) Annotate(managementCluster, kind, name string, set map[string]string, remove ...string) {
+	e.annotate(key{managementCluster, kind, ClusterNamespace, name}, set, remove...)
+}
+
+func (e *Env) annotate(k key, set map[string]string, remove ...string) {
+	e.edit(k, func(o *unstructured.Unstructured) {
+		all := map[string]string{}
+		maps.Copy(all, o.GetAnnotations())
+		maps.Copy(all, set)
+		maps.DeleteFunc(all, func(key, _ string) bool { return slices.Contains(remove, key) })
+		o.SetAnnotations(all)
+	})
+}
+
+// SetField sets a field of a Cluster API object.
+func (e *Env) SetField(managementCluster, kind, name string, value any, path ...string) {
+	e.edit(key{managementCluster, kind, ClusterNamespace, name}, func(o *unstructured.Unstructured) {
+		e.must(unstructured.SetNestedField(o.Object, value, path...))
+	})
+}
+
+func (e *Env) edit(k key, change func(*unstructured.Unstructured)) *unstructured.Unstructured {
+	before, found := e.objects.get(k).(*unstructured.Unstructured)
+	if !found {
+		e.t.Fatalf("there is no %s %s", k.kind, k.name)
+	}
+	after := before.DeepCopy()
+	change(after)
+	e.update(k.server, before, after)
+	return after
+}
+
+type fields = map[string]any
+
+func object(gvk schema.GroupVersionKind, name string, labels map[string]string, spec fields) *unstructured.Unstructured {
+	o := capi.Object(gvk)
+	o.SetNamespace(ClusterNamespace)
+	o.SetName(name)
+	o.SetLabels(labels)
+	o.Object["spec"] = spec
+	return o
+}
+
+func text(o *unstructured.Unstructured, path ...string) string {
+	s, _, _ := unstructured.NestedString(o.Object, path...)
+	return s
+}
+
+func flag(o *unstructured.Unstructured, path ...string) bool {
+	is, _, _ := unstructured.NestedBool(o.Object, path...)
+	return is
+}

@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/cluster"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
+	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/approval"
+	"github.com/windlass-dev/windlass/fleet/calendar"
+	"github.com/windlass-dev/windlass/fleet/freeze"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/fleet/rollout"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+)
+
+// HubID identifies the hub in claims.
+const HubID = "hub-1"
+
+// Hub is one run of the hub, with everything that its controllers keep in memory.
+type Hub struct {
+	*Process
+
+	// Slow makes each controller as late as it can be: upgrades wait for the first decision about their rollout, and all controllers but
+	// the engine stop once the engine runs.
+	Slow bool
+
+	// local and remote are the controllers of kinds on the hub and of Clusters in management clusters.
+	local    map[string]reconcile.Reconciler
+	remote   map[string]mcreconcile.Reconciler
+	rollouts *rollout.Reconciler
+	upgrades *upgrade.Reconciler
+}
+
+// StartHub starts a hub, in place of one that is running.
+func (e *Env) StartHub() *Hub {
+	e.StopHub()
+	h := &Hub{Process: e.newProcess()}
+	c, clock := &apiClient{env: e, process: h.Process}, e.Clock
+	limit := func() *ratelimit.Limiter[types.UID] { return &ratelimit.Limiter[types.UID]{Clock: clock} }
+	authors := &approval.Authors{Hub: c, Live: c}
+	const own = "windlass-system"
+	h.rollouts = &rollout.Reconciler{
+		Hub: c, Live: c, Clock: clock, RateLimit: limit(), HubNamespace: own,
+		AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction, Events: &events.FakeRecorder{},
+	}
+	h.upgrades = &upgrade.Reconciler{Hub: c, Members: h, Clock: clock, HubID: HubID, MayWrite: func() error { return nil }, RateLimit: limit()}
+	h.local = map[string]reconcile.Reconciler{
+		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
+		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock},
+		"Rollout":             h.rollouts,
+		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},
+		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own},
+		"ClusterUpgrade": reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
+			return h.upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
+		}),
+	}
+	h.remote = map[string]mcreconcile.Reconciler{
+		"inventory": &inventory.Reconciler{Hub: c, Members: h, Clock: clock, RateLimit: &ratelimit.Limiter[mcreconcile.Request]{Clock: clock}},
+		"orphans":   &upgrade.Orphans{Upgrades: h.upgrades, Live: c},
+	}
+	e.Hub = h
+	e.objects.each(h.trigger)
+	return h
+}
+
+// StopHub stops the hub and its engines until StartHub is called.
+func (e *Env) StopHub() {
+	if e.Hub == nil {
+		return
+	}
+	e.tasks.remove(func(controller string) bool { return !isModel(controller) })
+	e.Engines = slices.DeleteFunc(e.Engines, func(engine *Engine) bool { return engine.Process == e.Hub.Process })
+	e.Hub = nil
+}
+
+// trigger enqueues the controllers of an object.
+func (h *Hub) trigger(k key, o client.Object) {
+	switch o := o.(type) {
+	case *fleetv1.RolloutAction:
+		k.kind, k.name = "Rollout", o.Spec.Rollout
+	case *fleetv1.WorkloadCluster:
+		k = key{o.Spec.ManagementCluster, "Cluster", o.Spec.Cluster.Namespace, o.Spec.Cluster.Name}
+	case *fleetv1.ClusterUpgrade:
+		if h.env.objects.get(key{hubServer, "Rollout", k.namespace, o.Spec.Rollout.Name}) == nil {
+			h.trigger(key{hubServer, "Rollout", k.namespace, o.Spec.Rollout.Name}, nil)
+		}
+	}
+	name := types.NamespacedName{Namespace: k.namespace, Name: k.name}
+	if r := h.local[k.kind]; r != nil {
+		h.env.tasks.add(taskID{k.kind, k}, func() (reconcile.Result, error) {
+			return r.Reconcile(context.Background(), reconcile.Request{NamespacedName: name})
+		})
+	}
+	if k.kind != "Cluster" {
+		return
+	}
+	for _, controller := range [...]string{"inventory", "orphans"} {
+		h.env.tasks.add(taskID{controller, k}, func() (reconcile.Result, error) {
+			return h.remote[controller].Reconcile(context.Background(), member.Request(member.Name(Namespace, k.server), name))
+		})
+	}
+}
+
+func (h *Hub) mayRun(controller string) bool {
+	if !h.Slow {
+		return true
+	}
+	undecided := func(ro *fleetv1.Rollout) bool {
+		return ro.Status.EndedAt == nil && !h.rollouts.Decided(client.ObjectKeyFromObject(ro))
+	}
+	h.startEngines()
+	return len(h.env.Engines) == 0 && (controller != "ClusterUpgrade" || !slices.ContainsFunc(List[*fleetv1.Rollout](h.env), undecided))
+}
+
+// startEngines starts the engine in each management cluster in which the hub has written its first decisions (law 22). It reports
+// whether it started one.
+func (h *Hub) startEngines() (started bool) {
+	e := h.env
+	if len(e.Engines) >= len(e.members) {
+		return false
+	}
+	for _, name := range slices.Sorted(maps.Keys(e.members)) {
+		runs := slices.ContainsFunc(e.Engines, func(engine *Engine) bool { return engine.server == name })
+		mc, registered := e.objects.get(key{hubServer, "ManagementCluster", Namespace, name}).(*fleetv1.ManagementCluster)
+		if !runs && registered && e.members[name].Unreachable == "" && h.upgrades.IsUpToDate(context.Background(), mc, h.rollouts.Decided) {
+			e.Engines, started = append(e.Engines, e.newEngine(name, HubID, h.Process)), true
+		}
+	}
+	return started
+}
+
+// Member implements member.Members.
+func (h *Hub) Member(name multicluster.ClusterName) (member.Member, bool) {
+	server := member.Key(name).Name
+	_, found := h.env.members[server]
+	live := apiClient{env: h.env, server: server, process: h.Process}
+	cached := live
+	cached.cache = h.env.cached
+	return member.Member{Name: name, Cluster: connection{cached: &cached, live: &live}, Kinds: Kinds}, found
+}
+
+// Health implements member.Members.
+func (h *Hub) Health(name multicluster.ClusterName) member.Health {
+	h.env.tasks.read(key{hubServer, "ManagementCluster", Namespace, member.Key(name).Name})
+	if why := h.env.members[member.Key(name).Name].Unreachable; why != "" {
+		return member.Health{State: member.Unreachable, Message: why}
+	}
+	return member.Health{State: member.Ready}
+}
+
+// connection implements the part of cluster.Cluster that controllers use.
+type connection struct {
+	cluster.Cluster
+
+	cached, live *apiClient
+}
+
+// GetClient implements cluster.Cluster.
+func (c connection) GetClient() client.Client { return c.cached }
+
+// GetAPIReader implements cluster.Cluster.
+func (c connection) GetAPIReader() client.Reader { return c.live }

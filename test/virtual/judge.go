@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// NotAtTarget returns the differences between a cluster and a target. It reads only the management cluster and the nodes, and uses
+// none of the code with which Windlass verifies an upgrade. The version of the target must be complete.
+func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target) []string {
+	k := key{managementCluster, "Cluster", ClusterNamespace, name}
+	cluster := e.Object(managementCluster, "Cluster", name)
+	if cluster == nil {
+		return []string{"the cluster does not exist"}
+	}
+	var problems []string
+	want := func(object, what, got, want string) {
+		if want != "" && got != want {
+			problems = append(problems, fmt.Sprintf("%s has %s %q instead of %q", object, what, got, want))
+		}
+	}
+	for _, pool := range e.objectsOf(k, "MachinePool") {
+		want(pool.GetName(), "version", text(pool, "spec", "template", "spec", "version"), target.Version)
+	}
+	for _, g := range e.groupsOf(k) {
+		want(g.object.GetName(), "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas()))
+		for _, m := range g.machines {
+			node := e.NodeState(m.GetName())
+			want(m.GetName(), "kubelet", node.Kubelet, target.Version)
+			if target.Channel != nil {
+				want(m.GetName(), "snap", node.Target, "channel="+*target.Channel)
+				continue
+			}
+			want(g.object.GetName(), "version", g.version(), target.Version)
+			want(m.GetName(), "image", e.nodes[m.GetName()].Image, wantedImage(cluster, g, target.ClusterAPI))
+		}
+	}
+	return problems
+}
+
+func wantedImage(cluster *unstructured.Unstructured, g *group, t *fleetv1.ClusterAPITarget) string {
+	switch {
+	case text(cluster, "spec", "topology", "version") != "":
+		return t.ClusterClass
+	case g.isControlPlane():
+		return t.Templates.ControlPlane
+	}
+	return t.Templates.Workers
+}
+
+// Leftovers returns what Windlass has written to a management cluster that still has an effect, each as "<kind> <name>: <what>".
+// Annotations that only record the result of a refresh are not included.
+func (e *Env) Leftovers(managementCluster string) []string {
+	records := []string{"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request"}
+	effects := []string{"cluster.x-k8s.io/paused", "cluster.x-k8s.io/skip-remediation", "v1beta2.k8sd.io/in-place-upgrade-to"}
+	var all []string
+	add := func(kind, name, what string) { all = append(all, kind+" "+name+": "+what) }
+	for _, gvk := range Kinds.All() {
+		for _, o := range e.Objects(managementCluster, gvk.Kind) {
+			for key := range o.GetAnnotations() {
+				if strings.Contains(key, "windlass.dev/") && !slices.Contains(records, key) || slices.Contains(effects, key) {
+					add(gvk.Kind, o.GetName(), key)
+				}
+			}
+			if flag(o, "spec", "paused") {
+				add(gvk.Kind, o.GetName(), "spec.paused")
+			}
+			if strings.Contains(fmt.Sprint(o.Object["spec"]), "/defer-upgrade") {
+				add(gvk.Kind, o.GetName(), "defer-upgrade")
+			}
+		}
+	}
+	for _, lock := range e.objects[key{server: managementCluster, kind: "ConfigMap"}] {
+		add("ConfigMap", lock.GetName(), "lock")
+	}
+	slices.Sort(all)
+	return all
+}

@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/k8sd"
+	"github.com/windlass-dev/windlass/engine/protocol"
+)
+
+// Outcome is the result of one refresh.
+type Outcome int
+
+// The outcomes.
+const (
+	// Succeeds after RefreshTime.
+	Succeeds Outcome = iota
+	// Fails after RefreshTime.
+	Fails
+	// FailsAtOnce takes no time.
+	FailsAtOnce
+	// Refused means that k8sd starts no change.
+	Refused
+	// LosesResponse succeeds, but the response of k8sd does not arrive.
+	LosesResponse
+	// Forgotten succeeds, but snapd does not know the change afterwards.
+	Forgotten
+)
+
+// Node is the host of a Machine, with its kubelet and its k8sd. It has the name of the Machine.
+type Node struct {
+	// Outcomes of its refreshes in order; the last one repeats. Without any, refreshes succeed. Error is reported for one that fails.
+	Outcomes []Outcome
+	Error    string
+	// NotReady keeps the Node from being ready. DisruptionBudget is the name of a budget that blocks its drain.
+	NotReady         bool
+	DisruptionBudget string
+
+	// Image is the machine template that it was created from.
+	Image string
+	// Requests are the refreshes that it has received.
+	Requests []Request
+
+	cluster key
+	// bootedAt is zero if it never boots.
+	bootedAt time.Time
+	kubelet  string
+	changes  []snapChange
+}
+
+// Request is a request to refresh a node.
+type Request struct {
+	At time.Time
+	// Attempt is the engine's record on the Machine at that time.
+	Attempt string
+}
+
+type snapChange struct {
+	target, version string
+	endsAt          time.Time
+	outcome         Outcome
+}
+
+func (c snapChange) fails() bool { return c.outcome == Fails || c.outcome == FailsAtOnce }
+
+// NodeState is the state of a node at one instant.
+type NodeState struct {
+	// Kubelet is empty until the node has booted. Target is what it was last refreshed to.
+	Kubelet, Target   string
+	Ready, Refreshing bool
+}
+
+func (n Node) at(t time.Time, restart time.Duration) NodeState {
+	if n.bootedAt.IsZero() || t.Before(n.bootedAt) {
+		return NodeState{}
+	}
+	s := NodeState{Kubelet: n.kubelet, Ready: !n.NotReady}
+	for _, c := range n.changes {
+		switch {
+		case t.Before(c.endsAt):
+			s.Refreshing = true
+		case !c.fails():
+			s.Kubelet, s.Target, s.Ready = c.version, c.target, s.Ready && !t.Before(c.endsAt.Add(restart))
+		}
+	}
+	return s
+}
+
+// nextChange is the first instant after t at which the state changes; zero if there is none.
+func (n Node) nextChange(t time.Time, restart time.Duration) (next time.Time) {
+	times := []time.Time{n.bootedAt}
+	for _, c := range n.changes {
+		times = append(times, c.endsAt, c.endsAt.Add(restart))
+	}
+	for _, at := range times {
+		if at.After(t) {
+			next = earlier(next, at)
+		}
+	}
+	return next
+}
+
+// Nodes returns the names of all nodes.
+func (e *Env) Nodes() []string { return slices.Sorted(maps.Keys(e.nodes)) }
+
+// Node returns a node.
+func (e *Env) Node(name string) Node { return e.nodes[name] }
+
+// NodeState returns the current state of a node.
+func (e *Env) NodeState(name string) NodeState { return e.nodes[name].at(e.Clock.Now(), e.RestartTime) }
+
+// EditNode changes a node.
+func (e *Env) EditNode(name string, edit func(*Node)) {
+	e.t.Helper()
+	n, found := e.nodes[name]
+	if !found {
+		e.t.Fatalf("there is no node %s", name)
+	}
+	edit(&n)
+	e.nodes[name] = n
+	e.version++
+	e.triggerModels(n.cluster, nil)
+}
+
+// refresh is the request to k8sd. It returns the ID of the change, which is empty if there is nothing to do.
+func (e *Env) refresh(name, target, attempt string) (id string, err error) {
+	e.OnRefresh(name, target)
+	now, state := e.Clock.Now(), e.NodeState(name)
+	e.EditNode(name, func(n *Node) {
+		n.Requests = append(slices.Clip(n.Requests), Request{now, attempt})
+		c := snapChange{target: target, version: e.Releases[target], endsAt: now.Add(e.RefreshTime)}
+		if len(n.Outcomes) > 0 {
+			c.outcome = n.Outcomes[min(len(n.Requests), len(n.Outcomes))-1]
+		}
+		switch {
+		case c.outcome == Refused, state.Refreshing, c.version == "":
+			err = &k8sd.Error{Class: k8sd.Rejected, Err: errors.New("the snap command failed")}
+			return
+		case state.Target == target && state.Kubelet == c.version:
+			return
+		case c.outcome == FailsAtOnce:
+			c.endsAt = now
+		case c.outcome == LosesResponse:
+			err = &k8sd.Error{Class: k8sd.Unknown, Err: errors.New("connection reset")}
+		}
+		n.changes = append(slices.Clip(n.changes), c)
+		id = strconv.Itoa(len(n.changes))
+	})
+	return id, err
+}
+
+func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
+	n := e.nodes[name]
+	i, _ := strconv.Atoi(id)
+	switch {
+	case !e.NodeState(name).Ready:
+		return k8sd.Status{}, &k8sd.Error{Class: k8sd.Unknown, Err: errors.New("k8sd is starting")}
+	case i < 1 || i > len(n.changes) || n.changes[i-1].outcome == Forgotten:
+		return k8sd.Status{}, nil
+	case e.Clock.Now().Before(n.changes[i-1].endsAt):
+		return k8sd.Status{Status: "Doing"}, nil
+	case n.changes[i-1].fails():
+		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: cmp.Or(n.Error, "no space left on device")}, nil
+	}
+	return k8sd.Status{Status: k8sd.StatusDone, Completed: true}, nil
+}
+
+// k8sdClient is the engine's connection to the nodes.
+type k8sdClient struct{ *Process }
+
+// Refresh implements machine.Refresher. Like the real client, it sends nothing after its timeout of one minute.
+func (c k8sdClient) Refresh(_ context.Context, m capi.Machine, t protocol.Target) (id string, err error) {
+	e, began := c.env, c.env.Clock.Now()
+	c.BeforeCall()
+	err = c.effect("refreshes", m.Name, func() (err error) {
+		if _, found := e.nodes[m.Name]; !found || e.Clock.Since(began) > time.Minute {
+			return &k8sd.Error{Class: k8sd.NotSent, Err: context.DeadlineExceeded}
+		}
+		id, err = e.refresh(m.Name, t.String(), m.Annotations[protocol.AttemptKey])
+		return err
+	})
+	if errors.Is(err, errKilled) {
+		err = &k8sd.Error{Class: k8sd.Unknown, Err: err}
+	}
+	return id, err
+}
+
+// Status implements machine.Refresher.
+func (c k8sdClient) Status(_ context.Context, m capi.Machine, id string) (k8sd.Status, error) {
+	c.BeforeCall()
+	return c.env.refreshStatus(m.Name, id)
+}
+
+// TakeBack implements machine.Refresher. k8sd cannot stop a refresh.
+func (k8sdClient) TakeBack(_ context.Context, m capi.Machine, _ bool) (capi.Meta, error) {
+	return m.Meta, nil
+}
