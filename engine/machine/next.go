@@ -71,11 +71,8 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 
 // requested handles a machine with a requested upgrade and no known change.
 func (o Observation) requested(now time.Time) Step {
-	switch {
-	case o.mayBeRunning() && o.Requested: // the marks of the existing controllers will show the result
-		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
-	case o.mayBeRunning():
-		return o.decideByVersion(now, "k8sd's answer to the refresh was lost")
+	if o.mayBeRunning() {
+		return o.recoverAttempt(now)
 	}
 	a := o.currentAttempt()
 	target, err := o.checkedTarget()
@@ -101,6 +98,19 @@ func (o Observation) requested(now time.Time) Step {
 		return o.recheckPermission(step)
 	}
 	return o.send(now, target, a)
+}
+
+// recoverAttempt handles an attempt that was recorded, and whose change was not.
+func (o Observation) recoverAttempt(now time.Time) Step {
+	switch {
+	case o.NoRequest: // the engine stopped between the record of an attempt and its request
+		a := o.Attempt
+		a.SentAt, a.Count = time.Time{}, max(a.Count-1, 0)
+		return write(member.Patch{protocol.AttemptKey: a.Format()})
+	case o.Requested: // the provider's annotations will show the result
+		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
+	}
+	return o.decideByVersion(now, "k8sd's answer to the refresh was lost")
 }
 
 // checkedTarget returns the requested target, or an error if the request cannot be carried out.
@@ -270,7 +280,7 @@ func (o Observation) notRequested(now time.Time) Step {
 		return wait(NothingToDo) // the remaining marks are not ours
 	case o.Marks.HasChangeID && o.Marks.Status == protocol.StatusDone:
 		return o.finish()
-	case !o.mayBeRunning(), o.Marks.HasChangeID && o.Marks.Status != protocol.StatusInProgress:
+	case !o.mayBeRunning(), o.NoRequest && !o.Marks.HasChangeID, o.Marks.HasChangeID && o.Marks.Status != protocol.StatusInProgress:
 		return o.cleanUp()
 	case o.Marks.ChangeID != "" && o.Answer == nil:
 		return o.poll(now, Running)

@@ -37,6 +37,8 @@ type Observation struct {
 	Withdrawn bool
 	// Requested: we asked the existing controllers to refresh the machine, and the result is not known yet.
 	Requested bool
+	// NoRequest means that refreshes are requested on the Machine, and that it has no such request.
+	NoRequest bool
 	// Foreign: somebody asked other controllers to upgrade the machine, or their change is still on it.
 	Foreign bool
 	// StartBefore is the end of the permission on the cluster. Zero: no permission. StartBeforeErr: it cannot be

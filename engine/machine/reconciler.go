@@ -45,6 +45,11 @@ type Refresher interface {
 	TakeBack(ctx context.Context, m capi.Machine, over bool) (capi.Meta, error)
 }
 
+// viaProvider is a Refresher that writes its request on the Machine, for a provider that may repeat a failed refresh by itself.
+type viaProvider interface {
+	FollowRepeat(ctx context.Context, m capi.Machine) (wrote bool, recheck time.Time, err error)
+}
+
 // Reconciler upgrades the machines of one management cluster.
 type Reconciler struct {
 	Member    member.Member
@@ -73,6 +78,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err != nil || o.Marked && o.PlanErr == nil && o.Plan.Hub != r.Hub || protocol.IsFormat1(seen.Annotations) {
 		return reconcile.Result{}, err
 	}
+	var repeatEnds time.Time
+	if provider, is := r.Refresher.(viaProvider); is && !o.Paused {
+		var wrote bool
+		if wrote, repeatEnds, err = provider.FollowRepeat(ctx, seen); wrote {
+			again, err := member.RetryIfStale(err)
+			return reconcile.Result{RequeueAfter: again}, err
+		}
+	}
+	return r.step(ctx, seen, o, repeatEnds)
+}
+
+// step decides and carries out one step. If it waits, it does so no longer than until a limit that is not zero.
+func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation, limit time.Time) (reconcile.Result, error) {
+	var err error
 	step := Next(o, r.now())
 	for range maxQuestions {
 		if !r.ask(ctx, seen, &o, step.Action) {
@@ -82,6 +101,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	switch step.Action {
 	case Wait, Poll, Drain, Uncordon:
+		step.Recheck = earlier(step.Recheck, limit)
 		return recheck(step, r.now()), nil
 	case Write:
 		err = r.writeStep(ctx, seen, step)
@@ -105,6 +125,10 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	o.Plan, o.PlanErr = protocol.ParsePlan(m.Annotations[protocol.PlanKey])
 	_, o.Marked = m.Annotations[protocol.PlanKey]
 	_, o.Requested = m.Annotations[protocol.RequestKey]
+	if _, is := r.Refresher.(viaProvider); is {
+		theirs := protocol.Provider.Read(m.Annotations)
+		o.NoRequest = !theirs.HasTo && (!o.Requested || theirs.Release != o.Marks.To) || theirs.To == protocol.PollOnly
+	}
 	_, o.Managed = m.Annotations[protocol.HolderKey]
 	if r.Spread != nil {
 		o.Spread = r.Spread(m.UID, o.Attempt.Count)

@@ -41,6 +41,7 @@ func (o *Observation) machine(m capi.Machine, busy bool) Machine {
 	attempt, err := member.Attempt(m)
 	return Machine{
 		Machine: m, Marks: marks, Attempt: attempt, Busy: busy, Foreign: protocol.Foreign(m.Annotations),
-		InFlight: err != nil || marks.InFlight(attempt) || !marks.HasTo && attempt.FailedAt.Before(attempt.SentAt),
+		InFlight: err != nil || marks.InFlight(attempt) || !marks.HasTo && attempt.FailedAt.Before(attempt.SentAt) ||
+			!protocol.RepeatUntil(m.Annotations).IsZero(),
 	}
 }

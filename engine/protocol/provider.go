@@ -25,6 +25,10 @@ type Request struct {
 	Release string `json:"release,omitempty"`
 	// Again: a refresh of before was given up while it may have been running. K8sd refuses another one until it has ended.
 	Again bool `json:"again,omitzero"`
+	// RepeatUntil is set while the provider may be repeating a failed refresh by itself, and says how long that is waited for. Repeated
+	// means that it has reported such a refresh.
+	RepeatUntil time.Time `json:"repeatUntil,omitzero"`
+	Repeated    bool      `json:"repeated,omitzero"`
 }
 
 // ParseRequest reads a request; what cannot be read is one for nothing.
@@ -48,5 +52,14 @@ func Foreign(annotations map[string]string) bool {
 		return marks.Busy()
 	}
 	_, asked := annotations[Own.To]
-	return marks.HasTo && (!asked || marks.To != ParseRequest(text).Target)
+	return marks.HasTo && marks.To != PollOnly && (!asked || marks.To != ParseRequest(text).Target)
+}
+
+// PollOnly is a value of the provider's annotation To that is not a target. With it the provider follows the change that it has started,
+// but cannot start another one.
+const PollOnly = "windlass-poll-only"
+
+// RepeatUntil returns how long a refresh that the provider may have repeated is waited for; zero if there is none.
+func RepeatUntil(annotations map[string]string) time.Time {
+	return ParseRequest(annotations[RequestKey]).RepeatUntil
 }

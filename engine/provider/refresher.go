@@ -6,7 +6,7 @@
 // machine at a time and never writes to an owner.
 //
 // They send a refresh that failed again within 50 to 100 ms, for as long as the request stands. So a request is taken back
-// as soon as its failure is seen; a refresh that they have sent meanwhile goes on, and is followed by the next attempt.
+// as soon as its failure is seen; a refresh that they have sent meanwhile goes on, and is followed to its end.
 package provider
 
 import (
@@ -79,7 +79,11 @@ func ask(annotations map[string]string, target string) member.Patch {
 	attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // the engine has just written it
 	unfinished := requested && marks.HasChangeID && (marks.Status == protocol.StatusInProgress || marks.Status == protocol.StatusDone)
 	follow := unfinished && request.Target == target && attempt.Count > 1
+	if marks.Release == protocol.PollOnly {
+		marks.Release = ""
+	}
 	request.Target, request.Release = target, cmp.Or(marks.Release, request.Release)
+	request.RepeatUntil, request.Repeated = time.Time{}, false
 	if unfinished && !follow { // it may still run, and may have changed the node
 		request.Again, request.Release = true, ""
 	}
@@ -132,7 +136,7 @@ func (r Refresher) said(ctx context.Context, m capi.Machine, since time.Time) st
 // TakeBack removes the request, if it is still the one that was seen: the value decides and not the resourceVersion, which
 // the status of a machine changes all the time. Where no refresh has begun the machine gets its release back.
 func (r Refresher) TakeBack(ctx context.Context, m capi.Machine, over bool) (capi.Meta, error) {
-	operations := takeBack(m.Annotations, over)
+	operations := takeBack(m.Annotations, over, r.Member.Clock.Now())
 	if len(operations) == 0 {
 		return m.Meta, nil
 	}
@@ -162,7 +166,7 @@ type operation struct {
 	Value string `json:"value,omitempty"`
 }
 
-func takeBack(annotations map[string]string, over bool) []operation {
+func takeBack(annotations map[string]string, over bool, now time.Time) []operation {
 	text, requested := annotations[protocol.RequestKey]
 	if !requested {
 		return nil
@@ -185,11 +189,19 @@ func takeBack(annotations map[string]string, over bool) []operation {
 	case asked && !marks.HasChangeID && marks.LastFailed == "" && request.Release != "":
 		operations = append(operations, operation{"add", path(theirs.Release), request.Release})
 	}
-	if again := givenUp(request, marks, over); again != request.Again {
-		request.Again = again
-		operations = append(operations, operation{"add", path(protocol.RequestKey), request.Format()})
+	if next := takenBack(request, marks, over, now); next != request {
+		operations = append(operations, operation{"add", path(protocol.RequestKey), next.Format()})
 	}
 	return operations
+}
+
+// takenBack records on a request what may still happen after it was removed.
+func takenBack(request protocol.Request, marks protocol.Marks, over bool, now time.Time) protocol.Request {
+	request.Again = givenUp(request, marks, over)
+	if marks.HasTo && marks.To == request.Target && marks.LastFailed != "" && !over {
+		request.RepeatUntil = now.Add(repeatWithin).UTC()
+	}
+	return request
 }
 
 // givenUp reports whether a refresh that was given up may still be running. That ends when another one has begun, since

@@ -29,6 +29,8 @@ func status(m capi.Machine, a protocol.Attempt, now time.Time) k8sd.Status {
 	marks, waited := theirs.Read(m.Annotations), now.Sub(a.SentAt)
 	began := marks.HasChangeID && marks.ChangeID != ""
 	switch {
+	case marks.To == protocol.PollOnly, marks.Release == protocol.PollOnly:
+		return ended("") // its repetition is being followed
 	case !marks.HasTo:
 		return unasked(m, a, plan)
 	case began && marks.Status == protocol.StatusInProgress && waited >= time.Duration(plan.Timeout):
