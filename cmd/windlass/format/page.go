@@ -24,19 +24,50 @@ const (
 func Command(indent, command string) string {
 	var b strings.Builder
 	line, space := indent, ""
-	for word := range strings.FieldsSeq(printable(command)) {
+	for _, word := range shellWords(printable(command)) {
 		if space != "" && columns(line+space+word)+len(` \`) > Width {
 			b.WriteString(line + " \\\n")
 			line, space = indent+"  ", ""
 		}
-		for columns(line+space+word)+len(` \`) > Width {
-			head, tail := cut(word, Width-columns(line)-len(`\`))
+		for open := rune(0); columns(line+space+word)+len(` \`) > Width; {
+			head, tail := cut(word, Width-columns(line)-len(`'\`))
+			if open = openQuote(open, head); open == '\'' { // in which a backslash does not continue the line
+				head, tail, open = head+"'", "'"+tail, 0
+			}
 			b.WriteString(line + head + "\\\n")
 			line, word = "", tail // an indent would begin another word
 		}
 		line, space = line+space+word, " "
 	}
 	return b.String() + line + "\n"
+}
+
+// shellWords splits a command at spaces outside of quotes.
+func shellWords(command string) []string {
+	var open rune
+	var words []string
+	for field := range strings.FieldsSeq(command) {
+		if open == 0 {
+			words = append(words, field)
+		} else {
+			words[len(words)-1] += " " + field
+		}
+		open = openQuote(open, field)
+	}
+	return words
+}
+
+// openQuote returns the quote that is open after a text, given the one that was open before it; 0 for none.
+func openQuote(open rune, text string) rune {
+	for _, r := range text {
+		switch {
+		case r == open:
+			open = 0
+		case open == 0 && (r == '\'' || r == '"'):
+			open = r
+		}
+	}
+	return open
 }
 
 // Row is a row of a table.

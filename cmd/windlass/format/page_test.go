@@ -4,6 +4,7 @@
 package format_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,14 +53,33 @@ func TestNoTextIsWiderThanATerminal(t *testing.T) {
 				}
 			}
 			plain := strings.NewReplacer("\\\n", "", "\n", "", " ", "").Replace(page)
-			if !strings.Contains(plain, name) {
+			if form != "command" && !strings.Contains(plain, name) {
 				t.Fatalf("the %s lacks something of %q:\n%s", form, given, page)
 			}
 		}
-		if read := strings.Fields(strings.ReplaceAll(command, "\\\n", "")); cmp.Diff(strings.Fields(told), read) != "" {
+		if read := shellArguments(command + " "); !slices.Equal(read, shellArguments(told+"\n ")) {
 			t.Fatalf("a shell reads %q in\n%s", read, command)
 		}
 	})
+}
+
+// shellArguments reads quotes, spaces and continued lines as a POSIX shell does. An argument with an open quote ends with the text.
+func shellArguments(command string) []string {
+	args := []string{""}
+	var quote byte
+	for i := 0; i < len(command); i++ {
+		switch c := command[i]; {
+		case quote != '\'' && strings.HasPrefix(command[i:], "\\\n"):
+			i++
+		case c == quote, quote == 0 && (c == '\'' || c == '"'):
+			quote ^= c
+		case quote == 0 && (c == ' ' || c == '\n'):
+			args = append(args, "")
+		default:
+			args[len(args)-1] += command[i : i+1]
+		}
+	}
+	return slices.DeleteFunc(args, func(arg string) bool { return arg == "" })
 }
 
 func TestWhatATerminalWouldActOnIsLeftOut(t *testing.T) {
