@@ -14,6 +14,7 @@ import (
 	ctrlcontroller "sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/fairqueue"
 	"github.com/windlass-dev/windlass/engine/member"
 )
 
@@ -21,8 +22,6 @@ const (
 	// firstRetry and lastRetry are the pauses between tries after an error.
 	firstRetry = 500 * time.Millisecond
 	lastRetry  = time.Minute
-	// busyRetry is when a request is looked at again whose site has its share of the workers.
-	busyRetry = time.Second
 	// finishWithin is how long what has begun may go on when the engine, or its site, is told to end.
 	finishWithin = 10 * time.Second
 )
@@ -41,26 +40,23 @@ type controller[R comparable] struct {
 
 	mu    sync.Mutex
 	sites map[string]*served[R]
-	// busy are the workers that are at work, for whatever site.
-	busy int
 }
 
 // served is a site as one controller has it.
 type served[R comparable] struct {
 	reconcile.TypedReconciler[R]
 
-	// busy are the workers that are at work for the site; running waits for them.
-	busy    int
+	// running waits for the workers that are busy with the site.
 	running sync.WaitGroup
 }
 
 func newController[R comparable](name string, opts Options) *controller[R] {
-	return &controller[R]{
-		name: name, opts: opts, sites: map[string]*served[R]{},
-		queue: workqueue.NewTypedRateLimitingQueueWithConfig(
-			workqueue.NewTypedItemExponentialFailureRateLimiter[request[R]](firstRetry, lastRetry),
-			workqueue.TypedRateLimitingQueueConfig[request[R]]{Name: name}),
-	}
+	queue := workqueue.NewTypedRateLimitingQueueWithConfig(
+		workqueue.NewTypedItemExponentialFailureRateLimiter[request[R]](firstRetry, lastRetry),
+		workqueue.TypedRateLimitingQueueConfig[request[R]]{Name: name})
+	// A site has no more workers than it leaves free, so that one whose calls hang delays no other.
+	fair := fairqueue.New(queue, func(r request[R]) string { return r.site }, func(own, all int) bool { return own < 2*opts.Workers-all })
+	return &controller[R]{name: name, opts: opts, sites: map[string]*served[R]{}, queue: fair}
 }
 
 // run lets the workers work until ctx ends, and returns when they have finished.
@@ -91,38 +87,23 @@ func (c *controller[R]) Reconcile(ctx context.Context, r request[R]) (reconcile.
 	if ctx.Err() != nil {
 		return reconcile.Result{}, nil // the queue is emptied at the end
 	}
-	site, found := c.begin(r.site)
-	switch {
-	case !found:
+	site := c.begin(r.site)
+	if site == nil {
 		return reconcile.Result{}, nil
-	case site == nil:
-		return reconcile.Result{RequeueAfter: busyRetry}, nil
 	}
-	defer c.finished(site)
+	defer site.running.Done()
 	return site.Reconcile(ctx, r.object)
 }
 
-// begin takes a worker for a site. A site has no more of them than it leaves free, so that one whose calls hang delays
-// no other; it is nil when it has those.
-func (c *controller[R]) begin(name string) (site *served[R], found bool) {
+// begin counts a worker for a site. It returns nil if the site is gone.
+func (c *controller[R]) begin(name string) *served[R] {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	site, found = c.sites[name]
-	if !found || site.busy >= 2*c.opts.Workers-c.busy {
-		return nil, found
+	site := c.sites[name]
+	if site != nil {
+		site.running.Add(1)
 	}
-	c.busy++
-	site.busy++
-	site.running.Add(1)
-	return site, true
-}
-
-func (c *controller[R]) finished(site *served[R]) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.busy--
-	site.busy--
-	site.running.Done()
+	return site
 }
 
 // serve lets a site's reconciler work. The function that it returns ends that, and returns when what was under way is

@@ -202,8 +202,8 @@ func (a *action) resume() Outcome {
 	}
 	w := a.wave()
 	switch {
-	case nothingProven(a.snapshot) != nil && w.succeeded == 0:
-		return refuse("no cluster of wave %s has succeeded: retry one of %s", w.Name, w.paths((*Cluster).lost))
+	case nothingProven(a.snapshot) != nil && w.succeeded == 0 && w.failed > 0:
+		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths(func(c *Cluster) bool { return c.Phase == Failed }))
 	case w != nil && w.Canary && w.succeeded == 0 && w.failed+w.gone > 0:
 		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).lost))
 	}

@@ -230,8 +230,8 @@ func TestAClusterThatAPersonLeavesOutIsTakenBackAndNotWaitedFor(t *testing.T) {
 		})
 	}
 	d := policy.Decide(build(fleet(1, 1, 1), sets(done, "Withdraw Skipped settled"), skip), noon)
-	if d.Reason != policy.ReasonNothingProven {
-		t.Errorf("a wave in which nothing succeeded: %s", d)
+	if got := intents(d)["c2"]; got != policy.Run {
+		t.Errorf("after a wave whose only cluster was skipped: %s", d)
 	}
 	d = policy.Decide(build(fleet(1, 2, 1), sets(done, "Withdraw Skipped settled", done), skip), noon)
 	if got := intents(d)["c3"]; got != policy.Run {
@@ -396,7 +396,7 @@ func TestResumeNeedsASuccess(t *testing.T) {
 	}{
 		"no canary has succeeded":  {build(fleet(2, 3), sets(failed)), "no canary has succeeded: retry a/ns/c0, or cancel the rollout"},
 		"one canary has":           {build(fleet(2, 3), sets(done, failed)), "continues"},
-		"no cluster of a wave has": {build(fleet(1, 2, 1), sets(done, failed, failed)), "no cluster of wave w1 has succeeded: retry one of a/ns/c1, a/ns/c2"},
+		"no cluster of a wave has": {build(fleet(1, 2, 1), sets(done, failed, failed)), "no cluster of wave w1 has succeeded: retry or skip a/ns/c1, a/ns/c2"},
 		"the canaries are late": {build(fleet(1, 2), sets("Run Progressing"), func(f *policy.Fleet) {
 			f.Stopped, f.StoppedReason = policy.PhaseHalted, policy.ReasonCanaryTimedOut
 		}), "continues"},

@@ -28,8 +28,7 @@ func Decide(f Fleet, now time.Time) Decision {
 		clusters := s.clusterWaits(waits, begins)
 		switch {
 		case !begins:
-			d.Waiting = wait(is.reason, "%s", is.message)
-			d.Waiting.NeedsPerson = d.Waiting.NeedsPerson || is.phase == PhaseHalted && is.reason != ReasonRetrying
+			d.Waiting = s.stoppedWait(is)
 		case d.Waiting == nil && len(starts) == 0:
 			d.Waiting = s.stuck(clusters)
 		}
@@ -46,6 +45,13 @@ func Decide(f Fleet, now time.Time) Decision {
 	d.Ended = is.phase.final() && s.slots.taken == s.slots.silent
 	d.Recheck = s.recheck
 	return d
+}
+
+// stoppedWait is the wait of a rollout that starts no cluster. A halt requires action, unless a retry may end it.
+func (s *snapshot) stoppedWait(is state) *Waiting {
+	w := wait(is.reason, "%s", is.message)
+	w.NeedsPerson = w.NeedsPerson || is.phase == PhaseHalted && (is.reason != ReasonRetrying || s.retryBlocked())
+	return w
 }
 
 // intents are the intents that change, and the clusters that are held. If a cluster that has begun is held because of

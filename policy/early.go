@@ -86,6 +86,23 @@ func (s *snapshot) retrying() *state {
 		"unless more have failed than maxFailures allows", JoinNames(again))}
 }
 
+// retryPatience is how long a cluster that is retried may be blocked before that requires action.
+const retryPatience = 10 * time.Minute
+
+// retryBlocked reports whether a cluster that is retried cannot start or continue, with no end in sight. The halted rollout would wait for
+// it forever.
+func (s *snapshot) retryBlocked() bool {
+	blocked := false
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		if c.Retries > 0 && (c.blocked() || c.Phase == Deferred) && c.blockedIndefinitely(s.reported(c)) {
+			s.recheckAt(c.Since.Add(retryPatience))
+			blocked = blocked || !s.now.Before(c.Since.Add(retryPatience))
+		}
+	}
+	return blocked
+}
+
 // forClusters is the state that says what clusters may do. A pause also stops those that are tried again (law 22); their rollout stays
 // halted meanwhile, so that only they run after it.
 func (s *snapshot) forClusters(is state) state {

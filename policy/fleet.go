@@ -6,6 +6,7 @@ package policy
 import (
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -13,6 +14,8 @@ import (
 type Fleet struct {
 	// Name of the rollout, for messages. May be empty.
 	Name string
+	// Method with which its clusters are upgraded.
+	Method method.Name
 	// Committed: the plan is stored (law 15). Before that nothing starts.
 	Committed bool
 	// PlanReason and PlanMessage say why planning waits (see plan.Error). Empty: nothing is wrong.

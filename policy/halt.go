@@ -28,7 +28,7 @@ func (s *snapshot) wayOn(reason string) string {
 	case ReasonCanaryFailed:
 		return retry + " or " + cancel
 	case ReasonNothingProven:
-		if s.wave().succeeded == 0 {
+		if w := s.wave(); w.succeeded == 0 && w.failed > 0 {
 			return retry + " or " + cancel
 		}
 	}

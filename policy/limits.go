@@ -10,7 +10,7 @@ type slots struct {
 	fleet *Fleet
 	// wave is the current one; nil: all are complete.
 	wave *wave
-	// untried: every canary was at the target before, so the first cluster of this rollout goes alone in their place.
+	// untried: every canary was at the target before, or the first wave was skipped, so the first cluster of this rollout goes alone in their place.
 	untried bool
 	// taken by clusters of this rollout; silent are those of them whose member has not answered for longer than the grace.
 	taken, silent int

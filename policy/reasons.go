@@ -166,8 +166,8 @@ var (
 		"no cluster of the wave has succeeded, so no later wave begins; look at the clusters that the message names")
 	ReasonCanaryDeferred = declare(OfRollout, "CanaryDeferred", ByPerson,
 		"a canary was deferred, so nothing else starts", Idle)
-	ReasonPlanIncomplete = declare(OfRollout, "PlanIncomplete", ByEvent,
-		"fewer clusters are seen than were planned, so limits cannot be counted")
+	ReasonPlanIncomplete = declare(OfRollout, "PlanIncomplete", ByPerson,
+		"a ClusterUpgrade of the plan was deleted, so limits cannot be counted: `windlass cancel`, then `windlass restart`")
 	ReasonMaxUnknown = declare(OfRollout, "MaxUnknown", ByEvent,
 		"more clusters in flight cannot be seen than `unreachable.maxUnknown` allows")
 	ReasonHubIsolated = declare(OfRollout, "HubIsolated", ByEvent,
@@ -277,7 +277,9 @@ var (
 	ReasonWaiting  = declare(OfUpgrade, "Waiting", ByEvent, "it waits for its turn; its wave says why")
 	ReasonStarting = declare(OfUpgrade, "Starting", ByEvent,
 		"claim, permission or an owner's grant is being written")
-	ReasonUpgrading     = declare(OfUpgrade, "Upgrading", ByEvent, "a machine is in flight")
+	ReasonUpgrading          = declare(OfUpgrade, "Upgrading", ByEvent, "a machine is in flight")
+	ReasonReplacementBlocked = declare(OfUpgrade, "ReplacementBlocked", ByEvent,
+		"Cluster API cannot continue; the message names the cause and the fix. The cluster fails if that lasts for `machine.timeout`")
 	ReasonWindowUnknown = declare(OfUpgrade, "WindowUnknown", ByEvent,
 		"until when machines of the role that is next may begin is being worked out: workers may take longer "+
 			"than the control plane did")

@@ -60,7 +60,7 @@ func newSnapshot(f Fleet, now time.Time) *snapshot {
 	}
 	missing := func(w wave) bool { return w.seen < w.Planned }
 	if slices.Contains(s.places.wave, -1) || slices.ContainsFunc(s.waves, missing) {
-		s.incomplete = wait(ReasonPlanIncomplete, "not all planned clusters are known yet, so limits cannot be checked")
+		s.incomplete = wait(ReasonPlanIncomplete, "a ClusterUpgrade of the plan is missing, so limits cannot be checked")
 	}
 	s.measureSoaks()
 	for s.current < len(s.waves) && s.complete() {
@@ -68,7 +68,8 @@ func newSnapshot(f Fleet, now time.Time) *snapshot {
 		s.current++
 	}
 	s.slots.wave = s.wave()
-	s.slots.untried = s.HasCanaries && s.slots.wave != nil && !s.slots.wave.Canary &&
+	skipped := slices.ContainsFunc(s.waves[:s.current], func(w wave) bool { return w.skipped+w.gone > 0 })
+	s.slots.untried = (s.HasCanaries || skipped) && s.slots.wave != nil && !s.slots.wave.Canary &&
 		!slices.ContainsFunc(s.waves, func(w wave) bool { return w.proven > 0 })
 	s.proven = s.provenVersions(s.current)
 	return s

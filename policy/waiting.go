@@ -133,10 +133,15 @@ func (w *wave) allDeferred(first ClusterWait, m *moment) *Waiting {
 	for _, c := range w.all() {
 		if c.Phase == Deferred {
 			own := m.reported(c)
-			why.NeedsPerson, why.Until = why.NeedsPerson && own.NeedsPerson, Earlier(why.Until, own.Until)
+			why.NeedsPerson, why.Until = why.NeedsPerson && c.blockedIndefinitely(own), Earlier(why.Until, own.Until)
 		}
 	}
 	return why
+}
+
+// blockedIndefinitely reports whether the wait of a cluster has no end, and is not reported for a management cluster or another rollout.
+func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
+	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && c.Reason != ReasonClaimedByOther
 }
 
 // summary sums up why the clusters of a wave wait.

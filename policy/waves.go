@@ -111,37 +111,63 @@ func (w *wave) begun() bool { return w.inTurn > 0 || !w.StartedAt.IsZero() }
 // overBudget: more have failed than maxFailures allows.
 func (w *wave) overBudget() bool { return w.failed-w.failedBefore > w.MaxFailures }
 
-// complete: the current wave is done, so that the next one may begin (law 15). So is a wave in which no cluster needs
-// an upgrade, and one that was closed before.
+// completionRules decide whether the current wave is complete, so that the next one may start (law 15). The first that applies decides.
+var completionRules = [...]func(s *snapshot, w *wave) (complete, applies bool){
+	func(s *snapshot, w *wave) (bool, bool) { return w.isCatchUp && s.caughtUp(), w.isCatchUp },
+	func(_ *snapshot, w *wave) (bool, bool) { return true, !w.ClosedAt.IsZero() },
+	func(s *snapshot, w *wave) (bool, bool) { return w.clusters == 0 && w.ended(s.hours), w.clusters == 0 },
+	awaitsSoak,
+	lacksProof,
+	canariesFinished,
+	func(s *snapshot, w *wave) (bool, bool) { return false, s.isolated != nil && w.deferred > 0 },
+}
+
+// awaitsSoak keeps a wave open whose finished clusters were all upgraded out of turn.
+func awaitsSoak(s *snapshot, w *wave) (complete, applies bool) {
+	return false, !w.begun() && s.soaking() != nil
+}
+
+func lacksProof(s *snapshot, w *wave) (complete, applies bool) {
+	return false, w.overBudget() || w.proven == 0 && !s.passed(w)
+}
+
+func canariesFinished(s *snapshot, w *wave) (complete, applies bool) {
+	return w.Canary && w.ended(s.hours) && w.succeeded+w.skipped+w.failedBefore+w.goneBefore == w.clusters, w.Canary
+}
+
+// complete reports whether the current wave is complete.
 func (s *snapshot) complete() bool {
 	w := &s.waves[s.current]
-	switch {
-	case w.isCatchUp:
-		return s.caughtUp()
-	case !w.ClosedAt.IsZero():
-		return true
-	case w.clusters == 0:
-		return w.ended(s.hours)
-	case !w.begun() && s.soaking() != nil:
-		return false // its clusters that have ended were upgraded out of turn
-	case w.overBudget(), w.proven == 0 && !s.passed(w):
-		return false
-	case w.Canary:
-		return w.ended(s.hours) && w.succeeded+w.skipped+w.failedBefore+w.goneBefore == w.clusters
-	case s.isolated != nil && w.deferred > 0:
-		return false
+	for _, rule := range completionRules {
+		if complete, applies := rule(s, w); applies {
+			return complete
+		}
 	}
 	return w.ended(s.hours) || w.DeadlineContinue && w.overdue(s.hours)
 }
 
-// passed: this rollout has upgraded no cluster of the wave because each was deferred, or brought to the target by somebody
-// else. The upgrade was shown to work before it, or no other cluster is left that needs to know.
+// passed reports whether a wave is complete although this rollout has upgraded none of its clusters. If some were deferred or upgraded
+// by other means, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
+// success. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
 func (s *snapshot) passed(w *wave) bool {
-	if w.failed > 0 || w.deferred+w.succeeded == 0 || !w.ended(s.hours) {
+	if w.failed > 0 || !w.ended(s.hours) {
 		return false
 	}
 	earlier := len(s.Proven) > 0 || slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.proven > 0 })
+	if w.deferred+w.succeeded == 0 {
+		return !w.Canary && (w.each(s.forgiven) || earlier && w.each(func(c *Cluster) bool { return c.Skip }))
+	}
 	return earlier && !w.Canary || w.deferred == 0 && s.notStarted == 0
+}
+
+// each reports whether all clusters of a wave meet a condition.
+func (w *wave) each(is func(*Cluster) bool) bool {
+	for _, c := range w.all() {
+		if !is(c) {
+			return false
+		}
+	}
+	return true
 }
 
 // ended: every planned cluster has ended or is deferred, and everything that the hub wrote for them is removed. The

@@ -4,6 +4,7 @@
 package main
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -39,6 +40,19 @@ var situations = map[string]func(*situation){
 		s.repair("us-1-cp-1")
 		s.run("retry", "skip")
 		s.Run(10 * time.Minute)
+		s.run("status")
+	},
+	"Cluster API does not finish replacing machines": func(s *situation) {
+		s.addImages()
+		s.apply()
+		s.Run(40 * time.Minute)
+		s.run("status")
+		virtual.Edit(s.Env, "images", func(p *fleetv1.RolloutPolicy) { p.Spec.Target.ClusterAPI.Templates.ControlPlane = "ubuntu-v2" })
+		s.Run(5 * time.Minute)
+		s.run("status")
+	},
+	"A pool is held": func(s *situation) {
+		s.holdPool()
 		s.run("status")
 	},
 	"A management cluster does not answer": func(s *situation) {
@@ -153,6 +167,25 @@ func (s *situation) begin(d time.Duration) {
 	_, section, _ := strings.Cut(page(s.t, onCallPage), "## "+fleetSection+"\n")
 	s.Create(policyOf(s.t, block.FindStringSubmatch(section)[2]))
 	s.Run(d)
+}
+
+// addImages adds the machine templates ubuntu-v1, whose machines get no Node, and ubuntu-v2.
+func (s *situation) addImages() {
+	s.AddImage("mgmt-eu", "ubuntu-v1", virtual.Image{NeverBoots: true})
+	s.AddImage("mgmt-eu", "ubuntu-v2", virtual.Image{})
+}
+
+// replacePolicy has Cluster API replace the machines of eu-1.
+const replacePolicy = `{metadata: {name: images}, spec: {target: {version: v1.33.9, clusterAPI: {}}, clusters: {names: [mgmt-eu/shop/eu-1]},
+  canaries: {none: true}, waves: [{name: all, rest: true}], anyTime: true}}`
+
+// holdPool cancels a replacement between two workers.
+func (s *situation) holdPool() {
+	s.t.Helper()
+	s.Create(policyOf(s.t, replacePolicy))
+	s.RunUntil(time.Hour, func() bool { return slices.Contains(s.Nodes(), "eu-1-md-3") })
+	s.windlass("cancel", "images", "--reason=test")
+	s.Run(10 * time.Minute)
 }
 
 // freeze stops everything for the holidays.

@@ -78,7 +78,8 @@ rules:
   verbs: [create]
 ---
 # access: Upgrade, clusterAPI: true. The verb replace is no request: writes.yaml lets who has it set the version of a Cluster, a control
-# plane or a pool, for which Cluster API then replaces the machines, and the machine template, which must exist.
+# plane or a pool, for which Cluster API then replaces the machines, and the machine template, which must exist. writes.yaml also limits
+# deletions to control plane machines without a Node, which keep a corrected template from being rolled out.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -87,6 +88,9 @@ rules:
 - apiGroups: [cluster.x-k8s.io]
   resources: [clusters]
   verbs: [replace]
+- apiGroups: [cluster.x-k8s.io]
+  resources: [machines]
+  verbs: [delete]
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources: ["*"]
   verbs: [get, patch]

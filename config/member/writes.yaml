@@ -26,16 +26,18 @@ spec:
     expression: '"annotations" in oldObject.metadata ? oldObject.metadata.annotations : {}'
   - name: after
     expression: '"annotations" in object.metadata ? object.metadata.annotations : {}'
+  # Who has the verb replace on clusters may also set the version for which Cluster API replaces machines, with it the class or the name of
+  # the machine template, and may pause or defer a pool.
+  - name: replaces
+    expression: authorizer.group("cluster.x-k8s.io").resource("clusters").namespace(request.namespace).check("replace").allowed()
   - name: others # annotations of others that were added, changed or removed
     expression: >-
       (variables.after.filter(k, !(k in variables.before) || variables.before[k] != variables.after[k]) +
       variables.before.filter(k, !(k in variables.after))).filter(k, !k.startsWith("windlass.dev/") &&
       !k.startsWith("v1beta2.k8sd.io/in-place-upgrade-") &&
-      !(k in ["fleet.windlass.dev/claim", "cluster.x-k8s.io/skip-remediation"]))
-  # Who has the verb replace on clusters may also set the version for which Cluster API replaces machines, with it the class or the name of
-  # the machine template, and may pause or defer a pool.
-  - name: replaces
-    expression: authorizer.group("cluster.x-k8s.io").resource("clusters").namespace(request.namespace).check("replace").allowed()
+      !(k in ["fleet.windlass.dev/claim", "cluster.x-k8s.io/skip-remediation"]) &&
+      !(k == "cluster.x-k8s.io/paused" && request.resource.resource == "machinedeployments" && variables.replaces &&
+      [variables.before, variables.after].all(side, !(k in side) || side[k] == "windlass")))
   - name: levels # of the spec, from the outside in, as they were and as they are; a reference to a machine template has one of two places
     expression: >-
       [oldObject, object].map(o, !("spec" in o) ? [] :
@@ -49,7 +51,7 @@ spec:
       [o.spec, o.spec.machineTemplate, o.spec.machineTemplate.spec, o.spec.machineTemplate.spec.infrastructureRef] : [o.spec])
   - name: changeable # fields of each level
     expression: >-
-      request.resource.resource == "clusters" ? [["topology"], ["version", "class", "classRef", "workers"]] :
+      request.resource.resource == "clusters" ? [["topology"], ["version", "class", "classRef", "workers", "variables"]] :
       request.resource.resource == "machinedeployments" ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"], ["name"]] :
       variables.levels[0].size() == 1 ? [["version"]] :
       variables.levels[0].size() == 3 ? [["version", "machineTemplate"], ["infrastructureRef"], ["name"]] :
@@ -62,9 +64,20 @@ spec:
       variables.workers[1 - o][list].exists(q, p.name == q.name && p.all(k, k != "metadata" ? k in q && p[k] == q[k] :
       p[k].all(part, p[k][part].all(key, part == "annotations" && key == "topology.cluster.x-k8s.io/defer-upgrade" ||
       k in q && part in q[k] && key in q[k][part] && p[k][part][key] == q[k][part][key])))))))
+  - name: topologies # as it was and as it is
+    expression: '[oldObject, object].map(o, "topology" in o.spec ? o.spec.topology : {})'
+  - name: values # of variables, as they were and as they are
+    expression: 'variables.topologies.map(t, "variables" in t ? t.variables : [])'
+  - name: onlyDefaults # Cluster API sets the defaults of another class in the same write: it adds variables, and fields to their values
+    expression: >-
+      variables.values[0] == variables.values[1] ||
+      ["class", "classRef"].exists(k, k in variables.topologies[0] && k in variables.topologies[1] &&
+      variables.topologies[0][k] != variables.topologies[1][k]) &&
+      variables.values[0].all(v, variables.values[1].exists(w, v.name == w.name && (v.value == w.value ||
+      type(v.value) == map && type(w.value) == map && v.value.all(k, k in w.value && v.value[k] == w.value[k]))))
   - name: onlyVersions
     expression: >-
-      variables.replaces && variables.onlyDeferred &&
+      variables.replaces && variables.onlyDeferred && variables.onlyDefaults &&
       variables.levels[0].size() > 0 && variables.levels[0].size() == variables.levels[1].size() &&
       [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k] == variables.levels[1 - o][i][k])))
@@ -87,6 +100,39 @@ metadata:
   name: windlass-member-writes
 spec:
   policyName: windlass-member-writes
+  validationActions: [Deny]
+---
+# The only Machines that they may delete are control plane machines that never got a Node.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: windlass-member-deletions
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [cluster.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [DELETE]
+      resources: [machines]
+  matchConditions:
+  - name: by-windlass
+    expression: >-
+      request.userInfo.username in ["system:serviceaccount:windlass-system:windlass-member",
+      "system:serviceaccount:windlass-system:windlass-engine"]
+  validations:
+  - expression: >-
+      "labels" in oldObject.metadata && "cluster.x-k8s.io/control-plane" in oldObject.metadata.labels &&
+      !("status" in oldObject && "nodeRef" in oldObject.status)
+    reason: Forbidden
+    message: Windlass may delete only control plane machines that have no Node
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: windlass-member-deletions
+spec:
+  policyName: windlass-member-deletions
   validationActions: [Deny]
 ---
 # The only ConfigMaps that they may write are the locks of control planes.

@@ -23,6 +23,8 @@ const (
 	ControlPlaneNameLabel = Group + "/control-plane-name"
 	PoolNameLabel         = Group + "/pool-name"
 	PausedAnnotation      = Group + "/paused"
+	// PausedByWindlass is its value where Windlass has set it.
+	PausedByWindlass = "windlass"
 	// SkipRemediationAnnotation, with any value, keeps every MachineHealthCheck from replacing the machine.
 	SkipRemediationAnnotation = Group + "/skip-remediation"
 	// topologyPoolLabel of a MachineDeployment is its name in the spec.topology of its Cluster.

@@ -55,9 +55,29 @@ type Cluster struct {
 	DesiredWorkers int32
 	// Pools are the MachineDeployments of spec.topology, in their order there.
 	Pools []TopologyPool
+	// Topology is the condition TopologyReconciled.
+	Topology TopologyStatus
+	// GitOpsManager is the field manager of a GitOps tool that owns spec.topology.version; empty if none does.
+	GitOpsManager string
 	// Available is the condition Available, Connected is RemoteConnectionProbe. Unknown if not reported.
 	Available, Connected Status
 }
+
+// TopologyStatus says how far Cluster API has applied spec.topology. It is zero if the topology is reconciled, or the condition is missing.
+type TopologyStatus struct {
+	// Stale means that the condition is about an earlier generation.
+	Stale bool
+	// Reason and Message are those of a condition that is not True.
+	Reason, Message string
+}
+
+// Failed reports whether Cluster API cannot apply the topology.
+func (s TopologyStatus) Failed() bool {
+	return s.Reason == "ReconcileFailed" || s.Reason == "ClusterClassNotReconciled"
+}
+
+// Pending reports whether node groups may lack a part of the topology.
+func (s TopologyStatus) Pending() bool { return s.Stale || s.Failed() }
 
 // TopologyPool is the entry of a MachineDeployment in spec.topology.
 type TopologyPool struct {
@@ -98,6 +118,8 @@ type ControlPlane struct {
 	// SpecNotObserved: its controller has not processed the latest spec yet.
 	SpecNotObserved bool
 	Template        Template
+	// GitOpsManager is the field manager of a GitOps tool that owns the version; empty if none does.
+	GitOpsManager string
 }
 
 // MachineDeployment is a pool of workers.
@@ -113,6 +135,10 @@ type MachineDeployment struct {
 	// SpecPaused: spec.paused is true, so that Cluster API replaces none of its machines by newer ones.
 	SpecPaused bool
 	Template   Template
+	// OnDelete means that its rollout strategy replaces only machines that are deleted.
+	OnDelete bool
+	// GitOpsManager is the field manager of a GitOps tool that owns the version; empty if none does.
+	GitOpsManager string
 }
 
 // MachineSet is a MachineSet, usually one of a MachineDeployment.
@@ -145,6 +171,8 @@ type Machine struct {
 	SpecUpToDate Status
 	// EtcdMember and EtcdPod are conditions of control plane machines. Unknown if not reported.
 	EtcdMember, EtcdPod Status
+	// Deletion is the message of the condition Deleting, which says what the deletion waits for.
+	Deletion string
 }
 
 // ParseCluster reads a Cluster.
@@ -155,7 +183,7 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 	return Cluster{
 		Meta: metaOf(u), SpecPaused: paused, ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
 		Class: class, TopologyVersion: o.text("spec", "topology", "version"), Pools: o.topologyPools(),
-		MachinePool: o.firstMachinePool(),
+		MachinePool: o.firstMachinePool(), Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
 		DesiredWorkers: orZero(o.countOr(
 			[]string{"status", "workers", "desiredReplicas"}, []string{"status", "v1beta2", "workers", "desiredReplicas"})),
 		Available: o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
@@ -174,7 +202,7 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 			[]string{"status", "upToDateReplicas"}, []string{"status", "updatedReplicas"}),
 		Available: o.condition("Available"), RollingOut: o.condition("RollingOut"),
 		SpecUpToDate: o.condition("MachinesSpecUpToDate"), EtcdHealthy: o.condition("EtcdClusterHealthy"),
-		SpecNotObserved: o.specNotObserved(u.GetGeneration()),
+		SpecNotObserved: o.specNotObserved(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
 		Template: o.template( // of the contracts v1beta2 and v1beta1
 			[]string{"spec", "machineTemplate", "spec", "infrastructureRef"}, []string{"spec", "machineTemplate", "infrastructureRef"}),
 	}
@@ -192,6 +220,8 @@ func ParseMachineDeployment(u *unstructured.Unstructured) MachineDeployment {
 		RollingOut:      o.condition("RollingOut"),
 		SpecNotObserved: o.specNotObserved(u.GetGeneration()),
 		SpecPaused:      paused,
+		OnDelete:        cmp.Or(o.text("spec", "rollout", "strategy", "type"), o.text("spec", "strategy", "type")) == onDelete,
+		GitOpsManager:   gitOpsManager(u),
 		Template:        o.template([]string{"spec", "template", "spec", "infrastructureRef"}),
 	}
 }
@@ -226,6 +256,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		SpecUpToDate:   o.specUpToDate(),
 		EtcdMember:     o.condition("EtcdMemberHealthy"),
 		EtcdPod:        o.condition("EtcdPodHealthy"),
+		Deletion:       o.deletion(meta.Deleting),
 	}
 }
 

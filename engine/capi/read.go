@@ -4,6 +4,8 @@
 package capi
 
 import (
+	"strings"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
@@ -133,13 +135,57 @@ func (o object) condition(kind string) Status {
 }
 
 func (o object) conditionAndReason(kind string) (Status, string) {
+	c := o.findCondition(kind)
+	reason, _ := c.fields["reason"].(string)
+	switch c.fields["status"] {
+	case string(True):
+		return True, reason
+	case string(False):
+		return False, reason
+	}
+	return Unknown, reason
+}
+
+// findCondition returns the fields of a condition, which are nil if it is missing.
+func (o object) findCondition(kind string) object {
 	for _, path := range [...][]string{{"status", "v1beta2", "conditions"}, {"status", "conditions"}} {
 		list, _ := sliceAt(o.fields, path...)
-		if s, reason, found := findCondition(list, kind); found {
-			return s, reason
+		for _, c := range list {
+			if fields, _ := c.(map[string]any); fields["type"] == kind {
+				return object{fields}
+			}
 		}
 	}
-	return Unknown, ""
+	return object{}
+}
+
+// Conditions whose messages are read.
+const topologyReconciled, deleting = "TopologyReconciled", "Deleting"
+
+const onDelete = "OnDelete"
+
+// message returns the message of a condition, shortened to a length that fits into a status.
+func (o object) message() string {
+	const longest = 600
+	text := o.text("message")
+	return strings.ToValidUTF8(text[:min(len(text), longest)], "")
+}
+
+func (o object) topologyStatus(generation int64) TopologyStatus {
+	c := o.findCondition(topologyReconciled)
+	observed := c.count("observedGeneration")
+	s := TopologyStatus{Stale: observed != nil && int64(*observed) < generation}
+	if c.text("status") != string(True) {
+		s.Reason, s.Message = c.text("reason"), c.message()
+	}
+	return s
+}
+
+func (o object) deletion(deleted bool) string {
+	if !deleted {
+		return ""
+	}
+	return o.findCondition(deleting).message()
 }
 
 // specUpToDate reads a machine's condition UpToDate. Since v1.12 Cluster API sets it to False with the reason
@@ -158,24 +204,6 @@ func (o object) conditionOr(kind, older string) Status {
 		return s
 	}
 	return o.condition(older)
-}
-
-func findCondition(conditions []any, kind string) (s Status, reason string, found bool) {
-	for _, c := range conditions {
-		fields, ok := c.(map[string]any)
-		if !ok || fields["type"] != kind {
-			continue
-		}
-		reason, _ = fields["reason"].(string)
-		switch fields["status"] {
-		case string(True):
-			return True, reason, true
-		case string(False):
-			return False, reason, true
-		}
-		return Unknown, reason, true
-	}
-	return Unknown, "", false
 }
 
 func orZero(n *int32) int32 {

@@ -52,8 +52,14 @@ func Trim(obj any) (any, error) {
 	}
 	small := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
 	kept := keptFields[:]
-	if (object{u.Object}).specNotObserved(u.GetGeneration()) {
+	o := object{u.Object}
+	if o.specNotObserved(u.GetGeneration()) || o.topologyStatus(u.GetGeneration()).Stale {
 		kept = append(slices.Clone(kept), generations[:]...)
+	}
+	for _, path := range [...][]string{{"spec", "rollout", "strategy", "type"}, {"spec", "strategy", "type"}} {
+		if o.text(path...) == onDelete {
+			put(small, onDelete, path...)
+		}
 	}
 	for _, path := range kept {
 		if v, found, err := unstructured.NestedFieldNoCopy(u.Object, path...); err == nil && found {
@@ -94,6 +100,11 @@ func trimMetadata(u *unstructured.Unstructured) map[string]any {
 		if v, found := all[name]; found {
 			small[name] = v
 		}
+	}
+	if manager := gitOpsManager(u); manager != "" {
+		entry := map[string]any{"manager": manager}
+		put(entry, map[string]any{}, fieldsPath(VersionField(u.GetKind()))...)
+		small["managedFields"] = []any{entry}
 	}
 	if annotations, is := small["annotations"].(map[string]any); is {
 		delete(annotations, "kubectl.kubernetes.io/last-applied-configuration") // as long as the object
@@ -136,6 +147,12 @@ func trimConditions(all []any) []any {
 		kind, _ := fields["type"].(string)
 		status, _ := fields["status"].(string)
 		reason, _ := fields["reason"].(string)
+		if kind == topologyReconciled || kind == deleting && status == string(True) {
+			small = append(small, map[string]any{
+				"type": kind, "status": status, "reason": reason, "message": object{fields}.message(), "observedGeneration": fields["observedGeneration"],
+			})
+			continue
+		}
 		if reason != reasonUpdating {
 			reason = "" // no other is read
 		}

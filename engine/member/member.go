@@ -133,7 +133,8 @@ func Attempt(m capi.Machine) (protocol.Attempt, error) {
 // one. An attempt that cannot be read counts as busy.
 func Busy(machine capi.Machine) bool {
 	_, cordoned := machine.Annotations[protocol.DrainKey]
-	if cordoned || protocol.OnMachine.Read(machine.Annotations).Busy() || protocol.Foreign(machine.Annotations) {
+	if cordoned || protocol.OnMachine.Read(machine.Annotations).Busy() || protocol.Foreign(machine.Annotations) ||
+		!protocol.RepeatUntil(machine.Annotations).IsZero() {
 		return true
 	}
 	attempt, err := Attempt(machine)

@@ -14,13 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-)
-
-const (
-	// heldKey stands on a MachineDeployment that was paused by SetPaused. Its value is that of the holder.
-	heldKey = "windlass.dev/held"
-	// holdOwner is the field manager of holds. It owns nothing else, so that an apply without a hold leaves nothing behind.
-	holdOwner = fieldOwner + "-hold"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
 // SetDeferred keeps a pool from getting the version of spec.topology, or ends that. It does not stop a pool that has the version.
@@ -46,7 +41,9 @@ func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, 
 	return m.applyHolds(ctx, m.Kinds.Cluster, c.Meta, nil, spec)
 }
 
-// SetPaused has Cluster API replace no further machine of a pool, or ends that. The machine at work is finished.
+// SetPaused keeps Cluster API from replacing further machines of a pool, or ends that. The machine in progress is finished. With
+// spec.paused Cluster API would still scale the pool up to its surge, so that field is only the fallback for registrations whose admission
+// policy rejects the annotation.
 func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool Owner, paused bool) error {
 	if _, err := m.readClaimed(ctx, seen); err != nil {
 		return err
@@ -54,12 +51,17 @@ func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool Owner, pa
 	if !paused {
 		return m.applyHolds(ctx, pool.GVK, pool.Meta, nil, nil)
 	}
-	return m.applyHolds(ctx, pool.GVK, pool.Meta, map[string]string{heldKey: m.Holder.String()}, object{"paused": true})
+	holder := m.Holder.String()
+	err := m.applyHolds(ctx, pool.GVK, pool.Meta, map[string]string{workload.HeldKey: holder, capi.PausedAnnotation: capi.PausedByWindlass}, nil)
+	if apierrors.IsForbidden(err) {
+		return m.applyHolds(ctx, pool.GVK, pool.Meta, map[string]string{workload.HeldKey: holder}, object{"paused": true})
+	}
+	return err
 }
 
-// WasPaused reports whether a pool was paused by an upgrade. That somebody else has ended that since is seen by its spec.paused.
+// WasPaused reports whether a pool was paused by an upgrade. Another client may have resumed it since.
 func WasPaused(pool capi.Meta) bool {
-	_, held := pool.Annotations[heldKey]
+	_, held := pool.Annotations[workload.HeldKey]
 	return held
 }
 
@@ -81,7 +83,7 @@ func (m Member) applyHolds(ctx context.Context, gvk schema.GroupVersionKind, see
 	if err != nil {
 		return err
 	}
-	err = m.Client.Patch(ctx, o, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(holdOwner), client.ForceOwnership)
+	err = m.Client.Patch(ctx, o, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(fleetv1.HoldFieldManager), client.ForceOwnership)
 	switch {
 	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
 		return fmt.Errorf("%s %s: %w", gvk.Kind, seen.Key(), ErrStale)

@@ -24,6 +24,8 @@ type Member struct {
 	// MayWrite returns an error when this hub may no longer be the leader.
 	MayWrite func() error
 	Holder   Holder
+	// Unclaimed allows writes to a cluster that has no claim. It is for the removal of obsolete holds only.
+	Unclaimed bool
 	// Format1Agent means that the agent in the management cluster uses the annotation keys of storage format 1 (see View).
 	Format1Agent bool
 }
@@ -149,6 +151,7 @@ func (m Member) readClaimed(ctx context.Context, seen capi.Cluster) (capi.Cluste
 	switch {
 	case err != nil:
 		return capi.Cluster{}, err
+	case !found && m.Unclaimed:
 	case !found:
 		return capi.Cluster{}, fmt.Errorf("the claim on cluster %s has vanished: %w", c.Key(), ErrClaimLost)
 	case !claim.HeldBy(m.Holder):

@@ -7,12 +7,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/fleet/member"
 )
 
 // Version is what Cluster API is asked for.
@@ -39,9 +43,18 @@ func (m Member) Replace(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 	return err
 }
 
-// Refusal says, with the words of its webhooks why Cluster API would refuse a Replace; empty: it would not. It changes nothing.
+// Unmark removes the annotation that Replace has written together with the version.
+func (m Member) Unmark(ctx context.Context, seen capi.Cluster, o Owner) error {
+	return m.patchOwner(ctx, seen, o, remove(workload.ReplacingKey))
+}
+
+// Refusal returns why Cluster API would refuse a Replace, or warns against it; empty if it does neither. It changes nothing.
 func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Version) (string, error) {
-	err := m.ask(ctx, seen, o, v, client.DryRunAll)
+	var warnings []string
+	err := m.ask(member.CollectWarnings(ctx, &warnings), seen, o, v, client.DryRunAll)
+	if err == nil && len(warnings) > 0 {
+		return m.relevantWarning(ctx, seen, o, warnings)
+	}
 	refused := apierrors.APIStatus(nil)
 	switch {
 	case err == nil, apierrors.IsConflict(err), apierrors.IsNotFound(err): // which another look will show
@@ -52,6 +65,24 @@ func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 	return "", err
 }
 
+// relevantWarning returns a warning about the ClusterClass, or one that the change causes. Others, such as deprecations, come with every
+// write to the object.
+func (m Member) relevantWarning(ctx context.Context, seen capi.Cluster, o Owner, warnings []string) (string, error) {
+	if seen.Class != "" {
+		o = Owner{Meta: seen.Meta, GVK: m.Kinds.Cluster}
+	}
+	var always []string
+	if err := m.merge(member.CollectWarnings(ctx, &always), o.GVK, o.Meta, nil, nil, client.DryRunAll); err != nil {
+		return "", fmt.Errorf("comparing the warnings of %s %s: %w", o.GVK.Kind, o.Key(), err)
+	}
+	for _, text := range warnings {
+		if !slices.Contains(always, text) || strings.Contains(text, "ClusterClass") {
+			return "the dry run returns a warning: " + text, nil
+		}
+	}
+	return "", nil
+}
+
 // ask writes a version where Cluster API reads it.
 func (m Member) ask(ctx context.Context, seen capi.Cluster, o Owner, v Version, options ...client.PatchOption) error {
 	kind, of, spec := o.GVK, o.Meta, object{"version": v.Version}
@@ -59,20 +90,19 @@ func (m Member) ask(ctx context.Context, seen capi.Cluster, o Owner, v Version, 
 	case seen.Class != "":
 		kind, of = m.Kinds.Cluster, seen.Meta
 		if v.Class != "" {
-			m.setClass(spec, v.Class)
+			_ = unstructured.SetNestedField(spec, v.Class, m.ClassField()[2:]...) // below spec.topology, which is a map
 		}
 		spec = object{"topology": spec}
 	case kind == m.Kinds.MachineDeployment:
 		spec = object{"template": object{"spec": spec}}
 	}
-	return m.merge(ctx, kind, of, nil, withTemplate(spec, o.Template), options...)
+	return m.merge(ctx, kind, of, set(workload.ReplacingKey, m.Holder.String()), withTemplate(spec, o.Template), options...)
 }
 
-// setClass names the ClusterClass as the version of the API does that is served.
-func (m Member) setClass(topology object, class string) {
-	if m.Kinds.Cluster.GroupVersion() == (schema.GroupVersion{Group: capi.Group, Version: "v1beta1"}) {
-		topology["class"] = class
-		return
+// ClassField is the path of the ClusterClass's name in the served version of a Cluster.
+func (m Member) ClassField() []string {
+	if m.Kinds.Cluster.Version == "v1beta1" {
+		return []string{"spec", "topology", "class"}
 	}
-	topology["classRef"] = object{"name": class}
+	return []string{"spec", "topology", "classRef", "name"}
 }

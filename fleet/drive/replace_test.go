@@ -58,13 +58,13 @@ func TestAPoolIsHeldUntilItIsReleased(t *testing.T) {
 	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(pool, "eu-1-md", foreign))
 	look := func() (bool, any, map[string]string) {
 		o := w.Get(pool, "eu-1-md")
-		paused, _, _ := unstructured.NestedFieldNoCopy(o.Object, "spec", "paused")
+		paused, _, _ := unstructured.NestedFieldNoCopy(o.Object, "metadata", "annotations", capi.PausedAnnotation)
 		return drive.WasPaused(capi.ParseMachineDeployment(o).Meta), paused, o.GetAnnotations()
 	}
 	if err := w.member.SetPaused(t.Context(), w.cluster(), w.owner(pool, "eu-1-md"), true); err != nil {
 		t.Fatal(err)
 	}
-	if held, paused, _ := look(); !held || paused != true {
+	if held, paused, _ := look(); !held || paused != capi.PausedByWindlass {
 		t.Errorf("held: %t, paused: %v", held, paused)
 	}
 	if err := w.member.SetPaused(t.Context(), w.cluster(), w.owner(pool, "eu-1-md"), false); err != nil {

@@ -77,3 +77,16 @@ func writtenAt(e metav1.ManagedFieldsEntry) time.Time {
 	}
 	return e.Time.Time
 }
+
+// FieldManagers returns the managers other than Windlass that own a field of an object. A reference may be owned as a whole.
+func (m Member) FieldManagers(ctx context.Context, of Owner, field []string) ([]string, error) {
+	o := capi.Object(of.GVK)
+	if err := m.Live.Get(ctx, of.Key(), o); err != nil {
+		return nil, fmt.Errorf("reading the field managers of %s %s: %w", of.GVK.Kind, of.Key(), err)
+	}
+	managers := capi.FieldManagers(o, field)
+	if len(managers) == 0 && field[len(field)-1] == "name" {
+		managers = capi.FieldManagers(o, field[:len(field)-1])
+	}
+	return slices.DeleteFunc(managers, func(name string) bool { return strings.HasPrefix(name, "windlass-") }), nil
+}

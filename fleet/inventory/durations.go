@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
@@ -50,7 +51,7 @@ func Durations(before []fleetv1.RoleDuration, upgrades []*fleetv1.ClusterUpgrade
 // byMethod tells upgrades in place from those in which Cluster API replaced the machines.
 func byMethod(upgrades []*fleetv1.ClusterUpgrade) (inPlace, replaced []*fleetv1.ClusterUpgrade) {
 	for _, cu := range upgrades {
-		if cu.Spec.ClusterAPI == nil {
+		if !observe.Traits(cu).CreatesMachines {
 			inPlace = append(inPlace, cu)
 		} else {
 			replaced = append(replaced, cu)

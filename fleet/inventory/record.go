@@ -22,7 +22,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // ManagementClusterLabel is the label of a WorkloadCluster with the name of its ManagementCluster.
@@ -87,10 +86,34 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 			s.Pools = append(s.Pools, ownerStatus(o, w.MachinesOf(o)))
 		}
 	}
+	if s.ControlPlane != nil && !w.TopologyApplied() {
+		s.ControlPlane.Outdated = max(s.ControlPlane.Outdated, 1) // the class in its spec may not be that of its machines
+	}
+	s.Holds, s.GitOpsManager = holds(w), fleetv1.BoundTo(maxManager, w.GitOpsManager())
 	s.Conditions = []metav1.Condition{healthy(w), paused(w)}
 	s.SingleControlPlaneAllowed = w.Cluster.Annotations[fleetv1.AllowSingleControlPlaneAnnotation] == "true"
 	setOwnerRequest(&s, w.Cluster)
 	return s
+}
+
+// maxManager is the longest name of a field manager.
+const maxManager = 128
+
+// holds returns the objects on which Windlass has a hold. Those of an upgrade in progress are left out, since they come and go.
+func holds(w member.World) []fleetv1.Hold {
+	if _, claimed, _ := drive.ClaimOf(w.Cluster); claimed {
+		return nil
+	}
+	var all []fleetv1.Hold
+	for _, g := range w.Owners {
+		if w.HoldOn(g).Paused && len(all) < fleetv1.MaxPools {
+			all = append(all, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: g.GVK.Kind, Name: g.Name})
+		}
+	}
+	if i := slices.IndexFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Deferred }); i >= 0 {
+		all = append(all, fleetv1.Hold{APIVersion: w.Owners[i].GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name})
+	}
+	return all
 }
 
 // noReason is shown if the owner of a cluster gives no reason.
@@ -123,7 +146,7 @@ func ownerStatus(o member.Owner, machines []capi.Machine) fleetv1.OwnerStatus {
 	release, kubelet, architecture := map[string]int32{}, map[string]int32{}, map[string]int32{}
 	var outdated int32
 	for _, m := range machines {
-		if m.Version != "" && o.Version != "" && !version.SpecFits(m.Version, o.Version) {
+		if o.Outdated(m) {
 			outdated++
 		}
 		release[known(protocol.OnMachine.Read(m.Annotations).Release)]++

@@ -91,6 +91,7 @@ func (p *Provider) Connect(ctx context.Context, name multicluster.ClusterName, c
 func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Connection) (*entry, string, error) {
 	cfg := rest.CopyConfig(c.Config)
 	cfg.UserAgent, cfg.QPS, cfg.Burst, cfg.Timeout = "windlass-hub", p.opts.QPS, p.opts.Burst, p.opts.RequestTimeout
+	cfg.WarningHandlerWithContext = WarningHandler{}
 	transport, err := rest.TransportFor(cfg)
 	if err != nil {
 		return nil, "", err

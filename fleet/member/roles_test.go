@@ -36,7 +36,8 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 		"refresh: K8sd, to drain":     {upgrade(fleetv1.EngineHub, fleetv1.RefreshK8sd), true, nil},
 		"clusterAPI: true": {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineHub, Refresh: fleetv1.RefreshProvider, ClusterAPI: true},
-			false, nil,
+			false,
+			[]right{{verb: "delete", resource: schema.GroupResource{Group: "cluster.x-k8s.io", Resource: "machines"}}}, // used if it is allowed
 		},
 		"engine: Agent":           {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), false, nil},
 		"engine: Agent, to drain": {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), true, nil},

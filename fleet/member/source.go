@@ -26,8 +26,12 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/fairqueue"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
+
+// workers of each controller that works in management clusters. They are many, since most of them wait for responses.
+const workers = 256
 
 // Map returns the requests for an object of a management cluster.
 type Map func(ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured) []mcreconcile.Request
@@ -112,8 +116,10 @@ func NewController(
 		RecoverPanic:            new(true),
 		Logger:                  logger,
 		NewQueue: func(string, workqueue.TypedRateLimiter[mcreconcile.Request]) workqueue.TypedRateLimitingInterface[mcreconcile.Request] {
-			return newFairQueue(workqueue.NewTypedRateLimitingQueueWithConfig(retry,
-				workqueue.TypedRateLimitingQueueConfig[mcreconcile.Request]{Name: name}), share)
+			queue := workqueue.NewTypedRateLimitingQueueWithConfig(retry, workqueue.TypedRateLimitingQueueConfig[mcreconcile.Request]{Name: name})
+			// While half of the workers are busy, each management cluster gets one, so that the others get one, too.
+			return fairqueue.New(queue, func(r mcreconcile.Request) string { return string(r.ClusterName) },
+				func(own, all int) bool { return own < share && all < workers/2 })
 		},
 		LogConstructor: func(req *mcreconcile.Request) logr.Logger {
 			if req == nil {

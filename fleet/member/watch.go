@@ -67,7 +67,7 @@ func (w *kindWatch) run(ctx context.Context) {
 			version, err = w.watch(ctx, of, version)
 		}
 		if err == nil || ctx.Err() != nil {
-			return false, nil
+			return false, ctx.Err()
 		}
 		version = ""
 		if !apierrors.IsResourceExpired(err) && !apierrors.IsGone(err) {
@@ -91,6 +91,9 @@ func (w *kindWatch) list(ctx context.Context, of dynamic.ResourceInterface) (str
 				return "", err
 			}
 			all = append(all, small)
+		}
+		if err := ctx.Err(); err != nil {
+			return "", err // take may have ended the connection
 		}
 		if options.Continue = page.GetContinue(); options.Continue == "" {
 			return page.GetResourceVersion(), w.replace(all)

@@ -36,12 +36,12 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 	if err != nil {
 		return plan.Input{}, err
 	}
-	settings := spec.Upgrade.Settings()
+	settings, traits := spec.Upgrade.Settings(), Method(target.ClusterAPI).Traits()
 	in := plan.Input{
 		Target:                  Target(target),
 		Order:                   policy.Order(settings.Order),
-		AllowSingleControlPlane: settings.SingleControlPlane == fleetv1.SingleControlPlaneAllow || target.ClusterAPI != nil,
-		AllowManagedTopology:    settings.ManagedTopology == fleetv1.ManagedTopologyAllow || target.ClusterAPI != nil,
+		AllowSingleControlPlane: settings.SingleControlPlane == fleetv1.SingleControlPlaneAllow || traits.Surges,
+		AllowManagedTopology:    settings.ManagedTopology == fleetv1.ManagedTopologyAllow || traits.SupportsClusterClass,
 		NoCanaries:              spec.Canaries.None != nil && *spec.Canaries.None,
 	}
 	for i := range spec.Waves {
@@ -77,7 +77,7 @@ func drains(mc *fleetv1.ManagementCluster) bool {
 func Target(t fleetv1.Target) plan.Target {
 	replaced := cmp.Or(t.ClusterAPI, &fleetv1.ClusterAPITarget{})
 	return plan.Target{
-		Replaces: t.ClusterAPI != nil, ClusterClass: replaced.ClusterClass,
+		Replaces: Method(t.ClusterAPI).Traits().CreatesMachines, ClusterClass: replaced.ClusterClass,
 		ControlPlaneTemplate: replaced.Templates.ControlPlane, WorkerTemplate: replaced.Templates.Workers,
 
 		Text:         Text(t),
@@ -91,19 +91,7 @@ func Target(t fleetv1.Target) plan.Target {
 }
 
 // Text is the target as it is written into annotations.
-func Text(t fleetv1.Target) string {
-	switch {
-	case t.Channel != nil:
-		return "channel=" + *t.Channel
-	case t.Revision != nil:
-		return "revision=" + *t.Revision
-	case t.LocalPath != nil:
-		return "localPath=" + *t.LocalPath
-	case t.ClusterAPI != nil:
-		return strings.TrimSuffix("clusterAPI="+t.Version+"/"+t.ClusterAPI.ClusterClass, "/")
-	}
-	return ""
-}
+func Text(t fleetv1.Target) string { return t.Text() }
 
 // Resolve returns the one form of a target that a Rollout carries, so that the same intent is never another Rollout: it
 // leaves out what is the default, writes the version into the names of machine templates, and sets the version that the upgrade
@@ -115,12 +103,7 @@ func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
 	if t.OnMoved == fleetv1.OnMovedHalt {
 		t.OnMoved = ""
 	}
-	if t.ClusterAPI != nil {
-		t.ClusterAPI = t.ClusterAPI.DeepCopy()
-		for _, name := range [...]*string{&t.ClusterAPI.Templates.ControlPlane, &t.ClusterAPI.Templates.Workers} {
-			*name = strings.ReplaceAll(*name, "${version}", strings.ReplaceAll(t.Version, "+", "-")) // no name has a +
-		}
-	}
+	t.ClusterAPI = t.ClusterAPI.ForVersion(t.Version)
 	if t.Version != "" || t.Channel == nil {
 		return t, nil
 	}
@@ -172,7 +155,7 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 	c := plan.Candidate{
 		ID: wc.Name, Member: wc.Spec.ManagementCluster, Unsupported: wc.Status.Unsupported, ClusterClass: wc.Status.ClusterClass,
 	}
-	if !t.Replaces {
+	if t.Traits().UsesEngine {
 		c.Unsupported = cmp.Or(c.Unsupported, wc.Status.NotInPlace)
 	}
 	if wc.Status.ObservedTime == nil || wc.Status.ControlPlane == nil {
@@ -181,7 +164,7 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 	cp := wc.Status.ControlPlane
 	c.ControlPlaneReplicas = int(cp.Replicas)
 	c.ControlPlaneVersions = versionsOf(*cp, t)
-	if !t.Replaces { // a new machine is of the architecture that its template says
+	if !t.Traits().CreatesMachines { // a new machine is of the architecture that its template says
 		c.Architectures = architecturesOf(wc)
 	}
 	for _, pool := range wc.Status.Pools {
@@ -219,7 +202,7 @@ func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
 		return err != nil
 	}
 	known := slices.DeleteFunc(names(o.ByKubelet), unreadable)
-	if len(known) < len(o.ByKubelet) && (t.Replaces || len(known) == 0) && !unreadable(o.Version) {
+	if len(known) < len(o.ByKubelet) && (t.Traits().CreatesMachines || len(known) == 0) && !unreadable(o.Version) {
 		return distinct(append(known, o.Version))
 	}
 	return known
@@ -230,7 +213,8 @@ func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
 // refreshedAfter no cluster is at the target.
 func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bool {
 	healthy := meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
-	if !healthy || !t.RefreshedAfter.IsZero() || !hasTemplates(wc, t) {
+	changing := wc.Status.ClaimedBy != "" // the inventory lags behind an upgrade
+	if !healthy || changing || !t.RefreshedAfter.IsZero() || !hasTemplates(wc, t) {
 		return false
 	}
 	for _, o := range OwnersOf(wc, order) {
@@ -257,7 +241,7 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 // hasRelease reports whether every machine of an owner was last upgraded to the target. Where Cluster API replaces machines the
 // owner's version says that, once all its machines have it.
 func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
-	if t.Replaces {
+	if t.Traits().CreatesMachines {
 		return version.SpecFits(o.Version, t.Version) && o.Outdated == 0
 	}
 	return all(o.ByRelease, func(release string) bool { return release == t.Text })

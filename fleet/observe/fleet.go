@@ -75,6 +75,7 @@ func Fleet(h Hub) policy.Fleet {
 	ro := h.Rollout
 	f := policy.Fleet{
 		Name:       ro.Name,
+		Method:     Method(ro.Spec.Target.ClusterAPI),
 		Committed:  ro.Status.Plan != nil,
 		PlanReason: h.PlanReason, PlanMessage: h.PlanMessage,
 		Paused:          h.Policy != nil && h.Policy.Spec.Paused,
@@ -177,9 +178,16 @@ func newBuilder(h *Hub) *builder {
 		ended[ro.UID] = ro.Status.EndedAt != nil
 	}
 	for _, cu := range h.Upgrades {
-		mine := cu.Spec.Rollout.UID == h.Rollout.UID
-		if mine && cu.Spec.Ineligible == nil {
+		if cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Ineligible == nil {
 			b.mine = append(b.mine, cu)
+		}
+	}
+	sortByPosition(b.mine)
+	next := slices.IndexFunc(b.mine, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Intent == fleetv1.IntentWait })
+	for _, cu := range h.Upgrades {
+		mine := cu.Spec.Rollout.UID == h.Rollout.UID
+		if next >= 0 && passesSlot(cu, b.mine[next]) {
+			continue
 		}
 		if !InFlight(cu) || ended[cu.Spec.Rollout.UID] { // what an ended rollout left on a silent member is no upgrade
 			continue
@@ -192,8 +200,13 @@ func newBuilder(h *Hub) *builder {
 			b.elsewhere = append(b.elsewhere, cu)
 		}
 	}
-	sortByPosition(b.mine)
 	return b
+}
+
+// passesSlot reports whether a withdrawn upgrade, which only waits for Cluster API, leaves its slot to the next upgrade of its cluster.
+// That one may be the fix for what it waits for.
+func passesSlot(from, to *fleetv1.ClusterUpgrade) bool {
+	return from.Spec.Intent == fleetv1.IntentWithdraw && from.Status.Settled && from.Spec.WorkloadCluster == to.Spec.WorkloadCluster
 }
 
 // recorded is the WorkloadCluster of an upgrade; nil if it was deleted, even if another one has its name now.

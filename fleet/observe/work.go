@@ -68,7 +68,7 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		switch {
 		case p.role == fleetv1.RoleWorkers:
 			w.AtOnce = int(cu.Spec.Upgrade.MaxConcurrentMachines)
-		case cu.Spec.ClusterAPI != nil:
+		case Traits(cu).AtomicControlPlane:
 			w.Each *= time.Duration(w.Machines)
 			w.Machines, w.Whole = 1, true
 			if within := cu.Spec.Upgrade.WorkersWithin; within != nil {
@@ -133,7 +133,7 @@ func (e workEstimator) machinesLeft(
 	releases := count(seen.ByRelease, func(name string) bool { return name == o.Target })
 	kubelets := count(seen.ByKubelet, func(name string) bool { return e.fits(name, o.Version) })
 	switch {
-	case cu.Spec.ClusterAPI == nil:
+	case !Traits(cu).CreatesMachines:
 	case version.Fits(seen.Version, o.Version) && !version.SpecFits(seen.Version, o.Version):
 		return seen.Replicas // only the build differs, which kubelets do not show
 	default:
@@ -190,7 +190,7 @@ func (e workEstimator) estimate(
 	var measured []fleetv1.RoleDuration
 	switch {
 	case wc == nil:
-	case cu.Spec.ClusterAPI != nil:
+	case Traits(cu).CreatesMachines:
 		measured = wc.Status.Replacements
 	default:
 		measured = wc.Status.Durations

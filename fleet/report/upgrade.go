@@ -68,7 +68,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	setWorkTime(&s, step.WorkAllowed, restart, at)
 	countWindows(cu, &s, changes.started, at)
 	setOutsideWindow(cu, &s, in.Seen, changes.ended, at)
-	reportLateMachines(cu, &s, in.Owners, at)
+	reportLateMachines(cu, &s, in, at)
 	if len(step.Versions) > 0 {
 		s.Versions = versions(step.Versions)
 	}
@@ -254,7 +254,7 @@ func ownerPhase(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.UpgradePhase {
 		return fleetv1.UpgradeFailed
 	case p.Done == p.Total && p.Total == int32(o.Replicas):
 		return fleetv1.UpgradeSucceeded
-	case o.HasTo && o.Ours:
+	case o.InProgress():
 		return fleetv1.UpgradeProgressing
 	default:
 		return fleetv1.UpgradePending

@@ -16,7 +16,12 @@ import (
 // TriedAgain is the status of a ClusterUpgrade that failed, when it begins anew: without attempts and errors. What is known of its
 // owners stays, since a release that was taken off them may have to be returned.
 func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
-	was := cu.Status
+	was := *cu.Status.DeepCopy()
+	if was.Reason == policy.ReasonChangedByOther { // the operator has seen that change, and wants it overwritten
+		for i := range was.Owners {
+			was.Owners[i].GrantedAt = nil
+		}
+	}
 	s := fleetv1.ClusterUpgradeStatus{
 		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "tried again: " + cu.Spec.Action,
 		Retries: cu.Spec.Retries, Owners: was.Owners, Windows: was.Windows,

@@ -77,7 +77,7 @@ func setOutsideWindow(
 	case !seen && s.StartedAt != nil && atWork >= 0 && !mayStart(cu, at.Time) && before == nil:
 		set(metav1.ConditionUnknown, fleetv1.NotObservedReason, fmt.Sprintf("machine %s was at work when the time in which "+
 			"machines may begin was over, and its management cluster cannot be seen", s.Machines[atWork].Name))
-	case !seen || before == nil || before.Status != metav1.ConditionUnknown:
+	case !seen || before == nil || before.Reason != fleetv1.NotObservedReason:
 	case len(ended) == 0:
 		meta.RemoveStatusCondition(&s.Conditions, fleetv1.OutsideWindowCondition)
 	default:
@@ -87,27 +87,46 @@ func setOutsideWindow(
 	}
 }
 
-// lateAfter is how much later than notAfter a machine may begin before that is reported: Cluster API is told to stop at that instant.
+// lateAfter is how much later than notAfter a machine may be created before that is reported: its pool is held at that instant.
 const lateAfter = time.Minute
 
-// reportLateMachines reports machines that Cluster API has made after the time in which machines may begin: it goes on by itself while
-// the hub does not run.
-func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, owners []cluster.Owner, at metav1.Time) {
-	if cu.Spec.NotAfter == nil || mayStart(cu, at.Time) || meta.IsStatusConditionTrue(s.Conditions, fleetv1.OutsideWindowCondition) {
+// reportLateMachines reports machines that Cluster API has created after the maintenance window. It continues while the hub is down, and
+// always in a control plane. The condition is Unknown while a control plane may continue after its upgrade has stopped.
+func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, in Input, at metav1.Time) {
+	end := fleetv1.Instant(cu.Spec.WindowEnd)
+	if end.IsZero() && cu.Spec.NotAfter != nil && !mayStart(cu, at.Time) { // as earlier releases have stored it
+		end = cu.Spec.NotAfter.Add(lateAfter)
+	}
+	before := meta.FindStatusCondition(s.Conditions, fleetv1.OutsideWindowCondition)
+	if end.IsZero() || !in.Seen || cu.Spec.Intent == fleetv1.IntentWait || before != nil && before.Status == metav1.ConditionTrue {
 		return
 	}
-	var late []string
+	late, unfinished := lateMachines(in.Owners, end)
+	switch stopped := cu.Spec.Intent == fleetv1.IntentWithdraw || s.Phase == fleetv1.UpgradeFailed; {
+	case len(late) > 0:
+		setOutsideWindowCondition(cu, s, metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("Cluster API created %s after the "+
+			"maintenance window ended at %s", policy.JoinNames(late), fleetv1.UntilText(new(metav1.NewTime(end)))), at)
+	case unfinished != "" && stopped:
+		setOutsideWindowCondition(cu, s, metav1.ConditionUnknown, fleetv1.ControlPlaneUnfinishedReason,
+			"Cluster API had not finished "+unfinished+", and may replace its machines at any time", at)
+	case before != nil && before.Reason == fleetv1.ControlPlaneUnfinishedReason:
+		meta.RemoveStatusCondition(&s.Conditions, fleetv1.OutsideWindowCondition)
+	}
+}
+
+// lateMachines returns the new machines that were created after an instant, and the control plane if it is still being replaced.
+func lateMachines(owners []cluster.Owner, end time.Time) (late []string, controlPlane string) {
 	for _, o := range owners {
+		if o.Role == cluster.ControlPlane && o.Replacement.Spec == cluster.SpecRollingOut {
+			controlPlane = o.ID()
+		}
 		for _, m := range o.Machines {
-			if m.Created.After(cu.Spec.NotAfter.Add(lateAfter)) {
+			if m.Created.After(end) {
 				late = append(late, m.Name)
 			}
 		}
 	}
-	if len(late) > 0 {
-		setOutsideWindowCondition(cu, s, metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("Cluster API has made machines %s "+
-			"after %s, when no machine was to begin and the hub did not run", policy.JoinNames(late), fleetv1.UntilText(cu.Spec.NotAfter)), at)
-	}
+	return late, controlPlane
 }
 
 func setOutsideWindowCondition(

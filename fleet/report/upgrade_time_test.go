@@ -327,7 +327,7 @@ func TestMachinesThatWereMadeTooLateAreNamed(t *testing.T) {
 	}
 	h.report(30, working(made("in-time", 9), made("late", 12)))
 	c := meta.FindStatusCondition(h.cu.Status.Conditions, fleetv1.OutsideWindowCondition)
-	if c == nil || c.Status != metav1.ConditionTrue || !strings.Contains(c.Message, "made machines late after 2026-11-30T") {
+	if c == nil || c.Status != metav1.ConditionTrue || !strings.Contains(c.Message, "created late after the maintenance window ended at 2026-11-30T") {
 		t.Errorf("%+v", c)
 	}
 }

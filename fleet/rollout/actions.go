@@ -77,7 +77,7 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	log.FromContext(ctx).Info("carrying out an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
 		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
-		o.Message, err = r.restart(ctx, h, a)
+		o.Message, err = r.createRestarted(ctx, policyOfName(h), h.Rollout.Spec.Target, h.Rollout.Spec.Number+1, a)
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
 		err = r.writeStatus(ctx, h.Rollout, report.Acted(h.Rollout, a, o, now))
 	}
@@ -95,13 +95,7 @@ func recorded(ro *fleetv1.Rollout, a *fleetv1.RolloutAction) *fleetv1.RecordedAc
 
 // refusal says why an action is refused whatever the state of its Rollout; empty: it is not.
 func (r *Reconciler) refusal(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (string, error) {
-	if why := a.Spec.WhyUnknown(); why != "" {
-		return why, nil
-	}
-	if r.UnverifiedAction == nil {
-		return "nothing verifies its author", nil
-	}
-	if why, err := r.UnverifiedAction(ctx, a); why != "" || err != nil {
+	if why, err := r.unauthorized(ctx, a); why != "" || err != nil {
 		return why, err
 	}
 	until := urgentUntil(a)
@@ -117,6 +111,17 @@ func (r *Reconciler) refusal(ctx context.Context, h observe.Hub, a *fleetv1.Roll
 		return "spec.until: has passed", nil
 	}
 	return "", nil
+}
+
+// unauthorized returns why an action cannot be trusted; empty if it can.
+func (r *Reconciler) unauthorized(ctx context.Context, a *fleetv1.RolloutAction) (string, error) {
+	if why := a.Spec.WhyUnknown(); why != "" {
+		return why, nil
+	}
+	if r.UnverifiedAction == nil {
+		return "nothing verifies its author", nil
+	}
+	return r.UnverifiedAction(ctx, a)
 }
 
 // urgentUntil is when UpgradeNow ends.
@@ -199,18 +204,7 @@ func policyOfName(h observe.Hub) *fleetv1.RolloutPolicy {
 	return h.Policies[i]
 }
 
-// restart makes a new Rollout of the same target, planned anew. Its number is the next one, and its name follows from that,
-// so that a second try makes no second one.
-func (r *Reconciler) restart(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (string, error) {
-	ro := newRollout(policyOfName(h), h.Rollout.Spec.Target, h.Rollout.Spec.Number+1)
-	ro.Spec.Action = a.Name
-	if err := r.Hub.Create(ctx, ro); err != nil && !apierrors.IsAlreadyExists(err) {
-		return "", fmt.Errorf("making Rollout %s: %w", ro.Name, err)
-	}
-	return fmt.Sprintf("Rollout %s of the same target is being planned", ro.Name), nil
-}
-
-// answerWithoutRollout refuses the actions about a Rollout that does not exist.
+// answerWithoutRollout answers the actions about a Rollout that does not exist.
 func (r *Reconciler) answerWithoutRollout(ctx context.Context, rollout types.NamespacedName) error {
 	actions, err := r.openActions(ctx, rollout)
 	if err != nil || len(actions) == 0 {
@@ -221,8 +215,11 @@ func (r *Reconciler) answerWithoutRollout(ctx context.Context, rollout types.Nam
 	}
 	var errs []error
 	for _, a := range actions {
-		message := fmt.Sprintf("there is no Rollout %s in namespace %s", rollout.Name, rollout.Namespace)
-		errs = append(errs, r.answer(ctx, a, fleetv1.ActionRefused, message, r.Clock.Now()))
+		result, message, err := r.actWithoutRollout(ctx, a)
+		if err == nil {
+			err = r.answer(ctx, a, result, message, r.Clock.Now())
+		}
+		errs = append(errs, err)
 	}
 	return objects.Join(errs...)
 }

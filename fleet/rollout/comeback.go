@@ -37,7 +37,7 @@ func (r *PolicyReconciler) stoppedBefore(
 	if err != nil || last == nil || last.Spec.Phase != fleetv1.RolloutCancelled {
 		return nil, err
 	}
-	next := "only another target starts a new one"
+	next := "to upgrade all the same: windlass restart " + p.Name
 	if slices.ContainsFunc(all, func(ro *fleetv1.Rollout) bool { return ro.UID == last.Spec.Rollout.UID }) {
 		next = "to upgrade all the same: windlass restart " + last.Spec.Rollout.Name
 	}

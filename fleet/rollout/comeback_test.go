@@ -83,7 +83,7 @@ func TestAPolicyThatComesBackWithoutItsCancelledRollout(t *testing.T) {
 	h.reconcilePolicy()
 	h.get("k8s", again)
 	c := meta.FindStatusCondition(again.Status.Conditions, fleetv1.ReadyCondition)
-	if len(h.allRollouts()) != 0 || !strings.HasSuffix(c.Message, "; only another target starts a new one") {
+	if len(h.allRollouts()) != 0 || !strings.HasSuffix(c.Message, "; to upgrade all the same: windlass restart k8s") {
 		t.Errorf("%d Rollouts: %s", len(h.allRollouts()), c.Message)
 	}
 }

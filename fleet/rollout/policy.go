@@ -94,7 +94,7 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 
 // mayInstall returns why a target may not be carried out by this hub, whoever asks for it.
 func (r *PolicyReconciler) mayInstall(t fleetv1.Target) error {
-	if t.ClusterAPI != nil {
+	if !observe.Method(t.ClusterAPI).Traits().UsesEngine {
 		return nil
 	}
 	if _, err := r.SnapFolders.ParseTarget(observe.Text(t)); err != nil {
@@ -152,7 +152,7 @@ func current(p *fleetv1.RolloutPolicy, newest *fleetv1.Rollout, target fleetv1.T
 		sameTarget(newest.Spec.Target, target)
 }
 
-// cancelled reports whether the last Rollout had this target and was deleted. That cancels it: only a new target
+// cancelled reports whether the last Rollout had this target and was deleted. That cancels it: only a Restart or a new target
 // starts another Rollout (law 6).
 func cancelled(p *fleetv1.RolloutPolicy, target fleetv1.Target) bool {
 	return p.Status.Number > 0 && p.Status.Rollout == Name(p, target, p.Status.Number)
@@ -236,8 +236,8 @@ func (r *PolicyReconciler) report(
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, why.reason, fleetv1.Bound(why.message)
 	case ro == nil:
 		c.Status, c.Reason = metav1.ConditionFalse, string(fleetv1.RolloutCancelled)
-		c.Message = fmt.Sprintf("Rollout %s was deleted, which cancels it; only another target starts a new one",
-			p.Status.Rollout)
+		c.Message = fmt.Sprintf("Rollout %s was deleted, which cancels it; windlass restart %s starts a new one of the same target",
+			p.Status.Rollout, p.Name)
 	case ro.Status.Phase == fleetv1.RolloutCancelled:
 		c.Status, c.Reason = metav1.ConditionFalse, string(fleetv1.RolloutCancelled)
 		c.Message = fmt.Sprintf("Rollout %s was cancelled; windlass restart %s starts a new one of the same target", ro.Name, p.Name)

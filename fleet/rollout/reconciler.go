@@ -16,6 +16,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -173,7 +174,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 			return reconcile.Result{}, err
 		}
 	}
-	if err := r.writeIntents(ctx, h, d); err != nil {
+	if err := r.writeIntents(ctx, h, d, windowEnds(f, now)); err != nil {
 		return reconcile.Result{}, err
 	}
 	onlyDetails := status.Phase == ro.Status.Phase && status.Wave == ro.Status.Wave && status.EndedAt == nil &&
@@ -210,7 +211,7 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 
 // writeIntents writes the intents that change, and why clusters are held. A start is written on the hub before
 // anything is written to a management cluster (law 4).
-func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.Decision) error {
+func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUpgrade) *metav1.Time) error {
 	if len(d.Intents) > 0 {
 		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
 	}
@@ -229,7 +230,7 @@ func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.D
 		spec := cu.Spec
 		spec.Intent, spec.Hold = fleetv1.Intent(change.Intent), held[cu.Name]
 		spec.NotAfter = fleetv1.WholeSeconds(change.NotAfter)
-		spec.NotAfterFor = endRole(h, cu, spec)
+		spec.NotAfterFor, spec.WindowEnd = endRole(h, cu, spec), windowEnd(cu)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.Upgrades {
@@ -237,8 +238,8 @@ func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.D
 			continue
 		}
 		spec := cu.Spec
-		spec.Hold, spec.NotAfterFor = held[cu.Name], endRole(h, cu, spec)
-		if spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor { // most have no hold, and need no deep comparison
+		spec.Hold, spec.NotAfterFor, spec.WindowEnd = held[cu.Name], endRole(h, cu, spec), windowEnd(cu)
+		if spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.WindowEnd != cu.Spec.WindowEnd { // most have no hold, and need no deep comparison
 			wants = append(wants, desiredSpec{cu, spec})
 		}
 	}

@@ -5,7 +5,6 @@ package upgrade
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/windlass-dev/windlass/fleet/drive"
@@ -13,33 +12,22 @@ import (
 )
 
 // carryOut makes the writes of a step.
-func carryOut(ctx context.Context, step cluster.Step, s *snapshot, d drive.Member, now time.Time) error {
-	seen := s.world.Cluster
-	o, found := s.owner(step.Owner)
+func (s *snapshot) carryOut(ctx context.Context, step cluster.Step, now time.Time) error {
+	group, found := s.State.Group(step.Owner)
 	if step.Owner != "" && !found {
 		return drive.ErrStale
 	}
-	switch step.Action {
-	case cluster.None:
-		return nil
+	switch step.Action { //nolint:exhaustive // the others belong to one method
 	case cluster.TakeClaim:
-		return d.TakeClaim(ctx, seen, now)
-	case cluster.SetPermission:
-		return d.SetPermission(ctx, seen, step.Until)
-	case cluster.GrantOwner:
-		return s.method.grant(ctx, o)
-	case cluster.WithdrawOwner:
-		return s.method.takeBack(ctx, o)
-	case cluster.RetireOwner:
-		return d.Retire(ctx, seen, o)
-	case cluster.ReturnRelease:
-		return d.ReturnRelease(ctx, seen, o, s.previousRelease(step.Owner))
-	case cluster.ClearReleases:
-		return d.ClearReleases(ctx, seen, o, s.machinesWithRelease(step.Owner))
-	case cluster.Settle:
-		return s.method.settle(ctx, s.machinesNamed(step.Machines))
+		return s.Writer.TakeClaim(ctx, s.State.Cluster, now)
 	case cluster.ReleaseClaim:
-		return d.ReleaseClaim(ctx, seen)
+		return s.Writer.ReleaseClaim(ctx, s.State.Cluster)
+	case cluster.GrantOwner:
+		return s.method.Start(ctx, s.Upgrade, group)
+	case cluster.WithdrawOwner:
+		return s.method.Stop(ctx, s.Upgrade, group)
+	case cluster.Settle:
+		return s.method.Finish(ctx, s.Upgrade, step)
 	}
-	return fmt.Errorf("unknown action %q", step.Action)
+	return s.method.Prepare(ctx, s.Upgrade, step)
 }

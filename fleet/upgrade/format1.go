@@ -24,11 +24,11 @@ func hasFormat1Agent(mc *fleetv1.ManagementCluster) bool {
 
 // migrations returns the conversions from storage format 1 that must precede the next decision. Until then the annotations of this
 // upgrade would look like those of another controller.
-func (s *snapshot) migrations(cu *fleetv1.ClusterUpgrade, d drive.Member, now time.Time) []drive.Migration {
-	if !s.reach.Ready || !s.reach.Access || len(cu.Spec.Owners) == 0 {
+func (s *snapshot) migrations(now time.Time) []drive.Migration {
+	if !s.reach.Ready || !s.reach.Access || len(s.Groups) == 0 {
 		return nil
 	}
-	return d.Migrations(s.world, s.reach.Hub, cu.Spec.Owners[0].Target, now)
+	return s.Writer.Migrations(s.State, s.reach.Hub, s.Groups[0].Target, now)
 }
 
 func migrate(ctx context.Context, d drive.Member, pending []drive.Migration) (reconcile.Result, error) {

@@ -35,7 +35,7 @@ func TestLaw17TheReasonOfAHoldIsPassedOn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			cu.Spec.Hold = c.told
-			seen := observe(cu, Reach{}, member.World{}, drive.Member{}).observation.Hold
+			seen := observe(cu, Reach{}, member.World{}, drive.Member{}).Observation.Hold
 			if diff := cmp.Diff(c.want, seen); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

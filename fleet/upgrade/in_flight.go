@@ -36,7 +36,7 @@ func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementClust
 		return false
 	}
 	for _, cu := range list {
-		if !hubobserve.InFlight(cu) || cu.Spec.ClusterAPI != nil {
+		if !hubobserve.InFlight(cu) || !hubobserve.Traits(cu).UsesEngine {
 			continue
 		}
 		if ended, _ := r.rolloutEnded(ctx, cu); ended {
@@ -57,7 +57,7 @@ func (r *Reconciler) hasNoStep(ctx context.Context, key types.NamespacedName) bo
 	if err := r.Hub.Get(ctx, key, cu); err != nil {
 		return false
 	}
-	s, d, err := r.readMember(ctx, cu)
+	s, err := r.readMember(ctx, cu)
 	now := r.Clock.Now()
-	return err == nil && s.reach.Ready && len(s.migrations(cu, d, now)) == 0 && s.decide(cu, now).Step.Action == cluster.None
+	return err == nil && s.reach.Ready && len(s.migrations(now)) == 0 && s.decide(now).Step.Action == cluster.None
 }

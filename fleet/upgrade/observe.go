@@ -6,16 +6,15 @@ package upgrade
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
-	"k8s.io/utils/ptr"
-
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
 	"github.com/windlass-dev/windlass/fleet/member"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -44,22 +43,10 @@ type Reach struct {
 // snapshot is the state of a cluster at one moment: the input of the decision, and the objects that the writes refer
 // to.
 type snapshot struct {
-	observation cluster.Observation
-	world       member.World
-	owners      []drive.Owner
-	machines    map[string]capi.Machine
-	reach       Reach
-	method      method
-}
+	method.Upgrade
 
-// previousRelease is the release that was removed from an owner.
-func (s *snapshot) previousRelease(id string) string {
-	for _, orders := range s.observation.ProviderOrders {
-		if orders.Owner == id {
-			return orders.Previous
-		}
-	}
-	return ""
+	reach  Reach
+	method method.Method
 }
 
 // holdOf converts the reason why the rollout holds a cluster.
@@ -80,75 +67,55 @@ func endRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
 func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *snapshot {
-	s := &snapshot{world: w, machines: map[string]capi.Machine{}, reach: reach}
-	s.method = newMethod(cu, s, d)
-	s.observation = cluster.Observation{
-		Intent:                  policy.Intent(cu.Spec.Intent),
-		Hold:                    holdOf(cu.Spec.Hold),
-		NotAfter:                fleetv1.Instant(cu.Spec.NotAfter),
-		NotAfterFor:             endRole(cu),
-		Order:                   policy.Order(cu.Spec.Upgrade.Order),
-		AllowSingleControlPlane: allowSingleControlPlane(cu, w),
-		NotBefore:               fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter),
-		ProgressDeadline:        duration(cu.Spec.Upgrade.ProgressDeadline, 0),
-		Worked:                  report.Worked(cu.Status),
-		Blocked:                 report.Blocked(cu.Status),
-		Claimed:                 cu.Status.Claimed,
-		Rewrites:                int(cu.Status.Rewrites),
-		WaveOpen:                reach.WaveOpen,
+	s := &snapshot{reach: reach, method: registry.For(cu), Upgrade: method.Upgrade{
+		Object: cu, Groups: owners(cu, w), State: w, Writer: d,
+		Engine: method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
+	}}
+	s.Observation = cluster.Observation{
+		Method:           hubobserve.Method(cu.Spec.ClusterAPI),
+		Intent:           policy.Intent(cu.Spec.Intent),
+		Hold:             holdOf(cu.Spec.Hold),
+		NotAfter:         fleetv1.Instant(cu.Spec.NotAfter),
+		NotAfterFor:      endRole(cu),
+		Order:            policy.Order(cu.Spec.Upgrade.Order),
+		NotBefore:        fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter),
+		ProgressDeadline: duration(cu.Spec.Upgrade.ProgressDeadline, 0),
+		Worked:           report.Worked(cu.Status),
+		Blocked:          report.Blocked(cu.Status),
+		Claimed:          cu.Status.Claimed,
+		Rewrites:         int(cu.Status.Rewrites),
+		WaveOpen:         reach.WaveOpen,
 		Deferral: cluster.Deferral{
 			Since: fleetv1.Instant(cu.Status.DeferredSince),
 			Max:   deferralMax(cu),
 		},
-		BeforeStart:    cluster.BeforeStart(cu.Spec.Upgrade.BeforeStart),
-		SilentSince:    reach.SilentSince,
-		Phase:          policy.ClusterPhase(cu.Status.Phase),
-		Reason:         cu.Status.Reason,
-		Message:        cu.Status.Message,
-		Since:          fleetv1.Instant(cu.Status.Since),
-		LastError:      cu.Status.LastError,
-		Settled:        cu.Status.Settled,
-		StartedAt:      fleetv1.Instant(cu.Status.StartedAt),
-		ProvenSince:    fleetv1.Instant(cu.Status.ProvenSince),
-		Reachable:      reach.Ready,
-		ReachMessage:   reach.Message,
-		Access:         reach.Access,
-		Present:        w.Present,
-		Deleting:       w.Cluster.Deleting,
-		Paused:         w.Cluster.IsPaused(),
-		Replaced:       cu.Spec.ClusterAPI != nil,
-		Together:       w.Cluster.Class != "",
-		ProviderAbsent: reach.ProviderAbsent && cu.Spec.ClusterAPI == nil,
-		EngineAbsent:   reach.EngineAbsent && cu.Spec.ClusterAPI == nil,
+		BeforeStart:  cluster.BeforeStart(cu.Spec.Upgrade.BeforeStart),
+		SilentSince:  reach.SilentSince,
+		Phase:        policy.ClusterPhase(cu.Status.Phase),
+		Reason:       cu.Status.Reason,
+		Message:      cu.Status.Message,
+		Since:        fleetv1.Instant(cu.Status.Since),
+		LastError:    cu.Status.LastError,
+		Settled:      cu.Status.Settled,
+		StartedAt:    fleetv1.Instant(cu.Status.StartedAt),
+		ProvenSince:  fleetv1.Instant(cu.Status.ProvenSince),
+		Reachable:    reach.Ready,
+		ReachMessage: reach.Message,
+		Access:       reach.Access,
+		Present:      w.Present,
+		Deleting:     w.Cluster.Deleting,
+		Paused:       w.Cluster.IsPaused(),
 	}
-	if !w.Present {
-		return s
+	if w.Present {
+		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
+		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(w.Health())
+		s.Observation.OtherKubelets = s.otherKubelets()
 	}
-	s.readObjects(cu, d)
+	s.Observation = s.method.Observe(s.Upgrade)
+	if hasProgressed(cu, s.Observation.Owners) {
+		s.Observation.Blocked = policy.Clock{}
+	}
 	return s
-}
-
-// readObjects adds what the objects of the cluster say.
-func (s *snapshot) readObjects(cu *fleetv1.ClusterUpgrade, d drive.Member) {
-	w := s.world
-	s.readCluster(d)
-	if cu.Spec.Upgrade.ManagedTopology != fleetv1.ManagedTopologyAllow && cu.Spec.ClusterAPI == nil {
-		s.observation.RefusedClass = w.Cluster.Class
-	}
-	for _, o := range owners(cu, w) {
-		s.method.judge(o)
-		last := &s.observation.Owners[len(s.observation.Owners)-1]
-		last.GrantedAt, last.MovedAt = lastChanges(cu, o)
-		refreshAgain(cu, last)
-	}
-	if hasProgressed(cu, s.observation.Owners) {
-		s.observation.Blocked = policy.Clock{}
-	}
-	s.observation.ForeignMachine = foreignMachine(w)
-	s.observation.OtherKubelets = s.otherKubelets()
-	if cu.Spec.ClusterAPI == nil {
-		s.observation.ProviderOrders = providerOrders(cu, w)
-	}
 }
 
 // deferralMax is how long the request of the cluster's owner to wait is honoured: not at all where a person bypasses it.
@@ -157,18 +124,6 @@ func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 		return 0
 	}
 	return duration(cu.Spec.Upgrade.DeferralMax, fleetv1.DefaultDeferralMax)
-}
-
-// readCluster adds what is written on the Cluster object.
-func (s *snapshot) readCluster(d drive.Member) {
-	w := s.world
-	s.observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation,
-		fleetv1.HoldAnnotation)
-	s.observation.Claim = claimOn(w.Cluster, d.Holder)
-	s.observation.Health = verdict(w.Health())
-	if until, err := protocol.ParseStartBefore(w.Cluster.Annotations[protocol.StartBeforeKey]); err == nil {
-		s.observation.StartBefore = until
-	}
 }
 
 // owners are the planned owners and the pools that were added later: the upgrade is not done until their machines are
@@ -180,7 +135,7 @@ func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 	}
 	all := slices.Clone(planned)
 	for _, o := range w.Owners {
-		joined := upgradeOwner(o, planned[0].Target, planned[0].Version)
+		joined := method.Planned(o, planned[0].Target, planned[0].Version)
 		if !o.ControlPlane && !slices.Contains(planned, joined) {
 			all = append(all, joined)
 		}
@@ -188,19 +143,17 @@ func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 	return all
 }
 
-func upgradeOwner(o member.Owner, target, version string) fleetv1.UpgradeOwner {
-	role := fleetv1.RoleWorkers
-	if o.ControlPlane {
-		role = fleetv1.RoleControlPlane
-	}
-	return fleetv1.UpgradeOwner{Kind: o.GVK.Kind, Name: o.Name, Role: role, Target: target, Version: version}
-}
-
 // otherKubelets are the kubelet versions of machines that are not upgraded.
 func (s *snapshot) otherKubelets() map[cluster.Role][]string {
 	versions := map[cluster.Role][]string{}
-	for _, m := range s.world.Machines {
-		if _, planned := s.machines[m.Name]; planned {
+	var planned []member.Owner
+	for _, p := range s.Groups {
+		if g, found := s.State.Group(p.Kind + "/" + p.Name); found {
+			planned = append(planned, g)
+		}
+	}
+	for _, m := range s.State.Machines {
+		if slices.ContainsFunc(planned, func(g member.Owner) bool { return g.Owns(m) }) {
 			continue
 		}
 		role := cluster.Workers
@@ -210,24 +163,6 @@ func (s *snapshot) otherKubelets() map[cluster.Role][]string {
 		versions[role] = append(versions[role], m.KubeletVersion)
 	}
 	return versions
-}
-
-// lastChanges returns, from the status, when an owner was last granted, and when one of its machines last started or
-// ended.
-func lastChanges(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner) (granted, machine time.Time) {
-	for _, p := range cu.Status.Owners {
-		if p.Kind == o.Kind && p.Name == o.Name {
-			granted = fleetv1.Instant(p.GrantedAt)
-		}
-	}
-	for _, m := range cu.Status.Machines {
-		for _, at := range [...]time.Time{fleetv1.Instant(m.StartedAt), fleetv1.Instant(m.EndedAt)} {
-			if m.Owner == o.Name && at.After(machine) {
-				machine = at
-			}
-		}
-	}
-	return granted, machine
 }
 
 // hasProgressed reports whether a machine was upgraded since the last status: the hub may not have run meanwhile.
@@ -257,97 +192,4 @@ func claimOn(c capi.Cluster, h drive.Holder) cluster.Claim {
 	default:
 		return cluster.Claim{State: cluster.ClaimOther, By: claim.By(), Since: claim.Since}
 	}
-}
-
-// newOwner finds an owner in the cluster. If it is gone it is not Present.
-func (s *snapshot) newOwner(o fleetv1.UpgradeOwner) (seen member.Owner, out cluster.Owner) {
-	out = cluster.Owner{
-		Kind: o.Kind, Name: o.Name, Role: cluster.Role(o.Role), Target: o.Target, Version: o.Version,
-	}
-	i := slices.IndexFunc(s.world.Owners, func(seen member.Owner) bool {
-		return upgradeOwner(seen, o.Target, o.Version) == o
-	})
-	if i < 0 {
-		return seen, out
-	}
-	seen = s.world.Owners[i]
-	out.Present, out.Deleting = true, seen.Deleting
-	if seen.Paused {
-		out.Paused = capi.PausedAnnotation
-	}
-	out.Replicas, out.Health = int(ptr.Deref(seen.Replicas, 1)), verdict(seen.Health) // one is the API server's default
-	return seen, out
-}
-
-// parseWaiting reads what an owner waits for and what is wrong with it, as reported by the engine. Unreadable text is
-// ignored.
-func parseWaiting(text string) (waiting, wrong string) {
-	w, err := protocol.ParseWaiting(text)
-	switch {
-	case err != nil || w.Reason == "":
-		return "", ""
-	case w.Reason == protocol.WaitingInvalid:
-		return "", w.Message
-	}
-	return strings.TrimSuffix(w.Reason+": "+w.Message, ": "), ""
-}
-
-func newMachine(m capi.Machine, want capi.Want) cluster.Machine {
-	marks := protocol.OnMachine.Read(m.Annotations)
-	attempt, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
-	lastError := attempt.LastError
-	if err != nil {
-		lastError = err.Error()
-	}
-	return cluster.Machine{
-		Name:        m.Name,
-		Proven:      verdict(m.Proven(marks.Release, want)),
-		InFlight:    marks.InFlight(attempt),
-		EndsBy:      attemptEnds(m, attempt),
-		Requested:   marks.HasTo,
-		Preparing:   isPreparing(m, marks, attempt),
-		Quarantined: attempt.Quarantined,
-		Attempts:    attempt.Count,
-		LastError:   lastError,
-		Leftovers:   drive.HasLeftovers(m),
-		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: marks.Release,
-	}
-}
-
-// attemptEnds is when the engine stops waiting for the end of a refresh; zero if none was sent.
-func attemptEnds(m capi.Machine, a protocol.Attempt) time.Time {
-	plan, err := protocol.ParsePlan(m.Annotations[protocol.PlanKey])
-	if !protocol.OnMachine.Read(m.Annotations).InFlight(a) || a.SentAt.IsZero() || err != nil {
-		return time.Time{}
-	}
-	return a.SentAt.Add(time.Duration(plan.Timeout))
-}
-
-// isPreparing reports whether the engine drains the node of a machine, or pauses before its next attempt.
-func isPreparing(m capi.Machine, marks protocol.Marks, a protocol.Attempt) bool {
-	_, drains := m.Annotations[protocol.DrainKey]
-	return marks.HasTo && !marks.InFlight(a) && !a.Quarantined && (drains || !a.FailedAt.IsZero())
-}
-
-// owner finds an owner of the cluster by its ID ("Kind/Name"), even if it is not planned.
-func (s *snapshot) owner(id string) (drive.Owner, bool) {
-	for _, o := range s.owners {
-		if o.GVK.Kind+"/"+o.Name == id {
-			return o, true
-		}
-	}
-	for _, o := range s.world.Owners {
-		if o.ID() == id {
-			return drive.Owner{Meta: o.Meta, GVK: o.GVK}, true
-		}
-	}
-	return drive.Owner{}, false
-}
-
-func (s *snapshot) machinesNamed(names []string) []capi.Machine {
-	machines := make([]capi.Machine, 0, len(names))
-	for _, name := range names {
-		machines = append(machines, s.machines[name])
-	}
-	return machines
 }

@@ -4,6 +4,8 @@
 package upgrade
 
 import (
+	"context"
+	"encoding/json"
 	"maps"
 	"testing"
 	"time"
@@ -11,6 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -68,6 +72,40 @@ func worldOf(machines ...capi.Machine) member.World {
 	return w
 }
 
+// patchesOf carries out a step in a cluster that is claimed, and returns the annotations that it writes, by object.
+func patchesOf(t *testing.T, cu *fleetv1.ClusterUpgrade, w member.World, step cluster.Step) map[string]map[string]string {
+	t.Helper()
+	written := map[string]map[string]string{}
+	w.Cluster.UID = "uid-eu-1"
+	d := ours
+	d.Kinds, d.MayWrite = fakeapi.Kinds, func() error { return nil }
+	server := fakeapi.New(t, fakeapi.Object(d.Kinds.Cluster, "eu-1", claimBy("hub-1", "cu-1"))).Client
+	d.Live, d.Client = server, interceptor.NewClient(server, interceptor.Funcs{
+		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, p client.Patch, _ ...client.PatchOption) error {
+			var patch metav1.PartialObjectMetadata
+			body, _ := p.Data(o)
+			err := json.Unmarshal(body, &patch)
+			written[o.GetName()] = patch.Annotations
+			return err
+		},
+	})
+	if err := observe(cu, reachable, w, d).carryOut(t.Context(), step, start); err != nil {
+		t.Fatal(err)
+	}
+	return written
+}
+
+// planFor returns the plan that is written when a node group starts.
+func planFor(t *testing.T, cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w member.World) protocol.Plan {
+	t.Helper()
+	written := patchesOf(t, cu, w, cluster.Step{Action: cluster.GrantOwner, Owner: o.Kind + "/" + o.Name})
+	plan, err := protocol.ParsePlan(written[o.Name][protocol.PlanKey])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
 var reachable = Reach{Ready: true, Access: true}
 
 func TestObserveReadsTheClusterUpgrade(t *testing.T) {
@@ -91,7 +129,7 @@ func TestObserveReadsTheClusterUpgrade(t *testing.T) {
 		WaveOpen: true, Deferral: cluster.Deferral{Since: at(4).Time, Max: 168 * time.Hour}, BeforeStart: cluster.BeforeStartWait, SilentSince: start,
 	}
 	got := observe(cu, Reach{Message: "no answer", Access: true, WaveOpen: true, SilentSince: start}, member.World{}, ours)
-	if diff := cmp.Diff(want, got.observation); diff != "" {
+	if diff := cmp.Diff(want, got.Observation); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
@@ -125,7 +163,7 @@ func TestObserveReadsTheClaim(t *testing.T) {
 			if c.text != "" {
 				w.Cluster.Annotations = map[string]string{drive.ClaimKey: c.text}
 			}
-			if diff := cmp.Diff(c.want, observe(planned("v1.33.9"), reachable, w, ours).observation.Claim); diff != "" {
+			if diff := cmp.Diff(c.want, observe(planned("v1.33.9"), reachable, w, ours).Observation.Claim); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -136,7 +174,7 @@ func TestObserveReadsTheCluster(t *testing.T) {
 	w := worldOf()
 	w.Cluster.SpecPaused, w.Cluster.Deleting = true, true
 	w.Cluster.Annotations = map[string]string{protocol.StartBeforeKey: "2026-11-30T02:00:00Z"}
-	got := observe(planned("v1.33.9"), reachable, w, ours).observation
+	got := observe(planned("v1.33.9"), reachable, w, ours).Observation
 	if !got.Present || !got.Paused || !got.Deleting || !got.Reachable || !got.StartBefore.Equal(start) {
 		t.Errorf("%+v", got)
 	}
@@ -144,7 +182,7 @@ func TestObserveReadsTheCluster(t *testing.T) {
 		t.Errorf("health of a cluster that is being deleted: %+v", got.Health)
 	}
 	w.Cluster.Annotations[protocol.StartBeforeKey] = "tomorrow"
-	if got := observe(planned("v1.33.9"), reachable, w, ours).observation; !got.StartBefore.IsZero() {
+	if got := observe(planned("v1.33.9"), reachable, w, ours).Observation; !got.StartBefore.IsZero() {
 		t.Errorf("an unreadable permission is one until %s", got.StartBefore)
 	}
 }
@@ -158,7 +196,7 @@ func TestObserveReadsOwners(t *testing.T) {
 		{Name: "md-1", Owner: "md", StartedAt: new(metav1.NewTime(start.Add(time.Minute)))},
 		{Name: "cp-1", Owner: "cp", EndedAt: new(metav1.NewTime(start.Add(2 * time.Minute)))},
 	}
-	plan := planFor(cu, cu.Spec.Owners[1], member.World{}).Format()
+	plan := planFor(t, cu, cu.Spec.Owners[1], worldOf()).Format()
 	w := worldOf()
 	w.Owners[1].Annotations = map[string]string{
 		keys.To: target, keys.Status: protocol.StatusInProgress, protocol.HolderKey: "hub-1/cu-1", protocol.PlanKey: plan,
@@ -179,12 +217,12 @@ func TestObserveReadsOwners(t *testing.T) {
 			Health: cluster.Verdict{Status: cluster.True}, GrantedAt: start, MovedAt: start.Add(time.Minute),
 		},
 	}
-	if diff := cmp.Diff(want, observe(cu, reachable, w, ours).observation.Owners); diff != "" {
+	if diff := cmp.Diff(want, observe(cu, reachable, w, ours).Observation.Owners); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	w.Owners = w.Owners[:1]
 	w.Owners[0].GVK.Kind = "KubeadmControlPlane"
-	for _, o := range observe(cu, reachable, w, ours).observation.Owners {
+	for _, o := range observe(cu, reachable, w, ours).Observation.Owners {
 		if o.Present {
 			t.Errorf("an owner that is gone, or of another kind, is there: %+v", o)
 		}
@@ -198,11 +236,11 @@ func TestLaw15AMachineThatEndedSinceTheLastStatusCountsAsProgress(t *testing.T) 
 	cu.Status.Owners = []fleetv1.OwnerProgress{{Kind: "CK8sControlPlane", Name: "cp", Done: 1}}
 	w := worldOf(healthy("cp-1", "", "v1.33.9", release(target)), healthy("cp-2", "", "v1.33.4", nil))
 	want := policy.Clock{Elapsed: time.Minute, Since: start}
-	if got := observe(cu, reachable, w, ours).observation.Blocked; got != want {
+	if got := observe(cu, reachable, w, ours).Observation.Blocked; got != want {
 		t.Errorf("no machine has ended since: %+v", got)
 	}
 	w.Machines[1] = healthy("cp-2", "", "v1.33.9", release(target))
-	if got := observe(cu, reachable, w, ours).observation.Blocked; got != (policy.Clock{}) {
+	if got := observe(cu, reachable, w, ours).Observation.Blocked; got != (policy.Clock{}) {
 		t.Errorf("one has: %+v", got)
 	}
 }
@@ -265,7 +303,7 @@ func TestObserveReadsMachines(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := observe(planned("v1.33.9"), reachable, worldOf(c.m), ours).observation.Owners[1].Machines
+			got := observe(planned("v1.33.9"), reachable, worldOf(c.m), ours).Observation.Owners[1].Machines
 			if len(got) != 1 {
 				t.Fatalf("%+v", got)
 			}
@@ -286,7 +324,7 @@ func TestObserveReadsMachines(t *testing.T) {
 
 func TestAnInvalidAttemptIsTheLastError(t *testing.T) {
 	m := healthy("m", "md", "v1.33.4", map[string]string{protocol.AttemptKey: "once"})
-	got := observe(planned("v1.33.9"), reachable, worldOf(m), ours).observation.Owners[1].Machines[0]
+	got := observe(planned("v1.33.9"), reachable, worldOf(m), ours).Observation.Owners[1].Machines[0]
 	if got.LastError == "" || !got.Leftovers || got.Quarantined {
 		t.Errorf("%+v", got)
 	}
@@ -338,7 +376,7 @@ func TestMachinesOfAnOwnerMustHaveTheSameKubelet(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := observe(planned(c.version), reachable, worldOf(c.machines...), ours)
 			var proven []string
-			for _, m := range s.observation.Owners[1].Machines {
+			for _, m := range s.Observation.Owners[1].Machines {
 				if m.Proven.Good() {
 					proven = append(proven, m.Name)
 				}
@@ -346,8 +384,8 @@ func TestMachinesOfAnOwnerMustHaveTheSameKubelet(t *testing.T) {
 			if diff := cmp.Diff(c.proven, proven); diff != "" {
 				t.Errorf("proven (-want +got):\n%s", diff)
 			}
-			if md, found := s.owner("MachineDeployment/md"); !found || md.Plan.ExpectedVersion != c.expected {
-				t.Errorf("the plan expects %q", md.Plan.ExpectedVersion)
+			if plan := planFor(t, s.Object, s.Groups[1], s.State); plan.ExpectedVersion != c.expected {
+				t.Errorf("the plan expects %q", plan.ExpectedVersion)
 			}
 		})
 	}
@@ -361,7 +399,7 @@ func TestOnlyIdleMachinesAreCleanedUp(t *testing.T) {
 		healthy("md-3", "md", "v1.33.4", map[string]string{keys.To: target}),
 	), ours)
 	var names []string
-	for _, o := range s.observation.Owners {
+	for _, o := range s.Observation.Owners {
 		for _, m := range o.Machines {
 			if m.Leftovers && !m.InFlight {
 				names = append(names, m.Name)
@@ -382,16 +420,16 @@ func TestPlanFor(t *testing.T) {
 		ExpectedVersion: "v1.33.9", Timeout: protocol.Duration(30 * time.Minute), MaxAttempts: 5,
 		Backoff: protocol.Duration(time.Minute), MaxConcurrentMachines: 1, AllowSingleControlPlane: true,
 	}
-	if diff := cmp.Diff(want, planFor(cu, cu.Spec.Owners[0], member.World{})); diff != "" {
+	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[0], worldOf())); diff != "" {
 		t.Errorf("of a control plane, which is always one at a time (-want +got):\n%s", diff)
 	}
 	want.MaxConcurrentMachines, want.AllowSingleControlPlane = 2, false
-	if diff := cmp.Diff(want, planFor(cu, cu.Spec.Owners[1], member.World{})); diff != "" {
+	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[1], worldOf())); diff != "" {
 		t.Errorf("of workers (-want +got):\n%s", diff)
 	}
 	cu.Spec.Upgrade.Drain = &fleetv1.Drain{Timeout: &metav1.Duration{Duration: time.Hour}}
 	want.Drain = &protocol.Drain{Timeout: protocol.Duration(time.Hour)}
-	if diff := cmp.Diff(want, planFor(cu, cu.Spec.Owners[1], member.World{})); diff != "" {
+	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[1], worldOf())); diff != "" {
 		t.Errorf("with drains (-want +got):\n%s", diff)
 	}
 }

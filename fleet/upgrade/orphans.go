@@ -4,7 +4,9 @@
 package upgrade
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,33 +24,35 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
-	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// Orphans cleans up after upgrades of this hub that were deleted or have ended too early: a Rollout may end while a
-// management cluster does not answer, and be deleted while a machine is in flight (law 20). The claim and the annotations that
-// remain name their upgrade. Orphans withdraws it with a stand-in: a ClusterUpgrade that exists only in memory, and is
-// created again after a restart.
+// Orphans cleans up after upgrades of this hub that were deleted or have ended too early: a Rollout may end while a management cluster
+// is unreachable, and be deleted while a machine is in progress (law 20). The claim and the annotations that remain name their upgrade.
+// Orphans also removes holds that an upgrade left on purpose, once they protect nothing.
 type Orphans struct {
-	// Upgrades reads clusters and carries out steps.
+	// Upgrades reads clusters.
 	Upgrades *Reconciler
 	// Live reads without the hub's cache, which may not contain a new upgrade yet.
 	Live client.Reader
 
-	mu sync.Mutex
-	// standIns of deleted upgrades, by the cluster that must be cleaned up.
-	standIns map[mcreconcile.Request]*fleetv1.ClusterUpgrade
+	// clearing has the UID of the deleted upgrade for each cluster that is being cleaned up.
+	clearing sync.Map
 }
 
 const (
 	// uidField indexes ClusterUpgrades by their UID.
 	uidField = "uid"
-	// unknown is the rollout, target and version of a stand-in. It is not a valid version, so no machine counts as
-	// upgraded to it.
+	// unknown stands for the rollout and the target of a deleted upgrade.
 	unknown = "unknown"
+	// obsoleteHolds stands for the upgrade where only such holds are left. Their removal needs no claim.
+	obsoleteHolds types.UID = "obsolete-holds"
 	// orphanInterval is how often an unfinished cleanup is tried again without an event.
 	orphanInterval = time.Hour
 )
@@ -67,81 +71,78 @@ func (o *Orphans) Reconcile(ctx context.Context, req mcreconcile.Request) (recon
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	cu, err := o.findOrphan(ctx, req, w)
-	if err != nil || cu == nil {
+	uid, err := o.findOrphan(ctx, req, w)
+	if err != nil || uid == "" {
 		return reconcile.Result{}, err
 	}
-	s, d, err := r.readMember(ctx, cu)
+	s, err := r.readMember(ctx, deletedUpgrade(req, uid, w))
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	return o.step(ctx, req, cu, s, d)
+	return cleanUp(ctx, s, r.Clock.Now())
 }
 
-// step decides for a stand-in, and carries out the decision.
-func (o *Orphans) step(
-	ctx context.Context, req mcreconcile.Request, cu *fleetv1.ClusterUpgrade, s *snapshot, d drive.Member,
-) (reconcile.Result, error) {
-	now := o.Upgrades.Clock.Now()
-	if pending := s.migrations(cu, d, now); len(pending) > 0 {
-		return migrate(ctx, d, pending)
+// cleanUp takes the claim, has every method clean up, and releases the claim last.
+func cleanUp(ctx context.Context, s *snapshot, now time.Time) (reconcile.Result, error) {
+	seen := s.Observation
+	if !seen.Reachable || !seen.Access || !seen.Present || seen.Claim.State == cluster.ClaimOther {
+		return reconcile.Result{RequeueAfter: orphanInterval}, nil
 	}
-	s.keepOwnMarks(d)
-	l := s.decide(cu, now)
-	o.remember(req, cu, report.Upgrade(cu, l, now))
-	result, _, err := o.Upgrades.apply(ctx, l.Step, s, d)
-	if err == nil && result.RequeueAfter == 0 {
-		result.RequeueAfter = orphanInterval
+	if pending := s.Writer.Migrations(s.State, s.reach.Hub, unknown, now); len(pending) > 0 {
+		return migrate(ctx, s.Writer, pending)
 	}
-	return result, err
+	s.Writer.Unclaimed = s.Object.UID == obsoleteHolds
+	if seen.Claim.State == cluster.ClaimNone && !s.Writer.Unclaimed {
+		return retryAfter(retryDelay, s.Writer.TakeClaim(ctx, s.State.Cluster, now))
+	}
+	u := method.Upgrade{State: s.State, Writer: s.Writer, Observation: cluster.Observation{Reachable: true, Access: true, Present: true, Claim: seen.Claim}}
+	for _, m := range registry.All() {
+		if again, err := m.Cleanup(ctx, u, now); again > 0 || err != nil {
+			return retryAfter(again, err)
+		}
+	}
+	return retryAfter(retryDelay, s.Writer.ReleaseClaim(ctx, s.State.Cluster))
 }
 
-// findOrphan returns a stand-in for the first deleted upgrade that has left something on a cluster, or nil.
-func (o *Orphans) findOrphan(
-	ctx context.Context, req mcreconcile.Request, w member.World,
-) (*fleetv1.ClusterUpgrade, error) {
-	o.mu.Lock()
-	before := o.standIns[req]
-	o.mu.Unlock()
+func retryAfter(d time.Duration, err error) (reconcile.Result, error) {
+	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {
+		return reconcile.Result{}, fmt.Errorf("cleaning up after a deleted upgrade: %w", err)
+	}
+	return reconcile.Result{RequeueAfter: d}, nil
+}
+
+// findOrphan returns the UID of the first deleted upgrade that has left something on a cluster; empty if there is none.
+func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w member.World) (types.UID, error) {
+	known, _ := o.clearing.Load(req)
 	for _, uid := range leftoverUpgrades(o.Upgrades.HubID, w) {
 		alive, cached, err := o.isAlive(ctx, uid)
-		if err != nil {
-			return nil, err
-		}
-		if alive {
+		switch {
+		case err != nil:
+			return "", err
+		case alive:
 			continue
-		}
-		if before != nil && before.UID == uid && before.Spec.Cluster.UID == w.Cluster.UID {
-			return before.DeepCopy(), nil
+		case known == uid:
+			return uid, nil
 		}
 		if is, err := o.exists(ctx, uid); err != nil || is && !cached {
-			return nil, err // the cache is old; its event triggers the upgrade itself
+			return "", err // the cache is old; its event triggers the upgrade itself
 		}
-		log.FromContext(ctx).Info("taking back what an upgrade has left that is gone", "uid", uid)
-		return newStandIn(req, uid, w, o.Upgrades.Clock.Now()), nil
+		log.FromContext(ctx).Info("cleaning up after an upgrade that has ended or was deleted", "uid", uid)
+		o.clearing.Store(req, uid)
+		return uid, nil
 	}
-	o.mu.Lock()
-	delete(o.standIns, req)
-	o.mu.Unlock()
-	return nil, nil //nolint:nilnil // nothing is left
+	if slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Any() }) {
+		o.clearing.Store(req, types.UID("")) // any change of the cluster may make them obsolete
+	} else {
+		o.clearing.Delete(req)
+	}
+	return "", nil
 }
 
-// remember stores the status of a stand-in in memory.
-func (o *Orphans) remember(req mcreconcile.Request, cu *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus) {
-	cu.Status = status
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.standIns == nil {
-		o.standIns = map[mcreconcile.Request]*fleetv1.ClusterUpgrade{}
-	}
-	o.standIns[req] = cu
-}
-
-// isClearing reports whether a cluster is being cleaned up.
+// isClearing reports whether a cluster is being cleaned up, or has holds.
 func (o *Orphans) isClearing(req mcreconcile.Request) bool {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.standIns[req] != nil
+	_, found := o.clearing.Load(req)
+	return found
 }
 
 // exists reports whether an upgrade exists on the hub, without the cache.
@@ -176,53 +177,41 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 			all = append(all, uid)
 		}
 	}
-	if claim, found, err := drive.ClaimOf(w.Cluster); found && err == nil && claim.Hub == hub {
+	claim, claimed, err := drive.ClaimOf(w.Cluster)
+	if claimed && err == nil && claim.Hub == hub {
 		add(claim.UID)
 	}
+	add(markedBy(hub, w.Cluster.Annotations))
 	for _, o := range w.Owners {
 		add(markedBy(hub, o.Annotations))
 	}
 	for _, m := range w.Machines {
 		add(markedBy(hub, m.Annotations))
 	}
+	if !claimed && slices.ContainsFunc(w.Owners, w.HoldIsObsolete) {
+		add(obsoleteHolds)
+	}
 	return all
 }
 
 // markedBy is the upgrade of this hub that the annotations of an object name; empty if there is none.
 func markedBy(hub string, annotations map[string]string) types.UID {
-	uid, ours := strings.CutPrefix(annotations[protocol.HolderKey], hub+"/")
+	uid, ours := strings.CutPrefix(cmp.Or(annotations[protocol.HolderKey], annotations[workload.ReplacingKey]), hub+"/")
 	if !ours {
 		return ""
 	}
 	return types.UID(uid)
 }
 
-// newStandIn creates a ClusterUpgrade that withdraws a deleted upgrade.
-func newStandIn(req mcreconcile.Request, uid types.UID, w member.World, now time.Time) *fleetv1.ClusterUpgrade {
+// deletedUpgrade returns as much of a deleted upgrade as is needed to read its cluster.
+func deletedUpgrade(req mcreconcile.Request, uid types.UID, w member.World) *fleetv1.ClusterUpgrade {
 	mc := member.Key(req.ClusterName)
-	cu := &fleetv1.ClusterUpgrade{}
-	cu.Namespace, cu.UID = mc.Namespace, uid
-	cu.Spec = fleetv1.ClusterUpgradeSpec{
-		Rollout: fleetv1.LocalRef{Name: unknown}, ManagementCluster: mc.Name, Intent: fleetv1.IntentWithdraw,
-		Cluster: fleetv1.ObjectRef{Namespace: w.Cluster.Namespace, Name: w.Cluster.Name, UID: w.Cluster.UID},
-		Upgrade: (*fleetv1.PolicyUpgrade)(nil).Settings(),
-	}
-	for _, o := range w.Owners {
-		cu.Spec.Owners = append(cu.Spec.Owners, upgradeOwner(o, unknown, unknown))
-	}
-	cu.Status.StartedAt = new(metav1.NewTime(now.Truncate(time.Second)))
-	return cu
-}
-
-// keepOwnMarks limits the cleanup to objects that name this upgrade: others may be in use by somebody else.
-func (s *snapshot) keepOwnMarks(d drive.Member) {
-	held := func(m capi.Meta) bool { return m.Annotations[protocol.HolderKey] == d.Holder.String() }
-	s.owners = slices.DeleteFunc(s.owners, func(o drive.Owner) bool { return !held(o.Meta) })
-	for i := range s.observation.Owners {
-		for k := range s.observation.Owners[i].Machines {
-			m := &s.observation.Owners[i].Machines[k]
-			m.Leftovers = m.Leftovers && held(s.machines[m.Name].Meta)
-		}
+	return &fleetv1.ClusterUpgrade{
+		ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, UID: uid},
+		Spec: fleetv1.ClusterUpgradeSpec{
+			Rollout: fleetv1.LocalRef{Name: unknown}, ManagementCluster: mc.Name,
+			Cluster: fleetv1.ObjectRef{Namespace: w.Cluster.Namespace, Name: w.Cluster.Name, UID: w.Cluster.UID},
+		},
 	}
 }
 

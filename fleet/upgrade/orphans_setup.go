@@ -19,6 +19,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -60,7 +61,7 @@ func (o *Orphans) atCluster(
 	ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	req := member.Request(name, member.ClusterKey(object))
-	if o.isClearing(req) || o.namesUnknownUpgrade(ctx, object) {
+	if o.isClearing(req) || workload.HasHold(object) || o.namesUnknownUpgrade(ctx, object) {
 		return []mcreconcile.Request{req}
 	}
 	return nil

@@ -5,6 +5,7 @@ package upgrade
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -104,16 +105,12 @@ func (a *orphan) run() []string {
 	a.server.Writes = nil
 	for range 20 {
 		w := a.world()
-		uids := leftoverUpgrades("hub-1", w)
+		uids := slices.DeleteFunc(leftoverUpgrades("hub-1", w), func(uid types.UID) bool { return uid == "cu-2" }) // which still exists
 		if len(uids) == 0 {
 			return a.writes()
 		}
-		cu := a.standIns[orphaned]
-		if cu == nil {
-			cu = newStandIn(orphaned, uids[0], w, a.server.Clock.Now())
-		}
-		d := a.driver(cu)
-		result, err := a.step(a.t.Context(), orphaned, cu, observe(cu, a.reach, w, d), d)
+		cu := deletedUpgrade(orphaned, uids[0], w)
+		result, err := cleanUp(a.t.Context(), observe(cu, a.reach, w, a.driver(cu)), a.server.Clock.Now())
 		if err != nil {
 			a.t.Fatal(err)
 		}
@@ -212,8 +209,6 @@ func TestLaw2CleaningUpNeedsTheClaim(t *testing.T) {
 			a := newOrphan(t, map[string]map[string]string{
 				"eu-1": c.claim, "cp": by("hub-1/cu-1", map[string]string{keys.To: target}),
 			})
-			cu := newStandIn(orphaned, "cu-1", a.world(), start)
-			a.remember(orphaned, cu, cu.Status)
 			a.wrote("", c.want...)
 		})
 	}
@@ -261,7 +256,7 @@ func TestLaw4AnUpgradeMissingOnlyInTheCacheIsNotDeleted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if uid := types.UID(""); got != nil && got.UID != c.want || got == nil && uid != c.want {
+			if got != c.want {
 				t.Errorf("gone is %+v, want %q", got, c.want)
 			}
 		})

@@ -38,7 +38,7 @@ func TestFault09b_AnUpgradeThatIsNotOursIsSeen(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := observe(planned("v1.33.9"), reachable, worldOf(c.machine), ours)
-			if got := s.observation.ForeignMachine; got != c.want {
+			if got := s.Observation.ForeignMachine; got != c.want {
 				t.Errorf("it is %q", got)
 			}
 		})
@@ -63,11 +63,11 @@ func TestFault03_WhatOwnersTellAProvider(t *testing.T) {
 		{Owner: "MachineDeployment/md", HasTo: true, Status: "done", Release: "channel=1.31/stable", Stale: true},
 	}
 	s := observe(cu, reachable, w, ours)
-	if diff := cmp.Diff(want, s.observation.ProviderOrders); diff != "" {
+	if diff := cmp.Diff(want, s.Observation.ProviderOrders); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	for _, orders := range want {
-		if _, found := s.owner(orders.Owner); !found {
+		if _, found := s.State.Group(orders.Owner); !found {
 			t.Errorf("%s cannot be written to", orders.Owner)
 		}
 	}

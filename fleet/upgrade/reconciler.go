@@ -97,7 +97,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 // step decides, reports and acts, in this order: a crash in between is visible, and the step is repeated.
 func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	cu := known.newest(stored)
-	s, d, err := r.readMember(ctx, cu)
+	s, err := r.readMember(ctx, cu)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -105,10 +105,10 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		return reconcile.Result{RequeueAfter: connectDelay}, nil
 	}
 	now := r.Clock.Now()
-	if pending := s.migrations(cu, d, now); len(pending) > 0 {
-		return migrate(ctx, d, pending)
+	if pending := s.migrations(now); len(pending) > 0 {
+		return migrate(ctx, s.Writer, pending)
 	}
-	l := s.decide(cu, now)
+	l := s.decide(now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
 	}
@@ -122,7 +122,7 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 			return reconcile.Result{}, err
 		}
 	}
-	result, refused, err := r.apply(ctx, l.Step, s, d)
+	result, refused, err := r.apply(ctx, l.Step, s)
 	if refused {
 		known.status = new(report.Refused(cu.Status, status))
 	}
@@ -173,11 +173,11 @@ func (r *Reconciler) rolloutEnded(ctx context.Context, cu *fleetv1.ClusterUpgrad
 }
 
 // readMember reads the management cluster, and what the hub knows about it.
-func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade) (*snapshot, drive.Member, error) {
+func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade) (*snapshot, error) {
 	mc := &fleetv1.ManagementCluster{}
 	key := types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}
 	if err := r.Hub.Get(ctx, key, mc); client.IgnoreNotFound(err) != nil {
-		return nil, drive.Member{}, err
+		return nil, err
 	}
 	name := member.Name(cu.Namespace, cu.Spec.ManagementCluster)
 	m, engaged := r.Members.Member(name)
@@ -190,7 +190,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	ro := &fleetv1.Rollout{}
 	key.Name = cu.Spec.Rollout.Name
 	if err := r.Hub.Get(ctx, key, ro); client.IgnoreNotFound(err) != nil {
-		return nil, drive.Member{}, err
+		return nil, err
 	}
 	reach.WaveOpen = isWaveOpen(ro, cu)
 	d := drive.Member{MayWrite: r.MayWrite, Holder: drive.Holder{
@@ -206,36 +206,22 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		}
 	}
 	s := observe(cu, reach, d.View(w), d)
-	if asks(cu) && reach.Access && w.Present {
-		var err error
-		if s.observation.Refused, err = s.method.refusal(ctx); err != nil {
-			return nil, drive.Member{}, err
-		}
+	var err error
+	if w.Present {
+		s.Observation, err = s.method.Inspect(ctx, s.Upgrade)
 	}
-	if !s.observation.MayRewrite() && w.Present {
-		var err error
-		if s.observation.ChangedBy, err = d.LastWriter(ctx, w.Cluster, s.owners); err != nil {
-			return nil, drive.Member{}, err
-		}
-	}
-	return s, d, nil
-}
-
-// asks reports whether Cluster API is asked now whether it would accept the version: when the plan is new, when the turn of the cluster
-// has come, and as long as it refuses.
-func asks(cu *fleetv1.ClusterUpgrade) bool {
-	return cu.Spec.Intent == fleetv1.IntentRun || cu.Status.Reason == "" || cu.Status.Reason == policy.ReasonVersionRefused
+	return s, err
 }
 
 // decide returns the next step, with everything that is reported about it.
-func (s *snapshot) decide(cu *fleetv1.ClusterUpgrade, now time.Time) report.Input {
+func (s *snapshot) decide(now time.Time) report.Input {
 	l := report.Input{
-		Owners: s.observation.Owners, Orders: s.observation.ProviderOrders, Step: cluster.Next(s.observation, now),
-		Seen: s.reach.Ready && s.world.Present, States: map[string]string{},
-		Claimed: s.observation.Claim.State == cluster.ClaimOurs || (cu.Status.Claimed && !s.reach.Ready),
+		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
+		Seen: s.reach.Ready && s.State.Present, States: map[string]string{},
+		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
-	for name, machine := range s.machines {
-		l.States[name] = string(protocol.OnMachine.Read(machine.Annotations).State())
+	for _, machine := range s.State.Machines {
+		l.States[machine.Name] = string(protocol.OnMachine.Read(machine.Annotations).State())
 	}
 	return l
 }
@@ -284,19 +270,17 @@ func ineligibleStep(why *fleetv1.Ineligible) cluster.Step {
 
 // apply carries out a step in the management cluster. The event of the write triggers the next reconcile. refused: it was not
 // written, since the cluster has changed.
-func (r *Reconciler) apply(
-	ctx context.Context, step cluster.Step, s *snapshot, d drive.Member,
-) (result reconcile.Result, refused bool, err error) {
+func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *snapshot) (result reconcile.Result, refused bool, err error) {
 	now := r.Clock.Now()
 	switch {
-	case step.Action == cluster.None && s.observation.Refused != "":
-		return reconcile.Result{RequeueAfter: askAgain}, false, nil // no event says that Cluster API would accept the version now
+	case step.Action == cluster.None && (s.Observation.Refused != "" || s.Observation.Replacement.Blocker.ActionRequired):
+		return reconcile.Result{RequeueAfter: askAgain}, false, nil // no event says that a request would be accepted now
 	case step.Action == cluster.None:
 		return reconcile.Result{RequeueAfter: min(step.Wait(now), ratelimit.MaxRequeue)}, false, nil
 	}
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
-	err = carryOut(ctx, step, s, d, now)
+	err = s.carryOut(ctx, step, now)
 	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {
 		return reconcile.Result{}, false, fmt.Errorf("%s: %w", step.Action, err)
 	}

@@ -12,6 +12,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // Cluster API is at work on an owner from the moment when the version stands where it reads it, until there are as many machines as
@@ -76,14 +77,18 @@ func TestClusterAPIIsAtWorkUntilEachMachineIsNew(t *testing.T) {
 			w.Owners = w.Owners[:1]
 			w.Owners[0].Replicas, w.Owners[0].Template.Name = new(int32(1)), "ubuntu-v1.34.2"
 			c.world(&w)
+			w.Cluster.UID, w.Cluster.Annotations = "uid-eu-1", claimBy("hub-1", "cu-1")
+			cu.Status.Owners = []fleetv1.OwnerProgress{{Kind: cpKind.Kind, Name: "cp", GrantedAt: fleetv1.WholeSeconds(start)}}
 			s := observe(cu, reachable, w, ours)
-			o := s.observation.Owners[0]
-			got := state{o.To != "", o.Machines[len(o.Machines)-1].InFlight, s.method.(*replacement).next != nil, !o.HasTo}
+			o := s.Observation.Owners[0]
+			spec := o.Replacement.Spec
+			asked := spec == cluster.SpecRollingOut
+			got := state{asked, asked && !o.Machines[len(o.Machines)-1].Proven.Good(), spec == cluster.SpecOutdated, spec == cluster.SpecApplied}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s\n%+v", diff, o)
 			}
-			if !s.observation.Replaced || s.observation.AllowSingleControlPlane != true || o.Role != cluster.ControlPlane {
-				t.Errorf("%+v", s.observation)
+			if s.Observation.Method != method.Replace || s.Observation.AllowSingleControlPlane != true || o.Role != cluster.ControlPlane {
+				t.Errorf("%+v", s.Observation)
 			}
 		})
 	}
@@ -108,8 +113,8 @@ func TestANewBuildOfTheSameVersionIsRolledOut(t *testing.T) {
 		w.Owners = w.Owners[:1]
 		w.Owners[0].Replicas, w.Owners[0].Version = new(int32(1)), c.owner
 		s := observe(cu, reachable, w, ours)
-		o := s.observation.Owners[0]
-		if diff := cmp.Diff(c.want, state{s.method.(*replacement).next != nil, o.Machines[0].InFlight, !o.HasTo}); diff != "" {
+		spec := s.Observation.Owners[0].Replacement.Spec
+		if diff := cmp.Diff(c.want, state{spec == cluster.SpecOutdated, spec == cluster.SpecRollingOut, spec == cluster.SpecApplied}); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}
@@ -125,8 +130,8 @@ func TestAPoolWithoutMachinesIsGivenTheVersionToo(t *testing.T) {
 	w.Owners[0].Version, w.Owners[0].Replicas = after, new(int32(1))
 	w.Owners[1].Version, w.Owners[1].Replicas = before, new(int32(0))
 	s := observe(cu, reachable, w, ours)
-	s.observation.Claim.State = cluster.ClaimOurs
-	if step := cluster.Next(s.observation, start); step.Action != cluster.GrantOwner || step.Owner != "MachineDeployment/md" {
+	s.Observation.Claim.State = cluster.ClaimOurs
+	if step := cluster.Next(s.Observation, start); step.Action != cluster.GrantOwner || step.Owner != "MachineDeployment/md" {
 		t.Errorf("%+v", step)
 	}
 }

@@ -112,7 +112,7 @@ func (w *replacedWorld) clusterAPI() {
 			w.set(mdKind, pool, asked, "template", "spec", "version")
 		}
 		wants := w.version(mdKind, pool, "template", "spec", "version")
-		paused, _, _ := unstructured.NestedBool(w.server.Get(mdKind, pool).Object, "spec", "paused")
+		_, paused := w.server.Get(mdKind, pool).GetAnnotations()[capi.PausedAnnotation]
 		atWork := !paused && w.replaceOne(pool, wants)
 		if asked != "" && (atWork || w.old(pool, wants) >= 0) {
 			return // the next pool waits for it
@@ -178,13 +178,13 @@ func (w *replacedWorld) minute() {
 	for range 20 {
 		now := w.server.Clock.Now()
 		s := observe(w.cu, reachable, w.world(), d)
-		l := s.decide(w.cu, now)
+		l := s.decide(now)
 		w.cu.Status = report.Upgrade(w.cu, l, now)
 		w.say(l.Step)
 		if l.Step.Action == cluster.None {
 			break
 		}
-		if _, _, err := r.apply(w.t.Context(), l.Step, s, d); err != nil {
+		if _, _, err := r.apply(w.t.Context(), l.Step, s); err != nil {
 			w.t.Fatal(err)
 		}
 	}
@@ -237,7 +237,7 @@ func TestStoriesOfReplacedMachines(t *testing.T) {
 		}},
 		"classy-cancelled": {true, map[int]func(*replacedWorld){0: closes(fleetv1.RoleControlPlane), 1: cancelled}},
 		"classy-frozen-then-released-by-a-person": {true, map[int]func(*replacedWorld){
-			4: closed, 7: func(w *replacedWorld) { w.set(mdKind, "a", false, "paused") },
+			4: closed, 7: func(w *replacedWorld) { w.server.Annotate(mdKind, "a", nil, capi.PausedAnnotation) },
 		}},
 		"classy-with-an-image-that-does-not-start": {true, map[int]func(*replacedWorld){0: func(w *replacedWorld) { w.broken = "cp" }}},
 		"classy-with-a-broken-worker":              {true, map[int]func(*replacedWorld){1: ill}},

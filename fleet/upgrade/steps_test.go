@@ -26,9 +26,9 @@ func (a *orphan) advance(cu *fleetv1.ClusterUpgrade) error {
 	w, d, now := a.world(), a.driver(cu), a.server.Clock.Now()
 	w.Owners[0].Replicas = new(int32(1))
 	s := observe(cu, a.reach, w, d)
-	l := s.decide(cu, now)
+	l := s.decide(now)
 	cu.Status = report.Upgrade(cu, l, now)
-	_, _, err := a.Upgrades.apply(a.t.Context(), l.Step, s, d)
+	_, _, err := a.Upgrades.apply(a.t.Context(), l.Step, s)
 	return err
 }
 
@@ -47,7 +47,7 @@ func TestAConflictIsARefusedWrite(t *testing.T) {
 	w, d := a.world(), a.driver(cu)
 	w.Owners[0].Replicas = new(int32(1))
 	s := observe(cu, a.reach, w, d)
-	if _, refused, err := a.Upgrades.apply(t.Context(), s.decide(cu, a.server.Clock.Now()).Step, s, d); err != nil || !refused {
+	if _, refused, err := a.Upgrades.apply(t.Context(), s.decide(a.server.Clock.Now()).Step, s); err != nil || !refused {
 		t.Errorf("refused: %t, %v", refused, err)
 	}
 }

@@ -57,8 +57,10 @@ func TestLaw17TheWaitsOfTheEngineArePassedOn(t *testing.T) {
 		"what is none": {"{", [2]string{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			waiting, wrong := parseWaiting(c.text)
-			if diff := cmp.Diff(c.want, [2]string{waiting, wrong}); diff != "" {
+			w := worldOf()
+			w.Owners[0].Annotations = by("hub-1/cu-1", map[string]string{protocol.WaitingKey: c.text})
+			o := observe(planned("v1.33.9"), reachable, w, ours).Observation.Owners[0]
+			if diff := cmp.Diff(c.want, [2]string{o.EngineWaits, o.EngineError}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

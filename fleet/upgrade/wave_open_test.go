@@ -4,6 +4,8 @@
 package upgrade
 
 import (
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -94,8 +96,8 @@ func TestC155AMarkOnTheMembersClusterPutsItOff(t *testing.T) {
 		w.Cluster.Annotations = annotations
 		now := start.Add(time.Duration(hours) * time.Hour)
 		s := observe(cu, reach, w, ours)
-		step := cluster.Next(s.observation, now)
-		cu.Status = report.Upgrade(cu, report.Input{Owners: s.observation.Owners, Step: step, Seen: true}, now)
+		step := cluster.Next(s.Observation, now)
+		cu.Status = report.Upgrade(cu, report.Input{Owners: s.Observation.Owners, Step: step, Seen: true}, now)
 		return cu.Status
 	}
 	deferred := map[string]string{fleetv1.DeferUntilAnnotation: "2026-12-01T02:00Z; sale"}
@@ -144,8 +146,8 @@ func TestC109MarkedClustersMayLoseTheirAPIForAWhile(t *testing.T) {
 			cu, w := planned("v1.33.9"), worldOf()
 			cu.Spec.Upgrade.SingleControlPlane = c.answer
 			w.Cluster.Annotations = map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: c.mark}
-			got := observe(cu, reachable, w, ours).observation.AllowSingleControlPlane
-			if plan := planFor(cu, cu.Spec.Owners[0], w).AllowSingleControlPlane; got != c.want || plan != c.want {
+			got := observe(cu, reachable, w, ours).Observation.AllowSingleControlPlane
+			if plan := planFor(t, cu, cu.Spec.Owners[0], w).AllowSingleControlPlane; got != c.want || plan != c.want {
 				t.Errorf("allowed: %t, to the engine: %t", got, plan)
 			}
 		})
@@ -158,7 +160,7 @@ func TestAClusterClassThatCameLaterIsRefusedUnlessItIsAllowed(t *testing.T) {
 	} {
 		cu, w := planned("v1.33.9"), worldOf()
 		cu.Spec.Upgrade.ManagedTopology, w.Cluster.Class = answer, "quick-start"
-		if got := observe(cu, reachable, w, ours).observation.RefusedClass; got != want {
+		if got := observe(cu, reachable, w, ours).Observation.RefusedClass; got != want {
 			t.Errorf("%q refuses %q, want %q", answer, got, want)
 		}
 	}
@@ -169,7 +171,7 @@ func TestLaw3RefreshedAfterIgnoresOldReleases(t *testing.T) {
 		healthy("md-1", "md", "v1.33.9", release(target)))
 	proven := func(cu *fleetv1.ClusterUpgrade) map[string]cluster.Status {
 		of := map[string]cluster.Status{}
-		for _, o := range observe(cu, reachable, w, ours).observation.Owners {
+		for _, o := range observe(cu, reachable, w, ours).Observation.Owners {
 			for _, m := range o.Machines {
 				of[m.Name] = m.Proven.Status
 			}
@@ -188,16 +190,13 @@ func TestLaw3RefreshedAfterIgnoresOldReleases(t *testing.T) {
 	const cp = "CK8sControlPlane/cp"
 	step := cluster.Step{Phase: policy.Progressing, Action: cluster.GrantOwner, Owner: cp}
 	for range 2 { // the second time changes nothing
-		cu.Status = report.Upgrade(cu, report.Input{Owners: s.observation.Owners, Step: step, Seen: true}, start)
+		cu.Status = report.Upgrade(cu, report.Input{Owners: s.Observation.Owners, Step: step, Seen: true}, start)
 		step.Action, step.Owner = cluster.None, ""
 	}
 	if diff := cmp.Diff(map[string]cluster.Status{"cp-1": "True", "cp-2": "False", "md-1": "False"}, proven(cu)); diff != "" {
 		t.Errorf("after the releases of the control plane came off (-want +got):\n%s", diff)
 	}
-	var names []string
-	for _, m := range s.machinesWithRelease(cp) {
-		names = append(names, m.Name)
-	}
+	names := slices.Sorted(maps.Keys(patchesOf(t, cu, w, cluster.Step{Action: cluster.ClearReleases, Owner: cp})))
 	if diff := cmp.Diff([]string{"cp-1"}, names); diff != "" {
 		t.Errorf("those that carry it (-want +got):\n%s", diff)
 	}

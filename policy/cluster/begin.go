@@ -19,10 +19,9 @@ func (s snapshot) obstacle() policy.Waiting {
 		s.tooEarly(),
 		managedTopology(s.RefusedClass),
 		s.turn.notReady(s.AllowSingleControlPlane),
-		upgradedByOthers(s.ForeignMachine),
+		s.rules().conflict(s),
 		s.versionSkew(),
-		s.refusal(),
-		s.nobodyRefreshes(),
+		s.rules().unable(s),
 		s.notHealthy(),
 		s.triedLately(),
 	)
@@ -53,7 +52,7 @@ func (s snapshot) waitForTurn() Step {
 // or not proven.
 func (s snapshot) nothingToRefresh() policy.Waiting {
 	o, found := s.turn.next()
-	if !found || o.HasTo || o.needsRefresh() {
+	if !found || o.open() || o.needsRefresh() {
 		return policy.Waiting{}
 	}
 	step := o.notProven()
@@ -93,14 +92,12 @@ func managedTopology(refusedClass string) policy.Waiting {
 func (all owners) notReady(allowSingleControlPlane bool) policy.Waiting {
 	for _, o := range all {
 		w := o.notReady()
-		switch machine, busy := o.inFlight(); {
+		switch {
 		case w.Reason != "":
 			return w
 		case o.Role == ControlPlane && (o.Replicas == 1 || o.Replicas == 2) && !o.done() && !allowSingleControlPlane:
 			return waiting(policy.ReasonSingleControlPlane,
 				"%s has no quorum without one machine, and singleControlPlane is Refuse", o.ID())
-		case busy && !o.Ours:
-			return upgradedByOthers(machine.Name)
 		}
 	}
 	return policy.Waiting{}
@@ -129,10 +126,7 @@ func upgradedByOthers(machine string) policy.Waiting {
 
 // notHealthy: nothing begins in a cluster that is not known to be healthy.
 func (s snapshot) notHealthy() policy.Waiting {
-	health := s.Health
-	if s.healsByUpgrade() {
-		return policy.Waiting{}
-	}
+	health := s.rules().health(s)
 	switch health.Status {
 	case True:
 		return policy.Waiting{}

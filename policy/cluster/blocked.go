@@ -60,7 +60,7 @@ func (s snapshot) blocks(step Step) bool {
 		return false
 	case s.Claim.State == ClaimOther:
 		return true
-	case !s.Access && s.permitted(): // an engine in the management cluster may go on until then
+	case !s.Access && s.StartBefore.After(s.now): // an engine in the management cluster may go on until then
 		return false
 	}
 	return s.all.inFlight() == ""

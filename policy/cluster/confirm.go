@@ -14,22 +14,46 @@ import (
 // looks done for a moment.
 const ConfirmAfter = 10 * time.Second
 
-// confirm reads everything once more, then cleans up.
-func (s snapshot) confirm() Step {
+// confirmRules apply, in this order, to a cluster whose node groups are all done. It has succeeded when none returns a step.
+var confirmRules = [...]func(snapshot) (Step, bool){
+	awaitTopology,
+	awaitSecondRead,
+}
+
+// awaitTopology waits until Cluster API has applied the topology. Before that, node groups look done with their old ClusterClass.
+func awaitTopology(s snapshot) (Step, bool) {
+	return s.Replacement.awaitTopology(), s.Replacement.TopologyPending
+}
+
+func awaitSecondRead(s snapshot) (Step, bool) {
 	step := Step{
 		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "every machine is proven and is read once more",
-		AllProven: true,
+		AllProven: true, Recheck: s.now,
+	}
+	if s.ProvenSince.IsZero() {
+		return step, true
 	}
 	again := s.ProvenSince.Add(ConfirmAfter)
-	switch {
-	case s.ProvenSince.IsZero():
-		step.Recheck = s.now
-		return step
-	case s.now.Before(again):
-		step.Recheck, step.WaitUntil = again, again
+	step.Recheck, step.WaitUntil = again, again
+	return step, s.now.Before(again)
+}
+
+// unconfirmed returns the step of the first rule that applies.
+func (s snapshot) unconfirmed() (Step, bool) {
+	for _, rule := range confirmRules {
+		if step, applies := rule(s); applies {
+			return step, true
+		}
+	}
+	return Step{}, false
+}
+
+// confirm applies the rules, then cleans up.
+func (s snapshot) confirm() Step {
+	if step, found := s.unconfirmed(); found {
 		return step
 	}
-	step.Reason, step.Message = policy.ReasonCleaningUp, "proven; what we have written is being removed"
+	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "proven; what we have written is being removed", AllProven: true}
 	done := Step{
 		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: "every machine is proven in two reads", AllProven: true,
 		Versions: s.turn.versions(),
@@ -38,5 +62,5 @@ func (s snapshot) confirm() Step {
 		done.Reason = policy.ReasonUpgradedElsewhere
 		done.Message += "; this rollout did not ask for that, so it shows nothing about other clusters"
 	}
-	return s.cleanUp(step, done)
+	return s.cleanUp(during, done)
 }

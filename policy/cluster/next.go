@@ -20,7 +20,8 @@
 //	confirm.go      all is done, and is read once more
 //	failure.go      a machine used up its attempts, or none ended in time
 //	cleanup.go      what we have written is being removed
-//	replaced.go     what differs where Cluster API replaces machines
+//
+// What depends on the upgrade method is behind methodRules, in in_place.go and replacement.go.
 package cluster
 
 import (
@@ -51,7 +52,7 @@ func Next(o Observation, now time.Time) Step {
 	step.NeedsPerson = step.NeedsPerson || policy.NeedsPerson(step.Reason)
 	step.Settled = step.Settled || step.Action == None && !s.marked && (o.Reachable || o.StartedAt.IsZero())
 	if !Final(step.Phase) && step.Phase != policy.Verifying || step.Phase == policy.Failed {
-		step.NextMachine = s.turn.nextMachine()
+		step.NextMachine = s.rules().nextMachine(s)
 	}
 	if step.Phase != policy.Succeeded {
 		step.LastError = cmp.Or(step.LastError, s.all.lastError(), o.LastError)
@@ -73,9 +74,7 @@ type snapshot struct {
 func newSnapshot(o Observation, now time.Time) snapshot {
 	o.Owners = owners(o.Owners).endOverdue(now)
 	s := snapshot{Observation: o, now: now, all: o.Owners, turn: owners(o.Owners).inOrder(o.Order)}
-	if o.Replaced {
-		s.turn.urgentFirst()
-	}
+	s.rules().prioritize(s.turn)
 	// Where another upgrade took the claim before we granted anything, nothing of ours is there.
 	s.begun = !o.StartedAt.IsZero() && (o.Claim.State != ClaimOther || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || !o.GrantedAt.IsZero()
@@ -83,7 +82,7 @@ func newSnapshot(o Observation, now time.Time) snapshot {
 	// Marks on machines count only for an upgrade that we have begun: before that they are somebody else's (law 16).
 	begun := s.begun
 	s.marked = o.Claim.State == ClaimOurs || slices.ContainsFunc(o.Owners, func(o Owner) bool {
-		return o.Ours || begun && o.has(func(m Machine) bool { return m.Leftovers })
+		return o.Ours || o.Replacement.Marked || begun && o.has(func(m Machine) bool { return m.Leftovers })
 	})
 	s.begun = s.begun || s.marked
 	return s
@@ -96,7 +95,7 @@ func (s snapshot) next() Step {
 		return s.recovered()
 	case ended && s.Settled:
 		return s.stored(true)
-	case !ended && s.Intent == policy.Withdraw && !s.begun:
+	case !ended && s.Intent == policy.Withdraw && (!s.begun || s.takenOver()):
 		return withdrawn()
 	}
 	if step, found := s.unavailable(); found {
@@ -108,7 +107,7 @@ func (s snapshot) next() Step {
 	if step, failed := s.failure(); failed {
 		return s.cleanUp(step, step)
 	}
-	during := Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: "what was granted is being taken back"}
+	during := Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: "stopping the upgrade"}
 	switch s.Intent {
 	case policy.Run, policy.Hold:
 		return s.upgrade()
@@ -127,8 +126,8 @@ func (s snapshot) upgrade() Step {
 			Action: TakeClaim, Phase: policy.Holding, Reason: policy.ReasonStarting, Message: "the claim is gone and is taken again",
 		}
 	}
-	if stop.Reason != "" && s.Claim.State == ClaimOurs {
-		if step, found := s.halt(s.wait(stop)); found {
+	if w := cmp.Or(stop, s.deletionOfHeld()); w.Reason != "" && s.Claim.State == ClaimOurs {
+		if step, found := s.rules().suspend(s, s.wait(w)); found {
 			return step
 		}
 	}
@@ -189,6 +188,11 @@ func (s snapshot) recheck(first time.Time) time.Time {
 	}
 	if s.ProgressDeadline > 0 && !s.Worked.Since.IsZero() && s.workAllowed() {
 		times = append(times, s.Worked.Since.Add(s.ProgressDeadline-s.Worked.Elapsed))
+	}
+	for _, o := range s.all {
+		if stuck := o.Replacement.StuckSince; !stuck.IsZero() {
+			times = append(times, stuck.Add(s.ProgressDeadline))
+		}
 	}
 	for _, t := range times {
 		if t.After(s.now) {

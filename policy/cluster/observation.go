@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // Observation is one workload cluster as its ClusterUpgrade and its management cluster show it.
@@ -70,9 +71,14 @@ type Observation struct {
 	SilentSince time.Time
 	// Access: the hub may write there. If it answers, ReachMessage says why not.
 	Access bool
-	// Replaced: Cluster API replaces the machines. It needs no permission, and what a control plane was asked for cannot be taken
-	// back; a pool can be held (see Owner.Held).
+	// Method of the upgrade.
+	Method method.Name
+	// Replaced selects method.Replace.
+	//
+	// Deprecated: set Method.
 	Replaced bool
+	// Replacement is set where Cluster API replaces the machines.
+	Replacement Replacement
 	// Together: Cluster API goes on with the pools by itself once it was asked for the control plane.
 	Together bool
 	// Refused is why Cluster API would not accept what comes next, or could not do it; empty: it would, or was not asked.

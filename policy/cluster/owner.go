@@ -41,6 +41,8 @@ type Owner struct {
 	Held, Released bool
 	// HasVersion: the version for which Cluster API replaces its machines is in its own spec.
 	HasVersion bool
+	// Replacement is set where Cluster API replaces its machines.
+	Replacement GroupReplacement
 	// To is what it is asked to upgrade to; HasTo tells present from absent.
 	To    string
 	HasTo bool
@@ -129,22 +131,35 @@ func (o Owner) lacksMachines() bool {
 	if o.Role != Workers || len(o.Machines) >= o.Replicas {
 		return false
 	}
-	o.Replicas, o.HasTo = len(o.Machines), false
+	o.Replicas, o.HasTo, o.Replacement.Spec = len(o.Machines), false, 0
 	return o.done()
 }
 
 // done: all its machines are there and proven, and the engine has taken its target off.
 func (o Owner) done() bool {
-	if !o.Present || o.Deleting || o.HasTo || o.RefreshAgain || len(o.Machines) != o.Replicas || o.Health.Status == False {
+	if !o.Present || o.Deleting || o.open() || o.RefreshAgain || len(o.Machines) != o.Replicas || o.Health.Status == False {
 		return false
 	}
 	return !o.has(func(m Machine) bool { return !m.Proven.Good() || m.InFlight || m.Requested })
 }
 
 // granted: what GrantOwner would write is there.
-func (o Owner) granted() bool { return o.Ours && o.hasTarget() && o.PlanMatches && !o.Held }
+func (o Owner) granted() bool {
+	return o.Ours && o.hasTarget() && (o.PlanMatches || !o.HasTo) && !o.Held
+}
 
-func (o Owner) hasTarget() bool { return o.HasTo && o.To == o.Target }
+// hasTarget reports whether the target of this upgrade is written, and not reached yet.
+func (o Owner) hasTarget() bool {
+	return o.HasTo && o.To == o.Target || o.Replacement.Spec == SpecRollingOut
+}
+
+// open reports whether something is left to do for a node group, whatever state its machines are in.
+func (o Owner) open() bool {
+	return o.HasTo || o.Replacement.Spec == SpecOutdated || o.Replacement.Spec == SpecRollingOut
+}
+
+// InProgress reports whether this upgrade has started a node group that is not done yet.
+func (o Owner) InProgress() bool { return o.Ours && o.open() }
 
 // needsRefresh: a machine of it must be refreshed once more, does not carry the target, or carries it with an older
 // kubelet (law 3).

@@ -13,11 +13,7 @@ import (
 // Quiet is how long a granted owner may stand still before that is said.
 const Quiet = time.Minute
 
-// progress is what a granted owner is doing.
-func (s snapshot) progress(o Owner) Step {
-	if s.Replaced {
-		return o.replacing()
-	}
+func (inPlace) progress(s snapshot, o Owner) Step {
 	now, started := s.now, s.StartedAt
 	machine, busy := o.inFlight()
 	preparing, prepares := find(o.Machines, func(m Machine) bool { return m.Preparing })

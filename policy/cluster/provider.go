@@ -35,16 +35,3 @@ func (p ProviderOrders) retire(step Step) Step {
 	}
 	return step
 }
-
-// nobodyRefreshes: nobody is alive who would refresh a machine.
-func (s snapshot) nobodyRefreshes() policy.Waiting {
-	switch {
-	case s.ProviderAbsent:
-		return waiting(policy.ReasonProviderAbsent,
-			"no controller that answers there is alive: set refresh: K8sd, or start the controllers")
-	case s.EngineAbsent:
-		return waiting(policy.ReasonEngineAbsent,
-			"no windlass-engine is alive in the management cluster: start it there, or set engine: Hub")
-	}
-	return policy.Waiting{}
-}

@@ -27,13 +27,21 @@ func TestMachinesThatClusterAPIReplaces(t *testing.T) {
 			o.Owners[i].Ours = false
 		}
 	}
+	released := func(o *cluster.Observation) {
+		none(o)
+		o.Claim, o.StartedAt, find(o, "cp").Machines[0].Leftovers = cluster.Claim{}, noon, false
+		find(o, "cp").Replacement.Spec = cluster.SpecRollingOut
+	}
 	for name, r := range map[string]row{
 		"need the claim": {[]edit{replaced}, "Progressing Starting TakeClaim"},
 		"and no permission": {
 			[]edit{claimed, replaced}, "Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
-		"go on after a cancel": {
-			[]edit{claimed, replaced, granted("cp"), machine("cp", 0, busy), withdraw}, "Holding CleaningUp",
+		"release the claim after a cancel": {
+			[]edit{claimed, replaced, granted("cp"), machine("cp", 0, busy), withdraw}, "Holding CleaningUp ReleaseClaim",
+		},
+		"and keep the slot": {
+			[]edit{claimed, replaced, granted("cp"), machine("cp", 0, busy), withdraw, released}, "Holding CleaningUp",
 		},
 		"and give the cluster back at their end": {
 			[]edit{claimed, replaced, finished("cp"), none, withdraw}, "Holding CleaningUp ReleaseClaim",

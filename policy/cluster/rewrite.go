@@ -13,11 +13,8 @@ import (
 // MaxRewrites is how often in one upgrade something is written again that somebody else has taken off or changed.
 const MaxRewrites = 3
 
-// MayRewrite reports whether that may happen once more. A version that changes to and fro has Cluster API make new machines each time, so
-// that it is written again only once.
-func (o Observation) MayRewrite() bool {
-	return o.Rewrites < MaxRewrites && !(o.Replaced && o.Rewrites > 0)
-}
+// MayRewrite reports whether that may happen once more.
+func (o Observation) MayRewrite() bool { return o.Rewrites < o.rules().maxRewrites() }
 
 // respectOthers stops writing what somebody else takes off or changes each time, and says who that is (law 16).
 func (s snapshot) respectOthers(step Step) Step {
@@ -44,7 +41,7 @@ func (s snapshot) rewrites(step Step) bool {
 	case GrantOwner:
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
 		return found && granted(o) && (!o.Ours || !o.hasTarget() && !o.Finished)
-	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle:
+	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, DeleteMachine:
 	}
 	return false
 }

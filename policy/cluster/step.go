@@ -36,6 +36,8 @@ const (
 	// Settle removes what is left of ours: plan and holder on owners, marks on machines that are not in flight, and the
 	// permission.
 	Settle Action = "Settle"
+	// DeleteMachine deletes an outdated machine without a Node, which blocks the replacement of its control plane.
+	DeleteMachine Action = "DeleteMachine"
 )
 
 // Step is the next thing to do for one cluster, and what to show meanwhile.
@@ -44,7 +46,7 @@ type Step struct {
 	Action Action
 	// Owner that the action is about, as Owner.ID.
 	Owner string
-	// Machines that Settle clears.
+	// Machines that Settle clears, or that DeleteMachine deletes.
 	Machines []string
 	// Until is the instant that SetPermission writes, in whole seconds.
 	Until time.Time

@@ -39,6 +39,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	}
 	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, deferralMax
 	o.Health.Status = cluster.Status(rc.health)
+	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
 	o.StartBefore, o.Owners = rc.startBefore, rc.owners()
 	return o
 }
@@ -77,12 +78,9 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 	for i, work := range rc.planned {
 		o := &owners[i]
 		*o = cluster.Owner{
-			Kind: "Owner", Name: strconv.Itoa(i), Role: role(i), Target: target, Present: true, PlanMatches: true,
-			GrantedAt: rc.grantedAt(i), Ours: i < rc.granted, Replicas: work.Machines, Machines: machines[:work.Machines],
+			Kind: "Owner", Name: strconv.Itoa(i), Role: role(i), Target: target, Present: true,
+			GrantedAt: rc.grantedAt(i), Replicas: work.Machines, Machines: machines[:work.Machines],
 			Health: cluster.Verdict{Status: cluster.Status(rc.health), Message: "it is not healthy"},
-		}
-		if o.Ours && i == rc.granted-1 && rc.upgrading {
-			o.To, o.HasTo = target, true
 		}
 		done := work.Machines
 		switch {
@@ -97,13 +95,13 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 			switch {
 			case k < done:
 				m.Proven.Status, m.Release, m.Kubelet = cluster.True, target, kubelet
-			case i == rc.workIndex && k == done && rc.quarantined != "":
-				m.Name, m.LastError = rc.nextMachine(), rc.quarantined
-				m.Quarantined, m.Attempts = true, 3
+			case i == rc.workIndex && k == done && rc.failure != "":
+				m.Name, m.LastError = rc.nextMachine(), rc.failure
 			case i == rc.workIndex && rc.running != nil && k < done+rc.running.Count:
 				m.Name, m.InFlight = rc.nextMachine(), true
 			}
 		}
+		rc.model().describe(rc, i, o)
 	}
 	return owners
 }
@@ -128,6 +126,7 @@ func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 	}
 	o.Phase, o.Reason, o.Message = step.Phase, step.Reason, step.Message
 	o.LastError, o.Settled = step.LastError, step.Settled
+	o.Worked = o.Worked.Run(step.WorkAllowed && o.ProgressDeadline > 0, rc.now)
 	o.Blocked = step.CountBlocked(o.Blocked, rc.now)
 	if waits := step.Phase == policy.Pending || step.Phase == policy.Deferred; step.Starts || waits && step.Settled {
 		o.StartedAt = rc.since(step.Starts, o.StartedAt)
@@ -159,12 +158,12 @@ func (rc *rolloutCluster) carryOut(step cluster.Step) {
 	case cluster.SetPermission:
 		rc.startBefore = step.Until
 	case cluster.GrantOwner:
-		rc.granted, rc.upgrading = rc.workIndex+1, true
+		rc.granted, rc.upgrading, rc.held = rc.workIndex+1, true, false
 	case cluster.WithdrawOwner:
-		rc.granted, rc.upgrading = rc.granted-1, false
+		rc.model().stop(rc)
 	case cluster.Settle:
 		rc.granted, rc.startBefore = 0, time.Time{}
-	case cluster.None, cluster.ClearReleases, cluster.RetireOwner, cluster.ReturnRelease: // never needed here
+	case cluster.None, cluster.ClearReleases, cluster.RetireOwner, cluster.ReturnRelease, cluster.DeleteMachine: // never needed here
 	}
 }
 

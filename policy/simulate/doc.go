@@ -5,7 +5,6 @@
 // and failures are simulated. Time jumps from event to event, so a year of waiting costs nothing. The same input always
 // gives the same result.
 //
-// The simulated clusters follow the same laws as real ones. Machines of a cluster are upgraded one after another, and
-// each begins only while the permission of the hub lasts. When the hub or a member does not answer, that permission
-// ends within an hour.
+// The simulated clusters follow the rules of their upgrade method. In place, a machine starts only while the hub's permission lasts,
+// which ends within an hour if the hub is down. Cluster API finishes a control plane, and continues with a pool until the hub holds it.
 package simulate

@@ -30,6 +30,8 @@ type Input struct {
 	Approved bool
 	// BeforeStart decides about a cluster that has not begun and whose member does not answer.
 	BeforeStart cluster.BeforeStart
+	// MachineTimeout is how long Cluster API may make no progress before a cluster fails. The default is 30 minutes.
+	MachineTimeout time.Duration
 	// LogMachines adds an entry to the log for each machine.
 	LogMachines bool
 	// Lag is the longest delay until the hub sees a status, and until a cluster sees an intent. Delays are random, so

@@ -37,11 +37,10 @@ func (rc *rolloutCluster) beginMachines() {
 	rc.queue.schedule(rc.running.Until, rc.reconcile)
 }
 
-// mayBegin reports whether the engine in the member begins another machine. It asks nobody: the owner has the target,
-// and the permission is not over.
+// mayBegin reports whether another machine starts in the management cluster, which does not ask the hub.
 func (rc *rolloutCluster) mayBegin() bool {
-	return rc.upgrading && rc.running == nil && rc.quarantined == "" && !rc.gone && !rc.paused &&
-		rc.health == policy.Healthy && rc.now.Before(rc.startBefore)
+	return rc.upgrading && rc.running == nil && rc.failure == "" && !rc.gone && !rc.paused &&
+		rc.health == policy.Healthy && rc.model().mayStart(rc)
 }
 
 // lastContact is when the hub could last reach the cluster.
@@ -67,7 +66,7 @@ func (rc *rolloutCluster) finishMachines() {
 	rc.recordSpan(ended)
 	if rc.failing {
 		rc.failing = false
-		rc.quarantined = "refresh refused by snapd"
+		rc.model().fail(rc, ended)
 		return
 	}
 	rc.done += ended.Count
@@ -76,7 +75,9 @@ func (rc *rolloutCluster) finishMachines() {
 	rc.work[0].Machines -= ended.Count
 	workIndex := rc.workIndex
 	rc.dropFinishedWork()
-	rc.upgrading = rc.upgrading && rc.workIndex == workIndex // the engine takes the target off an owner that is done
+	if rc.workIndex != workIndex {
+		rc.upgrading, rc.held = false, false
+	}
 }
 
 // dropFinishedWork removes work that has no machines left.

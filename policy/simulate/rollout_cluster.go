@@ -40,8 +40,10 @@ type rolloutCluster struct {
 	work                   []policy.Work
 	workIndex, total, done int
 	running                *Batch
-	// quarantined is the error of a machine that failed in all its attempts.
-	quarantined string
+	// failure says why the next machine is never upgraded.
+	failure string
+	// held is set while the hub keeps Cluster API from continuing with a pool.
+	held bool
 
 	// status that the controller reported last. reportNumber counts reports; lastReceived is the newest that the hub
 	// saw.
@@ -89,7 +91,7 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 	case policy.Progressing, policy.Holding:
 		rc.stored.StartedAt, shared.holder, rc.upgrading = r.now, rc, c.Phase != policy.Verifying
 	case policy.Failed:
-		rc.quarantined = c.LastError
+		rc.failure = c.LastError
 	case policy.Pending, policy.Deferred, policy.Succeeded, policy.Ineligible, policy.Skipped, policy.Removed, "":
 	}
 	rc.dropFinishedWork()

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/member"
 )
 
 // admit applies the permissions of Windlass and the webhook of Cluster API to a write. after is nil for a deletion.
@@ -67,4 +68,6 @@ func (e *Env) validateTopology(ctx context.Context, k key, before, after *unstru
 	return ""
 }
 
-func warn(context.Context, string) {}
+func warn(ctx context.Context, text string) {
+	member.WarningHandler{}.HandleWarningHeaderWithContext(ctx, 299, "", text)
+}

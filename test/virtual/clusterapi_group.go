@@ -101,17 +101,26 @@ func (g *group) scale(controlPlane *group) {
 	switch now := g.env.Clock.Now(); {
 	case g.paused():
 	case g.isControlPlane() && len(notReady)+len(leaving) > 0: // its preflight checks fail, even for an outdated machine
-	case flag(g.object, "spec", "paused"): // it only scales, but to the size that it has during a rollout
-		if len(old) > 0 && len(current) > 0 && len(alive) <= g.replicas() {
-			g.addMachine(now)
-		}
+	case flag(g.object, "spec", "paused"):
+		g.scalePaused(old, current, now)
 	case len(broken) > 0:
 		g.env.delete(g.cluster.server, broken[0])
 	case len(ready) > g.replicas():
 		g.env.delete(g.cluster.server, append(old, current...)[0])
 	case !g.isControlPlane() && controlPlane.upgrading():
 	case len(alive) < g.replicas(), len(old) > 0 && len(g.machines) == g.replicas():
-		g.addMachine(now)
+		g.env.Created = append(g.env.Created, g.addMachine(now))
+	}
+}
+
+// scalePaused is what spec.paused leaves of a rollout: the pool grows to its surge, and drops old machines once it has enough new ones.
+func (g *group) scalePaused(old, current []*unstructured.Unstructured, now time.Time) {
+	switch ready, _ := where(current, g.ready); {
+	case len(old) == 0 || len(current) == 0:
+	case len(old)+len(current) <= g.replicas():
+		g.env.Created = append(g.env.Created, g.addMachine(now))
+	case len(ready) == g.replicas():
+		g.env.delete(g.cluster.server, old[0])
 	}
 }
 

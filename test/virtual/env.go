@@ -73,6 +73,8 @@ type Env struct {
 	// calls of AtPoint.
 	Errors            []string
 	Conflicts, Points int
+	// Created are the machines that Cluster API has created to scale or to replace others.
+	Created []string
 	// Events of engines, by the name of the object that they are about.
 	Events map[string][]string
 
@@ -115,7 +117,7 @@ func New(t T, now time.Time) *Env {
 // Fork returns an independent copy of API servers and nodes, in which no process of Windlass runs. It can be called from AtPoint.
 func (e *Env) Fork(t T) *Env {
 	c := New(t, e.Clock.Now())
-	c.Settings, c.version = e.Settings, e.version
+	c.Settings, c.version, c.Created = e.Settings, e.version, slices.Clone(e.Created)
 	c.objects, c.cached, c.incarnations = maps.Clone(e.objects), maps.Clone(e.cached), maps.Clone(e.incarnations)
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
 	c.objects.each(c.triggerModels)

@@ -19,8 +19,12 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// InitialVersion is the version of a new cluster, unless it has another one. InitialImage is its machine template or ClusterClass.
-const InitialVersion, InitialImage = "v1.33.4", "initial"
+const (
+	// InitialVersion is the version of a new cluster, unless it has another one.
+	InitialVersion = "v1.33.4"
+	// InitialImage is its machine template or ClusterClass.
+	InitialImage = "initial"
+)
 
 var (
 	// Kinds are the kinds of Cluster API in each management cluster.
@@ -162,6 +166,11 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 // RemoveCluster deletes a cluster with all its objects at once.
 func (e *Env) RemoveCluster(managementCluster, name string) {
 	e.put(key{managementCluster, "Cluster", ClusterNamespace, name}, nil)
+	for _, o := range e.objects[key{server: managementCluster, kind: "ConfigMap"}] {
+		if slices.ContainsFunc(o.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.Name == name }) {
+			e.put(keyOf(managementCluster, o), nil)
+		}
+	}
 	for _, gvk := range Kinds.All() {
 		for _, o := range e.objectsOf(key{managementCluster, "Cluster", ClusterNamespace, name}, gvk.Kind) {
 			e.RemoveObject(managementCluster, gvk.Kind, o.GetName())

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	utilversion "k8s.io/apimachinery/pkg/util/version"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -27,19 +28,26 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 			problems = append(problems, fmt.Sprintf("%s has %s %q instead of %q", object, what, got, want))
 		}
 	}
+	atLeast := func(object, what, got string) {
+		have, err := utilversion.ParseSemantic(got)
+		wanted := utilversion.MustParseSemantic(target.Version)
+		if err != nil || !have.GreaterThan(wanted) { // a newer version will do; the same one must have the same build
+			want(object, what, got, target.Version)
+		}
+	}
 	for _, pool := range e.objectsOf(k, "MachinePool") {
-		want(pool.GetName(), "version", text(pool, "spec", "template", "spec", "version"), target.Version)
+		atLeast(pool.GetName(), "version", text(pool, "spec", "template", "spec", "version"))
 	}
 	for _, g := range e.groupsOf(k) {
 		want(g.object.GetName(), "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas()))
 		for _, m := range g.machines {
 			node := e.NodeState(m.GetName())
-			want(m.GetName(), "kubelet", node.Kubelet, target.Version)
+			atLeast(m.GetName(), "kubelet", node.Kubelet)
 			if target.Channel != nil {
 				want(m.GetName(), "snap", node.Target, "channel="+*target.Channel)
 				continue
 			}
-			want(g.object.GetName(), "version", g.version(), target.Version)
+			atLeast(g.object.GetName(), "version", g.version())
 			want(m.GetName(), "image", e.nodes[m.GetName()].Image, wantedImage(cluster, g, target.ClusterAPI))
 		}
 	}

@@ -43,7 +43,11 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	if err != nil {
 		return err
 	}
-	ro, err := p.rollout(ctx, a.Rollout)
+	find := p.rollout
+	if a.Verb == fleetv1.VerbRestart {
+		find = p.rolloutToRestart
+	}
+	ro, err := find(ctx, a.Rollout)
 	if err != nil {
 		return err
 	}

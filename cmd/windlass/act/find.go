@@ -38,10 +38,28 @@ func (p *Person) rollout(ctx context.Context, name string) (*fleetv1.Rollout, er
 	}
 	err = p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: of.Status.Rollout}, ro)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("rollout %s of policy %s was deleted, which cancels it; only another target starts a new one",
-			of.Status.Rollout, name)
+		return nil, fmt.Errorf("rollout %s of policy %s was deleted, which cancels it; %s restart %[2]s starts a new one",
+			of.Status.Rollout, name, p.Program)
 	}
 	return ro, err
+}
+
+// rolloutToRestart is like rollout, but also returns the name of one that was deleted. For a policy that waits for a restart before its
+// first Rollout, that is the name of the policy.
+func (p *Person) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Rollout, error) {
+	ro, err := p.rollout(ctx, name)
+	if err == nil {
+		return ro, nil
+	}
+	policies, _ := objects.List[fleetv1.RolloutPolicy](ctx, p.Hub, client.InNamespace(p.Namespace)) // the first error says more
+	for _, of := range policies {
+		if (of.Name == name || of.Status.Rollout == name) && (of.Status.Rollout != "" || of.WaitsForRestart()) {
+			ro = &fleetv1.Rollout{}
+			ro.Name, ro.Spec.Policy.Name = cmp.Or(of.Status.Rollout, of.Name), of.Name
+			return ro, nil
+		}
+	}
+	return nil, err
 }
 
 // noRollout says which policies there are.

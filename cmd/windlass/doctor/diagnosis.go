@@ -16,6 +16,8 @@ type Diagnosis struct {
 	ToDo []Finding `json:"toDo"`
 	// NotUpgraded are clusters that no policy can upgrade as they are, by reason. That may be meant.
 	NotUpgraded []Clusters `json:"notUpgraded"`
+	// Warnings may need no action.
+	Warnings []string `json:"warnings,omitempty"`
 	// Fine is what needs nothing.
 	Fine []string `json:"fine"`
 	// NotLookedAt says what could not be read, and why.

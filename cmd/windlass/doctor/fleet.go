@@ -117,6 +117,10 @@ func (d *Diagnosis) clusters(in report.Input) {
 	f := fleetOf(in)
 	for i := range in.WorkloadClusters {
 		wc := &in.WorkloadClusters[i]
+		for _, h := range report.HoldsOf(wc) {
+			d.toDo(h.Command, "cluster %s: an upgrade has stopped, and %s; retry it, start a new rollout, or release the hold in the management cluster",
+				h.Cluster, h.Describe())
+		}
 		why := f.whyNot(wc)
 		if why.Reason == "" {
 			continue
@@ -127,11 +131,21 @@ func (d *Diagnosis) clusters(in report.Input) {
 		}
 		d.NotUpgraded[at].Clusters = append(d.NotUpgraded[at].Clusters, wc.Path())
 	}
+	d.gitOps(in, f)
 	left := len(in.WorkloadClusters)
 	for _, c := range d.NotUpgraded {
 		left -= len(c.Clusters)
 	}
 	d.fine("policies reach %d of %s", left, format.Plural(len(in.WorkloadClusters), "cluster"))
+}
+
+// gitOps warns of clusters whose version a policy would write although a GitOps tool owns it.
+func (d *Diagnosis) gitOps(in report.Input, f fleet) {
+	for i := range in.WorkloadClusters {
+		if wc := &in.WorkloadClusters[i]; f.replaced[key{wc.Namespace, wc.Path()}] && wc.Status.GitOpsManager != "" {
+			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
+		}
+	}
 }
 
 // key names an object, or a cluster by its path.
@@ -142,12 +156,14 @@ type fleet struct {
 	members map[key]*fleetv1.ManagementCluster
 	// selected clusters, by path.
 	selected map[key]bool
+	// replaced are those that a policy selects which writes versions.
+	replaced map[key]bool
 	// planned are the upgrades of clusters in current rollouts, by path; one that is ineligible only if there is no other.
 	planned map[key]*fleetv1.ClusterUpgrade
 }
 
 func fleetOf(in report.Input) fleet {
-	f := fleet{map[key]*fleetv1.ManagementCluster{}, map[key]bool{}, map[key]*fleetv1.ClusterUpgrade{}}
+	f := fleet{map[key]*fleetv1.ManagementCluster{}, map[key]bool{}, map[key]bool{}, map[key]*fleetv1.ClusterUpgrade{}}
 	inventories := map[string]observe.Inventory{}
 	for i := range in.ManagementClusters {
 		mc := &in.ManagementClusters[i]
@@ -171,7 +187,8 @@ func fleetOf(in report.Input) fleet {
 			continue // the policy cannot be used, and windlass status says so
 		}
 		for _, c := range plan.Candidates {
-			f.selected[key{p.Namespace, c.Path}] = true
+			of := key{p.Namespace, c.Path}
+			f.selected[of], f.replaced[of] = true, f.replaced[of] || plan.Target.Traits().CreatesMachines
 		}
 	}
 	for i := range in.ClusterUpgrades {

@@ -41,6 +41,10 @@ func (d Diagnosis) Text(w io.Writer) error {
 	for _, f := range d.ToDo {
 		say(f.Message, f.Command)
 	}
+	title("WARNINGS", len(d.Warnings))
+	for _, text := range d.Warnings {
+		say(text, "")
+	}
 	title("CLUSTERS THAT NO POLICY UPGRADES", len(d.NotUpgraded))
 	for _, c := range d.NotUpgraded {
 		const shown = 3

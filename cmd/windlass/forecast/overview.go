@@ -43,6 +43,8 @@ type Overview struct {
 	NotSuited []Cluster `json:"notSuited,omitempty"`
 	// Skewed has a message for each planned cluster whose workers are newer than its control plane.
 	Skewed []string `json:"skewed,omitempty"`
+	// Warnings name planned clusters whose version a GitOps tool owns.
+	Warnings []string `json:"warnings,omitempty"`
 	// Missing must be changed before the rollout can run. The times are as if it had been.
 	Missing []Missing `json:"missing,omitempty"`
 }
@@ -104,7 +106,7 @@ func (r *Rollout) Overview() Overview {
 		Policy: r.Policy.Name, Namespace: r.Policy.Namespace, Target: observe.Text(target), Version: target.Version,
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
-		Calendars: r.calendars(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing,
+		Calendars: r.calendars(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
 	}
 	for i, w := range r.Plan.Waves {
 		rules := r.Fleet.Waves[i] // the fleet has the waves of the plan, and then catch-up
@@ -164,4 +166,18 @@ func (r *Rollout) calendars() []Calendar {
 		byName[used.Name] = c
 	}
 	return slices.SortedFunc(maps.Values(byName), func(a, b Calendar) int { return cmp.Compare(a.Name, b.Name) })
+}
+
+func (r *Rollout) warnings() []string {
+	planned := map[string]bool{}
+	for _, cu := range r.Hub.Upgrades {
+		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).CreatesMachines
+	}
+	var all []string
+	for _, wc := range r.Hub.WorkloadClusters {
+		if planned[wc.Name] && wc.Status.GitOpsManager != "" {
+			all = append(all, observe.GitOpsWarning(wc))
+		}
+	}
+	return all
 }

@@ -150,6 +150,7 @@ type Simulation struct {
 func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
 	t := &Simulation{from: in.From, zone: zone, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
 	in.Name, in.Fleet, in.Watch = r.Policy.Name, r.Fleet, t.waits.watch
+	in.MachineTimeout = r.Policy.Spec.Settings().Machine.Timeout.Duration
 	if u := r.Policy.Spec.Unreachable; u != nil {
 		in.BeforeStart = cluster.BeforeStart(u.BeforeStart)
 	}

@@ -37,6 +37,9 @@ func (p *printer) head(h Overview) {
 	for _, f := range h.Freezes {
 		p.freeze(f)
 	}
+	for _, text := range h.Warnings {
+		p.wrapped("  ", "    ", "Warning: "+text)
+	}
 	for _, text := range h.Skewed {
 		p.wrapped("  ", "    ", "Workers newer than their control plane: "+text)
 	}

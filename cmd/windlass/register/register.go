@@ -22,7 +22,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -274,6 +276,9 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 			return err
 		}
 	}
+	if err := p.listHolds(ctx, mc); err != nil {
+		return err
+	}
 	if p.Member != nil {
 		if err := p.Member.remove(ctx, name, nil); err != nil {
 			return fmt.Errorf("%w. The hub's side is unchanged; run this command again", err)
@@ -304,6 +309,20 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 			"--member-context <context>.", until, p.Program, name)
 	}
 	return nil
+}
+
+// listHolds prints the holds that stay in a management cluster, since the hub forgets them with it.
+func (p *Person) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
+	for _, wc := range clusters {
+		for _, h := range report.HoldsOf(wc) {
+			if wc.Spec.ManagementCluster == mc.Name {
+				p.say("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
+				_, _ = io.WriteString(p.Out, format.Command("  ", h.Command))
+			}
+		}
+	}
+	return err
 }
 
 // day writes an instant for people.

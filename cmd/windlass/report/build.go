@@ -31,6 +31,7 @@ func Build(in Input, now time.Time) (Report, error) {
 	if in.Policy == "" {
 		r.OtherClusters = x.others(r.Rollouts)
 	}
+	r.Holds = x.holds(r)
 	members, clusters := covered(r)
 	for _, mc := range in.ManagementClusters {
 		if in.Policy == "" || members[keyOf(&mc)] {

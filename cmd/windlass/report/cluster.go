@@ -62,7 +62,7 @@ func (x *index) atTarget(cu *fleetv1.ClusterUpgrade, c Cluster) bool {
 	if c.Phase == string(fleetv1.UpgradeSucceeded) || c.Healthy != string(metav1.ConditionTrue) {
 		return false
 	}
-	return allReached(cu, c) && (cu.Spec.ClusterAPI == nil || hasBuild(cu, x.recorded(cu)))
+	return allReached(cu, c) && (!observe.Traits(cu).CreatesMachines || hasBuild(cu, x.recorded(cu)))
 }
 
 // hasBuild reports whether no owner or machine lacks the build of the target, which the versions of kubelets do not show.
@@ -97,7 +97,7 @@ func reached(o Owner, want fleetv1.UpgradeOwner, versionTells bool) bool {
 // versionTells reports whether a machine with this version was upgraded. A target can have the version that the machines
 // had before, unless they were replaced.
 func versionTells(cu *fleetv1.ClusterUpgrade, target string) bool {
-	if cu.Spec.ClusterAPI != nil {
+	if observe.Traits(cu).CreatesMachines {
 		return true
 	}
 	if len(cu.Status.Machines) == 0 {
@@ -232,7 +232,7 @@ func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpg
 		return MachineUnknown
 	case m.State == string(protocol.Idle) && m.StartedAt == nil:
 		return MachineWaiting
-	case m.State == string(protocol.Idle) && cu.Spec.ClusterAPI != nil:
+	case m.State == string(protocol.Idle) && !observe.Traits(cu).UsesEngine:
 		return string(protocol.InProgress) // Cluster API writes no state
 	}
 	return m.State

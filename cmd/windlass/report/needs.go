@@ -49,7 +49,7 @@ func (r Report) Needs() []Need {
 			open = append(open, r.needsOf(ro)...)
 		}
 	}
-	return slices.Concat(halted, r.needsOfMembers(), open, r.needsOfPolicies(), ended)
+	return slices.Concat(halted, r.needsOfMembers(), open, r.needsOfPolicies(), ended, r.needsOfHolds())
 }
 
 func (r Report) needsOfMembers() []Need {
@@ -101,23 +101,21 @@ func (r Report) needsOfPolicies() []Need {
 // needsOf are the needs of a rollout that has not ended: of the whole, of clusters that failed, and of clusters that wait
 // for a person.
 func (r Report) needsOf(ro Rollout) []Need {
-	if ro.complete() {
-		return nil
-	}
 	var needs []Need
 	name, halted := "rollout "+r.name(ro.Namespace, ro.Name), ro.Phase == string(fleetv1.RolloutHalted)
-	if ro.Why.needsPerson() {
-		what := name + " waits"
-		if halted {
-			what = name + " is Halted"
-		}
-		needs = append(needs, Need{What: what, Causes: []Cause{{Why: ro.Why.withoutCommands()}}, Next: WaysOn(ro)})
-	}
 	failed := ro.reasons(Cluster.failed)
-	if len(failed) > 0 && !halted { // why it is Halted names them
+	switch why := []Cause{{Why: ro.Why.withoutCommands()}}; {
+	case !ro.Why.needsPerson():
+	case halted: // its message names only the clusters that had failed by then
+		why = append(why, slices.DeleteFunc(failed, func(of Cause) bool { return strings.Contains(ro.Why.Message, of.Cluster) })...)
+		needs, failed = append(needs, Need{What: name + " is Halted", Causes: why, Next: WaysOn(ro)}), nil
+	default:
+		needs = append(needs, Need{What: name + " waits", Causes: why, Next: WaysOn(ro)})
+	}
+	if len(failed) > 0 {
 		needs = append(needs, Need{
 			What: format.Plural(len(failed), "cluster") + " of " + name + " failed", Causes: failed,
-			Next: []Way{retry(ro), {"Or leave one out:", act(ro, "skip", failed[0].Cluster)}},
+			Next: []Way{retry(ro), ro.skip("Or leave one out:", failed[0].Cluster)},
 		})
 	}
 	waiting := ro.reasons(func(c Cluster) bool {
@@ -192,26 +190,20 @@ func (r Report) behind(ro Rollout) behind {
 
 // WaysOn are the commands that lead on where a whole rollout waits for a person.
 func WaysOn(ro Rollout) []Way {
-	resume := func(when string) Way { return Way{when, act(ro, "resume")} }
 	end := Way{"Or end it:", act(ro, "cancel")}
-	proven := slices.ContainsFunc(ro.Waves, func(w Wave) bool { return w.Canary && w.Succeeded > 0 })
 	switch ro.Why.Reason {
 	case policy.ReasonNothingProven:
-		return []Way{acceptOrRetry(ro), end}
+		return ro.waysAfterHalt("Continue without a cluster that this rollout has upgraded:")
 	case policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded:
-		if proven {
-			return []Way{retry(ro), resume("Or go on without what failed:"), end}
-		}
-		return []Way{retry(ro), end}
+		return ro.waysAfterHalt("Continue without the failed clusters:")
 	case policy.ReasonTargetMoved:
-		return []Way{resume("Accept the new version and go on:"), end}
+		return ro.waysAfterHalt("Accept the new version and continue:")
 	case policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded:
-		return []Way{resume("Give it the same time again:"), end}
+		return ro.waysAfterHalt("Give it the same time again:")
 	case policy.ReasonCanaryRemoved:
-		if proven {
-			return []Way{resume("Go on with the other canaries:"), end}
-		}
-		return []Way{{"End it, then name another canary in the policy:", act(ro, "cancel")}}
+		return ro.waysAfterHalt("Continue with the other canaries:")
+	case policy.ReasonPlanIncomplete:
+		return []Way{{"End it, then start it again with windlass restart:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:
 		return approval(ro)
 	case policy.ReasonFrozen:
@@ -223,9 +215,61 @@ func WaysOn(ro Rollout) []Way {
 			ro.Policy, ro.Namespace)}}
 	}
 	if ro.Phase == string(fleetv1.RolloutPlanning) {
-		return []Way{planAgain(ro.Namespace, ro.Policy)}
+		return []Way{planAgain(ro.Namespace, ro.Policy), end}
 	}
-	return []Way{{"See each of its clusters:", "windlass status " + ro.Policy + " -n " + ro.Namespace}}
+	return []Way{{"See each of its clusters:", "windlass status " + ro.Policy + " -n " + ro.Namespace}, end}
+}
+
+// waysAfterHalt returns the commands that a halted rollout accepts now. Its clusters may have changed since it was halted.
+func (ro Rollout) waysAfterHalt(resume string) []Way {
+	var ways []Way
+	reason := ro.Why.Reason
+	failed := slices.ContainsFunc(ro.clusters(), func(c Cluster) bool { return c.Phase == string(fleetv1.UpgradeFailed) })
+	byFailure := reason == policy.ReasonCanaryFailed || reason == policy.ReasonFailureBudgetExceeded
+	refused := slices.ContainsFunc(ro.Waves, func(w Wave) bool { return w.refusesResume(reason) })
+	switch {
+	case failed && (byFailure || refused && reason != policy.ReasonCanaryRemoved):
+		ways = append(ways, retry(ro))
+	case byFailure:
+		resume = "The failed clusters have recovered. Continue:"
+	}
+	if !refused {
+		ways = append(ways, Way{resume, act(ro, "resume")})
+	}
+	if len(ways) == 0 {
+		return []Way{{"End it, then name another canary in the policy:", act(ro, "cancel")}}
+	}
+	return append(ways, Way{"Or end it:", act(ro, "cancel")})
+}
+
+// refusesResume reports whether a rollout is halted in a wave that has lost clusters and needs a success first.
+func (w Wave) refusesResume(reason string) bool {
+	has := func(phases ...policy.ClusterPhase) bool {
+		return slices.ContainsFunc(w.Clusters, func(c Cluster) bool { return slices.Contains(phases, policy.ClusterPhase(c.Phase)) })
+	}
+	switch {
+	case w.Phase != string(fleetv1.WaveHalted), w.Succeeded > 0:
+		return false
+	case w.Canary:
+		return has(policy.Failed, policy.Removed)
+	}
+	ended := reason == policy.ReasonNothingProven || !has(policy.Pending, policy.Progressing, policy.Verifying, policy.Holding, policy.Deferred)
+	return ended && has(policy.Failed)
+}
+
+// skip returns the command that skips a cluster. The last canary cannot be skipped, so there it cancels the rollout.
+func (ro Rollout) skip(when, cluster string) Way {
+	named := func(c Cluster) bool { return c.Name == cluster }
+	another := func(c Cluster) bool {
+		phase := policy.ClusterPhase(c.Phase)
+		return !named(c) && (!phase.Ended() || phase == policy.Deferred || phase == policy.Succeeded && c.Why.Reason == policy.ReasonProven)
+	}
+	for _, w := range ro.Waves {
+		if w.Canary && slices.ContainsFunc(w.Clusters, named) && !slices.ContainsFunc(w.Clusters, another) {
+			return Way{"It is the last canary. If it cannot be fixed, end the rollout:", act(ro, "cancel")}
+		}
+	}
+	return Way{when, act(ro, "skip", cluster)}
 }
 
 // waysAround are the commands that lead on where one cluster waits for a person.
@@ -237,7 +281,7 @@ func (ro Rollout) waysAround(of Cause) []Way {
 			}
 		}
 	}
-	return []Way{{"Put that right, or leave one out:", act(ro, "skip", of.Cluster)}}
+	return []Way{ro.skip("Put that right, or leave one out:", of.Cluster)}
 }
 
 // approval leads to the approval of a wave; without a name it is the one that waits.
@@ -263,14 +307,6 @@ func planAgain(namespace, name string) Way {
 }
 
 func retry(ro Rollout) Way { return Way{"After the repair, try again:", act(ro, "retry", "--failed")} }
-
-// acceptOrRetry leads on where a rollout has upgraded no cluster of a wave.
-func acceptOrRetry(ro Rollout) Way {
-	if slices.ContainsFunc(ro.Waves, func(w Wave) bool { return w.Phase == string(fleetv1.WaveHalted) && w.Succeeded > 0 }) {
-		return Way{"Accept what somebody else has upgraded, and go on:", act(ro, "resume")}
-	}
-	return retry(ro)
-}
 
 // act is a command that asks something of a rollout.
 func act(ro Rollout, verb string, more ...string) string {
@@ -322,6 +358,9 @@ func (c Cluster) whyWithError() *Why {
 
 // withoutCommands is a reason without the commands that end the message of a halt: on the page each has a line of its own.
 func (w *Why) withoutCommands() *Why {
+	if w == nil {
+		return nil
+	}
 	why := *w
 	why.Message, _, _ = strings.Cut(why.Message, ". Next: windlass ")
 	return &why

@@ -6,6 +6,7 @@ package report_test
 import (
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
@@ -77,13 +78,15 @@ func TestAFailedClusterIsGreenAgain(t *testing.T) {
 	}
 }
 
-func TestAHaltedRolloutIsGreenAgainWhenAllItsClustersAre(t *testing.T) {
+func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetIsOnlyHalted(t *testing.T) {
 	in, done := canaryHalted(), happyEnd()
 	in.WorkloadClusters = done.WorkloadClusters
 	r := build(t, in)
+	got := map[report.Trouble]int{}
 	for _, trouble := range report.Troubles() {
-		if found := r.Find(trouble); len(found) > 0 {
-			t.Errorf("%s: %q", trouble, found)
-		}
+		got[trouble] = len(r.Find(trouble))
+	}
+	if diff := cmp.Diff(map[report.Trouble]int{report.Halted: 1, report.Stalled: 1, report.Failed: 0, report.Unreachable: 0}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

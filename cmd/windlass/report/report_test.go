@@ -97,8 +97,8 @@ func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 		"one of the canaries is gone":   {budgetExceeded(), "Halted", policy.ReasonCanaryRemoved, "resume cancel"},
 		"approvals are missing":         {midWay(), "AwaitingApproval", policy.ReasonAwaitingApproval, "approve approve"}, //nolint:dupword // of two waves,
 		"its policy is paused":          {midWay(), "Paused", policy.ReasonPaused, "patch"},
-		"its policy cannot be planned":  {midWay(), "Planning", policy.ReasonClustersInNoWave, "plan"},
-		"a calendar that does not open": {midWay(), "Progressing", policy.ReasonWindowTooShort, "status"},
+		"its policy cannot be planned":  {midWay(), "Planning", policy.ReasonClustersInNoWave, "plan cancel"},
+		"a calendar that does not open": {midWay(), "Progressing", policy.ReasonWindowTooShort, "status cancel"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &tc.in.Rollouts[0].Status
@@ -115,10 +115,10 @@ func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 	}
 }
 
-func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetNeedsNobody(t *testing.T) {
+func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetStillRequiresAction(t *testing.T) {
 	in := canaryHalted()
 	in.WorkloadClusters = happyEnd().WorkloadClusters
-	if page := text(t, in, false); !strings.HasPrefix(page, "Nothing needs a person. ") {
+	if page := text(t, in, false); !strings.HasPrefix(page, "1 thing needs a person. ") {
 		t.Errorf("it says\n%s", page)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // Trouble is a kind of problem that --fail-on looks for.
@@ -16,7 +15,7 @@ type Trouble string
 
 // The kinds of problems.
 const (
-	// Halted: a rollout is Halted, and a cluster of it is not at the target.
+	// Halted: a rollout is Halted.
 	Halted Trouble = "halted"
 	// Failed: a cluster of a rollout failed, and is not healthy at the target.
 	Failed Trouble = "failed"
@@ -55,14 +54,17 @@ func (r Report) Find(t Trouble) []string {
 	}
 	for _, ro := range r.Rollouts {
 		name := "rollout " + r.name(ro.Namespace, ro.Name)
-		put(Halted, ro.Phase == string(fleetv1.RolloutHalted) && !ro.complete(), name, ro.Why)
-		put(Stalled, stalled(ro.Why) && !ro.complete(), name, ro.Why)
+		put(Halted, ro.Phase == string(fleetv1.RolloutHalted), name, ro.Why)
+		put(Stalled, stalled(ro.Why), name, ro.Why)
 		for _, w := range ro.Waves {
 			for _, c := range w.Clusters {
 				put(Failed, c.failed(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
 				put(Stalled, stalled(c.Why) && !c.settled(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
 			}
 		}
+	}
+	for _, h := range r.Holds {
+		put(Stalled, true, "cluster "+r.name(h.Namespace, h.Cluster), &Why{Reason: "Held", Message: h.Describe()})
 	}
 	return found
 }
@@ -72,19 +74,3 @@ func (c Cluster) failed() bool { return c.Phase == string(fleetv1.UpgradeFailed)
 
 // settled reports whether nothing is left to do for a cluster, whatever became of its upgrade.
 func (c Cluster) settled() bool { return c.AtTarget || c.Deleted }
-
-// complete reports whether nothing is left to do in a rollout, whatever its phase: each of its clusters is at the target
-// or was left out.
-func (ro Rollout) complete() bool {
-	all := 0
-	for _, w := range ro.Waves {
-		for _, c := range w.Clusters {
-			all++
-			phase := policy.ClusterPhase(c.Phase)
-			if !c.settled() && (!phase.Ended() || phase == policy.Failed || phase == policy.Deferred) {
-				return false
-			}
-		}
-	}
-	return all > 0 && all >= ro.Upgrades.Total
-}

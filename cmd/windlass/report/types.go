@@ -30,6 +30,8 @@ type Report struct {
 	Policies []Policy `json:"policies"`
 	// Rollouts: the current one of each policy, and older ones that are still active.
 	Rollouts []Rollout `json:"rollouts"`
+	// Holds that upgrades have left on purpose.
+	Holds []Hold `json:"holds,omitempty"`
 	// OtherClusters are in none of the rollouts above; only without a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }

@@ -152,13 +152,16 @@ spec:
   - expression: '"annotations" in object.metadata ? object.metadata.annotations :
       {}'
     name: after
+  - expression: authorizer.group("cluster.x-k8s.io").resource("clusters").namespace(request.namespace).check("replace").allowed()
+    name: replaces
   - expression: (variables.after.filter(k, !(k in variables.before) || variables.before[k]
       != variables.after[k]) + variables.before.filter(k, !(k in variables.after))).filter(k,
       !k.startsWith("windlass.dev/") && !k.startsWith("v1beta2.k8sd.io/in-place-upgrade-")
-      && !(k in ["fleet.windlass.dev/claim", "cluster.x-k8s.io/skip-remediation"]))
+      && !(k in ["fleet.windlass.dev/claim", "cluster.x-k8s.io/skip-remediation"])
+      && !(k == "cluster.x-k8s.io/paused" && request.resource.resource == "machinedeployments"
+      && variables.replaces && [variables.before, variables.after].all(side, !(k in
+      side) || side[k] == "windlass")))
     name: others
-  - expression: authorizer.group("cluster.x-k8s.io").resource("clusters").namespace(request.namespace).check("replace").allowed()
-    name: replaces
   - expression: '[oldObject, object].map(o, !("spec" in o) ? [] : request.resource.resource
       == "clusters" ? ("topology" in o.spec ? [o.spec, o.spec.topology] : []) : request.resource.resource
       == "machinedeployments" ? [o.spec, o.spec.template, o.spec.template.spec, o.spec.template.spec.infrastructureRef]
@@ -170,9 +173,9 @@ spec:
       : [o.spec])'
     name: levels
   - expression: 'request.resource.resource == "clusters" ? [["topology"], ["version",
-      "class", "classRef", "workers"]] : request.resource.resource == "machinedeployments"
-      ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"], ["name"]]
-      : variables.levels[0].size() == 1 ? [["version"]] : variables.levels[0].size()
+      "class", "classRef", "workers", "variables"]] : request.resource.resource ==
+      "machinedeployments" ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"],
+      ["name"]] : variables.levels[0].size() == 1 ? [["version"]] : variables.levels[0].size()
       == 3 ? [["version", "machineTemplate"], ["infrastructureRef"], ["name"]] : [["version",
       "machineTemplate"], ["spec"], ["infrastructureRef"], ["name"]]'
     name: changeable
@@ -185,9 +188,20 @@ spec:
       p[k][part].all(key, part == "annotations" && key == "topology.cluster.x-k8s.io/defer-upgrade"
       || k in q && part in q[k] && key in q[k][part] && p[k][part][key] == q[k][part][key])))))))'
     name: onlyDeferred
-  - expression: variables.replaces && variables.onlyDeferred && variables.levels[0].size()
-      > 0 && variables.levels[0].size() == variables.levels[1].size() && [0, 1, 2,
-      3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
+  - expression: '[oldObject, object].map(o, "topology" in o.spec ? o.spec.topology
+      : {})'
+    name: topologies
+  - expression: 'variables.topologies.map(t, "variables" in t ? t.variables : [])'
+    name: values
+  - expression: variables.values[0] == variables.values[1] || ["class", "classRef"].exists(k,
+      k in variables.topologies[0] && k in variables.topologies[1] && variables.topologies[0][k]
+      != variables.topologies[1][k]) && variables.values[0].all(v, variables.values[1].exists(w,
+      v.name == w.name && (v.value == w.value || type(v.value) == map && type(w.value)
+      == map && v.value.all(k, k in w.value && v.value[k] == w.value[k]))))
+    name: onlyDefaults
+  - expression: variables.replaces && variables.onlyDeferred && variables.onlyDefaults
+      && variables.levels[0].size() > 0 && variables.levels[0].size() == variables.levels[1].size()
+      && [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k]
       == variables.levels[1 - o][i][k])))
     name: onlyVersions
@@ -198,6 +212,41 @@ metadata:
   name: windlass-member-writes
 spec:
   policyName: windlass-member-writes
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: windlass-member-deletions
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.userInfo.username in ["system:serviceaccount:windlass-system:windlass-member",
+      "system:serviceaccount:windlass-system:windlass-engine"]
+    name: by-windlass
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - cluster.x-k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - DELETE
+      resources:
+      - machines
+  validations:
+  - expression: '"labels" in oldObject.metadata && "cluster.x-k8s.io/control-plane"
+      in oldObject.metadata.labels && !("status" in oldObject && "nodeRef" in oldObject.status)'
+    message: Windlass may delete only control plane machines that have no Node
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: windlass-member-deletions
+spec:
+  policyName: windlass-member-deletions
   validationActions:
   - Deny
 ---

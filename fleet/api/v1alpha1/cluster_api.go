@@ -3,6 +3,8 @@
 
 package v1alpha1
 
+import "strings"
+
 // ClusterAPITarget says what changes with the version of a cluster whose machines Cluster API replaces.
 type ClusterAPITarget struct {
 	// clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
@@ -32,4 +34,31 @@ type MachineTemplates struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
 	Workers string `json:"workers,omitempty"`
+}
+
+// ForVersion returns a copy with a version filled into the names of templates; nil for nil.
+func (t *ClusterAPITarget) ForVersion(version string) *ClusterAPITarget {
+	if t == nil {
+		return nil
+	}
+	t = t.DeepCopy()
+	for _, name := range [...]*string{&t.Templates.ControlPlane, &t.Templates.Workers} {
+		*name = strings.ReplaceAll(*name, "${version}", strings.ReplaceAll(version, "+", "-")) // no name has a +
+	}
+	return t
+}
+
+// Text is the target as statuses and annotations have it, such as channel=1.33-classic/stable.
+func (t Target) Text() string {
+	switch {
+	case t.Channel != nil:
+		return "channel=" + *t.Channel
+	case t.Revision != nil:
+		return "revision=" + *t.Revision
+	case t.LocalPath != nil:
+		return "localPath=" + *t.LocalPath
+	case t.ClusterAPI != nil:
+		return strings.TrimSuffix("clusterAPI="+t.Version+"/"+t.ClusterAPI.ClusterClass, "/")
+	}
+	return ""
 }

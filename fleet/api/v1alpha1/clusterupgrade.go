@@ -36,7 +36,7 @@ type ClusterUpgrade struct {
 	// metadata of the object.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec is frozen but for intent, notAfter, hold, predicted and what people asked for.
+	// spec is frozen but for intent, notAfter, windowEnd, hold, predicted and what people asked for.
 	// +required
 	Spec ClusterUpgradeSpec `json:"spec"`
 	// status is how far the cluster is.
@@ -112,10 +112,10 @@ const (
 	UpgradeRemoved UpgradePhase = "Removed"
 )
 
-// ClusterUpgradeSpec is written by the rollout controller. All but intent, notAfter, notAfterFor, hold, predicted
+// ClusterUpgradeSpec is written by the rollout controller. All but intent, notAfter, notAfterFor, windowEnd, hold, predicted
 // and what people asked for (retries, skip, urgent, action) is frozen.
 //
-// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from)`,message="a ClusterUpgrade's spec never changes but for intent, notAfter, notAfterFor, hold, predicted, retries, skip, urgent and action"
+// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec never changes but for intent, notAfter, notAfterFor, windowEnd, hold, predicted, retries, skip, urgent and action"
 type ClusterUpgradeSpec struct {
 	// rollout that this belongs to.
 	// +required
@@ -177,6 +177,10 @@ type ClusterUpgradeSpec struct {
 	// machine of another role begins before notAfter is worked out for it. Absent: of no role, where there is a notAfter.
 	// +optional
 	NotAfterFor OwnerRole `json:"notAfterFor,omitempty"`
+	// windowEnd is when the current or last maintenance window of the cluster ends. It is set while Cluster API may replace machines, which
+	// are reported in the condition OutsideWindow if they are created later.
+	// +optional
+	WindowEnd *metav1.Time `json:"windowEnd,omitempty"`
 	// hold says why no machine begins, of a cluster that has begun and whose intent is Hold, and of one that would begin now
 	// but for a reason of its own; else it is absent.
 	// +optional

@@ -112,6 +112,8 @@ const (
 const (
 	// OutsideWindowReason: the message names the machines, and between which instants they ended.
 	OutsideWindowReason = "OutsideWindow"
+	// ControlPlaneUnfinishedReason: the upgrade has stopped, and Cluster API continues with the control plane at any time.
+	ControlPlaneUnfinishedReason = "ControlPlaneUnfinished"
 )
 
 // Reasons of a RolloutPolicy.

@@ -4,6 +4,7 @@
 package v1alpha1
 
 import (
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -376,4 +377,10 @@ type EffectiveWave struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MaxFailures int32 `json:"maxFailures,omitempty"`
+}
+
+// WaitsForRestart reports whether the policy has no Rollout because an earlier policy of its name was cancelled with the same target.
+func (p *RolloutPolicy) WaitsForRestart() bool {
+	ready := meta.FindStatusCondition(p.Status.Conditions, ReadyCondition)
+	return p.Status.Number == 0 && ready != nil && ready.Reason == string(RolloutCancelled)
 }

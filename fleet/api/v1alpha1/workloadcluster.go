@@ -115,6 +115,15 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NotInPlace string `json:"notInPlace,omitempty"`
+	// holds are the objects of the cluster on which Windlass keeps Cluster API from replacing machines.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=101
+	Holds []Hold `json:"holds,omitempty"`
+	// gitOpsManager is the field manager of a GitOps tool that owns a version field of the cluster, and may revert an upgrade.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	GitOpsManager string `json:"gitOpsManager,omitempty"`
 	// timeZone of the cluster, from its annotation or else that of its ManagementCluster, for calendars that take the
 	// cluster's; absent: there is none.
 	// +optional
@@ -151,6 +160,26 @@ type WorkloadClusterStatus struct {
 	// +kubebuilder:validation:MaxItems=2
 	Replacements []RoleDuration `json:"replacements,omitempty"`
 }
+
+// Hold is a MachineDeployment that Windlass has paused, or a Cluster in whose topology it has deferred the upgrade of pools.
+type Hold struct {
+	// apiVersion of the object.
+	// +required
+	// +kubebuilder:validation:Enum=cluster.x-k8s.io/v1beta1;cluster.x-k8s.io/v1beta2
+	APIVersion string `json:"apiVersion"`
+	// kind of the object.
+	// +required
+	// +kubebuilder:validation:Enum=Cluster;MachineDeployment
+	Kind string `json:"kind"`
+	// name of the object, in the namespace of the cluster.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9][-a-z0-9.]*$`
+	Name string `json:"name"`
+}
+
+// HoldFieldManager owns the fields of holds and nothing else, so an empty server-side apply by it releases them.
+const HoldFieldManager = "windlass-hub-hold"
 
 // RoleDuration is how long machines of a role took in a cluster.
 type RoleDuration struct {
@@ -199,7 +228,7 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`
-	// outdated counts the machines whose spec.version is older than version, if only by its build.
+	// outdated counts the machines that Cluster API is going to replace, for example because only the build of their version is older.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Outdated int32 `json:"outdated,omitempty"`

@@ -65,7 +65,7 @@ var _ = Describe("what is frozen", func() {
 		edit(&cu.Spec)
 		err := strict.Update(ctx, cu)
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("never changes but for intent, notAfter, notAfterFor, hold, predicted")))
+		Expect(err).To(MatchError(ContainSubstring("never changes but for intent, notAfter, notAfterFor, windowEnd, hold, predicted")))
 	},
 		Entry("the rollout", func(s *fleetv1.ClusterUpgradeSpec) { s.Rollout.UID = "other" }),
 		Entry("the workload cluster", func(s *fleetv1.ClusterUpgradeSpec) { s.WorkloadCluster.UID = "other" }),
@@ -76,6 +76,7 @@ var _ = Describe("what is frozen", func() {
 		Entry("the position", func(s *fleetv1.ClusterUpgradeSpec) { s.Position = 7 }),
 		Entry("a target", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners[0].Target = "channel=1.34-classic/stable" }),
 		Entry("the owners, all gone", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners = nil }),
+		Entry("the method", func(s *fleetv1.ClusterUpgradeSpec) { s.ClusterAPI = &fleetv1.ClusterAPITarget{} }),
 		Entry("the time zone", func(s *fleetv1.ClusterUpgradeSpec) { s.TimeZone = "Europe/Berlin" }),
 		Entry("the settings", func(s *fleetv1.ClusterUpgradeSpec) { s.Upgrade.MaxConcurrentMachines = 9 }),
 		Entry("the versions that ran", func(s *fleetv1.ClusterUpgradeSpec) { s.From = []string{"v1.33.4"} }),

@@ -73,6 +73,8 @@ func isOurs(key string, annotations map[string]string) bool {
 	switch theirs := protocol.Provider; key {
 	case drive.ClaimKey:
 		return true
+	case capi.PausedAnnotation:
+		return drive.WasPaused(capi.Meta{Annotations: annotations}) && annotations[key] == capi.PausedByWindlass
 	case capi.SkipRemediationAnnotation:
 		return protected && annotations[key] == "" // a user has set any other value
 	case theirs.To, theirs.Status, theirs.ChangeID, theirs.LastFailed:
@@ -85,6 +87,8 @@ func describe(key string) string {
 	switch key {
 	case drive.ClaimKey:
 		return "claim"
+	case capi.PausedAnnotation:
+		return "hold"
 	case capi.SkipRemediationAnnotation:
 		return "skip-remediation"
 	}

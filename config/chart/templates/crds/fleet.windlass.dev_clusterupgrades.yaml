@@ -78,8 +78,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is frozen but for intent, notAfter, hold, predicted
-              and what people asked for.
+            description: spec is frozen but for intent, notAfter, windowEnd, hold,
+              predicted and what people asked for.
             properties:
               action:
                 description: action is the name of the last RolloutAction about the
@@ -469,6 +469,12 @@ spec:
                 maxLength: 63
                 minLength: 1
                 type: string
+              windowEnd:
+                description: |-
+                  windowEnd is when the current or last maintenance window of the cluster ends. It is set while Cluster API may replace machines, which
+                  are reported in the condition OutsideWindow if they are created later.
+                format: date-time
+                type: string
               workloadCluster:
                 description: workloadCluster that is upgraded.
                 properties:
@@ -499,7 +505,8 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: a ClusterUpgrade's spec never changes but for intent, notAfter,
-                notAfterFor, hold, predicted, retries, skip, urgent and action
+                notAfterFor, windowEnd, hold, predicted, retries, skip, urgent and
+                action
               rule: self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster
                 && self.managementCluster == oldSelf.managementCluster && self.cluster
                 == oldSelf.cluster && self.wave == oldSelf.wave && self.canary ==
@@ -510,6 +517,8 @@ spec:
                 self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone)
                 && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from)
                 == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from)
+                && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI)
+                || self.clusterAPI == oldSelf.clusterAPI)
           status:
             description: status is how far the cluster is.
             properties:

@@ -288,8 +288,9 @@ spec:
                     minLength: 1
                     type: string
                   outdated:
-                    description: outdated counts the machines whose spec.version is
-                      older than version, if only by its build.
+                    description: outdated counts the machines that Cluster API is
+                      going to replace, for example because only the build of their
+                      version is older.
                     format: int32
                     minimum: 0
                     type: integer
@@ -366,11 +367,49 @@ spec:
                 x-kubernetes-list-map-keys:
                 - role
                 x-kubernetes-list-type: map
+              gitOpsManager:
+                description: gitOpsManager is the field manager of a GitOps tool that
+                  owns a version field of the cluster, and may revert an upgrade.
+                maxLength: 128
+                type: string
               hold:
                 description: 'hold is why the cluster''s owner asked that nothing
                   begins, in the owner''s words; absent: the owner did not.'
                 maxLength: 512
                 type: string
+              holds:
+                description: holds are the objects of the cluster on which Windlass
+                  keeps Cluster API from replacing machines.
+                items:
+                  description: Hold is a MachineDeployment that Windlass has paused,
+                    or a Cluster in whose topology it has deferred the upgrade of
+                    pools.
+                  properties:
+                    apiVersion:
+                      description: apiVersion of the object.
+                      enum:
+                      - cluster.x-k8s.io/v1beta1
+                      - cluster.x-k8s.io/v1beta2
+                      type: string
+                    kind:
+                      description: kind of the object.
+                      enum:
+                      - Cluster
+                      - MachineDeployment
+                      type: string
+                    name:
+                      description: name of the object, in the namespace of the cluster.
+                      maxLength: 253
+                      pattern: ^[a-z0-9][-a-z0-9.]*$
+                      type: string
+                  required:
+                  - apiVersion
+                  - kind
+                  - name
+                  type: object
+                maxItems: 101
+                type: array
+                x-kubernetes-list-type: atomic
               kubelets:
                 description: kubelets are the versions that run, most first, such
                   as "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
@@ -498,8 +537,9 @@ spec:
                       minLength: 1
                       type: string
                     outdated:
-                      description: outdated counts the machines whose spec.version
-                        is older than version, if only by its build.
+                      description: outdated counts the machines that Cluster API is
+                        going to replace, for example because only the build of their
+                        version is older.
                       format: int32
                       minimum: 0
                       type: integer

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package upgrade
+package inplace
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -33,16 +34,16 @@ func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 }
 
 // machinesWithRelease are the machines of an owner that have its target as their release.
-func (s *snapshot) machinesWithRelease(id string) []capi.Machine {
+func machinesWithRelease(u method.Upgrade, id string) []capi.Machine {
 	var names []string
-	for _, o := range s.observation.Owners {
+	for _, o := range u.Observation.Owners {
 		for _, m := range o.Machines {
 			if o.ID() == id && m.Release == o.Target {
 				names = append(names, m.Name)
 			}
 		}
 	}
-	return s.machinesNamed(names)
+	return machinesNamed(u, names)
 }
 
 // requireSameKubelet marks a machine as not proven if its kubelet is older than that of proven machines with the same

@@ -1,20 +1,17 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package upgrade
+package inplace
 
 import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
 // allowSingleControlPlane reports whether a control plane may be upgraded that loses its quorum when one machine is
-// down. Cluster API makes a new machine first.
-func allowSingleControlPlane(cu *fleetv1.ClusterUpgrade, w member.World) bool {
-	if cu.Spec.ClusterAPI != nil {
-		return true
-	}
+// down.
+func allowSingleControlPlane(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) bool {
 	switch cu.Spec.Upgrade.SingleControlPlane {
 	case fleetv1.SingleControlPlaneAllow:
 		return true
@@ -26,7 +23,7 @@ func allowSingleControlPlane(cu *fleetv1.ClusterUpgrade, w member.World) bool {
 }
 
 // planFor is what the engine must know about one owner.
-func planFor(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w member.World) protocol.Plan {
+func planFor(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w workload.ClusterState) protocol.Plan {
 	u := cu.Spec.Upgrade
 	p := protocol.Plan{
 		ExpectedVersion: o.Version,

@@ -1,18 +1,18 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package upgrade
+package inplace
 
 import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // foreignMachine is a machine that somebody else upgrades through a provider's controllers.
-func foreignMachine(w member.World) string {
+func foreignMachine(w workload.ClusterState) string {
 	for _, m := range w.Machines {
 		if protocol.Foreign(m.Annotations) {
 			return m.Name
@@ -22,7 +22,7 @@ func foreignMachine(w member.World) string {
 }
 
 // providerOrders are the instructions for a provider's controllers on the owners of a cluster.
-func providerOrders(cu *fleetv1.ClusterUpgrade, w member.World) []cluster.ProviderOrders {
+func providerOrders(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []cluster.ProviderOrders {
 	var all []cluster.ProviderOrders
 	for _, o := range w.Owners {
 		all = append(all, ordersOf(cu, o, w.MachinesOf(o)))
@@ -30,7 +30,7 @@ func providerOrders(cu *fleetv1.ClusterUpgrade, w member.World) []cluster.Provid
 	return all
 }
 
-func ordersOf(cu *fleetv1.ClusterUpgrade, o member.Owner, machines []capi.Machine) cluster.ProviderOrders {
+func ordersOf(cu *fleetv1.ClusterUpgrade, o workload.NodeGroup, machines []capi.Machine) cluster.ProviderOrders {
 	marks := protocol.Provider.Read(o.Annotations)
 	orders := cluster.ProviderOrders{
 		Owner: o.ID(), HasTo: marks.HasTo, Status: marks.Status, Release: marks.Release, CanReturn: len(machines) > 0,

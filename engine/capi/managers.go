@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package capi
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// VersionField returns the path of the Kubernetes version in a Cluster, a MachineDeployment or a control plane.
+func VersionField(kind string) []string {
+	switch kind {
+	case "Cluster":
+		return []string{"spec", "topology", "version"}
+	case "MachineDeployment":
+		return []string{"spec", "template", "spec", "version"}
+	}
+	return []string{"spec", "version"}
+}
+
+// FieldManagers returns the managers that own a field. A trimmed object keeps only the GitOps manager of its version.
+func FieldManagers(u *unstructured.Unstructured, field []string) []string {
+	entries, _ := sliceAt(u.Object, "metadata", "managedFields")
+	var managers []string
+	for _, entry := range entries {
+		if fields, _ := entry.(map[string]any); (object{fields}).has(fieldsPath(field)...) {
+			managers = append(managers, object{fields}.text("manager"))
+		}
+	}
+	return managers
+}
+
+// fieldsPath is the path of a field in an entry of managedFields.
+func fieldsPath(field []string) []string {
+	path := []string{"fieldsV1"}
+	for _, name := range field {
+		path = append(path, "f:"+name)
+	}
+	return path
+}
+
+// gitOpsManager returns the field manager of Flux or Argo CD if it owns the version of an object.
+func gitOpsManager(u *unstructured.Unstructured) string {
+	if kind := u.GetKind(); kind == "Machine" || kind == "MachineSet" {
+		return ""
+	}
+	managers := FieldManagers(u, VersionField(u.GetKind()))
+	i := slices.IndexFunc(managers, func(name string) bool {
+		return name == "kustomize-controller" || name == "helm-controller" || strings.HasPrefix(name, "argocd")
+	})
+	if i < 0 {
+		return ""
+	}
+	return managers[i]
+}

@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inplace
+
+import (
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// Observe reads the annotations of the in-place protocol.
+func (Method) Observe(u method.Upgrade) cluster.Observation {
+	o := u.Observation
+	o.AllowSingleControlPlane = allowSingleControlPlane(u.Object, u.State)
+	o.ProviderAbsent, o.EngineAbsent = u.Engine.ProviderAbsent, u.Engine.Absent
+	if !u.State.Present {
+		return o
+	}
+	if until, err := protocol.ParseStartBefore(u.State.Cluster.Annotations[protocol.StartBeforeKey]); err == nil {
+		o.StartBefore = until
+	}
+	if u.Object.Spec.Upgrade.ManagedTopology != fleetv1.ManagedTopologyAllow {
+		o.RefusedClass = u.State.Cluster.Class
+	}
+	for _, p := range u.Groups {
+		owner, _ := observeGroup(u, p)
+		o.Owners = append(o.Owners, owner)
+	}
+	o.ForeignMachine, o.ProviderOrders = foreignMachine(u.State), providerOrders(u.Object, u.State)
+	return o
+}
+
+// observeGroup returns the state of a node group, and the plan that it should have.
+func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, protocol.Plan) {
+	plan := planFor(u.Object, p, u.State)
+	plan.Hub = u.Engine.Hub
+	g, o := u.ObserveGroup(p)
+	if !o.Present {
+		return o, plan
+	}
+	marks := protocol.Own.Read(g.Annotations)
+	o.To, o.HasTo = marks.To, marks.HasTo
+	o.Finished = marks.Status == protocol.StatusDone && marks.Release == p.Target
+	o.Ours = g.Annotations[protocol.HolderKey] == u.Writer.Holder.String()
+	if o.Ours {
+		o.EngineWaits, o.EngineError = parseWaiting(g.Annotations[protocol.WaitingKey])
+	}
+	for _, machine := range u.State.MachinesOf(g) {
+		o.Machines = append(o.Machines, newMachine(machine, capi.Want{Target: p.Target, Version: p.Version}))
+	}
+	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
+		plan.ExpectedVersion = newest // so that the engine refreshes the older machines again
+	}
+	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format()
+	refreshAgain(u.Object, &o)
+	return o, plan
+}
+
+// parseWaiting reads what an owner waits for and what is wrong with it, as reported by the engine. Unreadable text is
+// ignored.
+func parseWaiting(text string) (waiting, wrong string) {
+	w, err := protocol.ParseWaiting(text)
+	switch {
+	case err != nil || w.Reason == "":
+		return "", ""
+	case w.Reason == protocol.WaitingInvalid:
+		return "", w.Message
+	}
+	return strings.TrimSuffix(w.Reason+": "+w.Message, ": "), ""
+}
+
+func newMachine(m capi.Machine, want capi.Want) cluster.Machine {
+	marks := protocol.OnMachine.Read(m.Annotations)
+	attempt, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
+	lastError := attempt.LastError
+	if err != nil {
+		lastError = err.Error()
+	}
+	repeatEnds := protocol.RepeatUntil(m.Annotations)
+	return cluster.Machine{
+		Name:        m.Name,
+		Proven:      method.Verdict(m.Proven(marks.Release, want)),
+		InFlight:    marks.InFlight(attempt) || !repeatEnds.IsZero(),
+		EndsBy:      policy.Later(attemptEnds(m, attempt), repeatEnds),
+		Requested:   marks.HasTo,
+		Preparing:   isPreparing(m, marks, attempt),
+		Quarantined: attempt.Quarantined,
+		Attempts:    attempt.Count,
+		LastError:   lastError,
+		Leftovers:   drive.HasLeftovers(m),
+		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: marks.Release,
+	}
+}
+
+// attemptEnds is when the engine stops waiting for the end of a refresh; zero if none was sent.
+func attemptEnds(m capi.Machine, a protocol.Attempt) time.Time {
+	plan, err := protocol.ParsePlan(m.Annotations[protocol.PlanKey])
+	if !protocol.OnMachine.Read(m.Annotations).InFlight(a) || a.SentAt.IsZero() || err != nil {
+		return time.Time{}
+	}
+	return a.SentAt.Add(time.Duration(plan.Timeout))
+}
+
+// isPreparing reports whether the engine drains the node of a machine, or pauses before its next attempt.
+func isPreparing(m capi.Machine, marks protocol.Marks, a protocol.Attempt) bool {
+	_, drains := m.Annotations[protocol.DrainKey]
+	return marks.HasTo && !marks.InFlight(a) && !a.Quarantined && (drains || !a.FailedAt.IsZero())
+}

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package method defines the interface through which the hub upgrades a cluster. Each implementation is a package below it, and
+// package registry lists them.
+package method
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// Method is a way to upgrade the machines of a cluster. It keeps no state. Each write requires the claim, is based on the objects in the
+// Upgrade, and returns drive.ErrStale if they have changed.
+type Method interface {
+	// Observe completes the observation of an upgrade. It makes no request.
+	Observe(Upgrade) cluster.Observation
+	// Inspect completes it further with what only requests can tell, such as a dry run. It changes nothing.
+	Inspect(context.Context, Upgrade) (cluster.Observation, error)
+	// Prepare carries out an action that only this method has.
+	Prepare(context.Context, Upgrade, cluster.Step) error
+	// Start starts or continues the upgrade of a node group.
+	Start(context.Context, Upgrade, workload.NodeGroup) error
+	// Stop keeps further machines of a node group from starting.
+	Stop(context.Context, Upgrade, workload.NodeGroup) error
+	// Finish removes what is no longer needed at the end of an upgrade. It may take several calls.
+	Finish(context.Context, Upgrade, cluster.Step) error
+	// Cleanup takes one step to stop and remove what a deleted upgrade has left, whichever method that had. Upgrade.Object is nil. It
+	// returns when to be called again, or 0 when it is done.
+	Cleanup(ctx context.Context, u Upgrade, now time.Time) (time.Duration, error)
+}
+
+// RetryDelay is when Cleanup is called again after a write.
+const RetryDelay = 500 * time.Millisecond
+
+// Upgrade is the input of a Method.
+type Upgrade struct {
+	Object *fleetv1.ClusterUpgrade
+	// Groups are the planned node groups, and pools that were added since.
+	Groups []fleetv1.UpgradeOwner
+	State  workload.ClusterState
+	// Observation has what does not depend on the method, and later the results of Observe and Inspect.
+	Observation cluster.Observation
+	Engine      Engine
+	Writer      drive.Member
+}
+
+// Engine describes the engine of a management cluster.
+type Engine struct {
+	// Hub is the ID of the hub in which it runs; empty for an agent.
+	Hub string
+	// Absent and ProviderAbsent mean that the agent or the provider that it needs is not running.
+	Absent, ProviderAbsent bool
+}
+
+// Planned describes a node group in the terms of a plan.
+func Planned(g workload.NodeGroup, target, version string) fleetv1.UpgradeOwner {
+	role := fleetv1.RoleWorkers
+	if g.ControlPlane {
+		role = fleetv1.RoleControlPlane
+	}
+	return fleetv1.UpgradeOwner{Kind: g.GVK.Kind, Name: g.Name, Role: role, Target: target, Version: version}
+}
+
+// ObserveGroup finds a planned node group, and returns what all methods observe of it.
+func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, cluster.Owner) {
+	o := cluster.Owner{Kind: p.Kind, Name: p.Name, Role: cluster.Role(p.Role), Target: p.Target, Version: p.Version}
+	o.GrantedAt = fleetv1.Instant(u.Progress(o).GrantedAt)
+	for _, m := range u.Object.Status.Machines {
+		for _, at := range [...]time.Time{fleetv1.Instant(m.StartedAt), fleetv1.Instant(m.EndedAt)} {
+			if m.Owner == p.Name && at.After(o.MovedAt) {
+				o.MovedAt = at
+			}
+		}
+	}
+	g, found := u.State.Group(o.ID())
+	if !found || Planned(g, p.Target, p.Version) != p {
+		return workload.NodeGroup{}, o
+	}
+	o.Present, o.Deleting = true, g.Deleting
+	if g.Paused {
+		o.Paused = capi.PausedAnnotation
+	}
+	o.Replicas, o.Health = int(ptr.Deref(g.Replicas, 1)), Verdict(g.Health) // one is the API server's default
+	return g, o
+}
+
+// Progress returns the stored progress of a node group.
+func (u Upgrade) Progress(o cluster.Owner) fleetv1.OwnerProgress {
+	for _, p := range u.Object.Status.Owners {
+		if p.Kind == o.Kind && p.Name == o.Name {
+			return p
+		}
+	}
+	return fleetv1.OwnerProgress{}
+}
+
+// Verdict converts a verdict for package cluster.
+func Verdict(v capi.Verdict) cluster.Verdict {
+	return cluster.Verdict{Status: cluster.Status(v.Status), Message: v.Message}
+}

@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package registry lists the implementations of method.Method.
+package registry
+
+import (
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/method/inplace"
+	"github.com/windlass-dev/windlass/fleet/internal/method/replace"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	names "github.com/windlass-dev/windlass/policy/method"
+)
+
+// All returns all methods, indexed by their names.
+func All() []method.Method {
+	return []method.Method{names.InPlace: inplace.Method{}, names.Replace: replace.Method{}}
+}
+
+// For returns the method of an upgrade.
+func For(cu *fleetv1.ClusterUpgrade) method.Method { return All()[observe.Method(cu.Spec.ClusterAPI)] }

@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+const correctImage = "correct target.clusterAPI in the policy"
+
+// machineRules find what a machine keeps its rollout waiting for, the most specific cause first.
+var machineRules = [...]func(group, capi.Machine) cluster.Blocker{
+	wrongKubelet, blockedDrain, missingNode, unhealthyEtcd, unhealthyNode, pendingDeletion,
+}
+
+// findBlocker returns what Cluster API is waiting for. Its conditions have no reason of their own for a blocking hook or for a
+// PodDisruptionBudget, so these are recognized by their messages.
+func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
+	if c.Topology.Failed() {
+		return cluster.Blocker{
+			Cause:  "Cluster API cannot reconcile the topology: " + oneLine(c.Topology.Message),
+			Advice: "Fix the ClusterClass, or name another one in target.clusterAPI.clusterClass",
+		}
+	}
+	if hook := lineWith(c.Topology.Message, "blocking"); hook != "" {
+		return cluster.Blocker{Cause: "a lifecycle hook blocks the upgrade: " + hook, Advice: "Complete or remove that hook"}
+	}
+	for _, rule := range machineRules {
+		for _, g := range rolling {
+			for _, m := range g.machines {
+				if b := rule(g, m); b.Cause != "" {
+					b.Machine = m.Name
+					return b
+				}
+			}
+		}
+	}
+	for _, g := range rolling {
+		if g.ControlPlane && g.Etcd.Status == capi.False {
+			return cluster.Blocker{Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details"}
+		}
+	}
+	if c.Topology.Stale {
+		return cluster.Blocker{Cause: "Cluster API has not reconciled the topology", Advice: "Check that its controllers are running", Routine: true}
+	}
+	return cluster.Blocker{}
+}
+
+func wrongKubelet(g group, m capi.Machine) cluster.Blocker {
+	if !g.hasWrongKubelet(m) || !g.observed.HasVersion {
+		return cluster.Blocker{}
+	}
+	return cluster.Blocker{
+		Cause:  fmt.Sprintf("machine %s was created for %s but runs kubelet %s", m.Name, m.Version, m.KubeletVersion),
+		Advice: "Its node image has the wrong version: " + correctImage,
+	}
+}
+
+func blockedDrain(_ group, m capi.Machine) cluster.Blocker {
+	pods := lineWith(m.Deletion, "disruption budget")
+	if pods == "" {
+		return cluster.Blocker{}
+	}
+	return cluster.Blocker{
+		Cause:  fmt.Sprintf("the drain of machine %s is waiting for a PodDisruptionBudget: %s", m.Name, pods),
+		Advice: "If that persists, scale up the workload or relax the budget",
+	}
+}
+
+func missingNode(_ group, m capi.Machine) cluster.Blocker {
+	if m.NodeName != "" || m.Deleting {
+		return cluster.Blocker{}
+	}
+	return cluster.Blocker{
+		Cause: "machine " + m.Name + " has no Node", Routine: true,
+		Advice: "Check its infrastructure machine and bootstrap log. If the node image is at fault, " + correctImage,
+	}
+}
+
+func unhealthyEtcd(_ group, m capi.Machine) cluster.Blocker {
+	if etcd := m.Etcd(); etcd.Status == capi.False && m.Health().Good() {
+		return cluster.Blocker{Cause: etcd.Message, Advice: "If that persists, repair the member or delete the machine"}
+	}
+	return cluster.Blocker{}
+}
+
+func unhealthyNode(_ group, m capi.Machine) cluster.Blocker {
+	if health := m.Health(); !health.Good() && !m.Deleting {
+		return cluster.Blocker{Cause: health.Message, Advice: "Repair the node or delete the machine", Routine: true}
+	}
+	return cluster.Blocker{}
+}
+
+func pendingDeletion(_ group, m capi.Machine) cluster.Blocker {
+	if !m.Deleting {
+		return cluster.Blocker{}
+	}
+	return cluster.Blocker{
+		Cause:  strings.TrimSuffix("machine "+m.Name+" is still being deleted: "+oneLine(m.Deletion), ": "),
+		Advice: "Resolve what its condition Deleting is waiting for", Routine: true,
+	}
+}
+
+// obstruction returns an outdated control plane machine without a Node. A control plane does not scale while it has one, so it would
+// never get to the corrected spec. Not all providers report which machines are outdated; one from before the last write is, too.
+func (g group) obstruction() string {
+	const clockSkew = time.Minute
+	for _, m := range g.machines {
+		older := m.SpecUpToDate == capi.Unknown && m.Created.Add(clockSkew).Before(g.observed.GrantedAt)
+		if g.ControlPlane && !g.SpecNotObserved && m.NodeName == "" && !m.Deleting && (g.Outdated(m) || older) {
+			return m.Name
+		}
+	}
+	return ""
+}
+
+// lineWith returns the first line of a message that contains a phrase, without its bullet.
+func lineWith(message, phrase string) string {
+	for line := range strings.Lines(message) {
+		if strings.Contains(line, phrase) {
+			return oneLine(strings.TrimLeft(line, " *"))
+		}
+	}
+	return ""
+}
+
+func oneLine(message string) string {
+	return strings.TrimSuffix(strings.Join(strings.Fields(message), " "), ".")
+}

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// Inspect finds out whether the next write would be accepted, and which client has reverted an earlier one.
+func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observation, err error) {
+	o = u.Observation
+	switch {
+	case cluster.Final(o.Phase):
+	case o.Replacement.Reverted != "":
+		o.ChangedBy, err = describeRevert(ctx, u, o.Replacement.Reverted)
+	case o.Replacement.Obstruction != "" && o.Access:
+		o.Replacement, err = checkDeletion(ctx, u)
+	case o.Access && (u.Object.Spec.Intent == fleetv1.IntentRun || o.Reason == "" || o.Reason == policy.ReasonVersionRefused):
+		o.Refused, err = refusal(ctx, u) // when the plan is new, when its turn has come, and for as long as it is refused
+	}
+	return o, err
+}
+
+// refusal returns why the next node group cannot be upgraded; empty if it can, or if an earlier one is in progress.
+func refusal(ctx context.Context, u method.Upgrade) (string, error) {
+	var outdated []group
+	var writes []drive.Owner
+	for _, o := range u.Observation.Owners {
+		switch g, _ := plannedGroup(u, o.ID()); {
+		case o.Replacement.Spec == cluster.SpecRollingOut && len(outdated) == 0:
+			return "", nil
+		case o.Replacement.Spec != cluster.SpecOutdated:
+		case g.OnDelete:
+			return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate", nil
+		default:
+			outdated, writes = append(outdated, g), append(writes, g.writable())
+		}
+	}
+	if len(outdated) == 0 {
+		return "", nil
+	}
+	if missing, err := u.Writer.MissingTemplate(ctx, writes); err != nil || missing != "" {
+		return missing, err
+	}
+	return u.Writer.Refusal(ctx, u.State.Cluster, writes[0], outdated[0].wanted())
+}
+
+// checkDeletion leaves an obstruction to the operator if the hub may not delete it.
+func checkDeletion(ctx context.Context, u method.Upgrade) (cluster.Replacement, error) {
+	r := u.Observation.Replacement
+	m := u.State.Machines[slices.IndexFunc(u.State.Machines, func(m capi.Machine) bool { return m.Name == r.Obstruction })]
+	allowed, err := u.Writer.MayDeleteMachine(ctx, m)
+	if !allowed {
+		r.Obstruction, r.Blocker = "", cluster.Blocker{
+			Machine: m.Name, ActionRequired: true,
+			Cause:  "outdated machine " + m.Name + " has no Node and blocks its control plane, and the hub may not delete it",
+			Advice: fmt.Sprintf("Run kubectl delete machine %s -n %s in the management cluster, or renew its registration", m.Name, m.Namespace),
+		}
+	}
+	return r, err
+}
+
+// describeRevert names the field that was changed and its manager.
+func describeRevert(ctx context.Context, u method.Upgrade, id string) (string, error) {
+	g, _ := plannedGroup(u, id)
+	c := u.State.Cluster
+	object, field, value := g.writable(), capi.VersionField(g.GVK.Kind), g.Version
+	switch {
+	case c.Class != "" && g.versionWritten():
+		object, field, value = drive.Owner{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, u.Writer.ClassField(), c.Class
+	case c.Class != "":
+		object, field, value = drive.Owner{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, capi.VersionField("Cluster"), c.TopologyVersion
+	case g.versionWritten():
+		field, value = append(slices.Clone(g.Template.Field), "name"), g.Template.Name
+	}
+	managers, err := u.Writer.FieldManagers(ctx, object, field)
+	by := "another client"
+	if len(managers) > 0 {
+		by = fmt.Sprintf("field manager %q", managers[0])
+	}
+	return fmt.Sprintf("%s set %s of %s/%s to %s after the hub wrote the target", by, strings.Join(field, "."), object.GVK.Kind, object.Name, value), err
+}

@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Observe compares the specs and machines of a cluster with the target.
+func (Method) Observe(u method.Upgrade) cluster.Observation {
+	o, c := u.Observation, u.State.Cluster
+	o.AllowSingleControlPlane, o.Together = true, c.Class != ""
+	if !u.State.Present {
+		return o
+	}
+	o.Replacement = cluster.Replacement{
+		// Releasing holds after the verification makes the topology stale once more, without any effect on machines.
+		TopologyPending: o.Together && (c.Topology.Failed() || c.Topology.Stale && o.ProvenSince.IsZero()),
+		StableHealth:    method.Verdict(u.State.StableHealth()),
+		LastProgressAt:  fleetv1.Instant(u.Object.Status.LastProgressAt),
+	}
+	var rolling []group
+	for _, p := range u.Groups {
+		g := newGroup(u, p)
+		o.Owners = append(o.Owners, g.observed)
+		if o.Replacement.Reverted == "" && g.reverted() {
+			o.Replacement.Reverted = g.ID()
+		}
+		if g.observed.Replacement.Spec == cluster.SpecRollingOut && (g.observed.Ours || g.granted()) && !g.observed.Held {
+			rolling = append(rolling, g)
+		}
+	}
+	o.Replacement.Blocker = findBlocker(c, rolling)
+	if len(rolling) > 0 {
+		o.Replacement.Obstruction = rolling[0].obstruction()
+	}
+	return o
+}
+
+// group is a planned node group. A group that no longer exists has only the field observed.
+type group struct {
+	workload.NodeGroup
+
+	upgrade  method.Upgrade
+	machines []capi.Machine
+	observed cluster.Owner
+}
+
+func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
+	g := group{upgrade: u}
+	if g.NodeGroup, g.observed = u.ObserveGroup(p); !g.observed.Present {
+		return g
+	}
+	g.machines = u.State.MachinesOf(g.NodeGroup)
+	o, hold, written := &g.observed, u.State.HoldOn(g.NodeGroup), g.versionWritten() && g.imageWritten()
+	o.Held, o.Released, o.Paused = hold.Paused || hold.Deferred, hold.Released, hold.Foreign
+	o.HasVersion = version.SpecFits(g.Version, p.Version) && u.State.HasTopology(g.NodeGroup)
+	for _, m := range g.machines {
+		o.Machines = append(o.Machines, g.observeMachine(m, written))
+	}
+	o.Replacement = g.observeRollout()
+	o.Replacement.Spec, o.Ours = g.specState(written)
+	return g
+}
+
+// specState also reports whether this upgrade has started the rollout that is in progress.
+func (g group) specState(written bool) (state cluster.SpecState, ours bool) {
+	o, u := g.observed, g.upgrade
+	started := u.Observation.Claim.State == cluster.ClaimOurs && (o.Replacement.Marked || g.granted())
+	// Releasing a hold after the verification may change the generation, but not the machines.
+	applied := o.HasVersion && (!g.SpecNotObserved || !u.Observation.ProvenSince.IsZero())
+	switch {
+	case !written:
+		return cluster.SpecOutdated, false
+	case applied && verified(o), !started && o.Replacement.Idle && !o.Held:
+		return cluster.SpecApplied, false
+	}
+	return cluster.SpecRollingOut, started
+}
+
+// target returns the object to which the version of the group is written.
+func (g group) target() capi.Meta {
+	if c := g.upgrade.State.Cluster; c.Class != "" {
+		return c.Meta
+	}
+	return g.Meta
+}
+
+// granted reports whether the status records a write to that object.
+func (g group) granted() bool {
+	some := slices.ContainsFunc(g.upgrade.Object.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.GrantedAt != nil })
+	return !g.observed.GrantedAt.IsZero() || some && g.upgrade.State.Cluster.Class != ""
+}
+
+func (g group) versionWritten() bool {
+	if c := g.upgrade.State.Cluster; c.Class != "" {
+		return version.SpecFits(c.TopologyVersion, g.observed.Version)
+	}
+	return version.SpecFits(g.Version, g.observed.Version)
+}
+
+// imageWritten reports whether the group has the ClusterClass or the machine template of the target.
+func (g group) imageWritten() bool {
+	c, class := g.upgrade.State.Cluster, g.upgrade.Object.Spec.ClusterAPI.ClusterClass
+	return g.newTemplate().Name == "" && (c.Class == "" || class == "" || class == c.Class)
+}
+
+// newTemplate is the machine template that the group still has to get; it has no name if there is none. With a ClusterClass, templates
+// come from the class.
+func (g group) newTemplate() capi.Template {
+	t, names := g.Template, g.upgrade.Object.Spec.ClusterAPI.Templates
+	if t.Name = names.Workers; g.ControlPlane {
+		t.Name = names.ControlPlane
+	}
+	if t.Name == g.Template.Name || g.upgrade.State.Cluster.Class != "" {
+		return capi.Template{}
+	}
+	return t
+}
+
+// reverted reports whether another client has changed what this upgrade wrote. The status records a write before it is made, so that
+// record alone is no evidence.
+func (g group) reverted() bool {
+	o := g.observed
+	if o.Replacement.Spec != cluster.SpecOutdated || o.GrantedAt.IsZero() {
+		return false
+	}
+	started := g.upgrade.Observation.StartedAt
+	if started.IsZero() || o.GrantedAt.Before(started) { // by an earlier attempt, after which the image may have been corrected by hand
+		return g.versionWritten()
+	}
+	return o.Replacement.Marked || g.upgrade.Progress(o).Phase == fleetv1.UpgradeProgressing
+}
+
+func (g group) observeRollout() cluster.GroupReplacement {
+	state := g.upgrade.State
+	r := cluster.GroupReplacement{
+		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
+	}
+	for _, m := range g.machines {
+		r.RollsOut, r.ChangesVersion = r.RollsOut || g.Outdated(m), r.ChangesVersion || !g.HasVersion(m)
+		if m.NodeName == "" || g.hasWrongKubelet(m) {
+			r.StuckSince = policy.Earlier(r.StuckSince, m.Created)
+		}
+	}
+	// Preflight checks keep Cluster API from adding a machine to a pool that is behind its control plane.
+	if behind := !version.SpecFits(g.Version, state.Owners[0].Version); behind && len(g.machines) <= g.observed.Replicas {
+		r.RollsOut = false
+	}
+	return r
+}
+
+// hasWrongKubelet reports whether an up-to-date machine runs an older version than its spec has.
+func (g group) hasWrongKubelet(m capi.Machine) bool {
+	return !g.Outdated(m) && m.KubeletVersion != "" && m.Version != "" && !version.Fits(m.KubeletVersion, m.Version) &&
+		!version.LaterMinor(m.KubeletVersion, m.Version)
+}
+
+func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
+	if !written {
+		m.SpecUpToDate = capi.False // it has the spec that is about to change
+	}
+	o := g.observed
+	is := cluster.Machine{Name: m.Name, Proven: method.Verdict(verify(m, o.Version)), Kubelet: m.KubeletVersion, Architecture: m.Architecture}
+	current := version.SpecFits(m.Version, o.Version) && m.SpecUpToDate != capi.False
+	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
+	case current:
+		is.Release, is.Created = o.Target, m.Created
+	case waits && !m.Deleting && health.Status == capi.False:
+		is.LastError = health.Message
+	}
+	is.InFlight = written && !is.Proven.Good() && (current || m.Deleting)
+	return is
+}
+
+// verify checks that Cluster API has created a machine for the target, and that it is healthy.
+func verify(m capi.Machine, expected string) capi.Verdict {
+	switch {
+	case !version.SpecFits(m.Version, expected), !version.Fits(m.KubeletVersion, expected):
+		return capi.Verdict{Status: capi.False, Message: fmt.Sprintf("machine %s has version %s and runs kubelet %q, expected %s", m.Name,
+			m.Version, m.KubeletVersion, expected)}
+	case m.SpecUpToDate == capi.False:
+		return capi.Verdict{Status: capi.False, Message: "machine " + m.Name + " is going to be replaced"}
+	}
+	return m.Health()
+}
+
+// verified reports whether a node group has exactly the desired number of machines, all verified.
+func verified(o cluster.Owner) bool {
+	unverified := func(m cluster.Machine) bool { return !m.Proven.Good() }
+	return len(o.Machines) == o.Replicas && o.Health.Status != cluster.False && !slices.ContainsFunc(o.Machines, unverified)
+}

@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package replace upgrades a cluster by writing the version and the node image where Cluster API reads them. Cluster API then replaces
+// the machines.
+package replace
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Method implements method.Method.
+type Method struct{}
+
+// Prepare deletes a machine that obstructs its control plane.
+func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) error {
+	i := slices.IndexFunc(u.State.Machines, func(m capi.Machine) bool { return slices.Contains(step.Machines, m.Name) })
+	if step.Action != cluster.DeleteMachine || i < 0 {
+		return fmt.Errorf("unknown action %q", step.Action)
+	}
+	return u.Writer.DeleteMachine(ctx, u.State.Cluster, u.State.Machines[i])
+}
+
+// Start writes the target, and with the next call releases a hold: a pool must not continue with its previous spec.
+func (Method) Start(ctx context.Context, u method.Upgrade, of workload.NodeGroup) error {
+	g, found := plannedGroup(u, of.ID())
+	if !found {
+		return drive.ErrStale
+	}
+	if r := g.observed.Replacement; r.Spec != cluster.SpecOutdated && (r.Marked || g.observed.Ours) && g.observed.Held {
+		return release(ctx, u, of)
+	}
+	return u.Writer.Replace(ctx, u.State.Cluster, g.writable(), g.wanted())
+}
+
+// Stop defers a pool in spec.topology while the version is not there yet. Later, Cluster API may propagate the version at any moment,
+// and only a pause is certain to stop the pool.
+func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
+	c := u.State.Cluster
+	if c.Pool(g.Meta).Name != "" && !version.SpecFits(c.TopologyVersion, u.Groups[0].Version) {
+		return u.Writer.SetDeferred(ctx, c, writable(g), true)
+	}
+	return u.Writer.SetPaused(ctx, c, writable(g), true)
+}
+
+// Finish removes one obsolete hold, or one of the annotations that mark the upgrade's writes.
+func (Method) Finish(ctx context.Context, u method.Upgrade, _ cluster.Step) error {
+	for _, o := range u.Observation.Owners {
+		if g, found := u.State.Group(o.ID()); found && (o.HasObsoleteHold() || o.Held && (o.Deleting || u.State.Cluster.Deleting)) {
+			return release(ctx, u, g)
+		}
+	}
+	_, err := unmark(ctx, u)
+	return err
+}
+
+// Cleanup holds the pools that the deleted upgrade has started, and removes its annotations and all obsolete holds. It does not wait
+// for a control plane: the next upgrade does.
+func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.Duration, error) {
+	state := u.State
+	for _, g := range state.Owners {
+		hold := state.HoldOn(g)
+		started := marks(u, g.Meta) || marks(u, state.Cluster.Meta)
+		if started && !g.ControlPlane && !hold.Any() && hold.Foreign == "" && !state.Idle(g) && !g.Deleting && !state.Cluster.Deleting {
+			return method.RetryDelay, u.Writer.SetPaused(ctx, state.Cluster, writable(g), true)
+		}
+	}
+	if wrote, err := unmark(ctx, u); wrote {
+		return method.RetryDelay, err
+	}
+	if i := slices.IndexFunc(state.Owners, state.HoldIsObsolete); i >= 0 {
+		return method.RetryDelay, release(ctx, u, state.Owners[i])
+	}
+	return 0, nil
+}
+
+func marks(u method.Upgrade, o capi.Meta) bool {
+	return o.Annotations[workload.ReplacingKey] == u.Writer.Holder.String()
+}
+
+// unmark removes the upgrade's annotation from one object, and reports whether there was one.
+func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
+	objects := []drive.Owner{{Meta: u.State.Cluster.Meta, GVK: u.Writer.Kinds.Cluster}}
+	for _, g := range u.State.Owners {
+		objects = append(objects, writable(g))
+	}
+	for _, o := range objects {
+		if marks(u, o.Meta) {
+			return true, u.Writer.Unmark(ctx, u.State.Cluster, o)
+		}
+	}
+	return false, nil
+}
+
+// release removes one hold from a pool.
+func release(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
+	if hold := u.State.HoldOn(g); hold.Paused || hold.Released {
+		return u.Writer.SetPaused(ctx, u.State.Cluster, writable(g), false)
+	}
+	return u.Writer.SetDeferred(ctx, u.State.Cluster, writable(g), false)
+}
+
+func plannedGroup(u method.Upgrade, id string) (group, bool) {
+	for _, p := range u.Groups {
+		if p.Kind+"/"+p.Name == id {
+			g := newGroup(u, p)
+			return g, g.observed.Present
+		}
+	}
+	return group{}, false
+}
+
+func writable(g workload.NodeGroup) drive.Owner { return drive.Owner{Meta: g.Meta, GVK: g.GVK} }
+
+func (g group) writable() drive.Owner {
+	return drive.Owner{Meta: g.Meta, GVK: g.GVK, Template: g.newTemplate()}
+}
+
+// wanted is what to write. A version that is newer than the target stays, since none is ever lowered.
+func (g group) wanted() drive.Version {
+	v := drive.Version{Version: g.observed.Version, Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
+	if g.versionWritten() {
+		v.Version = cmp.Or(g.upgrade.State.Cluster.TopologyVersion, g.Version)
+	}
+	return v
+}

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+)
+
+const (
+	// HeldKey is on a MachineDeployment that Windlass has paused. Its value names the upgrade.
+	HeldKey = "windlass.dev/held"
+	// ReplacingKey is written in the same patch as a version, so it shows that the write was made. Its value names the upgrade.
+	ReplacingKey = "windlass.dev/replacing"
+)
+
+// Hold is what keeps Cluster API from replacing the machines of a node group.
+type Hold struct {
+	// Paused means that Windlass has paused the MachineDeployment, and Deferred that it has deferred its entry in spec.topology.
+	Paused, Deferred bool
+	// Released means that another client has removed the pause of Windlass.
+	Released bool
+	// Foreign names the field or annotation with which another client holds the group.
+	Foreign string
+}
+
+// Any reports whether Windlass has something to remove.
+func (h Hold) Any() bool { return h.Paused || h.Deferred || h.Released }
+
+// HoldOn returns the holds on a node group.
+func (w *ClusterState) HoldOn(g NodeGroup) Hold {
+	_, held := g.Annotations[HeldKey]
+	annotated, entry := g.Annotations[capi.PausedAnnotation] == capi.PausedByWindlass, w.Cluster.Pool(g.Meta)
+	h := Hold{Paused: annotated || held && g.SpecPaused, Deferred: entry.Held}
+	h.Released = held && !h.Paused
+	switch {
+	case g.SpecPaused && (!held || annotated):
+		h.Foreign = "spec.paused"
+	case g.Paused && !annotated:
+		h.Foreign = capi.PausedAnnotation
+	}
+	h.Foreign = cmp.Or(h.Foreign, entry.DeferredBy)
+	return h
+}
+
+// Idle reports whether Cluster API would replace no machine of a node group if it had no hold.
+func (w *ClusterState) Idle(g NodeGroup) bool {
+	if w.Cluster.Class != "" && w.Cluster.Topology.Pending() || !w.HasTopology(g) {
+		return false
+	}
+	// The controller does not observe a paused group. Its machines report whether they are up to date all the same.
+	return (!g.SpecNotObserved || g.Paused) && !slices.ContainsFunc(w.MachinesOf(g), g.Outdated)
+}
+
+// HoldIsObsolete reports whether a node group has a hold of Windlass that protects nothing, or that blocks its deletion.
+func (w *ClusterState) HoldIsObsolete(g NodeGroup) bool {
+	h := w.HoldOn(g)
+	return h.Released || h.Any() && (w.Cluster.Deleting || g.Deleting || w.Idle(g))
+}
+
+// HasHold reports whether Windlass has a hold on a MachineDeployment or a Cluster.
+func HasHold(o *unstructured.Unstructured) bool {
+	if o.GetKind() == "Cluster" {
+		return HasDeferredPool(capi.ParseCluster(o))
+	}
+	_, held, _ := unstructured.NestedString(o.Object, "metadata", "annotations", HeldKey)
+	return held
+}
+
+// HasDeferredPool reports whether Windlass has deferred a pool in the topology of a Cluster.
+func HasDeferredPool(c capi.Cluster) bool {
+	return slices.ContainsFunc(c.Pools, func(p capi.TopologyPool) bool { return p.Held })
+}

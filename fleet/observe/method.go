@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"fmt"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/method"
+)
+
+// Method returns the upgrade method of a target or of a ClusterUpgrade, from its field clusterAPI.
+func Method(clusterAPI *fleetv1.ClusterAPITarget) method.Name { return method.Of(clusterAPI != nil) }
+
+// Traits returns the traits of the method of a ClusterUpgrade.
+func Traits(cu *fleetv1.ClusterUpgrade) method.Traits { return Method(cu.Spec.ClusterAPI).Traits() }
+
+// GitOpsWarning says that a GitOps tool owns the version of a cluster.
+func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
+	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade unless it ignores that field (docs/cluster-api.md)",
+		wc.Path(), wc.Status.GitOpsManager)
+}

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// createRestarted creates the Rollout for a Restart. Its name follows from its number, so that a second attempt creates no second one.
+func (r *Reconciler) createRestarted(
+	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64, a *fleetv1.RolloutAction,
+) (message string, err error) {
+	ro := newRollout(p, target, number)
+	ro.Spec.Action = a.Name
+	if err := r.Hub.Create(ctx, ro); err != nil && !apierrors.IsAlreadyExists(err) {
+		return "", fmt.Errorf("creating Rollout %s: %w", ro.Name, err)
+	}
+	return restarted(ro), nil
+}
+
+func restarted(ro *fleetv1.Rollout) string {
+	return fmt.Sprintf("Rollout %s of the same target is being planned", ro.Name)
+}
+
+// actWithoutRollout returns the result of an action about a Rollout that does not exist. Only Restart is possible. It names the deleted
+// Rollout, or the policy if that has never had one.
+func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAction) (fleetv1.ActionResult, string, error) {
+	missing := fmt.Sprintf("there is no Rollout %s in namespace %s", a.Spec.Rollout, a.Namespace)
+	if a.Spec.Verb != fleetv1.VerbRestart {
+		return fleetv1.ActionRefused, missing, nil
+	}
+	if why, err := r.unauthorized(ctx, a); why != "" || err != nil {
+		return fleetv1.ActionRefused, why, err
+	}
+	rollouts, err := objects.List[fleetv1.Rollout](ctx, r.Live, client.InNamespace(a.Namespace))
+	if err != nil {
+		return "", "", err
+	}
+	if i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool {
+		return ro.Spec.Action == a.Name && !ro.CreationTimestamp.Before(&a.CreationTimestamp)
+	}); i >= 0 {
+		return fleetv1.ActionDone, restarted(rollouts[i]), nil // by an earlier attempt
+	}
+	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.Live, client.InNamespace(a.Namespace))
+	if err != nil {
+		return "", "", err
+	}
+	for _, p := range policies {
+		target, invalid := observe.Resolve(p.Spec.Target)
+		newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID && ro.Spec.Number > p.Status.Number }
+		if invalid == nil && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
+			message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)
+			return fleetv1.ActionDone, message, err
+		}
+	}
+	return fleetv1.ActionRefused, missing, nil
+}
+
+// restartable reports whether a name stands for a policy that has no Rollout for its target.
+func restartable(p *fleetv1.RolloutPolicy, target fleetv1.Target, name string) bool {
+	return p.DeletionTimestamp.IsZero() && (p.Status.Rollout == name && cancelled(p, target) || p.Name == name && p.WaitsForRestart())
+}

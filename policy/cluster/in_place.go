@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Permission is how far ahead machines may start without the hub. It is renewed at half time.
+const Permission = time.Hour
+
+// inPlace has the rules of in-place upgrades. The engine upgrades a node group that has a target, while the cluster has a permission.
+type inPlace struct{}
+
+func (inPlace) prioritize(owners) {}
+
+func (inPlace) conflict(s snapshot) policy.Waiting {
+	for _, o := range s.turn {
+		if machine, busy := o.inFlight(); busy && !o.Ours {
+			return upgradedByOthers(machine.Name)
+		}
+	}
+	return upgradedByOthers(s.ForeignMachine)
+}
+
+func (inPlace) unable(s snapshot) policy.Waiting {
+	switch {
+	case s.ProviderAbsent:
+		return waiting(policy.ReasonProviderAbsent,
+			"no controller that answers there is alive: set refresh: K8sd, or start the controllers")
+	case s.EngineAbsent:
+		return waiting(policy.ReasonEngineAbsent,
+			"no windlass-engine is alive in the management cluster: start it there, or set engine: Hub")
+	}
+	return policy.Waiting{}
+}
+
+func (inPlace) health(s snapshot) Verdict { return s.Health }
+
+func (inPlace) start(s snapshot, o Owner) Step {
+	if w := cmp.Or(o.inTheWay(), upgradedByOthers(s.ForeignMachine)); w.Reason != "" {
+		return s.wait(w)
+	}
+	other, found := find(s.all, func(other Owner) bool { return other.ID() != o.ID() && other.atWork() })
+	again, unhealthy := o.GrantedAt.Add(Quiet), s.notHealthy()
+	switch {
+	case found && other.lacksMachines():
+		step := progressing(policy.ReasonStarting, "%s lacks a machine: %s goes first", other.ID(), o.ID())
+		step.Action, step.Owner = WithdrawOwner, other.ID()
+		return step
+	case found:
+		return o.waitFor(other, s.all.inFlight())
+	case !o.Ours && unhealthy.Reason != "":
+		return s.wait(unhealthy)
+	case o.Ours && !o.HasTo && s.now.Before(again):
+		step := progressing(policy.ReasonMachineNotProven,
+			"%s is not proven, although the engine took it for done: it is granted again", o.ID())
+		step.Recheck, step.WaitUntil = again, again
+		return step
+	}
+	step := o.grant(o.Target)
+	if o.RefreshAgain && o.has(func(m Machine) bool { return m.Release == o.Target }) {
+		step.Action = ClearReleases // a machine that carries it afterwards was refreshed
+		step.Message = "the machines of " + o.ID() + " are to be refreshed once more: their release is taken off"
+	}
+	return step
+}
+
+// inTheWay is the wait for a refresh that must finish before its node group gets another target (law 11).
+func (o Owner) inTheWay() policy.Waiting {
+	machine, busy := o.inFlight()
+	switch {
+	case !busy, o.hasTarget():
+		return policy.Waiting{}
+	case o.Ours:
+		return waiting(policy.ReasonWaitingForOwner, "%s gets its target when machine %s has finished", o.ID(), machine.Name)
+	}
+	return upgradedByOthers(machine.Name)
+}
+
+// prepare removes instructions for the provider's orchestrators, and renews the permission. That reaches an hour ahead, or to the end
+// of the window.
+func (inPlace) prepare(s snapshot, step Step) Step {
+	if orders, found := find(s.ProviderOrders, ProviderOrders.present); found {
+		return orders.retire(step)
+	}
+	until, end := s.now.Add(Permission), s.now.Add(Permission+Quiet)
+	if !s.NotAfter.IsZero() {
+		until, end = policy.Earlier(until, s.NotAfter), policy.Earlier(end, s.NotAfter)
+	}
+	until = until.Truncate(time.Second)
+	renewal := s.StartBefore.Add(-Permission / 2)
+	due := !s.now.Before(renewal) && until.After(s.StartBefore)
+	if due || s.StartBefore.After(end) {
+		step.Action, step.Owner, step.Until = SetPermission, "", until
+		return step
+	}
+	if s.NotAfter.IsZero() || s.StartBefore.Before(s.NotAfter.Truncate(time.Second)) {
+		step.Recheck = policy.Earlier(step.Recheck, renewal)
+	}
+	return step
+}
+
+func (inPlace) failure(s snapshot, timedOut bool) (Step, bool) {
+	if m, found := s.turn.quarantined(); found {
+		why := cmp.Or(m.LastError, "no error was reported")
+		return Step{
+			Phase: policy.Failed, Reason: policy.ReasonMachineQuarantined, CurrentMachine: m.Name, LastError: m.LastError,
+			Message: fmt.Sprintf("machine %s failed %d times: %s", m.Name, m.Attempts, why),
+		}, true
+	}
+	if !timedOut {
+		return Step{}, false
+	}
+	return Step{
+		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: s.all.inFlight(),
+		Message: fmt.Sprintf("no machine has ended while work was allowed for %s (progressDeadline)", s.ProgressDeadline),
+	}, true
+}
+
+func (inPlace) maxRewrites() int { return MaxRewrites }
+
+func (r inPlace) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
+	if stop.Reason == "" && s.begun {
+		return r.unable(s)
+	}
+	return stop
+}
+
+func (inPlace) suspend(s snapshot, during Step) (Step, bool) {
+	during.Action, during.Until = SetPermission, s.now.Truncate(time.Second)
+	return during, s.StartBefore.After(s.now)
+}
+
+// withdraw returns the next write that removes a reason for machines to start: from the node groups first, the last one started first.
+func (r inPlace) withdraw(s snapshot, during Step) (Step, bool) {
+	if orders, found := find(s.ProviderOrders, ProviderOrders.stale); found {
+		return orders.retire(during), true
+	}
+	for _, o := range slices.Backward(s.turn) {
+		if o.Ours && o.HasTo && o.Present {
+			during.Action, during.Owner = WithdrawOwner, o.ID()
+			return during, true
+		}
+	}
+	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.has(Machine.asked) }) {
+		return r.suspend(s, during)
+	}
+	return Step{}, false
+}
+
+func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
+	if step, found := r.withdraw(s, during); found {
+		return step, true
+	}
+	if machine := s.all.inFlight(); machine != "" {
+		return during.finishing(machine), true
+	}
+	machines := s.all.clearable()
+	granted := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Present && o.Ours })
+	orders, returns := find(s.ProviderOrders, ProviderOrders.returnable)
+	switch {
+	case granted || len(machines) > 0 || !s.StartBefore.IsZero():
+		during.Action, during.Machines = Settle, machines
+	case returns && end.Phase == policy.Succeeded:
+		during.Action, during.Owner = ReturnRelease, orders.Owner
+	default:
+		return Step{}, false
+	}
+	return during, true
+}
+
+func (inPlace) remarks(snapshot) string { return "" }
+
+func (inPlace) nextMachine(s snapshot) string { return s.turn.nextMachine() }
+
+func (inPlace) awaitUnstoppable(snapshot, Step) (Step, bool) { return Step{}, false }

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/method"
+)
+
+// methodRules are the decisions that depend on the upgrade method.
+type methodRules interface {
+	// prioritize reorders the node groups.
+	prioritize(turn owners)
+	// conflict is another upgrade that must finish before this one starts.
+	conflict(s snapshot) policy.Waiting
+	// unable is why the method cannot upgrade the next node group.
+	unable(s snapshot) policy.Waiting
+	// health is the health that the start of a node group requires.
+	health(s snapshot) Verdict
+
+	// start returns the step for a node group that is next and was not started.
+	start(s snapshot, o Owner) Step
+	// prepare returns a write that must precede a step of a claimed cluster, or that step.
+	prepare(s snapshot, step Step) Step
+	// progress returns the step for a node group that was started.
+	progress(s snapshot, o Owner) Step
+	// failure returns the step for a cluster that has failed. timedOut means that the progress deadline has passed.
+	failure(s snapshot, timedOut bool) (Step, bool)
+	// maxRewrites is how often the hub restores what another client has changed.
+	maxRewrites() int
+
+	// explainStop completes the reason why no further machine may start. It may return one where there is none.
+	explainStop(s snapshot, stop policy.Waiting) policy.Waiting
+	// suspend returns the write that keeps further machines from starting, if one is needed.
+	suspend(s snapshot, during Step) (Step, bool)
+	// cleanUp returns the next write or wait before the claim can be released.
+	cleanUp(s snapshot, during, end Step) (Step, bool)
+	// awaitUnstoppable returns the wait of a withdrawn cluster after that. Without the claim, the next upgrade can take over at any time.
+	awaitUnstoppable(s snapshot, during Step) (Step, bool)
+	// nextMachine is the value of Step.NextMachine.
+	nextMachine(snapshot) string
+	// remarks describes what an upgrade leaves unfinished, as the end of its last message.
+	remarks(s snapshot) string
+}
+
+// rules returns those of the observation's method.
+func (o *Observation) rules() methodRules {
+	if o.Method == method.Replace || o.Replaced {
+		return replacement{}
+	}
+	return inPlace{}
+}

@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// replacement has the rules of upgrades in which Cluster API replaces the machines. It needs no permission. A pool can be held between
+// two machines, and a control plane cannot.
+type replacement struct{}
+
+// prioritize sorts the pools: those that cannot wait, those that Cluster API is replacing, then the rest.
+func (replacement) prioritize(turn owners) {
+	rank := func(o Owner) int {
+		return slices.Index([]bool{o.Role == ControlPlane, o.cannotWait(), o.running() && o.HasVersion, o.running(), true}, true)
+	}
+	slices.SortStableFunc(turn, func(a, b Owner) int { return rank(a) - rank(b) })
+}
+
+// running reports whether Cluster API continues with a node group for this upgrade unless it is held.
+func (o Owner) running() bool { return o.Ours && o.hasTarget() && !o.Held }
+
+// cannotWait reports whether a pool starts without waiting for another one. Either it has an unhealthy or missing machine, which is not
+// replaced until then, or it was held after it got the version, and Cluster API starts no other pool before it is done.
+func (o Owner) cannotWait() bool {
+	return o.Role == Workers && !o.running() && (o.has(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion)
+}
+
+func (m Machine) unhealthy() bool { return m.LastError != "" }
+
+// conflict waits for a rollout that Windlass did not start. One to the same version is continued, and one that is stuck is taken over,
+// since the new target may be its fix.
+func (replacement) conflict(s snapshot) policy.Waiting {
+	if slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
+		return policy.Waiting{} // pools may depend on getting the version of the control plane
+	}
+	for _, o := range s.all {
+		r := o.Replacement
+		stuck := !r.StuckSince.IsZero() && !s.now.Before(r.StuckSince.Add(s.ProgressDeadline))
+		if r.RollsOut && !o.Held && !stuck && !(r.ChangesVersion && o.HasVersion) {
+			return waiting(policy.ReasonForeignUpgrade, "Cluster API is already replacing the machines of %s, in a rollout that this upgrade "+
+				"did not start", o.ID())
+		}
+	}
+	return policy.Waiting{}
+}
+
+func (replacement) unable(s snapshot) policy.Waiting {
+	if s.Refused == "" {
+		return policy.Waiting{}
+	}
+	return waiting(policy.ReasonVersionRefused, "%s", s.Refused)
+}
+
+func (replacement) health(s snapshot) Verdict {
+	if next, found := s.turn.next(); found && next.Role == Workers {
+		return Verdict{Status: True} // Cluster API remediates no worker until its pool has the version of the control plane
+	}
+	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.RollsOut }) {
+		return s.Replacement.StableHealth
+	}
+	return s.Health
+}
+
+func (r replacement) start(s snapshot, o Owner) Step {
+	if w := r.unable(s); w.Reason != "" {
+		return s.wait(w)
+	}
+	other, found := find(s.turn, func(other Owner) bool { return other.ID() != o.ID() && other.running() })
+	switch unhealthy := s.notHealthy(); {
+	case o.Role == Workers && s.Replacement.TopologyPending && o.Ours:
+		return s.Replacement.awaitTopology() // the control plane may be about to change
+	case o.Role == Workers && found && !o.cannotWait():
+		return o.waitFor(other, s.all.inFlight())
+	case !o.Ours && unhealthy.Reason != "":
+		return s.wait(unhealthy)
+	}
+	return o.grant(o.Version)
+}
+
+// prepare holds the pools before the control plane starts, where Cluster API would continue with them by itself.
+func (replacement) prepare(s snapshot, step Step) Step {
+	next, _ := s.turn.next()
+	if step.Action != GrantOwner || next.Role != ControlPlane || !s.Together {
+		return step
+	}
+	unheld := func(o Owner) bool { return o.Role == Workers && o.Present && !o.Held && !o.Released && !o.done() }
+	if pool, found := find(s.all, unheld); found {
+		step.Action, step.Owner = WithdrawOwner, pool.ID()
+		step.Message = fmt.Sprintf("holding %s until %s is upgraded", pool.ID(), next.ID())
+	}
+	return step
+}
+
+func (replacement) progress(s snapshot, o Owner) Step {
+	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is replacing its machines, %d of %d done", o.ID(), o.proven(), o.Replicas)
+	if name := s.Replacement.Obstruction; name != "" {
+		step.Action, step.Machines, step.CurrentMachine = DeleteMachine, []string{name}, name
+		step.Message = fmt.Sprintf("deleting outdated machine %s, which has no Node and blocks %s", name, o.ID())
+		return step
+	}
+	step.CurrentMachine = cmp.Or(s.Replacement.Blocker.Machine, o.ID())
+	return s.Replacement.Blocker.explain(step)
+}
+
+func (r Replacement) awaitTopology() Step {
+	return r.Blocker.explain(progressing(policy.ReasonUpgrading, "waiting for Cluster API to reconcile the topology"))
+}
+
+// explain replaces the reason of a step if the blocker is not routine.
+func (b Blocker) explain(step Step) Step {
+	if b.Cause != "" && !b.Routine {
+		step.Reason, step.Message, step.NeedsPerson = policy.ReasonReplacementBlocked, b.Cause+". "+b.Advice, b.ActionRequired
+	}
+	return step
+}
+
+// failure ends an upgrade that Cluster API would keep trying forever, and one that another client has reverted: each further write
+// would replace the machines again.
+func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
+	if id := s.Replacement.Reverted; id != "" && (s.Intent == policy.Run || s.Intent == policy.Hold) {
+		return Step{
+			Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
+			Message: cmp.Or(s.ChangedBy, id+" was changed after the hub wrote the target") + ". To keep that change, update spec.target of " +
+				"the policy. To overwrite it, stop that client from managing the field, then run windlass retry",
+		}, true
+	}
+	if !timedOut {
+		return Step{}, false
+	}
+	next, found := s.turn.next()
+	b := s.Replacement.Blocker
+	if b.Cause == "" {
+		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster"}
+	}
+	if found {
+		b.Machine = cmp.Or(b.Machine, next.ID())
+	}
+	return Step{
+		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,
+		Message: fmt.Sprintf("no progress for %s (machine.timeout): %s. %s", shortDuration(s.ProgressDeadline), b.Cause, b.Advice),
+	}, true
+}
+
+// shortDuration formats 30m0s as 30m, and 1h0m0s as 1h.
+func shortDuration(d time.Duration) string {
+	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
+}
+
+// maxRewrites covers a crash between the record of a write and the write.
+func (replacement) maxRewrites() int { return 1 }
+
+// explainStop names an unhealthy machine that Cluster API does not remediate while its pool waits.
+func (replacement) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
+	for _, o := range s.all {
+		if m, found := find(o.Machines, Machine.unhealthy); found && s.begun && s.Intent == policy.Hold {
+			stop.Message += fmt.Sprintf("; %s, and may not be remediated until %s continues: windlass upgrade-now allows that", m.LastError, o.ID())
+			break
+		}
+	}
+	return stop
+}
+
+// suspend holds the pools that are being replaced, except those that another client has released (law 16). A hold would block the
+// deletion of its pool, so it is removed then.
+func (replacement) suspend(s snapshot, during Step) (Step, bool) {
+	for _, o := range slices.Backward(s.turn) {
+		switch deleting := s.Deleting || o.Deleting; {
+		case deleting && o.Held:
+			during.Action = Settle
+			return during, true
+		case !deleting && o.Role == Workers && o.Present && o.running() && !o.Released && !o.Replacement.Idle:
+			during.Action, during.Owner = WithdrawOwner, o.ID()
+			return during, true
+		}
+	}
+	return Step{}, false
+}
+
+func (r replacement) cleanUp(s snapshot, during, _ Step) (Step, bool) {
+	if step, found := r.suspend(s, during); found {
+		return step, true
+	}
+	during.Action = Settle
+	return during, slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.Marked || o.HasObsoleteHold() })
+}
+
+// HasObsoleteHold reports whether Settle removes the hold of a pool. It stays where Cluster API would replace machines without it.
+func (o Owner) HasObsoleteHold() bool {
+	return o.Present && (o.Held || o.Released) && !o.hasTarget() && (o.Replacement.Idle || o.Replacement.Spec == 0)
+}
+
+// awaitUnstoppable keeps the slot while Cluster API finishes what cannot be stopped, as long as it makes progress.
+func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
+	if b := s.Replacement.Blocker; b.Cause != "" && !b.Routine && b.Machine == "" {
+		return Step{}, false // no machine is being replaced
+	}
+	started := slices.DeleteFunc(slices.Clone(s.all), func(o Owner) bool { return o.GrantedAt.IsZero() })
+	last := policy.Later(s.StartedAt, s.Replacement.LastProgressAt)
+	for _, o := range s.all {
+		last = policy.Later(last, o.GrantedAt)
+	}
+	if deadline := last.Add(s.ProgressDeadline); s.ProgressDeadline > 0 {
+		if !s.now.Before(deadline) {
+			return Step{}, false
+		}
+		during.Recheck = deadline
+	}
+	if o, found := find(started, func(o Owner) bool { return o.Replacement.Spec == SpecRollingOut && !o.Held }); found {
+		during.Message += "; Cluster API is still upgrading " + o.ID() + ", which cannot be stopped"
+		during.CurrentMachine = cmp.Or(s.Replacement.Blocker.Machine, o.ID())
+		return during, true
+	}
+	if machine := started.inFlight(); machine != "" {
+		return during.finishing(machine), true
+	}
+	return Step{}, false
+}
+
+func (replacement) remarks(s snapshot) string {
+	var text string
+	var behind []string
+	for _, o := range s.turn {
+		switch {
+		case o.Role == ControlPlane && o.Replacement.Spec == SpecOutdated:
+			return ""
+		case o.Role == ControlPlane && o.hasTarget():
+			text = "; Cluster API continues to upgrade " + o.ID() + " whenever it can"
+		case o.Role == Workers && !o.done():
+			behind = append(behind, o.ID())
+		}
+	}
+	if len(behind) > 0 {
+		text += "; not upgraded: " + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are"
+	}
+	return text
+}
+
+// nextMachine names only the node group, since Cluster API chooses among its machines.
+func (replacement) nextMachine(s snapshot) string {
+	if o, found := s.turn.next(); found {
+		return o.ID()
+	}
+	return ""
+}

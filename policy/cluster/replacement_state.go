@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import "time"
+
+// Replacement is the state of a cluster whose machines Cluster API replaces.
+type Replacement struct {
+	// TopologyPending means that Cluster API has not applied the current spec.topology to the node groups.
+	TopologyPending bool
+	// StableHealth is the health of the cluster without machines that are being added or removed.
+	StableHealth Verdict
+	// Reverted is the ID of a node group whose version, template or class was changed after the hub wrote it.
+	Reverted string
+	// Obstruction is a control plane machine that must be deleted before Cluster API continues; empty if there is none.
+	Obstruction string
+	// Blocker is what Cluster API is waiting for.
+	Blocker Blocker
+	// LastProgressAt is when a machine was last verified, as stored.
+	LastProgressAt time.Time
+}
+
+// Blocker is a cause for which Cluster API makes no progress. The zero value means that none is known.
+type Blocker struct {
+	// Cause describes it, and Advice says how to remove it.
+	Cause, Advice string
+	// Machine is the machine concerned, if there is one.
+	Machine string
+	// Routine means that each upgrade waits for this for a while. ActionRequired means that it does not clear by itself.
+	Routine, ActionRequired bool
+}
+
+// GroupReplacement is the state of a node group whose machines Cluster API replaces.
+type GroupReplacement struct {
+	// Spec compares the group with the target.
+	Spec SpecState
+	// Marked means that the annotation of this upgrade is on the object to which the version is written.
+	Marked bool
+	// RollsOut means that Cluster API is replacing machines, for this upgrade or another reason. ChangesVersion means that some have
+	// another version than the group.
+	RollsOut, ChangesVersion bool
+	// Idle means that Cluster API would replace no machine of it without a hold.
+	Idle bool
+	// StuckSince is when the oldest new machine was created that has no Node or the wrong kubelet; zero if there is none.
+	StuckSince time.Time
+}
+
+// SpecState says how far a node group is on its way to the target.
+type SpecState uint8
+
+// The states. The zero value is that of in-place upgrades, which leave the spec alone.
+const (
+	// SpecOutdated means that the target is not written yet.
+	SpecOutdated SpecState = iota + 1
+	// SpecRollingOut means that it is written, and that not all machines are replaced and verified.
+	SpecRollingOut
+	// SpecApplied means that Cluster API has nothing more to do for it.
+	SpecApplied
+)

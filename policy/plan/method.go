@@ -1,0 +1,9 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package plan
+
+import "github.com/windlass-dev/windlass/policy/method"
+
+// Traits returns the traits of the target's upgrade method.
+func (t Target) Traits() method.Traits { return method.Of(t.Replaces).Traits() }
