@@ -16,9 +16,9 @@ import (
 	"strings"
 )
 
-// gates must be the same in all programs. ClusterTopology has clusters with a ClusterClass. Without the limit of one look per second and object a suite takes half the
-// time; what the controllers do is the same.
-const gates = "ClusterTopology=true,ReconcilerRateLimiting=false"
+// gates must be the same in all programs. ClusterTopology enables ClusterClasses, and RuntimeSDK lifecycle hooks. Without rate
+// limiting a suite takes half the time; what the controllers do is the same.
+const gates = "ClusterTopology=true,RuntimeSDK=true,ReconcilerRateLimiting=false"
 
 // workloadPorts is how many ports the in-memory provider may give to workload clusters, one for each and one more.
 const workloadPorts = 100

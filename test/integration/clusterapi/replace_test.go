@@ -5,6 +5,7 @@ package clusterapi_test
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -60,12 +61,18 @@ func create(ctx context.Context, name, version string, clusters ...string) {
 
 // makeImage makes the machine template image-<after>.
 func makeImage(ctx context.Context, namespace string) {
+	makeTemplate(ctx, namespace, "image-"+after, "0s")
+}
+
+// makeTemplate makes a machine template whose machines take some time to get a Node.
+func makeTemplate(ctx context.Context, namespace, name, startup string) {
 	GinkgoHelper()
-	Expect(stack.Client.Create(ctx, &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "infrastructure.cluster.x-k8s.io/v1beta2", "kind": "DevMachineTemplate",
-		"metadata": map[string]any{"name": "image-" + after, "namespace": namespace},
-		"spec":     map[string]any{"template": map[string]any{"spec": map[string]any{"backend": map[string]any{"inMemory": map[string]any{}}}}},
-	}})).To(Succeed())
+	template := &unstructured.Unstructured{}
+	Expect(template.UnmarshalJSON(fmt.Appendf(nil, `{"apiVersion": "infrastructure.cluster.x-k8s.io/v1beta2", "kind": "DevMachineTemplate",
+		"metadata": {"name": %q, "namespace": %q},
+		"spec": {"template": {"spec": {"backend": {"inMemory": {"vm": {"provisioning": {"startupDuration": %q}}}}}}}}`,
+		name, namespace, startup))).To(Succeed())
+	Expect(stack.Client.Create(ctx, template)).To(Succeed())
 }
 
 // closedFrom closes a calendar for a day.
@@ -110,7 +117,7 @@ func deferred(ctx context.Context, name string) ([]string, error) {
 }
 
 // held is a MachineDeployment of which no further machine is replaced.
-func held() types.GomegaMatcher { return HaveField("Spec.Paused", HaveValue(BeTrue())) }
+func held() types.GomegaMatcher { return HaveField("Annotations", HaveKey(clusterv1.PausedAnnotation)) }
 
 // upgrades are the ClusterUpgrades of a policy as "<cluster> <phase> <reason>: <message>".
 func upgrades(ctx context.Context, name string) ([]string, error) {
@@ -156,7 +163,7 @@ var _ = It("upgrades a canary with a ClusterClass in two openings, then a wave w
 		HavePrefix(second+" Succeeded "+policy.ReasonProven), HavePrefix(plain+" Succeeded "+policy.ReasonProven)))
 	for _, name := range []string{classy, second, plain} {
 		Expect(stack.Kubelets(ctx, name)).To(HaveEach(after))
-		Expect(pools(ctx, name)).To(HaveEach(And(HaveField("Spec.Paused", BeNil()), HaveField("Annotations", Not(HaveKey(ContainSubstring("windlass")))))))
+		Expect(pools(ctx, name)).To(HaveEach(And(HaveField("Spec.Paused", BeNil()), HaveField("Annotations", Not(HaveKey(ContainSubstring("windlass")))), Not(held()))))
 		c := &clusterv1.Cluster{}
 		Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: name, Name: name}, c)).To(Succeed())
 		Expect(c.Annotations).NotTo(HaveKey(ContainSubstring("windlass")))
@@ -193,13 +200,12 @@ var _ = It("names who writes the old version back, and does not fight", func(ctx
 	}
 	makeImage(ctx, synced)
 	create(ctx, "synced", after, synced)
-	for range 2 {
-		Eventually(version).WithContext(ctx).Should(Equal(after))
-		patch := client.RawPatch(apitypes.MergePatchType, []byte(`{"spec":{"version":"`+before+`"}}`))
-		Expect(stack.Client.Patch(ctx, owner, patch, client.FieldOwner("argocd-controller"))).To(Succeed())
-	}
-	Eventually(upgrades).WithContext(ctx).WithArguments("synced").Should(ConsistOf(
-		MatchRegexp("^" + synced + " Holding " + policy.ReasonChangedByOther + `: .*"argocd-controller" wrote KubeadmControlPlane ` + synced + "-cp last")))
+	Eventually(version).WithContext(ctx).Should(Equal(after))
+	patch(ctx, stack.Client, controlPlaneKind, synced, synced+"-cp", `{"spec":{"version":"`+before+`"}}`, client.FieldOwner("argocd-controller"))
+	Eventually(upgrades).WithContext(ctx).WithArguments("synced").Should(ConsistOf(HavePrefix(synced + " Failed " + policy.ReasonChangedByOther +
+		`: field manager "argocd-controller" set spec.version of KubeadmControlPlane/synced-cp to ` + before)))
+	Eventually(recorded).WithContext(ctx).Should(ContainElement(And(
+		HaveField("Spec.Cluster.Name", synced), HaveField("Status.GitOpsManager", "argocd-controller"), HaveField("Status.ClaimedBy", BeEmpty()))))
 	Expect(version(ctx)).To(Equal(before))
 }, SpecTimeout(3*time.Minute))
 
@@ -304,6 +310,15 @@ var _ = It("may set versions and name machine templates in the management cluste
 		Expect(workers(pools)).To(MatchError(ContainSubstring(refused)), pools)
 	}
 	Expect(try(c, `{"spec":{"topology":{"workers":null}}}`)).To(MatchError(ContainSubstring(refused)))
+	const paused = `{"metadata":{"annotations":{"cluster.x-k8s.io/paused":"windlass"}}}`
+	Expect(try(pool, paused)).To(Succeed())
+	Expect(try(c, paused)).To(MatchError(ContainSubstring("cluster.x-k8s.io/paused")))
+	running := &clusterv1.MachineList{}
+	Expect(stack.Client.List(ctx, running, client.InNamespace(listed))).To(Succeed())
+	Expect(running.Items).To(HaveLen(2))
+	for _, m := range running.Items {
+		Expect(user.Delete(ctx, &m, client.DryRunAll)).To(MatchError(ContainSubstring("only control plane machines that have no Node")))
+	}
 	Expect(try(pool, `{"spec":{"replicas":0}}`)).To(MatchError(ContainSubstring(refused)))
 	Expect(try(pool, `{"spec":{"template":{"spec":{"failureDomain":"a"}}}}`)).To(MatchError(ContainSubstring(refused)))
 

@@ -7,16 +7,22 @@ package clusterapi_test
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/format"
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	apitypes "k8s.io/apimachinery/pkg/types"
+	controlplanev1 "sigs.k8s.io/cluster-api/api/controlplane/kubeadm/v1beta2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -32,10 +38,14 @@ const (
 	plain  = "plain"  // has none
 	synced = "synced" // has none either, and Git writes its version
 	edge   = "edge"   // has none, and is upgraded in place
+	// These get a fault each.
+	frozen    = "frozen"
+	badImage  = "bad-image"
+	hooked    = "hooked"
+	reclassed = "reclassed"
 )
 
-// A hub, and a management cluster with these clusters, each of one control plane machine and one worker, classy of three, synced and
-// edge of none. Written once.
+// A hub, and a management cluster with these clusters. Written once.
 var (
 	hub   *fleet.Fleet
 	stack *capistack.Stack
@@ -48,9 +58,11 @@ func TestClusterAPI(t *testing.T) {
 
 var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
+	format.TruncatedDiff = false
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(3 * time.Minute) // on a busy machine
-	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
+	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
+	SetDefaultConsistentlyPollingInterval(250 * time.Millisecond)
 	ctx, cancel := context.WithTimeout(context.Background(), time.Hour) // the binaries may have to be built
 	defer cancel()
 	var err error
@@ -61,14 +73,18 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return stack.Close() })
 	var made errgroup.Group
-	for _, c := range []capistack.ClusterSpec{
+	for _, c := range append(modelledClusters(), []capistack.ClusterSpec{
+		{Name: frozen, Workers: 3},
+		{Name: badImage},
+		{Name: hooked, ClusterClass: true, Workers: 1},
+		{Name: reclassed, ClusterClass: true},
 		{Name: classy, ClusterClass: true, Workers: 3},
 		{Name: listed, ClusterClass: true, Workers: 1, ClassVersions: []string{before, after}},
 		{Name: plain, Workers: 1},
 		{Name: synced},
 		{Name: edge},
 		{Name: second, ClusterClass: true, Workers: 1, MoreWorkers: 1},
-	} {
+	}...) {
 		c.Namespace, c.Version, c.ControlPlane = c.Name, before, 1
 		made.Go(func() error { return stack.Cluster(ctx, c) })
 	}
@@ -106,3 +122,31 @@ func machines(ctx context.Context, name string) ([]string, error) {
 	}
 	return all, err
 }
+
+// together runs scenarios at the same time, since they mostly wait for Cluster API.
+func together(ctx context.Context, scenarios ...func(context.Context)) {
+	var all sync.WaitGroup
+	for _, run := range scenarios {
+		all.Go(func() {
+			defer GinkgoRecover()
+			run(ctx)
+		})
+	}
+	all.Wait()
+}
+
+// patch merges JSON into a Cluster API object.
+func patch(ctx context.Context, c client.Client, kind schema.GroupVersionKind, namespace, name, merge string, opts ...client.PatchOption) {
+	GinkgoHelper()
+	o := capi.Object(kind)
+	o.SetNamespace(namespace)
+	o.SetName(name)
+	Expect(c.Patch(ctx, o, client.RawPatch(apitypes.MergePatchType, []byte(merge)), opts...)).To(Succeed())
+}
+
+var (
+	clusterKind      = clusterv1.GroupVersion.WithKind("Cluster")
+	poolKind         = clusterv1.GroupVersion.WithKind("MachineDeployment")
+	machineKind      = clusterv1.GroupVersion.WithKind("Machine")
+	controlPlaneKind = controlplanev1.GroupVersion.WithKind("KubeadmControlPlane")
+)

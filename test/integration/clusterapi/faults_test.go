@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package clusterapi_test
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apitypes "k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+var _ = It("gets clusters through a freeze, a bad image, a hook and a broken ClusterClass", func(ctx SpecContext) {
+	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass)
+}, SpecTimeout(8*time.Minute))
+
+func freezeDuringADrain(ctx context.Context) {
+	release := blockSecondDrain(ctx, frozen)
+	start(ctx, frozen, fleetv1.ClusterAPITarget{})
+	await(ctx, frozen, "Progressing .* 2 of 3 done")
+	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, frozen).Should(Equal(drainingSecond))
+	freeze := &fleetv1.Freeze{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: frozen},
+		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{frozen}}, By: "admin", Reason: "test", Reference: "CHG1"},
+	}
+	Expect(hub.Hub.Create(ctx, freeze)).To(Succeed())
+	Eventually(pools).WithContext(ctx).WithArguments(frozen).Should(ConsistOf(held()))
+	release()
+	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, frozen).Should(Equal(oneLeft))
+	Consistently(summary).WithContext(ctx).WithArguments(stack.Client, frozen).WithTimeout(5 * time.Second).Should(Equal(oneLeft))
+	Expect(hub.Hub.Delete(ctx, freeze)).To(Succeed())
+	awaitSuccess(ctx, frozen)
+}
+
+func correctABadImage(ctx context.Context) {
+	makeTemplate(ctx, badImage, "bad", "24h")
+	makeTemplate(ctx, badImage, "good", "0s")
+	start(ctx, badImage, fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "bad"}})
+	Eventually(machines).WithContext(ctx).WithArguments(badImage).Should(ContainElement(after))
+	editPolicy(ctx, badImage, `{"target":{"clusterAPI":{"templates":{"controlPlane":"good"}}}}`)
+	awaitSuccess(ctx, badImage)
+}
+
+// cancelBehindAHook ends with the command that windlass status lists for a hold.
+func cancelBehindAHook(ctx context.Context) {
+	patch(ctx, stack.Client, clusterKind, hooked, hooked, `{"metadata":{"annotations":{"`+virtual.HookAnnotation+`":""}}}`)
+	start(ctx, hooked, fleetv1.ClusterAPITarget{})
+	await(ctx, hooked, "Progressing "+policy.ReasonReplacementBlocked+": a lifecycle hook blocks the upgrade: .*"+virtual.HookAnnotation)
+	Expect(hub.Hub.Delete(ctx, &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: hooked}})).To(Succeed())
+	rollouts := []client.DeleteAllOfOption{client.InNamespace(env.HubNamespace), client.MatchingLabels{"fleet.windlass.dev/policy": hooked}}
+	Expect(hub.Hub.DeleteAllOf(ctx, &fleetv1.Rollout{}, rollouts...)).To(Succeed())
+	Eventually(upgrades).WithContext(ctx).WithArguments(hooked).ShouldNot(ContainElement(MatchRegexp("Progressing|Holding")))
+	Eventually(recorded).WithContext(ctx).Should(ContainElement(And(HaveField("Spec.Cluster.Name", hooked),
+		HaveField("Status.Holds", ConsistOf(fleetv1.Hold{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: hooked})))))
+	patch(ctx, stack.Client, clusterKind, hooked, hooked, `{"metadata":{"annotations":{"`+virtual.HookAnnotation+`":null}}}`)
+	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, hooked).Should(
+		HavePrefix("control plane v1.34.3, worker v1.33.4, topology False MachineDeploymentsUpgradeDeferred"))
+
+	empty := `{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"namespace":"hooked","name":"hooked"}}`
+	Expect(stack.Client.Patch(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: hooked, Name: hooked}},
+		client.RawPatch(apitypes.ApplyPatchType, []byte(empty)), client.FieldOwner(fleetv1.HoldFieldManager))).To(Succeed())
+	Eventually(machines).WithContext(ctx).WithArguments(hooked).Should(HaveEach(after))
+}
+
+// changeTheClass is refused for a class that cannot be reconciled, and succeeds with one that has a new variable with a default.
+func changeTheClass(ctx context.Context) {
+	derive := func(name string, ready metav1.ConditionStatus, edit func(*clusterv1.ClusterClassSpec)) {
+		class := &clusterv1.ClusterClass{}
+		Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: reclassed, Name: reclassed}, class)).To(Succeed())
+		class.ObjectMeta = metav1.ObjectMeta{Namespace: reclassed, Name: name}
+		edit(&class.Spec)
+		Expect(stack.Client.Create(ctx, class)).To(Succeed())
+		Eventually(func() (bool, error) {
+			err := stack.Client.Get(ctx, client.ObjectKeyFromObject(class), class)
+			return meta.IsStatusConditionPresentAndEqual(class.Status.Conditions, clusterv1.ClusterClassVariablesReadyCondition, ready), err
+		}).WithContext(ctx).Should(BeTrue())
+	}
+	derive("broken", metav1.ConditionFalse, func(s *clusterv1.ClusterClassSpec) {
+		s.Patches = []clusterv1.ClusterClassPatch{{Name: "missing", External: &clusterv1.ExternalPatchDefinition{
+			DiscoverVariablesExtension: "discover.missing", GeneratePatchesExtension: "generate.missing",
+		}}}
+	})
+	derive("defaulted", metav1.ConditionTrue, func(s *clusterv1.ClusterClassSpec) {
+		s.Variables = []clusterv1.ClusterClassVariable{{Name: "zone", Required: new(true), Schema: clusterv1.VariableSchema{
+			OpenAPIV3Schema: clusterv1.JSONSchemaProps{Type: "string", Default: &apiextensionsv1.JSON{Raw: []byte(`"a"`)}},
+		}}}
+	})
+	start(ctx, reclassed, fleetv1.ClusterAPITarget{ClusterClass: "broken"})
+	await(ctx, reclassed, "Pending "+policy.ReasonVersionRefused+": .*hasn't been successfully reconciled")
+	editPolicy(ctx, reclassed, `{"target":{"clusterAPI":{"clusterClass":"defaulted"}}}`)
+	awaitSuccess(ctx, reclassed)
+	c := &clusterv1.Cluster{}
+	Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: reclassed, Name: reclassed}, c)).To(Succeed())
+	Expect(c.Spec.Topology).To(And(HaveField("ClassRef.Name", "defaulted"), HaveField("Variables", ConsistOf(HaveField("Name", "zone")))))
+}
+
+// start creates a policy with the name of its only cluster.
+func start(ctx context.Context, name string, target fleetv1.ClusterAPITarget) {
+	GinkgoHelper()
+	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Spec: fleetv1.RolloutPolicySpec{
+			Target:   fleetv1.Target{ClusterAPI: &target, Version: after, MinorUpgrade: fleetv1.MinorUpgradeAllow},
+			Clusters: fleetv1.ClusterSelection{Names: []string{path(name)}}, Canaries: fleetv1.Canaries{None: new(true)},
+			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+		},
+	})).To(Succeed())
+}
+
+func editPolicy(ctx context.Context, name, spec string) {
+	GinkgoHelper()
+	patch(ctx, hub.Hub, fleetv1.GroupVersion.WithKind("RolloutPolicy"), env.HubNamespace, name, `{"spec":`+spec+`}`)
+}
+
+// await waits until an upgrade of a cluster has a phase, reason and message that match a regular expression.
+func await(ctx context.Context, name, pattern string) {
+	GinkgoHelper()
+	Eventually(upgrades).WithContext(ctx).WithArguments(name).Should(ContainElement(MatchRegexp("^" + name + " " + pattern)))
+}
+
+func awaitSuccess(ctx context.Context, name string) {
+	GinkgoHelper()
+	await(ctx, name, "Succeeded")
+	Expect(stack.Kubelets(ctx, name)).To(HaveEach(after))
+	Expect(pools(ctx, name)).NotTo(ContainElement(held()))
+}
+
+// blockSecondDrain keeps the workers of a cluster from being deleted, except the first one that Cluster API picks. The in-memory API
+// servers cannot evict pods, so a hook stands in for a PodDisruptionBudget.
+func blockSecondDrain(ctx context.Context, name string) (release func()) {
+	GinkgoHelper()
+	list := &clusterv1.MachineList{}
+	Expect(stack.Client.List(ctx, list, client.InNamespace(name))).To(Succeed())
+	workers := slices.DeleteFunc(list.Items, func(m clusterv1.Machine) bool { return !strings.HasPrefix(m.Name, name+"-md") })
+	annotate := func(m clusterv1.Machine, key, value string) {
+		patch(ctx, stack.Client, machineKind, name, m.Name, `{"metadata":{"annotations":{"`+key+`":`+value+`}}}`)
+	}
+	const hook = clusterv1.PreDrainDeleteHookAnnotationPrefix + "/test"
+	annotate(workers[0], clusterv1.DeleteMachineAnnotation, `""`)
+	for _, m := range workers[1:] {
+		annotate(m, hook, `""`)
+	}
+	return func() {
+		for _, m := range workers[1:] {
+			annotate(m, hook, "null")
+		}
+	}
+}
