@@ -152,7 +152,7 @@ fuzz: ## Look for calendars and fleets that break a test, FUZZTIME (60s) each. N
 
 # A failure prints the seed to repeat it with: make test RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000
-PROPERTIES = $(shell go list -f '{{range .XTestImports}}{{if eq . "pgregory.net/rapid"}}{{$$.ImportPath}}{{end}}{{end}}' ./...)
+PROPERTIES = $(shell go list -f '{{range .XTestImports}}{{if eq . "pgregory.net/rapid"}}{{$$.ImportPath}}{{end}}{{end}}' ./...) ./cmd/windlass
 .PHONY: search
 search: ## Try each property with SEARCHCHECKS (3000) new inputs: half an hour. Not part of CI.
 	RAPID_SEED=0 RAPID_CHECKS=$(SEARCHCHECKS) go test -count=1 -timeout 2h $(PROPERTIES)

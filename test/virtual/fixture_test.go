@@ -63,7 +63,9 @@ func replaceWith(image string) fleetv1.Target {
 	}}
 }
 
-func minutes(n time.Duration) *metav1.Duration { return &metav1.Duration{Duration: n * time.Minute} }
+func minutes(n int) *metav1.Duration {
+	return &metav1.Duration{Duration: time.Duration(n) * time.Minute}
+}
 
 func path(cluster string) string { return mgmt + "/" + virtual.ClusterNamespace + "/" + cluster }
 

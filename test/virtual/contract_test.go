@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// contract is what each upgrade method guarantees, wherever the hub is interrupted. Each function gets the state that a crash has left.
+var contract = map[string]func(*fixture){
+	"the next hub finishes": func(f *fixture) {
+		f.StartHub()
+		f.wantUpgradedOnce()
+	},
+	"a freeze stops the workers until it ends": func(f *fixture) {
+		freeze := f.freeze()
+		f.StartHub()
+		f.wantWorkersStopped()
+		f.Delete(freeze)
+		f.wantUpgradedOnce()
+	},
+	"a deletion stops the workers and leaves only listed holds": func(f *fixture) {
+		f.Delete(virtual.List[*fleetv1.RolloutPolicy](f.Env)[0])
+		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+			f.Delete(cu)
+		}
+		for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+			f.Delete(ro)
+		}
+		f.StartHub()
+		f.wantWorkersStopped()
+		f.wantOnlyListedHolds()
+	},
+}
+
+func TestEachMethodKeepsTheContractAtEachWrite(t *testing.T) {
+	t.Parallel()
+	for name, m := range map[string]struct {
+		target  fleetv1.Target
+		refresh fleetv1.Refresh
+		class   bool
+	}{
+		"in place through k8sd":         {target: inPlace()},
+		"in place through the provider": {target: inPlace(), refresh: fleetv1.RefreshProvider},
+		"replacement":                   {target: replaceWith("good")},
+		"replacement with a class":      {target: replaceWith("good"), class: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newFixture(t, virtual.ManagementCluster{Refresh: m.refresh},
+				virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{2, 1}, Class: m.class})
+			f.apply(m.target)
+			points := f.crashPoints(f.wantUpgradedOnce)
+			if len(points) < 30 {
+				t.Fatalf("the rollout has only %d crash points", len(points))
+			}
+			for clause, check := range contract {
+				for _, point := range points {
+					if check(point.fork(t)); t.Failed() {
+						t.Fatalf("%s: violated after a crash %s", clause, point.text)
+					}
+				}
+			}
+		})
+	}
+}
+
+// started counts the machines whose upgrade has started, of groups whose name contains a text. A machine that is upgraded twice counts
+// twice.
+func (f *fixture) started(group string) (n int) {
+	for _, name := range f.Nodes() {
+		if strings.Contains(name, group) {
+			n += len(f.Node(name).Requests)
+		}
+	}
+	for _, name := range f.Created {
+		if strings.Contains(name, group) {
+			n++
+		}
+	}
+	return n
+}
+
+// wantUpgradedOnce runs the rollout to its end, which must be a success that upgrades each machine once and leaves nothing behind.
+func (f *fixture) wantUpgradedOnce() {
+	f.t.Helper()
+	f.wantSuccess()
+	if started, machines := f.started(""), len(f.Nodes()); started != machines {
+		f.t.Errorf("%d upgrades of %d machines", started, machines)
+	}
+	f.wantNoErrors()
+}
+
+// wantSuccess runs the newest rollout to its end, and has the judge confirm its success.
+func (f *fixture) wantSuccess() {
+	f.t.Helper()
+	f.Run(time.Second)
+	f.RunUntil(6*time.Hour, func() bool { return f.rollout().Status.EndedAt != nil })
+	f.Run(time.Minute)
+	if s := f.rollout().Status; s.Phase != fleetv1.RolloutSucceeded {
+		f.t.Fatalf("the rollout is %s %+v; its canary is %s", s.Phase, s.Waiting, f.state(f.canary))
+	}
+	for _, c := range f.Objects(mgmt, "Cluster") {
+		if problems := f.NotAtTarget(mgmt, c.GetName(), f.rollout().Spec.Target); len(problems) > 0 {
+			f.t.Errorf("false success: %q", problems)
+		}
+	}
+	if left := f.Leftovers(mgmt); len(left) > 0 {
+		f.t.Errorf("left behind: %q", left)
+	}
+}
+
+// wantWorkersStopped gives the hub and the provider a moment to react. No worker may start after that.
+func (f *fixture) wantWorkersStopped() {
+	f.t.Helper()
+	f.Run(time.Second)
+	before := f.started("-md")
+	f.Run(time.Hour)
+	if n := f.started("-md") - before; n > 0 {
+		f.t.Errorf("%d workers started after the stop", n)
+	}
+}
+
+// wantOnlyListedHolds compares the objects on which something is left with the holds in the inventory.
+func (f *fixture) wantOnlyListedHolds() {
+	f.t.Helper()
+	var left, listed []string
+	for _, line := range f.Leftovers(mgmt) {
+		object, _, _ := strings.Cut(line, ":")
+		left = append(left, object)
+	}
+	for _, wc := range virtual.List[*fleetv1.WorkloadCluster](f.Env) {
+		for _, h := range wc.Status.Holds {
+			listed = append(listed, h.Kind+" "+h.Name)
+		}
+	}
+	slices.Sort(listed)
+	if diff := cmp.Diff(listed, slices.Compact(left)); diff != "" {
+		f.t.Errorf("objects with leftovers (-listed +actual):\n%s\n%q", diff, f.Leftovers(mgmt))
+	}
+}
