@@ -73,12 +73,13 @@ run: ## Run a hub on this machine against the current context, without an image.
 		--health-probe-bind-address=0 --zap-encoder=console $(ARGS)
 
 # A commit that passed once passes again: make test tries properties with the same inputs in each run, make search with new
-# ones.
+# ones. GOGC trades memory for the processor time of the API servers and controllers that the tests start.
 RAPID_SEED ?= 20261130
 .PHONY: test
 test: export RAPID_SEED := $(RAPID_SEED)
+test: export GOGC := 400
 test: binaries ## Run the unit, architecture and integration tests, and print what ran.
-	@go run ./test/summary -timeout 25m -alone './test/integration/...' ./...
+	@go run ./test/summary -timeout 25m -last './test/integration/...' ./...
 
 # These suites depend most on the version of the hub's API server.
 .PHONY: test-oldest

@@ -4,9 +4,8 @@
 // Command summary runs go test and says what ran: a line for each package as it ends, the output of what failed, and the
 // totals. A test that was skipped fails the run: it claims what nobody saw.
 //
-// Its arguments are those of go test, packages last, and before them -alone <pattern>: packages of that pattern, which
-// start API servers and controllers of their own, are tested after all others and one at a time, so that they do not
-// starve each other.
+// Its arguments are packages. Those that match -last <pattern> start API servers and controllers of their own. They are tested after
+// all others, three at a time, since each spends about half of its time waiting.
 package main
 
 import (
@@ -20,29 +19,29 @@ import (
 )
 
 func main() {
-	alone := flag.String("alone", "", "pattern of the packages to test last and one at a time")
+	pattern := flag.String("last", "", "pattern of the packages to test last")
 	timeout := flag.Duration("timeout", 0, "as of go test")
 	flag.Parse()
-	if err := run(*alone, []string{"-timeout", timeout.String()}, flag.Args()); err != nil {
+	if err := run(*pattern, []string{"-timeout", timeout.String()}, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(alone string, flags, patterns []string) error {
+func run(pattern string, flags, patterns []string) error {
 	together, err := list(patterns)
 	if err != nil {
 		return err
 	}
 	var last []string
-	if alone != "" {
-		if last, err = list([]string{alone}); err != nil {
+	if pattern != "" {
+		if last, err = list([]string{pattern}); err != nil {
 			return err
 		}
 		together = slices.DeleteFunc(together, func(p string) bool { return slices.Contains(last, p) })
 	}
 	s := newSummary(os.Stdout)
-	return errors.Join(s.test(flags, together), s.test(append([]string{"-p", "1"}, flags...), last), s.totals())
+	return errors.Join(s.test(flags, together), s.test(append([]string{"-p", "3"}, flags...), last), s.totals())
 }
 
 // list names the packages of patterns.

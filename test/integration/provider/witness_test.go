@@ -4,6 +4,7 @@
 package provider_test
 
 import (
+	"github.com/windlass-dev/windlass/engine/protocol"
 	"context"
 	"maps"
 	"sync"
@@ -55,11 +56,12 @@ func (w *witness) see(m *clusterv1.Machine) {
 	defer w.mu.Unlock()
 	marks := keys.Read(m.Annotations)
 	own := ownKeys.Read(m.Annotations)
-	if marks.HasTo && !w.marks[m.Name] {
+	asked := marks.HasTo && marks.To != protocol.PollOnly // which starts no refresh
+	if asked && !w.marks[m.Name] {
 		w.asked[m.Name]++
 	}
-	w.marks[m.Name] = marks.HasTo
-	if marks.HasTo && marks.To != nextTarget {
+	w.marks[m.Name] = asked
+	if asked && marks.To != nextTarget {
 		w.back = append(w.back, m.Name+" is asked for "+marks.To)
 	}
 	if controlPlane(m) {
