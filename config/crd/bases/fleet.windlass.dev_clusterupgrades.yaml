@@ -90,6 +90,11 @@ spec:
                   cluster.
                 maxLength: 253
                 type: string
+              actionUID:
+                description: actionUID is the UID of that RolloutAction, whose name
+                  may be used again.
+                maxLength: 128
+                type: string
               canary:
                 description: 'canary: it is one of the canaries.'
                 type: boolean
@@ -177,6 +182,11 @@ spec:
                   hold says why no machine begins, of a cluster that has begun and whose intent is Hold, and of one that would begin now
                   but for a reason of its own; else it is absent.
                 properties:
+                  freeze:
+                    description: freeze is the name of the Freeze that causes the
+                      wait, as <namespace>/<name> if it is in another namespace.
+                    maxLength: 317
+                    type: string
                   message:
                     description: message says it in words.
                     maxLength: 1024
@@ -434,9 +444,8 @@ spec:
                     - AllowMarked
                     type: string
                   workersWithin:
-                    description: |-
-                      workersWithin is how long after its control plane the first worker may have to wait for an opening, where Cluster API replaces
-                      machines. Absent: for ever.
+                    description: workersWithin is how long workers may have to wait
+                      for a maintenance window. If it is absent, there is no limit.
                     type: string
                 required:
                 - machine
@@ -898,6 +907,10 @@ spec:
                   member.
                 format: date-time
                 type: string
+              stopped:
+                description: stopped means that the intent is not Run, and the hub
+                  has seen that no further machine can start.
+                type: boolean
               summary:
                 description: summary is for tables.
                 properties:

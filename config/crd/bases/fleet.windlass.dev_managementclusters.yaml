@@ -225,6 +225,11 @@ spec:
                   later are left out, unless they were known before.
                 format: date-time
                 type: string
+              command:
+                description: command is a kubectl command for the hub that fixes the
+                  problem in the condition Ready, if there is one.
+                maxLength: 1024
+                type: string
               conditions:
                 description: 'conditions: Ready, Reachable, Authorized, ClusterAPIInstalled,
                   WriteConfined, CredentialExpires.'

@@ -132,4 +132,7 @@ type ApprovalStatus struct {
 	// windlass-acts, such as an upgrade of Windlass, as long as that policy stays in force.
 	// +optional
 	AuthorVerified *bool `json:"authorVerified,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }

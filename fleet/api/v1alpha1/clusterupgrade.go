@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // ClusterUpgrade is one workload cluster in one Rollout, made at planning time so that the plan can be read before
@@ -202,6 +203,14 @@ type ClusterUpgradeSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
+	// actionUID is the UID of that RolloutAction, whose name may be used again.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=128
+	ActionUID types.UID `json:"actionUID,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // Urgent says that a cluster is upgraded next, whatever its wave.

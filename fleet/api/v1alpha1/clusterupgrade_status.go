@@ -110,6 +110,9 @@ type ClusterUpgradeStatus struct {
 	// settled: nothing of this upgrade is left on the member.
 	// +optional
 	Settled bool `json:"settled,omitempty"`
+	// stopped means that the intent is not Run, and the hub has seen that no further machine can start.
+	// +optional
+	Stopped bool `json:"stopped,omitempty"`
 	// claimed: this upgrade holds the cluster (law 2).
 	// +optional
 	Claimed bool `json:"claimed,omitempty"`
@@ -127,6 +130,9 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	LastError string `json:"lastError,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // UpgradeSummary holds what tables print and no column can compute.

@@ -121,6 +121,10 @@ type Waiting struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
+	// freeze is the name of the Freeze that causes the wait, as <namespace>/<name> if it is in another namespace.
+	// +optional
+	// +kubebuilder:validation:MaxLength=317
+	Freeze string `json:"freeze,omitempty"`
 	// since is when the wait for this reason began.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`

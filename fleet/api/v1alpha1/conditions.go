@@ -42,6 +42,8 @@ const (
 
 	// ActiveCondition tells whether a Freeze is in force.
 	ActiveCondition = "Active"
+	// HoldingCondition tells whether a Freeze that is in force has stopped all its clusters.
+	HoldingCondition = "Holding"
 	// ValidCondition tells whether an Approval counts. Unknown does not count either.
 	ValidCondition = "Valid"
 )
@@ -132,6 +134,10 @@ const (
 
 // Reasons of a Freeze; UnknownFieldReason is another.
 const (
+	// StoppedReason means that no further machine of its clusters can start.
+	StoppedReason = "Stopped"
+	// StoppingReason means that the hub has not stopped all its clusters yet.
+	StoppingReason = "Stopping"
 	// InForceReason: what it covers does not begin.
 	InForceReason = "InForce"
 	// NotBegunReason: its from is ahead.

@@ -155,7 +155,7 @@ type FreezeScope struct {
 
 // FreezeStatus is whether a Freeze is in force.
 type FreezeStatus struct {
-	// conditions: Active (it is in force).
+	// conditions: Active (it is in force), and Holding (no further machine of its clusters can start).
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -175,8 +175,19 @@ type FreezeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Clusters *int32 `json:"clusters,omitempty"`
+	// notHolding lists up to 20 clusters in which machines may still start although the Freeze is in force.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	NotHolding []FailingCluster `json:"notHolding,omitempty"`
 	// until is when it begins or ends next: an instant in RFC 3339, or "act" where it stays until a person deletes it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
+
+// MaxNotHolding is the length of FreezeStatus.NotHolding at most.
+const MaxNotHolding = 20

@@ -214,6 +214,9 @@ type MaintenanceCalendarStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	ZoneData string `json:"zoneData,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // CalendarZone is when a calendar is open in a time zone.

@@ -234,6 +234,10 @@ type ManagementClusterStatus struct {
 	// windlass register again to grant the permission.
 	// +optional
 	MachinePoolsUnread bool `json:"machinePoolsUnread,omitempty"`
+	// command is a kubectl command for the hub that fixes the problem in the condition Ready, if there is one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Command string `json:"command,omitempty"`
 	// machines of these clusters.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -248,6 +252,9 @@ type ManagementClusterStatus struct {
 	// credentialExpiry is when the client certificate or the ServiceAccount token in the kubeconfig expires, where it says so.
 	// +optional
 	CredentialExpiry *metav1.Time `json:"credentialExpiry,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // EngineStatus tells what the engine can do in a member.

@@ -136,6 +136,9 @@ type RolloutSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // RolloutStatus is how far a Rollout is.
@@ -204,6 +207,10 @@ type RolloutStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Deferred int32 `json:"deferred,omitempty"`
+	// skipped counts clusters that were skipped, or stopped by a cancel.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Skipped int32 `json:"skipped,omitempty"`
 	// waiting says why nothing more starts now.
 	// +optional
 	Waiting *Waiting `json:"waiting,omitempty"`
@@ -257,6 +264,9 @@ type RolloutStatus struct {
 	// endedAt is when the rollout reached its end.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // RolloutPlan commits a plan.

@@ -3,7 +3,10 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
 
 // RolloutAction is what a person asks of a Rollout that exists: to try clusters again, to leave some out, to continue, to
 // end it. The hub carries it out once and says in the status what came of it.
@@ -169,6 +172,9 @@ type RolloutActionStatus struct {
 	// at is when it was carried out or refused.
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // RecordedAction is an action that was carried out on a Rollout. The Rollout remembers it, so that a copy of the action
@@ -179,6 +185,15 @@ type RecordedAction struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
+	// uid of the RolloutAction.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=128
+	UID types.UID `json:"uid,omitempty"`
+	// specHash identifies its spec, to recognize a copy.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	SpecHash string `json:"specHash,omitempty"`
 	// verb of it.
 	// +required
 	Verb Verb `json:"verb"`

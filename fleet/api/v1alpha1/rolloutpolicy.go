@@ -75,7 +75,6 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.singleControlPlane) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, singleControlPlane, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff are for upgrades in place; leave them out with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`!has(self.target) || has(self.target.clusterAPI) || !has(self.upgrade) || !has(self.upgrade.workersWithin)`,message="spec.upgrade.workersWithin: is for target.clusterAPI; leave it out for upgrades in place, where workers can be repaired at any time",fieldPath=".upgrade.workersWithin",reason=FieldValueForbidden
 type RolloutPolicySpec struct {
 	// target is what to upgrade to.
 	// +optional
@@ -342,6 +341,9 @@ type RolloutPolicyStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=22
 	Waves []EffectiveWave `json:"waves,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // ClustersBehind are clusters that are not at the target of a policy.

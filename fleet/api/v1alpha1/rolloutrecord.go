@@ -181,6 +181,9 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=500
 	Clusters []RecordedCluster `json:"clusters,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // RecordedApproval is an Approval, as it was when the rollout ended.

@@ -93,8 +93,9 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.progressDeadline: must be a duration from 1s to 8760h, for example 4h"
 	ProgressDeadline *metav1.Duration `json:"progressDeadline,omitempty"`
-	// workersWithin is for target.clusterAPI: a control plane begins only if the calendars let its first worker follow within this time
-	// after it. Until the workers have its version, Cluster API replaces no broken machine of theirs. Default 24h.
+	// workersWithin limits how long workers may wait for a maintenance window after the control plane has started. With
+	// target.clusterAPI it applies to the first worker, and the default is 24h. For in-place upgrades it applies to each pause until the
+	// last worker, and there is no default.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -174,8 +175,7 @@ type UpgradeSettings struct {
 	// progressDeadline is how long the cluster may go on without a machine that ends. Absent: no deadline.
 	// +optional
 	ProgressDeadline *metav1.Duration `json:"progressDeadline,omitempty"`
-	// workersWithin is how long after its control plane the first worker may have to wait for an opening, where Cluster API replaces
-	// machines. Absent: for ever.
+	// workersWithin is how long workers may have to wait for a maintenance window. If it is absent, there is no limit.
 	// +optional
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
 	// beforeStart says what becomes of the cluster where it cannot be seen when its turn comes. Absent: CatchUp.
@@ -259,9 +259,9 @@ func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 	if s.Target.ClusterAPI != nil {
 		settings.ProgressDeadline = &metav1.Duration{Duration: settings.Machine.Timeout.Duration} // Cluster API itself never gives up
 		settings.WorkersWithin = &metav1.Duration{Duration: DefaultWorkersWithin}
-		if s.Upgrade != nil {
-			override(settings.WorkersWithin, s.Upgrade.WorkersWithin)
-		}
+	}
+	if s.Upgrade != nil && s.Upgrade.WorkersWithin != nil {
+		settings.WorkersWithin = new(*s.Upgrade.WorkersWithin)
 	}
 	return settings
 }

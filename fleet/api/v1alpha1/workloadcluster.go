@@ -61,6 +61,9 @@ type WorkloadClusterSpec struct {
 	// cluster is the Cluster in that management cluster.
 	// +required
 	Cluster ObjectRef `json:"cluster"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // +structType=atomic
@@ -159,6 +162,9 @@ type WorkloadClusterStatus struct {
 	// +listMapKey=role
 	// +kubebuilder:validation:MaxItems=2
 	Replacements []RoleDuration `json:"replacements,omitempty"`
+
+	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // Hold is a MachineDeployment that Windlass has paused, or a Cluster in whose topology it has deferred the upgrade of pools.

@@ -34,6 +34,7 @@ var _ = DescribeTable("is accepted", func(ctx SpecContext, kind, change string) 
 	Entry("a local path", "RolloutPolicy", `target: {channel: null, localPath: /var/snaps/k8s.snap, version: v1.33.9}`),
 	Entry("machines that Cluster API replaces", "RolloutPolicy",
 		`{target: {channel: null, clusterAPI: {clusterClass: quick-start-v2}, version: v1.34.2}, upgrade: {machine: {timeout: 1h}, workersWithin: 12h}}`),
+	Entry("a limit for workers that are upgraded in place", "RolloutPolicy", `upgrade: {workersWithin: 24h}`),
 	Entry("a version of RKE2", "RolloutPolicy", `target: {channel: null, version: v1.34.2+rke2r1, clusterAPI: {}}`),
 	Entry("with machine templates for clusters without a ClusterClass", "RolloutPolicy", `target: {channel: null, version: v1.34.2, clusterAPI:
 		{clusterClass: quick-start-v2, templates: {controlPlane: "${version}-ubuntu", workers: ubuntu-v1.34.2}}}`),

@@ -25,8 +25,6 @@ var _ = DescribeTable("a RolloutPolicy is refused with the field and a form that
 	Entry("Cluster API beside a channel", `target: {clusterAPI: {}}`, "spec.target", "exactly one of"),
 	Entry("two deadlines for Cluster API", `{target: {channel: null, clusterAPI: {}, version: v1.34.2}, upgrade: {progressDeadline: 4h}}`,
 		"spec.upgrade", "machine.timeout is the longest time in which no machine is replaced"),
-	Entry("a limit for workers that are upgraded in place", `upgrade: {workersWithin: 24h}`, "spec.upgrade.workersWithin",
-		"is for target.clusterAPI; leave it out for upgrades in place"),
 	Entry("machine templates that name none", `target: {channel: null, clusterAPI: {templates: {}}, version: v1.34.2}`,
 		"spec.target.clusterAPI.templates", "must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}"),
 	Entry("a machine template with another variable", `target: {channel: null, clusterAPI: {templates: {workers: "ubuntu-${VERSION}"}}, version: v1.34.2}`,

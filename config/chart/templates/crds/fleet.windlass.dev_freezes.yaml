@@ -295,7 +295,8 @@ spec:
                 minimum: 0
                 type: integer
               conditions:
-                description: 'conditions: Active (it is in force).'
+                description: 'conditions: Active (it is in force), and Holding (no
+                  further machine of its clusters can start).'
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -361,6 +362,29 @@ spec:
                 - NoNewMachines
                 - NoNewClusters
                 type: string
+              notHolding:
+                description: notHolding lists up to 20 clusters in which machines
+                  may still start although the Freeze is in force.
+                items:
+                  description: FailingCluster is a cluster that failed, and its last
+                    error.
+                  properties:
+                    message:
+                      description: 'message: what failed, where, the last words of
+                        k8sd.'
+                      maxLength: 1024
+                      type: string
+                    name:
+                      description: name of the cluster, as <management cluster>/<namespace>/<name>.
+                      maxLength: 360
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: observedGeneration is the generation that this status
                   is about.

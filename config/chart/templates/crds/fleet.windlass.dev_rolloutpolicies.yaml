@@ -880,8 +880,9 @@ spec:
                     type: string
                   workersWithin:
                     description: |-
-                      workersWithin is for target.clusterAPI: a control plane begins only if the calendars let its first worker follow within this time
-                      after it. Until the workers have its version, Cluster API replaces no broken machine of theirs. Default 24h.
+                      workersWithin limits how long workers may wait for a maintenance window after the control plane has started. With
+                      target.clusterAPI it applies to the first worker, and the default is 24h. For in-place upgrades it applies to each pause until the
+                      last worker, and there is no default.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1171,13 +1172,6 @@ spec:
                 || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline)
                 || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts)
                 || has(self.upgrade.machine.backoff)))'
-            - fieldPath: .upgrade.workersWithin
-              message: 'spec.upgrade.workersWithin: is for target.clusterAPI; leave
-                it out for upgrades in place, where workers can be repaired at any
-                time'
-              reason: FieldValueForbidden
-              rule: '!has(self.target) || has(self.target.clusterAPI) || !has(self.upgrade)
-                || !has(self.upgrade.workersWithin)'
           status:
             description: status is what the hub made of it.
             properties:

@@ -114,6 +114,14 @@ spec:
                       description: reference to more, such as an incident.
                       maxLength: 256
                       type: string
+                    specHash:
+                      description: specHash identifies its spec, to recognize a copy.
+                      maxLength: 64
+                      type: string
+                    uid:
+                      description: uid of the RolloutAction.
+                      maxLength: 128
+                      type: string
                     verb:
                       description: verb of it.
                       enum:
@@ -665,6 +673,11 @@ spec:
                       description: waiting says what its clusters wait for; a reason
                         that they share stands here once.
                       properties:
+                        freeze:
+                          description: freeze is the name of the Freeze that causes
+                            the wait, as <namespace>/<name> if it is in another namespace.
+                          maxLength: 317
+                          type: string
                         message:
                           description: message says it in words.
                           maxLength: 1024

@@ -330,6 +330,14 @@ spec:
                       description: reference to more, such as an incident.
                       maxLength: 256
                       type: string
+                    specHash:
+                      description: specHash identifies its spec, to recognize a copy.
+                      maxLength: 64
+                      type: string
+                    uid:
+                      description: uid of the RolloutAction.
+                      maxLength: 128
+                      type: string
                     verb:
                       description: verb of it.
                       enum:
@@ -649,6 +657,12 @@ spec:
                   digests can be compared in words.
                 maxLength: 8192
                 type: string
+              skipped:
+                description: skipped counts clusters that were skipped, or stopped
+                  by a cancel.
+                format: int32
+                minimum: 0
+                type: integer
               startedAt:
                 description: startedAt is when the first cluster was started.
                 format: date-time
@@ -666,6 +680,11 @@ spec:
               waiting:
                 description: waiting says why nothing more starts now.
                 properties:
+                  freeze:
+                    description: freeze is the name of the Freeze that causes the
+                      wait, as <namespace>/<name> if it is in another namespace.
+                    maxLength: 317
+                    type: string
                   message:
                     description: message says it in words.
                     maxLength: 1024
@@ -851,6 +870,11 @@ spec:
                       description: waiting says what its clusters wait for; a reason
                         that they share stands here once.
                       properties:
+                        freeze:
+                          description: freeze is the name of the Freeze that causes
+                            the wait, as <namespace>/<name> if it is in another namespace.
+                          maxLength: 317
+                          type: string
                         message:
                           description: message says it in words.
                           maxLength: 1024
