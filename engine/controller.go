@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/fairqueue"
 	"github.com/windlass-dev/windlass/engine/member"
+	"github.com/windlass-dev/windlass/engine/watchdog"
 )
 
 const (
@@ -62,7 +63,7 @@ func newController[R comparable](name string, opts Options) *controller[R] {
 // run lets the workers work until ctx ends, and returns when they have finished.
 func (c *controller[R]) run(ctx context.Context) error {
 	workers, err := ctrlcontroller.NewTypedUnmanaged(c.name, ctrlcontroller.TypedOptions[request[R]]{
-		Reconciler:              c,
+		Reconciler:              watchdog.Track[request[R]](c.name, c),
 		MaxConcurrentReconciles: 2 * c.opts.Workers,
 		SkipNameValidation:      new(true), // Host may be called again
 		NewQueue: func(string, workqueue.TypedRateLimiter[request[R]]) workqueue.TypedRateLimitingInterface[request[R]] {

@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
@@ -39,6 +40,8 @@ type Site struct {
 	Provider bool
 	// MayWork reports whether the engine may work there now. It should not while the management cluster does not answer. Nil: always.
 	MayWork func() bool
+	// MayStart is asked before each refresh or drain starts in a cluster, in addition to its permission. Nil: always.
+	MayStart func(cluster types.NamespacedName) bool
 }
 
 // Serve lets the engine work on a site until ctx ends, and returns when what was under way there is finished. It may be
@@ -94,7 +97,7 @@ func (e *Engine) reconcilers(s Site) (*machine.Reconciler, *orchestrate.Reconcil
 	}
 	drainer := e.opts.Drain(m.Live, e.opts.MayWrite)
 	machines := &machine.Reconciler{
-		Pace: &machine.Pace{Jitter: e.opts.Jitter}, Spread: machine.Spread, Drainer: drainer, Hub: e.opts.Hub,
+		Pace: &machine.Pace{Jitter: e.opts.Jitter}, Spread: machine.Spread, Drainer: drainer, Hub: e.opts.Hub, MayStart: s.MayStart,
 	}
 	owners := &orchestrate.Reconciler{Hub: e.opts.Hub}
 	closeNodes := func() {}

@@ -5,9 +5,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
@@ -17,6 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/watchdog"
 )
 
 // run hosts the engine until ctx ends. The manager brings cache, health and metrics; the election is the engine's own, which
@@ -27,18 +31,16 @@ func run(ctx context.Context, o options) error {
 		return fmt.Errorf("reading the kubeconfig: %w", err)
 	}
 	cfg.QPS, cfg.Burst = o.qps, o.burst
+	cfg.Wrap(watchdog.Timeouts(10 * time.Second))
 	mgr, err := ctrl.NewManager(cfg, managerOptions(o))
 	if err != nil {
 		return fmt.Errorf("preparing the connection: %w", err)
 	}
-	for name, add := range map[string]func(string, healthz.Checker) error{
-		"healthz": mgr.AddHealthzCheck, "readyz": mgr.AddReadyzCheck,
-	} {
-		if err := add(name, healthz.Ping); err != nil {
-			return err
-		}
+	dog := &watchdog.Watchdog{Limit: 5 * time.Minute, Clock: clock.RealClock{}}
+	if err := errors.Join(mgr.AddHealthzCheck("healthz", dog.Check), mgr.AddReadyzCheck("readyz", healthz.Ping)); err != nil {
+		return err
 	}
-	err = mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return engine.Host(ctx, mgr, o.engine) }))
+	err = mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return engine.Host(dog.Into(ctx), mgr, o.engine) }))
 	if err != nil {
 		return err
 	}

@@ -69,7 +69,7 @@ func rules() []rule {
 		{tree: "fleet/api", only: []string{apimachinery, apimachineryJSON}},
 		{tree: "fleet/report", never: clients},
 		{tree: "fleet/observe", never: ours("fleet/report")},
-		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/fairqueue")},
+		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/fairqueue", "engine/watchdog")},
 		{tree: "cmd", never: ours("test")},
 	}
 }
