@@ -92,6 +92,12 @@ func New(opts Options) *Client {
 // of the pods and returns those that remain, sorted by name. Pods of DaemonSets, static pods and the k8sd-proxy stay
 // and are not returned. If some pods have no controller, no pod is evicted at all, and only those are returned.
 func (c *Client) Drain(ctx context.Context, node k8sd.Node, by string) ([]machine.Pod, error) {
+	return c.DrainSince(ctx, node, by, time.Time{})
+}
+
+// DrainSince is Drain for a drain that started at some time. It ignores pods that were created since and tolerate the cordon: they would
+// come back after each eviction.
+func (c *Client) DrainSince(ctx context.Context, node k8sd.Node, by string, since time.Time) ([]machine.Pod, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.opts.Timeout)
 	defer cancel()
 	workload, err := c.opts.Connect(ctx, node.Cluster)
@@ -112,7 +118,16 @@ func (c *Client) Drain(ctx context.Context, node k8sd.Node, by string) ([]machin
 	if len(problems) > 0 {
 		return neverEvicted(problems), nil
 	}
-	return c.evict(ctx, helper, pods.Pods())
+	return c.evict(ctx, helper, slices.DeleteFunc(pods.Pods(), func(p corev1.Pod) bool { return cameBack(&p, since) }))
+}
+
+// cameBack reports whether a pod was created after a drain started. One that does not tolerate the cordon was scheduled just before the
+// cordon, or the clocks differ, and it is evicted like any other.
+func cameBack(p *corev1.Pod, since time.Time) bool {
+	tolerates := func(t corev1.Toleration) bool {
+		return (t.Key == "" || t.Key == corev1.TaintNodeUnschedulable) && (t.Effect == "" || t.Effect == corev1.TaintEffectNoSchedule)
+	}
+	return !since.IsZero() && !p.CreationTimestamp.Time.Before(since.Truncate(time.Second)) && slices.ContainsFunc(p.Spec.Tolerations, tolerates)
 }
 
 // neverEvicted returns the pods that are never evicted.

@@ -188,3 +188,24 @@ func TestAClusterIsReachedByItsKubeconfigSecretIfThatIsComplete(t *testing.T) {
 		})
 	}
 }
+
+func TestAPodThatToleratesTheCordonIsEvictedOnce(t *testing.T) {
+	p := newTestNode(t, "tolerates")
+	tolerates := func(pod *corev1.Pod) {
+		pod.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}}
+	}
+	created := p.running("operator", tolerates).CreationTimestamp.Time
+	p.running("web")
+	names := func(since time.Time) (all []string) {
+		left, err := drainer().DrainSince(t.Context(), p.node, by, since)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, pod := range left {
+			all = append(all, strings.TrimPrefix(pod.Name, p.namespace+"/"))
+		}
+		return all
+	}
+	same(t, "pods of a drain that started before them", []string{"web"}, names(created))
+	same(t, "pods of a drain that started after them", []string{"operator", "web"}, names(created.Add(time.Minute)))
+}

@@ -127,7 +127,7 @@ func TestC101_AChangeThatIsDoneAfterItsDeadlineIsNotTakenForSuccessWithoutTheVer
 }
 
 func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
-	const text = `HTTP request failed with status code: 400 (snap "k8s" has no updates available)`
+	const text = `HTTP request failed with status code: 500 (exit status 1)`
 	refused := []func() (string, error){refuses(k8sd.Rejected, text)}
 	for name, c := range map[string]struct {
 		refreshes []func() (string, error)
@@ -137,10 +137,10 @@ func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
 		posts     int
 		events    []string
 	}{
-		"C104: nothing to refresh, kubelet at the target": {
-			refreshes: refused, version: newVersion, marks: finished, posts: 1, events: []string{ended},
+		"C104: a refusal, kubelet at the target": {
+			refreshes: refused, version: newVersion, marks: "{to,status=failed,last-failed}", posts: 3, lastError: text,
 		},
-		"C104: nothing to refresh, kubelet below": {
+		"C104: a refusal, kubelet below": {
 			refreshes: refused, version: oldVersion, marks: "{to,status=failed,last-failed}", posts: 3, lastError: text,
 			events: []string{failure + text, failure + text, failure + text},
 		},
@@ -169,7 +169,7 @@ func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
 
 func TestC104_NothingToRefreshProvesNothingWhereNoVersionIsExpected(t *testing.T) {
 	w := newWorld(t, map[string]string{keys.To: target})
-	w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "no updates available")}
+	w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "exit status 1")}
 	w.settle(24 * time.Hour)
 	same(t, "marks", "{to,status=failed,last-failed}", describe(w.machine().GetAnnotations()))
 	same(t, "quarantined", true, w.attempt().Quarantined)

@@ -34,6 +34,11 @@ type Drainer interface {
 	Uncordon(ctx context.Context, node k8sd.Node, by string) error
 }
 
+// sinceDrainer is a Drainer that can ignore pods which came back after the drain started.
+type sinceDrainer interface {
+	DrainSince(ctx context.Context, node k8sd.Node, by string, since time.Time) ([]Pod, error)
+}
+
 // Pod is a pod that is still on a node.
 type Pod struct {
 	// Name is namespace/name. Empty when Reason covers several pods.

@@ -53,8 +53,6 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 		began.Action = attemptAction(o.Attempt)
 		s.Events = []member.Event{began}
 		return s
-	case k8sd.IsRejected(err) && noUpdateAvailable(err) && o.plan().ExpectedVersion != "" && o.versionFits():
-		return o.succeed()
 	case k8sd.IsNotBegun(err): // only what may have reached the machine is an attempt
 		o.Attempt.Count--
 		o.Attempt.NotBegun++

@@ -5,15 +5,11 @@ package machine
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/policy/version"
 )
-
-// noUpdatesText is in snapd's error when the channel has no newer revision than the installed one.
-const noUpdatesText = "no updates available"
 
 // versionReached reports whether the node's version proves the refresh. A version that was right before the refresh
 // proves nothing, unless snapd said that there was nothing to do.
@@ -52,6 +48,3 @@ func (o Observation) changeDone(now time.Time) Step {
 	return o.fail(now, fmt.Sprintf("change %q is done, and the node still runs %s instead of %s after %s",
 		o.Marks.ChangeID, o.KubeletVersion, o.plan().ExpectedVersion, o.timeout()))
 }
-
-// noUpdateAvailable reports whether k8sd refused a refresh because there is no newer revision.
-func noUpdateAvailable(err error) bool { return strings.Contains(err.Error(), noUpdatesText) }

@@ -64,6 +64,8 @@ type Reconciler struct {
 	// Hub is the ID of the hub in which this engine runs. Empty: it runs in the management cluster. Machines of other
 	// engines are ignored (see protocol.Plan).
 	Hub string
+	// MayStart is asked before each refresh or drain starts. Nil: always.
+	MayStart func(cluster types.NamespacedName) bool
 }
 
 // Reconcile reads one machine, decides the next step and carries it out.
@@ -94,6 +96,9 @@ func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation,
 	var err error
 	step := Next(o, r.now())
 	for range maxQuestions {
+		if step.Action == Drain && !r.mayStart(seen) {
+			return reconcile.Result{RequeueAfter: time.Second}, nil
+		}
 		if !r.ask(ctx, seen, &o, step.Action) {
 			break
 		}
@@ -161,7 +166,7 @@ func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) e
 	if o.Withdrawn, err = r.withdrawn(ctx, r.Member.Live, m, c); err != nil {
 		return err
 	}
-	if Next(o, r.now()).Action != Send {
+	if Next(o, r.now()).Action != Send || !r.mayStart(m) {
 		return fmt.Errorf("refreshing machine %s: its cluster or its owner does not want it any more: %w", m.Key(), member.ErrStale)
 	}
 	return nil
@@ -194,7 +199,7 @@ func (r *Reconciler) ask(ctx context.Context, m capi.Machine, o *Observation, ac
 		o.NextPoll = r.Pace.Polled(m.Key(), pollKey(m), r.now())
 		return true
 	case Drain:
-		left, err := r.Drainer.Drain(ctx, at, o.Drain.Record.By)
+		left, err := r.drain(ctx, at, *o.Drain.Record)
 		o.Drain.Drained = &DrainResult{Remaining: left, Err: err}
 		logFailure(ctx, "the node could not be drained", err)
 		if o.Drain.Drained.empty() {
@@ -210,6 +215,13 @@ func (r *Reconciler) ask(ctx context.Context, m capi.Machine, o *Observation, ac
 	}
 	o.Drain.NextTry = r.Pace.DrainTried(m.Key(), r.now())
 	return true
+}
+
+func (r *Reconciler) drain(ctx context.Context, node k8sd.Node, record protocol.NodeDrain) ([]Pod, error) {
+	if d, is := r.Drainer.(sinceDrainer); is {
+		return d.DrainSince(ctx, node, record.By, record.Since)
+	}
+	return r.Drainer.Drain(ctx, node, record.By)
 }
 
 func logFailure(ctx context.Context, what string, err error) {
@@ -288,6 +300,10 @@ func (r *Reconciler) record(ctx context.Context, seen capi.Machine, outcome Step
 		seen = again
 	}
 	return err
+}
+
+func (r *Reconciler) mayStart(m capi.Machine) bool {
+	return r.MayStart == nil || r.MayStart(clusterOf(m))
 }
 
 func (r *Reconciler) now() time.Time { return r.Member.Clock.Now() }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -40,7 +41,36 @@ func (r *Reconciler) check(ctx context.Context, req Request, seen Step) (snapsho
 		r.askNodes(ctx, &s, step.Machine)
 		step = Next(s.Observation, r.now()) // if the node is cordoned, another worker may be next
 	}
+	if step.Action == Begin {
+		s.NodeWithoutProxy, s.NodesErr = r.workerWithoutProxy(ctx, s)
+		step = Next(s.Observation, r.now())
+	}
 	return s, step, nil
+}
+
+// proxyFinder is a Nodes that knows which nodes k8sd can be reached on.
+type proxyFinder interface {
+	NodesWithProxy(ctx context.Context, cluster types.NamespacedName) (map[string]bool, error)
+}
+
+// workerWithoutProxy returns the node of a worker that could not follow a control plane that has not started yet; empty if there is none.
+func (r *Reconciler) workerWithoutProxy(ctx context.Context, s snapshot) (string, error) {
+	finder, can := r.Nodes.(proxyFinder)
+	started := slices.ContainsFunc(s.Machines, func(m Machine) bool { return m.Marks.Release == s.Marks.To })
+	if !can || !s.Subject.Serial || started {
+		return "", nil
+	}
+	machines, err := r.Member.Machines(ctx, r.Member.Cache, s.cluster.Key())
+	if err != nil {
+		return "", err
+	}
+	nodes, err := finder.NodesWithProxy(ctx, s.cluster.Key())
+	for _, m := range machines {
+		if err == nil && !m.ControlPlane && !m.Deleting && m.NodeName != "" && !nodes[m.NodeName] {
+			return m.NodeName, nil
+		}
+	}
+	return "", err
 }
 
 // askNodes checks whether the node of the next machine is cordoned. For a control plane it checks the nodes of all

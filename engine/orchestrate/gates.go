@@ -88,6 +88,12 @@ func cordoned(m Machine, now time.Time) Step {
 }
 
 func nodesUnknown(o Observation, now time.Time) (Step, bool) {
+	if o.NodeWithoutProxy != "" {
+		step := wait(ProxyMissing, "node %s has no k8sd-proxy pod, so it could not be upgraded after the control plane; "+
+			"let the DaemonSet k8sd-proxy tolerate its taints", o.NodeWithoutProxy)
+		step.Recheck = now.Add(nodeCheckInterval)
+		return step, true
+	}
 	if o.NodesErr == nil {
 		return Step{}, false
 	}

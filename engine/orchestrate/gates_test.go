@@ -205,6 +205,9 @@ func TestNoMachineBeginsWhere(t *testing.T) {
 		"all nodes of the pool are cordoned": {"a", orchestrate.NodeCordoned, func(w *world) {
 			w.nodes = &nodes{cordoned: map[string]bool{"node-a-0": true, "node-a-1": true}}
 		}},
+		"a worker has no k8sd-proxy pod": {"cp", orchestrate.ProxyMissing, func(w *world) {
+			w.nodes = &proxies{on: map[string]bool{"node-a-0": true}}
+		}},
 		"nodes cannot be asked": {"a", orchestrate.NodesUnknown, func(w *world) {
 			w.nodes = &nodes{err: errors.New("connection refused")}
 		}},
@@ -275,4 +278,15 @@ func TestC109_AControlPlaneWithoutAQuorumToLoseIsUpgradedWhereThePlanAllowsIt(t 
 		w.settle("cp")
 		same(t, "marked", []string{"cp-0"}, w.marked())
 	}
+}
+
+// proxies is a Nodes that knows which nodes have a k8sd-proxy pod.
+type proxies struct {
+	nodes
+
+	on map[string]bool
+}
+
+func (p *proxies) NodesWithProxy(context.Context, types.NamespacedName) (map[string]bool, error) {
+	return p.on, nil
 }

@@ -51,6 +51,8 @@ type Observation struct {
 	Holder *lock.Holder
 	// NodesErr: the check for cordoned nodes failed.
 	NodesErr error
+	// NodeWithoutProxy is the node of a worker on which k8sd cannot be reached.
+	NodeWithoutProxy string
 }
 
 // Machine is a machine of the owner.
@@ -141,6 +143,8 @@ const (
 	WouldDowngrade Reason = "WouldDowngrade"
 	// NodeCordoned: a node is cordoned, so its machine, or any machine of its control plane, cannot begin.
 	NodeCordoned Reason = "NodeCordoned"
+	// ProxyMissing means that a worker has no k8sd-proxy pod.
+	ProxyMissing Reason = "ProxyMissing"
 	// NodesUnknown: the check for cordoned nodes failed.
 	NodesUnknown Reason = "NodesUnknown"
 	// NoQuorum: a control plane of two machines has no quorum while one is upgraded, and the plan does not allow

@@ -18,7 +18,7 @@ func isShown(r Reason) bool {
 		return false
 	case Invalid, MachineQuarantined, AskedByHand, ForeignUpgrade, RolloutRunning, MachineDeleting, MachineNotProven,
 		MachineUnhealthy, MachinesMissing, WouldDowngrade, NotReady, SingleControlPlane, NoQuorum, ControlPlaneInFlight,
-		NotPermitted, NodeCordoned, NodesUnknown, Locked:
+		NotPermitted, NodeCordoned, NodesUnknown, ProxyMissing, Locked:
 		return true
 	}
 	return true

@@ -77,7 +77,7 @@ func clusterOf(r *http.Request) types.NamespacedName {
 	return types.NamespacedName{Namespace: r.PathValue("clusterNamespace"), Name: r.PathValue("cluster")}
 }
 
-// list answers with the k8sd-proxy pod of the node that is asked for; other lists of pods are passed on.
+// list answers with the k8sd-proxy pods; other lists of pods are passed on.
 func (f *front) list(w http.ResponseWriter, r *http.Request) {
 	if r.URL.Query().Get("labelSelector") != "app="+proxyName {
 		f.pass(w, r)
@@ -89,14 +89,16 @@ func (f *front) list(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	list := corev1.PodList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PodList"}}
-	if name, found := selector.RequiresExactMatch("spec.nodeName"); found && f.nodes.sim.Addr(name) != nil {
-		list.Items = []corev1.Pod{{
-			ObjectMeta: metav1.ObjectMeta{Namespace: proxyNamespace, Name: proxyName + "-" + name},
-			Spec:       corev1.PodSpec{NodeName: name},
-			Status: corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{
-				{Type: corev1.PodReady, Status: corev1.ConditionTrue},
-			}},
-		}}
+	for _, name := range f.nodes.names(clusterOf(r)) {
+		if selector.Matches(fields.Set{"spec.nodeName": name}) && f.nodes.sim.Addr(name) != nil {
+			list.Items = append(list.Items, corev1.Pod{
+				ObjectMeta: metav1.ObjectMeta{Namespace: proxyNamespace, Name: proxyName + "-" + name},
+				Spec:       corev1.PodSpec{NodeName: name},
+				Status: corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{
+					{Type: corev1.PodReady, Status: corev1.ConditionTrue},
+				}},
+			})
+		}
 	}
 	w.Header().Set("Content-Type", "application/json")
 	_ = json.NewEncoder(w).Encode(list) // a caller that has gone needs no answer

@@ -134,6 +134,17 @@ func (n *nodes) look(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
+func (n *nodes) names(cluster types.NamespacedName) (names []string) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for name, known := range n.known {
+		if known.cluster == cluster {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 func (n *nodes) knows(m *clusterv1.Machine) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()

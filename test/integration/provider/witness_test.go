@@ -4,7 +4,6 @@
 package provider_test
 
 import (
-	"github.com/windlass-dev/windlass/engine/protocol"
 	"context"
 	"maps"
 	"sync"
@@ -15,6 +14,8 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // witness sees every change of the machines of a namespace, as a watch shows it.
