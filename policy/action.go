@@ -81,6 +81,8 @@ type action struct {
 	Action
 	*snapshot
 	is state
+	// affected are the paths of the clusters that it changes, or has changed.
+	affected []string
 }
 
 func refuse(format string, args ...any) Outcome {
@@ -117,15 +119,19 @@ func (a *action) each(why func(*Cluster) string) (ids []string, refused *Outcome
 	for _, path := range a.Action.Clusters {
 		c := byPath[path]
 		if c != nil && c.Action == a.Name {
+			a.affected = append(a.affected, path)
 			continue
 		}
 		problem := "is not part of this rollout"
-		if c != nil {
+		switch {
+		case c != nil && c.Skip && a.Verb != VerbSkip:
+			problem = "was skipped"
+		case c != nil:
 			problem = why(c)
 		}
 		switch {
 		case problem == "":
-			ids = append(ids, c.ID)
+			ids, a.affected = append(ids, c.ID), append(a.affected, path)
 		case !begun:
 			return nil, new(refuse("%s %s", path, problem))
 		}
@@ -151,7 +157,7 @@ func (a *action) retry() Outcome {
 	}
 	return Outcome{
 		Clusters: ids, Retrying: a.is.phase == PhaseHalted,
-		Message: "tried again, with new attempts: " + JoinNames(a.Action.Clusters) + a.next(),
+		Message: "tried again, with new attempts: " + JoinNames(a.affected) + a.next(),
 	}
 }
 
@@ -180,7 +186,7 @@ func (a *action) skip() Outcome {
 	}
 	return Outcome{
 		Clusters: ids, Retrying: a.is.phase == PhaseHalted,
-		Message: "left out: " + JoinNames(a.Action.Clusters) + finishes,
+		Message: "left out: " + JoinNames(a.affected) + finishes,
 	}
 }
 
@@ -272,7 +278,7 @@ func (a *action) upgradeNow() Outcome {
 	if refused != nil {
 		return *refused
 	}
-	return Outcome{Clusters: ids, Message: "next: " + JoinNames(a.Action.Clusters) + a.next()}
+	return Outcome{Clusters: ids, Message: "next: " + JoinNames(a.affected) + a.next()}
 }
 
 // phase is that of the cluster, also if it has not been reported yet.

@@ -29,7 +29,7 @@ func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
 	}
 	switch {
 	case rejected != nil:
-		why = wait(ReasonApprovalRejected, "%s rejected wave %s", rejected.By, w.Name)
+		why = wait(ReasonApprovalRejected, "%s rejected wave %s", cmp.Or(rejected.By, rejected.Name), w.Name)
 		if rejected.Reason != "" {
 			why.Message += ": " + rejected.Reason
 		}
@@ -72,12 +72,12 @@ func (f *Fleet) Requested(by string) bool {
 func (f *Fleet) requesterMissing() bool { return f.RequestedBy == "" && !f.RequesterOptional }
 
 // latestApprovals are the newest Approval or rejection of each author, by author, without those that have expired. Only
-// those for this wave and digest count, and neither unverified ones nor those of people who requested the change. If the
-// newest has expired an older one does not count again.
+// those for this wave and digest count. An approval must also be verified, and not of a person who requested the change; doubt never
+// lifts a rejection. If the newest has expired an older one does not count again.
 func (f *Fleet) latestApprovals(wave string, m *moment) []Approval {
 	var all []Approval
 	for _, a := range f.Approvals {
-		if a.Wave == wave && a.Digest == f.Digest && a.Verified && a.By != "" && !f.Requested(a.By) {
+		if a.Wave == wave && a.Digest == f.Digest && (a.Rejected || a.Verified && a.By != "" && !f.Requested(a.By)) {
 			all = append(all, a)
 		}
 	}

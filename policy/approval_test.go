@@ -75,7 +75,8 @@ func TestApprovalsAreCountedBeforeEveryStart(t *testing.T) {
 		"who said no and then yes":         {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("bob", 1)}, begins("")},
 		"who said yes and then no":         {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects)}, rejected},
 		"yes and no at once is no":         {[]policy.Approval{approval("alice", 1), approval("bob", 1), approval("bob", 1, rejects)}, rejected},
-		"a no that nobody vouched for":     {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects, unverified)}, begins("")},
+		"a no that nobody vouched for":     {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects, unverified)}, rejected},
+		"doubt does not lift a rejection":  {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("bob", 1, unverified)}, rejected},
 		"a no that has expired":            {[]policy.Approval{approval("alice", 1), approval("bob", 1, rejects, expires(-1))}, waits(1, []string{"alice"}, "")},
 		"a newer one that expired is none": {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, expires(0))}, waits(1, []string{"alice"}, "")},
 	} {

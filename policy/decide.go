@@ -15,6 +15,7 @@ func Decide(f Fleet, now time.Time) Decision {
 	if s.current < len(f.Waves) {
 		d.Current = f.Waves[s.current].Name
 	}
+	d.AwaitsHealthOf = s.awaitedHealth()
 	is = s.forClusters(is)
 	starts, waits := map[int]bool{}, map[int]*Waiting{}
 	s.startEarly(is, starts, waits)

@@ -377,12 +377,12 @@ func TestLaw17And18SharedReasonsStandOnceAndSingleOnesAreBounded(t *testing.T) {
 	}
 }
 
-func TestLaw17AHaltSaysWhatFailedWhatWasNotTouchedAndWhatOneMayDo(t *testing.T) {
+func TestLaw17AHaltSaysWhatFailedAndWhatWasNotTouched(t *testing.T) {
 	f := fleet(1, 3)
 	set(&f, 0, "Run Failed")
 	f.Clusters[0].LastError = "Download snap k8s: connection refused"
 	d := policy.Decide(f, noon)
-	for _, words := range []string{"a/ns/c0", "Download snap k8s: connection refused", "3 other clusters", "windlass retry"} {
+	for _, words := range []string{"a/ns/c0", "Download snap k8s: connection refused", "3 other clusters"} {
 		if !strings.Contains(d.Message, words) {
 			t.Errorf("%q does not say %q", d.Message, words)
 		}

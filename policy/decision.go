@@ -25,6 +25,8 @@ type Decision struct {
 	Waves []WaveState
 	// Current is the name of the first wave that is not complete; empty when all are.
 	Current string
+	// AwaitsHealthOf are the management clusters whose Fleet.HealthAsOf keeps a soak from ending.
+	AwaitsHealthOf []string
 	// Begins: that wave begins now.
 	Begins bool
 	// Waiting says why no further cluster starts; nil: nothing waits.
@@ -104,6 +106,8 @@ type Waiting struct {
 	Until time.Time
 	// NeedsPerson: it lasts until a person does something.
 	NeedsPerson bool
+	// Freeze is the name of the Freeze that causes it.
+	Freeze string
 }
 
 // Carry fills in Since where it is missing: from the wait reported before if the reason is the same, else with now.

@@ -14,6 +14,9 @@ import (
 type Fleet struct {
 	// Name of the rollout, for messages. May be empty.
 	Name string
+	// HealthAsOf is, by management cluster, the latest time at which the health of its clusters is known to have been current. If it is
+	// nil, health is always current.
+	HealthAsOf map[string]time.Time
 	// Method with which its clusters are upgraded.
 	Method method.Name
 	// Committed: the plan is stored (law 15). Before that nothing starts.

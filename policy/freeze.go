@@ -81,11 +81,11 @@ func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 	}
 	if until.IsZero() {
 		why := wait(ReasonFrozen, "frozen by %s until somebody ends it", last.name())
-		why.NeedsPerson = true
+		why.NeedsPerson, why.Freeze = true, last.Name
 		return why
 	}
 	why := wait(ReasonFrozen, "frozen by %s until %s", last.name(), stamp(until))
-	why.Until = until
+	why.Until, why.Freeze = until, last.Name
 	return why
 }
 

@@ -12,30 +12,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// halt is the state of a rollout that stops now: it says why, how much was not started, and what leads on.
+// halt is the state of a rollout that stops now, with why and how much was not started.
 func (s *snapshot) halt(reason, format string, args ...any) *state {
-	return &state{PhaseHalted, reason, fmt.Sprintf("%s; %d other clusters were not started. Next: %s",
-		fmt.Sprintf(format, args...), s.notStarted, s.wayOn(reason))}
-}
-
-// wayOn names the commands that lead on after a halt.
-func (s *snapshot) wayOn(reason string) string {
-	name := cmp.Or(s.Name, "<rollout>")
-	retry, resume, cancel := "windlass retry "+name+" --failed", "windlass resume "+name, "windlass cancel "+name
-	switch reason {
-	case ReasonFailureBudgetExceeded:
-		return retry + ", " + resume + " or " + cancel
-	case ReasonCanaryFailed:
-		return retry + " or " + cancel
-	case ReasonNothingProven:
-		if w := s.wave(); w.succeeded == 0 && w.failed > 0 {
-			return retry + " or " + cancel
-		}
+	message := fmt.Sprintf(format, args...)
+	if s.notStarted > 0 {
+		message += fmt.Sprintf("; %d other %s not started", s.notStarted, choose(s.notStarted, "cluster was", "clusters were"))
 	}
-	return resume + " or " + cancel
+	return &state{PhaseHalted, reason, message}
 }
 
-// maxError is how much of a foreign error a halt repeats, in characters. What leads on must fit behind it.
+// choose returns the singular or the plural for a count.
+func choose(n int, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
+}
+
+// maxError is how much of a foreign error a halt repeats, in characters.
 const maxError = 400
 
 // howItFailed says which machine of a failed cluster failed, and why.

@@ -69,7 +69,7 @@ func finished(s *snapshot) *state {
 		sum.skipped += w.skipped + w.gone
 		sum.failedBefore += w.failedBefore
 	}
-	message := fmt.Sprintf("%d of %d clusters succeeded", sum.succeeded, sum.clusters)
+	message := fmt.Sprintf("%d of %d clusters succeeded", sum.succeeded, sum.clusters) + s.skippedText()
 	switch left := sum.clusters - sum.final(); {
 	case sum.clusters == 0:
 		return &state{PhaseSucceeded, ReasonNothingToDo, "no cluster needed this target"}
@@ -91,6 +91,20 @@ func finished(s *snapshot) *state {
 		}
 	}
 	return &state{PhaseSucceeded, ReasonSucceeded, message}
+}
+
+// skippedText is the end of a message that names the skipped clusters; empty if there are none.
+func (s *snapshot) skippedText() string {
+	var paths []string
+	for i := range s.Clusters {
+		if s.Clusters[i].Phase == Skipped {
+			paths = append(paths, s.Clusters[i].Path)
+		}
+	}
+	if len(paths) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", %d skipped (%s)", len(paths), JoinNames(paths))
 }
 
 func paused(s *snapshot) *state {
@@ -125,6 +139,6 @@ func (s *snapshot) progress() state {
 	}
 	return state{
 		PhaseProgressing, ReasonProgressing,
-		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %d in flight", w.Name, w.succeeded, w.Planned, w.active),
+		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %d in flight", w.Name, w.succeeded, w.Planned, w.active) + s.skippedText(),
 	}
 }

@@ -192,9 +192,8 @@ var (
 		"no opening within a year is a minute longer than one machine takes: make the windows longer, or "+
 			"`machine.expected` shorter", Idle)
 	ReasonWorkersTooLate = declare(OfRollout, "WorkersTooLate", AtInstant,
-		"Cluster API would replace the control plane in time, and the workers could not follow within `upgrade.workersWithin`: until "+
-			"they do it replaces no broken machine of theirs. UNTIL is the next opening that suits both, or `act`: make the windows "+
-			"longer, or `workersWithin`", Idle, Routine)
+		"the workers could not follow the control plane within `upgrade.workersWithin`. UNTIL is the next window that suits both, or "+
+			"`act`: make the windows or `workersWithin` longer", Idle, Routine)
 	ReasonCalendarInvalid = declare(OfRollout, "CalendarInvalid", ByPerson,
 		"a calendar does not exist, cannot be read or lacks the cluster's time zone, so it counts as closed; the message "+
 			"says what to do", Idle)

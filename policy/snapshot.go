@@ -100,6 +100,7 @@ func (s *snapshot) count(i int) {
 	own.seen++
 	if own.Soak > 0 {
 		own.health.add(c)
+		own.health.addSource(c, s.HealthAsOf)
 	}
 	if s.catchUp >= 0 && in != s.catchUp && c.leftBehind(own.ClosedAt) {
 		in = s.catchUp

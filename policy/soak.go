@@ -4,6 +4,7 @@
 package policy
 
 import (
+	"maps"
 	"slices"
 	"time"
 )
@@ -20,6 +21,8 @@ type soak struct {
 	// stoppedBy is a cluster that is not healthy, or whose health is not known, since then; nil: none.
 	stoppedBy *Cluster
 	since     time.Time
+	// awaited are the management clusters whose health is older than until, which has passed.
+	awaited []string
 }
 
 // health of the clusters of a wave that succeeded.
@@ -33,6 +36,30 @@ type health struct {
 	// when that began.
 	unhealthy, unknown *Cluster
 	brokenSince        time.Time
+	// asOf is Fleet.HealthAsOf for the management clusters of these clusters.
+	asOf map[string]time.Time
+}
+
+func (h *health) addSource(c *Cluster, asOf map[string]time.Time) {
+	if c.Phase != Succeeded || asOf == nil {
+		return
+	}
+	if h.asOf == nil {
+		h.asOf = map[string]time.Time{}
+	}
+	h.asOf[c.Member] = asOf[c.Member]
+}
+
+// olderThan returns the management clusters whose health is older than a time.
+func (h *health) olderThan(t time.Time) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(h.asOf)), func(name string) bool { return !h.asOf[name].Before(t) })
+}
+
+func (s *snapshot) awaitedHealth() (names []string) {
+	for i := range s.waves {
+		names = append(names, s.waves[i].soak.awaited...)
+	}
+	return names
 }
 
 func (h *health) add(c *Cluster) {
@@ -97,6 +124,11 @@ func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
 		clock.Since = Later(begins, h.last.Add(clock.Elapsed))
 	}
 	until := clock.Since.Add(length - clock.Elapsed)
+	if !clock.Since.IsZero() && !m.now.Before(until) {
+		if awaited := h.olderThan(until); len(awaited) > 0 {
+			return soak{clock: clock, until: until, awaited: awaited}
+		}
+	}
 	if clock.Since.IsZero() || !m.now.Before(until) {
 		// The clock stops at its full length: health no longer matters after that.
 		return soak{clock: Clock{Elapsed: length}, over: true}
@@ -126,6 +158,9 @@ func (h *health) interrupted(clock Clock, length time.Duration, now time.Time) s
 	if !h.brokenSince.After(now) { // else clocks differ
 		counted = clock.At(h.brokenSince)
 	}
+	if h.asOf != nil && clock.Elapsed < length { // its end was not confirmed, and the change may be older than its report
+		counted = min(counted, length-time.Second)
+	}
 	switch {
 	case counted >= length:
 		return soak{clock: Clock{Elapsed: counted}, over: true}
@@ -149,6 +184,10 @@ func (w *wave) soaking() *Waiting {
 	s := &w.soak
 	var why *Waiting
 	switch {
+	case len(s.awaited) > 0:
+		why = wait(ReasonSoaking, "the soak of wave %s ends when the health of its clusters is confirmed", w.Name)
+		why.Since = s.clock.Since
+		return why
 	case !s.until.IsZero():
 		why = wait(ReasonSoaking, "wave %s soaks until %s: its clusters must stay healthy for %s", w.Name,
 			stamp(s.until), w.Soak)

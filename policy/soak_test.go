@@ -254,3 +254,26 @@ func soaked(canaries []policy.Cluster, minutes int) int {
 	}
 	return minutes + 1
 }
+
+func TestASoakDoesNotEndOnHealthThatIsOlderThanItsEnd(t *testing.T) {
+	asOf := func(minute int) func(*policy.Fleet) {
+		return func(f *policy.Fleet) {
+			f.HealthAsOf = map[string]time.Time{f.Clusters[0].Member: noon.Add(time.Duration(minute) * time.Minute)}
+		}
+	}
+	t.Run("it ends when the health is confirmed", func(t *testing.T) {
+		s := newHub(t, soaking(asOf(29)))
+		s.at(31 * time.Minute).writes("")
+		if len(s.last.AwaitsHealthOf) != 1 {
+			t.Errorf("it asks for the health of %q", s.last.AwaitsHealthOf)
+		}
+		s.at(32*time.Minute, asOf(30)).writes("c1=Run")
+	})
+	for name, h := range map[string]policy.Health{"unhealthy": policy.Unhealthy, "unknown": policy.HealthUnknown} {
+		t.Run("it does not end if a stale cache has hidden that a cluster is "+name, func(t *testing.T) {
+			s := newHub(t, soaking(asOf(29)))
+			s.at(32*time.Minute, health(0, h, 32)).wants("Progressing", "SoakStopped", "SoakStopped")
+			s.at(40 * time.Minute).writes("")
+		})
+	}
+}

@@ -14,12 +14,34 @@ func (h *hours) workersFollow(work []Work, begin time.Time) time.Time {
 	if len(work) < 2 || work[0].WorkersWithin <= 0 {
 		return begin
 	}
+	if !work[0].Whole {
+		return h.withoutLongPause(work, begin)
+	}
 	controlPlane := nextPiece(work).takes
 	follow, fits := h.firstFit(begin.Add(controlPlane), nextPiece(work[1:]).takes)
 	if !fits {
 		return time.Time{}
 	}
 	return Later(begin, follow.Add(-work[0].WorkersWithin-controlPlane))
+}
+
+// withoutLongPause returns begin if no pause between the machines would be longer than WorkersWithin, and otherwise the end of the first
+// such pause. It is zero if a machine never fits.
+func (h *hours) withoutLongPause(work []Work, begin time.Time) time.Time {
+	at := begin
+	for _, w := range work {
+		for left := w.Machines; left > 0; left -= max(1, w.AtOnce) {
+			start, fits := h.firstFit(at, upToSecond(w.Each))
+			switch {
+			case !fits:
+				return time.Time{}
+			case start.Sub(at) > work[0].WorkersWithin:
+				return start
+			}
+			at = start.Add(upToSecond(w.Each))
+		}
+	}
+	return begin
 }
 
 // waitForWorkers is the wait of a cluster whose control plane may begin now, but for workersFollow; nil: it need not wait.
@@ -41,6 +63,10 @@ func (h *hours) recheckWorkers(work []Work) {
 	if len(work) < 2 || work[0].WorkersWithin <= 0 || h.set.Always() {
 		return
 	}
+	if !work[0].Whole {
+		h.recheckAt(h.now.Truncate(time.Minute).Add(time.Minute))
+		return
+	}
 	end, room := h.now.Add(nextPiece(work).takes), roomFor(nextPiece(work[1:]).takes)
 	if at, opening, fits := h.set.Fits(end, room); fits && at.Equal(end) {
 		h.recheckAt(opening.End.Add(-room - nextPiece(work).takes + 1))
@@ -48,5 +74,11 @@ func (h *hours) recheckWorkers(work []Work) {
 }
 
 func workersTooLate(work []Work) string {
+	if !work[0].Whole {
+		return fmt.Sprintf("its upgrade would pause for more than %s before the last worker (workersWithin)", work[0].WorkersWithin)
+	}
 	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", work[0].WorkersWithin, nextPiece(work))
 }
+
+// PartialUpgradeWarning says what a cluster cannot do in the middle of an in-place upgrade.
+const PartialUpgradeWarning = "until all nodes are upgraded, k8sd refuses control plane joins and applies no network, DNS or ingress changes"

@@ -43,3 +43,22 @@ func TestAControlPlaneBeginsWhenItsWorkersCanFollow(t *testing.T) {
 		t.Run(name, tc.check)
 	}
 }
+
+func TestAnInPlaceUpgradeStartsOnlyIfItDoesNotPauseForLong(t *testing.T) {
+	weekly := opens("weekly", "0 2 * * 2", 2*time.Hour)
+	at := func(within time.Duration, now string, want outcome) timeCase {
+		return timeCase{build(fleet(1, 1), sets(done), calendars(weekly), func(f *policy.Fleet) {
+			f.Clusters[1].Work = []policy.Work{
+				{Machines: 3, AtOnce: 1, Each: 10 * time.Minute, WorkersWithin: within}, {Machines: 8, AtOnce: 2, Each: 10 * time.Minute},
+			}
+		}), now, want}
+	}
+	for name, tc := range map[string]timeCase{
+		"all machines fit": at(time.Hour, "2026-12-01T02:00:00Z", outcome{Intents: "c1=Run until 2026-12-01T03:50:00Z", Recheck: "2026-12-01T02:01:00Z"}),
+		"the last workers would wait a week": at(time.Hour, "2026-12-01T03:00:00Z",
+			outcome{Waiting: "WorkersTooLate until 2026-12-08T02:00:00Z", Recheck: "2026-12-01T03:50:00.000000001Z"}),
+		"that is allowed": at(8*24*time.Hour, "2026-12-01T03:00:00Z", outcome{Intents: "c1=Run until 2026-12-01T03:50:00Z", Recheck: "2026-12-01T03:01:00Z"}),
+	} {
+		t.Run(name, tc.check)
+	}
+}

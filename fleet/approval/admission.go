@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -180,11 +181,12 @@ func (w write) isMatched(r admissionv1.NamedRuleWithOperations) bool {
 		(r.Scope == nil || *r.Scope != admissionv1.ClusterScope)
 }
 
-// lastChange returns when an object was last changed. Changes of its status do not count.
+// lastChange returns when the spec of an object may last have been changed.
 func lastChange(o metav1.Object) time.Time {
 	at := o.GetCreationTimestamp().Time
 	for _, f := range o.GetManagedFields() {
-		if f.Subresource == "" && f.Time != nil && f.Time.After(at) {
+		onlyMetadata := f.FieldsV1 != nil && !strings.Contains(f.FieldsV1.GetRawString(), `"f:spec"`)
+		if f.Subresource == "" && !onlyMetadata && f.Time != nil && f.Time.After(at) {
 			at = f.Time.Time
 		}
 	}

@@ -63,7 +63,11 @@ func TestAnAuthorIsVerifiedOnlyByTheCompleteAdmissionPolicy(t *testing.T) {
 		"the policy came later":     {func(p *policy, _ *binding) { p.CreationTimestamp = metav1.NewTime(noon.Add(time.Hour)) }, "was changed at 2026-11-30T13:00:00Z"},
 		"it was edited since":       {func(p *policy, _ *binding) { p.ManagedFields = written(noon.Add(time.Minute), "") }, "was changed at 2026-11-30T12:01:00Z"},
 		"it was edited long before": {func(p *policy, _ *binding) { p.ManagedFields = written(noon.Add(-time.Minute), "") }, ""},
-		"its status was written":    {func(p *policy, _ *binding) { p.ManagedFields = written(noon.Add(time.Minute), "status") }, ""},
+		"a label was added": {func(p *policy, _ *binding) {
+			p.ManagedFields = written(noon.Add(time.Minute), "")
+			p.ManagedFields[0].FieldsV1 = &metav1.FieldsV1{Raw: []byte(`{"f:metadata":{"f:labels":{"f:team":{}}}}`)}
+		}, ""},
+		"its status was written": {func(p *policy, _ *binding) { p.ManagedFields = written(noon.Add(time.Minute), "status") }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, b := admissionObjects(t)
@@ -91,7 +95,7 @@ func dropRule(p *admissionv1.ValidatingAdmissionPolicy, operations ...admissionv
 func written(at time.Time, subresource string) []metav1.ManagedFieldsEntry {
 	return []metav1.ManagedFieldsEntry{{
 		Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate, Time: new(metav1.NewTime(at)), Subresource: subresource,
-		APIVersion: admissionv1.SchemeGroupVersion.String(), FieldsType: "FieldsV1", FieldsV1: &metav1.FieldsV1{Raw: []byte("{}")},
+		APIVersion: admissionv1.SchemeGroupVersion.String(), FieldsType: "FieldsV1", FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:spec":{}}`)},
 	}}
 }
 

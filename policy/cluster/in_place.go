@@ -130,6 +130,9 @@ func (r inPlace) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
 	if stop.Reason == "" && s.begun {
 		return r.unable(s)
 	}
+	if stop.Reason != "" && s.Intent == policy.Hold {
+		stop.Message += r.remarks(s)
+	}
 	return stop
 }
 
@@ -176,8 +179,18 @@ func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
 	return during, true
 }
 
-func (inPlace) remarks(snapshot) string { return "" }
+// remarks says what Canonical Kubernetes does not do between its first refreshed control plane node and its last node.
+func (inPlace) remarks(s snapshot) string {
+	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.proven() > 0 }
+	behind := func(o Owner) bool { return o.Present && o.proven() < len(o.Machines) }
+	if !slices.ContainsFunc(s.all, refreshed) || !slices.ContainsFunc(s.all, behind) && s.Order != policy.ControlPlaneOnly {
+		return ""
+	}
+	return "; " + policy.PartialUpgradeWarning
+}
 
 func (inPlace) nextMachine(s snapshot) string { return s.turn.nextMachine() }
 
 func (inPlace) awaitUnstoppable(snapshot, Step) (Step, bool) { return Step{}, false }
+
+func (inPlace) stopped(s snapshot) bool { return !s.StartBefore.After(s.now) }

@@ -34,6 +34,8 @@ type methodRules interface {
 	explainStop(s snapshot, stop policy.Waiting) policy.Waiting
 	// suspend returns the write that keeps further machines from starting, if one is needed.
 	suspend(s snapshot, during Step) (Step, bool)
+	// stopped reports whether no further machine can start.
+	stopped(s snapshot) bool
 	// cleanUp returns the next write or wait before the claim can be released.
 	cleanUp(s snapshot, during, end Step) (Step, bool)
 	// awaitUnstoppable returns the wait of a withdrawn cluster after that. Without the claim, the next upgrade can take over at any time.

@@ -46,6 +46,7 @@ func Next(o Observation, now time.Time) Step {
 	if !step.Settled {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
 	}
+	step.Stopped = s.stopped()
 	if step.Action != None {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()
 	}
@@ -144,6 +145,11 @@ func (s snapshot) upgrade() Step {
 		return s.wait(stop)
 	}
 	return s.prepare(s.upgradeOwner(current))
+}
+
+// stopped is the value of Step.Stopped.
+func (s snapshot) stopped() bool {
+	return s.Intent != policy.Run && s.Intent != policy.Wait && (!s.begun || s.Reachable && s.rules().stopped(s))
 }
 
 // stored is the end that the cluster has reached before.

@@ -251,3 +251,9 @@ func (replacement) nextMachine(s snapshot) string {
 	}
 	return ""
 }
+
+func (replacement) stopped(s snapshot) bool {
+	return !slices.ContainsFunc(s.all, func(o Owner) bool {
+		return (o.Ours || !o.GrantedAt.IsZero()) && o.hasTarget() && !o.Held && !o.Replacement.Idle
+	})
+}

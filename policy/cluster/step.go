@@ -81,6 +81,8 @@ type Step struct {
 	Starts bool
 	// Rewrites: the action writes again what somebody else has taken off or changed.
 	Rewrites bool
+	// Stopped means that the intent is not Run, and that no further machine can start.
+	Stopped bool
 	// Settled: nothing of ours is on the management cluster. A cluster that is Pending or Deferred has then not begun: the
 	// caller forgets StartedAt.
 	Settled bool

@@ -6,6 +6,7 @@ package simulate
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -158,7 +159,8 @@ func (rc *rolloutCluster) checkAgain(at time.Time) {
 // report logs a changed status and sends it to the hub.
 func (rc *rolloutCluster) report(step cluster.Step) {
 	was, status := rc.status, rc.status
-	status.Phase, status.Reason, status.Message = step.Phase, step.Reason, step.Message
+	status.Phase, status.Reason = step.Phase, step.Reason
+	status.Message = strings.TrimSuffix(step.Message, "; "+policy.PartialUpgradeWarning) // the plan says it once
 	status.Until, status.NeedsPerson = step.WaitUntil, step.NeedsPerson
 	status.LastError, status.Settled = step.LastError, step.Settled
 	status.Work, status.Health, status.HealthSince = rc.work, rc.health, rc.healthSince
