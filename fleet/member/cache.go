@@ -261,3 +261,15 @@ func (k *kindCache) Done() <-chan struct{} { return k.synced }
 
 // IsStopped reports whether the cache has ended.
 func (k *kindCache) IsStopped() bool { return k.stopped.Load() }
+
+// failingSince returns since when a kind has not been up to date; zero if all are.
+func (c objectCache) failingSince() (first time.Time) {
+	for _, k := range c.kinds {
+		for _, w := range k.watches {
+			if since := w.failingSince.Load(); since != nil && (first.IsZero() || since.Before(first)) {
+				first = *since
+			}
+		}
+	}
+	return first
+}

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -68,7 +69,7 @@ func (p *Provider) Connect(ctx context.Context, name multicluster.ClusterName, c
 		return errNotStarted
 	}
 	old := p.entry(name)
-	if old != nil && old.hash == c.Hash && old.run.Err() == nil {
+	if old != nil && old.hash == c.Hash && old.run.Err() == nil && !p.outdated(ctx, old) {
 		return nil
 	}
 	e, version, err := p.dial(ctx, name, c)
@@ -76,6 +77,7 @@ func (p *Provider) Connect(ctx context.Context, name multicluster.ClusterName, c
 		p.recordFailure(name, err)
 		return err
 	}
+	e.synced = p.opts.Clock.Now()
 	p.recordAnswer(name, version) // the controllers ask for it as soon as they are told
 	if err := p.engage(name, e); err != nil {
 		p.recordFailure(name, err)
@@ -97,7 +99,7 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		return nil, "", err
 	}
 	requests := &http.Client{Transport: transport, Timeout: p.opts.RequestTimeout}
-	watches := &http.Client{Transport: transport} // a timeout would end them
+	watches := &http.Client{Transport: watchdog.Timeouts(p.opts.RequestTimeout)(transport)}
 	probe, err := discovery.NewDiscoveryClientForConfigAndClient(cfg, requests)
 	if err != nil {
 		return nil, "", err
@@ -122,6 +124,11 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 	if err != nil {
 		return nil, "", err
 	}
+	e.discovered, e.rediscover = p.opts.Clock.Now(), func(ctx context.Context) (capi.Kinds, error) {
+		again := &entry{}
+		_, err := p.discover(ctx, again, cfg, requests, probe, &c.Spec)
+		return again.Kinds, err
+	}
 	stream, err := newWatchClient(cfg, watches)
 	if err != nil {
 		return nil, "", err
@@ -130,7 +137,8 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		o.Scheme, o.HTTPClient = p.opts.Scheme, requests
 		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mapper, nil }
 		o.NewCache = func(*rest.Config, cache.Options) (cache.Cache, error) {
-			return newObjectCache(e.Kinds.All(), c.Spec.Namespaces, origin{stream, mapper, p.takeFor(e), p.watchFailed(e)}), nil
+			e.cache = newObjectCache(e.Kinds.All(), c.Spec.Namespaces, origin{stream, mapper, p.takeFor(e), p.watchFailed(e), p.opts.Clock})
+			return e.cache, nil
 		}
 		o.Client.Cache = &client.CacheOptions{Unstructured: true}
 	})

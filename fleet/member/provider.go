@@ -98,7 +98,15 @@ type entry struct {
 	probe  rest.Interface
 	// taken is the memory that its caches got since they were last measured.
 	taken atomic.Int64
+	cache objectCache
+	// synced is when its cache was filled. confirmed is the value of ConfirmedAt, and confirming is set while Confirm waits for an answer.
+	synced     time.Time
+	confirmed  atomic.Pointer[time.Time]
+	confirming atomic.Bool
+
 	// These are used only by the reconcile of this member.
+	discovered time.Time
+	rediscover func(context.Context) (capi.Kinds, error)
 	rights     *rights
 	info       info
 	credential credential

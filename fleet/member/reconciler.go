@@ -186,7 +186,12 @@ func needsMigration(mc *fleetv1.ManagementCluster) bool {
 }
 
 // credentialError says why the Secret of a registration is not used.
-type credentialError struct{ error }
+type credentialError struct {
+	error
+
+	// command fixes it; it may be empty.
+	command string
+}
 
 // credential is the kubeconfig of a registration, as it was read from a Secret.
 type credential struct {
@@ -204,21 +209,26 @@ func (r *Reconciler) readCredential(
 ) (credential, error) {
 	secret := &corev1.Secret{}
 	name := mc.Spec.KubeconfigSecretRef.Name
-	because := func(format string, args ...any) error {
-		return &credentialError{fmt.Errorf("spec.kubeconfigSecretRef.name %q: "+format, append([]any{name}, args...)...)}
+	because := func(format string, args ...any) *credentialError {
+		return &credentialError{error: fmt.Errorf("spec.kubeconfigSecretRef.name %q: "+format, append([]any{name}, args...)...)}
+	}
+	fixedBy := func(problem, command string) error {
+		err := because("%s; run %s", problem, command)
+		err.command = command
+		return err
 	}
 	err := r.Live.Get(ctx, types.NamespacedName{Namespace: mc.Namespace, Name: name}, secret)
 	switch {
 	case apierrors.IsNotFound(err):
 		return credential{}, because("there is no such Secret in namespace %s", mc.Namespace)
 	case apierrors.IsForbidden(err):
-		return credential{}, because("the hub may not read Secrets in namespace %[2]s; run kubectl create rolebinding windlass-hub-secrets "+
-			"-n %[2]s --clusterrole=windlass-hub-secrets --serviceaccount=windlass-system:windlass-hub", mc.Namespace)
+		return credential{}, fixedBy("the hub may not read Secrets in namespace "+mc.Namespace, "kubectl create rolebinding windlass-hub-secrets -n "+
+			mc.Namespace+" --clusterrole=windlass-hub-secrets --serviceaccount=windlass-system:windlass-hub")
 	case err != nil:
 		return credential{}, err
 	case secret.Labels[fleetv1.CredentialLabel] != "true":
-		return credential{}, because("the Secret is not meant for the hub; run kubectl label secret -n %s %s %s=true", mc.Namespace, name,
-			fleetv1.CredentialLabel)
+		return credential{}, fixedBy("the Secret is not meant for the hub",
+			fmt.Sprintf("kubectl label secret -n %s %s %s=true", mc.Namespace, name, fleetv1.CredentialLabel))
 	}
 	c := credential{secret: string(secret.UID) + "/" + secret.ResourceVersion}
 	if e := r.Provider.entry(of); e != nil && e.credential.secret == c.secret {

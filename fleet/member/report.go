@@ -5,6 +5,7 @@ package member
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -70,6 +71,10 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 		set(s, generation, c.Type, &c, now)
 	}
 	setSilent(s, now)
+	s.Command = ""
+	if err, is := errors.AsType[*credentialError](f.credential); is {
+		s.Command = err.command
+	}
 	s.CredentialExpiry = f.expires
 	set(s, generation, fleetv1.CredentialExpiresCondition, credentialExpires(f, now), now)
 	if f.clusterID == "" || f.identityChanged() {

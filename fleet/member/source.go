@@ -27,6 +27,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/fairqueue"
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -111,7 +112,7 @@ func NewController(
 	named := logger.WithValues("controller", name)
 	retry := workqueue.NewTypedItemExponentialFailureRateLimiter[mcreconcile.Request](firstRetry, lastRetry)
 	c, err := controller.NewTypedUnmanaged(name, controller.TypedOptions[mcreconcile.Request]{
-		Reconciler:              r,
+		Reconciler:              watchdog.Track(name, r),
 		MaxConcurrentReconciles: workers,
 		RecoverPanic:            new(true),
 		Logger:                  logger,

@@ -5,7 +5,9 @@ package member
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -28,6 +30,7 @@ type origin struct {
 	take toolscache.TransformFunc
 	// failed is told why a kind could not be listed or watched. That is tried again.
 	failed func(ctx context.Context, err error)
+	clock  clock.PassiveClock
 }
 
 // kindWatch keeps the objects of a kind in one namespace up to date. A client-go Reflector would do the same with one more goroutine for
@@ -38,6 +41,8 @@ type kindWatch struct {
 	gvk       schema.GroupVersionKind
 	namespace string
 	listed    bool
+	// failingSince is when it first failed after its last list; nil while it works.
+	failingSince atomic.Pointer[time.Time]
 }
 
 const (
@@ -61,7 +66,9 @@ func (w *kindWatch) run(ctx context.Context) {
 	_ = again.Until(ctx, true, false, func(ctx context.Context) (bool, error) { // it ends with ctx
 		var err error
 		if version == "" {
-			version, err = w.list(ctx, of)
+			if version, err = w.list(ctx, of); err == nil {
+				w.failingSince.Store(nil)
+			}
 		}
 		if err == nil {
 			version, err = w.watch(ctx, of, version)
@@ -71,6 +78,7 @@ func (w *kindWatch) run(ctx context.Context) {
 		}
 		version = ""
 		if !apierrors.IsResourceExpired(err) && !apierrors.IsGone(err) {
+			w.failingSince.CompareAndSwap(nil, new(w.clock.Now()))
 			w.failed(ctx, fmt.Errorf("watching %s objects: %w", w.gvk.Kind, err))
 		}
 		return false, nil
@@ -111,6 +119,7 @@ func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, ver
 	}
 	defer context.AfterFunc(ctx, events.Stop)()
 	defer events.Stop()
+	started, from := w.clock.Now(), version
 	for e := range events.ResultChan() {
 		o, is := e.Object.(*unstructured.Unstructured)
 		if e.Type == watch.Error || !is {
@@ -127,6 +136,9 @@ func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, ver
 		if err != nil {
 			return "", err
 		}
+	}
+	if version == from && w.clock.Since(started) < time.Second { // client-go returns such a watch if the connection breaks
+		return "", errors.New("the watch was closed at once")
 	}
 	return version, nil
 }

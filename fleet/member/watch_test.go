@@ -19,6 +19,7 @@ import (
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	clienttesting "k8s.io/client-go/testing"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/utils/clock"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 )
@@ -125,7 +126,7 @@ func TestAWatchResumesAndListsAgainOnlyAfterAnError(t *testing.T) {
 		mapper := meta.NewDefaultRESTMapper(nil)
 		mapper.Add(gvk, meta.RESTScopeNamespace)
 		kind := newObjectCache([]schema.GroupVersionKind{gvk}, nil, origin{
-			server, mapper, capi.Trim, func(_ context.Context, err error) { calls = append(calls, err.Error()) },
+			server, mapper, capi.Trim, func(_ context.Context, err error) { calls = append(calls, err.Error()) }, clock.RealClock{},
 		}).kinds[gvk]
 		kind.watches[0].run(ctx)
 		want := []string{
