@@ -1,42 +1,35 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package notify posts to chats what people want to hear of at once.
+// Package notify posts events of rollouts and management clusters to chats.
 package notify
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// SecretName is the Secret with the addresses of a namespace's chats, one a line under the key "urls". An address often holds
-// a token, so it is never logged.
+// SecretName is the Secret with the webhook URLs of a namespace, one per line. A URL often contains a token, so it is never logged.
 const SecretName = "windlass-messages"
 
 const (
-	// waiting messages at most; further ones are lost. Their events are not.
-	waiting = 1000
-	// workers post at the same time, each for timeout at most.
-	workers = 16
+	// timeout limits one attempt to post a message.
 	timeout = 10 * time.Second
+	// maxNote is the API server's limit for the note of an event, in bytes.
+	maxNote = 1024
 )
 
 // Recorder records events, and posts those of Rollouts and ManagementClusters to the chats of their namespace. It must be
@@ -46,29 +39,38 @@ type Recorder struct {
 
 	secrets client.Reader
 	http    *http.Client
-	queue   chan message
+	clock   clock.Clock
+	// A message first waits for the Secret of its namespace, then for each of its chats.
+	namespaces *queues[string]
+	chats      *queues[chat]
 }
 
-type message struct{ namespace, text string }
+type message struct {
+	at   time.Time
+	text string
+}
 
 // Dial connects to an address, or refuses it.
 type Dial func(ctx context.Context, network, address string) (net.Conn, error)
 
 // New returns a Recorder that reads Secrets without a cache.
 func New(recorder events.EventRecorder, secrets client.Reader, dial Dial) *Recorder {
-	return &Recorder{
-		EventRecorder: recorder, secrets: secrets, queue: make(chan message, waiting),
+	r := &Recorder{
+		EventRecorder: recorder, secrets: secrets, clock: clock.RealClock{},
 		http: &http.Client{
 			Timeout:       timeout,
 			Transport:     &http.Transport{DialContext: dial, Proxy: http.ProxyFromEnvironment, DisableCompression: true},
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},
 	}
+	r.namespaces, r.chats = newQueues(r.distribute), newQueues(r.deliver)
+	return r
 }
 
 // Eventf records an event. It never waits.
 func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
-	r.EventRecorder.Eventf(regarding, related, kind, reason, action, note, args...)
+	note = fmt.Sprintf(note, args...)
+	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", truncate(note))
 	var about, in string
 	switch o := regarding.(type) {
 	case *fleetv1.Rollout:
@@ -78,73 +80,35 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	default:
 		return
 	}
-	text := fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, fmt.Sprintf(note, args...))
-	select {
-	case r.queue <- message{in, text}:
-	default:
+	r.namespaces.add(in, message{r.clock.Now(), fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)})
+}
+
+func truncate(note string) string {
+	if note = strings.ToValidUTF8(note, "?"); len(note) <= maxNote {
+		return note
 	}
+	return strings.ToValidUTF8(note[:maxNote-len("…")], "") + "…"
 }
 
 // Start posts messages until ctx ends.
 func (r *Recorder) Start(ctx context.Context) error {
-	var all errgroup.Group
-	for range workers {
-		all.Go(func() error {
-			for {
-				select {
-				case <-ctx.Done():
-					return nil
-				case m := <-r.queue:
-					r.tell(ctx, m)
-				}
-			}
-		})
-	}
-	return all.Wait()
-}
-
-// tell posts a message to each address of its namespace. Each is tried once.
-func (r *Recorder) tell(ctx context.Context, m message) {
-	secret := &corev1.Secret{}
-	err := r.secrets.Get(ctx, client.ObjectKey{Namespace: m.namespace, Name: SecretName}, secret)
-	if client.IgnoreNotFound(err) != nil {
-		log.FromContext(ctx).Error(err, "reading where messages go", "namespace", m.namespace)
-	}
-	for address := range strings.FieldsSeq(string(secret.Data["urls"])) {
-		if err := r.post(ctx, address, m.text); err != nil {
-			log.FromContext(ctx).Info("a message was not taken", "namespace", m.namespace, "error", err.Error())
-		}
-	}
-}
-
-var errAddress = errors.New(`key "urls" of Secret ` + SecretName + " must hold https addresses, one a line, for example https://chat.example.com/hooks/1")
-
-func (r *Recorder) post(ctx context.Context, address, text string) error {
-	to, err := url.Parse(address)
-	if err != nil || to.Scheme != "https" || to.Host == "" {
-		return errAddress
-	}
-	body, err := json.Marshal(map[string]string{"text": text})
-	if err != nil {
-		return err
-	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(body))
-	if err != nil {
-		return errAddress
-	}
-	req.Header.Set("Content-Type", "application/json")
-	res, err := r.http.Do(req)
-	if err != nil {
-		var full *url.Error
-		if errors.As(err, &full) {
-			err = full.Err // without the address
-		}
-		return fmt.Errorf("%s: %w", to.Host, err)
-	}
-	defer func() { _ = res.Body.Close() }()
-	_, _ = io.CopyN(io.Discard, res.Body, 1<<10) // so that the connection is used again
-	if res.StatusCode/100 != 2 {
-		return fmt.Errorf("%s answered %s", to.Host, res.Status)
-	}
+	defer r.chats.start(ctx)()
+	defer r.namespaces.start(ctx)()
+	<-ctx.Done()
 	return nil
+}
+
+// distribute adds a message to the queue of each chat of its namespace.
+func (r *Recorder) distribute(ctx context.Context, namespace string, m message) {
+	secret := &corev1.Secret{}
+	if err := r.secrets.Get(ctx, client.ObjectKey{Namespace: namespace, Name: SecretName}, secret); client.IgnoreNotFound(err) != nil {
+		log.FromContext(ctx).Error(err, "reading the webhook URLs", "namespace", namespace)
+	}
+	for _, key := range []format{generic, slack, teams} {
+		for address := range strings.FieldsSeq(string(secret.Data[string(key)])) {
+			if !r.chats.add(chat{namespace, address, key.of(address)}, m) {
+				log.FromContext(ctx).Info("a notification was dropped, since too many are waiting", "namespace", namespace)
+			}
+		}
+	}
 }

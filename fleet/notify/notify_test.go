@@ -5,76 +5,178 @@ package notify
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
+	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
+	clocktesting "k8s.io/utils/clock/testing"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-func halted(r *Recorder, namespace string) {
-	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s-1"}}
-	r.Eventf(ro, nil, "Warning", "Halted", "Deciding", "%s", "canary eu-1 has failed")
+var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+
+// instantClock reports each wait, and ends it at once.
+type instantClock struct {
+	*clocktesting.FakeClock
+
+	waits chan time.Duration
 }
 
-func TestAChatIsToldWhileAnotherOneNeverAnswers(t *testing.T) {
-	told := make(chan string, 10)
-	chat := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) {
+func (c instantClock) After(d time.Duration) <-chan time.Time {
+	c.waits <- d
+	return time.After(0)
+}
+
+// start runs a Recorder whose namespace fleet has some paths of a chat server.
+func start(t *testing.T, handle func(w http.ResponseWriter, req *http.Request, body string), paths ...string) (*Recorder, instantClock) {
+	t.Helper()
+	chat := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		body, _ := io.ReadAll(req.Body) // only then it is noticed when the client goes
+		handle(w, req, string(body))
+	}))
+	t.Cleanup(chat.Close)
+	secret := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: SecretName},
+		Data:       map[string][]byte{"urls": []byte(chat.URL + strings.Join(paths, "\n"+chat.URL))},
+	}
+	r, c := New(events.NewFakeRecorder(100), fakeapi.Hub(t, secret).Build(), new(net.Dialer).DialContext), instantClock{
+		clocktesting.NewFakeClock(noon), make(chan time.Duration, 100),
+	}
+	r.clock, r.http.Transport.(*http.Transport).TLSClientConfig = c, chat.Client().Transport.(*http.Transport).TLSClientConfig
+	ctx, stop := context.WithCancel(t.Context())
+	ended := make(chan error)
+	go func() { ended <- r.Start(ctx) }()
+	t.Cleanup(func() { stop(); <-ended })
+	return r, c
+}
+
+func halted(r *Recorder, namespace, note string) {
+	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s-1"}}
+	r.Eventf(ro, nil, "Warning", "Halted", "Deciding", "%s", note)
+}
+
+func TestAChatGetsItsMessagesInOrderWhileAnotherNeverAnswers(t *testing.T) {
+	told := make(chan string, 100)
+	r, _ := start(t, func(_ http.ResponseWriter, req *http.Request, body string) {
 		if req.URL.Path == "/silent" {
 			<-req.Context().Done()
 			return
 		}
-		told <- string(body)
-	}))
-	defer chat.Close()
-	secret := func(namespace, path string) *corev1.Secret {
-		return &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: SecretName},
-			Data:       map[string][]byte{"urls": []byte(chat.URL + path + "\n")},
+		told <- body
+	}, "/silent", "/hook")
+	notes := strings.Split("abcdefghijklmnopqrstuvwxyz", "")
+	halted(r, "nobody", "not for this namespace")
+	for _, note := range notes {
+		halted(r, "fleet", note)
+	}
+	r.Eventf(&fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "eu"}}, nil, "Normal", "MemberBack", "", "back")
+	for _, note := range notes {
+		if diff := cmp.Diff(`{"text":"Halted: rollout k8s-1 in namespace fleet: `+note+` (2026-12-01T12:00:00Z)"}`, <-told); diff != "" {
+			t.Fatalf("(-want +got):\n%s", diff)
 		}
 	}
-	recorded := events.NewFakeRecorder(100)
-	r := New(recorded, fakeapi.Hub(t, secret("silent", "/silent"), secret("fleet", "/hook")).Build(), new(net.Dialer).DialContext)
-	r.http.Transport.(*http.Transport).TLSClientConfig = chat.Client().Transport.(*http.Transport).TLSClientConfig
-	ctx, stop := context.WithCancel(t.Context())
-	ended := make(chan error, 1)
-	go func() { ended <- r.Start(ctx) }()
-	halted(r, "silent")
-	halted(r, "nobody")
-	halted(r, "fleet")
-	want := `{"text":"Halted: rollout k8s-1 in namespace fleet: canary eu-1 has failed"}`
-	if diff := cmp.Diff(want, <-told); diff != "" {
+	if diff := cmp.Diff(`{"text":"MemberBack: management cluster eu in namespace fleet: back (2026-12-01T12:00:00Z)"}`, <-told); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt-eu"}}
-	r.Eventf(mc, nil, "Normal", "MemberBack", "Probing", "it answers again")
-	want = `{"text":"MemberBack: management cluster mgmt-eu in namespace fleet: it answers again"}`
-	if diff := cmp.Diff(want, <-told); diff != "" {
-		t.Errorf("(-want +got):\n%s", diff)
-	}
-	if len(recorded.Events) != 4 {
-		t.Errorf("%d events", len(recorded.Events))
-	}
-	stop()
-	if err := <-ended; err != nil {
-		t.Error(err)
+	if n := len(r.EventRecorder.(*events.FakeRecorder).Events); n != len(notes)+2 {
+		t.Errorf("%d events", n)
 	}
 }
 
-func TestNothingWaitsForMessages(*testing.T) {
-	r := New(events.NewFakeRecorder(2*waiting), nil, nil) // nobody posts
-	for range 2 * waiting {
-		halted(r, "fleet")
+func TestTemporaryErrorsAreRetried(t *testing.T) {
+	const s = time.Second
+	for name, c := range map[string]struct {
+		status, times int
+		retryAfter    string
+		want          []time.Duration
+	}{
+		"a server error":       {http.StatusBadGateway, 2, "", []time.Duration{2 * s, 4 * s}},
+		"one that lasts":       {http.StatusInternalServerError, maxAttempts, "", []time.Duration{2 * s, 4 * s, 8 * s, 16 * s, 32 * s}},
+		"a rate limit":         {http.StatusTooManyRequests, 1, "90", []time.Duration{90 * s}},
+		"one with a date":      {http.StatusTooManyRequests, 1, noon.Add(time.Minute).Format(http.TimeFormat), []time.Duration{60 * s}},
+		"one for years":        {http.StatusTooManyRequests, 1, "99999999999999", []time.Duration{maxRetry}},
+		"an error of the user": {http.StatusNotFound, 1, "90", nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var requests atomic.Int64
+			next := make(chan struct{})
+			r, clock := start(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+				if strings.Contains(body, "second") {
+					close(next)
+				} else if requests.Add(1) <= int64(c.times) {
+					w.Header().Set("Retry-After", c.retryAfter)
+					w.WriteHeader(c.status)
+				}
+			}, "/hook")
+			halted(r, "fleet", "first")
+			halted(r, "fleet", "second")
+			<-next
+			var waits []time.Duration
+			for len(clock.waits) > 0 {
+				waits = append(waits, <-clock.waits)
+			}
+			if diff := cmp.Diff(c.want, waits); diff != "" || requests.Load() != int64(len(c.want)+1) {
+				t.Errorf("%d requests; waits (-want +got):\n%s", requests.Load(), diff)
+			}
+		})
+	}
+}
+
+func TestForeignTextStaysText(t *testing.T) {
+	m := message{noon, "<!channel> <https://example.com|a> @all\n**b** [c](d)"}
+	const at = " (2026-12-01T12:00:00Z)"
+	type object = map[string]any
+	for address, want := range map[string]object{
+		"https://chat.example.com/hooks/1": {"text": "&lt;!channel&gt; &lt;https://example.com\\|a&gt; @\u200ball \\*\\*b\\*\\* \\[c\\](d)" + at},
+		"https://hooks.slack.com/1":        {"text": "&lt;!channel&gt; &lt;https://example.com|a&gt; @\u200ball **b** [c](d)" + at, "mrkdwn": false},
+		"https://a.westeurope.logic.azure.com:443/1": {"type": "message", "attachments": []any{object{
+			"contentType": "application/vnd.microsoft.card.adaptive", "content": object{
+				"$schema": "http://adaptivecards.io/schemas/adaptive-card.json", "type": "AdaptiveCard", "version": "1.2",
+				"body": []any{object{"type": "RichTextBlock", "inlines": []any{object{
+					"type": "TextRun", "text": "<\u200b!channel> <\u200bhttps://example.com|a> @all **b** [c](d)" + at,
+				}}}},
+			},
+		}}},
+	} {
+		var got object
+		if err := json.Unmarshal([]byte(generic.of(address).body(m)), &got); err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", address, diff)
+		}
+	}
+}
+
+func TestAFullQueueDropsMessagesButNoEvents(t *testing.T) {
+	recorded := events.NewFakeRecorder(2 * maxWaiting)
+	r := New(recorded, nil, nil) // nobody posts
+	for range 2 * maxWaiting {
+		halted(r, "fleet", "failed")
+	}
+	if queued := len(r.namespaces.waiting["fleet"]); queued != maxWaiting || len(recorded.Events) != 2*maxWaiting {
+		t.Errorf("%d messages and %d events", queued, len(recorded.Events))
+	}
+}
+
+func TestTheNoteOfAnEventIsLimitedInBytes(t *testing.T) {
+	recorded := events.NewFakeRecorder(1)
+	halted(New(recorded, nil, nil), "fleet", "a"+strings.Repeat("生", 1000))
+	if note := strings.TrimPrefix(<-recorded.Events, "Warning Halted "); len(note) > 1024 || len(note) < 1020 || !utf8.ValidString(note) {
+		t.Errorf("%d bytes: %q", len(note), note)
 	}
 }
 
@@ -83,17 +185,19 @@ func TestAnAddressIsNeverLogged(t *testing.T) {
 	defer refused.Close()
 	elsewhere := httptest.NewTLSServer(http.RedirectHandler("https://example.com/s3cr3t", http.StatusFound))
 	defer elsewhere.Close()
+	closed := httptest.NewTLSServer(http.NotFoundHandler())
+	closed.Close()
 	for name, c := range map[string]struct{ address, says string }{
-		"http":               {"http://chat.example.com/s3cr3t", "must hold https addresses"},
-		"no address":         {"s3cr3t", "must hold https addresses"},
-		"nobody is there":    {"https://127.0.0.1:1/s3cr3t", "127.0.0.1:1: "},
+		"http":               {"http://chat.example.com/s3cr3t", "must hold https URLs"},
+		"no address":         {"s3cr3t", "must hold https URLs"},
+		"nobody is there":    {closed.URL + "/s3cr3t", closed.Listener.Addr().String() + ": "},
 		"it is refused":      {refused.URL + "/s3cr3t", "answered 403"},
 		"it leads elsewhere": {elsewhere.URL + "/s3cr3t", "answered 302"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := New(nil, nil, new(net.Dialer).DialContext)
 			r.http.Transport.(*http.Transport).TLSClientConfig = refused.Client().Transport.(*http.Transport).TLSClientConfig
-			err := r.post(t.Context(), c.address, "text")
+			_, err := r.post(t.Context(), c.address, "text", firstRetry)
 			if err == nil || !strings.Contains(err.Error(), c.says) || strings.Contains(err.Error(), "s3cr3t") {
 				t.Error(err)
 			}

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+)
+
+// format of a request body. Its value is the key in the Secret whose URLs get it.
+type format string
+
+const (
+	// generic is {"text": <Markdown>}, as Mattermost and others accept it.
+	generic format = "urls"
+	slack   format = "slack"
+	teams   format = "teams"
+)
+
+// of returns the format for a URL under this key. Under the generic one, Slack and Teams are recognized by their hosts.
+func (f format) of(address string) format {
+	to, err := url.Parse(address)
+	if f != generic || err != nil {
+		return f
+	}
+	for domain, found := range map[string]format{
+		".slack.com": slack, ".slack-gov.com": slack, ".logic.azure.com": teams, ".powerplatform.com": teams, ".webhook.office.com": teams,
+	} {
+		if strings.HasSuffix(strings.ToLower(to.Hostname()), domain) {
+			return found
+		}
+	}
+	return generic
+}
+
+// Messages repeat errors of nodes, which must not mention anyone or become links. A zero-width space after @ ends a mention.
+var (
+	escapeControls = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "@", "@\u200b")
+	escapeMarkdown = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "_", `\_`, "~", `\~`, "[", `\[`, "]", `\]`, "|", `\|`)
+)
+
+// adaptiveCard has the text in a TextRun, which unlike a TextBlock is not Markdown.
+const adaptiveCard = `{"type":"message","attachments":[{"contentType":"application/vnd.microsoft.card.adaptive","content":{` +
+	`"$schema":"http://adaptivecards.io/schemas/adaptive-card.json","type":"AdaptiveCard","version":"1.2",` +
+	`"body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":%s}]}]}}]}`
+
+func (f format) body(m message) string {
+	text := strings.Join(strings.Fields(m.text), " ") + " (" + m.at.UTC().Format(time.RFC3339) + ")"
+	switch f {
+	case teams: // {{ starts a function, and <at> a mention
+		return fmt.Sprintf(adaptiveCard, quote(strings.NewReplacer("{{", "{\u200b{", "<", "<\u200b").Replace(text)))
+	case slack:
+		return fmt.Sprintf(`{"text":%s,"mrkdwn":false}`, quote(escapeControls.Replace(text)))
+	case generic:
+	}
+	return fmt.Sprintf(`{"text":%s}`, quote(escapeControls.Replace(escapeMarkdown.Replace(text))))
+}
+
+func quote(text string) []byte {
+	quoted, _ := json.Marshal(text) // a string cannot fail
+	return quoted
+}
