@@ -55,6 +55,7 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 	}
 	site := engine.Site{
 		Name: string(name), Cluster: cl, Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, MayWork: g.isOpen,
+		MayStart: func(key client.ObjectKey) bool { return h.upgrades.MayStart(ctx, name, key, h.rollouts.Current) },
 	}
 	last := "" // a member that is silent for days is worth one line
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {

@@ -4,10 +4,14 @@
 package main
 
 import (
+	"context"
 	"net/http"
 
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/watchdog"
 )
 
 // leaderClient returns the constructor of the client with which all controllers write to the hub. It asks mayWrite before
@@ -39,4 +43,19 @@ func (t leaderTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 		}
 	}
 	return t.RoundTripper.RoundTrip(r)
+}
+
+// liveLock is not renewed while a controller is stuck. Another replica then takes over, or windlass status reports that none does.
+type liveLock struct {
+	resourcelock.Interface
+
+	dog *watchdog.Watchdog
+}
+
+// Update renews the Lease.
+func (l liveLock) Update(ctx context.Context, r resourcelock.LeaderElectionRecord) error {
+	if err := l.dog.Check(nil); err != nil {
+		return err
+	}
+	return l.Interface.Update(ctx, r)
 }

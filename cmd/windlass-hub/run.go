@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -33,6 +34,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/lease"
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/approval"
 	"github.com/windlass-dev/windlass/fleet/calendar"
@@ -51,6 +53,14 @@ import (
 // leaseName is the hub's leader Lease.
 const leaseName = "windlass-hub"
 
+const (
+	// requestTimeout limits each request to the hub's API server.
+	requestTimeout = 10 * time.Second
+	// stuckAfter is how long a controller may be busy without finishing a request. Then the liveness probe fails, and the Lease is no
+	// longer renewed.
+	stuckAfter = 3 * time.Minute
+)
+
 // run starts every controller of the hub and waits for the end of ctx.
 func run(ctx context.Context, o options) error {
 	cfg, err := ctrl.GetConfig()
@@ -58,7 +68,9 @@ func run(ctx context.Context, o options) error {
 		return fmt.Errorf("reading the hub's kubeconfig: %w", err)
 	}
 	cfg.QPS = -1 // the hub writes a few objects at a time, and the API server itself shares its time out fairly
-	lock, err := leaderLease(cfg, o)
+	cfg.Wrap(watchdog.Timeouts(requestTimeout))
+	dog := &watchdog.Watchdog{Limit: stuckAfter, Clock: clock.RealClock{}}
+	lock, err := leaderLease(cfg, o, dog)
 	if err != nil {
 		return err
 	}
@@ -74,7 +86,9 @@ func run(ctx context.Context, o options) error {
 	members := member.NewProvider(member.Options{
 		Scheme: clientgoscheme.Scheme, ControlPlanes: kinds, QPS: o.memberQPS, Burst: o.memberBurst, Clock: clock.RealClock{},
 	})
-	mgr, err := mcmanager.New(cfg, members, managerOptions(o, lock, mayWrite))
+	settings := managerOptions(o, lock, mayWrite)
+	settings.BaseContext = func() context.Context { return dog.Into(context.WithoutCancel(ctx)) }
+	mgr, err := mcmanager.New(cfg, members, settings)
 	if err != nil {
 		return err
 	}
@@ -82,7 +96,7 @@ func run(ctx context.Context, o options) error {
 		return err
 	}
 	err = errors.Join(
-		mgr.GetLocalManager().Add(installed), mgr.AddHealthzCheck("ping", healthz.Ping),
+		mgr.GetLocalManager().Add(installed), mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddHealthzCheck("controllers", dog.Check),
 		mgr.AddReadyzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("installation", installed.Ready),
 	)
 	if err != nil {
@@ -104,7 +118,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	rollouts := &rollout.Reconciler{
 		Hub: hub, Live: live, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 		HubNamespace: o.leaseNamespace, AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction,
-		Events: messages,
+		Events: messages, Health: members,
 	}
 	return objects.Join(
 		crmetrics.Registry.Register(&metrics.Collector{Hub: hub, Elected: mgr.Elected()}),
@@ -118,7 +132,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		}).Setup(ctx, mgr),
 		(&calendar.Reconciler{Hub: hub, Clock: now}).Setup(local),
 		(&freeze.Reconciler{
-			Hub: hub, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now}, HubNamespace: o.leaseNamespace,
+			Hub: hub, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now}, HubNamespace: o.leaseNamespace, Current: rollouts.Current,
 		}).Setup(local),
 		(&approval.Reconciler{
 			Hub: hub, Clock: now, Authors: authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
@@ -139,7 +153,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 }
 
 // leaderLease returns the lock of the leader election, which is checked before each write to a member.
-func leaderLease(cfg *rest.Config, o options) (*lease.Lock, error) {
+func leaderLease(cfg *rest.Config, o options, dog *watchdog.Watchdog) (*lease.Lock, error) {
 	leases, err := coordinationclient.NewForConfig(cfg)
 	if err != nil {
 		return nil, err
@@ -153,7 +167,7 @@ func leaderLease(cfg *rest.Config, o options) (*lease.Lock, error) {
 	if err != nil {
 		return nil, err
 	}
-	return lease.NewLock(lock, o.renewDeadline, clock.RealClock{}), nil
+	return lease.NewLock(liveLock{lock, dog}, o.renewDeadline, clock.RealClock{}), nil
 }
 
 func managerOptions(o options, lock *lease.Lock, mayWrite func() error) mcmanager.Options {

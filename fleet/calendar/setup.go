@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -25,7 +26,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.MaintenanceCalendar{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&fleetv1.WorkloadCluster{}, calendars, builder.WithPredicates(changed(zoneOfCluster))).
 		Watches(&fleetv1.ManagementCluster{}, calendars, builder.WithPredicates(changed(zoneOfMember))).
-		Complete(r)
+		Complete(watchdog.Track("calendar", r))
 }
 
 // changed ignores updates that do not change the time zone.

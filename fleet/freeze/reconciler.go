@@ -7,7 +7,9 @@ package freeze
 
 import (
 	"context"
+	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
@@ -34,6 +36,8 @@ type Reconciler struct {
 	// HubNamespace is the namespace of the hub, in which a Freeze covers clusters of all namespaces. If it is empty,
 	// no Freeze does.
 	HubNamespace string
+	// Current reports whether a Rollout has reacted to all Freezes. Without it, each has.
+	Current func(context.Context, types.NamespacedName) bool
 }
 
 // Reconcile updates the status, and does so again when the Freeze begins or ends.
@@ -51,9 +55,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	from, until := observe.FreezeSpan(&fz.Spec)
 	now := r.Clock.Now()
-	status, next := report.Freeze(fz, report.ObservedFreeze{
-		From: from, Until: until, Unreadable: observe.FreezeUnreadable(&fz.Spec), Clusters: count,
-	}, now)
+	o := report.ObservedFreeze{From: from, Until: until, Unreadable: observe.FreezeUnreadable(&fz.Spec), Clusters: count}
+	if !now.Before(from) && (until.IsZero() || now.Before(until)) {
+		if o.NotHolding, o.Undecided, err = r.notHolding(ctx, fz); err != nil {
+			return reconcile.Result{}, err
+		}
+	}
+	status, next := report.Freeze(fz, o, now)
+	if len(o.NotHolding) > 0 || o.Undecided {
+		next = now.Add(ratelimit.Interval)
+	}
 	wrote, err := objects.WriteStatus(ctx, r.Hub, fz, &fz.Status, status)
 	if err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -64,12 +75,40 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: ratelimit.RequeueAt(next, now)}, nil
 }
 
+// notHolding returns the upgrades that a Freeze has not stopped, and whether a rollout has not reacted to it yet.
+func (r *Reconciler) notHolding(ctx context.Context, fz *fleetv1.Freeze) (upgrades []*fleetv1.ClusterUpgrade, undecided bool, err error) {
+	if fz.Spec.Effect == fleetv1.FreezeNoNewClusters {
+		return nil, false, nil
+	}
+	var h observe.Hub
+	namespace := r.namespaceOf(fz)
+	if h.Rollouts, err = objects.Shared[fleetv1.Rollout](ctx, r.Hub, namespace); err != nil {
+		return nil, false, err
+	}
+	h.Rollouts = slices.DeleteFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil || ro.Status.EndedAt != nil })
+	// This comes before the upgrades are read, which then include each start that was decided without the Freeze.
+	confirmed := meta.FindStatusCondition(fz.Status.Conditions, fleetv1.HoldingCondition)
+	if r.Current != nil && (confirmed == nil || confirmed.Status != metav1.ConditionTrue || confirmed.ObservedGeneration != fz.Generation) {
+		undecided = slices.ContainsFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return !r.Current(ctx, client.ObjectKeyFromObject(ro)) })
+	}
+	if h.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace); err != nil {
+		return nil, false, err
+	}
+	h.WorkloadClusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
+	return observe.NotHolding(&fz.Spec, h), undecided, err
+}
+
+// namespaceOf returns the namespace whose clusters a Freeze may cover; empty for all.
+func (r *Reconciler) namespaceOf(fz *fleetv1.Freeze) string {
+	if fz.Namespace == r.HubNamespace {
+		return metav1.NamespaceAll
+	}
+	return fz.Namespace
+}
+
 // countClusters returns how many clusters a Freeze covers.
 func (r *Reconciler) countClusters(ctx context.Context, fz *fleetv1.Freeze) (int, error) {
-	namespace := fz.Namespace
-	if namespace == r.HubNamespace {
-		namespace = metav1.NamespaceAll
-	}
+	namespace := r.namespaceOf(fz)
 	clusters, err := objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
 	if err != nil {
 		return 0, err

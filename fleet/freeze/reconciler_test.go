@@ -96,6 +96,9 @@ func TestAFreezeWithoutAnEndStaysUntilAPersonDeletesIt(t *testing.T) {
 		Conditions: []metav1.Condition{{
 			Type: fleetv1.ActiveCondition, Status: metav1.ConditionTrue, Reason: fleetv1.InForceReason, ObservedGeneration: 1,
 			LastTransitionTime: metav1.NewTime(noon), Message: "no machine begins until somebody ends it: Christmas (jane)",
+		}, {
+			Type: fleetv1.HoldingCondition, Status: metav1.ConditionTrue, Reason: fleetv1.StoppedReason, ObservedGeneration: 1,
+			LastTransitionTime: metav1.NewTime(noon), Message: "no further machine can start",
 		}},
 	}
 	if diff := cmp.Diff(want, fz.Status); diff != "" || requeueAfter != 0 {

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -27,7 +28,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.Freeze{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&fleetv1.WorkloadCluster{}, freezes, builder.WithPredicates(predicate.Funcs{UpdateFunc: labelsChanged})).
 		Watches(&fleetv1.Rollout{}, freezes, builder.WithPredicates(predicate.Funcs{UpdateFunc: clustersChanged})).
-		Complete(r)
+		Watches(&fleetv1.ClusterUpgrade{}, freezes, builder.WithPredicates(stoppedChanged())).
+		Complete(watchdog.Track("freeze", r))
 }
 
 func labelsChanged(e event.UpdateEvent) bool {
@@ -54,4 +56,16 @@ func (r *Reconciler) freezesFor(ctx context.Context, o client.Object) []reconcil
 		requests = append(requests, objects.Requests(ctx, r.Hub, namespace, every)...)
 	}
 	return requests
+}
+
+// stoppedChanged passes updates of upgrades that are no longer known to be stopped.
+func stoppedChanged() predicate.Predicate {
+	return predicate.Funcs{
+		CreateFunc: func(event.CreateEvent) bool { return false }, DeleteFunc: func(event.DeleteEvent) bool { return false },
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			before, is := e.ObjectOld.(*fleetv1.ClusterUpgrade)
+			after, too := e.ObjectNew.(*fleetv1.ClusterUpgrade)
+			return is && too && before.Status.Stopped && !after.Status.Stopped
+		},
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,6 +29,19 @@ const unknown = "unknown"
 type Inventory struct {
 	Members  map[string]*fleetv1.ManagementCluster
 	Clusters []*fleetv1.WorkloadCluster
+	// Upgrades show where the inventory may lag behind a change. They may be nil.
+	Upgrades []*fleetv1.ClusterUpgrade
+}
+
+// startedAt returns when an upgrade was last started, by the name of a WorkloadCluster.
+func (inv Inventory) startedAt() map[string]time.Time {
+	all := map[string]time.Time{}
+	for _, cu := range inv.Upgrades {
+		if name := cu.Spec.WorkloadCluster.Name; cu.Status.StartedAt != nil {
+			all[name] = policy.Later(all[name], cu.Status.StartedAt.Time)
+		}
+	}
+	return all
 }
 
 // PlanInput collects everything that the plan of a policy depends on. The error names the invalid field.
@@ -51,7 +65,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		}
 		in.Waves = append(in.Waves, w)
 	}
-	selected := map[string]bool{}
+	selected, started := map[string]bool{}, inv.startedAt()
 	for _, wc := range inv.Clusters {
 		mc, path := inv.Members[wc.Spec.ManagementCluster], wc.Path()
 		if mc == nil || !match.selects(wc, mc, path) {
@@ -60,6 +74,9 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		selected[path] = true
 		c := candidate(wc, in.Target, in.Order)
 		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)
+		if at, found := started[wc.Name]; found && !fleetv1.Instant(wc.Status.ObservedTime).After(at) {
+			c.AtTarget, c.Kubelets = false, nil
+		}
 		c.DrainNotPermitted = settings.Drain != nil && !drains(mc)
 		in.Candidates = append(in.Candidates, c)
 	}

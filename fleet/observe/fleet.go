@@ -5,6 +5,7 @@ package observe
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -48,6 +49,8 @@ type Hub struct {
 	// AuthorsVerified reports whether the API server verified the author of an Approval; nil means that none is
 	// verified.
 	AuthorsVerified func(*fleetv1.Approval) bool
+	// HealthAsOf is policy.Fleet.HealthAsOf.
+	HealthAsOf map[string]time.Time
 	// Compiled caches calendars between decisions; it may be nil.
 	Compiled *Calendars
 }
@@ -100,6 +103,7 @@ func Fleet(h Hub) policy.Fleet {
 	if h.Policy != nil {
 		applySettings(&f, &h.Policy.Spec)
 	}
+	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves)
 	f.Digest, _ = Terms(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
@@ -201,6 +205,20 @@ func newBuilder(h *Hub) *builder {
 		}
 	}
 	return b
+}
+
+// unreadable names an object of the rollout whose spec cannot be decoded completely; empty if there is none.
+func (b *builder) unreadable() string {
+	const advice = " cannot be read: %s. Cancel the rollout and restart it"
+	if ro := b.hub.Rollout; ro.Spec.Unreadable != "" {
+		return fmt.Sprintf("Rollout %s"+advice, ro.Name, ro.Spec.Unreadable)
+	}
+	for _, cu := range b.mine {
+		if cu.Spec.Unreadable != "" {
+			return fmt.Sprintf("ClusterUpgrade %s"+advice, cu.Name, cu.Spec.Unreadable)
+		}
+	}
+	return ""
 }
 
 // passesSlot reports whether a withdrawn upgrade, which only waits for Cluster API, leaves its slot to the next upgrade of its cluster.

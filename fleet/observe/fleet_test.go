@@ -4,6 +4,7 @@
 package observe_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -313,5 +314,19 @@ func TestAMemberIsReadyOnlyByItsCondition(t *testing.T) {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestARolloutIsPausedWhileASpecCannotBeDecoded(t *testing.T) {
+	const problem = "spec.x: bad time"
+	for name, h := range map[string]observe.Hub{
+		"Rollout": {Rollout: rollout(func(ro *fleetv1.Rollout) { ro.Spec.Unreadable = problem })},
+		"ClusterUpgrade": {Rollout: rollout(), Upgrades: []*fleetv1.ClusterUpgrade{
+			upgrade("a", func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Unreadable = problem }),
+		}},
+	} {
+		if got := observe.Fleet(h).UnknownField; !strings.HasPrefix(got, name+" ") || !strings.Contains(got, problem) {
+			t.Errorf("%s: %q", name, got)
+		}
 	}
 }

@@ -4,6 +4,8 @@
 package observe
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
@@ -54,4 +56,34 @@ func coverage(s *fleetv1.FreezeScope) func(managementCluster, path string, wc *f
 		return members[managementCluster] || clusters[path] ||
 			selects != nil && wc != nil && selects.Matches(labels.Set(wc.Labels))
 	}
+}
+
+// NotHolding returns the upgrades of some rollouts that a Freeze covers and in which machines may still start, by path. An upgrade that
+// bypasses freezes is not covered.
+func NotHolding(s *fleetv1.FreezeSpec, h Hub) []*fleetv1.ClusterUpgrade {
+	policies, clusters := map[types.UID]string{}, map[types.UID]*fleetv1.WorkloadCluster{}
+	for _, ro := range h.Rollouts {
+		policies[ro.UID] = ro.Spec.Policy.Name
+	}
+	for _, wc := range h.WorkloadClusters {
+		clusters[wc.UID] = wc
+	}
+	all, covers := FreezeUnreadable(s) || value(s.Scope.All), coverage(&s.Scope)
+	var found []*fleetv1.ClusterUpgrade
+	for _, cu := range h.Upgrades {
+		policy, open := policies[cu.Spec.Rollout.UID]
+		if open && mayStartMachines(cu) && (all || slices.Contains(s.Scope.Policies, policy) ||
+			covers(cu.Spec.ManagementCluster, cu.Path(), clusters[cu.Spec.WorkloadCluster.UID])) {
+			found = append(found, cu)
+		}
+	}
+	slices.SortFunc(found, func(a, b *fleetv1.ClusterUpgrade) int { return strings.Compare(a.Path(), b.Path()) })
+	return found
+}
+
+func mayStartMachines(cu *fleetv1.ClusterUpgrade) bool {
+	if cu.Spec.Intent == fleetv1.IntentRun {
+		return InFlight(cu) && (cu.Spec.Urgent == nil || !slices.Contains(cu.Spec.Urgent.Bypass, fleetv1.BypassFreeze))
+	}
+	return InFlight(cu) && (!cu.Status.Stopped || cu.Status.ObservedGeneration != cu.Generation)
 }

@@ -61,12 +61,12 @@ func mayBeMisspelled(unknown []string, field string) bool {
 	})
 }
 
-// approvals are the Approvals of the rollout, by name. One with an unknown field does not count.
+// approvals are the Approvals of the rollout, by name. One with an unknown field counts only if it is a rejection.
 func (b *builder) approvals() []policy.Approval {
 	var list []policy.Approval
 	for _, a := range b.hub.Approvals {
 		s := &a.Spec
-		if a.Namespace != b.hub.Rollout.Namespace || s.Rollout != b.hub.Rollout.Name || len(s.Unknown) > 0 ||
+		if a.Namespace != b.hub.Rollout.Namespace || s.Rollout != b.hub.Rollout.Name || len(s.Unknown) > 0 && s.Decision != fleetv1.DecisionRejected ||
 			!a.DeletionTimestamp.IsZero() {
 			continue
 		}

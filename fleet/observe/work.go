@@ -71,9 +71,10 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		case Traits(cu).AtomicControlPlane:
 			w.Each *= time.Duration(w.Machines)
 			w.Machines, w.Whole = 1, true
-			if within := cu.Spec.Upgrade.WorkersWithin; within != nil {
-				w.WorkersWithin = within.Duration
-			}
+		}
+		// Once a control plane is half upgraded, waiting longer only makes that state last.
+		if within := cu.Spec.Upgrade.WorkersWithin; within != nil && p.role != fleetv1.RoleWorkers && (w.Whole || cu.Status.StartedAt == nil) {
+			w.WorkersWithin = within.Duration
 		}
 		list = append(list, w)
 	}

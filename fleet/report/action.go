@@ -4,6 +4,8 @@
 package report
 
 import (
+	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
@@ -23,7 +25,7 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 		return metav1.Condition{Reason: reason, Message: message, ObservedGeneration: ro.Generation, LastTransitionTime: at}
 	}
 	s.Actions = append(s.Actions, fleetv1.RecordedAction{
-		Name: a.Name, Verb: a.Spec.Verb, By: a.Spec.By, At: at, Message: fleetv1.Bound(o.Message),
+		Name: a.Name, UID: a.UID, SpecHash: SpecHash(a), Verb: a.Spec.Verb, By: a.Spec.By, At: at, Message: fleetv1.Bound(o.Message),
 		Reason: a.Spec.Reason, Reference: a.Spec.Reference,
 	})
 	s.Actions = s.Actions[max(0, len(s.Actions)-fleetv1.MaxActions):]
@@ -48,4 +50,10 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 		}
 	}
 	return s
+}
+
+// SpecHash identifies the spec of an action.
+func SpecHash(a *fleetv1.RolloutAction) string {
+	text, _ := json.Marshal(a.Spec) // it was JSON
+	return fmt.Sprintf("%.8x", sha256.Sum256(text))
 }

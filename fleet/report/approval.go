@@ -70,7 +70,7 @@ func (g *Gate) note(a *fleetv1.Approval) string {
 
 // refusal says why an Approval does not count; the reason is empty if it does.
 func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message string) {
-	if why := a.Spec.WhyUnknown(); why != "" {
+	if why := a.Spec.WhyUnknown(); why != "" && a.Spec.Decision != fleetv1.DecisionRejected {
 		return fleetv1.UnknownFieldReason, why
 	}
 	switch {
@@ -79,11 +79,8 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 	case g.Rollout.Status.Plan != nil && !slices.ContainsFunc(g.Rollout.Status.Waves, named(a.Spec.Wave)):
 		return fleetv1.UnknownRolloutReason, fmt.Sprintf("Rollout %s has no wave %s", a.Spec.Rollout, a.Spec.Wave)
 	}
-	if why := g.Unverified(a); why != "" {
-		return fleetv1.AuthorUnverifiedReason, why
-	}
-	if g.isRequester(a.Spec.By) {
-		return fleetv1.RequestedBySelfReason, a.Spec.By + " has requested this change (change.requestedBy of the policy)"
+	if reason, message := g.doubt(a); reason != "" {
+		return reason, message
 	}
 	if a.Spec.PlanDigest != g.Rollout.Status.Digest {
 		return fleetv1.DigestChangedReason, g.digestChanged(a)
@@ -96,6 +93,18 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 	}
 	if g.RequesterUnknown && g.isNeeded(a) && a.Spec.Decision == fleetv1.DecisionApproved {
 		return fleetv1.RequesterUnknownReason, "the policy does not say who asked for the change; set spec.change.requestedBy"
+	}
+	return "", ""
+}
+
+// doubt says why the author of an Approval may not approve. Anyone may reject.
+func (g *Gate) doubt(a *fleetv1.Approval) (reason, message string) {
+	switch why := g.Unverified(a); {
+	case a.Spec.Decision == fleetv1.DecisionRejected:
+	case why != "":
+		return fleetv1.AuthorUnverifiedReason, why
+	case g.isRequester(a.Spec.By):
+		return fleetv1.RequestedBySelfReason, a.Spec.By + " has requested this change (change.requestedBy of the policy)"
 	}
 	return "", ""
 }
@@ -147,8 +156,9 @@ func (g *Gate) newer(a *fleetv1.Approval) *fleetv1.Approval {
 	for _, o := range g.Others {
 		same := o.Spec.By == a.Spec.By && o.Spec.Wave == a.Spec.Wave && o.Spec.PlanDigest == a.Spec.PlanDigest &&
 			o.Spec.Rollout == a.Spec.Rollout
-		if same && o.DeletionTimestamp.IsZero() && len(o.Spec.Unknown) == 0 && g.Unverified(o) == "" &&
-			countsFirst(o, newest) {
+		doubt, _ := g.doubt(o)
+		known := len(o.Spec.Unknown) == 0 || o.Spec.Decision == fleetv1.DecisionRejected
+		if same && o.DeletionTimestamp.IsZero() && known && doubt == "" && countsFirst(o, newest) {
 			newest = o
 		}
 	}

@@ -65,9 +65,13 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 		if after.Phase != fleetv1.RolloutSucceeded {
 			kind = eventWarning
 		}
-		say(kind, "Ended", "%s: %d of %d clusters are at the target, %d failed", after.Phase, after.Done, after.Total, after.Failed)
+		skipped := ""
+		if after.Skipped > 0 {
+			skipped = fmt.Sprintf(", %d skipped", after.Skipped)
+		}
+		say(kind, "Ended", "%s: %d of %d clusters are at the target, %d failed%s", after.Phase, after.Done, after.Total, after.Failed, skipped)
 	case after.Phase == fleetv1.RolloutHalted && before.Phase != fleetv1.RolloutHalted:
-		say(eventWarning, "Halted", "nothing begins until a person acts: %s", why)
+		say(eventWarning, "Halted", "action required, see windlass status: %s", why)
 	case after.Phase == fleetv1.RolloutAwaitingApproval && moved:
 		say(eventNormal, "ApprovalWanted", "%s", why)
 	}

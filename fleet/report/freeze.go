@@ -23,6 +23,10 @@ type ObservedFreeze struct {
 	Unreadable bool
 	// Clusters is how many clusters the Freeze covers.
 	Clusters int
+	// NotHolding are the upgrades of those clusters in which machines may still start. Undecided means that a rollout has not reacted
+	// to the Freeze yet.
+	NotHolding []*fleetv1.ClusterUpgrade
+	Undecided  bool
 }
 
 // Freeze returns the status of a Freeze, and the next time at which it changes without an event; zero means never.
@@ -56,7 +60,40 @@ func Freeze(fz *fleetv1.Freeze, o ObservedFreeze, now time.Time) (s fleetv1.Free
 	}
 	c.Message = fleetv1.Bound(c.Message)
 	meta.SetStatusCondition(&s.Conditions, c)
+	setHolding(&s, c, o)
 	return s, next
+}
+
+// setHolding sets the condition Holding and its list, while the Freeze is in force.
+func setHolding(s *fleetv1.FreezeStatus, active metav1.Condition, o ObservedFreeze) {
+	if s.NotHolding = nil; active.Status == metav1.ConditionFalse || s.Effect == fleetv1.FreezeNoNewClusters {
+		meta.RemoveStatusCondition(&s.Conditions, fleetv1.HoldingCondition)
+		return
+	}
+	c := active
+	c.Type, c.Status, c.Reason = fleetv1.HoldingCondition, metav1.ConditionFalse, fleetv1.StoppingReason
+	switch {
+	case len(o.NotHolding) > 0:
+		c.Message = fmt.Sprintf("machines may still start in %d of %d clusters", len(o.NotHolding), o.Clusters)
+	case o.Undecided:
+		c.Message = "not all rollouts have reacted to it yet"
+	default:
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, fleetv1.StoppedReason, "no further machine can start"
+	}
+	meta.SetStatusCondition(&s.Conditions, c)
+	for _, cu := range o.NotHolding[:min(len(o.NotHolding), fleetv1.MaxNotHolding)] {
+		s.NotHolding = append(s.NotHolding, fleetv1.FailingCluster{Name: cu.Path(), Message: whyNotHolding(cu)})
+	}
+}
+
+func whyNotHolding(cu *fleetv1.ClusterUpgrade) string {
+	switch {
+	case cu.Spec.Intent == fleetv1.IntentRun:
+		return "its rollout has not stopped it yet"
+	case cu.Status.ObservedGeneration != cu.Generation:
+		return "the hub is stopping it"
+	}
+	return fleetv1.Bound(cu.Status.Reason + ": " + cu.Status.Message)
 }
 
 func inForceText(fz *fleetv1.Freeze, effect fleetv1.FreezeEffect, until time.Time) string {

@@ -42,7 +42,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	at := metav1.NewTime(now.Truncate(time.Second))
 	s.ObservedGeneration, s.Phase, s.Wave = ro.Generation, fleetv1.RolloutPhase(d.Phase), d.Current
 	s.Proven, s.RequestedBy = versions(d.Proven), requesters(f)
-	s.Done, s.Active, s.Failed, s.Deferred = 0, 0, 0, 0
+	s.Done, s.Active, s.Failed, s.Deferred, s.Skipped = 0, 0, 0, 0, 0
 	for i, w := range d.Waves {
 		if i < len(f.Waves) {
 			reportWave(&s, f.Waves[i], w, at)
@@ -105,7 +105,7 @@ func waiting(w *policy.Waiting, before *fleetv1.Waiting, at metav1.Time) (*fleet
 	}
 	now := w.Carry(old, at.Time)
 	shown := &fleetv1.Waiting{
-		Reason: now.Reason, Message: fleetv1.Bound(now.Message), Since: new(metav1.NewTime(now.Since)),
+		Reason: now.Reason, Message: fleetv1.Bound(now.Message), Since: new(metav1.NewTime(now.Since)), Freeze: now.Freeze,
 	}
 	switch {
 	case !now.Until.IsZero():
@@ -134,13 +134,16 @@ func setMissed(s *fleetv1.RolloutStatus, m *policy.Missed) {
 
 // Hold is the reason why a cluster is held, for the spec of its ClusterUpgrade. When it began is in the status there.
 func Hold(w policy.Waiting) *fleetv1.Waiting {
-	return &fleetv1.Waiting{Reason: w.Reason, Message: fleetv1.Bound(w.Message), Until: fleetv1.WholeSeconds(w.Until)}
+	return &fleetv1.Waiting{Reason: w.Reason, Message: fleetv1.Bound(w.Message), Until: fleetv1.WholeSeconds(w.Until), Freeze: w.Freeze}
 }
 
 // listClusters lists the failed clusters and those in flight, up to a limit.
 func listClusters(s *fleetv1.RolloutStatus, f policy.Fleet) {
 	s.Failing, s.ActiveClusters = nil, nil
 	for _, c := range f.Clusters {
+		if c.Phase == policy.Skipped {
+			s.Skipped++
+		}
 		if c.Phase == policy.Failed && len(s.Failing) < fleetv1.MaxFailing {
 			s.Failing = append(s.Failing, fleetv1.FailingCluster{
 				Name: c.Path, Message: fleetv1.Bound(cmp.Or(c.LastError, c.Message)),

@@ -49,7 +49,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	s.LastError = fleetv1.Bound(step.LastError)
 	s.CurrentMachine = machineToShow(cu, in)
 	s.MaxAttempts = cu.Spec.Upgrade.Machine.MaxAttempts
-	s.Claimed, s.Settled = in.Claimed, step.Settled
+	s.Claimed, s.Settled, s.Stopped = in.Claimed, step.Settled, step.Stopped
 	setTimes(&s, step, at)
 	setBlockedTime(&s, step, at)
 	switch {

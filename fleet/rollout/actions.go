@@ -6,6 +6,7 @@ package rollout
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -42,6 +43,10 @@ func (r *Reconciler) openActions(ctx context.Context, rollout types.NamespacedNa
 // status last. So after a crash anywhere the next try finds what was done before, and does only the rest.
 func (r *Reconciler) act(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) error {
 	done := recorded(h.Rollout, a)
+	if done != nil && isRepeat(h.Rollout, a, done) {
+		return r.answer(ctx, a, fleetv1.ActionRefused, fmt.Sprintf("an action with this name and spec was carried out at %s; to repeat it, "+
+			"use another name", done.At.UTC().Format(time.RFC3339)), r.Clock.Now())
+	}
 	var err error
 	if done == nil {
 		done, err = r.carryOut(ctx, h, a)
@@ -68,7 +73,7 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if refusal != "" {
 		return nil, r.answer(ctx, a, fleetv1.ActionRefused, refusal, now)
 	}
-	o := policy.Act(observe.Fleet(h), policy.Action{
+	o := policy.Act(fleetFor(h, a), policy.Action{
 		Name: a.Name, Verb: policy.Verb(a.Spec.Verb), Clusters: a.Spec.Clusters,
 	}, now)
 	if o.Refused {
@@ -81,16 +86,46 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
 		err = r.writeStatus(ctx, h.Rollout, report.Acted(h.Rollout, a, o, now))
 	}
+	if taken, is := errors.AsType[*restartedError](err); is {
+		return nil, r.answer(ctx, a, fleetv1.ActionRefused, taken.Error(), now)
+	}
 	return &fleetv1.RecordedAction{Message: o.Message, At: metav1.NewTime(now)}, err
 }
 
-// recorded is an action that the Rollout remembers, or nil. One that comes back from Git or from a backup has the same name.
+// recorded returns the record of an action or of a copy of it, which may come back from Git or from a backup; nil if there is none.
 func recorded(ro *fleetv1.Rollout, a *fleetv1.RolloutAction) *fleetv1.RecordedAction {
-	i := slices.IndexFunc(ro.Status.Actions, func(done fleetv1.RecordedAction) bool { return done.Name == a.Name })
+	i := slices.IndexFunc(ro.Status.Actions, func(done fleetv1.RecordedAction) bool {
+		if done.SpecHash == "" { // of an earlier release
+			return done.Name == a.Name && done.Verb == a.Spec.Verb && done.By == a.Spec.By && done.Reason == a.Spec.Reason
+		}
+		return done.Name == a.Name && done.SpecHash == report.SpecHash(a)
+	})
 	if i < 0 {
 		return nil
 	}
 	return &ro.Status.Actions[i]
+}
+
+// isRepeat reports whether an action was created again after it was carried out, other than by a restore of the whole Rollout.
+func isRepeat(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, done *fleetv1.RecordedAction) bool {
+	another := done.UID != a.UID && (done.UID != "" || a.CreationTimestamp.After(done.At.Time))
+	return another && !ro.CreationTimestamp.After(done.At.Time)
+}
+
+// fleetFor returns the input for an action, in which only the clusters that this very action has changed carry its name.
+func fleetFor(h observe.Hub, a *fleetv1.RolloutAction) policy.Fleet {
+	reused := slices.ContainsFunc(h.Rollout.Status.Actions, func(done fleetv1.RecordedAction) bool { return done.Name == a.Name })
+	others := map[string]bool{}
+	for _, cu := range h.Upgrades {
+		others[cu.Name] = cu.Spec.ActionUID != a.UID && (cu.Spec.ActionUID != "" || reused)
+	}
+	f := observe.Fleet(h)
+	for i := range f.Clusters {
+		if others[f.Clusters[i].ID] {
+			f.Clusters[i].Action = ""
+		}
+	}
+	return f
 }
 
 // refusal says why an action is refused whatever the state of its Rollout; empty: it is not.
@@ -140,7 +175,7 @@ func (r *Reconciler) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv
 			continue
 		}
 		spec := *cu.Spec.DeepCopy()
-		spec.Action = a.Name
+		spec.Action, spec.ActionUID = a.Name, a.UID
 		switch a.Spec.Verb {
 		case fleetv1.VerbRetry:
 			spec.Retries++
@@ -182,7 +217,7 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	}
 	for _, other := range h.Rollouts {
 		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID || other.Spec.Number > h.Rollout.Spec.Number
-		if other.Spec.Policy.UID == p.UID && newer && other.Spec.Action != a.Name {
+		if other.Spec.Policy.UID == p.UID && newer && !createdFor(other, a) {
 			return fmt.Sprintf("RolloutPolicy %s has a newer rollout: %s", p.Name, other.Name)
 		}
 	}

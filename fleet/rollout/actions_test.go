@@ -207,7 +207,7 @@ func TestACopyOfAnActionDoesNothing(t *testing.T) {
 	h, name := halted(t)
 	h.ask("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a")
 	h.settle(name)
-	answer, a := h.result("again"), &fleetv1.RolloutAction{}
+	a := &fleetv1.RolloutAction{}
 	h.get("again", a)
 	if err := h.live.Delete(t.Context(), a); err != nil {
 		t.Fatal(err)
@@ -217,7 +217,7 @@ func TestACopyOfAnActionDoesNothing(t *testing.T) {
 	h.settle(name)
 	cu := &fleetv1.ClusterUpgrade{}
 	h.get(name+"-a", cu)
-	if got := h.result("again"); got != answer || cu.Spec.Retries != 1 {
+	if got := h.result("again"); !strings.HasPrefix(got, "Refused an action with this name and spec was carried out") || cu.Spec.Retries != 1 {
 		t.Errorf("the copy: %q, tried again %d times", got, cu.Spec.Retries)
 	}
 }

@@ -33,7 +33,7 @@ func (r *Reconciler) gather(ctx context.Context, ro *fleetv1.Rollout) (h observe
 		return h, inv, false, err
 	}
 	inv, err = inventory(ctx, r.Hub, ro.Namespace)
-	h.Members, h.WorkloadClusters = inv.Members, inv.Clusters
+	h.Members, h.WorkloadClusters, h.HealthAsOf = inv.Members, inv.Clusters, r.healthAsOf(inv)
 	return h, inv, true, err
 }
 
@@ -84,8 +84,8 @@ func (r *Reconciler) readPolicies(ctx context.Context, h *observe.Hub) (err erro
 	return err
 }
 
-// readStops reads what can stop clusters from starting: calendars, Freezes and Approvals.
-func (r *Reconciler) readStops(ctx context.Context, h *observe.Hub) (err error) {
+// readHours reads calendars and Freezes.
+func (r *Reconciler) readHours(ctx context.Context, h *observe.Hub) (err error) {
 	namespace := client.InNamespace(h.Rollout.Namespace)
 	if h.Calendars, err = objects.List[fleetv1.MaintenanceCalendar](ctx, r.Hub, namespace); err != nil {
 		return err
@@ -97,7 +97,15 @@ func (r *Reconciler) readStops(ctx context.Context, h *observe.Hub) (err error) 
 		}
 		h.Freezes = append(h.Freezes, freezes...)
 	}
-	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, r.Hub, namespace); err != nil {
+	return nil
+}
+
+// readStops reads what can stop clusters from starting: calendars, Freezes and Approvals.
+func (r *Reconciler) readStops(ctx context.Context, h *observe.Hub) (err error) {
+	if err := r.readHours(ctx, h); err != nil {
+		return err
+	}
+	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, r.Hub, client.InNamespace(h.Rollout.Namespace)); err != nil {
 		return err
 	}
 	another := func(a *fleetv1.Approval) bool { return a.Spec.Rollout != h.Rollout.Name }

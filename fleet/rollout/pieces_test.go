@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -48,7 +49,9 @@ func TestALargeRolloutLetsOthersInBetween(t *testing.T) {
 	}
 	turns("starting", func() bool { return h.running() == len(clusters) })
 	edit(h, newPolicy("k8s"), func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = true })
-	turns("pausing", func() bool { return h.running() == 0 })
+	if _, err := h.reconcile(name); err != nil || h.running() > 0 { // stops are not written in turns
+		t.Fatalf("%d clusters run after the first turn of a pause: %v", h.running(), err)
+	}
 	for _, c := range clusters {
 		h.succeed(name + "-" + c)
 	}
@@ -141,4 +144,19 @@ func TestLaw21AnUnknownFieldStopsAPlanThatIsHalfWritten(t *testing.T) {
 	h.patchPolicySpecs(`{"pasued": true}`)
 	turn(2*time.Second, 50)
 	turn(0, 50)
+}
+
+func TestAStopDoesNotConflictWithAStatusWrite(t *testing.T) {
+	h, name := newRollout(t, newPolicy("k8s"), "a")
+	h.settle(name)
+	edit(h, newPolicy("k8s"), func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = true })
+	writes := 0
+	h.interceptPatches(func(cu client.Object, patch func() error) error {
+		writes++
+		h.setStatus(cu.GetName(), func(s *fleetv1.ClusterUpgradeStatus) { s.Message = fmt.Sprint("status write ", writes) })
+		return patch()
+	})
+	if _, err := h.rollouts.Reconcile(t.Context(), request(name)); err != nil || writes == 0 || h.running() > 0 {
+		t.Errorf("%d clusters run after %d writes: %v", h.running(), writes, err)
+	}
 }

@@ -30,7 +30,7 @@ import (
 // again.
 func (r *Reconciler) plan(ctx context.Context, h *observe.Hub, inv observe.Inventory) (committed bool, err error) {
 	ro := h.Rollout
-	if why := h.Policy.Spec.WhyUnknown(); why != "" {
+	if why := cmp.Or(h.Policy.Spec.WhyUnknown(), ro.Spec.Unreadable); why != "" {
 		h.PlanReason, h.PlanMessage = policy.ReasonUnknownField, why
 		r.remembered(ro).toCreate = nil
 		return false, nil
@@ -71,6 +71,7 @@ func planInput(h observe.Hub, inv observe.Inventory) (plan.Input, error) {
 	if h.Rollout.Spec.Behind {
 		return observe.BehindInput(h, inv)
 	}
+	inv.Upgrades = h.Upgrades
 	return observe.PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
 }
 

@@ -64,6 +64,8 @@ type Reconciler struct {
 	// UnverifiedAction says why the API server did not verify the author of a RolloutAction; empty if it did. Without it no
 	// action is carried out.
 	UnverifiedAction func(context.Context, *fleetv1.RolloutAction) (string, error)
+	// Health tells how current the health of clusters is. Without it, health counts as current.
+	Health HealthSource
 	// Events records events about what no status keeps. It may be nil.
 	Events events.EventRecorder
 
@@ -72,6 +74,8 @@ type Reconciler struct {
 	memory   map[types.NamespacedName]*memory
 	// decided has the keys of the Rollouts for which Decided is true.
 	decided sync.Map
+	// applied has, by Rollout, the controls for which the cache has all stops.
+	applied sync.Map
 	// authorsUnknown is true when the last check of the authors of Approvals failed. No event reports when it works
 	// again, so it is retried.
 	authorsUnknown bool
@@ -164,8 +168,15 @@ func (r *Reconciler) read(ctx context.Context, key types.NamespacedName) (*fleet
 func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Result, error) {
 	ro, now, f := h.Rollout, r.Clock.Now(), observe.Fleet(h)
 	d := policy.Decide(f, now)
+	stops, others := intents(h, d, windowEnds(f, now))
+	if len(d.Intents) > 0 {
+		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
+	}
+	if err := r.writeStops(ctx, h, stops, len(others) == 0); err != nil {
+		return reconcile.Result{}, err
+	}
 	status := r.status(h, f, d, now)
-	next := policy.Earlier(d.Recheck, report.AnnounceWave(&status, f, d, now))
+	next := policy.Earlier(policy.Earlier(d.Recheck, r.confirmHealth(ctx, ro, d, now)), report.AnnounceWave(&status, f, d, now))
 	if err := r.record(ctx, h, status); err != nil {
 		return reconcile.Result{}, err
 	}
@@ -174,7 +185,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 			return reconcile.Result{}, err
 		}
 	}
-	if err := r.writeIntents(ctx, h, d, windowEnds(f, now)); err != nil {
+	if err := r.writeSpecs(ctx, piece(others)); err != nil {
 		return reconcile.Result{}, err
 	}
 	onlyDetails := status.Phase == ro.Status.Phase && status.Wave == ro.Status.Wave && status.EndedAt == nil &&
@@ -209,12 +220,9 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 	return s
 }
 
-// writeIntents writes the intents that change, and why clusters are held. A start is written on the hub before
-// anything is written to a management cluster (law 4).
-func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUpgrade) *metav1.Time) error {
-	if len(d.Intents) > 0 {
-		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
-	}
+// intents returns the specs that change: those that stop a cluster, and the others. A start is written on the hub before anything is
+// written to a management cluster (law 4).
+func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUpgrade) *metav1.Time) (stops, others []desiredSpec) {
 	held := map[string]*fleetv1.Waiting{}
 	for _, hold := range d.Held {
 		held[hold.ID] = report.Hold(hold.Waiting)
@@ -243,11 +251,16 @@ func (r *Reconciler) writeIntents(ctx context.Context, h observe.Hub, d policy.D
 			wants = append(wants, desiredSpec{cu, spec})
 		}
 	}
-	wants = slices.DeleteFunc(wants, func(w desiredSpec) bool { return equality.Semantic.DeepEqual(w.spec, w.cu.Spec) })
-	if len(wants) == 0 {
-		r.decided.Store(client.ObjectKeyFromObject(h.Rollout), nil)
+	for _, w := range wants {
+		switch {
+		case equality.Semantic.DeepEqual(w.spec, w.cu.Spec):
+		case w.stops():
+			stops = append(stops, w)
+		default:
+			others = append(others, w)
+		}
 	}
-	return r.writeSpecs(ctx, piece(wants))
+	return stops, others
 }
 
 // desiredSpec is a ClusterUpgrade with the spec that it should have.

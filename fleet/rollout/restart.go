@@ -22,7 +22,13 @@ func (r *Reconciler) createRestarted(
 ) (message string, err error) {
 	ro := newRollout(p, target, number)
 	ro.Spec.Action = a.Name
-	if err := r.Hub.Create(ctx, ro); err != nil && !apierrors.IsAlreadyExists(err) {
+	if err = r.Hub.Create(ctx, ro); apierrors.IsAlreadyExists(err) {
+		existing := &fleetv1.Rollout{}
+		if err = r.Live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {
+			return "", &restartedError{existing}
+		}
+	}
+	if err != nil {
 		return "", fmt.Errorf("creating Rollout %s: %w", ro.Name, err)
 	}
 	return restarted(ro), nil
@@ -46,9 +52,7 @@ func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAc
 	if err != nil {
 		return "", "", err
 	}
-	if i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool {
-		return ro.Spec.Action == a.Name && !ro.CreationTimestamp.Before(&a.CreationTimestamp)
-	}); i >= 0 {
+	if i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
 		return fleetv1.ActionDone, restarted(rollouts[i]), nil // by an earlier attempt
 	}
 	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.Live, client.InNamespace(a.Namespace))
@@ -69,4 +73,16 @@ func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAc
 // restartable reports whether a name stands for a policy that has no Rollout for its target.
 func restartable(p *fleetv1.RolloutPolicy, target fleetv1.Target, name string) bool {
 	return p.DeletionTimestamp.IsZero() && (p.Status.Rollout == name && cancelled(p, target) || p.Name == name && p.WaitsForRestart())
+}
+
+// createdFor reports whether a Rollout is the result of an action, and not of an earlier one with its name.
+func createdFor(ro *fleetv1.Rollout, a *fleetv1.RolloutAction) bool {
+	return ro.Spec.Action == a.Name && !ro.CreationTimestamp.Before(&a.CreationTimestamp)
+}
+
+// restartedError means that another action has restarted the rollout first.
+type restartedError struct{ next *fleetv1.Rollout }
+
+func (e *restartedError) Error() string {
+	return fmt.Sprintf("RolloutPolicy %s has a newer rollout: %s", e.next.Spec.Policy.Name, e.next.Name)
 }

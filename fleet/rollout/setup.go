@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -29,7 +30,7 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.RolloutPolicy{}, edited).
 		Watches(&fleetv1.Rollout{}, handler.EnqueueRequestsFromMapFunc(policyOf), builder.WithPredicates(shownOnPolicy())).
 		Watches(&fleetv1.MaintenanceCalendar{}, handler.EnqueueRequestsFromMapFunc(r.policiesOfCalendar), edited).
-		Complete(r)
+		Complete(watchdog.Track("rolloutpolicy", r))
 }
 
 // Setup adds the controller of rollouts to the hub's manager. It has one worker, because rollouts share limits.
@@ -50,7 +51,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.WorkloadCluster{}, open,
 			builder.WithPredicates(relevantChange())).
 		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(r.rolloutsOfUpgrade)).
-		Complete(r)
+		Complete(watchdog.Track("rollout", r))
 }
 
 // shownOnPolicy filters out the progress of a Rollout: each look at a policy goes through the whole fleet.

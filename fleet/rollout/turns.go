@@ -59,6 +59,7 @@ func (r *Reconciler) remembered(ro *fleetv1.Rollout) *memory {
 func (r *Reconciler) forget(rollout types.NamespacedName) {
 	delete(r.memory, rollout)
 	r.decided.Delete(rollout)
+	r.applied.Delete(rollout)
 }
 
 // Decided reports whether this process has decided about a Rollout that has not ended, and the cache has had all intents of a decision.

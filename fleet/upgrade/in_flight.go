@@ -9,8 +9,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -60,4 +62,16 @@ func (r *Reconciler) hasNoStep(ctx context.Context, key types.NamespacedName) bo
 	s, err := r.readMember(ctx, cu)
 	now := r.Clock.Now()
 	return err == nil && s.reach.Ready && len(s.migrations(now)) == 0 && s.decide(now).Step.Action == cluster.None
+}
+
+// MayStart reports whether the hub's engine may start a machine of a cluster now. The permission on the cluster may be older than a
+// Freeze or a pause, for as long as a controller or the hub's API server is slow.
+func (r *Reconciler) MayStart(
+	ctx context.Context, name multicluster.ClusterName, key types.NamespacedName, current func(context.Context, types.NamespacedName) bool,
+) bool {
+	list, err := r.listUpgrades(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: member.Request(name, key).String()})
+	list = slices.DeleteFunc(list, func(cu *fleetv1.ClusterUpgrade) bool { return !hubobserve.InFlight(cu) || isFinished(cu) })
+	return err == nil && (len(list) == 0 || slices.ContainsFunc(list, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Intent == fleetv1.IntentRun && current(ctx, types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name})
+	}))
 }

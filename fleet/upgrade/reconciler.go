@@ -79,6 +79,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	case cu.Spec.Ineligible != nil:
 		l := report.Input{Step: ineligibleStep(cu.Spec.Ineligible)}
 		return reconcile.Result{}, r.writeStatus(ctx, cu, report.Upgrade(cu, l, r.Clock.Now()), known)
+	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
+		return reconcile.Result{}, nil // its rollout is paused, and says why
 	case isOver(cu):
 		known.status = nil
 		return reconcile.Result{}, r.takeUp(ctx, cu)
@@ -112,6 +114,11 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
 	}
+	if stopsMachines(cu, l.Step) { // a slow or conflicting status write must not delay it; its event brings the status
+		if result, _, err := r.apply(ctx, l.Step, s); err == nil {
+			return result, nil
+		}
+	}
 	status := report.Upgrade(cu, l, now)
 	later := known.delay(stored.Status, status, r.memory.count(), now)
 	if later == 0 {
@@ -130,6 +137,12 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		result.RequeueAfter = ratelimit.Soonest(result.RequeueAfter, later)
 	}
 	return result, err
+}
+
+// stopsMachines reports whether a step only keeps further machines of a running upgrade from starting.
+func stopsMachines(cu *fleetv1.ClusterUpgrade, step cluster.Step) bool {
+	return cu.Spec.Intent != fleetv1.IntentRun && cu.Status.StartedAt != nil && cu.Status.ObservedGeneration != cu.Generation &&
+		step.Phase == policy.Holding && !step.Rewrites && (step.Action == cluster.SetPermission || step.Action == cluster.WithdrawOwner)
 }
 
 // isFinished reports whether the upgrade has ended and is cleaned up.

@@ -131,7 +131,7 @@ func canWait(cu *fleetv1.ClusterUpgrade, l report.Input, now time.Time) bool {
 	step := l.Step
 	atOnce := !step.Recheck.IsZero() && !step.Recheck.After(now)
 	return step.Action == cluster.None && fleetv1.UpgradePhase(step.Phase) == cu.Status.Phase && !atOnce &&
-		maxAttempts(l.Owners) <= cu.Status.Attempts
+		step.Stopped == cu.Status.Stopped && maxAttempts(l.Owners) <= cu.Status.Attempts
 }
 
 // maxAttempts is the highest number of attempts of any machine.

@@ -37,6 +37,8 @@ type Hub struct {
 	// Slow makes each controller as late as it can be: upgrades wait for the first decision about their rollout, and all controllers but
 	// the engine stop once the engine runs.
 	Slow bool
+	// Stuck are controllers that do not run, by the name of their kind.
+	Stuck []string
 
 	// local and remote are the controllers of kinds on the hub and of Clusters in management clusters.
 	local    map[string]reconcile.Reconciler
@@ -63,7 +65,7 @@ func (e *Env) StartHub() *Hub {
 		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock},
 		"Rollout":             h.rollouts,
 		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},
-		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own},
+		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own, Current: h.rollouts.Current},
 		"ClusterUpgrade": reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 			return h.upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
 		}),
@@ -117,7 +119,7 @@ func (h *Hub) trigger(k key, o client.Object) {
 
 func (h *Hub) mayRun(controller string) bool {
 	if !h.Slow {
-		return true
+		return !slices.Contains(h.Stuck, controller)
 	}
 	undecided := func(ro *fleetv1.Rollout) bool {
 		return ro.Status.EndedAt == nil && !h.rollouts.Decided(client.ObjectKeyFromObject(ro))
@@ -137,7 +139,11 @@ func (h *Hub) startEngines() (started bool) {
 		runs := slices.ContainsFunc(e.Engines, func(engine *Engine) bool { return engine.server == name })
 		mc, registered := e.objects.get(key{hubServer, "ManagementCluster", Namespace, name}).(*fleetv1.ManagementCluster)
 		if !runs && registered && e.members[name].Unreachable == "" && h.upgrades.IsUpToDate(context.Background(), mc, h.rollouts.Decided) {
-			e.Engines, started = append(e.Engines, e.newEngine(name, HubID, h.Process)), true
+			engine := e.newEngine(name, HubID, h.Process)
+			engine.machines.MayStart = func(key types.NamespacedName) bool {
+				return h.upgrades.MayStart(context.Background(), member.Name(Namespace, name), key, h.rollouts.Current)
+			}
+			e.Engines, started = append(e.Engines, engine), true
 		}
 	}
 	return started

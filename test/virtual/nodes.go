@@ -131,6 +131,11 @@ func (e *Env) EditNode(name string, edit func(*Node)) {
 	e.triggerModels(n.cluster, nil)
 }
 
+// SetKubelet changes the version of a node without a request, as snapd does when it refreshes by itself.
+func (e *Env) SetKubelet(name, version string) {
+	e.EditNode(name, func(n *Node) { n.kubelet, n.changes = version, nil })
+}
+
 // refresh is the request to k8sd. It returns the ID of the change, which is empty if there is nothing to do.
 func (e *Env) refresh(name, target, attempt string) (id string, err error) {
 	e.OnRefresh(name, target)

@@ -11,6 +11,7 @@ import (
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -49,8 +50,15 @@ func (c operator) List(ctx context.Context, into client.ObjectList, opts ...clie
 	return c.apiClient.List(ctx, into, opts...)
 }
 
-// Get fails for the same kinds as List.
+// Get fails for the same kinds as List. The hub's Lease exists while a hub is running.
 func (c operator) Get(ctx context.Context, name client.ObjectKey, into client.Object, opts ...client.GetOption) error {
+	if lease, is := into.(*coordinationv1.Lease); is {
+		if c.env.Hub == nil {
+			return apierrors.NewNotFound(coordinationv1.Resource("leases"), name.Name)
+		}
+		lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new(HubID), RenewTime: new(metav1.NewMicroTime(c.env.Clock.Now()))}
+		return nil
+	}
 	if _, err := c.GroupVersionKindFor(into); err != nil {
 		return err
 	}

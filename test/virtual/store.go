@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/member"
 )
 
 // key identifies an object. Without a name it stands for a list.
@@ -43,7 +44,7 @@ func indexed(o client.Object) []string {
 	case *fleetv1.WorkloadCluster:
 		return []string{o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()}
 	case *fleetv1.ClusterUpgrade:
-		return []string{string(o.UID), string(o.Spec.Cluster.UID), o.Spec.ManagementCluster}
+		return []string{string(o.UID), string(o.Spec.Cluster.UID), o.Spec.ManagementCluster, member.RequestFor(o).String()}
 	case *corev1.Event:
 		return []string{string(o.InvolvedObject.UID), o.Reason}
 	}

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"time"
+
+	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// HealthSource knows how current the inventory of each management cluster is.
+type HealthSource interface {
+	// ConfirmedAt is when the management cluster last answered while all its watches worked.
+	ConfirmedAt(multicluster.ClusterName) time.Time
+	// Confirm asks it again, without waiting for the answer.
+	Confirm(context.Context, multicluster.ClusterName)
+}
+
+func (r *Reconciler) healthAsOf(inv observe.Inventory) map[string]time.Time {
+	if r.Health == nil {
+		return nil
+	}
+	all := make(map[string]time.Time, len(inv.Members))
+	for name, mc := range inv.Members {
+		all[name] = r.Health.ConfirmedAt(member.Name(mc.Namespace, name))
+	}
+	return all
+}
+
+// confirmHealth asks the management clusters that a soak is waiting for, and returns when to decide again; zero if there are none.
+func (r *Reconciler) confirmHealth(ctx context.Context, ro *fleetv1.Rollout, d policy.Decision, now time.Time) time.Time {
+	if len(d.AwaitsHealthOf) == 0 {
+		return time.Time{}
+	}
+	for _, name := range d.AwaitsHealthOf {
+		r.Health.Confirm(ctx, member.Name(ro.Namespace, name))
+	}
+	return now.Add(staleCacheDelay)
+}
