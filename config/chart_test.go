@@ -83,8 +83,8 @@ func TestTheChartInstallsWhatItsValuesSay(t *testing.T) {
 	}
 	for kind, want := range map[string][2][]string{
 		"Namespace": {{"windlass-system", "fleet"}, {"windlass-system", "eu"}},
-		"RoleBinding": {{"fleet/windlass-hub-secrets", "windlass-system/windlass-hub-leader-election"}, {
-			"eu/windlass-hub-secrets", "windlass-system/windlass-hub-secrets", "windlass-system/windlass-hub-leader-election",
+		"RoleBinding": {{"windlass-system/windlass-hub-lease-reader", "fleet/windlass-hub-secrets", "windlass-system/windlass-hub-leader-election"}, {
+			"windlass-system/windlass-hub-lease-reader", "eu/windlass-hub-secrets", "windlass-system/windlass-hub-secrets", "windlass-system/windlass-hub-leader-election",
 		}},
 		"NetworkPolicy":       {{"windlass-system/windlass-hub"}, nil},
 		"PodDisruptionBudget": {{"windlass-system/windlass-hub"}, nil},

@@ -309,3 +309,18 @@ rules:
   verbs:
   - create
   - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: windlass-hub-lease-reader
+  namespace: windlass-system
+rules:
+- apiGroups:
+  - coordination.k8s.io
+  resourceNames:
+  - windlass-hub
+  resources:
+  - leases
+  verbs:
+  - get

@@ -12,6 +12,7 @@ groups:
     annotations:
       summary: Rollout {{ $labels.rollout }} in namespace {{ $labels.namespace }} has halted
       description: "Nothing begins until a person acts. What failed, and the commands that lead on: windlass status -n {{ $labels.namespace }}"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
   - alert: WindlassNeedsPerson
     expr: windlass_rollout_needs_person == 1 unless on (namespace, rollout) windlass_rollout_phase{phase="Halted"}
     for: 1h
@@ -19,15 +20,21 @@ groups:
     annotations:
       summary: Rollout {{ $labels.rollout }} in namespace {{ $labels.namespace }} has waited for a person for an hour ({{ $labels.reason }})
       description: "What to do: windlass status -n {{ $labels.namespace }}"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
+  # Each leader has series of its own, so they are aggregated. The offset excludes a rollout that is younger than the range.
   - alert: WindlassNothingMoves
     expr: >-
-      min_over_time(windlass_clusters_allowed[2h]) > 0
-      and on (namespace, policy) changes(windlass_machines{state="refreshed"}[2h]) == 0
+      min by (namespace, policy) (min_over_time(windlass_clusters_allowed[2h])) > 0
+      and max by (namespace, policy) (windlass_clusters_allowed offset 2h) > 0
+      and max by (namespace, policy) (windlass_clusters_allowed) > 0
+      and max by (namespace, policy) (max_over_time(windlass_machines{state="refreshed"}[2h]))
+      == min by (namespace, policy) (min_over_time(windlass_machines{state="refreshed"}[2h]))
     for: 5m
     labels: {severity: warning}
     annotations:
       summary: No machine of policy {{ $labels.policy }} in namespace {{ $labels.namespace }} was upgraded in two hours in which work was allowed
       description: "Which clusters, and why: kubectl get cu -n {{ $labels.namespace }}"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#nothing-moves
   - alert: WindlassMemberSilent
     expr: windlass_member_ready == 0
     for: 15m
@@ -35,6 +42,7 @@ groups:
     annotations:
       summary: Management cluster {{ $labels.member }} in namespace {{ $labels.namespace }} cannot be worked with ({{ $labels.reason }})
       description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n {{ $labels.namespace }} {{ $labels.member }}"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-does-not-answer
   - alert: WindlassCredentialExpires
     expr: >-
       windlass_member_credential_expiry_timestamp_seconds - time() < 14 * 86400
@@ -43,6 +51,7 @@ groups:
     annotations:
       summary: The credential for management cluster {{ $labels.member }} expires in {{ $value | humanizeDuration }}
       description: "Renew it: windlass register -n {{ $labels.namespace }} {{ $labels.member }} --member-context <its context>"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-credential-expires
   - alert: WindlassHubWithoutLeader
     expr: absent(windlass_leader == 1)
     for: 5m
@@ -50,3 +59,4 @@ groups:
     annotations:
       summary: No replica of the hub leads
       description: "Nothing is upgraded or watched: kubectl get pods,lease -n windlass-system"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#the-hub-has-no-leader

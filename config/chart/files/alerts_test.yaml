@@ -21,6 +21,7 @@ tests:
       exp_annotations:
         summary: Rollout k8s-2 in namespace fleet has halted
         description: "Nothing begins until a person acts. What failed, and the commands that lead on: windlass status -n fleet"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
   - {alertname: WindlassNeedsPerson, eval_time: 2h} # the halt has told it already
 - name: an approval that nobody gives
   interval: 1m
@@ -37,6 +38,7 @@ tests:
       exp_annotations:
         summary: Rollout k8s-2 in namespace fleet has waited for a person for an hour (AwaitingApproval)
         description: "What to do: windlass status -n fleet"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
 - name: an open window in which nothing moves
   interval: 1m
   input_series:
@@ -55,6 +57,20 @@ tests:
       exp_annotations:
         summary: No machine of policy stuck in namespace fleet was upgraded in two hours in which work was allowed
         description: "Which clusters, and why: kubectl get cu -n fleet"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#nothing-moves
+- name: a healthy start, a change of the leader, and a policy that ends
+  interval: 1m
+  input_series:
+  - {series: 'windlass_clusters_allowed{namespace="fleet",policy="new"}', values: '_x180 1x20'}
+  - {series: 'windlass_machines{namespace="fleet",policy="new",state="refreshed"}', values: '_x180 0x20'}
+  - {series: 'windlass_clusters_allowed{namespace="fleet",policy="moves",pod="a"}', values: '2x180 stale'}
+  - {series: 'windlass_machines{namespace="fleet",policy="moves",state="refreshed",pod="a"}', values: '0x150 1x29 stale'}
+  - {series: 'windlass_clusters_allowed{namespace="fleet",policy="moves",pod="b"}', values: '_x181 2x20'}
+  - {series: 'windlass_machines{namespace="fleet",policy="moves",state="refreshed",pod="b"}', values: '_x181 1x20'}
+  - {series: 'windlass_clusters_allowed{namespace="fleet",policy="deleted"}', values: '1x100 stale'}
+  - {series: 'windlass_machines{namespace="fleet",policy="deleted",state="refreshed"}', values: '0x100 stale'}
+  alert_rule_test:
+  - {alertname: WindlassNothingMoves, eval_time: 195m}
 - name: a management cluster that is silent, and one whose token ends
   interval: 1m
   input_series:
@@ -75,6 +91,7 @@ tests:
       exp_annotations:
         summary: Management cluster mgmt-a in namespace fleet cannot be worked with (Unreachable)
         description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n fleet mgmt-a"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-does-not-answer
   - alertname: WindlassCredentialExpires
     eval_time: 30m
     exp_alerts:
@@ -82,6 +99,7 @@ tests:
       exp_annotations:
         summary: The credential for management cluster mgmt-b expires in 10d 0h 0m 0s
         description: "Renew it: windlass register -n fleet mgmt-b --member-context <its context>"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-credential-expires
 - name: a hub in which no replica leads
   interval: 1m
   input_series:
@@ -96,3 +114,4 @@ tests:
       exp_annotations:
         summary: No replica of the hub leads
         description: "Nothing is upgraded or watched: kubectl get pods,lease -n windlass-system"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#the-hub-has-no-leader

@@ -17,3 +17,24 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
+---
+# windlass status tells all its users when no replica leads. The Lease contains only the name of a pod and a time.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: windlass-hub-lease-reader
+  namespace: windlass-system
+rules:
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [windlass-hub]
+  verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: windlass-hub-lease-reader
+  namespace: windlass-system
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: windlass-hub-lease-reader}
+subjects:
+- {apiGroup: rbac.authorization.k8s.io, kind: Group, name: "system:authenticated"}

@@ -35,6 +35,7 @@ spec:
   endpoints:
   - port: metrics
     scheme: https
+    honorLabels: true # the label namespace is that of each fleet, not that of the hub
     bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
     tlsConfig:
       insecureSkipVerify: true # each replica makes its own certificate when it starts
