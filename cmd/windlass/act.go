@@ -33,6 +33,7 @@ func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.C
 	flags.StringVarP(&given.Output, "output", "o", "text", "With yaml or json print the object instead of creating it")
 	flags.DurationVar(&given.Timeout, "timeout", 30*time.Second, "How long to wait for the answer of the hub")
 	command.RunE = func(c *cobra.Command, args []string) error {
+		given.Digest, _ = flags.GetString("digest") // not all commands have it
 		if err := given.Check(reason); err != nil {
 			return err
 		}
@@ -42,7 +43,7 @@ func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.C
 		}
 		return explain(do(c.Context(), &act.Person{
 			Options: given, Hub: hub, Namespace: namespace, Out: c.OutOrStdout(), Now: o.now(), Suffix: o.suffix(),
-			Program: c.Root().CommandPath(),
+			Program: c.Root().CommandPath(), Exact: o.exact,
 		}, args))
 	}
 	return command
@@ -112,7 +113,9 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 		command.Example += "\n  windlass upgrade-now k8s-1-33 eu-1 --for 4h --bypass calendar --reason " + strconv.Quote(reason)
 		ends.flags(command.Flags(), "When it ends for clusters that have not begun. Default: after 24h")
 		command.Flags().StringSliceVar(&a.Bypass, "bypass", nil, "What not to wait for: calendar, freeze, deferral")
-	case fleetv1.VerbSkip, fleetv1.VerbResume, fleetv1.VerbCancel, fleetv1.VerbPromote, fleetv1.VerbRestart:
+	case fleetv1.VerbResume, fleetv1.VerbPromote:
+		digestFlag(command.Flags())
+	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart:
 	}
 	return acting(o, &command, reason, func(ctx context.Context, p *act.Person, args []string) (err error) {
 		a.Rollout, a.Clusters = args[0], args[1:]
@@ -146,6 +149,7 @@ func rejectCommand(o *options) *cobra.Command {
 }
 
 func decisionCommand(o *options, decision fleetv1.Decision, reason string, command *cobra.Command) *cobra.Command {
+	digestFlag(command.Flags())
 	command.ValidArgsFunction = o.complete
 	command.Args = func(c *cobra.Command, args []string) error {
 		if len(args) < 1 || len(args) > 2 {
@@ -158,6 +162,10 @@ func decisionCommand(o *options, decision fleetv1.Decision, reason string, comma
 	})
 }
 
+func digestFlag(flags *pflag.FlagSet) {
+	flags.String("digest", "", "Do nothing if the rollout has changed since --dry-run=server printed this digest")
+}
+
 // freezeCommand stops upgrades.
 func freezeCommand(o *options) *cobra.Command {
 	var scope act.Scope
@@ -166,6 +174,7 @@ func freezeCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use: "freeze (--all | --policy p | --cluster c | --management-cluster m)", Short: "Stop upgrades, now or for a time",
 		Long: "Machines that are being upgraded finish, and no other begins until the freeze ends.\n" +
+			"The command returns when all affected clusters have stopped. After --timeout it lists the others and fails.\n" +
 			"Without --until and --for it lasts until somebody ends it with thaw. Times without a zone are in UTC.",
 		Example: "  windlass freeze --all --reason \"nodes lose their disks after the upgrade\" --reference INC4711\n" +
 			"  windlass freeze --cluster eu-1 --for 4h --reason \"data is being moved\"\n" +

@@ -22,7 +22,8 @@ func boardCommand(o *options) *cobra.Command {
 		Use:   "board",
 		Short: "Show the fleet in a browser",
 		Long: "board shows in a browser what needs you, the fleet, each rollout and each cluster, and changes as they change.\n" +
-			"It runs until Ctrl-C, can be reached from this machine only, and sees and does what your kubeconfig allows.",
+			"It runs until Ctrl-C, and sees and does what your kubeconfig allows. Only this machine can reach it, and only\n" +
+			"with the secret URL that it prints.",
 		Example: "  windlass board\n  windlass board --port 9000 --context hub-eu",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -33,6 +34,12 @@ func boardCommand(o *options) *cobra.Command {
 			return explain(board.Serve(c.Context(), board.Options{
 				Hub: hub, Namespace: namespace, HubNamespace: hubNamespace, Port: port, Out: c.OutOrStdout(), Now: o.now, Zone: time.Local,
 				Run: func(ctx context.Context, args []string) (string, error) { return o.again(ctx, hub, args) },
+				Preview: func(ctx context.Context, args []string) (text string, exact []string, err error) {
+					w := o.outside
+					w.exact = func(args []string) { exact = args }
+					text, err = w.again(ctx, hub, args)
+					return text, exact, err
+				},
 			}))
 		},
 	}

@@ -113,6 +113,12 @@ var situations = map[string]func(*situation){
 		s.Run(10 * time.Minute)
 		s.run("status")
 	},
+	"The hub has no leader": func(s *situation) {
+		s.begin(15 * time.Minute)
+		s.StopHub()
+		s.Run(10 * time.Minute)
+		s.run("status")
+	},
 	"Prove what happened": func(s *situation) {
 		s.begin(135 * time.Minute)
 		s.freeze()

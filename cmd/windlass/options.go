@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
@@ -26,7 +27,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -57,6 +60,10 @@ func (o *options) hub() (client.WithWatch, string, error) {
 	}
 	if o.allNamespaces {
 		namespace = ""
+	}
+	config.Wrap(report.RecordServerTime)
+	if config.Timeout == 0 { // no --request-timeout
+		config.Wrap(watchdog.Timeouts(30 * time.Second))
 	}
 	hub, err := o.connect(config)
 	if err != nil {

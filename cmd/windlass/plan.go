@@ -7,17 +7,21 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/why"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -36,7 +40,7 @@ func planCommand(o *options) *cobra.Command {
 			p.Stdin, p.Warnings = c.InOrStdin(), c.ErrOrStderr()
 			p.Policy = cmp.Or(strings.Join(args, ""), p.Policy)
 			return p.Run(c.OutOrStdout(), o.now(), func(namespace string) (*files.Objects, error) {
-				return o.inventory(c.Context(), namespace, p.HubNamespace)
+				return o.inventory(c.Context(), c.ErrOrStderr(), namespace, p.HubNamespace)
 			})
 		},
 	}
@@ -45,7 +49,7 @@ func planCommand(o *options) *cobra.Command {
 }
 
 // inventory reads the objects of a namespace, and the Freezes of the hub's own namespace.
-func (o *options) inventory(ctx context.Context, namespace, hubNamespace string) (*files.Objects, error) {
+func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string) (*files.Objects, error) {
 	hub, given, err := o.hub()
 	if err != nil {
 		return nil, err
@@ -70,7 +74,11 @@ func (o *options) inventory(ctx context.Context, namespace, hubNamespace string)
 	}
 	for _, from := range slices.Compact([]string{namespace, hubNamespace}) {
 		found := &files.Objects{}
-		if err = list(ctx, hub, from, &fleetv1.FreezeList{}, &found.Freezes); err != nil {
+		err = list(ctx, hub, from, &fleetv1.FreezeList{}, &found.Freezes)
+		if from != namespace && apierrors.IsForbidden(err) {
+			_, err = io.WriteString(warnings, format.Wrap(format.Width, "", "  ", "Warning: "+why.FreezesUnread(from)))
+		}
+		if err != nil {
 			return nil, err
 		}
 		objects.Merge(found)

@@ -26,7 +26,7 @@ func policyCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			objects, err := o.inventory(c.Context(), namespace, namespace)
+			objects, err := o.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
 			if err != nil {
 				return err
 			}

@@ -50,6 +50,8 @@ type outside struct {
 	suffix func() string
 	// same is the client that commands use instead of finding a hub; nil: they find one.
 	same client.WithWatch
+	// exact is act.Person.Exact.
+	exact func(args []string)
 }
 
 func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) int {
@@ -66,7 +68,7 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 		return exitOK
 	}
 	text := "Error: " + err.Error() + "\n"
-	if refused := (*act.RefusedError)(nil); errors.As(err, &refused) { // an answer for people, as those of other acts
+	if refused := (*act.RefusedError)(nil); errors.As(err, &refused) || errors.Is(err, act.ErrChanged) { // an answer for people, as those of other acts
 		text = format.Wrap(format.Width, "", "  ", text)
 	}
 	// If the error stream itself is closed, there is nothing left to do.

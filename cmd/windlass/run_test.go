@@ -143,7 +143,7 @@ func TestStatusOnlyReadsAndReadsOnlyTheHub(t *testing.T) {
 		t.Fatalf("exit %d: %s%s", code, out, errs)
 	}
 	for _, asked := range h.asked {
-		discovery := slices.Contains([]string{"GET /api", "GET /apis", "GET " + group}, asked)
+		discovery := slices.Contains([]string{"GET /api", "GET /apis", "GET " + group}, asked) || strings.HasPrefix(asked, "GET /apis/coordination.k8s.io/v1")
 		if !discovery && !strings.HasPrefix(asked, "GET "+group+"/namespaces/fleet/") {
 			t.Errorf("asked %s", asked)
 		}

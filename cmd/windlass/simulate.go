@@ -53,5 +53,5 @@ func commonFlags(flags *pflag.FlagSet, c *dryrun.Common) {
 
 // hubNamespaceFlag says whose Freezes apply to all namespaces.
 func hubNamespaceFlag(flags *pflag.FlagSet, namespace *string) {
-	flags.StringVar(namespace, "hub-namespace", "windlass-system", "Namespace of the hub itself: its Freezes apply to all namespaces")
+	flags.StringVar(namespace, "hub-namespace", "windlass-system", "Namespace of the hub itself, with its Lease and the Freezes for all namespaces")
 }

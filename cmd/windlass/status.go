@@ -21,7 +21,7 @@ func (e *findingError) Error() string { return e.found }
 
 // statusCommand prints the report once.
 func statusCommand(o *options) *cobra.Command {
-	var output string
+	var output, hubNamespace string
 	var failOn []string
 	var all bool
 	command := &cobra.Command{
@@ -40,7 +40,7 @@ func statusCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := o.report(c, strings.Join(args, ""))
+			r, err := o.report(c, strings.Join(args, ""), hubNamespace)
 			if err != nil {
 				return err
 			}
@@ -53,17 +53,21 @@ func statusCommand(o *options) *cobra.Command {
 	command.Flags().StringVarP(&output, "output", "o", "table", "Output format: table, json or yaml")
 	command.Flags().BoolVar(&all, "all", false, "Also list what has ended and what is fine; JSON and YAML always do")
 	command.Flags().StringSliceVar(&failOn, "fail-on", nil,
-		"Exit with code 2 if the report contains one of: halted, failed, stalled, unreachable")
+		"Exit with code 2 if the report contains one of: halted, failed, skipped, stalled, unreachable; or if the hub is not running")
+	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }
 
 // report reads the hub and builds the report of a policy; an empty name means all.
-func (o *options) report(c *cobra.Command, policy string) (report.Report, error) {
+func (o *options) report(c *cobra.Command, policy, hubNamespace string) (report.Report, error) {
 	hub, namespace, err := o.hub()
 	if err != nil {
 		return report.Report{}, err
 	}
 	in, err := report.Load(c.Context(), hub, namespace)
+	if err == nil {
+		in.Leader, err = report.ReadLeader(c.Context(), hub, hubNamespace)
+	}
 	if err != nil {
 		return report.Report{}, explain(err)
 	}

@@ -14,6 +14,7 @@ import (
 // watchCommand follows rollouts while they run.
 func watchCommand(o *options) *cobra.Command {
 	var untilDone, plain bool
+	var hubNamespace string
 	command := &cobra.Command{
 		Use:   "watch [policy]",
 		Short: "Follow a rollout while it runs",
@@ -30,11 +31,12 @@ func watchCommand(o *options) *cobra.Command {
 			out, bars := terminal(c.OutOrStdout())
 			return explain(live.Watch(c.Context(), hub, live.Options{
 				Namespace: namespace, Policy: strings.Join(args, ""), Out: out, UntilDone: untilDone,
-				Terminal: bars && !plain, Now: o.now,
+				Terminal: bars && !plain, Now: o.now, HubNamespace: hubNamespace,
 			}))
 		},
 	}
 	command.Flags().BoolVar(&untilDone, "until-done", false, "Exit when every watched rollout has ended or is Halted")
 	command.Flags().BoolVar(&plain, "plain", false, "Print only the changes, even on a terminal")
+	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }

@@ -8,6 +8,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
@@ -32,9 +36,17 @@ func openBoard(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
 	if _, err := f.World.Run("board", program, "board", "--kubeconfig="+kubeconfig, "--namespace="+env.HubNamespace); err != nil {
 		return err
 	}
-	say(out, "Open http://localhost:8765 to see it in a browser, too.\n")
-	return nil
+	return wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
+		printed, err := os.ReadFile(filepath.Join(f.World.Dir(), "board.log"))
+		address := boardURL.Find(printed)
+		if address != nil {
+			say(out, "Open %s to see it in a browser, too.\n", address)
+		}
+		return address != nil, err
+	})
 }
+
+var boardURL = regexp.MustCompile(`http://localhost:\S+`)
 
 // stay keeps the world of a demo until the person who looks at the board presses Ctrl-C.
 func stay(ctx context.Context, out io.Writer) {

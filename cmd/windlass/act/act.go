@@ -36,6 +36,8 @@ type Options struct {
 	Output string
 	// Timeout is how long to wait for the hub's answer.
 	Timeout time.Duration
+	// Digest is that of the state that the person has reviewed, or its start. If it is empty, the current state is accepted.
+	Digest string
 }
 
 // Person acts on a hub.
@@ -50,6 +52,8 @@ type Person struct {
 	Suffix string
 	// Program is what the person calls this program, for hints.
 	Program string
+	// Exact receives the arguments of the command that does exactly what was shown, even if the hub changes. It may be nil.
+	Exact func(args []string)
 }
 
 // Check returns what is wrong with the options. example is a reason for this act.
@@ -60,6 +64,8 @@ func (o Options) Check(example string) error {
 	switch {
 	case strings.TrimSpace(o.Reason) == "":
 		return fmt.Errorf("--reason is required: say why, for example --reason %q", example)
+	case o.Digest != "" && len(o.Digest) < shortestDigest:
+		return fmt.Errorf("--digest %q is too short: give at least %d characters, as --dry-run=server prints them", o.Digest, shortestDigest)
 	case o.DryRun == "client":
 		return errors.New("--dry-run=client does not exist; use -o yaml to print the object, or --dry-run=server")
 	case o.DryRun != "" && o.DryRun != "none" && o.DryRun != "server":
@@ -122,6 +128,8 @@ type request struct {
 	list client.ObjectList
 	// role that allows it.
 	role string
+	// exact are the arguments for Person.Exact, if the command has any that may mean something else later.
+	exact []string
 	// answer is what the hub says about the object; empty: nothing yet. An error is a refusal.
 	answer func() (string, error)
 }
@@ -141,6 +149,7 @@ func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 		return false, format.Print(p.Out, p.Output, printed, nil)
 	case p.dry():
 		p.say(unchanged)
+		p.offer(r.exact)
 		return false, nil
 	}
 	if err := p.Hub.Create(ctx, r.object); err != nil {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // Action is what is asked of a rollout.
@@ -43,15 +42,15 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	if err != nil {
 		return err
 	}
-	find := p.rollout
-	if a.Verb == fleetv1.VerbRestart {
-		find = p.rolloutToRestart
-	}
-	ro, err := find(ctx, a.Rollout)
+	ro, err := p.rolloutOf(ctx, a)
 	if err != nil {
 		return err
 	}
 	named, err := p.chosen(ctx, a, ro)
+	if err != nil {
+		return err
+	}
+	exact, err := p.exactly(ctx, a, ro, named)
 	if err != nil {
 		return err
 	}
@@ -68,7 +67,7 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	}
 	of := "rollout " + ro.Name
 	if len(named) > 0 {
-		of = policy.JoinNames(named) + " in " + of
+		of = strings.Join(named, ", ") + " in " + of
 	}
 	p.say("%s asks for %s of %s.", by, a.Verb, of)
 	role := editor
@@ -76,7 +75,7 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 		role = emergency
 	}
 	done, err := p.submit(ctx, request{
-		kind: "RolloutAction", object: o, list: &fleetv1.RolloutActionList{}, role: role,
+		kind: "RolloutAction", object: o, list: &fleetv1.RolloutActionList{}, role: role, exact: exact,
 		answer: func() (string, error) { return result(o) },
 	})
 	switch {
@@ -86,6 +85,13 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 		p.say("Follow it with: %s watch %s", p.Program, ro.Spec.Policy.Name)
 	}
 	return err
+}
+
+func (p *Person) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, error) {
+	if a.Verb == fleetv1.VerbRestart {
+		return p.rolloutToRestart(ctx, a.Rollout)
+	}
+	return p.rollout(ctx, a.Rollout)
 }
 
 // result is what came of an action.

@@ -4,6 +4,7 @@
 package act
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -19,7 +20,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -37,7 +37,11 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 	if err != nil {
 		return err
 	}
-	if err := p.showWave(ctx, ro, wave); err != nil {
+	if decision == fleetv1.DecisionRejected && wave.Approvals == nil {
+		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s", wave.Name, p.Program,
+			ro.Spec.Policy.Name)
+	}
+	if err := cmp.Or(p.showWave(ctx, ro, wave), p.checkDigest(ro.Status.Digest)); err != nil {
 		return err
 	}
 	by, err := p.name(ctx)
@@ -58,6 +62,7 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 	p.say("")
 	_, err = p.submit(ctx, request{
 		kind: "Approval", object: o, list: &fleetv1.ApprovalList{}, role: editor,
+		exact:  []string{does, ro.Name, wave.Name, "--digest=" + ro.Status.Digest},
 		answer: func() (string, error) { return counts(o, wave) },
 	})
 	return err
@@ -195,8 +200,7 @@ func (p *Person) showChanges(ctx context.Context, ro *fleetv1.Rollout, wave *fle
 			valid == nil || valid.Reason != fleetv1.DigestChangedReason {
 			continue
 		}
-		changes := strings.TrimPrefix(valid.Message, "the plan is "+policy.ShortDigest(ro.Status.Digest)+" now: ")
-		p.say("Changed since %s approved it: %s.", a.Spec.By, changes)
+		p.say("Since %s approved it, %s.", a.Spec.By, valid.Message)
 	}
 	return err
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -46,16 +47,29 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 		kind: "Freeze", object: o, list: &fleetv1.FreezeList{}, role: editor,
 		answer: func() (string, error) { return covers(o), nil },
 	})
+	if held := meta.FindStatusCondition(o.Status.Conditions, fleetv1.HoldingCondition); !done && held != nil {
+		return p.notHolding(o, held)
+	}
 	if done {
 		p.say("End it with: %s thaw %s --reason …", p.Program, o.Name)
 	}
 	return err
 }
 
-// covers is what the hub says about a Freeze.
+// notHolding lists the clusters that a Freeze has not stopped in time, and returns the error for that.
+func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
+	p.say("Freeze %s is in force, but %s.", o.Name, held.Message)
+	for _, c := range o.Status.NotHolding {
+		p.item("%s: %s", c.Name, c.Message)
+	}
+	p.say("Keep waiting with: kubectl wait -n %s freeze/%s --for=condition=Holding", o.Namespace, o.Name)
+	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", p.Timeout)
+}
+
+// covers is what the hub says about a Freeze, once its clusters hold.
 func covers(o *fleetv1.Freeze) string {
 	active := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ActiveCondition)
-	if active == nil || o.Status.Clusters == nil {
+	if active == nil || o.Status.Clusters == nil || meta.IsStatusConditionFalse(o.Status.Conditions, fleetv1.HoldingCondition) {
 		return ""
 	}
 	count := format.Plural(int(*o.Status.Clusters), "cluster")

@@ -4,6 +4,7 @@
 package board
 
 import (
+	"context"
 	"crypto/subtle"
 	"errors"
 	"fmt"
@@ -11,6 +12,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
 // verb is a windlass command that the board offers.
@@ -53,7 +57,7 @@ var (
 	// name is an argument that names something: a rollout, a wave, a cluster by its path.
 	name = regexp.MustCompile(`^[a-z0-9]([a-z0-9./-]*[a-z0-9])?$`)
 	// flag is one that says what an act is about. No other is taken from a link: --server would lead elsewhere.
-	flag = regexp.MustCompile(`^--(all|failed|(policy|cluster|management-cluster)=[a-z0-9]([a-z0-9./-]*[a-z0-9])?)$`)
+	flag = regexp.MustCompile(`^--(all|failed|(policy|cluster|management-cluster|digest)=[a-z0-9]([a-z0-9./-]*[a-z0-9])?)$`)
 )
 
 // wordsOf are the words of a command that the board offers, without the program, the reason and a dry run: a page asks for these.
@@ -86,6 +90,8 @@ type act struct {
 	Answer string
 	// Refused: it cannot be done, and Answer says why.
 	Refused bool
+	// Review is the link to a new dry run, if the state has changed since the last one.
+	Review string
 }
 
 func (b *board) askPage(r *http.Request, _ seen) (string, any, error) {
@@ -93,11 +99,27 @@ func (b *board) askPage(r *http.Request, _ seen) (string, any, error) {
 	if err != nil {
 		return "", nil, err
 	}
-	a.Answer, err = b.Run(r.Context(), slices.Concat(a.Words, []string{"--dry-run=server", "--reason", a.Example}))
-	if err != nil {
+	text, exact, err := b.preview(r.Context(), slices.Concat(withoutDigest(a.Words), []string{"--dry-run=server", "--reason", a.Example}))
+	if err == nil && len(exact) > 0 {
+		a, err = newAct(exact)
+	}
+	if a.Answer = text; err != nil {
 		a.Answer, a.Refused = err.Error(), true
 	}
 	return a.Title, a, nil
+}
+
+func (b *board) preview(ctx context.Context, args []string) (text string, exact []string, err error) {
+	if b.Preview != nil {
+		return b.Preview(ctx, args)
+	}
+	text, err = b.Run(ctx, args)
+	return text, nil, err
+}
+
+// withoutDigest removes the digest of an earlier state. The page of an act shows the current one.
+func withoutDigest(words []string) []string {
+	return slices.DeleteFunc(slices.Clone(words), func(word string) bool { return strings.HasPrefix(word, "--digest=") })
 }
 
 func (b *board) actPage(r *http.Request, _ seen) (string, any, error) {
@@ -118,7 +140,10 @@ func (b *board) actPage(r *http.Request, _ seen) (string, any, error) {
 		args = append(args, "--reference", reference)
 	}
 	if a.Answer, err = b.Run(r.Context(), args); err != nil {
-		a.Answer, a.Refused = err.Error(), true
+		a.Answer, a.Refused = strings.TrimSpace(format.Wrap(format.Width, "", "", err.Error())+"\n"+a.Answer), true
+	}
+	if errors.Is(err, commands.ErrChanged) {
+		a.Review = actLink(strings.Join(withoutDigest(a.Words), " "))
 	}
 	return a.Title, a, nil
 }

@@ -24,7 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// Options say what the board shows and where. All but Namespace are required.
+// Options say what the board shows and where. All but Namespace and Preview are required.
 type Options struct {
 	Hub client.WithWatch
 	// Namespace of the hub; empty: all. HubNamespace is that of the hub itself, whose Freezes apply to all.
@@ -37,6 +37,8 @@ type Options struct {
 	Zone *time.Location
 	// Run carries out a windlass command and returns what it prints.
 	Run func(ctx context.Context, args []string) (string, error)
+	// Preview is Run for a dry run. It also returns the arguments that do exactly what it shows, if there are any.
+	Preview func(ctx context.Context, args []string) (text string, exact []string, err error)
 }
 
 // Serve shows the board until the context ends.
@@ -53,6 +55,7 @@ func Serve(ctx context.Context, o Options) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	s := live.NewSource(o.Hub, o.Namespace)
+	s.HubNamespace = o.HubNamespace
 	s.Start(ctx)
 	defer s.Wait()
 	defer cancel()
@@ -62,7 +65,7 @@ func Serve(ctx context.Context, o Options) error {
 	}
 	stopped := context.AfterFunc(ctx, func() { _ = server.Close() })
 	defer stopped()
-	if _, err := fmt.Fprintf(o.Out, "The board is at http://localhost:%s until you press Ctrl-C.\n", port); err != nil {
+	if _, err := fmt.Fprintf(o.Out, "Open http://localhost:%s/?token=%s\nKeep this URL secret. Press Ctrl-C to stop.\n", port, b.secret); err != nil {
 		return err
 	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
@@ -78,7 +81,9 @@ type board struct {
 	routes http.Handler
 	port   string
 	// token is in each form, so that no other page can send one.
-	token    string
+	token string
+	// secret is in the URL that is printed, and then in a cookie. Other users of this machine do not know it.
+	secret   string
 	compiled observe.Calendars
 
 	mu   sync.Mutex
@@ -99,7 +104,7 @@ type seen struct {
 }
 
 func newBoard(o Options, port string) *board {
-	b := &board{Options: o, port: port, token: rand.Text(), changed: make(chan struct{})}
+	b := &board{Options: o, port: port, token: rand.Text(), secret: rand.Text(), changed: make(chan struct{})}
 	b.routes = b.newRoutes()
 	return b
 }

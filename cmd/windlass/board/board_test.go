@@ -10,18 +10,21 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -52,6 +55,7 @@ func newTest(t *testing.T, in report.Input) (*board, *[]string) {
 func ask(b *board, method, path string, form url.Values, headers ...string) *httptest.ResponseRecorder {
 	r := httptest.NewRequest(method, path, strings.NewReader(form.Encode()))
 	r.Host = "localhost:8765"
+	r.AddCookie(&http.Cookie{Name: "windlass-board-8765", Value: b.secret})
 	if form != nil {
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	}
@@ -77,6 +81,12 @@ func TestOtherWebPagesCannotUseTheBoard(t *testing.T) {
 		want         int
 	}{
 		"the board itself":                     {http.MethodGet, "/", nil, nil, http.StatusOK},
+		"another user of this machine":         {http.MethodGet, "/", nil, []string{"Cookie", ""}, http.StatusUnauthorized},
+		"another user's question":              {http.MethodGet, "/act?w=retry", nil, []string{"Cookie", ""}, http.StatusUnauthorized},
+		"another user's stream":                {http.MethodGet, "/changes", nil, []string{"Cookie", ""}, http.StatusUnauthorized},
+		"another user's form":                  {http.MethodPost, "/act", retry, []string{"Cookie", ""}, http.StatusUnauthorized},
+		"a guessed secret":                     {http.MethodGet, "/?token=x", nil, []string{"Cookie", "windlass-board-8765=x"}, http.StatusUnauthorized},
+		"the printed URL":                      {http.MethodGet, "/?token=" + b.secret, nil, []string{"Cookie", ""}, http.StatusOK},
 		"a link from a chat":                   {http.MethodGet, "/", nil, []string{"Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate"}, http.StatusOK},
 		"a name that leads here (rebinding)":   {http.MethodGet, "/", nil, []string{"Host", "evil.example.com:8765"}, http.StatusForbidden},
 		"a script of another page":             {http.MethodGet, "/", nil, []string{"Origin", "https://evil.example.com"}, http.StatusForbidden},
@@ -182,9 +192,7 @@ func TestTheFirstViewNeedsFewRequestsToTheHub(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, address, _ := strings.Cut(string(line[:n]), "at ")
-	address, _, _ = strings.Cut(address, " ")
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address+"/", nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.Fields(string(line[:n]))[1], nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -221,7 +229,7 @@ func TestABoardWithoutItsHubSaysSo(t *testing.T) {
 
 func TestATeamWithoutRightsInTheHubsNamespaceSeesItsPages(t *testing.T) {
 	b, _ := newTest(t, large())
-	b.Hub = interceptor.NewClient(b.Hub, interceptor.Funcs{
+	b.Hub = interceptor.NewClient(fakeapi.Hub(t, &large().WorkloadClusters[1], &large().WorkloadClusters[0]).Build(), interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 			if (&client.ListOptions{}).ApplyOptions(opts).Namespace != "fleet" {
 				return apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("freezes").GroupResource(), "", nil)
@@ -232,6 +240,38 @@ func TestATeamWithoutRightsInTheHubsNamespaceSeesItsPages(t *testing.T) {
 	for _, path := range []string{"/fleet", "/rollout/fleet/k8s-1-33-7c2f1", "/cluster/fleet/mgmt-0/shop/cluster-1"} {
 		if got := ask(b, http.MethodGet, path, nil); got.Code != http.StatusOK {
 			t.Errorf("%s: %d %s", path, got.Code, got.Body)
+		}
+	}
+}
+
+func TestAFormSubmitsExactlyWhatItsPageShows(t *testing.T) {
+	b, _ := newTest(t, report.Input{})
+	b.Preview = func(context.Context, []string) (string, []string, error) {
+		return "1 at once", []string{"approve", "k8s-7c2f1", "rest", "--digest=0123456789ab"}, nil
+	}
+	form := url.Values{"token": {b.token}, "reason": {"x"}}
+	for _, field := range regexp.MustCompile(`name="w" value="([^"]*)"`).FindAllStringSubmatch(ask(b, http.MethodGet, "/act?w=approve&w=k8s", nil).Body.String(), -1) {
+		form.Add("w", field[1])
+	}
+	b.Run = func(_ context.Context, args []string) (string, error) {
+		if diff := cmp.Diff("approve k8s-7c2f1 rest --digest=0123456789ab --reason x", strings.Join(args, " ")); diff != "" {
+			t.Errorf("(-want +got):\n%s", diff)
+		}
+		return "8 at once", commands.ErrChanged
+	}
+	page := ask(b, http.MethodPost, "/act", form).Body.String()
+	for _, want := range []string{"Not done", "8 at once", `href="/act?w=approve&amp;w=k8s-7c2f1&amp;w=rest"`} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page lacks %q:\n%s", want, page)
+		}
+	}
+}
+
+func TestEachPageSaysThatTheHubIsNotRunning(t *testing.T) {
+	b, _ := newTest(t, report.Input{Leader: &report.Leader{Namespace: "windlass-system", Lease: &coordinationv1.LeaseSpec{}}})
+	for _, path := range []string{"/", "/fleet"} {
+		if page := ask(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(page, `role="status">The hub is not running`) {
+			t.Errorf("%s:\n%s", path, page)
 		}
 	}
 }

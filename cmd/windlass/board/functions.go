@@ -24,7 +24,6 @@ func (b *board) functions() template.FuncMap {
 		"until":  b.until,
 		"act":    actLink,
 		"does":   does,
-		"said":   said,
 		"mood":   mood,
 		"percent": func(part, whole int) int {
 			return 100 * part / max(1, whole)
@@ -73,12 +72,6 @@ func does(command string) string {
 		return ""
 	}
 	return verbs[words[0]].Title
-}
-
-// said is a message without the commands at its end: the pages offer them as buttons.
-func said(message string) string {
-	message, _, _ = strings.Cut(format.Line(message), ". Next: windlass ")
-	return message
 }
 
 // mood is the colour of a phase or a state.

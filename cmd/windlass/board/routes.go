@@ -5,11 +5,13 @@ package board
 
 import (
 	"bytes"
+	"crypto/subtle"
 	"embed"
 	"fmt"
 	"html/template"
 	"net"
 	"net/http"
+	"slices"
 	"time"
 )
 
@@ -57,12 +59,27 @@ func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "another web page may not use the board", http.StatusForbidden)
 		return
 	}
+	if !b.authenticate(w, r) {
+		http.Error(w, "open the URL that windlass board printed when it started; it contains a token", http.StatusUnauthorized)
+		return
+	}
 	h := w.Header()
 	h.Set("Content-Security-Policy", contentPolicy)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin") // with no-referrer a form that is sent without the script has no Origin
 	h.Set("Cache-Control", "no-store")
 	b.routes.ServeHTTP(w, r)
+}
+
+// authenticate reports whether a request has the secret. One that has it in its URL gets a cookie for the next ones.
+func (b *board) authenticate(w http.ResponseWriter, r *http.Request) bool {
+	matches := func(given string) bool { return subtle.ConstantTimeCompare([]byte(given), []byte(b.secret)) == 1 }
+	name := "windlass-board-" + b.port // browsers share cookies between ports
+	if matches(r.URL.Query().Get("token")) {
+		http.SetCookie(w, &http.Cookie{Name: name, Value: b.secret, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode})
+		return true
+	}
+	return slices.ContainsFunc(r.CookiesNamed(name), func(c *http.Cookie) bool { return matches(c.Value) })
 }
 
 // frame is what every page has around its body.
@@ -74,8 +91,10 @@ type frame struct {
 	Needs int
 	// Broken is why the hub cannot be reached; empty: it can.
 	Broken string
-	Token  string
-	Body   any
+	// NoLeader is why no replica of the hub is working; empty if one is.
+	NoLeader string
+	Token    string
+	Body     any
 }
 
 // notFoundError is the answer where there is no such object.
@@ -104,6 +123,7 @@ func (b *board) page(name string, body func(*http.Request, seen) (title string, 
 		}
 		var text bytes.Buffer
 		f := frame{Title: title, At: r.URL.Path, Needs: len(now.report.Needs()), Broken: now.broken, Token: b.token, Body: content}
+		f.NoLeader = now.report.Hub.Problem()
 		if err := use.Execute(&text, f); err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 			return
@@ -116,7 +136,7 @@ func (b *board) page(name string, body func(*http.Request, seen) (title string, 
 
 // changes tells the browser each time that something has changed.
 func (b *board) changes(w http.ResponseWriter, r *http.Request) {
-	const alive = 20 * time.Second
+	const alive = 5 * time.Second // board.js reports a longer silence
 	w.Header().Set("Content-Type", "text/event-stream")
 	response := http.NewResponseController(w)
 	again := time.NewTicker(alive)

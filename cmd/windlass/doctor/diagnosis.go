@@ -68,6 +68,7 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	case !readable: // advice that is based on objects of an older release would be wrong
 		d.NotLookedAt = append(d.NotLookedAt, "management clusters and clusters, until the CRDs are up to date")
 	case s.Fleet != nil:
+		d.ToDo = append(d.ToDo, s.Unreadable...)
 		d.members(*s.Fleet)
 		d.clusters(*s.Fleet)
 	}

@@ -277,6 +277,7 @@ func TestWhatMustBeDone(t *testing.T) {
 			func(w *world) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.KubeconfigInvalidReason,
 					"the hub may not read Secrets in namespace fleet; run kubectl create rolebinding windlass-hub-secrets -n fleet")
+				w.mgmtA.Status.Command = "kubectl create rolebinding windlass-hub-secrets -n fleet"
 			},
 			[][2]string{{"management cluster mgmt-a: KubeconfigInvalid: the hub may not read Secrets in namespace fleet", "kubectl create rolebinding windlass-hub-secrets -n fleet"}},
 		},

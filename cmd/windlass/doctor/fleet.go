@@ -4,6 +4,7 @@
 package doctor
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -46,26 +47,19 @@ func (d *Diagnosis) member(mc *fleetv1.ManagementCluster) {
 	case why == nil:
 		d.refreshers(mc)
 	case why.Reason != fleetv1.ConnectingReason:
-		message, command := why.Message, mends(mc, why.Reason)
-		// Of this reason the hub says which command mends it. Other messages repeat what a management cluster has answered.
-		if before, better, found := strings.Cut(message, "; run kubectl "); found && why.Reason == fleetv1.KubeconfigInvalidReason {
-			message, command = before, "kubectl "+better
-		}
-		d.toDo(command, "%s: %s", name, strings.TrimSuffix(why.Reason+": "+message, ": "))
+		d.toDo(cmp.Or(mc.Status.Command, mends(mc, why.Reason)), "%s: %s", name, strings.TrimSuffix(why.Reason+": "+why.Message, ": "))
 	}
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.WriteConfinedCondition); c != nil && c.Reason == fleetv1.NotConfinedReason {
-		message, _, _ := strings.Cut(c.Message, "; apply ")
-		d.toDo(again, "%s: %s: %s", name, c.Reason, message)
+		d.toDo(again, "%s: %s: %s", name, c.Reason, c.Message)
 	}
 	if mc.Status.MachinePoolsUnread {
 		d.toDo(again, "%s: the hub may not list MachinePools, and notices them only by the worker counts of a Cluster", name)
 	}
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition); c != nil {
-		message, _, _ := strings.Cut(c.Message, "; ")
 		if mc.Spec.RenewToken {
 			again += " --renew-token"
 		}
-		d.toDo(again, "%s: %s: %s", name, c.Reason, message)
+		d.toDo(again, "%s: %s: %s", name, c.Reason, c.Message)
 	}
 }
 
@@ -132,6 +126,7 @@ func (d *Diagnosis) clusters(in report.Input) {
 		d.NotUpgraded[at].Clusters = append(d.NotUpgraded[at].Clusters, wc.Path())
 	}
 	d.gitOps(in, f)
+	d.externalChanges(in)
 	left := len(in.WorkloadClusters)
 	for _, c := range d.NotUpgraded {
 		left -= len(c.Clusters)
@@ -145,6 +140,21 @@ func (d *Diagnosis) gitOps(in report.Input, f fleet) {
 		if wc := &in.WorkloadClusters[i]; f.replaced[key{wc.Namespace, wc.Path()}] && wc.Status.GitOpsManager != "" {
 			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
 		}
+	}
+}
+
+// externalChanges warns of clusters that snapd may have upgraded by itself.
+func (d *Diagnosis) externalChanges(in report.Input) {
+	var paths []string
+	for i := range in.WorkloadClusters {
+		wc := &in.WorkloadClusters[i]
+		if wc.Status.NotInPlace == "" && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.ExternalChangeCondition) {
+			paths = append(paths, wc.Path())
+		}
+	}
+	if len(paths) > 0 {
+		d.Warnings = append(d.Warnings, "machines of "+policy.JoinNames(paths)+" changed their version outside a rollout. snapd installs "+
+			"patches by itself unless each node has run: snap refresh k8s --hold (docs/engine.md)")
 	}
 }
 

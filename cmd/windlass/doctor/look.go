@@ -35,6 +35,8 @@ type Seen struct {
 	Bindings    *admissionv1.ValidatingAdmissionPolicyBindingList
 	Leases      *coordinationv1.LeaseList
 	Deployments *appsv1.DeploymentList
+	// Unreadable names the objects that cannot be decoded completely.
+	Unreadable []Finding
 	// Unseen says which lists could not be read, and why.
 	Unseen []string
 	// Clock is what the clock of the API server showed last; zero if it did not say so.
@@ -48,6 +50,7 @@ func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error
 	switch {
 	case err == nil:
 		s.Fleet = &fleet
+		s.findUnreadable(ctx, hub, namespace)
 	case !meta.IsNoMatchError(err):
 		return s, err
 	}

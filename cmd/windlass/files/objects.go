@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -109,6 +111,10 @@ func decode[T any](object *T, unknown func(*T) []string, values map[string]any) 
 		return nil, err
 	}
 	unknownFields, err := kjson.UnmarshalStrict(data, object, kjson.DisallowUnknownFields)
+	for _, part := range []string{"spec", "status"} {
+		fields, wrong := decodePartStrictly(reflect.TypeFor[T](), part, values[part])
+		unknownFields, err = append(unknownFields, fields...), errors.Join(err, wrong)
+	}
 	for _, path := range unknown(object) {
 		if why, is := strings.CutPrefix(path, fleetv1.UnreadablePrefix); is {
 			err = errors.Join(err, errors.New(why))
@@ -138,4 +144,21 @@ func joined(place string, texts []string) error {
 		errs = append(errs, fmt.Errorf("%s: %s", place, text))
 	}
 	return errors.Join(errs...)
+}
+
+// decodePartStrictly checks a spec or a status whose own UnmarshalJSON would leave out what it cannot decode.
+func decodePartStrictly(object reflect.Type, part string, value any) (unknown []error, err error) {
+	field, found := object.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, part) })
+	if !found {
+		return nil, nil
+	}
+	if _, lenient := field.Type.FieldByName("Unreadable"); !lenient {
+		return nil, nil
+	}
+	data, err := json.Marshal(map[string]any{part: value})
+	if err != nil {
+		return nil, err
+	}
+	field.Type = reflect.StructOf(slices.Collect(field.Type.Fields())) // the same without methods
+	return kjson.UnmarshalStrict(data, reflect.New(reflect.StructOf([]reflect.StructField{field})).Interface(), kjson.DisallowUnknownFields)
 }

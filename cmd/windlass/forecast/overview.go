@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Overview says what a policy selects in an inventory, and under which rules it is rolled out.
@@ -43,7 +45,7 @@ type Overview struct {
 	NotSuited []Cluster `json:"notSuited,omitempty"`
 	// Skewed has a message for each planned cluster whose workers are newer than its control plane.
 	Skewed []string `json:"skewed,omitempty"`
-	// Warnings name planned clusters whose version a GitOps tool owns.
+	// Warnings name planned clusters whose version a GitOps tool owns, and say when clusters may stay half upgraded.
 	Warnings []string `json:"warnings,omitempty"`
 	// Missing must be changed before the rollout can run. The times are as if it had been.
 	Missing []Missing `json:"missing,omitempty"`
@@ -173,11 +175,24 @@ func (r *Rollout) warnings() []string {
 	for _, cu := range r.Hub.Upgrades {
 		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).CreatesMachines
 	}
-	var all []string
+	all := r.partialUpgrades()
 	for _, wc := range r.Hub.WorkloadClusters {
 		if planned[wc.Name] && wc.Status.GitOpsManager != "" {
 			all = append(all, observe.GitOpsWarning(wc))
 		}
 	}
 	return all
+}
+
+// partialUpgrades warns if an in-place upgrade may leave clusters between their first and their last node.
+func (r *Rollout) partialUpgrades() []string {
+	switch settings := r.Policy.Spec.Settings(); {
+	case !r.Fleet.Method.Traits().UsesEngine, settings.Order == fleetv1.OrderWorkersOnly:
+	case settings.Order == fleetv1.OrderControlPlaneOnly:
+		return []string{"upgrade.order is ControlPlaneOnly, and " + policy.PartialUpgradeWarning}
+	case len(r.Fleet.Calendars) > 0 && settings.WorkersWithin == nil:
+		return []string{"a cluster may wait for its next window half upgraded, and " + policy.PartialUpgradeWarning +
+			". upgrade.workersWithin limits that wait"}
+	}
+	return nil
 }

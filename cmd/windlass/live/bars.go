@@ -142,6 +142,9 @@ func because(phase string, why *report.Why) string {
 // headlines are above the bars: the phase of each rollout, and why it waits.
 func headlines(r report.Report) []string {
 	var list []string
+	if problem := r.Hub.Problem(); problem != "" {
+		list = strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", "The hub is not running: "+problem)), "\n")
+	}
 	for _, ro := range r.Rollouts {
 		line := fmt.Sprintf("rollout %s: %s%s, to %s", ro.Name, ro.Phase, because(ro.Phase, ro.Why), ro.Target)
 		list = append(list, strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", line)), "\n")...)

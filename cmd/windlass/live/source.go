@@ -7,11 +7,14 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,6 +25,10 @@ import (
 
 // Source keeps a copy of the hub's objects, updated by watch events.
 type Source struct {
+	// HubNamespace has the hub's Lease. If it is set before Start, the Lease is read every few seconds.
+	HubNamespace string
+
+	leader    atomic.Pointer[report.Leader]
 	hub       client.WithWatch
 	namespace string
 	informers []cache.SharedIndexInformer
@@ -45,6 +52,9 @@ func NewSource(hub client.WithWatch, namespace string) *Source {
 
 // Start starts the informers. They end with the context; Wait waits for them.
 func (s *Source) Start(ctx context.Context) {
+	if s.HubNamespace != "" {
+		s.running.Go(func() { s.followLeader(ctx) })
+	}
 	for _, informer := range s.informers {
 		s.running.Go(func() { informer.RunWithContext(ctx) })
 	}
@@ -58,6 +68,23 @@ func (s *Source) Start(ctx context.Context) {
 			}
 		})
 	}
+}
+
+// leaderInterval is the time between two reads of the Lease, and the timeout of each.
+const leaderInterval = 5 * time.Second
+
+// followLeader polls the Lease. That also shows an API server that has stopped answering, which a watch does not.
+func (s *Source) followLeader(ctx context.Context) {
+	kind := &coordinationv1.Lease{}
+	wait.UntilWithContext(ctx, func(ctx context.Context) {
+		request, cancel := context.WithTimeout(ctx, leaderInterval)
+		defer cancel()
+		leader, err := report.ReadLeader(request, s.hub, s.HubNamespace)
+		if s.connection.result(ctx, kind, err); err == nil {
+			s.leader.Store(leader)
+			s.touch()
+		}
+	}, leaderInterval)
 }
 
 // Wait waits until the informers have ended.
@@ -82,7 +109,7 @@ func (s *Source) Next(ctx context.Context, show func(State)) bool {
 
 func (s *Source) synced() bool {
 	behind := func(h cache.ResourceEventHandlerRegistration) bool { return !h.HasSynced() }
-	return !slices.ContainsFunc(s.handlers, behind)
+	return !slices.ContainsFunc(s.handlers, behind) && (s.HubNamespace == "" || s.leader.Load() != nil)
 }
 
 // settle waits a moment for more events, so that one report covers them all. It is false if the context ended.
@@ -111,7 +138,7 @@ func (s *Source) touch() {
 
 // Input contains the newest known objects.
 func (s *Source) Input() report.Input {
-	in := report.Input{Namespace: s.namespace}
+	in := report.Input{Namespace: s.namespace, Leader: s.leader.Load()}
 	for _, informer := range s.informers {
 		for _, object := range informer.GetStore().List() {
 			switch o := object.(type) {

@@ -24,6 +24,8 @@ const collectEvents = 100 * time.Millisecond
 type Options struct {
 	// Namespace of the hub; empty: all. Policy; empty: all.
 	Namespace, Policy string
+	// HubNamespace is Source.HubNamespace.
+	HubNamespace string
 	// Out is written to. Texts of objects are escaped.
 	Out io.Writer
 	// Terminal: Out is a terminal, so bars can be drawn.
@@ -66,6 +68,7 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	s := NewSource(hub, o.Namespace)
+	s.HubNamespace = o.HubNamespace
 	s.Start(ctx)
 	defer s.Wait()
 	defer cancel()

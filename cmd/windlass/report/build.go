@@ -25,7 +25,7 @@ func Build(in Input, now time.Time) (Report, error) {
 	}
 	r := Report{
 		APIVersion: APIVersion, Kind: Kind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)),
-		Namespace: in.Namespace, Policy: in.Policy,
+		Namespace: in.Namespace, Policy: in.Policy, Hub: hubOf(in, now),
 		ManagementClusters: []ManagementCluster{}, Policies: x.policies(), Rollouts: x.rollouts(),
 	}
 	if in.Policy == "" {
@@ -42,6 +42,9 @@ func Build(in Input, now time.Time) (Report, error) {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	r.Fleet = sum(r, clusters)
+	if f := &r.Fleet; r.Hub.Problem() != "" {
+		f.Healthy, f.Unhealthy, f.Unknown = 0, 0, f.WorkloadClusters
+	}
 	return r, nil
 }
 

@@ -65,6 +65,11 @@ func lines(r Report) []line {
 		c.Time = r.Time.Time
 		list = append(list, line{Change: c, id: id, uneventful: uneventful})
 	}
+	if problem := r.Hub.Problem(); problem != "" {
+		put("hub", Change{Subject: "hub", Phase: "NotRunning", Why: problem}, false)
+	} else {
+		put("hub", Change{Subject: "hub", Phase: "Running"}, true)
+	}
 	for _, mc := range r.ManagementClusters {
 		name := r.name(mc.Namespace, mc.Name)
 		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.line()}, false)

@@ -44,6 +44,7 @@ func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 		}
 		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
 	}
+	c.PartiallyUpgraded = observe.Traits(cu).UsesEngine && c.ControlPlane.Done > 0 && c.Done().Done < known && !c.running()
 	c.MachinesLeftOff = max(0, known-len(c.Machines))
 	return c
 }

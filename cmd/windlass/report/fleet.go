@@ -93,7 +93,7 @@ func sum(r Report, clusters []Cluster) Fleet {
 
 func (u *Upgrades) add(more Upgrades) {
 	u.Done, u.Total, u.Active = u.Done+more.Done, u.Total+more.Total, u.Active+more.Active
-	u.Failed, u.Deferred = u.Failed+more.Failed, u.Deferred+more.Deferred
+	u.Failed, u.Deferred, u.Skipped = u.Failed+more.Failed, u.Deferred+more.Deferred, u.Skipped+more.Skipped
 }
 
 func add(to map[string]int, counts []Count) int {

@@ -16,6 +16,8 @@ import (
 type Input struct {
 	// Namespace that was read; empty: all. Policy to report on; empty: all.
 	Namespace, Policy string
+	// Leader is the result of ReadLeader. If it is nil, the report says nothing about the hub itself.
+	Leader *Leader
 	// The objects.
 	ManagementClusters []fleetv1.ManagementCluster
 	WorkloadClusters   []fleetv1.WorkloadCluster

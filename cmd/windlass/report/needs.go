@@ -5,7 +5,6 @@ package report
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,7 +48,7 @@ func (r Report) Needs() []Need {
 			open = append(open, r.needsOf(ro)...)
 		}
 	}
-	return slices.Concat(halted, r.needsOfMembers(), open, r.needsOfPolicies(), ended, r.needsOfHolds())
+	return slices.Concat(r.needsOfHub(), halted, r.needsOfMembers(), open, r.needsOfPolicies(), ended, r.needsOfHolds())
 }
 
 func (r Report) needsOfMembers() []Need {
@@ -104,10 +103,12 @@ func (r Report) needsOf(ro Rollout) []Need {
 	var needs []Need
 	name, halted := "rollout "+r.name(ro.Namespace, ro.Name), ro.Phase == string(fleetv1.RolloutHalted)
 	failed := ro.reasons(Cluster.failed)
-	switch why := []Cause{{Why: ro.Why.withoutCommands()}}; {
+	switch why := []Cause{{Why: ro.Why}}; {
 	case !ro.Why.needsPerson():
-	case halted: // its message names only the clusters that had failed by then
-		why = append(why, slices.DeleteFunc(failed, func(of Cause) bool { return strings.Contains(ro.Why.Message, of.Cluster) })...)
+	case halted:
+		if !ro.haltNames(failed) {
+			why = append(why, failed...)
+		}
 		needs, failed = append(needs, Need{What: name + " is Halted", Causes: why, Next: WaysOn(ro)}), nil
 	default:
 		needs = append(needs, Need{What: name + " waits", Causes: why, Next: WaysOn(ro)})
@@ -128,6 +129,12 @@ func (r Report) needsOf(ro Rollout) []Need {
 		})
 	}
 	return needs
+}
+
+// haltNames reports whether a rollout was halted by its only failed cluster, so that its message says it all.
+func (ro Rollout) haltNames(failed []Cause) bool {
+	byFailure := ro.Why.Reason == policy.ReasonCanaryFailed || ro.Why.Reason == policy.ReasonFailureBudgetExceeded
+	return byFailure && len(failed) == 1 && !ro.Why.Since.Before(failed[0].Why.Since)
 }
 
 // leftBehind is the need of a rollout that has ended: clusters that are not at its target.
@@ -205,10 +212,10 @@ func WaysOn(ro Rollout) []Way {
 	case policy.ReasonPlanIncomplete:
 		return []Way{{"End it, then start it again with windlass restart:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:
-		return approval(ro)
+		return approval(ro, ro.waveToApprove())
 	case policy.ReasonFrozen:
-		if freeze := frozenBy.FindStringSubmatch(ro.Why.Message); freeze != nil {
-			return []Way{{"When it may go on, end that freeze:", thaw(ro.Namespace, freeze[1])}}
+		if ro.Why.Freeze != "" {
+			return []Way{{"When it may go on, end that freeze:", thaw(ro.Namespace, ro.Why.Freeze)}}
 		}
 	case policy.ReasonPaused:
 		return []Way{{"Let it go on:", fmt.Sprintf(`kubectl patch rp %s -n %s --type=merge -p '{"spec":{"paused":false}}'`,
@@ -218,6 +225,14 @@ func WaysOn(ro Rollout) []Way {
 		return []Way{planAgain(ro.Namespace, ro.Policy), end}
 	}
 	return []Way{{"See each of its clusters:", "windlass status " + ro.Policy + " -n " + ro.Namespace}, end}
+}
+
+// waveToApprove is the current wave. During catch-up it is empty, and windlass approve finds the wave.
+func (ro Rollout) waveToApprove() string {
+	if ro.Wave == fleetv1.WaveCatchUp {
+		return ""
+	}
+	return ro.Wave
 }
 
 // waysAfterHalt returns the commands that a halted rollout accepts now. Its clusters may have changed since it was halted.
@@ -284,16 +299,17 @@ func (ro Rollout) waysAround(of Cause) []Way {
 	return []Way{ro.skip("Put that right, or leave one out:", of.Cluster)}
 }
 
-// approval leads to the approval of a wave; without a name it is the one that waits.
-func approval(ro Rollout, wave ...string) []Way {
+// approval leads to the approval of a wave for the plan that is shown.
+func approval(ro Rollout, wave string) []Way {
+	exact := []string{wave}
+	if ro.Digest != "" {
+		exact = append(exact, "--digest="+policy.ShortDigest(ro.Digest))
+	}
 	return []Way{
-		{"See what that covers:", act(ro, "approve", append(wave, "--dry-run=server")...)},
-		{"Then approve it:", act(ro, "approve", wave...)},
+		{"See what that covers:", act(ro, "approve", wave, "--dry-run=server")},
+		{"Then approve it:", act(ro, "approve", exact...)},
 	}
 }
-
-// frozenBy finds the name of a Freeze in a message. One of another namespace is <namespace>/<name>.
-var frozenBy = regexp.MustCompile(`Freeze "([^"]+)"`)
 
 func thaw(namespace, name string) string {
 	if other, its, found := strings.Cut(name, "/"); found {
@@ -306,12 +322,24 @@ func planAgain(namespace, name string) Way {
 	return Way{"Correct the policy, then look at its plan:", "windlass plan " + name + " -n " + namespace}
 }
 
-func retry(ro Rollout) Way { return Way{"After the repair, try again:", act(ro, "retry", "--failed")} }
+// retry names the clusters that are shown, so that the command does not retry others that fail later.
+func retry(ro Rollout) Way {
+	var names []string
+	for _, c := range ro.clusters() {
+		if c.Phase == string(fleetv1.UpgradeFailed) {
+			names = append(names, c.Name)
+		}
+	}
+	if len(names) > shown {
+		names = []string{"--failed"}
+	}
+	return Way{"After the repair, try again:", act(ro, "retry", names...)}
+}
 
 // act is a command that asks something of a rollout.
 func act(ro Rollout, verb string, more ...string) string {
 	words := slices.Concat([]string{"windlass", verb, ro.Name}, more, []string{"-n", ro.Namespace, `--reason="…"`})
-	return strings.Join(words, " ")
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), " ")
 }
 
 // reasons are the clusters of a rollout that are as is says, each with its reason and the last error.
@@ -353,16 +381,6 @@ func (c Cluster) whyWithError() *Why {
 	if last != "" && !strings.Contains(format.Line(why.Message), last) {
 		why.Message = strings.TrimPrefix(why.Message+"; last error: "+last, "; ")
 	}
-	return &why
-}
-
-// withoutCommands is a reason without the commands that end the message of a halt: on the page each has a line of its own.
-func (w *Why) withoutCommands() *Why {
-	if w == nil {
-		return nil
-	}
-	why := *w
-	why.Message, _, _ = strings.Cut(why.Message, ". Next: windlass ")
 	return &why
 }
 

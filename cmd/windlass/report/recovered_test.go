@@ -86,7 +86,7 @@ func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetIsOnlyHalted(t *testing.T) 
 	for _, trouble := range report.Troubles() {
 		got[trouble] = len(r.Find(trouble))
 	}
-	if diff := cmp.Diff(map[report.Trouble]int{report.Halted: 1, report.Stalled: 1, report.Failed: 0, report.Unreachable: 0}, got); diff != "" {
+	if diff := cmp.Diff(map[report.Trouble]int{report.Halted: 1, report.Stalled: 1, report.Failed: 0, report.Unreachable: 0, report.Skipped: 0}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -59,7 +59,7 @@ func (x *index) rollout(ro fleetv1.Rollout) Rollout {
 	r := Rollout{
 		Namespace: ro.Namespace, Name: ro.Name, Policy: ro.Spec.Policy.Name, Number: ro.Spec.Number,
 		Current: x.isCurrent(ro), Target: observe.Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
-		Phase: cmp.Or(string(s.Phase), string(fleetv1.RolloutPlanning)), Wave: s.Wave,
+		Phase: cmp.Or(string(s.Phase), string(fleetv1.RolloutPlanning)), Wave: s.Wave, Digest: s.Digest,
 		Upgrades: Upgrades{
 			Done: int(s.Done), Total: int(s.Total), Active: int(s.Active), Failed: int(s.Failed), Deferred: int(s.Deferred),
 		},
@@ -84,6 +84,9 @@ func (x *index) rollout(ro fleetv1.Rollout) Rollout {
 // recount counts clusters that failed and are at the target now as done, and those that no longer exist as nothing.
 func (w *Wave) recount(u *Upgrades) {
 	for _, c := range w.Clusters {
+		if c.skipped() {
+			u.Skipped++
+		}
 		if c.Phase != string(fleetv1.UpgradeFailed) || c.failed() {
 			continue
 		}
@@ -114,7 +117,7 @@ func waiting(w *fleetv1.Waiting) *Why {
 	if w == nil {
 		return nil
 	}
-	why := &Why{Reason: w.Reason, Message: w.Message, Since: w.Since}
+	why := &Why{Reason: w.Reason, Message: w.Message, Since: w.Since, Freeze: w.Freeze}
 	if !w.Until.IsZero() || policy.NeedsPerson(w.Reason) {
 		why.Until = fleetv1.UntilText(w.Until)
 	}

@@ -263,6 +263,6 @@ func scenes() map[string]report.Input {
 		"happy-end": happyEnd(), "replacing": replacing(), "canary-halted": canaryHalted(), "mid-way": midWay(), "silent-member": silentMember(),
 		"overview": overview(), "nothing-there": {Namespace: "fleet"}, "twelve-ended": twelveEnded(),
 		"twelve-ended-all": twelveEnded(), "bad-night": badNight(), "window-closed": windowClosed(), "budget-exceeded": budgetExceeded(),
-		"docs": both(inRegion("eu", "k8s-eu", canaryHalted()), inRegion("us", "k8s-us", midWay())), // docs/status.md shows it
+		"docs": both(inRegion("eu", "k8s-eu", canaryHalted()), inRegion("us", "k8s-us", midWay())),
 	}
 }

@@ -84,6 +84,9 @@ func (p *page) head() {
 	} else if needs > 1 {
 		things = fmt.Sprintf("%d things need a person.", needs)
 	}
+	if p.Hub.Problem() != "" {
+		things = "The hub is not running. " + things
+	}
 	p.wrap("", "", things+" "+p.progress())
 	f, where := p.Fleet, "all namespaces"
 	if p.Namespace != "" {
@@ -93,27 +96,36 @@ func (p *page) head() {
 	if f.Healthy < f.WorkloadClusters {
 		health = counted(Count{"healthy", f.Healthy}, Count{"unhealthy", f.Unhealthy}, Count{"unknown", f.Unknown})
 	}
+	if p.Hub.Problem() != "" {
+		health = "health unknown"
+	}
 	at := p.Time.UTC().Format("2006-01-02 15:04Z")
 	p.wrap("", "", fmt.Sprintf("%s, %s: %s, %s", at, where, format.Plural(f.WorkloadClusters, "cluster"), health))
 }
 
 // progress sums up the rollouts that have not ended, or those of the policy.
 func (p *page) progress() string {
-	var u Upgrades
+	var u, ended Upgrades
 	for _, ro := range p.Rollouts {
 		if ro.Current && (p.Policy != "" || !ro.ended()) {
 			u.add(ro.Upgrades)
+		} else {
+			ended.add(ro.Upgrades)
 		}
 	}
+	text := u.String() + "."
 	if u.Total == 0 {
-		return "No cluster is being upgraded."
+		text = "No cluster is being upgraded."
 	}
-	return u.String() + "."
+	if left := counted(Count{"failed", ended.Failed}, Count{"skipped", ended.Skipped}); left != "" {
+		text += " In rollouts that ended: " + left + "."
+	}
+	return text
 }
 
 // String is how far upgrades are, in one line.
 func (u Upgrades) String() string {
-	more := counted(Count{"in progress", u.Active}, Count{"failed", u.Failed}, Count{"deferred", u.Deferred})
+	more := counted(Count{"in progress", u.Active}, Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
 	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, "cluster")), more)
 }
 
@@ -198,7 +210,22 @@ func (p *page) overview() (waits bool) {
 	p.table("ROLLOUTS", "ROLLOUT DONE SINCE UNTIL WHY", rollouts)
 	p.table("RUNNING", "CLUSTER MACHINES SINCE WHY", running)
 	p.table("WAITING", "CLUSTER SINCE UNTIL WHY", waiting)
+	p.partiallyUpgraded()
 	return len(waiting) > 0
+}
+
+func (p *page) partiallyUpgraded() {
+	var names []string
+	for _, ro := range p.Rollouts {
+		for _, c := range ro.clusters() {
+			if c.PartiallyUpgraded && c.halfWay() {
+				names = append(names, p.name(c.Namespace, c.Name))
+			}
+		}
+	}
+	if len(names) > 0 {
+		p.wrap("\n", "", "Partially upgraded: "+policy.JoinNames(names)+"; "+policy.PartialUpgradeWarning+".")
+	}
 }
 
 // behindRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.

@@ -19,14 +19,16 @@ const (
 	Halted Trouble = "halted"
 	// Failed: a cluster of a rollout failed, and is not healthy at the target.
 	Failed Trouble = "failed"
-	// Stalled: something waits for a person.
+	// Stalled: the report lists something as requiring action.
 	Stalled Trouble = "stalled"
 	// Unreachable: a management cluster does not answer, or has not yet.
 	Unreachable Trouble = "unreachable"
+	// Skipped: a cluster of a rollout was skipped, and is not healthy at the target.
+	Skipped Trouble = "skipped"
 )
 
 // Troubles lists every kind.
-func Troubles() []Trouble { return []Trouble{Halted, Failed, Stalled, Unreachable} }
+func Troubles() []Trouble { return []Trouble{Halted, Failed, Stalled, Unreachable, Skipped} }
 
 // ParseTrouble reads a kind; the error lists all of them.
 func ParseTrouble(text string) (Trouble, error) {
@@ -40,7 +42,8 @@ func ParseTrouble(text string) (Trouble, error) {
 	return "", fmt.Errorf("%q is not known; use one of %s", text, strings.Join(names, ", "))
 }
 
-// Find lists the problems of one kind in a report, one line each, in the order of the report.
+// Find lists the problems of one kind in a report, one line each, in the order of the report. If the hub is not running, no kind
+// of problem can be ruled out.
 func (r Report) Find(t Trouble) []string {
 	var found []string
 	put := func(of Trouble, is bool, what string, why *Why) {
@@ -48,26 +51,31 @@ func (r Report) Find(t Trouble) []string {
 			found = append(found, strings.TrimSuffix(what+": "+why.line(), ": "))
 		}
 	}
-	stalled := func(why *Why) bool { return why.own() != nil && why.Until == fleetv1.UntilAct }
+	if r.Hub.Problem() != "" && t != Stalled {
+		put(t, true, "the hub is not running", r.Hub.Why)
+	}
+	for _, n := range r.Needs() {
+		var first *Why
+		if len(n.Causes) > 0 {
+			first = n.Causes[0].Why
+		}
+		put(Stalled, true, n.What, first)
+	}
 	for _, mc := range r.ManagementClusters {
 		put(Unreachable, mc.Reachable != "True", "management cluster "+r.name(mc.Namespace, mc.Name), mc.Why)
 	}
 	for _, ro := range r.Rollouts {
-		name := "rollout " + r.name(ro.Namespace, ro.Name)
-		put(Halted, ro.Phase == string(fleetv1.RolloutHalted), name, ro.Why)
-		put(Stalled, stalled(ro.Why), name, ro.Why)
-		for _, w := range ro.Waves {
-			for _, c := range w.Clusters {
-				put(Failed, c.failed(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
-				put(Stalled, stalled(c.Why) && !c.settled(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
-			}
+		put(Halted, ro.Phase == string(fleetv1.RolloutHalted), "rollout "+r.name(ro.Namespace, ro.Name), ro.Why)
+		for _, c := range ro.clusters() {
+			put(Failed, c.failed(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
+			put(Skipped, c.skipped(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
 		}
-	}
-	for _, h := range r.Holds {
-		put(Stalled, true, "cluster "+r.name(h.Namespace, h.Cluster), &Why{Reason: "Held", Message: h.Describe()})
 	}
 	return found
 }
+
+// skipped reports whether a cluster was skipped and is still not at the target.
+func (c Cluster) skipped() bool { return c.Phase == string(fleetv1.UpgradeSkipped) && !c.settled() }
 
 // failed reports whether a cluster failed and is still there as its upgrade left it.
 func (c Cluster) failed() bool { return c.Phase == string(fleetv1.UpgradeFailed) && !c.settled() }

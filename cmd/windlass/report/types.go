@@ -22,6 +22,8 @@ type Report struct {
 	Namespace string `json:"namespace,omitempty"`
 	// Policy that the report is about; empty: all.
 	Policy string `json:"policy,omitempty"`
+	// Hub says whether the hub is running. If it is not, the rest is as old as its last run.
+	Hub *Hub `json:"hub,omitempty"`
 	// Fleet sums up everything below.
 	Fleet Fleet `json:"fleet"`
 	// ManagementClusters by name; with a policy only those with clusters of its rollouts.
@@ -63,6 +65,8 @@ type Upgrades struct {
 	Active   int `json:"active"`
 	Failed   int `json:"failed"`
 	Deferred int `json:"deferred"`
+	// Skipped clusters among the total that are not at the target.
+	Skipped int `json:"skipped"`
 }
 
 // Count is how many machines have a name in common.
@@ -78,6 +82,8 @@ type Why struct {
 	// Reason is one of docs/status.md; Message explains it.
 	Reason  string `json:"reason"`
 	Message string `json:"message,omitempty"`
+	// Freeze is the name of the Freeze that causes it, as <namespace>/<name> if it is in another namespace.
+	Freeze string `json:"freeze,omitempty"`
 	// Since is when this reason began.
 	Since *metav1.Time `json:"since,omitempty"`
 	// Until is a time in RFC 3339; or "act" if a person must do something first; or empty if another event ends
@@ -153,6 +159,8 @@ type Rollout struct {
 	// Target as it is written in the annotation, and the version of a cluster that is done.
 	Target  string `json:"target"`
 	Version string `json:"version,omitempty"`
+	// Digest of the plan, which an approval covers.
+	Digest string `json:"digest,omitempty"`
 	// Phase of the rollout and the Wave being worked on.
 	Phase string `json:"phase"`
 	Wave  string `json:"wave,omitempty"`
@@ -235,6 +243,8 @@ type Cluster struct {
 	Reachable string `json:"reachable"`
 	// AtTarget: its upgrade did not succeed, and yet it is healthy at the target now or newer, whoever brought it there.
 	AtTarget bool `json:"atTarget,omitempty"`
+	// PartiallyUpgraded means that an in-place upgrade is waiting or has ended between its first control plane node and its last node.
+	PartiallyUpgraded bool `json:"partiallyUpgraded,omitempty"`
 	// Deleted: it no longer exists.
 	Deleted bool `json:"deleted,omitempty"`
 	// Paused in its management cluster.

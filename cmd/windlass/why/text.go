@@ -32,6 +32,9 @@ func (p *page) say(text string, args ...any) {
 // Text prints what can be said of a cluster. program is what the reader calls this program, for hints.
 func (c Cluster) Text(w io.Writer, program string) error {
 	p := &page{}
+	if c.Unread != "" {
+		p.say("Warning: %s", c.Unread)
+	}
 	for i, in := range c.Rollouts {
 		if i > 0 {
 			p.say("")

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,6 +33,8 @@ type Cluster struct {
 	Behind []string
 	// Kubelets are the versions that it runs.
 	Kubelets []string
+	// Unread says what could not be taken into account; empty if everything was.
+	Unread string
 }
 
 // InRollout is a cluster in one rollout.
@@ -56,6 +59,10 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
+	unread, err := addHubFreezes(ctx, hub, in, &h)
+	if err != nil {
+		return Cluster{}, err
+	}
 	var paths []string
 	for _, wc := range h.WorkloadClusters {
 		paths = append(paths, wc.Path())
@@ -64,7 +71,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
-	c := Cluster{Path: path, Rollouts: rollouts(h, path, now)}
+	c := Cluster{Path: path, Rollouts: rollouts(h, path, now), Unread: unread}
 	for _, p := range h.Policies {
 		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) {
 			c.Behind = append(c.Behind, p.Name)
@@ -109,14 +116,26 @@ func read(ctx context.Context, hub client.Reader, where In) (h observe.Hub, err 
 	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, hub, in); err != nil {
 		return h, err
 	}
-	for _, from := range slices.Compact([]string{where.Namespace, where.HubNamespace}) {
-		freezes, err := objects.List[fleetv1.Freeze](ctx, hub, client.InNamespace(from))
-		if err != nil {
-			return h, err
-		}
-		h.Freezes = append(h.Freezes, freezes...)
+	h.Freezes, err = objects.List[fleetv1.Freeze](ctx, hub, in)
+	return h, err
+}
+
+// addHubFreezes adds the Freezes of the hub's own namespace, or says that the user may not read them.
+func addHubFreezes(ctx context.Context, hub client.Reader, in In, h *observe.Hub) (unread string, err error) {
+	if in.HubNamespace == in.Namespace {
+		return "", nil
 	}
-	return h, nil
+	freezes, err := objects.List[fleetv1.Freeze](ctx, hub, client.InNamespace(in.HubNamespace))
+	if apierrors.IsForbidden(err) {
+		return FreezesUnread(in.HubNamespace), nil
+	}
+	h.Freezes = append(h.Freezes, freezes...)
+	return "", err
+}
+
+// FreezesUnread says that the Freezes of the hub's own namespace are not taken into account.
+func FreezesUnread(namespace string) string {
+	return "you may not list Freezes in namespace " + namespace + ". They apply to all namespaces, and are not taken into account here."
 }
 
 // rollouts are those that upgrade a cluster now, by age; if there is none, the last one that did.

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
@@ -49,6 +50,7 @@ func get[T any](expression string) T {
 // open loads a page.
 func open(path string) {
 	GinkgoHelper()
+	logIn.Do(func() { do(chromedp.Navigate(url+"/?"+secret), chromedp.WaitReady("main")) })
 	do(chromedp.Navigate(url+path), chromedp.WaitReady("main"))
 }
 
@@ -186,3 +188,6 @@ func expectUsable(name string) {
 	Expect(get[bool](`document.documentElement.scrollWidth > innerWidth`)).To(BeFalse(), "%s: it has to be scrolled sideways", name)
 	Expect(get[string](`document.title`)).NotTo(ContainSubstring("owned"))
 }
+
+// logIn opens the printed URL once. All later pages rely on its cookie.
+var logIn sync.Once

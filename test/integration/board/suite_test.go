@@ -13,6 +13,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,6 +46,8 @@ var (
 	// browser is a tab, and url the address of the board.
 	browser context.Context
 	url     string
+	// secret is the query of the printed URL.
+	secret string
 	// axe is the script that looks for what people with a handicap cannot use.
 	axe string
 )
@@ -135,12 +138,12 @@ func openBoard(ctx context.Context) {
 	running, err := world.World.Run("board", program, "board", "--port=0", "--kubeconfig="+kubeconfig, "--namespace="+env.HubNamespace,
 		"--as=vera@example.com", "--as-group=system:masters")
 	Expect(err).NotTo(HaveOccurred())
-	address := regexp.MustCompile(`http://localhost:\d+`)
+	address := regexp.MustCompile(`http://localhost:\S+`)
 	Eventually(func(g Gomega) {
 		g.Expect(running.Ended()).NotTo(HaveOccurred())
 		log, err := os.ReadFile(filepath.Join(world.World.Dir(), "board.log"))
 		g.Expect(err).NotTo(HaveOccurred())
-		url = address.FindString(string(log))
+		url, secret, _ = strings.Cut(address.FindString(string(log)), "/?")
 		g.Expect(url).NotTo(BeEmpty(), "%s", log)
 	}).Should(Succeed())
 

@@ -5,6 +5,11 @@
 const dialog = document.getElementById('dialog')
 const state = document.getElementById('state')
 
+// The token is in a cookie now. It should not be bookmarked or shown on a shared screen.
+const address = new URL(location.href)
+address.searchParams.delete('token')
+history.replaceState(null, '', address)
+
 async function load(url, options) {
   const answer = await fetch(url, options)
   return Object.assign(new DOMParser().parseFromString(await answer.text(), 'text/html'), {failed: answer.status >= 500})
@@ -51,7 +56,12 @@ function say(text) {
 }
 
 const changes = new EventSource('/changes')
-changes.onmessage = refresh
+let silence
+changes.onmessage = () => {
+  clearTimeout(silence)
+  silence = setTimeout(() => say('The board does not answer; this may be old.'), 12000)
+  refresh()
+}
 changes.onerror = () => say('The board has ended or cannot be reached; this may be old.')
 
 function ask(page) {

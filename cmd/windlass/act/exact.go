@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package act
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// shortestDigest is the length of a digest in the hub's messages.
+const shortestDigest = 12
+
+// ErrChanged means that the state is not the one that Options.Digest identifies. The current one was printed.
+var ErrChanged = errors.New("the rollout has changed since you reviewed it, and nothing was done")
+
+// checkDigest compares the digest of the state that was just printed with the one that the person has reviewed.
+func (p *Person) checkDigest(digest string) error {
+	if strings.HasPrefix(digest, p.Digest) {
+		return nil
+	}
+	return fmt.Errorf("%w: its digest is %s now, not %s", ErrChanged, policy.ShortDigest(digest), policy.ShortDigest(p.Digest))
+}
+
+// offer prints the command that does exactly what a dry run has shown, unless another program takes it.
+func (p *Person) offer(args []string) {
+	if len(args) == 0 {
+		return
+	}
+	args = append(args, "-n", p.Namespace)
+	if p.Exact != nil {
+		p.Exact(args)
+		return
+	}
+	p.say("To do exactly this:")
+	_, _ = io.WriteString(p.Out, format.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // as in say
+}
+
+// hasDigest reports whether the effect of a verb depends on a state that its arguments do not name.
+func hasDigest(v fleetv1.Verb) bool { return v == fleetv1.VerbResume || v == fleetv1.VerbPromote }
+
+// showState prints what Resume or Promote would override, and returns its digest.
+func (p *Person) showState(ctx context.Context, ro *fleetv1.Rollout) (string, error) {
+	upgrades, err := p.upgrades(ctx, ro)
+	var failed []string
+	for _, cu := range upgrades {
+		if cu.Status.Phase == fleetv1.UpgradeFailed {
+			failed = append(failed, cu.Path())
+		}
+	}
+	state := []string{string(ro.UID), ro.Status.Digest, ro.Status.Wave}
+	if why := ro.Status.Waiting; why != nil {
+		p.say("Rollout %s is %s: %s.", ro.Name, ro.Status.Phase, strings.TrimSuffix(why.Message, "."))
+		state = append(state, why.Reason)
+	}
+	if len(failed) > 0 {
+		p.say("Failed: %s.", strings.Join(failed, ", "))
+	}
+	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, state, failed))), err
+}
+
+// exactly returns the arguments that name the rollout, the clusters and the state of an action.
+func (p *Person) exactly(ctx context.Context, a Action, ro *fleetv1.Rollout, clusters []string) ([]string, error) {
+	args := append([]string{Command(a.Verb), ro.Name}, clusters...)
+	if a.Verb == fleetv1.VerbUpgradeNow {
+		return nil, nil // it names its clusters, and has flags of its own
+	}
+	if !hasDigest(a.Verb) {
+		return args, nil
+	}
+	digest, err := p.showState(ctx, ro)
+	if err != nil {
+		return nil, err
+	}
+	return append(args, "--digest="+digest), p.checkDigest(digest)
+}
