@@ -4,6 +4,7 @@
 package hub_test
 
 import (
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"context"
 	"time"
 
@@ -57,7 +58,12 @@ func haltedFor(ctx context.Context, g Gomega, of, reason string) {
 	GinkgoHelper()
 	ro := phase(ctx, g, of, fleetv1.RolloutHalted)
 	g.Expect(ro.Status.Waiting).To(HaveValue(HaveField("Reason", reason)))
-	g.Expect(ro.Status.Waiting.Message).To(ContainSubstring("windlass cancel " + ro.Name))
+	in, err := report.Load(ctx, world.Hub, env.HubNamespace)
+	g.Expect(err).NotTo(HaveOccurred())
+	in.Policy = of
+	status, err := report.Build(in, time.Now())
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(status.Needs()).To(ContainElement(HaveField("Next", ContainElement(HaveField("Command", HavePrefix("windlass cancel "+of))))))
 }
 
 // triedAgain is a canary that has failed for good, until somebody has mended its machine.
