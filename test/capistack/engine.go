@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 
 	"github.com/windlass-dev/windlass/engine"
+	"github.com/windlass-dev/windlass/engine/drain"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/test/env"
@@ -29,6 +30,9 @@ func (s *Stack) HostEngine(ctx context.Context, cl cluster.Cluster, logger logr.
 		// The way to a node is the real one, but for an API server in memory that forwards no ports.
 		K8sd: func(live client.Reader) machine.Refresher {
 			return k8sd.Refresher{Client: k8sd.New(k8sd.Options{Reader: s.Secrets(live), Clock: clock.RealClock{}, Outbound: local})}
+		},
+		Drain: func(live client.Reader, mayWrite func() error) engine.Drainer {
+			return drain.New(drain.Options{Reader: s.Secrets(live), MayWrite: mayWrite, Outbound: local})
 		},
 		Logger: logger, Outbound: local,
 	})
