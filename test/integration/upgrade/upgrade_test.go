@@ -69,7 +69,7 @@ func upgradeSpecs(release string) {
 		Expect(strings.Join(strings.Fields(out), " ")).To(And(
 			ContainSubstring("CRD managementclusters.fleet.windlass.dev is older than this windlass"),
 			ContainSubstring("windlass-hub-secrets"), ContainSubstring("windlass init")))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute)) // a SpecTimeout would include BeforeAll
 
 	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "init", "--timeout=1m", "--set=image.repository=registry.example.com/windlass-hub", "--set=image.tag=next")).
