@@ -58,8 +58,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Approval lets a wave of a Rollout begin, or refuses it. It is made by the approver, for the plan as they saw it, and never
-          changes; to withdraw it is to delete it.
+          Approval approves or rejects a wave of a Rollout, for the plan that its author reviewed. It is immutable; delete it to withdraw
+          it.
         properties:
           apiVersion:
             description: |-
@@ -116,7 +116,7 @@ spec:
                     the Rollout'
                   rule: self.matches('^[A-Za-z0-9:._-]+$')
               reason:
-                description: reason that people are shown.
+                description: reason is shown to other users.
                 maxLength: 1024
                 type: string
                 x-kubernetes-validations:
@@ -200,8 +200,8 @@ spec:
                   windlass-acts, such as an upgrade of Windlass, as long as that policy stays in force.
                 type: boolean
               conditions:
-                description: 'conditions: Valid (it counts; the reason says why or
-                  why not).'
+                description: conditions contains Valid, which reports whether the
+                  Approval counts.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

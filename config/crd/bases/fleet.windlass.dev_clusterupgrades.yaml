@@ -82,8 +82,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is frozen but for intent, notAfter, windowEnd, hold,
-              predicted and what people asked for.
+            description: spec is immutable, except for intent, notAfter, windowEnd,
+              hold, predicted and the effects of actions.
             properties:
               action:
                 description: action is the name of the last RolloutAction about the
@@ -179,8 +179,8 @@ spec:
                 x-kubernetes-list-type: atomic
               hold:
                 description: |-
-                  hold says why no machine begins, of a cluster that has begun and whose intent is Hold, and of one that would begin now
-                  but for a reason of its own; else it is absent.
+                  hold is the reason why no machine starts. It is set if the intent is Hold, or if only a reason specific to this cluster delays
+                  its start.
                 properties:
                   freeze:
                     description: freeze is the name of the Freeze that causes the
@@ -188,32 +188,32 @@ spec:
                     maxLength: 317
                     type: string
                   message:
-                    description: message says it in words.
+                    description: message explains the reason.
                     maxLength: 1024
                     type: string
                   reason:
-                    description: reason is one of the words that docs/status.md explains.
+                    description: reason is one of the reasons in docs/status.md.
                     maxLength: 64
                     minLength: 1
                     type: string
                   since:
-                    description: since is when the wait for this reason began.
+                    description: since is when this reason first applied.
                     format: date-time
                     type: string
                   until:
-                    description: until is when the wait is over or looked at next;
-                      absent where only an act of a person ends it.
+                    description: until is the end of the wait or the next check. It
+                      is absent if action is required.
                     format: date-time
                     type: string
                 required:
                 - reason
                 type: object
               ineligible:
-                description: 'ineligible says why the target does not suit the cluster;
-                  absent: it does. Nothing is ever written to such a cluster.'
+                description: ineligible is set if the target does not apply to the
+                  cluster, which is then never modified.
                 properties:
                   message:
-                    description: message says it in words.
+                    description: message explains the reason.
                     maxLength: 1024
                     type: string
                   reason:
@@ -239,32 +239,30 @@ spec:
                 minLength: 1
                 type: string
               notAfter:
-                description: 'notAfter is when the permission to begin machines ends;
-                  absent: not bounded by the rollout.'
+                description: notAfter is the last time at which a machine may start.
+                  If it is absent, the rollout sets no limit.
                 format: date-time
                 type: string
               notAfterFor:
-                description: |-
-                  notAfterFor is the role of the machines that notAfter was worked out for, which may take longer or shorter than others: no
-                  machine of another role begins before notAfter is worked out for it. Absent: of no role, where there is a notAfter.
+                description: notAfterFor is the role for which notAfter was computed.
+                  Machines of another role wait until it is recomputed for them.
                 enum:
                 - ControlPlane
                 - Workers
                 type: string
               owners:
-                description: owners in the order in which they are upgraded, with
-                  the target resolved for each.
+                description: owners lists the node groups in upgrade order, each with
+                  its target.
                 items:
-                  description: UpgradeOwner is an owner and the target resolved for
-                    it.
+                  description: UpgradeOwner is a node group and its target.
                   properties:
                     kind:
-                      description: kind of the owner.
+                      description: kind of the node group.
                       maxLength: 63
                       minLength: 1
                       type: string
                     name:
-                      description: name of the owner.
+                      description: name of the node group.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -280,8 +278,8 @@ spec:
                       minLength: 1
                       type: string
                     version:
-                      description: 'version is what done means: a kubelet of this
-                        minor and not older.'
+                      description: version is the minimum kubelet version, within
+                        the same minor version.
                       maxLength: 32
                       minLength: 1
                       type: string
@@ -301,27 +299,27 @@ spec:
                 minimum: 0
                 type: integer
               predicted:
-                description: 'predicted says when the cluster will probably be upgraded;
-                  absent: that cannot be told.'
+                description: predicted is the expected time of the upgrade, if it
+                  is known.
                 properties:
                   endAt:
-                    description: endAt is when its last machine will probably be proven.
+                    description: endAt is the expected verification of the last machine.
                     format: date-time
                     type: string
                   startAt:
-                    description: startAt is when its first machine will probably begin.
+                    description: startAt is the expected start of the first machine.
                     format: date-time
                     type: string
                   window:
                     description: |-
-                      window that it will begin in, in the cluster's local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET"; absent where
-                      no calendar restricts it.
+                      window is the maintenance window of the start in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET". It is absent if no
+                      calendar applies.
                     maxLength: 128
                     type: string
                 type: object
               retries:
-                description: retries counts how often people had the cluster tried
-                  again after it failed. Each gives it new attempts.
+                description: retries counts the Retry actions for the cluster. Each
+                  one resets its attempts.
                 format: int32
                 minimum: 0
                 type: integer
@@ -343,7 +341,7 @@ spec:
                 - uid
                 type: object
               skip:
-                description: skip is true where a person left the cluster out.
+                description: skip is true if a user skipped the cluster.
                 type: boolean
               timeZone:
                 description: 'timeZone of the cluster as it was at planning, for calendars
@@ -355,16 +353,16 @@ spec:
                   in.
                 properties:
                   beforeStart:
-                    description: 'beforeStart says what becomes of the cluster where
-                      it cannot be seen when its turn comes. Absent: CatchUp.'
+                    description: 'beforeStart handles the cluster if it is unreachable
+                      at its turn. Default: CatchUp.'
                     enum:
                     - CatchUp
                     - Wait
                     - Fail
                     type: string
                   deferralMax:
-                    description: 'deferralMax is how long the request of the cluster''s
-                      owner to wait is honoured. Absent: 168h; 0s: it is not.'
+                    description: deferralMax is how long the cluster owner can defer
+                      the upgrade. Default 168h; 0s disables deferrals.
                     type: string
                   drain:
                     description: 'drain of each node before its machine is refreshed.
@@ -383,7 +381,7 @@ spec:
                             <= duration('24h')
                     type: object
                   machine:
-                    description: machine says how one machine is tried.
+                    description: machine configures timeouts and retries.
                     properties:
                       backoff:
                         description: backoff before the next attempt.
@@ -407,37 +405,37 @@ spec:
                     - timeout
                     type: object
                   managedTopology:
-                    description: 'managedTopology says whether a cluster with a ClusterClass
-                      is upgraded. Absent: Refuse.'
+                    description: 'managedTopology selects whether a cluster with a
+                      ClusterClass is upgraded in place. Default: Refuse.'
                     enum:
                     - Refuse
                     - Allow
                     type: string
                   maxConcurrentMachines:
-                    description: maxConcurrentMachines bounds the workers in flight.
+                    description: maxConcurrentMachines limits the workers in progress.
                     format: int32
                     maximum: 1000
                     minimum: 1
                     type: integer
                   order:
-                    description: order of the owners.
+                    description: order of the node groups.
                     enum:
                     - ControlPlaneFirst
                     - ControlPlaneOnly
                     - WorkersOnly
                     type: string
                   progressDeadline:
-                    description: 'progressDeadline is how long the cluster may go
-                      on without a machine that ends. Absent: no deadline.'
+                    description: progressDeadline is how long the cluster may run
+                      without finishing a machine. If it is absent, there is no deadline.
                     type: string
                   refreshedAfter:
-                    description: 'refreshedAfter makes a machine whose last proven
-                      refresh ended before it not done. Absent: no machine.'
+                    description: refreshedAfter requires each machine to be refreshed
+                      after this time.
                     format: date-time
                     type: string
                   singleControlPlane:
-                    description: singleControlPlane says whether a cluster with one
-                      or two control plane machines is upgraded.
+                    description: singleControlPlane selects whether a cluster with
+                      one or two control plane machines is upgraded.
                     enum:
                     - Refuse
                     - Allow
@@ -454,13 +452,12 @@ spec:
                 - singleControlPlane
                 type: object
               urgent:
-                description: urgent is set where a person had the cluster upgraded
-                  next, whatever its wave.
+                description: urgent is set by an UpgradeNow action.
                 properties:
                   bypass:
-                    description: bypass is what the cluster does not wait for.
+                    description: bypass lists the restrictions that the cluster ignores.
                     items:
-                      description: Bypass is what UpgradeNow does not wait for.
+                      description: Bypass is a restriction that UpgradeNow can ignore.
                       enum:
                       - Calendar
                       - Freeze
@@ -470,8 +467,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   until:
-                    description: until is when that ends, where the cluster has not
-                      begun.
+                    description: until is when the request expires if the cluster
+                      has not started.
                     format: date-time
                     type: string
                 required:
@@ -536,14 +533,14 @@ spec:
             description: status is how far the cluster is.
             properties:
               attempts:
-                description: attempts of the machine that was tried most often.
+                description: attempts is the highest number of attempts of any machine.
                 format: int32
                 minimum: 0
                 type: integer
               blockedSeconds:
                 description: |-
-                  blockedSeconds is for how long no machine could begin for a reason that is the cluster's own, while the rollout allowed
-                  work. After ten minutes the cluster is deferred. The stretch that began at blockedSince is not in it yet.
+                  blockedSeconds is the time in which work was allowed but the cluster's own state kept machines from starting, excluding the
+                  period since blockedSince. After ten minutes the cluster is deferred.
                 format: int64
                 minimum: 0
                 type: integer
@@ -553,7 +550,8 @@ spec:
                 format: date-time
                 type: string
               claimed:
-                description: 'claimed: this upgrade holds the cluster (law 2).'
+                description: claimed is true while this upgrade holds the claim on
+                  the cluster.
                 type: boolean
               conditions:
                 description: 'conditions: Ready, Reconciling, Stalled, as kstatus
@@ -619,20 +617,19 @@ spec:
                 x-kubernetes-list-type: map
               currentMachine:
                 description: |-
-                  currentMachine is the machine in flight, the one that failed, or else the one that is next or not proven. Where only a
-                  machine is missing it is the owner that lacks it, such as MachineDeployment/pool-a.
+                  currentMachine is the machine that is in progress, failed, next or unverified. If a machine is missing, it is the node group,
+                  such as MachineDeployment/pool-a.
                 maxLength: 253
                 type: string
               currentWindow:
-                description: |-
-                  currentWindow is since when machines have begun in the window that is open now; absent: none has begun in it, or none is
-                  open.
+                description: currentWindow is when the first machine of the open maintenance
+                  window started, if one has.
                 format: date-time
                 type: string
               deferredSince:
                 description: |-
-                  deferredSince is since when the request of the cluster's owner to wait (defer-until, hold) is honoured, which is done
-                  for at most deferral.max; absent: there is none, or its wave is not open.
+                  deferredSince is when the cluster owner's request to wait (defer-until, hold) took effect in an open wave. It is honored for at
+                  most deferral.max.
                 format: date-time
                 type: string
               endedAt:
@@ -640,8 +637,8 @@ spec:
                 format: date-time
                 type: string
               lastError:
-                description: lastError is the last error of a machine, in the words
-                  of k8sd.
+                description: lastError is the last error of a machine, as reported
+                  by k8sd.
                 maxLength: 1024
                 type: string
               lastProgressAt:
@@ -664,7 +661,7 @@ spec:
                       minimum: 0
                       type: integer
                     endedAt:
-                      description: endedAt is when it was proven or given up.
+                      description: endedAt is when it was verified or quarantined.
                       format: date-time
                       type: string
                     grant:
@@ -730,7 +727,7 @@ spec:
                       maxLength: 64
                       type: string
                     lastError:
-                      description: lastError in the words of k8sd.
+                      description: lastError is the last error reported by k8sd.
                       maxLength: 1024
                       type: string
                     name:
@@ -739,7 +736,7 @@ spec:
                       minLength: 1
                       type: string
                     owner:
-                      description: owner is the name of its owner.
+                      description: owner is the name of its node group.
                       maxLength: 253
                       type: string
                     release:
@@ -747,7 +744,7 @@ spec:
                       maxLength: 512
                       type: string
                     startedAt:
-                      description: startedAt is when its first attempt began.
+                      description: startedAt is when its first attempt started.
                       format: date-time
                       type: string
                     state:
@@ -768,7 +765,7 @@ spec:
                 minimum: 0
                 type: integer
               message:
-                description: message says it in words.
+                description: message explains the reason.
                 maxLength: 1024
                 type: string
               observedGeneration:
@@ -777,38 +774,39 @@ spec:
                 format: int64
                 type: integer
               owners:
-                description: owners and how far each is.
+                description: owners reports the progress of each node group.
                 items:
-                  description: OwnerProgress is how far an owner is.
+                  description: OwnerProgress is the progress of a node group.
                   properties:
                     clearedAt:
                       description: |-
-                        clearedAt is when no machine of it carried a release, where refreshedAfter asks that each is refreshed again: one that
-                        carries its target since then was.
+                        clearedAt is when the release annotations of all its machines were removed for refreshedAfter. A machine that has the target
+                        since then was refreshed.
                       format: date-time
                       type: string
                     done:
-                      description: 'done machines: proven at the target.'
+                      description: done counts the machines that are verified at the
+                        target.
                       format: int32
                       minimum: 0
                       type: integer
                     grantedAt:
-                      description: grantedAt is when its target was last handed to
-                        it.
+                      description: grantedAt is when its upgrade was last requested.
                       format: date-time
                       type: string
                     kind:
-                      description: kind of the owner.
+                      description: kind of the node group.
                       maxLength: 63
                       minLength: 1
                       type: string
                     name:
-                      description: name of the owner.
+                      description: name of the node group.
                       maxLength: 253
                       minLength: 1
                       type: string
                     phase:
-                      description: phase of the owner, in the words of a ClusterUpgrade's.
+                      description: phase of the node group, with the values of a ClusterUpgrade's
+                        phase.
                       enum:
                       - Pending
                       - Progressing
@@ -822,8 +820,8 @@ spec:
                       - Removed
                       type: string
                     previousRelease:
-                      description: previousRelease is the release that the owner carried
-                        before it was retired.
+                      description: previousRelease is the release annotation that
+                        was removed from the node group.
                       maxLength: 512
                       type: string
                     role:
@@ -860,8 +858,8 @@ spec:
                 - Removed
                 type: string
               provenSince:
-                description: provenSince is since when every read found every machine
-                  proven; success needs two reads.
+                description: provenSince is since when all machines have been verified.
+                  Success requires two reads.
                 format: date-time
                 type: string
               reason:
@@ -876,17 +874,15 @@ spec:
                 minimum: 0
                 type: integer
               rewrites:
-                description: |-
-                  rewrites counts how often something was written again to the cluster that somebody else had taken off or changed. After
-                  three times it is left, and the reason is ChangedByOther.
+                description: rewrites counts the writes that were repeated because
+                  another client reverted them. After three, the reason is ChangedByOther.
                 format: int32
                 minimum: 0
                 type: integer
               runSeconds:
                 description: |-
-                  runSeconds is how long work on the cluster was allowed since a machine last ended, or since the cluster was begun: no
-                  hold, not past notAfter, not paused, its management cluster reachable. The stretch that began at runningSince is not in
-                  it yet. See progressDeadline.
+                  runSeconds counts toward progressDeadline. It is the time in which work was allowed since the last machine finished or the
+                  cluster started, excluding the period since runningSince.
                 format: int64
                 minimum: 0
                 type: integer
@@ -896,15 +892,16 @@ spec:
                 format: date-time
                 type: string
               settled:
-                description: 'settled: nothing of this upgrade is left on the member.'
+                description: settled is true if this upgrade has nothing left in the
+                  management cluster.
                 type: boolean
               since:
-                description: since is when this reason began.
+                description: since is when this reason first applied.
                 format: date-time
                 type: string
               startedAt:
-                description: startedAt is when something was first written to the
-                  member.
+                description: startedAt is the time of the first write to the management
+                  cluster.
                 format: date-time
                 type: string
               stopped:
@@ -935,16 +932,16 @@ spec:
                 type: object
               until:
                 description: |-
-                  until is when it is over or looked at next: an instant in RFC 3339, "act" where nothing moves until a person does, or
-                  "event" where another event ends it. Absent: it is over.
+                  until is the end of the wait or the next check: an RFC 3339 time, "act" if action is required, or "event" if another event ends
+                  it. It is absent without a wait.
                 maxLength: 32
                 type: string
               versions:
-                description: versions of the kubelet that its proven machines reached,
+                description: versions lists the kubelet versions of verified machines,
                   per architecture.
                 items:
-                  description: ProvenVersion is a kubelet version that machines of
-                    one architecture were proven at.
+                  description: ProvenVersion is a kubelet version that was verified
+                    for one architecture.
                   properties:
                     architecture:
                       description: architecture as the node reports it, such as amd64.
@@ -964,8 +961,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               windows:
-                description: windows counts the windows in which machines of the cluster
-                  began.
+                description: windows counts the maintenance windows in which machines
+                  started.
                 format: int32
                 minimum: 0
                 type: integer

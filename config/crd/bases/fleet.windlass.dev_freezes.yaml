@@ -58,8 +58,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Freeze is a brake: while it is in force nothing that it covers begins. Stops add up: only its own removal or expiry lifts
-          it. In the hub's own namespace it covers every namespace.
+          Freeze stops the upgrades that it covers until it expires or is deleted. A Freeze in the hub's own namespace covers all
+          namespaces.
         properties:
           apiVersion:
             description: |-
@@ -91,15 +91,14 @@ spec:
                     prints it'
                   rule: self.trim() != ''
               effect:
-                description: |-
-                  effect: NoNewMachines (default: machines in flight finish, no other begins) or NoNewClusters (clusters in flight finish,
-                  no other begins).
+                description: 'effect is NoNewMachines (default: only machines in progress
+                  finish) or NoNewClusters (clusters in progress finish).'
                 enum:
                 - NoNewMachines
                 - NoNewClusters
                 type: string
               from:
-                description: 'from is when it begins. Default: at once.'
+                description: 'from is the start time. Default: immediately.'
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
@@ -108,8 +107,8 @@ spec:
                   rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
               liftedBy:
                 description: |-
-                  liftedBy is who ended it before its time: the caller, as the API server knows them. Whoever is not its author needs the
-                  verb lift on freezes for that.
+                  liftedBy is the user who ended the Freeze early, and must be the caller. Other users than its author need the RBAC verb lift on
+                  freezes.
                 maxLength: 256
                 type: string
                 x-kubernetes-validations:
@@ -117,7 +116,7 @@ spec:
                     auth whoami prints it; or leave it out'
                   rule: self.trim() != ''
               reason:
-                description: reason that people are shown.
+                description: reason is shown to other users.
                 maxLength: 1024
                 type: string
                 x-kubernetes-validations:
@@ -133,16 +132,16 @@ spec:
                     or leave it out'
                   rule: self.trim() != ''
               scope:
-                description: scope is what is stopped.
+                description: scope selects the clusters.
                 properties:
                   all:
-                    description: all is true where every cluster is meant.
+                    description: all selects every cluster.
                     type: boolean
                     x-kubernetes-validations:
                     - message: 'spec.scope.all: can only be true; leave it out otherwise'
                       rule: self
                   clusters:
-                    description: clusters that are meant, as <management cluster>/<namespace>/<name>.
+                    description: clusters selects clusters by <management cluster>/<namespace>/<name>.
                     items:
                       maxLength: 360
                       type: string
@@ -158,7 +157,8 @@ spec:
                         [mgmt-a/shop/eu-1]'
                       rule: size(self) > 0
                   managementClusters:
-                    description: managementClusters all of whose clusters are meant.
+                    description: managementClusters selects all clusters of these
+                      management clusters.
                     items:
                       maxLength: 40
                       type: string
@@ -174,7 +174,7 @@ spec:
                         for example [mgmt-a]'
                       rule: size(self) > 0
                   policies:
-                    description: policies whose rollouts are meant.
+                    description: policies selects the rollouts of these policies.
                     items:
                       maxLength: 40
                       type: string
@@ -190,8 +190,7 @@ spec:
                         [k8s-1-33]'
                       rule: size(self) > 0
                   selector:
-                    description: selector matches labels of WorkloadClusters that
-                      are meant.
+                    description: selector selects WorkloadClusters by label.
                     properties:
                       matchExpressions:
                         description: matchExpressions is a list of label selector
@@ -374,8 +373,8 @@ spec:
                     error.
                   properties:
                     message:
-                      description: 'message: what failed, where, the last words of
-                        k8sd.'
+                      description: message describes the problem, including the last
+                        error from k8sd.
                       maxLength: 1024
                       type: string
                     name:
@@ -395,12 +394,12 @@ spec:
                 format: int64
                 type: integer
               scope:
-                description: scope in words, such as "policies k8s-1-33".
+                description: scope summarizes the scope, such as "policies k8s-1-33".
                 maxLength: 128
                 type: string
               until:
-                description: 'until is when it begins or ends next: an instant in
-                  RFC 3339, or "act" where it stays until a person deletes it.'
+                description: until is the next start or end as an RFC 3339 time, or
+                  "act" if the Freeze has no end.
                 maxLength: 32
                 type: string
             type: object

@@ -52,8 +52,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          MaintenanceCalendar says when machines may begin: the union of its windows without its exclusions. RolloutPolicies name
-          it, and it may bind clusters by itself. One that cannot be read is closed.
+          MaintenanceCalendar defines when machines may start: during its windows, except during its exclusions. It applies to the
+          RolloutPolicies that name it and the clusters that it selects. An invalid calendar is closed.
         properties:
           apiVersion:
             description: |-
@@ -73,12 +73,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what people ask for. The hub never writes it.
+            description: spec is the desired state.
             properties:
               clusterSelector:
                 description: |-
-                  clusterSelector binds the WorkloadClusters of this namespace that it matches, whatever their policies name. A cluster is
-                  open when every calendar that applies to it is.
+                  clusterSelector applies the calendar to matching WorkloadClusters of this namespace, in all policies. All calendars of a cluster
+                  must be open.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.
@@ -126,8 +126,8 @@ spec:
                 x-kubernetes-map-type: atomic
                 x-kubernetes-preserve-unknown-fields: true
               exclusions:
-                description: exclusions in which it is closed, whatever the windows
-                  say.
+                description: exclusions are periods in which the calendar is closed,
+                  even during a window.
                 items:
                   description: CalendarExclusion is closed from each start of a recurrence
                     for a duration, or once.
@@ -144,8 +144,8 @@ spec:
                           && duration(self) >= duration('15m') && duration(self) <=
                           duration('744h')
                     from:
-                      description: from an instant on, or from the beginning of a
-                        day in the calendar's time zone.
+                      description: 'from is the start: a time, or a date in the calendar''s
+                        time zone.'
                       maxLength: 40
                       type: string
                       x-kubernetes-validations:
@@ -153,7 +153,7 @@ spec:
                           an RFC 3339 time, for example 2026-12-24 or 2026-12-24T18:00:00+01:00'
                         rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)(T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9]))?$')
                     reason:
-                      description: reason that people are shown, such as Christmas.
+                      description: reason is shown to users, for example Christmas.
                       maxLength: 256
                       type: string
                     rrule:
@@ -229,8 +229,8 @@ spec:
                           mon tue wed thu fri sat jan feb mar apr may jun jul aug
                           sep oct nov dec'.indexOf(r.substring(4)))
                     to:
-                      description: to an instant, or to the end of a day in the calendar's
-                        time zone, which is closed too.
+                      description: 'to is the end: a time (exclusive), or a date in
+                        the calendar''s time zone (inclusive).'
                       maxLength: 40
                       type: string
                       x-kubernetes-validations:
@@ -308,8 +308,8 @@ spec:
                           && duration(self) >= duration('15m') && duration(self) <=
                           duration('744h')
                     rrule:
-                      description: rrule of the starts, in the calendar's time zone,
-                        for what a schedule cannot say.
+                      description: rrule defines the start times as an RFC 5545 recurrence,
+                        in the calendar's time zone.
                       maxLength: 2048
                       type: string
                       x-kubernetes-validations:
@@ -490,8 +490,8 @@ spec:
                 - Partly
                 type: string
               until:
-                description: 'until is when that changes next: an instant in RFC 3339,
-                  or "act" where it stays so until a person acts.'
+                description: until is the next change as an RFC 3339 time, or "act"
+                  if there is none.
                 maxLength: 32
                 type: string
               zone:
@@ -500,8 +500,8 @@ spec:
                 maxLength: 64
                 type: string
               zoneData:
-                description: zoneData says which release of the time zone database
-                  is used.
+                description: zoneData is the version of the time zone database in
+                  use.
                 maxLength: 128
                 type: string
               zones:
@@ -516,23 +516,23 @@ spec:
                       format: date-time
                       type: string
                     next:
-                      description: next openings, at most 5.
+                      description: next lists up to 5 upcoming maintenance windows.
                       items:
                         description: CalendarOpening is a time that a calendar is
                           open without a break.
                         properties:
                           closesAt:
-                            description: 'closesAt is the first instant after it;
-                              absent: it never closes.'
+                            description: closesAt is its exclusive end. It is absent
+                              if the window never closes.
                             format: date-time
                             type: string
                           local:
-                            description: local says it in local time, such as "Sat
-                              2026-12-05 02:00 CET – 06:00 CET".
+                            description: local is the window in local time, such as
+                              "Sat 2026-12-05 02:00 CET – 06:00 CET".
                             maxLength: 128
                             type: string
                           opensAt:
-                            description: opensAt is its first instant.
+                            description: opensAt is the start of the window.
                             format: date-time
                             type: string
                         required:

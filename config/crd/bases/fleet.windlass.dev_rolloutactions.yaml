@@ -49,8 +49,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          RolloutAction is what a person asks of a Rollout that exists: to try clusters again, to leave some out, to continue, to
-          end it. The hub carries it out once and says in the status what came of it.
+          RolloutAction is a request to a Rollout, such as to retry or skip clusters. The hub carries it out once and reports the result
+          in the status.
         properties:
           apiVersion:
             description: |-
@@ -82,10 +82,10 @@ spec:
                     prints it'
                   rule: self.trim() != ''
               bypass:
-                description: 'bypass is what UpgradeNow does not wait for: Calendar,
-                  Freeze or Deferral (the request of the cluster''s owner to wait).'
+                description: 'bypass lists the restrictions that UpgradeNow ignores:
+                  Calendar, Freeze or Deferral (the cluster owner''s request to wait).'
                 items:
-                  description: Bypass is what UpgradeNow does not wait for.
+                  description: Bypass is a restriction that UpgradeNow can ignore.
                   enum:
                   - Calendar
                   - Freeze
@@ -115,7 +115,7 @@ spec:
                 - message: 'spec.clusters: must not be empty, for example [mgmt-a/shop/eu-1]'
                   rule: size(self) > 0
               reason:
-                description: reason that people are shown.
+                description: reason is shown to other users.
                 maxLength: 1024
                 type: string
                 x-kubernetes-validations:
@@ -139,8 +139,8 @@ spec:
                   rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
               until:
                 description: |-
-                  until is when UpgradeNow ends for clusters that have not begun: at most 24 hours after the action was created, which is
-                  also the default.
+                  until is when UpgradeNow expires for clusters that have not started. The default and maximum is 24 hours after the action was
+                  created.
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
@@ -149,8 +149,8 @@ spec:
                   rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
               verb:
                 description: |-
-                  verb: Retry (try clusters again that failed), Skip (leave clusters out), Resume (continue after a halt), Cancel, Promote
-                  (end the soak that runs now), Restart (a new Rollout of the same target) or UpgradeNow (clusters that are upgraded next).
+                  verb is Retry (failed clusters), Skip (clusters), Resume (after a halt), Cancel, Promote (end the current soak), Restart (create
+                  a new Rollout of the same target) or UpgradeNow (upgrade clusters next).
                 enum:
                 - Retry
                 - Skip
@@ -215,16 +215,15 @@ spec:
                 == oldSelf.reason) && has(self.reference) == has(oldSelf.reference)
                 && (!has(self.reference) || self.reference == oldSelf.reference)
           status:
-            description: 'status is what came of it. Absent: it has not been carried
-              out yet.'
+            description: status is the result. It is absent until the action is carried
+              out.
             properties:
               at:
                 description: at is when it was carried out or refused.
                 format: date-time
                 type: string
               message:
-                description: message says what was changed and what happens next,
-                  or why nothing was changed.
+                description: message describes the effect, or why there was none.
                 maxLength: 1024
                 type: string
               result:

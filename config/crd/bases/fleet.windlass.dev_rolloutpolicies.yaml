@@ -58,8 +58,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          RolloutPolicy is a standing intent: what to upgrade to, which clusters, in which order and how fast. The hub makes a
-          Rollout of it whenever its target changes.
+          RolloutPolicy defines a target version, the clusters to upgrade, their order and their pace. The hub creates a Rollout whenever
+          the target changes.
         properties:
           apiVersion:
             description: |-
@@ -79,7 +79,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what people ask for. The hub never writes it.
+            description: spec is the desired state.
             properties:
               anyTime:
                 description: anyTime is true where no calendar restricts the rollout.
@@ -90,8 +90,8 @@ spec:
                   rule: self
               calendars:
                 description: |-
-                  calendars are the names of MaintenanceCalendars of this namespace; machines begin only while every one of them is open.
-                  One that is absent or invalid is closed.
+                  calendars names MaintenanceCalendars of this namespace. Machines start only while all are open. A missing or invalid calendar is
+                  closed.
                 items:
                   maxLength: 253
                   type: string
@@ -107,16 +107,15 @@ spec:
                     to upgrade at any time, write anyTime: true instead'
                   rule: size(self) > 0
               canaries:
-                description: canaries are upgraded before every other cluster, each
-                  proven before a wave starts.
+                description: canaries are upgraded and verified before any wave starts.
                 properties:
                   approval:
-                    description: approval that is needed before the canaries begin.
+                    description: approval is required before the canaries start.
                     properties:
                       count:
-                        description: count of distinct authors whose newest Approval
-                          says Approved, none of them change.requestedBy, which is
-                          required beside it.
+                        description: count is the number of distinct users who must
+                          approve. change.requestedBy must be set, and that user does
+                          not count.
                         format: int32
                         type: integer
                         x-kubernetes-validations:
@@ -208,8 +207,8 @@ spec:
                     x-kubernetes-map-type: atomic
                     x-kubernetes-preserve-unknown-fields: true
                   soakDuration:
-                    description: 'soakDuration is how long the canaries stay healthy,
-                      without a break, before the first wave begins. Default: none.'
+                    description: 'soakDuration is how long the canaries must stay
+                      healthy before the first wave starts. Default: none.'
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -231,12 +230,12 @@ spec:
                     size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
                     && size(self.selector.matchExpressions) > 0)'
               catchUp:
-                description: catchUp says what happens after the last wave.
+                description: catchUp configures the time after the last wave.
                 properties:
                   behind:
                     description: |-
-                      behind: Report (default): clusters that are behind are shown in the status. Upgrade: an hour after the rollout has ended
-                      the next one begins for them, with the limits, approval and soak of the last wave.
+                      behind is Report (default: list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
+                      succeeded, with the limits, approval and soak of the last wave).
                     enum:
                     - Report
                     - Upgrade
@@ -263,8 +262,8 @@ spec:
                     - Ignore
                     type: string
                   until:
-                    description: until is how long catch-up goes on after the last
-                      wave. Default 720h.
+                    description: until is how long catch-up lasts after the last wave.
+                      Default 720h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -286,8 +285,8 @@ spec:
                       rule: self.trim() != ''
                   requestedBy:
                     description: |-
-                      requestedBy is who asked for it: the caller, as the API server knows them. Their own Approvals do not count. Required
-                      where Approvals are needed.
+                      requestedBy is the user who requests the change, and must be the caller. It is required if Approvals are needed, and this user
+                      cannot approve.
                     maxLength: 256
                     type: string
                     x-kubernetes-validations:
@@ -297,10 +296,10 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               clusters:
-                description: clusters says which workload clusters.
+                description: clusters selects the workload clusters.
                 properties:
                   all:
-                    description: all is true where every cluster is meant.
+                    description: all selects every cluster.
                     type: boolean
                     x-kubernetes-validations:
                     - message: 'clusters.all: can only be true; leave it out otherwise'
@@ -455,8 +454,8 @@ spec:
                     > 0) || (has(self.managementClusterSelector.matchExpressions)
                     && size(self.managementClusterSelector.matchExpressions) > 0)))'
               deferral:
-                description: deferral says how long a cluster owner's request to wait
-                  is honoured.
+                description: deferral limits how long a cluster owner can defer an
+                  upgrade.
                 properties:
                   max:
                     description: 'max is the longest wait. Default 168h; 0s: such
@@ -471,9 +470,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               failureBudget:
-                description: |-
-                  failureBudget says what counts against maxFailures: Observed (default: the failures that were seen) or Reserved (what is
-                  in flight too, as if it would fail).
+                description: 'failureBudget is Observed (default: only failures count
+                  against maxFailures) or Reserved (clusters in progress also count).'
                 enum:
                 - Observed
                 - Reserved
@@ -488,15 +486,14 @@ spec:
                 - message: 'spec.historyLimit: must be 0 to 100, for example 5'
                   rule: self >= 0 && self <= 100
               limits:
-                description: |-
-                  limits bound the clusters in flight over all waves, per management cluster or per value of a label. Where two bound the
-                  same clusters, both hold.
+                description: limits restricts concurrent upgrades over all waves,
+                  per management cluster or per label value. All limits apply.
                 items:
-                  description: Limit bounds the clusters in flight of one rollout
-                    per management cluster, or per value of a label.
+                  description: Limit restricts concurrent upgrades per management
+                    cluster or per label value.
                   properties:
                     max:
-                      description: max clusters in flight.
+                      description: max is the maximum number of clusters in progress.
                       format: int32
                       type: integer
                       x-kubernetes-validations:
@@ -535,8 +532,7 @@ spec:
                     max: 3}]; leave it out for no limits'
                   rule: size(self) > 0
               paused:
-                description: 'paused is Git''s own brake: a paused policy plans and
-                  starts nothing.'
+                description: 'paused suspends the policy: nothing is planned or started.'
                 type: boolean
               priority:
                 description: 'priority among policies that want one free cluster:
@@ -548,7 +544,7 @@ spec:
                     10'
                   rule: self >= -1000 && self <= 1000
               target:
-                description: target is what to upgrade to.
+                description: target is the version to upgrade to.
                 properties:
                   architecture:
                     description: architecture of the machines, such as amd64; required
@@ -622,8 +618,8 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   localPath:
                     description: |-
-                      localPath is the absolute path of a .snap that lies on every machine, in a folder that the hub's and the engine's flag
-                      --snap-folders allows: it is installed as root, and nobody checks its signature.
+                      localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be
+                      in a directory that --snap-folders of the hub and its agents allows.
                     maxLength: 256
                     type: string
                     x-kubernetes-validations:
@@ -637,15 +633,15 @@ spec:
                     - Allow
                     type: string
                   onMoved:
-                    description: 'onMoved says what happens when a later machine ends
-                      on a version that no canary proved: Halt (default) or Continue.'
+                    description: 'onMoved is the reaction if a cluster reaches a version
+                      that no canary verified: Halt (default) or Continue.'
                     enum:
                     - Halt
                     - Continue
                     type: string
                   refreshedAfter:
-                    description: refreshedAfter makes a machine whose last proven
-                      refresh ended before it not done, whatever it runs.
+                    description: refreshedAfter requires each machine to be refreshed
+                      after this time, regardless of its version.
                     maxLength: 40
                     type: string
                     x-kubernetes-validations:
@@ -663,8 +659,8 @@ spec:
                       rule: self.matches('^[1-9][0-9]*$')
                   version:
                     description: |-
-                      version is what done means, such as v1.33.9: a kubelet of this minor and not older. With a channel whose track begins
-                      with a minor it may be left out; then any kubelet of that minor will do.
+                      version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
+                      with a minor version.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -727,21 +723,21 @@ spec:
                   reason: FieldValueForbidden
                   rule: '!has(self.architecture) || has(self.revision)'
               unreachable:
-                description: unreachable says what becomes of clusters that cannot
-                  be seen.
+                description: unreachable configures the handling of unreachable management
+                  clusters.
                 properties:
                   beforeStart:
                     description: |-
-                      beforeStart says what becomes of a cluster that cannot be seen when its turn comes: CatchUp (default: it is deferred),
-                      Wait (its wave waits) or Fail (it counts as failed). A canary is never skipped.
+                      beforeStart handles a cluster that is unreachable at its turn: CatchUp (default: defer it), Wait or Fail. A canary is never
+                      deferred to catch-up.
                     enum:
                     - CatchUp
                     - Wait
                     - Fail
                     type: string
                   grace:
-                    description: grace is how long a cluster in flight keeps its slot
-                      in the wave while it cannot be seen. Default 10m.
+                    description: grace is how long an unreachable cluster in progress
+                      keeps its slot in the wave. Default 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -750,9 +746,9 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('24h')
                   maxUnknown:
-                    description: |-
-                      maxUnknown bounds the clusters in flight that cannot be seen: with more of them nothing starts. Default: the wave's
-                      maxConcurrency.
+                    description: 'maxUnknown is the number of unreachable clusters
+                      in progress above which nothing starts. Default: the wave''s
+                      maxConcurrency.'
                     format: int32
                     type: integer
                     x-kubernetes-validations:
@@ -762,7 +758,7 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               upgrade:
-                description: upgrade says how one workload cluster is upgraded.
+                description: upgrade configures the upgrade of each cluster.
                 properties:
                   drain:
                     description: |-
@@ -783,7 +779,7 @@ spec:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   machine:
-                    description: machine says how one machine is tried.
+                    description: machine configures timeouts and retries.
                     properties:
                       backoff:
                         description: backoff before the next attempt. Default 1m.
@@ -796,8 +792,8 @@ spec:
                             && duration(self) >= duration('0s')
                       expected:
                         description: |-
-                          expected is how long a machine takes as long as nothing was measured: one begins only where that fits into its window.
-                          Default: timeout.
+                          expected is the duration of a machine until there are measurements. A machine starts only if that fits into the window. Default:
+                          timeout.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -846,9 +842,9 @@ spec:
                     - Allow
                     type: string
                   maxConcurrentMachines:
-                    description: maxConcurrentMachines bounds the workers in flight
-                      in one cluster. Default 1; the control plane is always one at
-                      a time.
+                    description: |-
+                      maxConcurrentMachines limits the workers in progress in one cluster. Default 1. Control plane machines are always upgraded one
+                      at a time.
                     format: int32
                     type: integer
                     x-kubernetes-validations:
@@ -865,8 +861,8 @@ spec:
                     type: string
                   progressDeadline:
                     description: |-
-                      progressDeadline is how long a cluster may go on without a machine that ends. Default: 4h, or the time of all attempts
-                      on one machine where that is longer.
+                      progressDeadline is how long a cluster may run without finishing a machine. Default: 4h, or the time of all attempts on one
+                      machine if that is longer.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -875,8 +871,9 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                   singleControlPlane:
-                    description: 'singleControlPlane: Refuse (default), Allow, or
-                      AllowMarked (clusters whose owners marked the Cluster so).'
+                    description: |-
+                      singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
+                      fleet.windlass.dev/allow-single-control-plane).
                     enum:
                     - Refuse
                     - Allow
@@ -904,13 +901,13 @@ spec:
                     one of names, selector, percent and rest.
                   properties:
                     approval:
-                      description: approval that is needed before a cluster of the
-                        wave begins.
+                      description: approval is required before a cluster of the wave
+                        starts.
                       properties:
                         count:
-                          description: count of distinct authors whose newest Approval
-                            says Approved, none of them change.requestedBy, which
-                            is required beside it.
+                          description: count is the number of distinct users who must
+                            approve. change.requestedBy must be set, and that user
+                            does not count.
                           format: int32
                           type: integer
                           x-kubernetes-validations:
@@ -937,8 +934,8 @@ spec:
                       - type: integer
                       - type: string
                       description: |-
-                        maxConcurrency bounds the clusters in flight: a number, or a percentage of the wave as planned, rounded down, at least
-                        1. Default 1.
+                        maxConcurrency limits the clusters in progress: a number, or a percentage of the wave's planned clusters, rounded down to at
+                        least 1. Default 1.
                       maxLength: 16
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
@@ -1015,9 +1012,9 @@ spec:
                       - message: 'waves[].names: must not be empty, for example [mgmt-a/shop/eu-1]'
                         rule: size(self) > 0
                     onDeadline:
-                      description: |-
-                        onDeadline says what happens past the deadline: Halt (default), or Continue (clusters of the wave that have not begun go
-                        to catch-up, and the next wave may begin).
+                      description: onDeadline is Halt (default) or Continue (clusters
+                        that have not started move to catch-up, and the next wave
+                        may start).
                       enum:
                       - Halt
                       - Continue
@@ -1032,8 +1029,8 @@ spec:
                       - message: 'waves[].percent: must be 1 to 100, for example 10'
                         rule: self >= 1 && self <= 100
                     rest:
-                      description: rest is true in the last wave where it takes whatever
-                        is left.
+                      description: rest selects all remaining clusters. Only the last
+                        wave may set it.
                       type: boolean
                       x-kubernetes-validations:
                       - message: 'waves[].rest: can only be true; leave it out otherwise'
@@ -1088,8 +1085,8 @@ spec:
                       x-kubernetes-map-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     soakDuration:
-                      description: 'soakDuration is how long the wave stays healthy,
-                        without a break, before the next begins. Default: none.'
+                      description: 'soakDuration is how long the wave must stay healthy
+                        before the next one starts. Default: none.'
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -1177,7 +1174,7 @@ spec:
                 || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts)
                 || has(self.upgrade.machine.backoff)))'
           status:
-            description: status is what the hub made of it.
+            description: status is the observed state.
             properties:
               behind:
                 description: |-
@@ -1295,8 +1292,8 @@ spec:
               waves:
                 description: waves are the effective values of each wave, in order.
                 items:
-                  description: EffectiveWave is what a wave comes to with defaults
-                    filled in and percentages resolved.
+                  description: EffectiveWave is a wave with defaults applied and percentages
+                    resolved.
                   properties:
                     clusters:
                       description: clusters that the wave takes now.

@@ -55,9 +55,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          RolloutRecord is what is kept of a Rollout that has ended: who approved what, who did what, and when each cluster was
-          upgraded. The hub writes it once, and it stays when the Rollout and its policy are gone. It has one part about the whole
-          rollout, and one for every 50 clusters.
+          RolloutRecord is the immutable audit record of an ended Rollout, and outlives it and its policy. One part describes the rollout,
+          and each further part up to 50 clusters.
         properties:
           apiVersion:
             description: |-
@@ -98,11 +97,11 @@ spec:
                       format: date-time
                       type: string
                     by:
-                      description: by is who asked for it.
+                      description: by is the author.
                       maxLength: 256
                       type: string
                     message:
-                      description: message says what was changed.
+                      description: message describes the effect.
                       maxLength: 1024
                       type: string
                     name:
@@ -201,7 +200,7 @@ spec:
                 description: clusters in plan order. Clusters that were at the target
                   already are only counted, in plan.
                 items:
-                  description: RecordedCluster is what became of one cluster.
+                  description: RecordedCluster is the result for one cluster.
                   properties:
                     action:
                       description: action is the name of the last RolloutAction about
@@ -209,15 +208,16 @@ spec:
                       maxLength: 253
                       type: string
                     attempts:
-                      description: attempts of the machine that was tried most often.
+                      description: attempts is the highest number of attempts of any
+                        machine.
                       format: int32
                       minimum: 0
                       type: integer
                     bypass:
-                      description: bypass is what the cluster did not wait for, as
-                        a person had it upgraded at once.
+                      description: bypass lists the restrictions that an UpgradeNow
+                        action lifted.
                       items:
-                        description: Bypass is what UpgradeNow does not wait for.
+                        description: Bypass is a restriction that UpgradeNow can ignore.
                         enum:
                         - Calendar
                         - Freeze
@@ -240,7 +240,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     message:
-                      description: message says it in words.
+                      description: message explains the reason.
                       maxLength: 512
                       type: string
                     name:
@@ -278,8 +278,8 @@ spec:
                       format: date-time
                       type: string
                     to:
-                      description: 'to are those that they had at the end. Absent:
-                        nothing was begun.'
+                      description: to lists the kubelet versions at the end. It is
+                        absent if the cluster did not start.
                       items:
                         maxLength: 64
                         type: string
@@ -295,7 +295,8 @@ spec:
                       maxLength: 63
                       type: string
                     windows:
-                      description: windows in which machines of it began.
+                      description: windows counts the maintenance windows in which
+                        its machines started.
                       format: int32
                       minimum: 0
                       type: integer
@@ -310,7 +311,7 @@ spec:
                 format: date-time
                 type: string
               deferred:
-                description: deferred counts clusters that were put off and never
+                description: deferred counts the deferred clusters that were never
                   upgraded.
                 format: int32
                 minimum: 0
@@ -353,7 +354,7 @@ spec:
                       - NoNewClusters
                       type: string
                     from:
-                      description: from is when it began.
+                      description: from is the start time.
                       format: date-time
                       type: string
                     liftedBy:
@@ -374,7 +375,7 @@ spec:
                       maxLength: 256
                       type: string
                     scope:
-                      description: scope in words, such as "policies k8s-1-33".
+                      description: scope summarizes the scope, such as "policies k8s-1-33".
                       maxLength: 128
                       type: string
                     until:
@@ -389,7 +390,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
-                description: message says it in words.
+                description: message explains the reason.
                 maxLength: 1024
                 type: string
               part:
@@ -421,8 +422,8 @@ spec:
                 description: 'plan counts the clusters. Absent: nothing had been planned.'
                 properties:
                   atTarget:
-                    description: atTarget counts clusters that were proven at the
-                      target already; they have no ClusterUpgrade.
+                    description: atTarget counts the clusters that were already at
+                      the target. They have no ClusterUpgrade.
                     format: int32
                     minimum: 0
                     type: integer
@@ -431,13 +432,13 @@ spec:
                     format: date-time
                     type: string
                   hash:
-                    description: 'hash of the plan: members, their waves and order.'
+                    description: hash covers the clusters, their waves and their order.
                     maxLength: 64
                     minLength: 1
                     type: string
                   ineligible:
-                    description: ineligible counts clusters that are not upgraded;
-                      their ClusterUpgrades say why.
+                    description: ineligible counts the clusters that cannot be upgraded.
+                      Their ClusterUpgrades have the reasons.
                     format: int32
                     minimum: 0
                     type: integer
@@ -478,7 +479,7 @@ spec:
                 maxLength: 256
                 type: string
               requestedBy:
-                description: requestedBy is who asked for that change.
+                description: requestedBy is the user who requested the change.
                 maxLength: 256
                 type: string
               rollout:
@@ -499,8 +500,7 @@ spec:
                 - uid
                 type: object
               settings:
-                description: 'settings that were in force, as JSON: what the digest
-                  covers.'
+                description: settings is the JSON that the digest covered.
                 maxLength: 8192
                 type: string
               startedAt:
@@ -513,7 +513,7 @@ spec:
                 maxLength: 300
                 type: string
               version:
-                description: version is what done meant, such as v1.33.9.
+                description: version was the minimum kubelet version, such as v1.33.9.
                 maxLength: 32
                 type: string
               waves:
@@ -528,8 +528,8 @@ spec:
                       minimum: 0
                       type: integer
                     announcedStart:
-                      description: announcedStart is when it was to begin, as a message
-                        said up to 15 minutes before. It is said once.
+                      description: announcedStart is the start time in the WaveBeginsSoon
+                        event, which is recorded once.
                       format: date-time
                       type: string
                     approvals:
@@ -551,7 +551,7 @@ spec:
                           minimum: 0
                           type: integer
                         needed:
-                          description: 'needed: how many people must approve.'
+                          description: needed is the required number of approvals.
                           format: int32
                           minimum: 0
                           type: integer
@@ -563,8 +563,8 @@ spec:
                       description: 'canary: the wave of the canaries.'
                       type: boolean
                     closedAt:
-                      description: 'closedAt is when the next wave might begin: complete,
-                        and soaked. A cluster that turns unhealthy later is drift.'
+                      description: closedAt is when the wave was complete and had
+                        soaked. Later changes of health do not affect it.
                       format: date-time
                       type: string
                     completedAt:
@@ -572,11 +572,10 @@ spec:
                       format: date-time
                       type: string
                     deadline:
-                      description: deadline of the wave, once its time began to count.
+                      description: deadline is set once the wave's time counts.
                       properties:
                         at:
-                          description: at is when the deadline is if time goes on
-                            counting.
+                          description: at is the deadline if work stays allowed.
                           format: date-time
                           type: string
                         elapsedSeconds:
@@ -636,7 +635,7 @@ spec:
                       minimum: 0
                       type: integer
                     promotedAt:
-                      description: promotedAt is when a person ended its soak early.
+                      description: promotedAt is when a user ended its soak early.
                       format: date-time
                       type: string
                     skipped:
@@ -646,7 +645,7 @@ spec:
                       minimum: 0
                       type: integer
                     soak:
-                      description: soak of the wave, once it began.
+                      description: soak is set once the wave's soak has started.
                       properties:
                         elapsedSeconds:
                           description: elapsedSeconds of health before since.
@@ -674,8 +673,7 @@ spec:
                       minimum: 0
                       type: integer
                     waiting:
-                      description: waiting says what its clusters wait for; a reason
-                        that they share stands here once.
+                      description: waiting is the reason for which its clusters wait.
                       properties:
                         freeze:
                           description: freeze is the name of the Freeze that causes
@@ -683,22 +681,21 @@ spec:
                           maxLength: 317
                           type: string
                         message:
-                          description: message says it in words.
+                          description: message explains the reason.
                           maxLength: 1024
                           type: string
                         reason:
-                          description: reason is one of the words that docs/status.md
-                            explains.
+                          description: reason is one of the reasons in docs/status.md.
                           maxLength: 64
                           minLength: 1
                           type: string
                         since:
-                          description: since is when the wait for this reason began.
+                          description: since is when this reason first applied.
                           format: date-time
                           type: string
                         until:
-                          description: until is when the wait is over or looked at
-                            next; absent where only an act of a person ends it.
+                          description: until is the end of the wait or the next check.
+                            It is absent if action is required.
                           format: date-time
                           type: string
                       required:

@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// Approval lets a wave of a Rollout begin, or refuses it. It is made by the approver, for the plan as they saw it, and never
-// changes; to withdraw it is to delete it.
+// Approval approves or rejects a wave of a Rollout, for the plan that its author reviewed. It is immutable; delete it to withdraw
+// it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -49,7 +49,7 @@ type ApprovalList struct {
 	Items []Approval `json:"items"`
 }
 
-// Decision is what an Approval says.
+// Decision is the result of a review.
 // +kubebuilder:validation:Enum=Approved;Rejected
 type Decision string
 
@@ -61,7 +61,7 @@ const (
 	DecisionRejected Decision = "Rejected"
 )
 
-// ApprovalSpec says who approves what.
+// ApprovalSpec identifies the author, the wave and the plan.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.rollout)`,message="spec.rollout: is required, for example k8s-1-33-7c2f1",fieldPath=".rollout",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.wave)`,message="spec.wave: is required, for example canaries or early",fieldPath=".wave",reason=FieldValueRequired
@@ -97,7 +97,7 @@ type ApprovalSpec struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')`,message="spec.expiresAt: must be an RFC 3339 time, for example 2026-12-01T00:00:00Z or 2026-12-01T02:00:00+01:00"
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
-	// reason that people are shown.
+	// reason is shown to other users.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example canaries looked at, no alarms"
@@ -119,7 +119,7 @@ type ApprovalSpec struct {
 
 // ApprovalStatus is whether an Approval counts.
 type ApprovalStatus struct {
-	// conditions: Valid (it counts; the reason says why or why not).
+	// conditions contains Valid, which reports whether the Approval counts.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -133,6 +133,6 @@ type ApprovalStatus struct {
 	// +optional
 	AuthorVerified *bool `json:"authorVerified,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }

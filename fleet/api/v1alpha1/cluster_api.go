@@ -5,7 +5,7 @@ package v1alpha1
 
 import "strings"
 
-// ClusterAPITarget says what changes with the version of a cluster whose machines Cluster API replaces.
+// ClusterAPITarget describes an upgrade in which Cluster API replaces the machines.
 type ClusterAPITarget struct {
 	// clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
 	// a class. For clusters without a ClusterClass there are templates. Default: the class stays.
@@ -19,8 +19,8 @@ type ClusterAPITarget struct {
 	Templates MachineTemplates `json:"templates,omitempty,omitzero"`
 }
 
-// MachineTemplates are names of machine templates of the infrastructure. They exist beside those that a cluster has now, in its
-// namespace and of the same kind. ${version} in a name stands for target.version.
+// MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.
+// ${version} in a name is replaced by target.version.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; leave it out to keep the templates"
 type MachineTemplates struct {

@@ -37,7 +37,7 @@ type ClusterUpgrade struct {
 	// metadata of the object.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec is frozen but for intent, notAfter, windowEnd, hold, predicted and what people asked for.
+	// spec is immutable, except for intent, notAfter, windowEnd, hold, predicted and the effects of actions.
 	// +required
 	Spec ClusterUpgradeSpec `json:"spec"`
 	// status is how far the cluster is.
@@ -57,7 +57,7 @@ type ClusterUpgradeList struct {
 	Items []ClusterUpgrade `json:"items"`
 }
 
-// Intent is what the rollout wants of a cluster.
+// Intent is the state that the rollout requests for a cluster.
 // +kubebuilder:validation:Enum=Wait;Run;Hold;Withdraw
 type Intent string
 
@@ -73,7 +73,7 @@ const (
 	IntentWithdraw Intent = "Withdraw"
 )
 
-// OwnerRole says what an owner's machines are.
+// OwnerRole is the role of a node group's machines.
 // +kubebuilder:validation:Enum=ControlPlane;Workers
 type OwnerRole string
 
@@ -113,8 +113,8 @@ const (
 	UpgradeRemoved UpgradePhase = "Removed"
 )
 
-// ClusterUpgradeSpec is written by the rollout controller. All but intent, notAfter, notAfterFor, windowEnd, hold, predicted
-// and what people asked for (retries, skip, urgent, action) is frozen.
+// ClusterUpgradeSpec is written by the rollout controller. It is immutable, except for intent, notAfter, notAfterFor, windowEnd,
+// hold, predicted and the effects of actions (retries, skip, urgent, action).
 //
 // +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec never changes but for intent, notAfter, notAfterFor, windowEnd, hold, predicted, retries, skip, urgent and action"
 type ClusterUpgradeSpec struct {
@@ -144,12 +144,12 @@ type ClusterUpgradeSpec struct {
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Position int32 `json:"position"`
-	// owners in the order in which they are upgraded, with the target resolved for each.
+	// owners lists the node groups in upgrade order, each with its target.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=101
 	Owners []UpgradeOwner `json:"owners,omitempty"`
-	// ineligible says why the target does not suit the cluster; absent: it does. Nothing is ever written to such a cluster.
+	// ineligible is set if the target does not apply to the cluster, which is then never modified.
 	// +optional
 	Ineligible *Ineligible `json:"ineligible,omitempty"`
 	// clusterAPI: Cluster API replaces the machines; absent: they are upgraded in place.
@@ -171,32 +171,31 @@ type ClusterUpgradeSpec struct {
 	// intent: Wait, Run, Hold or Withdraw.
 	// +required
 	Intent Intent `json:"intent"`
-	// notAfter is when the permission to begin machines ends; absent: not bounded by the rollout.
+	// notAfter is the last time at which a machine may start. If it is absent, the rollout sets no limit.
 	// +optional
 	NotAfter *metav1.Time `json:"notAfter,omitempty"`
-	// notAfterFor is the role of the machines that notAfter was worked out for, which may take longer or shorter than others: no
-	// machine of another role begins before notAfter is worked out for it. Absent: of no role, where there is a notAfter.
+	// notAfterFor is the role for which notAfter was computed. Machines of another role wait until it is recomputed for them.
 	// +optional
 	NotAfterFor OwnerRole `json:"notAfterFor,omitempty"`
 	// windowEnd is when the current or last maintenance window of the cluster ends. It is set while Cluster API may replace machines, which
 	// are reported in the condition OutsideWindow if they are created later.
 	// +optional
 	WindowEnd *metav1.Time `json:"windowEnd,omitempty"`
-	// hold says why no machine begins, of a cluster that has begun and whose intent is Hold, and of one that would begin now
-	// but for a reason of its own; else it is absent.
+	// hold is the reason why no machine starts. It is set if the intent is Hold, or if only a reason specific to this cluster delays
+	// its start.
 	// +optional
 	Hold *Waiting `json:"hold,omitempty"`
-	// predicted says when the cluster will probably be upgraded; absent: that cannot be told.
+	// predicted is the expected time of the upgrade, if it is known.
 	// +optional
 	Predicted *Prediction `json:"predicted,omitempty"`
-	// retries counts how often people had the cluster tried again after it failed. Each gives it new attempts.
+	// retries counts the Retry actions for the cluster. Each one resets its attempts.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Retries int32 `json:"retries,omitempty"`
-	// skip is true where a person left the cluster out.
+	// skip is true if a user skipped the cluster.
 	// +optional
 	Skip bool `json:"skip,omitempty"`
-	// urgent is set where a person had the cluster upgraded next, whatever its wave.
+	// urgent is set by an UpgradeNow action.
 	// +optional
 	Urgent *Urgent `json:"urgent,omitempty"`
 	// action is the name of the last RolloutAction about the cluster.
@@ -209,58 +208,58 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxLength=128
 	ActionUID types.UID `json:"actionUID,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
-// Urgent says that a cluster is upgraded next, whatever its wave.
+// Urgent makes a cluster the next one, regardless of its wave.
 type Urgent struct {
-	// until is when that ends, where the cluster has not begun.
+	// until is when the request expires if the cluster has not started.
 	// +required
 	Until metav1.Time `json:"until"`
-	// bypass is what the cluster does not wait for.
+	// bypass lists the restrictions that the cluster ignores.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=3
 	Bypass []Bypass `json:"bypass,omitempty"`
 }
 
-// Prediction says when a cluster will probably be upgraded. It binds nobody.
+// Prediction is the expected time of a cluster's upgrade. It is informational.
 type Prediction struct {
-	// startAt is when its first machine will probably begin.
+	// startAt is the expected start of the first machine.
 	// +optional
 	StartAt *metav1.Time `json:"startAt,omitempty"`
-	// endAt is when its last machine will probably be proven.
+	// endAt is the expected verification of the last machine.
 	// +optional
 	EndAt *metav1.Time `json:"endAt,omitempty"`
-	// window that it will begin in, in the cluster's local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET"; absent where
-	// no calendar restricts it.
+	// window is the maintenance window of the start in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET". It is absent if no
+	// calendar applies.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Window string `json:"window,omitempty"`
 }
 
-// Ineligible says why a target does not suit a cluster. It is decided at planning and is never a failure.
+// Ineligible explains why a target does not apply to a cluster. It is decided at planning and is not a failure.
 type Ineligible struct {
 	// reason is one of the reasons that docs/status.md lists for Ineligible.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason"`
-	// message says it in words.
+	// message explains the reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
 }
 
-// UpgradeOwner is an owner and the target resolved for it.
+// UpgradeOwner is a node group and its target.
 type UpgradeOwner struct {
-	// kind of the owner.
+	// kind of the node group.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind"`
-	// name of the owner.
+	// name of the node group.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -273,7 +272,7 @@ type UpgradeOwner struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=300
 	Target string `json:"target"`
-	// version is what done means: a kubelet of this minor and not older.
+	// version is the minimum kubelet version, within the same minor version.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=32

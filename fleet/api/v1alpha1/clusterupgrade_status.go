@@ -23,22 +23,22 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason,omitempty"`
-	// message says it in words.
+	// message explains the reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
-	// since is when this reason began.
+	// since is when this reason first applied.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
-	// until is when it is over or looked at next: an instant in RFC 3339, "act" where nothing moves until a person does, or
-	// "event" where another event ends it. Absent: it is over.
+	// until is the end of the wait or the next check: an RFC 3339 time, "act" if action is required, or "event" if another event ends
+	// it. It is absent without a wait.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
 	// summary is for tables.
 	// +optional
 	Summary *UpgradeSummary `json:"summary,omitempty"`
-	// owners and how far each is.
+	// owners reports the progress of each node group.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=101
@@ -49,7 +49,7 @@ type ClusterUpgradeStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=50
 	Machines []MachineProgress `json:"machines,omitempty"`
-	// attempts of the machine that was tried most often.
+	// attempts is the highest number of attempts of any machine.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Attempts int32 `json:"attempts,omitempty"`
@@ -61,7 +61,7 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Retries int32 `json:"retries,omitempty"`
-	// startedAt is when something was first written to the member.
+	// startedAt is the time of the first write to the management cluster.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	// endedAt is when the upgrade ended.
@@ -70,72 +70,69 @@ type ClusterUpgradeStatus struct {
 	// lastProgressAt is when a machine last ended.
 	// +optional
 	LastProgressAt *metav1.Time `json:"lastProgressAt,omitempty"`
-	// runSeconds is how long work on the cluster was allowed since a machine last ended, or since the cluster was begun: no
-	// hold, not past notAfter, not paused, its management cluster reachable. The stretch that began at runningSince is not in
-	// it yet. See progressDeadline.
+	// runSeconds counts toward progressDeadline. It is the time in which work was allowed since the last machine finished or the
+	// cluster started, excluding the period since runningSince.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	RunSeconds int64 `json:"runSeconds,omitempty"`
 	// runningSince is since when work has been allowed without a break; absent: it is not allowed now.
 	// +optional
 	RunningSince *metav1.Time `json:"runningSince,omitempty"`
-	// blockedSeconds is for how long no machine could begin for a reason that is the cluster's own, while the rollout allowed
-	// work. After ten minutes the cluster is deferred. The stretch that began at blockedSince is not in it yet.
+	// blockedSeconds is the time in which work was allowed but the cluster's own state kept machines from starting, excluding the
+	// period since blockedSince. After ten minutes the cluster is deferred.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	BlockedSeconds int64 `json:"blockedSeconds,omitempty"`
 	// blockedSince is since when that has been so without a break; absent: it is not so now.
 	// +optional
 	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`
-	// rewrites counts how often something was written again to the cluster that somebody else had taken off or changed. After
-	// three times it is left, and the reason is ChangedByOther.
+	// rewrites counts the writes that were repeated because another client reverted them. After three, the reason is ChangedByOther.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Rewrites int32 `json:"rewrites,omitempty"`
-	// windows counts the windows in which machines of the cluster began.
+	// windows counts the maintenance windows in which machines started.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Windows int32 `json:"windows,omitempty"`
-	// currentWindow is since when machines have begun in the window that is open now; absent: none has begun in it, or none is
-	// open.
+	// currentWindow is when the first machine of the open maintenance window started, if one has.
 	// +optional
 	CurrentWindow *metav1.Time `json:"currentWindow,omitempty"`
-	// deferredSince is since when the request of the cluster's owner to wait (defer-until, hold) is honoured, which is done
-	// for at most deferral.max; absent: there is none, or its wave is not open.
+	// deferredSince is when the cluster owner's request to wait (defer-until, hold) took effect in an open wave. It is honored for at
+	// most deferral.max.
 	// +optional
 	DeferredSince *metav1.Time `json:"deferredSince,omitempty"`
-	// provenSince is since when every read found every machine proven; success needs two reads.
+	// provenSince is since when all machines have been verified. Success requires two reads.
 	// +optional
 	ProvenSince *metav1.Time `json:"provenSince,omitempty"`
-	// settled: nothing of this upgrade is left on the member.
+	// settled is true if this upgrade has nothing left in the management cluster.
 	// +optional
 	Settled bool `json:"settled,omitempty"`
 	// stopped means that the intent is not Run, and the hub has seen that no further machine can start.
 	// +optional
 	Stopped bool `json:"stopped,omitempty"`
-	// claimed: this upgrade holds the cluster (law 2).
+	// claimed is true while this upgrade holds the claim on the cluster.
 	// +optional
 	Claimed bool `json:"claimed,omitempty"`
-	// versions of the kubelet that its proven machines reached, per architecture.
+	// versions lists the kubelet versions of verified machines, per architecture.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	Versions []ProvenVersion `json:"versions,omitempty"`
-	// currentMachine is the machine in flight, the one that failed, or else the one that is next or not proven. Where only a
-	// machine is missing it is the owner that lacks it, such as MachineDeployment/pool-a.
+	// currentMachine is the machine that is in progress, failed, next or unverified. If a machine is missing, it is the node group,
+	// such as MachineDeployment/pool-a.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	CurrentMachine string `json:"currentMachine,omitempty"`
-	// lastError is the last error of a machine, in the words of k8sd.
+	// lastError is the last error of a machine, as reported by k8sd.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	LastError string `json:"lastError,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
-// UpgradeSummary holds what tables print and no column can compute.
+// UpgradeSummary holds values for printer columns.
 type UpgradeSummary struct {
 	// cluster as <management cluster>/<namespace>/<name>.
 	// +optional
@@ -155,14 +152,14 @@ type UpgradeSummary struct {
 	Tries string `json:"tries,omitempty"`
 }
 
-// OwnerProgress is how far an owner is.
+// OwnerProgress is the progress of a node group.
 type OwnerProgress struct {
-	// kind of the owner.
+	// kind of the node group.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind"`
-	// name of the owner.
+	// name of the node group.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -174,22 +171,22 @@ type OwnerProgress struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Total int32 `json:"total,omitempty"`
-	// done machines: proven at the target.
+	// done counts the machines that are verified at the target.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Done int32 `json:"done,omitempty"`
-	// previousRelease is the release that the owner carried before it was retired.
+	// previousRelease is the release annotation that was removed from the node group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	PreviousRelease string `json:"previousRelease,omitempty"`
-	// clearedAt is when no machine of it carried a release, where refreshedAfter asks that each is refreshed again: one that
-	// carries its target since then was.
+	// clearedAt is when the release annotations of all its machines were removed for refreshedAfter. A machine that has the target
+	// since then was refreshed.
 	// +optional
 	ClearedAt *metav1.Time `json:"clearedAt,omitempty"`
-	// grantedAt is when its target was last handed to it.
+	// grantedAt is when its upgrade was last requested.
 	// +optional
 	GrantedAt *metav1.Time `json:"grantedAt,omitempty"`
-	// phase of the owner, in the words of a ClusterUpgrade's.
+	// phase of the node group, with the values of a ClusterUpgrade's phase.
 	// +optional
 	Phase UpgradePhase `json:"phase,omitempty"`
 }
@@ -201,7 +198,7 @@ type MachineProgress struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// owner is the name of its owner.
+	// owner is the name of its node group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Owner string `json:"owner,omitempty"`
@@ -225,14 +222,14 @@ type MachineProgress struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Attempts int32 `json:"attempts,omitempty"`
-	// lastError in the words of k8sd.
+	// lastError is the last error reported by k8sd.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	LastError string `json:"lastError,omitempty"`
-	// startedAt is when its first attempt began.
+	// startedAt is when its first attempt started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// endedAt is when it was proven or given up.
+	// endedAt is when it was verified or quarantined.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
 	// grant is deprecated: only a hub of storage format 1 writes it.

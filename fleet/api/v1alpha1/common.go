@@ -69,7 +69,7 @@ const UntilAct = "act"
 // UntilEvent is what it says where a wait ends by another event that the hub watches for.
 const UntilEvent = "event"
 
-// LocalRef names an object of the same namespace, and the one that is meant among all that ever had this name.
+// LocalRef identifies an object in the same namespace by name and UID.
 type LocalRef struct {
 	// name of the object.
 	// +required
@@ -84,8 +84,7 @@ type LocalRef struct {
 	UID types.UID `json:"uid"`
 }
 
-// ObjectRef names a Cluster of a management cluster. With the management cluster it is a workload cluster's identity
-// (law 1).
+// ObjectRef identifies a Cluster within a management cluster.
 type ObjectRef struct {
 	// namespace of the Cluster in its management cluster.
 	// +required
@@ -110,14 +109,14 @@ func (r ObjectRef) Key() types.NamespacedName {
 	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}
 }
 
-// Waiting says why something does not move, since when, and when that is looked at next (law 17).
+// Waiting is the reason for a wait, with its start and end.
 type Waiting struct {
-	// reason is one of the words that docs/status.md explains.
+	// reason is one of the reasons in docs/status.md.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason"`
-	// message says it in words.
+	// message explains the reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
@@ -125,15 +124,15 @@ type Waiting struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=317
 	Freeze string `json:"freeze,omitempty"`
-	// since is when the wait for this reason began.
+	// since is when this reason first applied.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
-	// until is when the wait is over or looked at next; absent where only an act of a person ends it.
+	// until is the end of the wait or the next check. It is absent if action is required.
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
 }
 
-// ProvenVersion is a kubelet version that machines of one architecture were proven at.
+// ProvenVersion is a kubelet version that was verified for one architecture.
 type ProvenVersion struct {
 	// architecture as the node reports it, such as amd64.
 	// +required

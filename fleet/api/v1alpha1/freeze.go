@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// Freeze is a brake: while it is in force nothing that it covers begins. Stops add up: only its own removal or expiry lifts
-// it. In the hub's own namespace it covers every namespace.
+// Freeze stops the upgrades that it covers until it expires or is deleted. A Freeze in the hub's own namespace covers all
+// namespaces.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -48,7 +48,7 @@ type FreezeList struct {
 	Items []Freeze `json:"items"`
 }
 
-// FreezeEffect says what a Freeze stops.
+// FreezeEffect selects whether a Freeze stops machines or only new clusters.
 // +kubebuilder:validation:Enum=NoNewMachines;NoNewClusters
 type FreezeEffect string
 
@@ -60,7 +60,7 @@ const (
 	FreezeNoNewClusters FreezeEffect = "NoNewClusters"
 )
 
-// FreezeSpec says what is stopped, when and why.
+// FreezeSpec is the scope, time and reason of a Freeze.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.scope)`,message="spec.scope: is required: what is stopped, for example {all: true}, {policies: [k8s-1-33]} or {clusters: [mgmt-a/shop/eu-1]}",fieldPath=".scope",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.by)`,message="spec.by: is required: your own user name, as kubectl auth whoami prints it",fieldPath=".by",reason=FieldValueRequired
@@ -68,14 +68,13 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.from) || !has(self.until) || !self.from.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') || !self.until.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') || timestamp(self.from) < timestamp(self.until)`,message="spec.until: must be later than from",fieldPath=".until"
 // +kubebuilder:validation:XValidation:rule=`has(self.scope) == has(oldSelf.scope) && (!has(self.scope) || self.scope == oldSelf.scope) && has(self.effect) == has(oldSelf.effect) && (!has(self.effect) || self.effect == oldSelf.effect) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="only from, until, reason and liftedBy of a Freeze can be changed; for anything else create another Freeze and delete this one"
 type FreezeSpec struct {
-	// scope is what is stopped.
+	// scope selects the clusters.
 	// +optional
 	Scope FreezeScope `json:"scope,omitempty,omitzero"`
-	// effect: NoNewMachines (default: machines in flight finish, no other begins) or NoNewClusters (clusters in flight finish,
-	// no other begins).
+	// effect is NoNewMachines (default: only machines in progress finish) or NoNewClusters (clusters in progress finish).
 	// +optional
 	Effect FreezeEffect `json:"effect,omitempty"`
-	// from is when it begins. Default: at once.
+	// from is the start time. Default: immediately.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -89,7 +88,7 @@ type FreezeSpec struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')`,message="spec.until: must be an RFC 3339 time, for example 2027-01-07T06:00:00Z or 2026-12-01T02:00:00+01:00"
 	Until *metav1.Time `json:"until,omitempty"`
-	// reason that people are shown.
+	// reason is shown to other users.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example Christmas holidays"
@@ -104,8 +103,8 @@ type FreezeSpec struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or leave it out"
 	Reference string `json:"reference,omitempty"`
-	// liftedBy is who ended it before its time: the caller, as the API server knows them. Whoever is not its author needs the
-	// verb lift on freezes for that.
+	// liftedBy is the user who ended the Freeze early, and must be the caller. Other users than its author need the RBAC verb lift on
+	// freezes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.liftedBy: must be your own user name, as kubectl auth whoami prints it; or leave it out"
@@ -115,16 +114,16 @@ type FreezeSpec struct {
 	Unknown []string `json:"-"`
 }
 
-// FreezeScope says what is stopped: exactly one of its fields.
+// FreezeScope selects clusters. Exactly one field must be set.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.all), has(self.policies), has(self.clusters), has(self.selector), has(self.managementClusters)].filter(given, given).size() == 1`,message="spec.scope: exactly one of all, policies, clusters, selector and managementClusters is required, for example {all: true} or {policies: [k8s-1-33]}"
 // +kubebuilder:validation:XValidation:rule=`!has(self.selector) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message="spec.scope.selector: must not be empty, for example matchLabels: {tier: prod}; to select every cluster, write all: true instead",fieldPath=".selector"
 type FreezeScope struct {
-	// all is true where every cluster is meant.
+	// all selects every cluster.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.scope.all: can only be true; leave it out otherwise"
 	All *bool `json:"all,omitempty"`
-	// policies whose rollouts are meant.
+	// policies selects the rollouts of these policies.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100
@@ -132,7 +131,7 @@ type FreezeScope struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.scope.policies: must not be empty, for example [k8s-1-33]"
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.scope.policies: each must be the name of a RolloutPolicy, for example k8s-1-33"
 	Policies []string `json:"policies,omitempty"`
-	// clusters that are meant, as <management cluster>/<namespace>/<name>.
+	// clusters selects clusters by <management cluster>/<namespace>/<name>.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=500
@@ -140,10 +139,10 @@ type FreezeScope struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.scope.clusters: must not be empty, for example [mgmt-a/shop/eu-1]"
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')`,message="spec.scope.clusters: each must be <management cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1"
 	Clusters []string `json:"clusters,omitempty"`
-	// selector matches labels of WorkloadClusters that are meant.
+	// selector selects WorkloadClusters by label.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
-	// managementClusters all of whose clusters are meant.
+	// managementClusters selects all clusters of these management clusters.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100
@@ -167,7 +166,7 @@ type FreezeStatus struct {
 	// effect as it is, with the default filled in.
 	// +optional
 	Effect FreezeEffect `json:"effect,omitempty"`
-	// scope in words, such as "policies k8s-1-33".
+	// scope summarizes the scope, such as "policies k8s-1-33".
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Scope string `json:"scope,omitempty"`
@@ -180,12 +179,12 @@ type FreezeStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	NotHolding []FailingCluster `json:"notHolding,omitempty"`
-	// until is when it begins or ends next: an instant in RFC 3339, or "act" where it stays until a person deletes it.
+	// until is the next start or end as an RFC 3339 time, or "act" if the Freeze has no end.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 

@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// MaintenanceCalendar says when machines may begin: the union of its windows without its exclusions. RolloutPolicies name
-// it, and it may bind clusters by itself. One that cannot be read is closed.
+// MaintenanceCalendar defines when machines may start: during its windows, except during its exclusions. It applies to the
+// RolloutPolicies that name it and the clusters that it selects. An invalid calendar is closed.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -26,7 +26,7 @@ type MaintenanceCalendar struct {
 	// metadata of the object.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec is what people ask for. The hub never writes it.
+	// spec is the desired state.
 	// +required
 	Spec MaintenanceCalendarSpec `json:"spec"`
 	// status is when it is open.
@@ -46,14 +46,14 @@ type MaintenanceCalendarList struct {
 	Items []MaintenanceCalendar `json:"items"`
 }
 
-// TimeZoneFrom says whose time zone a calendar is in.
+// TimeZoneFrom is the source of a calendar's time zone.
 // +kubebuilder:validation:Enum=Cluster
 type TimeZoneFrom string
 
 // TimeZoneFromCluster takes the zone of each cluster, so that 02:00 is its local time everywhere.
 const TimeZoneFromCluster TimeZoneFrom = "Cluster"
 
-// MaintenanceCalendarSpec says when machines may begin.
+// MaintenanceCalendarSpec defines maintenance windows and exclusions.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.timeZone) || !has(self.timeZoneFrom)`,message="spec.timeZone: cannot be combined with timeZoneFrom; leave both out for UTC",fieldPath=".timeZone",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`has(self.windows) && size(self.windows) > 0`,message="spec.windows: is required, for example [{schedule: 0 2 * * 6, duration: 4h}]",fieldPath=".windows",reason=FieldValueRequired
@@ -73,13 +73,13 @@ type MaintenanceCalendarSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	Windows []CalendarWindow `json:"windows,omitempty"`
-	// exclusions in which it is closed, whatever the windows say.
+	// exclusions are periods in which the calendar is closed, even during a window.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Exclusions []CalendarExclusion `json:"exclusions,omitempty"`
-	// clusterSelector binds the WorkloadClusters of this namespace that it matches, whatever their policies name. A cluster is
-	// open when every calendar that applies to it is.
+	// clusterSelector applies the calendar to matching WorkloadClusters of this namespace, in all policies. All calendars of a cluster
+	// must be open.
 	// +optional
 	ClusterSelector *metav1.LabelSelector `json:"clusterSelector,omitempty"`
 
@@ -118,7 +118,7 @@ type CalendarWindow struct {
 	// schedule of the starts, in the calendar's time zone: minute, hour, day, month and weekday.
 	// +optional
 	Schedule *Schedule `json:"schedule,omitempty"`
-	// rrule of the starts, in the calendar's time zone, for what a schedule cannot say.
+	// rrule defines the start times as an RFC 5545 recurrence, in the calendar's time zone.
 	// +optional
 	RRule *RRule `json:"rrule,omitempty"`
 	// duration that it is open from each start: elapsed time, 15m to 744h.
@@ -129,7 +129,7 @@ type CalendarWindow struct {
 	Duration *metav1.Duration `json:"duration,omitempty"`
 }
 
-// CalendarMoment is an instant as RFC 3339 writes it, or a local date.
+// CalendarMoment is an RFC 3339 time or a local date.
 //
 // +kubebuilder:validation:MaxLength=40
 // +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)(T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9]))?$')`,message="exclusions[]: from and to must each be a date or an RFC 3339 time, for example 2026-12-24 or 2026-12-24T18:00:00+01:00"
@@ -156,19 +156,19 @@ type CalendarExclusion struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('15m') && duration(self) <= duration('744h')`,message="exclusions[].duration: must be a duration from 15m to 744h, for example 24h"
 	Duration *metav1.Duration `json:"duration,omitempty"`
-	// from an instant on, or from the beginning of a day in the calendar's time zone.
+	// from is the start: a time, or a date in the calendar's time zone.
 	// +optional
 	From *CalendarMoment `json:"from,omitempty"`
-	// to an instant, or to the end of a day in the calendar's time zone, which is closed too.
+	// to is the end: a time (exclusive), or a date in the calendar's time zone (inclusive).
 	// +optional
 	To *CalendarMoment `json:"to,omitempty"`
-	// reason that people are shown, such as Christmas.
+	// reason is shown to users, for example Christmas.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reason string `json:"reason,omitempty"`
 }
 
-// CalendarOpen says whether a calendar is open.
+// CalendarOpen reports whether a calendar is open.
 // +kubebuilder:validation:Enum=Open;Closed;Partly
 type CalendarOpen string
 
@@ -196,7 +196,7 @@ type MaintenanceCalendarStatus struct {
 	// open: Open, Closed, or Partly where it is open in some time zones only.
 	// +optional
 	Open CalendarOpen `json:"open,omitempty"`
-	// until is when that changes next: an instant in RFC 3339, or "act" where it stays so until a person acts.
+	// until is the next change as an RFC 3339 time, or "act" if there is none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
@@ -210,12 +210,12 @@ type MaintenanceCalendarStatus struct {
 	// +listMapKey=timeZone
 	// +kubebuilder:validation:MaxItems=40
 	Zones []CalendarZone `json:"zones,omitempty"`
-	// zoneData says which release of the time zone database is used.
+	// zoneData is the version of the time zone database in use.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	ZoneData string `json:"zoneData,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
@@ -232,7 +232,7 @@ type CalendarZone struct {
 	// closesAt is when it closes; absent: it is not open, or never closes.
 	// +optional
 	ClosesAt *metav1.Time `json:"closesAt,omitempty"`
-	// next openings, at most 5.
+	// next lists up to 5 upcoming maintenance windows.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
@@ -241,13 +241,13 @@ type CalendarZone struct {
 
 // CalendarOpening is a time that a calendar is open without a break.
 type CalendarOpening struct {
-	// opensAt is its first instant.
+	// opensAt is the start of the window.
 	// +required
 	OpensAt metav1.Time `json:"opensAt"`
-	// closesAt is the first instant after it; absent: it never closes.
+	// closesAt is its exclusive end. It is absent if the window never closes.
 	// +optional
 	ClosesAt *metav1.Time `json:"closesAt,omitempty"`
-	// local says it in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET".
+	// local is the window in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET".
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Local string `json:"local,omitempty"`

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Engine says where the engine runs that upgrades the machines of a management cluster.
+// Engine selects where the in-place upgrade engine runs.
 // +kubebuilder:validation:Enum=Hub;Agent;Provider
 type Engine string
 
@@ -20,7 +20,7 @@ const (
 	EngineAgent Engine = "Agent"
 )
 
-// Refresh says who refreshes a machine when the engine asks for it.
+// Refresh selects the component that refreshes machines.
 // +kubebuilder:validation:Enum=Provider;K8sd
 type Refresh string
 
@@ -32,7 +32,7 @@ const (
 	RefreshK8sd Refresh = "K8sd"
 )
 
-// Access says what the hub may do to a management cluster.
+// Access is the hub's level of access to a management cluster.
 // +kubebuilder:validation:Enum=ReadOnly;Upgrade
 type Access string
 
@@ -44,14 +44,14 @@ const (
 	AccessUpgrade Access = "Upgrade"
 )
 
-// PoliciesFromKind says which namespaces' policies may reach a management cluster.
+// PoliciesFromKind selects the namespaces whose policies may use a management cluster.
 // +kubebuilder:validation:Enum=Same;All;Selector
 type PoliciesFromKind string
 
 // PoliciesFromSame lets in only policies of the ManagementCluster's own namespace. The default.
 const PoliciesFromSame PoliciesFromKind = "Same"
 
-// ManagementCluster registers a cluster that runs Cluster API: a member.
+// ManagementCluster registers a cluster that runs Cluster API.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -74,10 +74,10 @@ type ManagementCluster struct {
 	// metadata of the object.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec is what people ask for.
+	// spec is the desired state.
 	// +required
 	Spec ManagementClusterSpec `json:"spec"`
-	// status is what the hub found.
+	// status is the observed state.
 	// +optional
 	Status ManagementClusterStatus `json:"status,omitempty,omitzero"`
 }
@@ -121,7 +121,7 @@ type SecretRef struct {
 	Name string `json:"name"`
 }
 
-// ManagementClusterSpec says how a member is reached and what may be done to it.
+// ManagementClusterSpec defines the connection to a management cluster and the hub's access.
 //
 // +kubebuilder:validation:XValidation:rule=`self.engine != 'Provider' || self.refresh == 'Provider'`,message="spec.engine: Provider is deprecated and cannot be combined with refresh: K8sd; write engine: Hub",fieldPath=".engine",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.policiesFrom) || self.policiesFrom.from == 'Same'`,message="spec.policiesFrom.from: All and Selector are not supported yet; use Same",fieldPath=".policiesFrom.from",reason=FieldValueForbidden
@@ -130,13 +130,13 @@ type ManagementClusterSpec struct {
 	// The Secret has the label fleet.windlass.dev/credential: "true". Exec and auth plugins are refused, proxy-url is honoured.
 	// +required
 	KubeconfigSecretRef SecretRef `json:"kubeconfigSecretRef"`
-	// engine says where the engine runs that upgrades the machines: Hub (the default) or Agent (windlass-engine in the
-	// management cluster). Provider is deprecated and means Hub with refresh: Provider.
+	// engine is where the in-place upgrade engine runs: Hub (default) or Agent (windlass-engine in the management cluster). Provider
+	// is deprecated and means Hub with refresh: Provider.
 	// +optional
 	// +kubebuilder:default=Hub
 	Engine Engine `json:"engine,omitempty"`
-	// refresh says who refreshes a machine for the engine: Provider (the default: the controllers that the management cluster
-	// already has) or K8sd (k8sd on the node, asked by the engine itself). With engine: Agent it is always k8sd.
+	// refresh is the component that refreshes machines: Provider (default: the Canonical Kubernetes providers) or K8sd (the engine
+	// calls k8sd). An agent always calls k8sd.
 	// +optional
 	// +kubebuilder:default=Provider
 	Refresh Refresh `json:"refresh,omitempty"`
@@ -147,31 +147,30 @@ type ManagementClusterSpec struct {
 	// permission to create its own tokens, so a stolen token can be renewed too. Default: false.
 	// +optional
 	RenewToken bool `json:"renewToken,omitempty"`
-	// access says what may be done: ReadOnly (default: inventory, plans, reports) or Upgrade.
+	// access is ReadOnly (default: inventory, plans and reports) or Upgrade.
 	// +optional
 	// +kubebuilder:default=ReadOnly
 	Access Access `json:"access,omitempty"`
 	// clusterAPI allows policies with target.clusterAPI to have Cluster API replace machines there. Default: false.
 	// +optional
 	ClusterAPI bool `json:"clusterAPI,omitempty"`
-	// namespaces of the member that are looked at; empty: all.
+	// namespaces limits the hub to these namespaces of the management cluster. Default: all.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=63
 	Namespaces []string `json:"namespaces,omitempty"`
-	// maxConcurrentClusters bounds the clusters of this member that are upgraded at once, over all policies. Absent: only the
-	// policies bound it; a policy can only lower it.
+	// maxConcurrentClusters limits the concurrent upgrades in this management cluster, over all policies. Default: no limit.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 10000`,message="spec.maxConcurrentClusters: must be 1 to 10000, for example 3; or leave it out"
 	MaxConcurrentClusters *int32 `json:"maxConcurrentClusters,omitempty"`
-	// minApprovals is how many people must at least approve a wave with clusters of this member before one of them begins,
-	// whatever the policy says. Default 0: only the policies say it.
+	// minApprovals is the minimum number of approvals for each wave with a cluster of this management cluster, regardless of the
+	// policy. Default 0.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 10`,message="spec.minApprovals: must be 0 to 10, for example 1"
 	MinApprovals int32 `json:"minApprovals,omitempty"`
-	// policiesFrom says which policies may reach this member.
+	// policiesFrom selects the policies that may use this management cluster.
 	// +optional
 	PoliciesFrom *PoliciesFrom `json:"policiesFrom,omitempty"`
 
@@ -187,14 +186,14 @@ func (s *ManagementClusterSpec) Refresher() Refresh {
 	return RefreshProvider
 }
 
-// PoliciesFrom says which namespaces' policies may reach a member.
+// PoliciesFrom selects the namespaces whose policies may use a management cluster.
 type PoliciesFrom struct {
 	// from: Same (the default: policies of this namespace). All and Selector are not supported yet.
 	// +required
 	From PoliciesFromKind `json:"from"`
 }
 
-// ManagementClusterStatus is what the hub found in a member.
+// ManagementClusterStatus is the observed state of a management cluster.
 type ManagementClusterStatus struct {
 	// conditions: Ready, Reachable, Authorized, ClusterAPIInstalled, WriteConfined, CredentialExpires.
 	// +optional
@@ -205,14 +204,14 @@ type ManagementClusterStatus struct {
 	// observedGeneration is the generation that this status is about.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// clusterID is the UID of the member's kube-system namespace. Once known it is pinned: another UID is IdentityChanged.
+	// clusterID is the UID of its kube-system namespace. A different UID is later reported as IdentityChanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ClusterID string `json:"clusterID,omitempty"`
-	// engine tells what the engine can do there.
+	// engine reports which in-place upgrade features are available.
 	// +optional
 	Engine *EngineStatus `json:"engine,omitempty"`
-	// serverVersion of the member's API server, such as v1.33.1.
+	// serverVersion is the version of its API server, such as v1.33.1.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ServerVersion string `json:"serverVersion,omitempty"`
@@ -222,12 +221,12 @@ type ManagementClusterStatus struct {
 	// +kubebuilder:validation:MaxItems=10
 	// +kubebuilder:validation:items:MaxLength=64
 	ClusterAPIVersions []string `json:"clusterAPIVersions,omitempty"`
-	// clusters counted in the namespaces looked at, without those that are left out.
+	// clusters counts the clusters that the hub manages there.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Clusters *int32 `json:"clusters,omitempty"`
-	// clustersUntil is there while the management cluster has more clusters than the hub takes up: those that were created
-	// later are left out, unless they were known before.
+	// clustersUntil is set while there are more clusters than the hub accepts. Clusters that were created later are ignored, unless
+	// they were already known.
 	// +optional
 	ClustersUntil *metav1.Time `json:"clustersUntil,omitempty"`
 	// machinePoolsUnread means that the hub may not list MachinePools, and infers them from the worker counts of each Cluster. Run
@@ -242,27 +241,26 @@ type ManagementClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Machines *int32 `json:"machines,omitempty"`
-	// lastProbeTime is the last answer of the member; written on a change of state, else at most every 5 minutes (law 18).
+	// lastProbeTime is the last response. It is updated when the state changes, and otherwise at most every 5 minutes.
 	// +optional
 	LastProbeTime *metav1.Time `json:"lastProbeTime,omitempty"`
-	// silentSince is when it stopped answering; there once that is 15 minutes ago, until it answers again. An event tells each of
-	// the two once.
+	// silentSince is when it became unreachable. It is set after 15 minutes.
 	// +optional
 	SilentSince *metav1.Time `json:"silentSince,omitempty"`
-	// credentialExpiry is when the client certificate or the ServiceAccount token in the kubeconfig expires, where it says so.
+	// credentialExpiry is when the client certificate or ServiceAccount token expires, if that is known.
 	// +optional
 	CredentialExpiry *metav1.Time `json:"credentialExpiry,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
-// EngineStatus tells what the engine can do in a member.
+// EngineStatus reports which in-place upgrade features are available in a management cluster.
 type EngineStatus struct {
-	// providerPresent: controllers that refresh machines are alive there. Without them nothing begins with refresh: Provider.
+	// providerPresent is true if the Canonical Kubernetes providers are running, which refresh: Provider requires.
 	// +optional
 	ProviderPresent bool `json:"providerPresent,omitempty"`
-	// agentPresent: windlass-engine is alive there. Without it nothing begins with engine: Agent.
+	// agentPresent is true if windlass-engine is running, which engine: Agent requires.
 	// +optional
 	AgentPresent bool `json:"agentPresent,omitempty"`
 	// drain: nodes can be drained, since the hub may read the kubeconfig Secrets of the workload clusters.

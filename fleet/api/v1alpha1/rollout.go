@@ -96,26 +96,26 @@ const (
 	WaveHalted WavePhase = "Halted"
 )
 
-// MissedOpening is an opening of the calendars that passed, and no cluster of a wave that waited began in it.
+// MissedOpening is a maintenance window in which no waiting cluster of a wave started.
 type MissedOpening struct {
-	// start of the opening.
+	// start of the window.
 	// +required
 	Start metav1.Time `json:"start"`
 	// end of it.
 	// +required
 	End metav1.Time `json:"end"`
-	// reason nothing began, such as HubDown or AwaitingApproval.
+	// reason is why no cluster started, such as HubDown or AwaitingApproval.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Reason string `json:"reason"`
-	// message says it for people.
+	// message explains the reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
 }
 
-// RolloutSpec says which execution this is. It is frozen.
+// RolloutSpec identifies one execution of a policy. It is immutable.
 //
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a Rollout's spec never changes; a new target in its RolloutPolicy makes a new Rollout"
 type RolloutSpec struct {
@@ -137,7 +137,7 @@ type RolloutSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
@@ -158,16 +158,15 @@ type RolloutStatus struct {
 	// plan, once committed. Before it nothing starts; after it positions and denominators never change.
 	// +optional
 	Plan *RolloutPlan `json:"plan,omitempty"`
-	// digest of what is to be approved: targets, members, order, limits, calendars and their contents. An Approval is of one
-	// digest.
+	// digest is a hash of the target, clusters, order, limits and calendars. An Approval applies to one digest.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest,omitempty"`
-	// settings that the digest covers, as JSON, so that two digests can be compared in words.
+	// settings is the JSON that the digest covers, for comparing two digests.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192
 	Settings string `json:"settings,omitempty"`
-	// requestedBy are all who have asked for it: each change.requestedBy that its policy had. Their Approvals do not count.
+	// requestedBy lists each change.requestedBy that the policy has had. Approvals of these users do not count.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=20
@@ -177,7 +176,7 @@ type RolloutStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Wave string `json:"wave,omitempty"`
-	// progress is done and total in one word, such as 12/500.
+	// progress combines done and total, such as 12/500.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Progress string `json:"progress,omitempty"`
@@ -203,7 +202,7 @@ type RolloutStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Failed int32 `json:"failed,omitempty"`
-	// deferred counts clusters that were put off.
+	// deferred counts the deferred clusters.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Deferred int32 `json:"deferred,omitempty"`
@@ -211,17 +210,17 @@ type RolloutStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Skipped int32 `json:"skipped,omitempty"`
-	// waiting says why nothing more starts now.
+	// waiting is the reason why no further cluster starts.
 	// +optional
 	Waiting *Waiting `json:"waiting,omitempty"`
-	// until is the end of that wait: an instant, "act" where a person must act, or "event" where another event ends it.
+	// until is the end of that wait: a time, "act" if action is required, or "event" if another event ends it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
-	// missed is the last opening that passed although clusters waited for one; absent: none has. An event tells it once.
+	// missed is the last maintenance window that passed while clusters were waiting.
 	// +optional
 	Missed *MissedOpening `json:"missed,omitempty"`
-	// proven are the versions that canaries proved, per architecture.
+	// proven lists the versions that the canaries verified, per architecture.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
@@ -243,8 +242,7 @@ type RolloutStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=20
 	DeferredClusters []DeferredCluster `json:"deferredClusters,omitempty"`
-	// resumedAt is when a person continued the rollout after a halt. What had failed, moved or vanished until then no longer
-	// halts it.
+	// resumedAt is when a user resumed the rollout. Earlier failures, target moves and removals no longer halt it.
 	// +optional
 	ResumedAt *metav1.Time `json:"resumedAt,omitempty"`
 	// actions are the last RolloutActions that were carried out, the newest last.
@@ -252,10 +250,10 @@ type RolloutStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
 	Actions []RecordedAction `json:"actions,omitempty"`
-	// eta is when the last wave will probably be complete; absent: that cannot be told.
+	// eta is the expected completion of the last wave, if it is known.
 	// +optional
 	ETA *metav1.Time `json:"eta,omitempty"`
-	// nextCheckTime is when the decision is looked at again without a change.
+	// nextCheckTime is when the rollout is next reconciled if nothing changes.
 	// +optional
 	NextCheckTime *metav1.Time `json:"nextCheckTime,omitempty"`
 	// startedAt is when the first cluster was started.
@@ -265,13 +263,13 @@ type RolloutStatus struct {
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
 // RolloutPlan commits a plan.
 type RolloutPlan struct {
-	// hash of the plan: members, their waves and order.
+	// hash covers the clusters, their waves and their order.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -291,11 +289,11 @@ type RolloutPlan struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Minor int32 `json:"minor,omitempty"`
-	// atTarget counts clusters that were proven at the target already; they have no ClusterUpgrade.
+	// atTarget counts the clusters that were already at the target. They have no ClusterUpgrade.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	AtTarget int32 `json:"atTarget,omitempty"`
-	// ineligible counts clusters that are not upgraded; their ClusterUpgrades say why.
+	// ineligible counts the clusters that cannot be upgraded. Their ClusterUpgrades have the reasons.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Ineligible int32 `json:"ineligible,omitempty"`
@@ -308,25 +306,25 @@ type FailingCluster struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=360
 	Name string `json:"name"`
-	// message: what failed, where, the last words of k8sd.
+	// message describes the problem, including the last error from k8sd.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
 }
 
-// DeferredCluster is a cluster that was put off, and why.
+// DeferredCluster is a deferred cluster and the reason.
 type DeferredCluster struct {
 	// name of the cluster, as <management cluster>/<namespace>/<name>.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=360
 	Name string `json:"name"`
-	// reason is one of the words that docs/status.md explains.
+	// reason is one of the reasons in docs/status.md.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason"`
-	// until is when it is looked at next; absent: by another event, such as its management cluster's return.
+	// until is the next check. It is absent if another event ends the wait.
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
 }

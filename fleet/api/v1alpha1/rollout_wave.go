@@ -54,10 +54,10 @@ type WaveStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MaxFailures int32 `json:"maxFailures,omitempty"`
-	// waiting says what its clusters wait for; a reason that they share stands here once.
+	// waiting is the reason for which its clusters wait.
 	// +optional
 	Waiting *Waiting `json:"waiting,omitempty"`
-	// announcedStart is when it was to begin, as a message said up to 15 minutes before. It is said once.
+	// announcedStart is the start time in the WaveBeginsSoon event, which is recorded once.
 	// +optional
 	AnnouncedStart *metav1.Time `json:"announcedStart,omitempty"`
 	// startedAt is when its first cluster was started.
@@ -66,26 +66,26 @@ type WaveStatus struct {
 	// approvals that it needs and has; absent where it needs none.
 	// +optional
 	Approvals *WaveApprovals `json:"approvals,omitempty"`
-	// soak of the wave, once it began.
+	// soak is set once the wave's soak has started.
 	// +optional
 	Soak *WaveSoak `json:"soak,omitempty"`
-	// deadline of the wave, once its time began to count.
+	// deadline is set once the wave's time counts.
 	// +optional
 	Deadline *WaveDeadline `json:"deadline,omitempty"`
-	// promotedAt is when a person ended its soak early.
+	// promotedAt is when a user ended its soak early.
 	// +optional
 	PromotedAt *metav1.Time `json:"promotedAt,omitempty"`
 	// completedAt is when it was complete.
 	// +optional
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
-	// closedAt is when the next wave might begin: complete, and soaked. A cluster that turns unhealthy later is drift.
+	// closedAt is when the wave was complete and had soaked. Later changes of health do not affect it.
 	// +optional
 	ClosedAt *metav1.Time `json:"closedAt,omitempty"`
 }
 
-// WaveApprovals says who approved a wave.
+// WaveApprovals lists the approvals of a wave.
 type WaveApprovals struct {
-	// needed: how many people must approve.
+	// needed is the required number of approvals.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Needed int32 `json:"needed"`
@@ -101,7 +101,7 @@ type WaveApprovals struct {
 	By []string `json:"by,omitempty"`
 }
 
-// WaveSoak says how long a wave has been healthy since its last success.
+// WaveSoak reports how long a wave has been healthy since its last success.
 type WaveSoak struct {
 	// elapsedSeconds of health before since.
 	// +optional
@@ -115,7 +115,7 @@ type WaveSoak struct {
 	Until *metav1.Time `json:"until,omitempty"`
 }
 
-// WaveDeadline says how much of a wave's time has passed. Only time in which work was allowed counts.
+// WaveDeadline reports the elapsed time of a wave. Only time in which work was allowed counts.
 type WaveDeadline struct {
 	// elapsedSeconds before since.
 	// +optional
@@ -124,7 +124,7 @@ type WaveDeadline struct {
 	// since is since when time has counted without a break; absent: it does not count now.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
-	// at is when the deadline is if time goes on counting.
+	// at is the deadline if work stays allowed.
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
 }

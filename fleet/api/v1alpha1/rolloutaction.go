@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// RolloutAction is what a person asks of a Rollout that exists: to try clusters again, to leave some out, to continue, to
-// end it. The hub carries it out once and says in the status what came of it.
+// RolloutAction is a request to a Rollout, such as to retry or skip clusters. The hub carries it out once and reports the result
+// in the status.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,7 +32,7 @@ type RolloutAction struct {
 	// spec never changes.
 	// +required
 	Spec RolloutActionSpec `json:"spec"`
-	// status is what came of it. Absent: it has not been carried out yet.
+	// status is the result. It is absent until the action is carried out.
 	// +optional
 	Status RolloutActionStatus `json:"status,omitempty,omitzero"`
 }
@@ -49,7 +49,7 @@ type RolloutActionList struct {
 	Items []RolloutAction `json:"items"`
 }
 
-// Verb is what an action asks for.
+// Verb is the type of an action.
 // +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow
 type Verb string
 
@@ -71,7 +71,7 @@ const (
 	VerbUpgradeNow Verb = "UpgradeNow"
 )
 
-// Bypass is what UpgradeNow does not wait for.
+// Bypass is a restriction that UpgradeNow can ignore.
 // +kubebuilder:validation:Enum=Calendar;Freeze;Deferral
 type Bypass string
 
@@ -85,7 +85,7 @@ const (
 	BypassDeferral Bypass = "Deferral"
 )
 
-// RolloutActionSpec says who asks for what.
+// RolloutActionSpec is a request and its author.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.rollout)`,message="spec.rollout: is required, for example k8s-1-33-7c2f1",fieldPath=".rollout",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.verb)`,message="spec.verb: is required: Retry, Skip, Resume, Cancel, Promote, Restart or UpgradeNow",fieldPath=".verb",reason=FieldValueRequired
@@ -102,8 +102,8 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.rollout: must be the name of a Rollout, for example k8s-1-33-7c2f1"
 	Rollout string `json:"rollout,omitempty"`
-	// verb: Retry (try clusters again that failed), Skip (leave clusters out), Resume (continue after a halt), Cancel, Promote
-	// (end the soak that runs now), Restart (a new Rollout of the same target) or UpgradeNow (clusters that are upgraded next).
+	// verb is Retry (failed clusters), Skip (clusters), Resume (after a halt), Cancel, Promote (end the current soak), Restart (create
+	// a new Rollout of the same target) or UpgradeNow (upgrade clusters next).
 	// +optional
 	Verb Verb `json:"verb,omitempty"`
 	// clusters that it is about, as <management cluster>/<namespace>/<name>. Only with Retry, Skip and UpgradeNow.
@@ -114,21 +114,21 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.clusters: must not be empty, for example [mgmt-a/shop/eu-1]"
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')`,message="spec.clusters: each must be <management cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1"
 	Clusters []string `json:"clusters,omitempty"`
-	// until is when UpgradeNow ends for clusters that have not begun: at most 24 hours after the action was created, which is
-	// also the default.
+	// until is when UpgradeNow expires for clusters that have not started. The default and maximum is 24 hours after the action was
+	// created.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')`,message="spec.until: must be an RFC 3339 time, for example 2026-12-01T06:00:00Z or 2026-12-01T02:00:00+01:00"
 	Until *metav1.Time `json:"until,omitempty"`
-	// bypass is what UpgradeNow does not wait for: Calendar, Freeze or Deferral (the request of the cluster's owner to wait).
+	// bypass lists the restrictions that UpgradeNow ignores: Calendar, Freeze or Deferral (the cluster owner's request to wait).
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=3
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.bypass: must not be empty, for example [Calendar]; leave it out to bypass nothing"
 	Bypass []Bypass `json:"bypass,omitempty"`
-	// reason that people are shown.
+	// reason is shown to other users.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example disk replaced"
@@ -148,7 +148,7 @@ type RolloutActionSpec struct {
 	Unknown []string `json:"-"`
 }
 
-// ActionResult is what came of an action.
+// ActionResult is the result of an action.
 // +kubebuilder:validation:Enum=Done;Refused
 type ActionResult string
 
@@ -160,12 +160,12 @@ const (
 	ActionRefused ActionResult = "Refused"
 )
 
-// RolloutActionStatus is what came of an action. It is written once.
+// RolloutActionStatus is the result of an action. It is written once.
 type RolloutActionStatus struct {
 	// result: Done or Refused.
 	// +optional
 	Result ActionResult `json:"result,omitempty"`
-	// message says what was changed and what happens next, or why nothing was changed.
+	// message describes the effect, or why there was none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
@@ -173,7 +173,7 @@ type RolloutActionStatus struct {
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
@@ -197,14 +197,14 @@ type RecordedAction struct {
 	// verb of it.
 	// +required
 	Verb Verb `json:"verb"`
-	// by is who asked for it.
+	// by is the author.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	By string `json:"by,omitempty"`
 	// at is when it was carried out.
 	// +required
 	At metav1.Time `json:"at"`
-	// message says what was changed.
+	// message describes the effect.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`

@@ -8,8 +8,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// RolloutPolicy is a standing intent: what to upgrade to, which clusters, in which order and how fast. The hub makes a
-// Rollout of it whenever its target changes.
+// RolloutPolicy defines a target version, the clusters to upgrade, their order and their pace. The hub creates a Rollout whenever
+// the target changes.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,10 +32,10 @@ type RolloutPolicy struct {
 	// metadata of the object.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec is what people ask for. The hub never writes it.
+	// spec is the desired state.
 	// +required
 	Spec RolloutPolicySpec `json:"spec"`
-	// status is what the hub made of it.
+	// status is the observed state.
 	// +optional
 	Status RolloutPolicyStatus `json:"status,omitempty,omitzero"`
 }
@@ -52,7 +52,7 @@ type RolloutPolicyList struct {
 	Items []RolloutPolicy `json:"items"`
 }
 
-// FailureBudget says what counts against maxFailures.
+// FailureBudget selects the clusters that count against maxFailures.
 // +kubebuilder:validation:Enum=Observed;Reserved
 type FailureBudget string
 
@@ -64,8 +64,8 @@ const (
 	BudgetReserved FailureBudget = "Reserved"
 )
 
-// RolloutPolicySpec is what people ask for. target, clusters, canaries, waves and one of calendars and anyTime are required
-// by rules, which can say what is accepted where "Required value" could not.
+// RolloutPolicySpec is the desired state of a policy. target, clusters, canaries, waves and one of calendars and anyTime are
+// required.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.target)`,message="spec.target: is required, for example {channel: 1.33-classic/stable}",fieldPath=".target",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.clusters)`,message="spec.clusters: is required, for example {selector: {matchLabels: {tier: prod}}}, or {all: true}",fieldPath=".clusters",reason=FieldValueRequired
@@ -76,13 +76,13 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.singleControlPlane) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, singleControlPlane, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff are for upgrades in place; leave them out with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
 type RolloutPolicySpec struct {
-	// target is what to upgrade to.
+	// target is the version to upgrade to.
 	// +optional
 	Target Target `json:"target"`
-	// clusters says which workload clusters.
+	// clusters selects the workload clusters.
 	// +optional
 	Clusters ClusterSelection `json:"clusters"`
-	// canaries are upgraded before every other cluster, each proven before a wave starts.
+	// canaries are upgraded and verified before any wave starts.
 	// +optional
 	Canaries Canaries `json:"canaries"`
 	// waves are worked through in order. Every selected cluster that is no canary falls into exactly one, first match wins.
@@ -93,19 +93,17 @@ type RolloutPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.all(wave, !has(wave.rest)) || (has(self[size(self) - 1].rest) && self.filter(wave, has(wave.rest)).size() == 1)`,message="waves: rest: true selects all clusters that are left, so only the last wave can have it, for example [{name: early, percent: 10}, {name: rest, rest: true}]"
 	// +kubebuilder:validation:XValidation:rule=`self.map(wave, has(wave.percent) ? wave.percent : 0).sum() <= 100`,message="waves: the percentages must not add up to more than 100, for example percent: 10 and percent: 90"
 	Waves []Wave `json:"waves"`
-	// limits bound the clusters in flight over all waves, per management cluster or per value of a label. Where two bound the
-	// same clusters, both hold.
+	// limits restricts concurrent upgrades over all waves, per management cluster or per label value. All limits apply.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.limits: must not be empty, for example [{per: ManagementCluster, max: 3}]; leave it out for no limits"
 	Limits []Limit `json:"limits,omitempty"`
-	// failureBudget says what counts against maxFailures: Observed (default: the failures that were seen) or Reserved (what is
-	// in flight too, as if it would fail).
+	// failureBudget is Observed (default: only failures count against maxFailures) or Reserved (clusters in progress also count).
 	// +optional
 	FailureBudget FailureBudget `json:"failureBudget,omitempty"`
-	// calendars are the names of MaintenanceCalendars of this namespace; machines begin only while every one of them is open.
-	// One that is absent or invalid is closed.
+	// calendars names MaintenanceCalendars of this namespace. Machines start only while all are open. A missing or invalid calendar is
+	// closed.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=10
@@ -117,16 +115,16 @@ type RolloutPolicySpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; leave it out otherwise"
 	AnyTime *bool `json:"anyTime,omitempty"`
-	// upgrade says how one workload cluster is upgraded.
+	// upgrade configures the upgrade of each cluster.
 	// +optional
 	Upgrade *PolicyUpgrade `json:"upgrade,omitempty"`
-	// unreachable says what becomes of clusters that cannot be seen.
+	// unreachable configures the handling of unreachable management clusters.
 	// +optional
 	Unreachable *Unreachable `json:"unreachable,omitempty"`
-	// deferral says how long a cluster owner's request to wait is honoured.
+	// deferral limits how long a cluster owner can defer an upgrade.
 	// +optional
 	Deferral *Deferral `json:"deferral,omitempty"`
-	// catchUp says what happens after the last wave.
+	// catchUp configures the time after the last wave.
 	// +optional
 	CatchUp *CatchUp `json:"catchUp,omitempty"`
 	// priority among policies that want one free cluster: the higher first, then the older policy. Default 0.
@@ -141,7 +139,7 @@ type RolloutPolicySpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 100`,message="spec.historyLimit: must be 0 to 100, for example 5"
 	HistoryLimit *int32 `json:"historyLimit,omitempty"`
-	// paused is Git's own brake: a paused policy plans and starts nothing.
+	// paused suspends the policy: nothing is planned or started.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
@@ -149,7 +147,7 @@ type RolloutPolicySpec struct {
 	Unknown []string `json:"-"`
 }
 
-// MinorUpgrade says whether a cluster may move to another minor.
+// MinorUpgrade selects whether a cluster may change its minor version.
 // +kubebuilder:validation:Enum=Refuse;Allow
 type MinorUpgrade string
 
@@ -161,7 +159,7 @@ const (
 	MinorUpgradeAllow MinorUpgrade = "Allow"
 )
 
-// OnMoved says what happens when a later machine ends on a version that no canary proved.
+// OnMoved selects the reaction to a version that no canary verified.
 // +kubebuilder:validation:Enum=Halt;Continue
 type OnMoved string
 
@@ -173,7 +171,7 @@ const (
 	OnMovedContinue OnMoved = "Continue"
 )
 
-// Target is what to upgrade to: exactly one of channel, revision, localPath and clusterAPI, and what done means.
+// Target is the version to upgrade to. Exactly one of channel, revision, localPath and clusterAPI must be set.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.channel), has(self.revision), has(self.localPath), has(self.clusterAPI)].filter(given, given).size() == 1`,message="target: exactly one of channel, revision, localPath and clusterAPI is required, for example channel: 1.33-classic/stable"
 // +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+[.]'))`,message="target.version: must be a whole version with clusterAPI, for example v1.34.2",fieldPath=".version",reason=FieldValueRequired
@@ -197,8 +195,8 @@ type Target struct {
 	// +kubebuilder:validation:MaxLength=10
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[1-9][0-9]*$')`,message="target.revision: must be the number of a snap revision, in quotes, for example '640'"
 	Revision *string `json:"revision,omitempty"`
-	// localPath is the absolute path of a .snap that lies on every machine, in a folder that the hub's and the engine's flag
-	// --snap-folders allows: it is installed as root, and nobody checks its signature.
+	// localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be
+	// in a directory that --snap-folders of the hub and its agents allows.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^/[^=[:space:]]+$')`,message="target.localPath: must be an absolute path, without spaces and =, for example /var/snaps/k8s.snap"
@@ -207,13 +205,13 @@ type Target struct {
 	// infrastructure; write {} where nothing else changes.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`
-	// version is what done means, such as v1.33.9: a kubelet of this minor and not older. With a channel whose track begins
-	// with a minor it may be left out; then any kubelet of that minor will do.
+	// version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
+	// with a minor version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}([.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?)?$')`,message="target.version: must be a Kubernetes version, for example v1.33.9, v1.33"
 	Version string `json:"version,omitempty"`
-	// refreshedAfter makes a machine whose last proven refresh ended before it not done, whatever it runs.
+	// refreshedAfter requires each machine to be refreshed after this time, regardless of its version.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -228,13 +226,12 @@ type Target struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]+$')`,message="target.architecture: must be an architecture as in the status of a Node, for example amd64 or arm64"
 	Architecture string `json:"architecture,omitempty"`
-	// onMoved says what happens when a later machine ends on a version that no canary proved: Halt (default) or Continue.
+	// onMoved is the reaction if a cluster reaches a version that no canary verified: Halt (default) or Continue.
 	// +optional
 	OnMoved OnMoved `json:"onMoved,omitempty"`
 }
 
-// ClusterSelection says which workload clusters: by labels of the clusters, of their management clusters or of both; or by
-// name; or all of them.
+// ClusterSelection selects workload clusters: by their labels, those of their management clusters or both; by name; or all.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.selector) || has(self.managementClusterSelector) || has(self.names) || has(self.all)`,message="clusters: one of selector, managementClusterSelector, names and all is required, for example all: true"
 // +kubebuilder:validation:XValidation:rule=`!has(self.names) || !(has(self.selector) || has(self.managementClusterSelector) || has(self.all))`,message="clusters.names: cannot be combined with selector, managementClusterSelector or all",fieldPath=".names"
@@ -257,13 +254,13 @@ type ClusterSelection struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="clusters.names: must not be empty, for example [mgmt-a/shop/eu-1]"
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')`,message="clusters.names: each must be <management cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1"
 	Names []string `json:"names,omitempty"`
-	// all is true where every cluster is meant.
+	// all selects every cluster.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="clusters.all: can only be true; leave it out otherwise"
 	All *bool `json:"all,omitempty"`
 }
 
-// Canaries says which clusters go first: exactly one of names, selector and none.
+// Canaries selects the clusters that are upgraded first. Exactly one of names, selector and none must be set.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.names), has(self.selector), has(self.none)].filter(given, given).size() == 1`,message="canaries: exactly one of names, selector and none is required, for example names: [mgmt-a/shop/eu-1], or none: true"
 // +kubebuilder:validation:XValidation:rule=`!has(self.selector) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message="canaries.selector: must not be empty, for example matchLabels: {tier: canary}",fieldPath=".selector"
@@ -283,7 +280,7 @@ type Canaries struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="canaries.none: can only be true; leave it out otherwise"
 	None *bool `json:"none,omitempty"`
-	// soakDuration is how long the canaries stay healthy, without a break, before the first wave begins. Default: none.
+	// soakDuration is how long the canaries must stay healthy before the first wave starts. Default: none.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -295,12 +292,12 @@ type Canaries struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="canaries.deadline: must be a duration from 1s to 8760h, for example 2h"
 	Deadline *metav1.Duration `json:"deadline,omitempty"`
-	// approval that is needed before the canaries begin.
+	// approval is required before the canaries start.
 	// +optional
 	Approval *ApprovalGate `json:"approval,omitempty"`
 }
 
-// RolloutPolicyStatus is what the hub made of a policy.
+// RolloutPolicyStatus is the observed state of a policy.
 type RolloutPolicyStatus struct {
 	// conditions: Ready (valid, references resolve, planned).
 	// +optional
@@ -342,7 +339,7 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=22
 	Waves []EffectiveWave `json:"waves,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
@@ -360,7 +357,7 @@ type ClustersBehind struct {
 	Clusters []string `json:"clusters,omitempty"`
 }
 
-// EffectiveWave is what a wave comes to with defaults filled in and percentages resolved.
+// EffectiveWave is a wave with defaults applied and percentages resolved.
 type EffectiveWave struct {
 	// name of the wave.
 	// +required

@@ -9,22 +9,22 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ApprovalGate says how many people must approve a wave before a cluster of it begins; see Approval.
+// ApprovalGate requires Approvals before a cluster of a wave starts.
 type ApprovalGate struct {
-	// count of distinct authors whose newest Approval says Approved, none of them change.requestedBy, which is required beside it.
+	// count is the number of distinct users who must approve. change.requestedBy must be set, and that user does not count.
 	// +required
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 10`,message="approval.count: must be 1 to 10, for example 1"
 	Count int32 `json:"count"`
 }
 
-// LimitPer says what a limit counts by.
+// LimitPer is the grouping of a limit.
 // +kubebuilder:validation:Enum=ManagementCluster
 type LimitPer string
 
 // LimitPerManagementCluster counts the clusters in flight of each management cluster.
 const LimitPerManagementCluster LimitPer = "ManagementCluster"
 
-// Limit bounds the clusters in flight of one rollout per management cluster, or per value of a label.
+// Limit restricts concurrent upgrades per management cluster or per label value.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.per) != has(self.perLabel)`,message="limits[]: exactly one of per and perLabel is required, for example {per: ManagementCluster, max: 3}, or {perLabel: example.com/site, max: 1}"
 // +kubebuilder:validation:XValidation:rule=`has(self.max)`,message="limits[].max: is required, for example max: 3",fieldPath=".max",reason=FieldValueRequired
@@ -37,13 +37,13 @@ type Limit struct {
 	// +kubebuilder:validation:MaxLength=317
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')`,message="limits[].perLabel: must be the key of a label, for example example.com/site"
 	PerLabel string `json:"perLabel,omitempty"`
-	// max clusters in flight.
+	// max is the maximum number of clusters in progress.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 10000`,message="limits[].max: must be 1 to 10000, for example 3"
 	Max int32 `json:"max,omitempty"`
 }
 
-// BeforeStart says what becomes of a cluster that cannot be seen when its turn comes.
+// BeforeStart selects the handling of a cluster that is unreachable at its turn.
 // +kubebuilder:validation:Enum=CatchUp;Wait;Fail
 type BeforeStart string
 
@@ -69,27 +69,25 @@ const (
 	DefaultHistoryLimit = 5
 )
 
-// Unreachable says what becomes of clusters that cannot be seen.
+// Unreachable configures the handling of unreachable management clusters.
 type Unreachable struct {
-	// grace is how long a cluster in flight keeps its slot in the wave while it cannot be seen. Default 10m.
+	// grace is how long an unreachable cluster in progress keeps its slot in the wave. Default 10m.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="unreachable.grace: must be a duration from 1s to 24h, for example 10m"
 	Grace *metav1.Duration `json:"grace,omitempty"`
-	// beforeStart says what becomes of a cluster that cannot be seen when its turn comes: CatchUp (default: it is deferred),
-	// Wait (its wave waits) or Fail (it counts as failed). A canary is never skipped.
+	// beforeStart handles a cluster that is unreachable at its turn: CatchUp (default: defer it), Wait or Fail. A canary is never
+	// deferred to catch-up.
 	// +optional
 	BeforeStart BeforeStart `json:"beforeStart,omitempty"`
-	// maxUnknown bounds the clusters in flight that cannot be seen: with more of them nothing starts. Default: the wave's
-	// maxConcurrency.
+	// maxUnknown is the number of unreachable clusters in progress above which nothing starts. Default: the wave's maxConcurrency.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 10000`,message="unreachable.maxUnknown: must be 0 to 10000, for example 3"
 	MaxUnknown *int32 `json:"maxUnknown,omitempty"`
 }
 
-// Deferral says how long the request of a cluster's owner to wait is honoured: the annotations defer-until and hold on
-// the Cluster in its management cluster.
+// Deferral limits how long the annotations defer-until and hold of a Cluster are honored.
 type Deferral struct {
 	// max is the longest wait. Default 168h; 0s: such requests are not honoured.
 	// +optional
@@ -99,8 +97,8 @@ type Deferral struct {
 	Max *metav1.Duration `json:"max,omitempty"`
 }
 
-// Behind says what becomes of clusters that are selected and not at the target when a rollout does not upgrade them: they
-// were selected later, have new machines, failed or were skipped.
+// Behind selects the handling of selected clusters that a rollout does not bring to the target: they were selected later, have new
+// machines, failed or were skipped.
 // +kubebuilder:validation:Enum=Report;Upgrade
 type Behind string
 
@@ -112,10 +110,10 @@ const (
 	BehindUpgrade Behind = "Upgrade"
 )
 
-// CatchUp says what happens after the last wave.
+// CatchUp configures the time after the last wave.
 type CatchUp struct {
-	// behind: Report (default): clusters that are behind are shown in the status. Upgrade: an hour after the rollout has ended
-	// the next one begins for them, with the limits, approval and soak of the last wave.
+	// behind is Report (default: list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
+	// succeeded, with the limits, approval and soak of the last wave).
 	// +optional
 	Behind Behind `json:"behind,omitempty"`
 	// lateJoiners is deprecated and has no effect: clusters that are selected late are listed in status.behind. To upgrade them,
@@ -127,7 +125,7 @@ type CatchUp struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self != 'Correct'`,message="catchUp.drift: Correct is not supported; write catchUp.behind: Upgrade instead",reason=FieldValueForbidden
 	Drift Drift `json:"drift,omitempty"`
-	// until is how long catch-up goes on after the last wave. Default 720h.
+	// until is how long catch-up lasts after the last wave. Default 720h.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -142,8 +140,8 @@ type Change struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="change.reference: must not be empty, for example CHG0042"
 	Reference string `json:"reference,omitempty"`
-	// requestedBy is who asked for it: the caller, as the API server knows them. Their own Approvals do not count. Required
-	// where Approvals are needed.
+	// requestedBy is the user who requests the change, and must be the caller. It is required if Approvals are needed, and this user
+	// cannot approve.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="change.requestedBy: must not be empty, for example jane@example.com"

@@ -28,9 +28,8 @@ const (
 	MaxClusterVersions = 5
 )
 
-// RolloutRecord is what is kept of a Rollout that has ended: who approved what, who did what, and when each cluster was
-// upgraded. The hub writes it once, and it stays when the Rollout and its policy are gone. It has one part about the whole
-// rollout, and one for every 50 clusters.
+// RolloutRecord is the immutable audit record of an ended Rollout, and outlives it and its policy. One part describes the rollout,
+// and each further part up to 50 clusters.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:shortName=rr,categories=windlass
@@ -91,7 +90,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=262144
 	PolicySpec string `json:"policySpec,omitempty"`
-	// settings that were in force, as JSON: what the digest covers.
+	// settings is the JSON that the digest covered.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192
 	Settings string `json:"settings,omitempty"`
@@ -103,7 +102,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=300
 	Target string `json:"target,omitempty"`
-	// version is what done meant, such as v1.33.9.
+	// version was the minimum kubelet version, such as v1.33.9.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Version string `json:"version,omitempty"`
@@ -111,7 +110,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reference string `json:"reference,omitempty"`
-	// requestedBy is who asked for that change.
+	// requestedBy is the user who requested the change.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	RequestedBy string `json:"requestedBy,omitempty"`
@@ -127,7 +126,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason,omitempty"`
-	// message says it in words.
+	// message explains the reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
@@ -151,7 +150,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Failed int32 `json:"failed,omitempty"`
-	// deferred counts clusters that were put off and never upgraded.
+	// deferred counts the deferred clusters that were never upgraded.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Deferred int32 `json:"deferred,omitempty"`
@@ -182,7 +181,7 @@ type RolloutRecordSpec struct {
 	// +kubebuilder:validation:MaxItems=500
 	Clusters []RecordedCluster `json:"clusters,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
@@ -230,14 +229,14 @@ type RecordedFreeze struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=320
 	Name string `json:"name"`
-	// scope in words, such as "policies k8s-1-33".
+	// scope summarizes the scope, such as "policies k8s-1-33".
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Scope string `json:"scope,omitempty"`
 	// effect: NoNewMachines or NoNewClusters.
 	// +optional
 	Effect FreezeEffect `json:"effect,omitempty"`
-	// from is when it began.
+	// from is the start time.
 	// +optional
 	From *metav1.Time `json:"from,omitempty"`
 	// until is when it ended or was to end. Absent: when it was deleted.
@@ -261,7 +260,7 @@ type RecordedFreeze struct {
 	Reference string `json:"reference,omitempty"`
 }
 
-// RecordedCluster is what became of one cluster.
+// RecordedCluster is the result for one cluster.
 type RecordedCluster struct {
 	// name of the cluster, as <management cluster>/<namespace>/<name>.
 	// +required
@@ -284,7 +283,7 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason,omitempty"`
-	// message says it in words.
+	// message explains the reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Message string `json:"message,omitempty"`
@@ -294,7 +293,7 @@ type RecordedCluster struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
-	// to are those that they had at the end. Absent: nothing was begun.
+	// to lists the kubelet versions at the end. It is absent if the cluster did not start.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
@@ -306,11 +305,11 @@ type RecordedCluster struct {
 	// endedAt is when its upgrade ended.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
-	// attempts of the machine that was tried most often.
+	// attempts is the highest number of attempts of any machine.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Attempts int32 `json:"attempts,omitempty"`
-	// windows in which machines of it began.
+	// windows counts the maintenance windows in which its machines started.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Windows int32 `json:"windows,omitempty"`
@@ -322,7 +321,7 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
-	// bypass is what the cluster did not wait for, as a person had it upgraded at once.
+	// bypass lists the restrictions that an UpgradeNow action lifted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3

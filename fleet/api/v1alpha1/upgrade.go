@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Order says which owners of a workload cluster are upgraded, and which first.
+// Order selects which node groups are upgraded, and in which order.
 // +kubebuilder:validation:Enum=ControlPlaneFirst;ControlPlaneOnly;WorkersOnly
 type Order string
 
@@ -24,8 +24,8 @@ const (
 	OrderWorkersOnly Order = "WorkersOnly"
 )
 
-// SingleControlPlane says whether a cluster with one or two control plane machines is upgraded, which takes its API down:
-// two have no quorum without one of them.
+// SingleControlPlane selects whether to upgrade a cluster with one or two control plane machines, whose API is unavailable
+// meanwhile.
 // +kubebuilder:validation:Enum=Refuse;Allow;AllowMarked
 type SingleControlPlane string
 
@@ -39,8 +39,7 @@ const (
 	SingleControlPlaneAllowMarked SingleControlPlane = "AllowMarked"
 )
 
-// ManagedTopology says whether a cluster that is managed through a ClusterClass (spec.topology of its Cluster) is upgraded
-// in place.
+// ManagedTopology selects whether a cluster with a ClusterClass is upgraded in place.
 // +kubebuilder:validation:Enum=Refuse;Allow
 type ManagedTopology string
 
@@ -70,24 +69,25 @@ const (
 	DefaultWorkersWithin = 24 * time.Hour
 )
 
-// PolicyUpgrade says how one workload cluster is upgraded. What is left out has the slowest value.
+// PolicyUpgrade configures the upgrade of each cluster. Omitted fields have the most cautious value.
 type PolicyUpgrade struct {
 	// order: ControlPlaneFirst (default), ControlPlaneOnly or WorkersOnly.
 	// +optional
 	Order Order `json:"order,omitempty"`
-	// maxConcurrentMachines bounds the workers in flight in one cluster. Default 1; the control plane is always one at a time.
+	// maxConcurrentMachines limits the workers in progress in one cluster. Default 1. Control plane machines are always upgraded one
+	// at a time.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 1000`,message="upgrade.maxConcurrentMachines: must be 1 to 1000, for example 1"
 	MaxConcurrentMachines *int32 `json:"maxConcurrentMachines,omitempty"`
-	// machine says how one machine is tried.
+	// machine configures timeouts and retries.
 	// +optional
 	Machine *PolicyMachine `json:"machine,omitempty"`
 	// drain: each node is cordoned and drained before its machine is refreshed, and uncordoned afterwards. Default: it is not.
 	// The hub, or the agent, needs to read the kubeconfig Secrets of the workload clusters for that.
 	// +optional
 	Drain *Drain `json:"drain,omitempty"`
-	// progressDeadline is how long a cluster may go on without a machine that ends. Default: 4h, or the time of all attempts
-	// on one machine where that is longer.
+	// progressDeadline is how long a cluster may run without finishing a machine. Default: 4h, or the time of all attempts on one
+	// machine if that is longer.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -101,7 +101,8 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.workersWithin: must be a duration from 1s to 8760h, for example 24h"
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
-	// singleControlPlane: Refuse (default), Allow, or AllowMarked (clusters whose owners marked the Cluster so).
+	// singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
+	// fleet.windlass.dev/allow-single-control-plane).
 	// +optional
 	SingleControlPlane SingleControlPlane `json:"singleControlPlane,omitempty"`
 	// managedTopology: Refuse (default) or Allow. After an upgrade in place Cluster API 1.14 and newer refuse every other
@@ -110,7 +111,7 @@ type PolicyUpgrade struct {
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
 }
 
-// Drain says how nodes are drained.
+// Drain configures node drains.
 type Drain struct {
 	// timeout of the drain of one node; after it the attempt on its machine has failed. Default 10m.
 	// +optional
@@ -120,7 +121,7 @@ type Drain struct {
 	Timeout *metav1.Duration `json:"timeout,omitempty"`
 }
 
-// PolicyMachine says how one machine is tried.
+// PolicyMachine configures the timeouts and retries of a machine.
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.expected) || !self.expected.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') || !(has(self.timeout) ? self.timeout : '30m').matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') || duration(self.expected) <= duration(has(self.timeout) ? self.timeout : '30m')`,message="upgrade.machine.expected: must not be longer than timeout, which is 30m by default, for example expected: 10m with timeout: 30m",fieldPath=".expected"
 type PolicyMachine struct {
@@ -131,8 +132,8 @@ type PolicyMachine struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) > duration('0s')`,message="upgrade.machine.timeout: must be a duration above zero, for example 30m, 1h30m"
 	Timeout *metav1.Duration `json:"timeout,omitempty"`
-	// expected is how long a machine takes as long as nothing was measured: one begins only where that fits into its window.
-	// Default: timeout.
+	// expected is the duration of a machine until there are measurements. A machine starts only if that fits into the window. Default:
+	// timeout.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -152,44 +153,44 @@ type PolicyMachine struct {
 
 // UpgradeSettings are a policy's upgrade settings with every default filled in, as a ClusterUpgrade carries them.
 type UpgradeSettings struct {
-	// order of the owners.
+	// order of the node groups.
 	// +required
 	Order Order `json:"order"`
-	// maxConcurrentMachines bounds the workers in flight.
+	// maxConcurrentMachines limits the workers in progress.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=1000
 	MaxConcurrentMachines int32 `json:"maxConcurrentMachines"`
-	// machine says how one machine is tried.
+	// machine configures timeouts and retries.
 	// +required
 	Machine MachineSettings `json:"machine"`
 	// drain of each node before its machine is refreshed. Absent: nodes are not drained.
 	// +optional
 	Drain *Drain `json:"drain,omitempty"`
-	// singleControlPlane says whether a cluster with one or two control plane machines is upgraded.
+	// singleControlPlane selects whether a cluster with one or two control plane machines is upgraded.
 	// +required
 	SingleControlPlane SingleControlPlane `json:"singleControlPlane"`
-	// managedTopology says whether a cluster with a ClusterClass is upgraded. Absent: Refuse.
+	// managedTopology selects whether a cluster with a ClusterClass is upgraded in place. Default: Refuse.
 	// +optional
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
-	// progressDeadline is how long the cluster may go on without a machine that ends. Absent: no deadline.
+	// progressDeadline is how long the cluster may run without finishing a machine. If it is absent, there is no deadline.
 	// +optional
 	ProgressDeadline *metav1.Duration `json:"progressDeadline,omitempty"`
 	// workersWithin is how long workers may have to wait for a maintenance window. If it is absent, there is no limit.
 	// +optional
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
-	// beforeStart says what becomes of the cluster where it cannot be seen when its turn comes. Absent: CatchUp.
+	// beforeStart handles the cluster if it is unreachable at its turn. Default: CatchUp.
 	// +optional
 	BeforeStart BeforeStart `json:"beforeStart,omitempty"`
-	// deferralMax is how long the request of the cluster's owner to wait is honoured. Absent: 168h; 0s: it is not.
+	// deferralMax is how long the cluster owner can defer the upgrade. Default 168h; 0s disables deferrals.
 	// +optional
 	DeferralMax *metav1.Duration `json:"deferralMax,omitempty"`
-	// refreshedAfter makes a machine whose last proven refresh ended before it not done. Absent: no machine.
+	// refreshedAfter requires each machine to be refreshed after this time.
 	// +optional
 	RefreshedAfter *metav1.Time `json:"refreshedAfter,omitempty"`
 }
 
-// MachineSettings say how one machine is tried.
+// MachineSettings are the timeouts and retries of a machine.
 type MachineSettings struct {
 	// timeout of one attempt.
 	// +required

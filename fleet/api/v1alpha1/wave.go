@@ -16,7 +16,7 @@ const (
 	WaveCatchUp = "catch-up"
 )
 
-// OnDeadline says what happens when a wave is not complete at its deadline.
+// OnDeadline selects the reaction to a wave that misses its deadline.
 // +kubebuilder:validation:Enum=Halt;Continue
 type OnDeadline string
 
@@ -58,12 +58,12 @@ type Wave struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 100`,message="waves[].percent: must be 1 to 100, for example 10"
 	Percent *int32 `json:"percent,omitempty"`
-	// rest is true in the last wave where it takes whatever is left.
+	// rest selects all remaining clusters. Only the last wave may set it.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="waves[].rest: can only be true; leave it out otherwise"
 	Rest *bool `json:"rest,omitempty"`
-	// maxConcurrency bounds the clusters in flight: a number, or a percentage of the wave as planned, rounded down, at least
-	// 1. Default 1.
+	// maxConcurrency limits the clusters in progress: a number, or a percentage of the wave's planned clusters, rounded down to at
+	// least 1. Default 1.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 1 && self <= 10000 : self in ['1%', '2%', '3%', '4%', '5%', '6%', '7%', '8%', '9%', '10%', '11%', '12%', '13%', '14%', '15%', '16%', '17%', '18%', '19%', '20%', '21%', '22%', '23%', '24%', '25%', '26%', '27%', '28%', '29%', '30%', '31%', '32%', '33%', '34%', '35%', '36%', '37%', '38%', '39%', '40%', '41%', '42%', '43%', '44%', '45%', '46%', '47%', '48%', '49%', '50%', '51%', '52%', '53%', '54%', '55%', '56%', '57%', '58%', '59%', '60%', '61%', '62%', '63%', '64%', '65%', '66%', '67%', '68%', '69%', '70%', '71%', '72%', '73%', '74%', '75%', '76%', '77%', '78%', '79%', '80%', '81%', '82%', '83%', '84%', '85%', '86%', '87%', '88%', '89%', '90%', '91%', '92%', '93%', '94%', '95%', '96%', '97%', '98%', '99%', '100%']`,message="waves[].maxConcurrency: must be a number from 1 or a percentage from 1% to 100%, for example 2, 25%"
 	// +kubebuilder:validation:XIntOrString
@@ -76,7 +76,7 @@ type Wave struct {
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=16
 	MaxFailures *intstr.IntOrString `json:"maxFailures,omitempty"`
-	// soakDuration is how long the wave stays healthy, without a break, before the next begins. Default: none.
+	// soakDuration is how long the wave must stay healthy before the next one starts. Default: none.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -88,11 +88,10 @@ type Wave struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="waves[].deadline: must be a duration from 1s to 8760h, for example 8h"
 	Deadline *metav1.Duration `json:"deadline,omitempty"`
-	// onDeadline says what happens past the deadline: Halt (default), or Continue (clusters of the wave that have not begun go
-	// to catch-up, and the next wave may begin).
+	// onDeadline is Halt (default) or Continue (clusters that have not started move to catch-up, and the next wave may start).
 	// +optional
 	OnDeadline OnDeadline `json:"onDeadline,omitempty"`
-	// approval that is needed before a cluster of the wave begins.
+	// approval is required before a cluster of the wave starts.
 	// +optional
 	Approval *ApprovalGate `json:"approval,omitempty"`
 }

@@ -5,8 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// WorkloadCluster records one Cluster of a management cluster. The hub makes it, beside its ManagementCluster, and keeps
-// it; nobody else writes it.
+// WorkloadCluster is the observed state of a Cluster. Only the hub writes it, in the namespace of the ManagementCluster.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -26,13 +25,13 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Seen",type=date,JSONPath=`.status.observedTime`
 type WorkloadCluster struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object. Labels are those of the member's Cluster, without those of tools.
+	// metadata has the labels of the Cluster, except those of deployment tools.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec is the cluster's identity; it never changes.
 	// +required
 	Spec WorkloadClusterSpec `json:"spec"`
-	// status is what was seen of the cluster.
+	// status is the observed state.
 	// +optional
 	Status WorkloadClusterStatus `json:"status,omitempty,omitzero"`
 }
@@ -49,7 +48,7 @@ type WorkloadClusterList struct {
 	Items []WorkloadCluster `json:"items"`
 }
 
-// WorkloadClusterSpec is a workload cluster's identity (law 1).
+// WorkloadClusterSpec identifies a workload cluster.
 //
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a WorkloadCluster's spec is its identity and never changes; a Cluster with another UID is another WorkloadCluster"
 type WorkloadClusterSpec struct {
@@ -62,14 +61,13 @@ type WorkloadClusterSpec struct {
 	// +required
 	Cluster ObjectRef `json:"cluster"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
 // +structType=atomic
 
-// WorkloadClusterStatus is what was seen of a workload cluster. The hub writes it as a whole, so managedFields need not list each field:
-// that list was a third of the object.
+// WorkloadClusterStatus is the observed state of a workload cluster. It is atomic, which keeps managedFields small.
 type WorkloadClusterStatus struct {
 	// conditions: Healthy, Paused, ExternalChange.
 	// +optional
@@ -80,14 +78,14 @@ type WorkloadClusterStatus struct {
 	// observedTime is when this status last changed.
 	// +optional
 	ObservedTime *metav1.Time `json:"observedTime,omitempty"`
-	// path is how people write the cluster: <management cluster>/<namespace>/<name>.
+	// path is <management cluster>/<namespace>/<name>.
 	// +optional
 	// +kubebuilder:validation:MaxLength=360
 	Path string `json:"path,omitempty"`
-	// controlPlane is the owner of the control plane machines.
+	// controlPlane is the control plane.
 	// +optional
 	ControlPlane *OwnerStatus `json:"controlPlane,omitempty"`
-	// pools are the owners of the workers, at most 100.
+	// pools lists up to 100 worker node groups.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -101,20 +99,21 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Kubelets string `json:"kubelets,omitempty"`
-	// template is the version that the next machine is born with, where machines of the same owner run another one; absent:
-	// they do not. An upgrade in place changes the machines and not the template.
+	// template is the version of new machines, if it differs from that of the current ones. An in-place upgrade does not change the
+	// template.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Template string `json:"template,omitempty"`
-	// claimedBy is who drives the cluster now: "<hub>/<namespace>/<rollout>"; empty: nobody (law 2).
+	// claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ClaimedBy string `json:"claimedBy,omitempty"`
-	// unsupported says which machines have no known owner; such a cluster is not started.
+	// unsupported explains why the cluster cannot be upgraded, such as machines without a known node group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Unsupported string `json:"unsupported,omitempty"`
-	// notInPlace says why only Cluster API can upgrade the cluster, by replacing its machines; absent: it can be upgraded in place.
+	// notInPlace explains why the cluster can only be upgraded by replacing its machines. It is absent if in-place upgrades are
+	// possible.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NotInPlace string `json:"notInPlace,omitempty"`
@@ -132,14 +131,14 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	TimeZone string `json:"timeZone,omitempty"`
-	// deferUntil is until when the cluster's owner asked to wait.
+	// deferUntil is the time until which the cluster owner defers upgrades.
 	// +optional
 	DeferUntil *metav1.Time `json:"deferUntil,omitempty"`
-	// deferReason is why, in the owner's words.
+	// deferReason is the cluster owner's reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	DeferReason string `json:"deferReason,omitempty"`
-	// hold is why the cluster's owner asked that nothing begins, in the owner's words; absent: the owner did not.
+	// hold is the cluster owner's reason for holding upgrades, if there is a hold.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Hold string `json:"hold,omitempty"`
@@ -147,7 +146,7 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ClusterClass string `json:"clusterClass,omitempty"`
-	// singleControlPlaneAllowed: the cluster's owner marked it as one whose API may be away during an upgrade.
+	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`
 	// durations that machines of the cluster took, by role.
@@ -163,7 +162,7 @@ type WorkloadClusterStatus struct {
 	// +kubebuilder:validation:MaxItems=2
 	Replacements []RoleDuration `json:"replacements,omitempty"`
 
-	// Unreadable names the values that were left out because they cannot be decoded. It is not stored.
+	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
 }
 
@@ -210,19 +209,19 @@ type RoleDuration struct {
 	Recent []int32 `json:"recent,omitempty"`
 }
 
-// OwnerStatus is what was seen of an owner: a control plane or a MachineDeployment.
+// OwnerStatus is the observed state of a control plane or MachineDeployment.
 type OwnerStatus struct {
-	// kind of the owner.
+	// kind of the node group.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind"`
-	// name of the owner.
+	// name of the node group.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// replicas that are asked for.
+	// replicas is the desired number of machines.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Replicas int32 `json:"replicas,omitempty"`
@@ -230,7 +229,7 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Ready int32 `json:"ready,omitempty"`
-	// version of the owner's template: what its next machine is born with.
+	// version is the version of new machines.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`

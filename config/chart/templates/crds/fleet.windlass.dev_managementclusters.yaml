@@ -53,8 +53,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'ManagementCluster registers a cluster that runs Cluster API:
-          a member.'
+        description: ManagementCluster registers a cluster that runs Cluster API.
         properties:
           apiVersion:
             description: |-
@@ -74,12 +73,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is what people ask for.
+            description: spec is the desired state.
             properties:
               access:
                 default: ReadOnly
-                description: 'access says what may be done: ReadOnly (default: inventory,
-                  plans, reports) or Upgrade.'
+                description: 'access is ReadOnly (default: inventory, plans and reports)
+                  or Upgrade.'
                 enum:
                 - ReadOnly
                 - Upgrade
@@ -91,8 +90,8 @@ spec:
               engine:
                 default: Hub
                 description: |-
-                  engine says where the engine runs that upgrades the machines: Hub (the default) or Agent (windlass-engine in the
-                  management cluster). Provider is deprecated and means Hub with refresh: Provider.
+                  engine is where the in-place upgrade engine runs: Hub (default) or Agent (windlass-engine in the management cluster). Provider
+                  is deprecated and means Hub with refresh: Provider.
                 enum:
                 - Hub
                 - Agent
@@ -120,9 +119,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               maxConcurrentClusters:
-                description: |-
-                  maxConcurrentClusters bounds the clusters of this member that are upgraded at once, over all policies. Absent: only the
-                  policies bound it; a policy can only lower it.
+                description: 'maxConcurrentClusters limits the concurrent upgrades
+                  in this management cluster, over all policies. Default: no limit.'
                 format: int32
                 type: integer
                 x-kubernetes-validations:
@@ -131,16 +129,16 @@ spec:
                   rule: self >= 1 && self <= 10000
               minApprovals:
                 description: |-
-                  minApprovals is how many people must at least approve a wave with clusters of this member before one of them begins,
-                  whatever the policy says. Default 0: only the policies say it.
+                  minApprovals is the minimum number of approvals for each wave with a cluster of this management cluster, regardless of the
+                  policy. Default 0.
                 format: int32
                 type: integer
                 x-kubernetes-validations:
                 - message: 'spec.minApprovals: must be 0 to 10, for example 1'
                   rule: self >= 0 && self <= 10
               namespaces:
-                description: 'namespaces of the member that are looked at; empty:
-                  all.'
+                description: 'namespaces limits the hub to these namespaces of the
+                  management cluster. Default: all.'
                 items:
                   maxLength: 63
                   minLength: 1
@@ -149,7 +147,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               policiesFrom:
-                description: policiesFrom says which policies may reach this member.
+                description: policiesFrom selects the policies that may use this management
+                  cluster.
                 properties:
                   from:
                     description: 'from: Same (the default: policies of this namespace).
@@ -166,8 +165,8 @@ spec:
               refresh:
                 default: Provider
                 description: |-
-                  refresh says who refreshes a machine for the engine: Provider (the default: the controllers that the management cluster
-                  already has) or K8sd (k8sd on the node, asked by the engine itself). With engine: Agent it is always k8sd.
+                  refresh is the component that refreshes machines: Provider (default: the Canonical Kubernetes providers) or K8sd (the engine
+                  calls k8sd). An agent always calls k8sd.
                 enum:
                 - Provider
                 - K8sd
@@ -193,7 +192,7 @@ spec:
               reason: FieldValueForbidden
               rule: '!has(self.policiesFrom) || self.policiesFrom.from == ''Same'''
           status:
-            description: status is what the hub found.
+            description: status is the observed state.
             properties:
               clusterAPIVersions:
                 description: clusterAPIVersions are the versions of cluster.x-k8s.io
@@ -205,20 +204,19 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               clusterID:
-                description: 'clusterID is the UID of the member''s kube-system namespace.
-                  Once known it is pinned: another UID is IdentityChanged.'
+                description: clusterID is the UID of its kube-system namespace. A
+                  different UID is later reported as IdentityChanged.
                 maxLength: 64
                 type: string
               clusters:
-                description: clusters counted in the namespaces looked at, without
-                  those that are left out.
+                description: clusters counts the clusters that the hub manages there.
                 format: int32
                 minimum: 0
                 type: integer
               clustersUntil:
                 description: |-
-                  clustersUntil is there while the management cluster has more clusters than the hub takes up: those that were created
-                  later are left out, unless they were known before.
+                  clustersUntil is set while there are more clusters than the hub accepts. Clusters that were created later are ignored, unless
+                  they were already known.
                 format: date-time
                 type: string
               command:
@@ -289,16 +287,16 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               credentialExpiry:
-                description: credentialExpiry is when the client certificate or the
-                  ServiceAccount token in the kubeconfig expires, where it says so.
+                description: credentialExpiry is when the client certificate or ServiceAccount
+                  token expires, if that is known.
                 format: date-time
                 type: string
               engine:
-                description: engine tells what the engine can do there.
+                description: engine reports which in-place upgrade features are available.
                 properties:
                   agentPresent:
-                    description: 'agentPresent: windlass-engine is alive there. Without
-                      it nothing begins with engine: Agent.'
+                    description: 'agentPresent is true if windlass-engine is running,
+                      which engine: Agent requires.'
                     type: boolean
                   drain:
                     description: 'drain: nodes can be drained, since the hub may read
@@ -311,13 +309,13 @@ spec:
                     maxLength: 64
                     type: string
                   providerPresent:
-                    description: 'providerPresent: controllers that refresh machines
-                      are alive there. Without them nothing begins with refresh: Provider.'
+                    description: 'providerPresent is true if the Canonical Kubernetes
+                      providers are running, which refresh: Provider requires.'
                     type: boolean
                 type: object
               lastProbeTime:
-                description: lastProbeTime is the last answer of the member; written
-                  on a change of state, else at most every 5 minutes (law 18).
+                description: lastProbeTime is the last response. It is updated when
+                  the state changes, and otherwise at most every 5 minutes.
                 format: date-time
                 type: string
               machinePoolsUnread:
@@ -336,13 +334,13 @@ spec:
                 format: int64
                 type: integer
               serverVersion:
-                description: serverVersion of the member's API server, such as v1.33.1.
+                description: serverVersion is the version of its API server, such
+                  as v1.33.1.
                 maxLength: 64
                 type: string
               silentSince:
-                description: |-
-                  silentSince is when it stopped answering; there once that is 15 minutes ago, until it answers again. An event tells each of
-                  the two once.
+                description: silentSince is when it became unreachable. It is set
+                  after 15 minutes.
                 format: date-time
                 type: string
             type: object

@@ -182,8 +182,8 @@ spec:
                     type: object
                   localPath:
                     description: |-
-                      localPath is the absolute path of a .snap that lies on every machine, in a folder that the hub's and the engine's flag
-                      --snap-folders allows: it is installed as root, and nobody checks its signature.
+                      localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be
+                      in a directory that --snap-folders of the hub and its agents allows.
                     maxLength: 256
                     type: string
                     x-kubernetes-validations:
@@ -197,15 +197,15 @@ spec:
                     - Allow
                     type: string
                   onMoved:
-                    description: 'onMoved says what happens when a later machine ends
-                      on a version that no canary proved: Halt (default) or Continue.'
+                    description: 'onMoved is the reaction if a cluster reaches a version
+                      that no canary verified: Halt (default) or Continue.'
                     enum:
                     - Halt
                     - Continue
                     type: string
                   refreshedAfter:
-                    description: refreshedAfter makes a machine whose last proven
-                      refresh ended before it not done, whatever it runs.
+                    description: refreshedAfter requires each machine to be refreshed
+                      after this time, regardless of its version.
                     maxLength: 40
                     type: string
                     x-kubernetes-validations:
@@ -223,8 +223,8 @@ spec:
                       rule: self.matches('^[1-9][0-9]*$')
                   version:
                     description: |-
-                      version is what done means, such as v1.33.9: a kubelet of this minor and not older. With a channel whose track begins
-                      with a minor it may be left out; then any kubelet of that minor will do.
+                      version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
+                      with a minor version.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -310,11 +310,11 @@ spec:
                       format: date-time
                       type: string
                     by:
-                      description: by is who asked for it.
+                      description: by is the author.
                       maxLength: 256
                       type: string
                     message:
-                      description: message says what was changed.
+                      description: message describes the effect.
                       maxLength: 1024
                       type: string
                     name:
@@ -434,15 +434,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               deferred:
-                description: deferred counts clusters that were put off.
+                description: deferred counts the deferred clusters.
                 format: int32
                 minimum: 0
                 type: integer
               deferredClusters:
                 description: deferredClusters, at most 20, in plan order.
                 items:
-                  description: DeferredCluster is a cluster that was put off, and
-                    why.
+                  description: DeferredCluster is a deferred cluster and the reason.
                   properties:
                     name:
                       description: name of the cluster, as <management cluster>/<namespace>/<name>.
@@ -450,14 +449,13 @@ spec:
                       minLength: 1
                       type: string
                     reason:
-                      description: reason is one of the words that docs/status.md
-                        explains.
+                      description: reason is one of the reasons in docs/status.md.
                       maxLength: 64
                       minLength: 1
                       type: string
                     until:
-                      description: 'until is when it is looked at next; absent: by
-                        another event, such as its management cluster''s return.'
+                      description: until is the next check. It is absent if another
+                        event ends the wait.
                       format: date-time
                       type: string
                   required:
@@ -470,9 +468,8 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               digest:
-                description: |-
-                  digest of what is to be approved: targets, members, order, limits, calendars and their contents. An Approval is of one
-                  digest.
+                description: digest is a hash of the target, clusters, order, limits
+                  and calendars. An Approval applies to one digest.
                 maxLength: 128
                 type: string
               done:
@@ -485,8 +482,8 @@ spec:
                 format: date-time
                 type: string
               eta:
-                description: 'eta is when the last wave will probably be complete;
-                  absent: that cannot be told.'
+                description: eta is the expected completion of the last wave, if it
+                  is known.
                 format: date-time
                 type: string
               failed:
@@ -501,8 +498,8 @@ spec:
                     error.
                   properties:
                     message:
-                      description: 'message: what failed, where, the last words of
-                        k8sd.'
+                      description: message describes the problem, including the last
+                        error from k8sd.
                       maxLength: 1024
                       type: string
                     name:
@@ -517,24 +514,25 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               missed:
-                description: 'missed is the last opening that passed although clusters
-                  waited for one; absent: none has. An event tells it once.'
+                description: missed is the last maintenance window that passed while
+                  clusters were waiting.
                 properties:
                   end:
                     description: end of it.
                     format: date-time
                     type: string
                   message:
-                    description: message says it for people.
+                    description: message explains the reason.
                     maxLength: 1024
                     type: string
                   reason:
-                    description: reason nothing began, such as HubDown or AwaitingApproval.
+                    description: reason is why no cluster started, such as HubDown
+                      or AwaitingApproval.
                     maxLength: 128
                     minLength: 1
                     type: string
                   start:
-                    description: start of the opening.
+                    description: start of the window.
                     format: date-time
                     type: string
                 required:
@@ -543,8 +541,8 @@ spec:
                 - start
                 type: object
               nextCheckTime:
-                description: nextCheckTime is when the decision is looked at again
-                  without a change.
+                description: nextCheckTime is when the rollout is next reconciled
+                  if nothing changes.
                 format: date-time
                 type: string
               observedGeneration:
@@ -571,8 +569,8 @@ spec:
                   it positions and denominators never change.
                 properties:
                   atTarget:
-                    description: atTarget counts clusters that were proven at the
-                      target already; they have no ClusterUpgrade.
+                    description: atTarget counts the clusters that were already at
+                      the target. They have no ClusterUpgrade.
                     format: int32
                     minimum: 0
                     type: integer
@@ -581,13 +579,13 @@ spec:
                     format: date-time
                     type: string
                   hash:
-                    description: 'hash of the plan: members, their waves and order.'
+                    description: hash covers the clusters, their waves and their order.
                     maxLength: 64
                     minLength: 1
                     type: string
                   ineligible:
-                    description: ineligible counts clusters that are not upgraded;
-                      their ClusterUpgrades say why.
+                    description: ineligible counts the clusters that cannot be upgraded.
+                      Their ClusterUpgrades have the reasons.
                     format: int32
                     minimum: 0
                     type: integer
@@ -611,14 +609,15 @@ spec:
                 - hash
                 type: object
               progress:
-                description: progress is done and total in one word, such as 12/500.
+                description: progress combines done and total, such as 12/500.
                 maxLength: 32
                 type: string
               proven:
-                description: proven are the versions that canaries proved, per architecture.
+                description: proven lists the versions that the canaries verified,
+                  per architecture.
                 items:
-                  description: ProvenVersion is a kubelet version that machines of
-                    one architecture were proven at.
+                  description: ProvenVersion is a kubelet version that was verified
+                    for one architecture.
                   properties:
                     architecture:
                       description: architecture as the node reports it, such as amd64.
@@ -638,8 +637,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               requestedBy:
-                description: 'requestedBy are all who have asked for it: each change.requestedBy
-                  that its policy had. Their Approvals do not count.'
+                description: requestedBy lists each change.requestedBy that the policy
+                  has had. Approvals of these users do not count.
                 items:
                   maxLength: 256
                   type: string
@@ -647,14 +646,13 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               resumedAt:
-                description: |-
-                  resumedAt is when a person continued the rollout after a halt. What had failed, moved or vanished until then no longer
-                  halts it.
+                description: resumedAt is when a user resumed the rollout. Earlier
+                  failures, target moves and removals no longer halt it.
                 format: date-time
                 type: string
               settings:
-                description: settings that the digest covers, as JSON, so that two
-                  digests can be compared in words.
+                description: settings is the JSON that the digest covers, for comparing
+                  two digests.
                 maxLength: 8192
                 type: string
               skipped:
@@ -673,12 +671,12 @@ spec:
                 minimum: 0
                 type: integer
               until:
-                description: 'until is the end of that wait: an instant, "act" where
-                  a person must act, or "event" where another event ends it.'
+                description: 'until is the end of that wait: a time, "act" if action
+                  is required, or "event" if another event ends it.'
                 maxLength: 32
                 type: string
               waiting:
-                description: waiting says why nothing more starts now.
+                description: waiting is the reason why no further cluster starts.
                 properties:
                   freeze:
                     description: freeze is the name of the Freeze that causes the
@@ -686,21 +684,21 @@ spec:
                     maxLength: 317
                     type: string
                   message:
-                    description: message says it in words.
+                    description: message explains the reason.
                     maxLength: 1024
                     type: string
                   reason:
-                    description: reason is one of the words that docs/status.md explains.
+                    description: reason is one of the reasons in docs/status.md.
                     maxLength: 64
                     minLength: 1
                     type: string
                   since:
-                    description: since is when the wait for this reason began.
+                    description: since is when this reason first applied.
                     format: date-time
                     type: string
                   until:
-                    description: until is when the wait is over or looked at next;
-                      absent where only an act of a person ends it.
+                    description: until is the end of the wait or the next check. It
+                      is absent if action is required.
                     format: date-time
                     type: string
                 required:
@@ -721,8 +719,8 @@ spec:
                       minimum: 0
                       type: integer
                     announcedStart:
-                      description: announcedStart is when it was to begin, as a message
-                        said up to 15 minutes before. It is said once.
+                      description: announcedStart is the start time in the WaveBeginsSoon
+                        event, which is recorded once.
                       format: date-time
                       type: string
                     approvals:
@@ -744,7 +742,7 @@ spec:
                           minimum: 0
                           type: integer
                         needed:
-                          description: 'needed: how many people must approve.'
+                          description: needed is the required number of approvals.
                           format: int32
                           minimum: 0
                           type: integer
@@ -756,8 +754,8 @@ spec:
                       description: 'canary: the wave of the canaries.'
                       type: boolean
                     closedAt:
-                      description: 'closedAt is when the next wave might begin: complete,
-                        and soaked. A cluster that turns unhealthy later is drift.'
+                      description: closedAt is when the wave was complete and had
+                        soaked. Later changes of health do not affect it.
                       format: date-time
                       type: string
                     completedAt:
@@ -765,11 +763,10 @@ spec:
                       format: date-time
                       type: string
                     deadline:
-                      description: deadline of the wave, once its time began to count.
+                      description: deadline is set once the wave's time counts.
                       properties:
                         at:
-                          description: at is when the deadline is if time goes on
-                            counting.
+                          description: at is the deadline if work stays allowed.
                           format: date-time
                           type: string
                         elapsedSeconds:
@@ -829,7 +826,7 @@ spec:
                       minimum: 0
                       type: integer
                     promotedAt:
-                      description: promotedAt is when a person ended its soak early.
+                      description: promotedAt is when a user ended its soak early.
                       format: date-time
                       type: string
                     skipped:
@@ -839,7 +836,7 @@ spec:
                       minimum: 0
                       type: integer
                     soak:
-                      description: soak of the wave, once it began.
+                      description: soak is set once the wave's soak has started.
                       properties:
                         elapsedSeconds:
                           description: elapsedSeconds of health before since.
@@ -867,8 +864,7 @@ spec:
                       minimum: 0
                       type: integer
                     waiting:
-                      description: waiting says what its clusters wait for; a reason
-                        that they share stands here once.
+                      description: waiting is the reason for which its clusters wait.
                       properties:
                         freeze:
                           description: freeze is the name of the Freeze that causes
@@ -876,22 +872,21 @@ spec:
                           maxLength: 317
                           type: string
                         message:
-                          description: message says it in words.
+                          description: message explains the reason.
                           maxLength: 1024
                           type: string
                         reason:
-                          description: reason is one of the words that docs/status.md
-                            explains.
+                          description: reason is one of the reasons in docs/status.md.
                           maxLength: 64
                           minLength: 1
                           type: string
                         since:
-                          description: since is when the wait for this reason began.
+                          description: since is when this reason first applied.
                           format: date-time
                           type: string
                         until:
-                          description: until is when the wait is over or looked at
-                            next; absent where only an act of a person ends it.
+                          description: until is the end of the wait or the next check.
+                            It is absent if action is required.
                           format: date-time
                           type: string
                       required:

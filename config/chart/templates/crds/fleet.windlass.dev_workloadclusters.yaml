@@ -53,9 +53,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          WorkloadCluster records one Cluster of a management cluster. The hub makes it, beside its ManagementCluster, and keeps
-          it; nobody else writes it.
+        description: WorkloadCluster is the observed state of a Cluster. Only the
+          hub writes it, in the namespace of the ManagementCluster.
         properties:
           apiVersion:
             description: |-
@@ -115,11 +114,10 @@ spec:
                 a Cluster with another UID is another WorkloadCluster
               rule: self == oldSelf
           status:
-            description: status is what was seen of the cluster.
+            description: status is the observed state.
             properties:
               claimedBy:
-                description: 'claimedBy is who drives the cluster now: "<hub>/<namespace>/<rollout>";
-                  empty: nobody (law 2).'
+                description: claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
                 maxLength: 512
                 type: string
               clusterClass:
@@ -189,7 +187,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               controlPlane:
-                description: controlPlane is the owner of the control plane machines.
+                description: controlPlane is the control plane.
                 properties:
                   byArchitecture:
                     description: byArchitecture counts machines by architecture, most
@@ -273,7 +271,7 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   kind:
-                    description: kind of the owner.
+                    description: kind of the node group.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -283,7 +281,7 @@ spec:
                     maxLength: 512
                     type: string
                   name:
-                    description: name of the owner.
+                    description: name of the node group.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -300,13 +298,12 @@ spec:
                     minimum: 0
                     type: integer
                   replicas:
-                    description: replicas that are asked for.
+                    description: replicas is the desired number of machines.
                     format: int32
                     minimum: 0
                     type: integer
                   version:
-                    description: 'version of the owner''s template: what its next
-                      machine is born with.'
+                    description: version is the version of new machines.
                     maxLength: 128
                     type: string
                 required:
@@ -314,12 +311,12 @@ spec:
                 - name
                 type: object
               deferReason:
-                description: deferReason is why, in the owner's words.
+                description: deferReason is the cluster owner's reason.
                 maxLength: 512
                 type: string
               deferUntil:
-                description: deferUntil is until when the cluster's owner asked to
-                  wait.
+                description: deferUntil is the time until which the cluster owner
+                  defers upgrades.
                 format: date-time
                 type: string
               durations:
@@ -373,8 +370,8 @@ spec:
                 maxLength: 128
                 type: string
               hold:
-                description: 'hold is why the cluster''s owner asked that nothing
-                  begins, in the owner''s words; absent: the owner did not.'
+                description: hold is the cluster owner's reason for holding upgrades,
+                  if there is a hold.
                 maxLength: 512
                 type: string
               holds:
@@ -421,9 +418,9 @@ spec:
                 minimum: 0
                 type: integer
               notInPlace:
-                description: 'notInPlace says why only Cluster API can upgrade the
-                  cluster, by replacing its machines; absent: it can be upgraded in
-                  place.'
+                description: |-
+                  notInPlace explains why the cluster can only be upgraded by replacing its machines. It is absent if in-place upgrades are
+                  possible.
                 maxLength: 1024
                 type: string
               observedTime:
@@ -431,14 +428,14 @@ spec:
                 format: date-time
                 type: string
               path:
-                description: 'path is how people write the cluster: <management cluster>/<namespace>/<name>.'
+                description: path is <management cluster>/<namespace>/<name>.
                 maxLength: 360
                 type: string
               pools:
-                description: pools are the owners of the workers, at most 100.
+                description: pools lists up to 100 worker node groups.
                 items:
-                  description: 'OwnerStatus is what was seen of an owner: a control
-                    plane or a MachineDeployment.'
+                  description: OwnerStatus is the observed state of a control plane
+                    or MachineDeployment.
                   properties:
                     byArchitecture:
                       description: byArchitecture counts machines by architecture,
@@ -522,7 +519,7 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     kind:
-                      description: kind of the owner.
+                      description: kind of the node group.
                       maxLength: 63
                       minLength: 1
                       type: string
@@ -532,7 +529,7 @@ spec:
                       maxLength: 512
                       type: string
                     name:
-                      description: name of the owner.
+                      description: name of the node group.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -549,13 +546,12 @@ spec:
                       minimum: 0
                       type: integer
                     replicas:
-                      description: replicas that are asked for.
+                      description: replicas is the desired number of machines.
                       format: int32
                       minimum: 0
                       type: integer
                     version:
-                      description: 'version of the owner''s template: what its next
-                        machine is born with.'
+                      description: version is the version of new machines.
                       maxLength: 128
                       type: string
                   required:
@@ -614,13 +610,13 @@ spec:
                 - role
                 x-kubernetes-list-type: map
               singleControlPlaneAllowed:
-                description: 'singleControlPlaneAllowed: the cluster''s owner marked
-                  it as one whose API may be away during an upgrade.'
+                description: singleControlPlaneAllowed is true if the cluster owner
+                  accepts API downtime during an upgrade.
                 type: boolean
               template:
                 description: |-
-                  template is the version that the next machine is born with, where machines of the same owner run another one; absent:
-                  they do not. An upgrade in place changes the machines and not the template.
+                  template is the version of new machines, if it differs from that of the current ones. An in-place upgrade does not change the
+                  template.
                 maxLength: 512
                 type: string
               timeZone:
@@ -630,8 +626,8 @@ spec:
                 maxLength: 64
                 type: string
               unsupported:
-                description: unsupported says which machines have no known owner;
-                  such a cluster is not started.
+                description: unsupported explains why the cluster cannot be upgraded,
+                  such as machines without a known node group.
                 maxLength: 1024
                 type: string
             type: object
