@@ -27,11 +27,11 @@ type deed func(ctx context.Context, p *act.Person, args []string) error
 func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.Command {
 	var given act.Options
 	flags := command.Flags()
-	flags.StringVar(&given.Reason, "reason", "", fmt.Sprintf("Why, for others to read. Required, for example %q", reason))
-	flags.StringVar(&given.Reference, "reference", "", "Where to read more: an incident, a change, a commit")
+	flags.StringVar(&given.Reason, "reason", "", fmt.Sprintf("Reason for the audit record. Required, for example %q", reason))
+	flags.StringVar(&given.Reference, "reference", "", "Reference to an incident, change or commit")
 	flags.StringVar(&given.DryRun, "dry-run", "none", "With \"server\" the API server only checks it")
 	flags.StringVarP(&given.Output, "output", "o", "text", "With yaml or json print the object instead of creating it")
-	flags.DurationVar(&given.Timeout, "timeout", 30*time.Second, "How long to wait for the answer of the hub")
+	flags.DurationVar(&given.Timeout, "timeout", 30*time.Second, "How long to wait for the result")
 	command.RunE = func(c *cobra.Command, args []string) error {
 		given.Digest, _ = flags.GetString("digest") // not all commands have it
 		if err := given.Check(reason); err != nil {
@@ -57,27 +57,27 @@ func actionCommands(o *options) []*cobra.Command {
 		short, long, example string
 	}{
 		{
-			fleetv1.VerbRetry, "Try clusters again that failed",
-			"Each cluster gets new attempts, in its wave or in catch-up. A halted rollout goes on by itself when\n" +
+			fleetv1.VerbRetry, "Retry failed clusters",
+			"Each cluster gets new attempts, in its wave or in catch-up. A halted rollout continues when\n" +
 				"the failures that are left are within maxFailures.", "disk replaced",
 		},
 		{
-			fleetv1.VerbSkip, "Leave clusters out of a rollout",
+			fleetv1.VerbSkip, "Skip clusters in a rollout",
 			"The rollout no longer waits for them, and their failures no longer count.\n" +
 				"A machine that is being upgraded finishes.", "in repair until May",
 		},
 		{
 			fleetv1.VerbResume, "Continue a halted rollout",
-			"What has failed, moved or run out of time until now no longer halts it. To try a failed cluster again use retry.",
+			"Past failures, target moves and missed deadlines no longer halt it. Use retry to repeat a failed cluster.",
 			"the failure was a bad disk",
 		},
 		{
-			fleetv1.VerbCancel, "End a rollout",
-			"No machine begins any more. Machines that are being upgraded finish.", "wrong channel",
+			fleetv1.VerbCancel, "Cancel a rollout",
+			"No further machine starts. Machines that are being upgraded finish.", "wrong channel",
 		},
 		{
 			fleetv1.VerbPromote, "End the soak of a wave now",
-			"The next wave begins earlier. Approvals, calendars and freezes still hold.", "canaries looked at, no alarms",
+			"The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries looked at, no alarms",
 		},
 		{
 			fleetv1.VerbRestart, "Start a rollout of the same target again, after the last one has ended",
@@ -85,7 +85,7 @@ func actionCommands(o *options) []*cobra.Command {
 			"proxy repaired",
 		},
 		{
-			fleetv1.VerbUpgradeNow, "Upgrade clusters next, whatever their wave",
+			fleetv1.VerbUpgradeNow, "Upgrade clusters next, regardless of their wave",
 			"Limits, the approval of their wave, health and versions still count, and the canaries must have\n" +
 				"succeeded. It needs the ClusterRole windlass-emergency.", "CVE-2026-1234",
 		},
@@ -111,8 +111,8 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 		command.Flags().BoolVar(&a.Failed, "failed", false, "All clusters that have failed")
 	case fleetv1.VerbUpgradeNow:
 		command.Example += "\n  windlass upgrade-now k8s-1-33 eu-1 --for 4h --bypass calendar --reason " + strconv.Quote(reason)
-		ends.flags(command.Flags(), "When it ends for clusters that have not begun. Default: after 24h")
-		command.Flags().StringSliceVar(&a.Bypass, "bypass", nil, "What not to wait for: calendar, freeze, deferral")
+		ends.flags(command.Flags(), "When it expires for clusters that have not started. Default: after 24h")
+		command.Flags().StringSliceVar(&a.Bypass, "bypass", nil, "Restrictions to ignore: calendar, freeze, deferral")
 	case fleetv1.VerbResume, fleetv1.VerbPromote:
 		digestFlag(command.Flags())
 	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart:
@@ -132,7 +132,7 @@ func approveCommand(o *options) *cobra.Command {
 		Use: "approve <rollout or policy> [wave]", Short: "Approve a wave of a rollout, and show what that covers",
 		Long: "approve shows the clusters and settings of the wave, and approves them as they are now. If the plan\n" +
 			"changes so that it allows more, the approval no longer counts. Without a wave it is the one that waits.\n" +
-			"To look first, use --dry-run=server.",
+			"To preview it, use --dry-run=server.",
 		Example: "  windlass approve k8s-1-33 --dry-run=server --reason \"only looking\"\n" +
 			"  windlass approve k8s-1-33 rest --reason \"canaries looked at, no alarms\"",
 	})
@@ -142,7 +142,7 @@ func approveCommand(o *options) *cobra.Command {
 func rejectCommand(o *options) *cobra.Command {
 	return decisionCommand(o, fleetv1.DecisionRejected, "alarms in eu-1 since the upgrade", &cobra.Command{
 		Use: "reject <rollout or policy> [wave]", Short: "Reject a wave of a rollout",
-		Long: "No cluster of the wave begins until you approve it. Clusters that have begun go on; freeze stops them.\n" +
+		Long: "No cluster of the wave starts until you approve it. Clusters in progress continue; freeze stops them.\n" +
 			"Without a wave it is the one that waits for approval.",
 		Example: "  windlass reject k8s-1-33 rest --reason \"alarms in eu-1 since the upgrade\"",
 	})
@@ -172,10 +172,10 @@ func freezeCommand(o *options) *cobra.Command {
 	var from string
 	var ends end
 	command := &cobra.Command{
-		Use: "freeze (--all | --policy p | --cluster c | --management-cluster m)", Short: "Stop upgrades, now or for a time",
-		Long: "Machines that are being upgraded finish, and no other begins until the freeze ends.\n" +
+		Use: "freeze (--all | --policy p | --cluster c | --management-cluster m)", Short: "Stop upgrades now, or schedule a freeze",
+		Long: "Machines that are being upgraded finish, and no other starts until the freeze ends.\n" +
 			"The command returns when all affected clusters have stopped. After --timeout it lists the others and fails.\n" +
-			"Without --until and --for it lasts until somebody ends it with thaw. Times without a zone are in UTC.",
+			"Without --until and --for it lasts until you run thaw. Times without a zone are in UTC.",
 		Example: "  windlass freeze --all --reason \"nodes lose their disks after the upgrade\" --reference INC4711\n" +
 			"  windlass freeze --cluster eu-1 --for 4h --reason \"data is being moved\"\n" +
 			"  windlass freeze --management-cluster mgmt-a --from 2026-12-18T16:00 --until 2027-01-07 --reason holidays",
@@ -187,8 +187,8 @@ func freezeCommand(o *options) *cobra.Command {
 	flags.StringSliceVar(&scope.Clusters, "cluster", nil, "One cluster; can be repeated")
 	flags.StringSliceVar(&scope.ManagementClusters, "management-cluster", nil,
 		"The clusters of a management cluster; can be repeated")
-	flags.StringVar(&from, "from", "", "When it begins. Default: now")
-	ends.flags(flags, "When it ends. Default: when somebody ends it")
+	flags.StringVar(&from, "from", "", "Start time. Default: now")
+	ends.flags(flags, "End time. Default: none")
 	const reason = "nodes lose their disks after the upgrade"
 	return acting(o, command, reason, func(ctx context.Context, p *act.Person, _ []string) error {
 		begin, err := format.Instant("--from", from, time.UTC, time.Time{})
@@ -207,7 +207,7 @@ func freezeCommand(o *options) *cobra.Command {
 func thawCommand(o *options) *cobra.Command {
 	return acting(o, &cobra.Command{
 		Use: "thaw <freeze>", Short: "End a freeze now",
-		Long: "The Freeze stays on the hub and says who ended it, and why. Clusters go on where nothing else stops them.\n" +
+		Long: "The Freeze is kept, and records who ended it and why. Clusters continue unless something else stops them.\n" +
 			"kubectl get freezes lists them.",
 		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"",
 		Args: func(c *cobra.Command, args []string) error {

@@ -21,8 +21,8 @@ func boardCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "board",
 		Short: "Show the fleet in a browser",
-		Long: "board shows in a browser what needs you, the fleet, each rollout and each cluster, and changes as they change.\n" +
-			"It runs until Ctrl-C, and sees and does what your kubeconfig allows. Only this machine can reach it, and only\n" +
+		Long: "board serves a live dashboard of required actions, the fleet, rollouts and clusters.\n" +
+			"It runs until Ctrl-C, with the permissions of your kubeconfig. Only this machine can reach it, and only\n" +
 			"with the secret URL that it prints.",
 		Example: "  windlass board\n  windlass board --port 9000 --context hub-eu",
 		Args:    flagsOnly,
@@ -43,7 +43,7 @@ func boardCommand(o *options) *cobra.Command {
 			}))
 		},
 	}
-	command.Flags().IntVar(&port, "port", 8765, "Port on this machine; 0 takes any that is free")
+	command.Flags().IntVar(&port, "port", 8765, "Port on this machine; 0 chooses a free one")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }

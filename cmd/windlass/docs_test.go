@@ -17,11 +17,13 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/golden"
 )
 
 const repository = "../.."
@@ -238,11 +240,20 @@ func TestTheExamplesOfCommandsAreWhatTheyPrint(t *testing.T) {
 	}
 }
 
-func TestEveryCommandIsDocumented(t *testing.T) {
-	text := page(t, "docs/cli.md")
-	for _, command := range root("windlass", outside{}).Commands() {
-		if name := command.Name(); name != "help" && !strings.Contains(text, "windlass "+name) {
-			t.Errorf("docs/cli.md does not explain windlass %s", name)
+func TestTheCommandReferenceIsCurrent(t *testing.T) {
+	header, _, _ := strings.Cut(page(t, "docs/cli.md"), "# ")
+	text := header + "# Commands\n\nGenerated from `--help`.\n"
+	var add func(c *cobra.Command)
+	add = func(c *cobra.Command) {
+		var help strings.Builder
+		run(t.Context(), append(strings.Fields(c.CommandPath()), "--help"), &help, &help)
+		text += "\n## " + c.CommandPath() + "\n\n```\n" + help.String() + "```\n"
+		for _, sub := range c.Commands() {
+			if sub.IsAvailableCommand() {
+				add(sub)
+			}
 		}
 	}
+	add(root("windlass", outside{}))
+	golden.Equal(t, filepath.Join(repository, "docs/commands.md"), regexp.MustCompile(`\(default ".*\.kube/cache"\)`).ReplaceAllString(text, `(default "~/.kube/cache")`))
 }

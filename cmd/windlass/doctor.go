@@ -21,9 +21,9 @@ import (
 func doctorCommand(o *options) *cobra.Command {
 	output := ""
 	command := &cobra.Command{
-		Use: "doctor", Short: "Check the hub and its management clusters, and say which commands mend them",
-		Long: "doctor looks whether the hub is installed as this windlass expects it and runs, whether it can work with its\n" +
-			"management clusters, and which clusters no policy can upgrade. It changes nothing, and says what you may not\n" +
+		Use: "doctor", Short: "Check the hub and its management clusters, and suggest fixes",
+		Long: "doctor checks that the hub is installed correctly and running, whether it can use its\n" +
+			"management clusters, and which clusters no policy can upgrade. It changes nothing, and lists the objects that you may not\n" +
 			"read. The exit code is 2 if something must be done.",
 		Example: "  windlass doctor\n  windlass doctor --all-namespaces -o json",
 		Args:    flagsOnly,

@@ -15,10 +15,10 @@ import (
 func explainCommand(o *options) *cobra.Command {
 	hubNamespace := ""
 	command := &cobra.Command{
-		Use: "explain <cluster>", Short: "Say why a cluster waits: every condition for its start",
-		Long: "explain makes the decision of the hub again and prints each condition with yes, no, or until when it is\n" +
-			"not met. Of a cluster that has begun or ended it says what it does, or what came of it.\n" +
-			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by an end of it that no other cluster has.",
+		Use: "explain <cluster>", Short: "Explain why a cluster is waiting",
+		Long: "explain repeats the decision of the hub and prints each start condition with yes, no, or until when it is\n" +
+			"not met. For a cluster that has started, it prints the progress or the result.\n" +
+			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by a unique suffix.",
 		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {

@@ -22,7 +22,7 @@ func TestARolloutWhoseTargetMovedRequiresActionWithACommandThatIsAccepted(t *tes
 	s.Releases["channel=1.33-classic/stable"] = "v1.33.10"
 	s.Run(3 * time.Hour)
 	status := s.windlass("status")
-	command := regexp.MustCompile(`(?s)NEEDS A PERSON.*?TargetMoved.*?\n +windlass ([^\n]*)`).FindStringSubmatch(status)
+	command := regexp.MustCompile(`(?s)ACTION REQUIRED.*?TargetMoved.*?\n +windlass ([^\n]*)`).FindStringSubmatch(status)
 	if command == nil {
 		t.Fatalf("no action is required:\n%s", status)
 	}

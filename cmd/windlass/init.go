@@ -30,10 +30,10 @@ func initCommand(o *options) *cobra.Command {
 	var timeout time.Duration
 	command := &cobra.Command{
 		Use:   "init",
-		Short: "Install the hub in the current context, or upgrade it to the version of this program",
-		Long: "init installs the Helm chart that this program contains, as release windlass in namespace windlass-system, and waits\n" +
+		Short: "Install the hub in the current context, or upgrade it to the version of this CLI",
+		Long: "init installs its embedded Helm chart as release windlass in namespace windlass-system, and waits\n" +
 			"until the hub leads. Run it again to upgrade the hub or to change a value; the others stay as they are.\n\n" +
-			"What can be set is in the chart's values.yaml: docs/install.md.",
+			"The values are described in docs/values.md.",
 		Example: "  windlass init\n" +
 			"  windlass init --set 'namespaces={fleet,bank}' --set monitoring.alerts=true\n" +
 			"  windlass init --set image.repository=registry.example.com/windlass-hub --set image.tag=v0.1.0\n" +

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	fleetSection = "The fleet of these examples"
+	fleetSection = "The example fleet"
 
 	diskFull = `Download snap "k8s" (3621) from channel "1.33-classic/stable" (no space left on device)`
 )
@@ -55,7 +55,7 @@ var situations = map[string]func(*situation){
 		s.holdPool()
 		s.run("status")
 	},
-	"A management cluster does not answer": func(s *situation) {
+	"A management cluster is unreachable": func(s *situation) {
 		s.begin(95 * time.Minute)
 		s.SetUnreachable("mgmt-us", "dial tcp 10.0.0.7:6443: i/o timeout")
 		s.Run(15 * time.Minute)
@@ -72,14 +72,14 @@ var situations = map[string]func(*situation){
 		s.Run(5 * time.Minute)
 		s.run("status")
 	},
-	"Upgrade one cluster now, in spite of a freeze": func(s *situation) {
+	"Upgrade one cluster during a freeze": func(s *situation) {
 		s.begin(135 * time.Minute)
 		s.freeze()
 		s.run("upgrade-now", "explain", "approve")
 		s.Run(10 * time.Minute)
 		s.run("status")
 	},
-	"Upgrade one cluster now, without its rollout": func(s *situation) {
+	"Upgrade one cluster outside its rollout": func(s *situation) {
 		s.fillDisk("eu-1-cp-2")
 		s.begin(45 * time.Minute)
 		s.freeze()
@@ -105,7 +105,7 @@ var situations = map[string]func(*situation){
 		s.Run(10 * time.Minute)
 		s.run("status")
 	},
-	"End a rollout, and start it again": func(s *situation) {
+	"Cancel and restart a rollout": func(s *situation) {
 		s.begin(95 * time.Minute)
 		s.run("cancel")
 		s.Run(10 * time.Minute)
@@ -119,7 +119,7 @@ var situations = map[string]func(*situation){
 		s.Run(10 * time.Minute)
 		s.run("status")
 	},
-	"Prove what happened": func(s *situation) {
+	"Audit a rollout": func(s *situation) {
 		s.begin(135 * time.Minute)
 		s.freeze()
 		s.approve()

@@ -30,7 +30,7 @@ func planCommand(o *options) *cobra.Command {
 	p := &dryrun.Plan{}
 	command := &cobra.Command{
 		Use:   "plan [policy | -f policy.yaml]",
-		Short: "Print the plan that the hub would make for a policy, and when each cluster would be upgraded",
+		Short: "Preview the order and times of a rollout",
 		Long: "plan prints which clusters a policy selects, in which wave and order, and when each will probably be upgraded.\n" +
 			"It reads the inventory from the hub, or from the files if they contain one. Nothing is created.\n" +
 			"Upgrades of other rollouts that are in progress are not counted.",

@@ -14,11 +14,11 @@ import (
 
 // policyCommand has the commands for writing policies.
 func policyCommand(o *options) *cobra.Command {
-	command := &cobra.Command{Use: "policy", Short: "Write a policy"}
+	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
 	command.AddCommand(&cobra.Command{
 		Use: "new [name]", Short: "Print a first policy for the clusters of this hub, to be edited",
 		Long: "new prints a RolloutPolicy with a comment for each field and with names that exist on this hub: one canary, then\n" +
-			"the rest. Nothing is created. Look at its plan, then apply it.",
+			"the rest. Nothing is created. Review its plan, then apply it.",
 		Example: "  windlass policy new > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args:    onePolicy,
 		RunE: func(c *cobra.Command, args []string) error {

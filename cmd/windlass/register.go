@@ -29,10 +29,10 @@ func registerCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "register <name> --member-context <context>",
 		Short: "Register a management cluster, change its registration, or renew the hub's token for it",
-		Long: "register makes a user for the hub in the management cluster, with the rights that the flags need and no others. On\n" +
-			"the hub it makes a ManagementCluster, and a Secret with a token of that user. Then it waits until the hub has\n" +
+		Long: "register creates a ServiceAccount in the management cluster, with the RBAC permissions that the flags require. On\n" +
+			"the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has\n" +
 			"connected, and prints what it found.\n\n" +
-			"Run it again to renew the token. What you leave out then stays as it is.\n\n" +
+			"Run it again to renew the token. Omitted flags keep their values.\n\n" +
 			"With --member-out and --hub-out the objects are written to files, for Git. The hub's side contains a token, which\n" +
 			"exists only when the management cluster has the other side: until then only that is written. Encrypt the Secret\n" +
 			"before you commit it. With --hub-out nothing is read from the hub, so give every flag each time.",
@@ -81,10 +81,10 @@ func ifSet[T any](c *cobra.Command, flag string, value *T) *T {
 }
 
 func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
-	flags.StringVar(&given.Access, "access", "", "What the hub may do: ReadOnly or Upgrade. Default: ReadOnly")
+	flags.StringVar(&given.Access, "access", "", "Access level of the hub: ReadOnly or Upgrade. Default: ReadOnly")
 	flags.StringVar(&given.Engine, "engine", "", "Where the engine runs: Hub or Agent. Default: Hub")
 	flags.StringVar(&given.Refresh, "refresh", "",
-		"Who refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")
+		"Component that refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")
 	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "The namespaces with clusters, or '*'. Default: all")
 	flags.StringSliceVar(&given.EnginePullSecrets, "engine-pull-secret", nil, "Secrets in windlass-system with which the agent's image is pulled")
 	flags.IntSliceVar(&given.EngineAPIPorts, "engine-api-ports", nil,
@@ -102,7 +102,7 @@ func unregisterCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "unregister <name> [--member-context <context>]",
 		Short: "Remove a management cluster from the hub",
-		Long: "unregister deletes the ManagementCluster and its Secret. With --member-context it first deletes what register made\n" +
+		Long: "unregister deletes the ManagementCluster and its Secret. With --member-context it first deletes the objects that register created\n" +
 			"in the management cluster. It is refused while clusters there are being upgraded. Clusters and machines stay as\n" +
 			"they are.",
 		Example: "  windlass unregister mgmt-eu --member-context mgmt-eu",

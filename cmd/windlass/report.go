@@ -17,7 +17,7 @@ func reportCommand(o *options) *cobra.Command {
 	output := ""
 	command := &cobra.Command{
 		Use:   "report <rollout>",
-		Short: "Show what was done in a rollout that has ended",
+		Short: "Print the audit record of a rollout that has ended",
 		Long: "report prints the record of a rollout: who approved it, who did what, when each cluster was upgraded, and\n" +
 			"whether outside a window. The rollout and its policy may be gone.",
 		Example: "  windlass report k8s-1-33-7c2f1\n  windlass report k8s-1-33-7c2f1 -o csv > clusters.csv",

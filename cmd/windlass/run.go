@@ -87,10 +87,10 @@ func root(name string, w outside) *cobra.Command {
 	o := &options{outside: w, flags: genericclioptions.NewConfigFlags(true)}
 	command := &cobra.Command{
 		Use:   "windlass",
-		Short: "Show what Windlass does in a fleet of clusters, and lead rollouts on after a stop",
-		Long: "windlass shows what is upgraded and what waits, why and until when (status, watch, explain), what a policy\n" +
-			"would do before it is applied (plan, simulate), and what a rollout did (report). These commands change nothing.\n" +
-			"The others ask the hub to do something: each needs a --reason, and --dry-run=server changes nothing.",
+		Short: "Plan, monitor and control upgrades of a Cluster API fleet",
+		Long: "windlass plans, monitors and controls Kubernetes upgrades across a fleet of Cluster API clusters.\n" +
+			"It connects to the Windlass hub in the current kubeconfig context.\n" +
+			"Rollout control commands require --reason, and --dry-run=server previews them.",
 		Version:      release.Describe(),
 		SilenceUsage: true, SilenceErrors: true,
 	}
@@ -101,23 +101,28 @@ func root(name string, w outside) *cobra.Command {
 	o.flags.AddFlags(flags)
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Read every namespace of the hub")
 	command.SetFlagErrorFunc(explainFlag)
-	command.AddCommand(statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o), planCommand(o), simulateCommand(),
-		policyCommand(o), versionCommand())
-	command.AddGroup(&cobra.Group{ID: "setup", Title: "Commands that set up the hub and its management clusters:"})
-	for _, c := range []*cobra.Command{
-		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o), uninstallCommand(o), cleanupCommand(o),
-	} {
-		c.GroupID = "setup"
-		command.AddCommand(c)
-	}
-	command.AddGroup(&cobra.Group{ID: "acts", Title: "Commands that ask the hub to do something:"})
-	for _, act := range append(actionCommands(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o)) {
-		act.GroupID = "acts"
-		command.AddCommand(act)
-	}
+	addGroup(command, "plan", "Planning Commands:", planCommand(o), simulateCommand(), policyCommand(o))
+	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o))
+	addGroup(command, "acts", "Rollout Control Commands:",
+		append(actionCommands(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
+	addGroup(command, "setup", "Setup Commands:",
+		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o), uninstallCommand(o), cleanupCommand(o))
+	addGroup(command, "other", "Other Commands:", versionCommand())
+	command.SetHelpCommandGroupID("other")
+	command.SetCompletionCommandGroupID("other")
+	command.SetUsageTemplate(strings.Replace(command.UsageTemplate(), "{{.InheritedFlags.FlagUsages | trimTrailingWhitespaces}}",
+		`  Run "{{.Root.CommandPath}} --help" for the flags that select the hub and the namespace.`, 1))
 	command.InitDefaultHelpCmd()
 	if help, _, err := command.Find([]string{"help"}); err == nil {
 		help.Args = topic
 	}
 	return command
+}
+
+func addGroup(parent *cobra.Command, id, title string, commands ...*cobra.Command) {
+	parent.AddGroup(&cobra.Group{ID: id, Title: title})
+	for _, c := range commands {
+		c.GroupID = id
+		parent.AddCommand(c)
+	}
 }

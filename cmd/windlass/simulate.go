@@ -17,7 +17,7 @@ func simulateCommand() *cobra.Command {
 	s := &dryrun.Simulation{}
 	command := &cobra.Command{
 		Use:   "simulate -f policy.yaml -f inventory.yaml",
-		Short: "Simulate a policy before it is applied, and print what happens on which day",
+		Short: "Simulate a rollout day by day, with optional failures",
 		Long: "simulate runs a RolloutPolicy in virtual time, with the same code as the hub, and prints what happens on which\n" +
 			"day, which clusters wait and why, and when the rollout ends. It only reads files: the policy, and an inventory as\n" +
 			"kubectl get mc,wc,cal,fz -n fleet -o yaml prints it. No cluster is read or changed.",
@@ -32,7 +32,7 @@ func simulateCommand() *cobra.Command {
 	}
 	flags := command.Flags()
 	commonFlags(flags, &s.Common)
-	flags.StringVar(&s.Events, "events", "", "File with events to simulate: failures, approvals, management clusters that do not answer")
+	flags.StringVar(&s.Events, "events", "", "File with events to simulate: failures, approvals, unreachable management clusters")
 	flags.StringVar(&s.Until, "until", "", "When the simulation stops at the latest. Default: one year after --from")
 	flags.BoolVar(&s.Approve, "approve", false, "Give every approval as soon as it is needed")
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")

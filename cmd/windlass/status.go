@@ -27,9 +27,9 @@ func statusCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "status [policy]",
 		Short: "Show the state of the fleet, or of one policy",
-		Long: "status prints what needs a person and which command leads on, then what is being upgraded, then what waits:\n" +
-			"why, since when and until when. With a policy it lists every cluster and machine of its rollout.\n" +
-			"UNTIL is a time in UTC, \"event\" if another event ends the wait, or \"act\" if a person must do something first.",
+		Long: "status lists required actions with their commands, then running upgrades, then waiting clusters.\n" +
+			"With a policy it lists every cluster and machine of its rollout.\n" +
+			"UNTIL is a time in UTC, \"event\" if another event ends the wait, or \"act\" if action is required.",
 		Example: "  windlass status\n  windlass status k8s-1-33 -o json\n  windlass status --fail-on=halted,unreachable",
 		Args:    onePolicy, ValidArgsFunction: o.complete,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -51,7 +51,7 @@ func statusCommand(o *options) *cobra.Command {
 		},
 	}
 	command.Flags().StringVarP(&output, "output", "o", "table", "Output format: table, json or yaml")
-	command.Flags().BoolVar(&all, "all", false, "Also list what has ended and what is fine; JSON and YAML always do")
+	command.Flags().BoolVar(&all, "all", false, "Also list ended rollouts and healthy objects; JSON and YAML always do")
 	command.Flags().StringSliceVar(&failOn, "fail-on", nil,
 		"Exit with code 2 if the report contains one of: halted, failed, skipped, stalled, unreachable; or if the hub is not running")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)

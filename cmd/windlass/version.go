@@ -40,7 +40,7 @@ func versionCommand() *cobra.Command {
 	output := ""
 	command := &cobra.Command{
 		Use:   "version",
-		Short: "Print the version of this program, and of the API that it reads",
+		Short: "Print the version of this CLI and its API",
 		Args:  flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := format.Check(output, "text"); err != nil {

@@ -45,9 +45,9 @@ var verbs = map[string]verb{
 		"in repair until May",
 	},
 	"promote": {
-		"End the soak now", "The next wave begins earlier. Approvals, calendars and freezes still hold.", "canaries looked at, no alarms",
+		"End the soak now", "The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries looked at, no alarms",
 	},
-	"cancel": {"End the rollout", "No machine begins any more. Machines that are being upgraded finish.", "wrong version"},
+	"cancel": {"End the rollout", "No further machine starts. Machines that are being upgraded finish.", "wrong version"},
 	"restart": {
 		"Start the rollout again", "The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target.", "proxy repaired",
 	},

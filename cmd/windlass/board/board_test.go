@@ -202,7 +202,7 @@ func TestTheFirstViewNeedsFewRequestsToTheHub(t *testing.T) {
 	}
 	text, err := io.ReadAll(answer.Body)
 	_ = answer.Body.Close()
-	if err != nil || !strings.Contains(string(text), "Nothing needs you") {
+	if err != nil || !strings.Contains(string(text), "No action required") {
 		t.Errorf("%v: %s", err, text)
 	}
 	const most = 10

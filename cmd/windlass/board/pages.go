@@ -55,9 +55,9 @@ func (b *board) needsPage(_ *http.Request, now seen) (string, any, error) {
 		// What an approval covers is said before it is given.
 		list[i].Next = slices.DeleteFunc(list[i].Next, func(w report.Way) bool { return strings.Contains(w.Command, "--dry-run=server") })
 	}
-	title := "Nothing needs you"
+	title := "No action required"
 	if len(list) > 0 {
-		title = "What needs you"
+		title = "Action required"
 	}
 	return title, needs{first(list, shown), now.report.Fleet, first(running, shown), first(ended, shown)}, nil
 }

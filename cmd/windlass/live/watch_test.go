@@ -183,7 +183,7 @@ func TestAWatchTellsEachChangeAndEndsWithTheReport(t *testing.T) {
 		"           InProgress",
 		"02:30:00Z  rollout k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
 		"02:30:00Z  wave canaries of k8s-1-33-7xk2p: Succeeded, 1 of 1 cluster done",
-		"Nothing needs a person. 1 of 1 cluster done.",
+		"No action required. 1 of 1 cluster done.",
 	}
 	if diff := cmp.Diff(want, all[:min(len(all), len(want))]); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -301,7 +301,7 @@ func TestOnATerminalWavesAndClustersAreBars(t *testing.T) {
 	}
 	for _, want := range []string{
 		"rollout k8s-1-33-7xk2p: Progressing, to channel=1.33-classic/stable", "100%", "wave canaries: 1/1 clusters, Succeeded",
-		"Nothing needs a person. 1 of 1 cluster done.",
+		"No action required. 1 of 1 cluster done.",
 	} {
 		if !strings.Contains(out.text.String(), want) {
 			t.Errorf("the screen never said %q", want)

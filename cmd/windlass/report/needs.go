@@ -197,7 +197,7 @@ func (r Report) behind(ro Rollout) behind {
 
 // WaysOn are the commands that lead on where a whole rollout waits for a person.
 func WaysOn(ro Rollout) []Way {
-	end := Way{"Or end it:", act(ro, "cancel")}
+	end := Way{"Or cancel the rollout:", act(ro, "cancel")}
 	switch ro.Why.Reason {
 	case policy.ReasonNothingProven:
 		return ro.waysAfterHalt("Continue without a cluster that this rollout has upgraded:")
@@ -254,7 +254,7 @@ func (ro Rollout) waysAfterHalt(resume string) []Way {
 	if len(ways) == 0 {
 		return []Way{{"End it, then name another canary in the policy:", act(ro, "cancel")}}
 	}
-	return append(ways, Way{"Or end it:", act(ro, "cancel")})
+	return append(ways, Way{"Or cancel the rollout:", act(ro, "cancel")})
 }
 
 // refusesResume reports whether a rollout is halted in a wave that has lost clusters and needs a success first.
@@ -333,7 +333,7 @@ func retry(ro Rollout) Way {
 	if len(names) > shown {
 		names = []string{"--failed"}
 	}
-	return Way{"After the repair, try again:", act(ro, "retry", names...)}
+	return Way{"Fix the cause, then retry:", act(ro, "retry", names...)}
 }
 
 // act is a command that asks something of a rollout.

@@ -108,7 +108,7 @@ func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetStillRequiresAction(t *testing.T) {
 	in := canaryHalted()
 	in.WorkloadClusters = happyEnd().WorkloadClusters
-	if page := text(t, in, false); !strings.HasPrefix(page, "1 thing needs a person. ") {
+	if page := text(t, in, false); !strings.HasPrefix(page, "1 action required. ") {
 		t.Errorf("it says\n%s", page)
 	}
 }
@@ -128,7 +128,7 @@ func TestWhatTheNextRolloutUpgradesNeedsNobody(t *testing.T) {
 	if page := text(t, last, false); !strings.Contains(page, "has ended without 1 cluster\n") {
 		t.Errorf("alone it says\n%s", page)
 	}
-	if page := text(t, both(last, next), false); !strings.HasPrefix(page, "Nothing needs a person. ") {
+	if page := text(t, both(last, next), false); !strings.HasPrefix(page, "No action required. ") {
 		t.Errorf("with the next rollout it says\n%s", page)
 	}
 }
@@ -142,7 +142,7 @@ func TestClustersThatAreBehindNeedAPersonUnlessTheHubUpgradesThem(t *testing.T) 
 		t.Errorf("it says\n%s", page)
 	}
 	in.Policies[0].Spec.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade}
-	if page := text(t, in, false); !strings.HasPrefix(page, "Nothing needs a person. ") || !strings.Contains(page, "mgmt-b/shop/new  ") {
+	if page := text(t, in, false); !strings.HasPrefix(page, "No action required. ") || !strings.Contains(page, "mgmt-b/shop/new  ") {
 		t.Errorf("when the hub upgrades them it says\n%s", page)
 	}
 }

@@ -78,11 +78,11 @@ func (p *page) table(title, header string, rows []format.Row) {
 
 // head says in two lines whether a person is needed, how far the upgrades are, and how the clusters are.
 func (p *page) head() {
-	things := "Nothing needs a person."
+	things := "No action required."
 	if needs := len(p.Report.Needs()); needs == 1 {
-		things = "1 thing needs a person."
+		things = "1 action required."
 	} else if needs > 1 {
-		things = fmt.Sprintf("%d things need a person.", needs)
+		things = fmt.Sprintf("%d actions required.", needs)
 	}
 	if p.Hub.Problem() != "" {
 		things = "The hub is not running. " + things
@@ -143,7 +143,7 @@ func counted(counts ...Count) string {
 func (p *page) needs() {
 	needs := p.Report.Needs()
 	if len(needs) > 0 {
-		p.wrap("\n", "", "NEEDS A PERSON")
+		p.wrap("\n", "", "ACTION REQUIRED")
 	}
 	for i, n := range needs {
 		if i > 0 {
@@ -175,7 +175,7 @@ func (p *page) because(why *Why) string {
 	switch why.Until {
 	case "":
 	case fleetv1.UntilAct:
-		text += ", until a person acts"
+		text += ", action required"
 	default:
 		text += ", until " + p.until(why)
 	}

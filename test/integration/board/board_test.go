@@ -75,7 +75,7 @@ func clusterPath(name string) string {
 var _ = Describe("the board", Ordered, func() {
 	It("shows an approval that is wanted, and takes it", func(ctx SpecContext) {
 		open("/")
-		Eventually(page).Should(And(ContainSubstring("What needs you"), ContainSubstring("AwaitingApproval")))
+		Eventually(page).Should(And(ContainSubstring("Action required"), ContainSubstring("AwaitingApproval")))
 		binding := &admissionv1.ValidatingAdmissionPolicyBinding{}
 		Expect(world.Hub.Get(ctx, client.ObjectKey{Name: approval.AdmissionPolicy}, binding)).To(Succeed())
 		Eventually(time.Now).Should(BeTemporally(">", binding.CreationTimestamp.Add(approval.AdmissionDelay+time.Second)))
