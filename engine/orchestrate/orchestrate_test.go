@@ -27,7 +27,7 @@ const (
 	finished = "{status=done,release=" + target + "}"
 )
 
-// docs/protocol.md, one owner: without a plan, as for the existing orchestrator.
+// docs/protocol.md, one node group: without a plan, as for the existing orchestrator.
 func TestASuccessfulControlPlaneUpgradeFollowsTheProtocol(t *testing.T) {
 	w := newWorld(t, 3, 0)
 	w.annotate("cp", map[string]string{keys.To: target})

@@ -24,7 +24,7 @@ import (
 
 // objectCache is the cache of a management cluster: a few kinds, read as unstructured, and found by their Cluster. The goroutine
 // that watches a kind also keeps its objects and calls the handlers. That of controller-runtime has some ten for each
-// kind, and a buffer for each handler, which was most of what a management cluster cost (docs/decisions/0028).
+// kind, and a buffer for each handler, which was most of what a management cluster cost (docs/architecture.md).
 type objectCache struct {
 	kinds map[schema.GroupVersionKind]*kindCache
 }

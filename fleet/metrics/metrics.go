@@ -31,21 +31,21 @@ func metric(name, help string, labels ...string) *prometheus.Desc {
 // The metrics. Of each policy they tell about its newest Rollout.
 var (
 	clusters = metric("clusters", "Clusters of a rollout's wave by their state.", "policy", "wave", "state")
-	waiting  = metric("clusters_waiting", "Clusters of a rollout that do not move, by reason (docs/status.md).", "policy", "reason")
-	allowed  = metric("clusters_allowed", "Clusters of a rollout whose machines may begin now.", "policy")
+	waiting  = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
+	allowed  = metric("clusters_allowed", "Clusters of a rollout whose machines may start now.", "policy")
 	behind   = metric("clusters_behind", "Clusters that a policy selects and that are not at its target.", "policy")
 	machines = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase    = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
-	person   = metric("rollout_needs_person", "1 if a rollout moves on only when a person acts.", "policy", "rollout", "reason")
+	person   = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
 	eta      = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout will probably be complete.", "policy", "rollout")
-	ready    = metric("member_ready", "1 if a management cluster answers and can be worked with.", "member", "reason")
-	answer   = metric("member_last_answer_timestamp_seconds", "When a management cluster last answered, to within five minutes.", "member")
+	ready    = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
+	answer   = metric("member_last_answer_timestamp_seconds", "When a management cluster last responded, to within five minutes.", "member")
 	expiry   = metric("member_credential_expiry_timestamp_seconds", "When the credential for a management cluster expires.", "member")
 	renewing = metric("member_credential_renewing", "1 if the hub renews the credential on schedule, 0 if that fails (spec.renewToken).", "member")
 	open     = metric("calendar_open", "1 if maintenance is allowed in all time zones of a calendar, 0.5 if in some.", "calendar")
 	opening  = metric("calendar_next_opening_timestamp_seconds", "When a calendar opens next in any time zone.", "calendar")
-	duration = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt to their proof.", "policy")
-	leader   = prometheus.NewDesc("windlass_leader", "1 if this replica of the hub leads. The others tell nothing else.", nil, nil)
+	duration = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt until they were verified.", "policy")
+	leader   = prometheus.NewDesc("windlass_leader", "1 if this replica is the leader. Other replicas export no other Windlass metrics.", nil, nil)
 )
 
 // buckets of the durations of machines, in seconds.

@@ -18,6 +18,6 @@ func Traits(cu *fleetv1.ClusterUpgrade) method.Traits { return Method(cu.Spec.Cl
 
 // GitOpsWarning says that a GitOps tool owns the version of a cluster.
 func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
-	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade unless it ignores that field (docs/cluster-api.md)",
+	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade unless it ignores that field (docs/gitops.md)",
 		wc.Path(), wc.Status.GitOpsManager)
 }

@@ -21,7 +21,7 @@ import (
 )
 
 // progressDelay is how long the progress of a cluster is collected for one write, while that of so many others waits, too. So a
-// canary is shown closely, and a large wave does not keep the API server busy (docs/decisions/0029).
+// canary is shown closely, and a large wave does not keep the API server busy (docs/architecture.md).
 func progressDelay(others int) time.Duration {
 	return min(time.Duration(1+others)*3*time.Second, time.Minute)
 }

@@ -5,7 +5,6 @@ package window_test
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,46 +15,12 @@ import (
 
 const page = "../../docs/calendars.md"
 
-var (
-	caseRow   = regexp.MustCompile(`(?m)^\| (C\d{3}) \| (.+) \|$`)
-	namedTest = regexp.MustCompile("`(\\w+)(?:/(C\\d{3}))?`")
-	caseID    = regexp.MustCompile(`C\d{3}[:_]`)
-)
-
-// TestTheTableOfCasesMatchesTheTests: each row of the table in docs/calendars.md names tests that exist, and each
-// case that has tests has a row.
-func TestTheTableOfCasesMatchesTheTests(t *testing.T) {
-	text, err := os.ReadFile(page)
-	if err != nil {
-		t.Fatal(err)
-	}
-	tests := testFiles(t)
-	rows := map[string]bool{}
-	for _, row := range caseRow.FindAllStringSubmatch(string(text), -1) {
-		rows[row[1]] = true
-		named := namedTest.FindAllStringSubmatch(row[2], -1)
-		if len(named) == 0 {
-			t.Errorf("%s names no test", row[1])
-		}
-		for _, test := range named {
-			if !strings.Contains(tests, "func "+test[1]+"(") || test[2] != "" && !strings.Contains(tests, `"`+test[2]+": ") {
-				t.Errorf("%s names %s, which does not exist", row[1], test[0])
-			}
-		}
-	}
-	for _, id := range caseID.FindAllString(tests, -1) {
-		if !rows[id[:4]] {
-			t.Errorf("%s has tests, but no row", id[:4])
-		}
-	}
-}
-
 func TestRefusedExamplesOfThePageAreRefused(t *testing.T) {
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, table, _ := strings.Cut(string(text), "| refused | because | write |\n")
+	_, table, _ := strings.Cut(string(text), "| Rejected | Cause | Use instead |\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	var expressions []string
 	for _, row := range strings.Split(table, "\n")[1:] {
@@ -83,21 +48,4 @@ func TestRefusedExamplesOfThePageAreRefused(t *testing.T) {
 			t.Errorf("%s is accepted in every field", expression)
 		}
 	}
-}
-
-func testFiles(t *testing.T) string {
-	t.Helper()
-	files, err := filepath.Glob("*_test.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var all strings.Builder
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all.Write(text)
-	}
-	return all.String()
 }

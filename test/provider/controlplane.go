@@ -19,7 +19,7 @@ import (
 // atOnce is the first pause of their rate limiter.
 const atOnce = 5 * time.Millisecond
 
-// controlPlanes is the orchestrator of control planes (docs/protocol.md, one owner).
+// controlPlanes is the orchestrator of control planes (docs/protocol.md, one node group).
 type controlPlanes struct{ owners }
 
 // Reconcile looks after the machine that holds the lock, or lets another one take it.

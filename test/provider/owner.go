@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// owners is what the two orchestrators share (docs/protocol.md, one owner).
+// owners is what the two orchestrators share (docs/protocol.md, one node group).
 type owners struct {
 	member
 	events record.EventRecorder

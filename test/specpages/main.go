@@ -22,7 +22,7 @@ import (
 )
 
 func main() {
-	if err := errors.Join(run("config/chart/templates/crds", "docs/spec"), writeReasons("docs/status.md")); err != nil {
+	if err := errors.Join(run("config/chart/templates/crds", "docs/spec"), writeReasons("docs/status.md"), writeValues("docs/values.md")); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
@@ -40,10 +40,28 @@ func writeReasons(file string) error {
 	}
 	page := string(text)
 	for of, rows := range tables {
-		table := "| reason | until | what it means, what to do |\n|---|---|---|\n" + strings.ReplaceAll(rows, "|  |", "| |")
+		table := "| Reason | Until | Meaning |\n|---|---|---|\n" + strings.ReplaceAll(rows, "|  |", "| |")
 		if page, err = filled(page, "reasons", string(of), table); err != nil {
 			return fmt.Errorf("%s: %w", file, err)
 		}
+	}
+	return os.WriteFile(file, []byte(page), 0o644)
+}
+
+// writeValues copies the chart's values, without their license header.
+func writeValues(file string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	chart, err := os.ReadFile("config/chart/values.yaml")
+	if err != nil {
+		return err
+	}
+	_, values, _ := strings.Cut(string(chart), "\n\n")
+	page, err := filled(string(text), "values", "chart", "```yaml\n"+values+"```\n")
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
 	}
 	return os.WriteFile(file, []byte(page), 0o644)
 }

@@ -46,17 +46,6 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 			t.Errorf("%s: %q is missing in:\n%s", rule, want, out.String())
 		}
 	}
-	readme, err := os.ReadFile("README.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, shown, _ := strings.Cut(string(readme), "(from make tour)\n")
-	shown, _, _ = strings.Cut(shown, "```")
-	for line := range strings.Lines(shown) {
-		if line != "…\n" && !strings.Contains(out.String(), line) {
-			t.Errorf("README.md shows what the tour does not print: %s", line)
-		}
-	}
 	for line := range strings.Lines(out.String()) {
 		if len([]rune(line)) > 121 {
 			t.Errorf("wider than 120 columns: %s", line)

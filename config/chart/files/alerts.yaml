@@ -11,7 +11,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: Rollout {{ $labels.rollout }} in namespace {{ $labels.namespace }} has halted
-      description: "Nothing begins until a person acts. What failed, and the commands that lead on: windlass status -n {{ $labels.namespace }}"
+      description: "Nothing starts until you take action. For the cause and next steps, run: windlass status -n {{ $labels.namespace }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
   - alert: WindlassNeedsPerson
     expr: windlass_rollout_needs_person == 1 unless on (namespace, rollout) windlass_rollout_phase{phase="Halted"}
@@ -34,7 +34,7 @@ groups:
     annotations:
       summary: No machine of policy {{ $labels.policy }} in namespace {{ $labels.namespace }} was upgraded in two hours in which work was allowed
       description: "Which clusters, and why: kubectl get cu -n {{ $labels.namespace }}"
-      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#nothing-moves
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#no-progress
   - alert: WindlassMemberSilent
     expr: windlass_member_ready == 0
     for: 15m
@@ -42,7 +42,7 @@ groups:
     annotations:
       summary: Management cluster {{ $labels.member }} in namespace {{ $labels.namespace }} cannot be worked with ({{ $labels.reason }})
       description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n {{ $labels.namespace }} {{ $labels.member }}"
-      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-does-not-answer
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-is-unreachable
   - alert: WindlassCredentialExpires
     expr: >-
       windlass_member_credential_expiry_timestamp_seconds - time() < 14 * 86400

@@ -20,7 +20,7 @@ tests:
     - exp_labels: {severity: critical, namespace: fleet, policy: k8s, rollout: k8s-2, phase: Halted}
       exp_annotations:
         summary: Rollout k8s-2 in namespace fleet has halted
-        description: "Nothing begins until a person acts. What failed, and the commands that lead on: windlass status -n fleet"
+        description: "Nothing starts until you take action. For the cause and next steps, run: windlass status -n fleet"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
   - {alertname: WindlassNeedsPerson, eval_time: 2h} # the halt has told it already
 - name: an approval that nobody gives
@@ -57,7 +57,7 @@ tests:
       exp_annotations:
         summary: No machine of policy stuck in namespace fleet was upgraded in two hours in which work was allowed
         description: "Which clusters, and why: kubectl get cu -n fleet"
-        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#nothing-moves
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#no-progress
 - name: a healthy start, a change of the leader, and a policy that ends
   interval: 1m
   input_series:
@@ -91,7 +91,7 @@ tests:
       exp_annotations:
         summary: Management cluster mgmt-a in namespace fleet cannot be worked with (Unreachable)
         description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n fleet mgmt-a"
-        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-does-not-answer
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-is-unreachable
   - alertname: WindlassCredentialExpires
     eval_time: 30m
     exp_alerts:

@@ -4,7 +4,6 @@
 package hub_test
 
 import (
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"context"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"

@@ -4,7 +4,7 @@
 # For people who run the fleet. ManagementClusters are written with windlass-registrar. WorkloadClusters, Rollouts,
 # ClusterUpgrades and RolloutRecords are the hub's: nobody else writes or deletes them. To end a Rollout is the RolloutAction
 # Cancel. An Approval and a RolloutAction never change. The verb attest, to act in the name of others, is in no shipped role: see
-# docs/spec/approvals.md.
+# docs/approvals.md.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
