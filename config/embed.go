@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package config holds the manifests that programs need at run time: the Helm chart that installs a hub, and what a management
-// cluster needs.
+// Package config embeds the manifests that the binaries need at run time: the hub's Helm chart and the objects for
+// management clusters.
 package config
 
 import "embed"

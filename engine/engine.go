@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package engine carries out upgrades inside management clusters. One pair of controllers with one set of workers serves
-// any number of them: one orders the machines of each owner, the other upgrades single machines. The hub's engine serves its
-// members (New, Run, Serve); an agent serves the cluster that it runs in, while it holds a Lease there (Host).
+// Package engine runs in-place upgrades in management clusters. Two controllers with shared workers serve any number of
+// them: one orders the machines of each node group, the other upgrades single machines. The hub's engine serves the
+// registered management clusters (New, Run, Serve); an agent serves the cluster that it runs in, while it holds a Lease
+// there (Host).
 package engine
 
 import (

@@ -48,6 +48,6 @@ func (r recorder) Eventf(object, related runtime.Object, kind, reason, action, n
 		})
 	}
 	if err != nil {
-		r.log.Error(err, "an event could not be written", "reason", reason)
+		r.log.Error(err, "writing an event failed", "reason", reason)
 	}
 }

@@ -27,7 +27,7 @@ import (
 const LeaseName = protocol.AgentLease
 
 // ErrLeaseLost: another replica may work in this cluster now.
-var ErrLeaseLost = errors.New("the engine's lease is lost")
+var ErrLeaseLost = errors.New("the engine lost its Lease")
 
 // Host runs an engine of its own for one management cluster, while it holds the Lease there, until ctx ends (nil) or
 // the Lease is lost (ErrLeaseLost). It may be called again after it has returned. cl must be started by the caller; its
@@ -36,7 +36,7 @@ func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	opts = opts.withDefaults()
 	kinds, err := capi.Discover(cl.GetRESTMapper(), opts.ControlPlaneKinds)
 	if err != nil {
-		return fmt.Errorf("finding the kinds of Cluster API: %w", err)
+		return fmt.Errorf("discovering the Cluster API resources: %w", err)
 	}
 	cfg := rest.CopyConfig(cl.GetConfig())
 	cfg.Timeout = opts.RenewDeadline / 2

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Verb is what a person asks for.
@@ -73,7 +75,7 @@ func Act(f Fleet, a Action, now time.Time) Outcome {
 	case VerbUpgradeNow:
 		return act.upgradeNow()
 	}
-	return refuse("%q is no verb", a.Verb)
+	return refuse("unknown verb %q", a.Verb)
 }
 
 // action is an action with the state of its rollout.
@@ -91,16 +93,16 @@ func refuse(format string, args ...any) Outcome {
 
 // ended refuses what needs a rollout that has not ended.
 func (a *action) ended() Outcome {
-	return refuse("the rollout has ended (%s) and stays so; windlass restart makes a new one of the same target", a.is.phase)
+	return refuse("the rollout has ended (%s); windlass restart creates a new one with the same target", a.is.phase)
 }
 
 // next says when clusters of the rollout begin, if that is not in their turn.
 func (a *action) next() string {
 	switch {
 	case paused(a.snapshot) != nil:
-		return "; nothing begins before the pause ends"
+		return "; nothing starts before the pause ends"
 	case a.is.phase == PhaseHalted:
-		return "; the rollout continues by itself after that, unless more have failed than maxFailures allows"
+		return "; the rollout then continues automatically, unless the failures exceed maxFailures"
 	}
 	return ""
 }
@@ -157,14 +159,14 @@ func (a *action) retry() Outcome {
 	}
 	return Outcome{
 		Clusters: ids, Retrying: a.is.phase == PhaseHalted,
-		Message: "tried again, with new attempts: " + JoinNames(a.affected) + a.next(),
+		Message: "retrying with new attempts: " + JoinNames(a.affected) + a.next(),
 	}
 }
 
 func (a *action) skip() Outcome {
 	switch {
 	case a.is.phase == PhasePlanning:
-		return refuse("the rollout is being planned: leave clusters out in spec.clusters of its policy")
+		return refuse("the rollout is being planned: exclude clusters in spec.clusters of its policy")
 	case a.is.phase.final():
 		return a.ended()
 	}
@@ -186,7 +188,7 @@ func (a *action) skip() Outcome {
 	}
 	return Outcome{
 		Clusters: ids, Retrying: a.is.phase == PhaseHalted,
-		Message: "left out: " + JoinNames(a.affected) + finishes,
+		Message: "skipped: " + JoinNames(a.affected) + finishes,
 	}
 }
 
@@ -213,15 +215,14 @@ func (a *action) resume() Outcome {
 	case w != nil && w.Canary && w.succeeded == 0 && w.failed+w.gone > 0:
 		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).lost))
 	}
-	return Outcome{Message: "continues: what had failed, vanished, moved or taken too long until now no longer halts it"}
+	return Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 }
 
 func (a *action) cancel() Outcome {
 	if a.is.phase.final() {
-		return Outcome{Message: "it has ended already: " + string(a.is.phase)}
+		return Outcome{Message: "it has already ended: " + string(a.is.phase)}
 	}
-	return Outcome{Message: fmt.Sprintf("cancelled: %d clusters stop after the machine that is being upgraded, %d were not "+
-		"started", a.slots.taken, a.notStarted)}
+	return Outcome{Message: fmt.Sprintf("cancelled: %s stopping after the current machine, %d not started", text.Count(a.slots.taken, "cluster"), a.notStarted)}
 }
 
 func (a *action) promote() Outcome {
@@ -238,13 +239,13 @@ func (a *action) promote() Outcome {
 			continue
 		}
 		o.Waves = append(o.Waves, w.Name)
-		o.Message = fmt.Sprintf("the soak of wave %s is over; approvals, calendars and Freezes still hold", w.Name)
+		o.Message = fmt.Sprintf("the soak of wave %s has ended; approvals, calendars and Freezes still apply", w.Name)
 		if sick := w.soak.stoppedBy; sick != nil {
 			o.Message += "; " + sick.Path + " is not known to be healthy"
 		}
 	}
 	if len(o.Waves) == 0 {
-		return refuse("no wave soaks now")
+		return refuse("no wave is soaking")
 	}
 	return o
 }
@@ -262,16 +263,16 @@ func (a *action) restart() Outcome {
 func (a *action) upgradeNow() Outcome {
 	switch {
 	case a.is.phase == PhasePlanning:
-		return refuse("the rollout is being planned: try again when its plan is committed")
+		return refuse("the rollout is being planned: retry when its plan is committed")
 	case a.is.phase == PhaseHalted, a.is.phase.final():
-		return refuse("the rollout is %s: upgrade the clusters with a small policy of its own (docs/on-call.md)", a.is.phase)
+		return refuse("the rollout is %s: upgrade the clusters with a separate policy (docs/on-call.md)", a.is.phase)
 	}
 	ids, refused := a.each(func(c *Cluster) string {
 		switch {
 		case c.final():
 			return "has ended: it is " + string(c.Phase)
 		case c.InFlight() && c.intent() != Hold: // one that stands half-way goes on
-			return "is being upgraded already"
+			return "is already being upgraded"
 		}
 		return ""
 	})

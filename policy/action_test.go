@@ -80,7 +80,7 @@ func TestAnActionNamesClustersThatItCanBeAbout(t *testing.T) {
 		"it has not failed":              {policy.VerbRetry, []string{"a/ns/c2"}, "a/ns/c2 has not failed: it is Pending"},
 		"it has succeeded":               {policy.VerbSkip, []string{"a/ns/c0"}, "has ended: it is Succeeded"},
 		"another canary has succeeded":   {policy.VerbSkip, []string{"a/ns/c1"}, "c1"},
-		"it is upgraded already":         {policy.VerbUpgradeNow, []string{"a/ns/c1"}, "a/ns/c1 is being upgraded already"},
+		"it is upgraded already":         {policy.VerbUpgradeNow, []string{"a/ns/c1"}, "a/ns/c1 is already being upgraded"},
 		"those of a later wave are next": {policy.VerbUpgradeNow, []string{"a/ns/c4", "a/ns/c3"}, "c4 c3"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -251,10 +251,10 @@ func TestAnUrgentClusterIsNextWhateverItsWave(t *testing.T) {
 		f    policy.Fleet
 		want policy.Intent
 	}{
-		"before the wave of its turn": {build(fleet(1, 2, 1), sets(done), urgent(time.Hour)), policy.Run},
-		"its time is over":            {build(fleet(1, 2, 1), sets(done), urgent(0)), ""},
-		"the canaries go first":       {build(fleet(1, 2, 1), urgent(time.Hour)), ""},
-		"no slot is free":             {build(fleet(1, 2, 1), sets(done, "Run Progressing"), urgent(time.Hour)), ""},
+		"before the wave of its turn":     {build(fleet(1, 2, 1), sets(done), urgent(time.Hour)), policy.Run},
+		"its time is over":                {build(fleet(1, 2, 1), sets(done), urgent(0)), ""},
+		"the canaries are upgraded first": {build(fleet(1, 2, 1), urgent(time.Hour)), ""},
+		"no slot is free":                 {build(fleet(1, 2, 1), sets(done, "Run Progressing"), urgent(time.Hour)), ""},
 		"while a wave soaks": {build(fleet(1, 2, 1), sets(done), urgent(time.Hour), inWave(0, func(w *policy.Wave) {
 			w.Soak = time.Hour
 		}), func(f *policy.Fleet) { f.Clusters[0].EndedAt, f.Clusters[0].Health = noon, policy.Healthy }), policy.Run},
@@ -395,11 +395,11 @@ func TestResumeNeedsASuccess(t *testing.T) {
 		want string
 	}{
 		"no canary has succeeded":  {build(fleet(2, 3), sets(failed)), "no canary has succeeded: retry a/ns/c0, or cancel the rollout"},
-		"one canary has":           {build(fleet(2, 3), sets(done, failed)), "continues"},
+		"one canary has":           {build(fleet(2, 3), sets(done, failed)), "resumed"},
 		"no cluster of a wave has": {build(fleet(1, 2, 1), sets(done, failed, failed)), "no cluster of wave w1 has succeeded: retry or skip a/ns/c1, a/ns/c2"},
 		"the canaries are late": {build(fleet(1, 2), sets("Run Progressing"), func(f *policy.Fleet) {
 			f.Stopped, f.StoppedReason = policy.PhaseHalted, policy.ReasonCanaryTimedOut
-		}), "continues"},
+		}), "resumed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if o := policy.Act(c.f, policy.Action{Name: "a", Verb: policy.VerbResume}, noon); !strings.HasPrefix(o.Message, c.want) {

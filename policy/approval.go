@@ -40,10 +40,10 @@ func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
 			why.Message += ": from " + strings.Join(given, ", ")
 		}
 		if f.requesterMissing() {
-			why.Message += "; none counts until the policy says in spec.change.requestedBy who asked for the change"
+			why.Message += "; no approval is valid until the policy sets spec.change.requestedBy"
 		}
 		if len(given) >= w.Approvals {
-			why.Message += fmt.Sprintf("; ManagementCluster %s asks for %d (minApprovals)", w.MinApprovalsOf, needed)
+			why.Message += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", w.MinApprovalsOf, needed)
 		}
 	}
 	return given, why

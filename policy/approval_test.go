@@ -113,7 +113,7 @@ func TestWhoRequestedTheChangeCannotApproveIt(t *testing.T) {
 		"nobody is named": {
 			"", nil,
 			[]policy.Approval{approval("alice", 1), approval("bob", 1)},
-			"wave w1 has 0 of 1 approvals for plan d1; none counts until the policy says in spec.change.requestedBy who asked for the change",
+			"wave w1 has 0 of 1 approvals for plan d1; no approval is valid until the policy sets spec.change.requestedBy",
 		},
 		"nobody is named, and somebody rejects it": {
 			"", nil, []policy.Approval{approval("alice", 1), approval("bob", 1, rejects)}, "bob rejected wave w1: the database is being moved",
@@ -172,11 +172,11 @@ func TestAManagementClusterAsksForApprovalsWhateverThePolicySays(t *testing.T) {
 	}{
 		"the policy asks for none": {
 			build(fleet(1, 1), sets(done), approvals(), alone, minApprovals(1)),
-			"wave w1 has 0 of 1 approvals for plan d1; ManagementCluster bank asks for 1 (minApprovals)",
+			"wave w1 has 0 of 1 approvals for plan d1; ManagementCluster bank requires 1 (minApprovals)",
 		},
 		"the policy asks for fewer, and has them": {
 			build(fleet(1, 1), sets(done), approvals(approval("alice", 1), approval("bob", 1)), minApprovals(3)),
-			"wave w1 has 2 of 3 approvals for plan d1: from alice, bob; ManagementCluster bank asks for 3 (minApprovals)",
+			"wave w1 has 2 of 3 approvals for plan d1: from alice, bob; ManagementCluster bank requires 3 (minApprovals)",
 		},
 		"the policy asks for more than there are, too": {
 			build(fleet(1, 1), sets(done), approvals(approval("alice", 1)), minApprovals(1)),
@@ -187,11 +187,11 @@ func TestAManagementClusterAsksForApprovalsWhateverThePolicySays(t *testing.T) {
 			build(fleet(0, 1, 2), catchUp, sets("Run Progressing"), first, func(f *policy.Fleet) {
 				f.Waves[2].MinApprovals, f.Waves[2].MinApprovalsOf, f.RequestedBy = 1, "bank", "carol"
 			}),
-			"wave w2 has 0 of 1 approvals for plan ; ManagementCluster bank asks for 1 (minApprovals)",
+			"wave w2 has 0 of 1 approvals for plan ; ManagementCluster bank requires 1 (minApprovals)",
 		},
 		"a cluster is left for catch-up": {
 			build(left(), approvals(), alone, minApprovals(1)),
-			"wave w1 has 0 of 1 approvals for plan d1; ManagementCluster bank asks for 1 (minApprovals)",
+			"wave w1 has 0 of 1 approvals for plan d1; ManagementCluster bank requires 1 (minApprovals)",
 		},
 		"a cluster of catch-up, in a wave that was approved": {
 			build(left(), approvals(approval("alice", 1)), alone, minApprovals(1)), "",

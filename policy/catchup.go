@@ -6,6 +6,8 @@ package policy
 import (
 	"fmt"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // leftBehind: its wave had closed before it ended, so it belongs to catch-up, also after it has ended.
@@ -54,14 +56,13 @@ func (f *Fleet) catchUpOver(m *moment) *Waiting {
 	if ends.IsZero() || m.now.Before(ends) {
 		return nil
 	}
-	return wait(ReasonCatchingUp, "catch-up ended at %s: clusters in flight continue, no other starts", stamp(ends))
+	return wait(ReasonCatchingUp, "catch-up ended at %s: clusters in progress continue, no other starts", stamp(ends))
 }
 
 // catchingUp is the state of a rollout whose waves are complete, while deferred clusters are upgraded.
 func (s *snapshot) catchingUp() state {
 	w := &s.waves[s.catchUp]
-	message := fmt.Sprintf("every wave is complete; of %d deferred clusters %d succeeded, %d are in flight, %d have "+
-		"not started", w.clusters, w.succeeded, w.active, w.pending+w.deferred)
+	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %d in progress, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.active, w.pending+w.deferred)
 	switch ends := s.catchUpEnds(); {
 	case ends.IsZero():
 	case s.catchUpOver(s.moment) != nil:

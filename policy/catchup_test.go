@@ -93,7 +93,7 @@ func TestLaw15ADeferredClusterIsNoSuccess(t *testing.T) {
 		}
 		s.at(time.Hour-1).wants("CatchingUp", "CatchingUp", "MemberUnreachable")
 		s.at(time.Hour).wants("CompletedWithFailures", "ClustersNotUpgraded", "")
-		if want := "3 of 4 clusters succeeded, 0 failed, 1 were deferred and never upgraded"; s.last.Message != want {
+		if want := "3 of 4 clusters succeeded, 0 failed, 1 deferred and never upgraded"; s.last.Message != want {
 			t.Errorf("says %q, want %q", s.last.Message, want)
 		}
 		s.at(2*time.Hour, is(1, "Wait Pending")).wants("CompletedWithFailures", "ClustersNotUpgraded", "")

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -153,7 +154,7 @@ func canaryTimedOut(s *snapshot) *state {
 		return nil
 	}
 	return s.halt(ReasonCanaryTimedOut, "canaries %s did not finish within %s of allowed time",
-		w.paths((*Cluster).unfinished), w.Deadline)
+		w.paths((*Cluster).unfinished), text.Duration(w.Deadline))
 }
 
 // deadlineExceeded halts when a wave has not finished before its deadline, unless the policy says Continue.
@@ -163,7 +164,7 @@ func deadlineExceeded(s *snapshot) *state {
 		return nil
 	}
 	return s.halt(ReasonDeadlineExceeded, "wave %s did not finish within %s of allowed time: %d of %d clusters "+
-		"succeeded, these did not finish: %s", w.Name, w.Deadline, w.succeeded, w.Planned, w.paths((*Cluster).unfinished))
+		"succeeded, these did not finish: %s", w.Name, text.Duration(w.Deadline), w.succeeded, w.Planned, w.paths((*Cluster).unfinished))
 }
 
 func (c *Cluster) unfinished() bool { return !c.Phase.Ended() }
@@ -174,7 +175,7 @@ func (w *wave) unproven(hc *hoursCache) *Waiting {
 	if !w.DeadlineContinue || w.Canary || w.proven > 0 || !w.overdue(hc) {
 		return nil
 	}
-	return wait(ReasonNoSuccessYet, "wave %s did not finish within %s of allowed time, and none of its clusters has "+
-		"succeeded: the next wave waits for the first success; look at %s", w.Name, w.Deadline,
+	return wait(ReasonNoSuccessYet, "wave %s did not finish within %s of allowed time, and none of its clusters has succeeded: the "+
+		"next wave waits for the first success; check %s", w.Name, text.Duration(w.Deadline),
 		w.paths(func(c *Cluster) bool { return !c.final() }))
 }

@@ -63,7 +63,7 @@ func TestC066_ACanaryThatTimesOutStopsEverything(t *testing.T) {
 		s.at(30*time.Minute-1).wants("Progressing", "Progressing", "")
 		s.at(30*time.Minute).wants("Halted", "CanaryTimedOut", "CanaryTimedOut")
 		s.writes("c0=Hold")
-		for _, words := range []string{"a/ns/c0", "30m0s", "6 other clusters were not started"} {
+		for _, words := range []string{"a/ns/c0", "30m", "6 other clusters were not started"} {
 			if !strings.Contains(s.last.Message, words) {
 				t.Errorf("%q does not say %q", s.last.Message, words)
 			}
@@ -270,8 +270,8 @@ func TestLaw15AWaveThatTimesOutClosesOnlyWithASuccess(t *testing.T) {
 	if s.last.Current != "w1" || s.last.Waves[1].Closed {
 		t.Errorf("goes on though nothing has succeeded: %s", s.last)
 	}
-	words := "wave w1 did not finish within 1h0m0s of allowed time, and none of its clusters has succeeded: the next wave waits for the " +
-		"first success; look at a/ns/c0, a/ns/c1"
+	words := "wave w1 did not finish within 1h of allowed time, and none of its clusters has succeeded: the next wave waits for " +
+		"the first success; check a/ns/c0, a/ns/c1"
 	if s.last.Message != words {
 		t.Errorf("says %q, want %q", s.last.Message, words)
 	}

@@ -84,7 +84,7 @@ func (is state) heldBecause(hours *Waiting) Waiting {
 	if hours != nil {
 		return *hours
 	}
-	return *wait(is.reason, "the rollout is %s, so no further machine begins", is.phase)
+	return *wait(is.reason, "the rollout is %s, so no further machine starts", is.phase)
 }
 
 // next is the intent of a cluster that begins now or has begun, until when its machines may begin, and why it is held.

@@ -60,12 +60,12 @@ func (s *snapshot) earlyWaits(c *Cluster) *Waiting {
 func (s *snapshot) earlyConditions(c *Cluster) []Condition {
 	var canaries *Waiting
 	if w := s.wave(); w.Canary && !s.canary(c) {
-		canaries = wait(ReasonWaitingForWave, "the canaries go first")
+		canaries = wait(ReasonWaitingForWave, "the canaries are upgraded first")
 	}
 	return []Condition{
 		{"all planned clusters are known", s.incomplete},
-		{"the hub sees its management clusters", s.isolated},
-		{"clusters that are being upgraded can be seen", s.slots.tooManyUnknown()},
+		{"the hub reaches its management clusters", s.isolated},
+		{"clusters in progress are reachable", s.slots.tooManyUnknown()},
 		{"the canaries have succeeded", canaries},
 	}
 }
@@ -82,8 +82,8 @@ func (s *snapshot) retrying() *state {
 	if len(again) == 0 {
 		return nil
 	}
-	return &state{PhaseHalted, ReasonRetrying, fmt.Sprintf("%s: tried again; the rollout continues by itself after that, "+
-		"unless more have failed than maxFailures allows", JoinNames(again))}
+	return &state{PhaseHalted, ReasonRetrying, fmt.Sprintf("%s: retrying; the rollout then continues automatically, unless the "+
+		"failures exceed maxFailures", JoinNames(again))}
 }
 
 // retryPatience is how long a cluster that is retried may be blocked before that requires action.

@@ -45,8 +45,8 @@ func TestLaw15AClusterThatSomebodyElseUpgradedShowsNothingAboutOthers(t *testing
 func TestAPersonMayAcceptACanaryThatSomebodyElseUpgraded(t *testing.T) {
 	f := build(fleet(1, 3), sets(found), func(f *policy.Fleet) { f.Clusters[0].EndedAt = noon })
 	d := policy.Decide(f, noon)
-	if !strings.Contains(d.Message, "somebody else brought a/ns/c0 to the target") || len(d.Proven) > 0 ||
-		!strings.Contains(d.Message, "Resume if that is proof enough") {
+	if !strings.Contains(d.Message, "another client upgraded a/ns/c0") || len(d.Proven) > 0 ||
+		!strings.Contains(d.Message, "Resume to accept that as evidence") {
 		t.Errorf("%s: %s, proven %v", d, d.Message, d.Proven)
 	}
 	if o := policy.Act(f, policy.Action{Name: "a", Verb: policy.VerbResume}, noon); o.Refused {

@@ -29,7 +29,7 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 	}
 	s := newSnapshot(f, now)
 	is := s.forClusters(s.state())
-	all := []Condition{{"its rollout is under way", is.stops()}}
+	all := []Condition{{"its rollout is in progress", is.stops()}}
 	if s.wave() == nil {
 		return all
 	}
@@ -61,7 +61,7 @@ func (is state) sort(conditions []Condition) {
 }
 
 // turnOfWave is the name of a condition.
-const turnOfWave = "it is the turn of its wave"
+const turnOfWave = "earlier waves are complete"
 
 // turn has the conditions that a cluster shares with all of the current wave. If they are met, the clusters before it
 // that begin now take their slots first.

@@ -47,21 +47,21 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 			}),
 			id: "c0",
 			want: []string{
-				"its rollout is under way: Paused",
+				"its rollout is in progress: Paused",
 				"its wave is approved: AwaitingApproval",
-				"its management cluster answers: MemberUnreachable",
-				"its management cluster may be written to: AccessReadOnly",
+				"its management cluster is reachable: MemberUnreachable",
+				"its management cluster allows upgrades: AccessReadOnly",
 			},
 		},
 		"another wave has its turn": {
 			fleet: build(fleet(1, 1), func(f *policy.Fleet) { f.Waves[1].Approvals = 2 }), id: "c1",
-			want: []string{"it is the turn of its wave: WaitingForWave", "its wave is approved: AwaitingApproval"},
+			want: []string{"earlier waves are complete: WaitingForWave", "its wave is approved: AwaitingApproval"},
 		},
 		"it is deferred": {
 			fleet: build(fleet(2, 1), concurrency(2), is(1, "Wait Deferred DeferredByOwner")), id: "c1",
 			want: []string{
-				"no soak and no deferred canary keeps its wave back: CanaryDeferred",
-				"the cluster itself is ready for it: DeferredByOwner",
+				"no soak or deferred canary blocks its wave: CanaryDeferred",
+				"the cluster is ready for an upgrade: DeferredByOwner",
 			},
 		},
 		"a person wants it next, and its wave is not approved": {
@@ -83,7 +83,7 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 			}),
 			id: "c1",
 			want: []string{
-				"its rollout is under way: Cancelled", "the cluster itself is ready for it: DeferredByOwner",
+				"its rollout is in progress: Cancelled", "the cluster is ready for an upgrade: DeferredByOwner",
 			},
 		},
 	} {

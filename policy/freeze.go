@@ -9,6 +9,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -80,7 +81,7 @@ func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 		until = next.Until
 	}
 	if until.IsZero() {
-		why := wait(ReasonFrozen, "frozen by %s until somebody ends it", last.name())
+		why := wait(ReasonFrozen, "frozen by %s until further notice", last.name())
 		why.NeedsPerson, why.Freeze = true, last.Name
 		return why
 	}
@@ -167,8 +168,7 @@ func (hc *hoursCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 			return nil // no machine could begin without the Freeze either
 		}
 	}
-	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %d machines would not be done in its windows before %s begins "+
-		"at %s", machines(c.Work), freeze.name(), stamp(freeze.From))
+	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(machines(c.Work), "machine"), freeze.name(), stamp(freeze.From))
 	why.Until = h.beginsAfter(c.Work, freeze.Until)
 	why.NeedsPerson = why.Until.IsZero()
 	return why
@@ -188,7 +188,7 @@ func (fr *frozen) stopAfter(at time.Time) *Freeze {
 func (fr *frozen) endlessFreeze() string {
 	for i := range fr.stops {
 		if f := &fr.stops[i]; f.Until.IsZero() {
-			return fmt.Sprintf(", because %s applies from %s until somebody ends it", f.name(), stamp(f.From))
+			return fmt.Sprintf(", because %s applies from %s until further notice", f.name(), stamp(f.From))
 		}
 	}
 	return ""

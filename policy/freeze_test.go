@@ -87,7 +87,7 @@ func TestLaw22AFreezeIsNamedWithItsAuthorAndReason(t *testing.T) {
 		t.Errorf("message %q, want %q", got, want)
 	}
 	f.Freezes[0].Until = time.Time{}
-	want = `frozen by Freeze "xmas" (alice: "holidays") until somebody ends it`
+	want = `frozen by Freeze "xmas" (alice: "holidays") until further notice`
 	if got := policy.Decide(f, noon).Waiting.Message; got != want {
 		t.Errorf("message %q, want %q", got, want)
 	}
@@ -261,10 +261,10 @@ func TestLaw17AFreezeWithoutEndIsNamedWhereNoOpeningIsLeft(t *testing.T) {
 		sets(done, "Hold Holding"), calendars(opens("nights", "0 2 * * *", 4*time.Hour)), work(2, time.Hour),
 		freezes(policy.Freeze{Name: "endless", By: "joe", All: true, From: utc("2026-12-03T00:00:00Z")}),
 	)
-	const since = `, because Freeze "endless" (joe) applies from 2026-12-03T00:00:00Z until somebody ends it, calendar nights`
+	const since = `, because Freeze "endless" (joe) applies from 2026-12-03T00:00:00Z until further notice, calendar nights`
 	for now, want := range map[string]string{
 		"2026-12-02T12:00:00Z": "closed, and it does not open again" + since,
-		"2026-12-02T05:30:00Z": "no window within a year is long enough for a machine that takes 1h0m0s, plus 1m0s to begin" + since,
+		"2026-12-02T05:30:00Z": "no window within a year is long enough for a machine that takes 1h, plus 1m to start" + since,
 	} {
 		d := policy.Decide(f, utc(now))
 		if len(d.ClusterWaits) != 1 || d.ClusterWaits[0].Waiting.Message != want || !d.ClusterWaits[0].Waiting.NeedsPerson {

@@ -92,11 +92,11 @@ func nothingProven(s *snapshot) *state {
 		return nil
 	}
 	if w.succeeded > 0 {
-		return s.halt(ReasonNothingProven, "wave %s ended, and this rollout has upgraded none of its clusters: somebody else "+
-			"brought %s to the target. Resume if that is proof enough for the others", w.Name,
+		return s.halt(ReasonNothingProven, "wave %s ended, and this rollout has upgraded none of its clusters: another client upgraded "+
+			"%s. Resume to accept that as evidence for the others", w.Name,
 			w.paths(func(c *Cluster) bool { return c.Phase == Succeeded }))
 	}
-	return s.halt(ReasonNothingProven, "wave %s ended without a success: %d failed, %d were skipped or removed", w.Name,
+	return s.halt(ReasonNothingProven, "wave %s ended without a success: %d failed, %d skipped or removed", w.Name,
 		w.failed, w.skipped+w.gone)
 }
 
@@ -146,9 +146,9 @@ func unlikeProven(c *Cluster, architecture, proven string) string {
 	reached := c.Versions[architecture]
 	switch {
 	case proven == "":
-		return fmt.Sprintf("%s ended on %s on %s, and no canary proved a version for that", c.Path, reached, architecture)
+		return fmt.Sprintf("%s ended on %s on %s, and no canary verified a version for that", c.Path, reached, architecture)
 	case !same(proven, reached):
-		return fmt.Sprintf("%s ended on %s on %s, and the canaries proved %s", c.Path, reached, architecture, proven)
+		return fmt.Sprintf("%s ended on %s on %s, and the canaries verified %s", c.Path, reached, architecture, proven)
 	}
 	return ""
 }

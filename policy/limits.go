@@ -3,7 +3,11 @@
 
 package policy
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/windlass-dev/windlass/policy/text"
+)
 
 // slots counts the clusters in flight, once for each kind of limit.
 type slots struct {
@@ -73,7 +77,7 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 	w := s.wave
 	most, taken := max(1, w.MaxConcurrency), s.taken-s.silent+s.fleet.OtherActive
 	if taken > 0 && (s.untried || w.FirstAlone && w.proven == 0) {
-		return wait(ReasonMaxConcurrency, "wave %s goes on when a first cluster has been upgraded", w.Name)
+		return wait(ReasonMaxConcurrency, "wave %s continues when its first cluster has been upgraded", w.Name)
 	}
 	if taken < most {
 		return nil
@@ -92,8 +96,8 @@ func (s *slots) budgetReserved(*Cluster) *Waiting {
 	if !s.fleet.ReserveBudget || atRisk == 0 || w.failed-w.failedBefore+atRisk+1 <= w.MaxFailures {
 		return nil
 	}
-	return wait(ReasonBudgetReserved, "wave %s allows %d failures: %d clusters have failed, and %d in flight could", w.Name,
-		w.MaxFailures, w.failed, atRisk)
+	return wait(ReasonBudgetReserved, "wave %s allows %s: %d failed, and %d in progress could fail", w.Name,
+		text.Count(w.MaxFailures, "failure"), w.failed, atRisk)
 }
 
 // memberFull is the wait for maxConcurrentClusters of the member, over all policies.
@@ -120,7 +124,7 @@ func (s *slots) groupFull(c *Cluster) *Waiting {
 		case group == "":
 			where = "without label " + limit.Label
 		}
-		return wait(ReasonMaxConcurrency, "%d of at most %d clusters %s are in flight", active, most, where)
+		return wait(ReasonMaxConcurrency, "%d of at most %s %s in progress", active, text.Count(most, "cluster"), where)
 	}
 	return nil
 }

@@ -117,7 +117,7 @@ func (h *hours) missed(span window.Span, wave string, shown *Waiting) *Missed {
 	switch {
 	case shown.awaitsOpening():
 		missed.Reason = ReasonHubDown
-		why = "the hub did not run"
+		why = "the hub was not running"
 	case shown.Message != "":
 		why += ": " + shown.Message
 	}

@@ -3,7 +3,11 @@
 
 package policy
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/windlass-dev/windlass/policy/text"
+)
 
 // state is the phase of a rollout with its reason.
 type state struct {
@@ -34,7 +38,7 @@ func (s *snapshot) state() state {
 func stopped(s *snapshot) *state {
 	through := s.Committed && s.Stopped == "" && s.current == len(s.waves)
 	back := func(why string) string {
-		return fmt.Sprintf("%s: %d clusters in flight are being withdrawn, %d were not started", why, s.slots.taken,
+		return fmt.Sprintf("%s: withdrawing %s in progress, %d not started", why, text.Count(s.slots.taken, "cluster"),
 			s.notStarted)
 	}
 	switch {
@@ -76,12 +80,12 @@ func finished(s *snapshot) *state {
 	case left > 0:
 		return &state{
 			PhaseCompletedWithFailures, ReasonClustersNotUpgraded,
-			fmt.Sprintf("%s, %d failed, %d were deferred and never upgraded", message, sum.failed, left),
+			fmt.Sprintf("%s, %d failed, %d deferred and never upgraded", message, sum.failed, left),
 		}
 	case sum.failedBefore > 0:
 		return &state{
 			PhaseCompletedWithFailures, ReasonFailuresWithinBudget,
-			fmt.Sprintf("%s, %d failed, and a person continued the rollout in spite of %d of them", message, sum.failed,
+			fmt.Sprintf("%s, %d failed, and a user resumed the rollout despite %d of them", message, sum.failed,
 				sum.failedBefore),
 		}
 	case sum.failed > 0:
@@ -114,8 +118,8 @@ func paused(s *snapshot) *state {
 	case s.Paused:
 		return &state{
 			PhasePaused, ReasonPaused,
-			fmt.Sprintf("the policy is paused: %d clusters in flight finish their current machine, nothing else begins",
-				s.slots.taken),
+			fmt.Sprintf("the policy is paused: no further machine starts; %s in progress",
+				text.Count(s.slots.taken, "cluster")),
 		}
 	}
 	return nil
@@ -139,6 +143,6 @@ func (s *snapshot) progress() state {
 	}
 	return state{
 		PhaseProgressing, ReasonProgressing,
-		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %d in flight", w.Name, w.succeeded, w.Planned, w.active) + s.skippedText(),
+		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %d in progress", w.Name, w.succeeded, w.Planned, w.active) + s.skippedText(),
 	}
 }

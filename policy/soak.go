@@ -7,6 +7,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // soak is how far the soak of a wave is: the time after its last success in which all its clusters must stay healthy
@@ -190,7 +192,7 @@ func (w *wave) soaking() *Waiting {
 		return why
 	case !s.until.IsZero():
 		why = wait(ReasonSoaking, "wave %s soaks until %s: its clusters must stay healthy for %s", w.Name,
-			stamp(s.until), w.Soak)
+			stamp(s.until), text.Duration(w.Soak))
 		why.Since, why.Until = s.clock.Since, s.until
 		return why
 	case s.stoppedBy == nil:
@@ -198,10 +200,10 @@ func (w *wave) soaking() *Waiting {
 		why.NeedsPerson = true
 		return why
 	case s.stoppedBy.Health == Unhealthy:
-		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of wave %s begins again when it is, and lasts %s",
-			s.stoppedBy.Path, w.Name, w.Soak)
+		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of wave %s restarts when it recovers, and lasts %s",
+			s.stoppedBy.Path, w.Name, text.Duration(w.Soak))
 	default:
-		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of wave %s goes on when it is",
+		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of wave %s is suspended until it is",
 			s.stoppedBy.Path, w.Name)
 	}
 	why.Since = s.since

@@ -24,7 +24,7 @@ func TestLaw8TheNextWaveWaitsUntilTheLastHasSoaked(t *testing.T) {
 	s.wants("Progressing", "Soaking", "Soaking")
 	want := policy.Waiting{
 		Reason: "Soaking", Since: noon, Until: noon.Add(30 * time.Minute),
-		Message: "wave canaries soaks until 2026-12-01T12:30:00Z: its clusters must stay healthy for 30m0s",
+		Message: "wave canaries soaks until 2026-12-01T12:30:00Z: its clusters must stay healthy for 30m",
 	}
 	if diff := cmp.Diff(want, *s.last.Waiting); diff != "" {
 		t.Errorf("the wait (-want +got):\n%s", diff)

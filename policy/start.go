@@ -57,10 +57,10 @@ type waveCheck struct {
 // waveChecks are the conditions for the start of any cluster of the current wave, most important first.
 func (s *snapshot) waveChecks() []waveCheck {
 	return []waveCheck{
-		{"all planned clusters are known", func() *Waiting { return s.incomplete }},     // so that limits can be counted
-		{"the hub sees its management clusters", func() *Waiting { return s.isolated }}, // law 14
-		{"clusters that are being upgraded can be seen", s.slots.tooManyUnknown},        // law 14
-		{"no soak and no deferred canary keeps its wave back", s.delayed},               // and catch-up is not over
+		{"all planned clusters are known", func() *Waiting { return s.incomplete }},        // so that limits can be counted
+		{"the hub reaches its management clusters", func() *Waiting { return s.isolated }}, // law 14
+		{"clusters in progress are reachable", s.slots.tooManyUnknown},                     // law 14
+		{"no soak or deferred canary blocks its wave", s.delayed},                          // and catch-up is not over
 		{"no Freeze stops all clusters", s.hours.allFrozen},
 	}
 }
@@ -90,15 +90,15 @@ func (s *snapshot) startChecks() []check {
 		{"no Freeze stops the cluster", s.hours.frozen, thisCluster},              // law 22
 		{"its wave has a free slot", s.slots.waveFull, wholeWave},                 // maxConcurrency
 		{"the failure budget allows one more", s.slots.budgetReserved, wholeWave}, // where it is reserved (law 6)
-		{"an earlier start is fully taken back", releasingSlot, thisCluster},
-		{"its management cluster answers", s.unreachable, thisCluster},
-		{"its management cluster may be written to", s.readOnly, thisCluster},
-		{"the cluster itself is ready for it", s.blocked, thisCluster}, // not claimed by another, paused, unhealthy …
-		{"no rollout of higher priority goes first", higherPriorityRollout, thisCluster},
-		{"it would be done before the next Freeze", s.hours.unfinishedBeforeFreeze, thisCluster}, // law 10
-		{"its calendars are open for long enough", s.hours.closed, sameLimit},                    // laws 9 and 10
-		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},                // over all policies
-		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},              // over all rollouts
+		{"an earlier start is cleaned up", releasingSlot, thisCluster},
+		{"its management cluster is reachable", s.unreachable, thisCluster},
+		{"its management cluster allows upgrades", s.readOnly, thisCluster},
+		{"the cluster is ready for an upgrade", s.blocked, thisCluster}, // not claimed by another, paused, unhealthy …
+		{"no rollout of higher priority needs it", higherPriorityRollout, thisCluster},
+		{"it would finish before the next Freeze", s.hours.unfinishedBeforeFreeze, thisCluster}, // law 10
+		{"its calendars are open for long enough", s.hours.closed, sameLimit},                   // laws 9 and 10
+		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},               // over all policies
+		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},             // over all rollouts
 	}
 }
 
@@ -116,7 +116,7 @@ func releasingSlot(c *Cluster) *Waiting {
 	if !c.ReleasingSlot {
 		return nil
 	}
-	return wait(ReasonReleasingSlot, "an earlier start of %s is being taken back", c.Path)
+	return wait(ReasonReleasingSlot, "cleaning up an earlier start of %s", c.Path)
 }
 
 // blocked is the wait that the cluster's own controller reports, also of one that was put off.

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // unreachable is the wait for a management cluster that does not answer or is not ready.
@@ -29,7 +31,7 @@ func (f *Fleet) readOnly(c *Cluster) *Waiting {
 	if m.Upgrade {
 		return nil
 	}
-	return wait(ReasonAccessReadOnly, "management cluster %s may only be read: %s", c.Member, m.Message)
+	return wait(ReasonAccessReadOnly, "management cluster %s is read-only: %s", c.Member, m.Message)
 }
 
 // silentForLong: it has not answered for longer than the grace. Then its clusters in flight release the slots of their
@@ -53,8 +55,7 @@ func (s *slots) tooManyUnknown() *Waiting {
 	if s.silent <= most {
 		return nil
 	}
-	return wait(ReasonMaxUnknown, "%d clusters in flight have been out of sight for longer than %s, and maxUnknown is "+
-		"%d", s.silent, s.fleet.Unreachable.Grace, most)
+	return wait(ReasonMaxUnknown, "%s in progress unreachable for longer than %s, and maxUnknown is %d", text.Count(s.silent, "cluster"), text.Duration(s.fleet.Unreachable.Grace), most)
 }
 
 // hubIsolated is why nothing may start when more than half of the members, and at least two, stopped answering within
@@ -79,8 +80,8 @@ func hubIsolated(members map[string]Member, grace time.Duration) *Waiting {
 		if fell[i].Sub(fell[i-needed+1]) > grace {
 			continue
 		}
-		why := wait(ReasonHubIsolated, "%d of %d management clusters do not answer, and at least %d of them stopped "+
-			"within %s: the hub itself seems to be cut off", len(fell), known, needed, grace)
+		why := wait(ReasonHubIsolated, "%d of %d management clusters are unreachable, and at least %d of them became unreachable within "+
+			"%s: the hub itself may be isolated", len(fell), known, needed, text.Duration(grace))
 		why.Since = fell[i]
 		return why
 	}

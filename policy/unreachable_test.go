@@ -176,7 +176,7 @@ func TestLaw14AHubThatIsCutOffConcludesNothing(t *testing.T) {
 		d := policy.Decide(cut(silent(0, "a"), silent(5, "b"), silent(8, "c"), silent(9, "d")), noon)
 		want := policy.Waiting{
 			Reason: "HubIsolated", Since: noon.Add(8 * time.Minute),
-			Message: "4 of 5 management clusters do not answer, and at least 3 of them stopped within 10m0s: the hub itself seems to be cut off",
+			Message: "4 of 5 management clusters are unreachable, and at least 3 of them became unreachable within 10m: the hub itself may be isolated",
 		}
 		if diff := cmp.Diff(want, *d.Waiting); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)

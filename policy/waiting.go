@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 func wait(reason, format string, args ...any) *Waiting {
@@ -180,6 +182,6 @@ func (s *summary) waiting() *Waiting {
 		each = append(each, fmt.Sprintf("%d %s", s.counts[reason], reason))
 	}
 	why := *shown
-	why.Message += fmt.Sprintf("; %d clusters wait: %s", s.total, strings.Join(each, ", "))
+	why.Message += fmt.Sprintf("; %s waiting: %s", text.Count(s.total, "cluster"), strings.Join(each, ", "))
 	return &why
 }

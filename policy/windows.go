@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -51,9 +52,9 @@ type piece struct {
 // String is for messages.
 func (p piece) String() string {
 	if p.whole {
-		return fmt.Sprintf("a control plane that takes %s", p.takes)
+		return fmt.Sprintf("a control plane that takes %s", text.Duration(p.takes))
 	}
-	return fmt.Sprintf("a machine that takes %s", p.takes)
+	return fmt.Sprintf("a machine that takes %s", text.Duration(p.takes))
 }
 
 // answer says whether a machine may begin now.
@@ -247,9 +248,9 @@ func (h *hours) tooShort(edge time.Time, next piece) *Waiting {
 		// The opening that begins at this very instant counts, too.
 		h.longest = h.set.Longest(edge.Add(-1))
 	}
-	why := wait(ReasonWindowTooShort, "no window within a year is long enough for %s, plus %s to begin", next, margin)
+	why := wait(ReasonWindowTooShort, "no window within a year is long enough for %s, plus %s to start", next, text.Duration(margin))
 	if h.longest > 0 {
-		why.Message += fmt.Sprintf(": the longest lasts %s", h.longest)
+		why.Message += fmt.Sprintf(": the longest lasts %s", text.Duration(h.longest))
 	}
 	why.Message += h.endlessFreeze()
 	if names := h.names(); names != "" {

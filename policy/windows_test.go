@@ -220,7 +220,7 @@ func TestLaw17AWaitForAWindowSaysWhenInTheWordsOfThePlace(t *testing.T) {
 	for now, want := range map[string]string{
 		"2026-12-01T12:00:00Z": "closed until 2026-12-05T02:00:00Z (Sat 03:00 Europe/Berlin), calendar eu-nights",
 		"2026-12-05T05:58:00Z": "the window closes at 2026-12-05T06:00:00Z (Sat 07:00 Europe/Berlin), too soon for a machine that " +
-			"takes 5m0s; the next one that is long enough opens at 2026-12-12T02:00:00Z (Sat 03:00 Europe/Berlin), calendar eu-nights",
+			"takes 5m; the next one that is long enough opens at 2026-12-12T02:00:00Z (Sat 03:00 Europe/Berlin), calendar eu-nights",
 	} {
 		if got := policy.Decide(f, utc(now)).Waiting.Message; got != want {
 			t.Errorf("at %s: %q, want %q", now, got, want)
@@ -242,8 +242,7 @@ func TestLaw18ReasonsThatDifferAreCountedAndTheSoonestToEndStands(t *testing.T) 
 	if diff := cmp.Diff(want, outcomeOf(d)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	words := "closed until 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar daily; 5 clusters wait: 1 ClaimedByOther, " +
-		"4 WindowClosed"
+	words := "closed until 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar daily; 5 clusters waiting: 1 ClaimedByOther, 4 WindowClosed"
 	if d.Waiting.Message != words {
 		t.Errorf("message %q, want %q", d.Waiting.Message, words)
 	}
@@ -354,7 +353,7 @@ func TestLaw10AnOpeningAsLongAsAMachineIsTooShort(t *testing.T) {
 	} {
 		t.Run(name, tc.check)
 	}
-	words := "no window within a year is long enough for a machine that takes 1h0m0s, plus 1m0s to begin: the longest lasts 1h0m0s, " +
+	words := "no window within a year is long enough for a machine that takes 1h, plus 1m to start: the longest lasts 1h, " +
 		"calendar nights"
 	if got := policy.Decide(waits(60), noon).Waiting.Message; got != words {
 		t.Errorf("message %q, want %q", got, words)
@@ -371,7 +370,7 @@ func TestLaw17TheEndOfAWaitForAnOpeningIsThatOfOneThatIsLongEnough(t *testing.T)
 		Waiting: "WindowClosed until 2026-12-05T02:00:00Z", Recheck: "2026-12-02T02:00:00Z",
 	}}.check(t)
 	words := "closed until 2026-12-02T02:00:00Z (Wed 02:00 UTC), calendar hours; the first window long enough for a machine that takes " +
-		"2h0m0s opens at 2026-12-05T02:00:00Z (Sat 02:00 UTC)"
+		"2h opens at 2026-12-05T02:00:00Z (Sat 02:00 UTC)"
 	if got := policy.Decide(f, noon).Waiting.Message; got != words {
 		t.Errorf("message %q, want %q", got, words)
 	}

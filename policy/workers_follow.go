@@ -6,6 +6,8 @@ package policy
 import (
 	"fmt"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // workersFollow is the first instant from another on at which a control plane may begin so that its workers need not wait for longer
@@ -75,9 +77,9 @@ func (h *hours) recheckWorkers(work []Work) {
 
 func workersTooLate(work []Work) string {
 	if !work[0].Whole {
-		return fmt.Sprintf("its upgrade would pause for more than %s before the last worker (workersWithin)", work[0].WorkersWithin)
+		return fmt.Sprintf("its upgrade would pause for more than %s before the last worker (workersWithin)", text.Duration(work[0].WorkersWithin))
 	}
-	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", work[0].WorkersWithin, nextPiece(work))
+	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", text.Duration(work[0].WorkersWithin), nextPiece(work))
 }
 
 // PartialUpgradeWarning says what a cluster cannot do in the middle of an in-place upgrade.

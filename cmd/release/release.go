@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package release is what the three programs know of the release that they belong to.
+// Package release holds the version and images of the release that the three binaries belong to.
 package release
 
 import (

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command windlass-engine carries out in-place upgrades inside one management cluster.
+// Command windlass-engine runs in-place upgrades inside one management cluster.
 package main
 
 import (

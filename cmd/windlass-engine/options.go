@@ -36,7 +36,7 @@ func command() *cobra.Command {
 	o := options{}
 	c := &cobra.Command{
 		Use:           "windlass-engine",
-		Short:         "Carry out in-place upgrades inside one management cluster",
+		Short:         "Run in-place upgrades inside one management cluster",
 		Version:       release.Describe(),
 		Args:          cobra.NoArgs,
 		SilenceUsage:  true,
@@ -53,20 +53,21 @@ func command() *cobra.Command {
 	f.StringVar(&o.engine.LeaseNamespace, "lease-namespace", engine.DefaultLeaseNamespace,
 		"namespace of the Lease "+engine.LeaseName+", which must be the same for all replicas")
 	f.DurationVar(&o.engine.LeaseDuration, "lease-duration", engine.DefaultLeaseDuration,
-		"how long others wait before they take over a Lease that is not renewed")
+		"how long other replicas wait before they take over a Lease that is not renewed")
 	f.DurationVar(&o.engine.RenewDeadline, "lease-renew-deadline", engine.DefaultRenewDeadline,
-		"how long the Lease is tried to be renewed before work stops")
+		"how long the leader retries renewing the Lease before it stops")
 	f.DurationVar(&o.engine.RetryPeriod, "lease-retry-period", engine.DefaultRetryPeriod,
-		"pause between tries to take or renew the Lease")
+		"interval between attempts to acquire or renew the Lease")
 	f.StringSliceVar(&o.controlPlanes, "control-plane-kinds", nil,
-		"kinds of control planes to upgrade, as Kind.group (default CK8sControlPlane.controlplane.cluster.x-k8s.io)")
+		"control plane kinds to upgrade, as Kind.group (default CK8sControlPlane.controlplane.cluster.x-k8s.io)")
 	f.StringSliceVar(&o.snapFolders, "snap-folders", nil,
-		"folders of the nodes from which a localPath may be installed, unsigned and as root, for example /var/snaps (default none)")
-	f.IntVar(&o.engine.Workers, "workers", engine.DefaultWorkers, "owners, and machines, that are worked on at once")
+		"directories on the nodes from which a localPath may be installed, unsigned and as root, for example /var/snaps (default none)")
+	f.IntVar(&o.engine.Workers, "workers", engine.DefaultWorkers, "number of node groups, and of machines, that are reconciled "+
+		"concurrently")
 	f.Float32Var(&o.qps, "kube-api-qps", 50, "requests per second to the API server")
-	f.IntVar(&o.burst, "kube-api-burst", 100, "requests to the API server beyond that for a moment")
-	f.StringVar(&o.metricsAddress, "metrics-bind-address", "0", "address of the metrics; 0: none")
-	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0: none")
+	f.IntVar(&o.burst, "kube-api-burst", 100, "burst limit for requests to the API server")
+	f.StringVar(&o.metricsAddress, "metrics-bind-address", "0", "address of the metrics endpoint; 0 disables it")
+	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 disables them")
 	f.String("key-prefix", "auto", "deprecated, has no effect: the engine always uses the annotation prefix "+protocol.OwnPrefix)
 	standard := flag.NewFlagSet("", flag.ContinueOnError)
 	config.RegisterFlags(standard)

@@ -22,7 +22,7 @@ func TestFault23_ASetUpThatFailsEndsTheProgram(t *testing.T) {
 	}{
 		"no kubeconfig":          {"", nil, "reading the kubeconfig"},
 		"a kind without a group": {"", []string{"--control-plane-kinds", "CK8sControlPlane"}, "--control-plane-kinds"},
-		"no Cluster API":         {emptyServer(t), nil, "finding the kinds of Cluster API"},
+		"no Cluster API":         {emptyServer(t), nil, "discovering the Cluster API resources"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "config")

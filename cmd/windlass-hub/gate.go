@@ -45,7 +45,7 @@ func (g *gate) isOpen() bool {
 	}
 	g.open = g.open || g.upToDate()
 	if !g.open && g.clock.Since(g.since) >= upToDateWithin {
-		g.logger.Info("the engine starts before all upgrades of a member are up to date", "waited", upToDateWithin.String())
+		g.logger.Info("starting the engine before all upgrades of the management cluster are reconciled", "waited", upToDateWithin.String())
 		g.open = true
 	}
 	return g.open

@@ -26,7 +26,7 @@ func TestLaw22_TheEngineWaitsForTheHubAfterAConnectionAndAfterEachSilence(t *tes
 		{what: "the hub has written", health: ready(0), upToDate: true, want: true},
 		{what: "the hub has something new to write", health: ready(0), want: true},
 		{what: "it is silent", health: member.Health{State: member.Unreachable}, upToDate: true},
-		{what: "it answers again", after: time.Hour, health: ready(1)},
+		{what: "the hub is reachable again", after: time.Hour, health: ready(1)},
 		{what: "the hub has written again", health: ready(1), upToDate: true, want: true},
 		{what: "it was silent while the engine did not ask", after: time.Hour, health: ready(2)},
 		{what: "the hub needs long", after: upToDateWithin - time.Second, health: ready(2)},

@@ -65,7 +65,7 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 		}
 		if err := h.engine.Serve(ctx, site); err != nil && err.Error() != last {
 			last = err.Error()
-			logger.Info("the engine cannot reach a member, and goes on trying", "error", last)
+			logger.Info("the engine cannot reach the management cluster; retrying", "error", last)
 		}
 	}, 5*time.Second)
 	return nil

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command windlass-hub upgrades a fleet: it watches management clusters, carries out rollout policies and reports the
-// whole fleet's state on the hub.
+// Command windlass-hub upgrades a fleet: it watches management clusters, applies rollout policies and reports the fleet's
+// state on the hub.
 package main
 
 import (

@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // options of the hub.
@@ -65,24 +66,24 @@ func command() *cobra.Command {
 		"name of this hub in the claims that it writes on clusters; it must survive a restore (required)")
 	f.StringVar(&o.leaseNamespace, "leader-election-namespace", "windlass-system", "namespace of the hub's leader Lease")
 	f.DurationVar(&o.leaseDuration, "leader-election-lease-duration", 15*time.Second,
-		"how long others wait before they take over a Lease that is not renewed")
+		"how long other replicas wait before they take over a Lease that is not renewed")
 	f.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", 10*time.Second,
-		"how long after its last renewal the leader may still write to members")
-	f.DurationVar(&o.retryPeriod, "leader-election-retry-period", 2*time.Second, "how often the Lease is tried")
+		"how long after its last renewal the leader may still write to management clusters")
+	f.DurationVar(&o.retryPeriod, "leader-election-retry-period", 2*time.Second, "interval between attempts to acquire or renew the Lease")
 	f.DurationVar(&o.probeInterval, "probe-interval", 30*time.Second,
-		"how often each management cluster is probed; one in which something is wrong every 10s, until it has been silent for 15m")
-	f.StringVar(&o.metricsAddress, "metrics-bind-address", ":8443", "where metrics are served over TLS; 0: nowhere")
-	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "where /healthz and /readyz are served; 0: nowhere")
-	f.Float32Var(&o.memberQPS, "member-qps", 50, "requests a second to each management cluster")
-	f.IntVar(&o.memberBurst, "member-burst", 100, "requests at once to each management cluster")
+		"interval between probes of each management cluster; one that is not ready is probed every 10s, until it has been unreachable for 15m")
+	f.StringVar(&o.metricsAddress, "metrics-bind-address", ":8443", "address of the TLS metrics endpoint; 0 disables it")
+	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 disables them")
+	f.Float32Var(&o.memberQPS, "member-qps", 50, "requests per second to each management cluster")
+	f.IntVar(&o.memberBurst, "member-burst", 100, "burst limit for requests to each management cluster")
 	f.IntVar(&o.maxClusters, "max-clusters-per-member", 2000,
-		"clusters that are taken up of each management cluster, the oldest ones; a condition says when there are more")
+		"maximum number of clusters to manage per management cluster, oldest first; a condition reports when there are more")
 	f.StringSliceVar(&o.controlPlanes, "control-plane-kinds", []string{"CK8sControlPlane.controlplane.cluster.x-k8s.io"},
-		"control plane kinds to drive, as Kind.group")
+		"control plane kinds to upgrade in place, as Kind.group")
 	f.DurationVar(&o.keepRecords, "keep-records", 400*24*time.Hour,
 		"how long RolloutRecords are kept; the last one of each policy is always kept")
 	f.StringSliceVar(&o.snapFolders, "snap-folders", nil,
-		"folders of the nodes from which a target.localPath may be installed, unsigned and as root, for example /var/snaps (default none)")
+		"directories on the nodes from which a target.localPath may be installed, unsigned and as root, for example /var/snaps (default none)")
 	f.String("engine-lease-namespace", "kube-system", "deprecated, has no effect: the engine in the hub needs no Lease in management clusters")
 	local := flag.NewFlagSet("", flag.ContinueOnError)
 	o.outbound.AddFlags(local)
@@ -94,20 +95,20 @@ func command() *cobra.Command {
 
 func (o options) validate() error {
 	if o.hubID == "" {
-		return errors.New("--hub-id is missing: it names this hub in the claims that it writes on clusters, for example hub-eu-1")
+		return errors.New("--hub-id is required: it identifies this hub in its claims on clusters, for example hub-eu-1")
 	}
 	if problems := validation.IsDNS1123Subdomain(o.hubID); len(problems) > 0 {
 		return fmt.Errorf("--hub-id %q: %s, for example hub-eu-1", o.hubID, problems[0])
 	}
 	if o.renewDeadline >= o.leaseDuration {
 		return fmt.Errorf("--leader-election-renew-deadline %s must be shorter than --leader-election-lease-duration %s, for example 10s and 15s",
-			o.renewDeadline, o.leaseDuration)
+			text.Setting(o.renewDeadline), text.Setting(o.leaseDuration))
 	}
 	if o.maxClusters <= 0 {
 		return fmt.Errorf("--max-clusters-per-member %d must be at least 1, for example 2000", o.maxClusters)
 	}
 	if o.keepRecords <= 0 {
-		return fmt.Errorf("--keep-records %s must be longer than 0s, for example 9600h", o.keepRecords)
+		return fmt.Errorf("--keep-records %s must be longer than 0s, for example 9600h", text.Setting(o.keepRecords))
 	}
 	if _, err := protocol.ParseSnapFolders(o.snapFolders); err != nil {
 		return fmt.Errorf("--snap-folders %w", err)

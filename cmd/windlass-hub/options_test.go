@@ -14,7 +14,7 @@ func TestOptionsThatCannotBeUsedAreNamedWithAnAcceptedForm(t *testing.T) {
 		args []string
 		says string
 	}{
-		"no hub id":             {nil, "--hub-id is missing: it names this hub in the claims that it writes on clusters, for example hub-eu-1"},
+		"no hub id":             {nil, "--hub-id is required: it identifies this hub in its claims on clusters, for example hub-eu-1"},
 		"a hub id that is none": {[]string{"--hub-id=Hub EU"}, `--hub-id "Hub EU": `},
 		"a lease that ends before it is renewed": {
 			[]string{hub, "--leader-election-renew-deadline=20s"}, "20s must be shorter than --leader-election-lease-duration 15s, for example 10s and 15s",
@@ -23,7 +23,7 @@ func TestOptionsThatCannotBeUsedAreNamedWithAnAcceptedForm(t *testing.T) {
 			[]string{hub, "--keep-records=0s"}, "--keep-records 0s must be longer than 0s, for example 9600h",
 		},
 		"a folder that is none": {
-			[]string{hub, "--snap-folders=snaps"}, `--snap-folders "snaps" must be the absolute path of a folder, for example /var/snaps`,
+			[]string{hub, "--snap-folders=snaps"}, `--snap-folders "snaps" must be the absolute path of a directory, for example /var/snaps`,
 		},
 		"an address that is no network": {[]string{hub, "--allow-member-addresses=127.0.0.1"}, `"127.0.0.1" must be a network, for example 127.0.0.0/8`},
 		"a kind without a group":        {[]string{hub, "--control-plane-kinds=CK8sControlPlane"}, "for example CK8sControlPlane.controlplane.cluster.x-k8s.io"},

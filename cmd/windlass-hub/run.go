@@ -160,7 +160,7 @@ func leaderLease(cfg *rest.Config, o options, dog *watchdog.Watchdog) (*lease.Lo
 	}
 	host, err := os.Hostname()
 	if err != nil {
-		return nil, fmt.Errorf("naming this process: %w", err)
+		return nil, fmt.Errorf("reading the host name: %w", err)
 	}
 	lock, err := resourcelock.New(resourcelock.LeasesResourceLock, o.leaseNamespace, leaseName, nil, leases,
 		resourcelock.ResourceLockConfig{Identity: host + "_" + string(uuid.NewUUID())})

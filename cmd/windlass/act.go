@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // deed is what a command does for a person, with the arguments of the command line.
@@ -29,7 +30,7 @@ func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.C
 	flags := command.Flags()
 	flags.StringVar(&given.Reason, "reason", "", fmt.Sprintf("Reason for the audit record. Required, for example %q", reason))
 	flags.StringVar(&given.Reference, "reference", "", "Reference to an incident, change or commit")
-	flags.StringVar(&given.DryRun, "dry-run", "none", "With \"server\" the API server only checks it")
+	flags.StringVar(&given.DryRun, "dry-run", "none", "With \"server\", validate the request without persisting it")
 	flags.StringVarP(&given.Output, "output", "o", "text", "With yaml or json print the object instead of creating it")
 	flags.DurationVar(&given.Timeout, "timeout", 30*time.Second, "How long to wait for the result")
 	command.RunE = func(c *cobra.Command, args []string) error {
@@ -59,7 +60,7 @@ func actionCommands(o *options) []*cobra.Command {
 		{
 			fleetv1.VerbRetry, "Retry failed clusters",
 			"Each cluster gets new attempts, in its wave or in catch-up. A halted rollout continues when\n" +
-				"the failures that are left are within maxFailures.", "disk replaced",
+				"the remaining failures are within maxFailures.", "disk replaced",
 		},
 		{
 			fleetv1.VerbSkip, "Skip clusters in a rollout",
@@ -77,7 +78,7 @@ func actionCommands(o *options) []*cobra.Command {
 		},
 		{
 			fleetv1.VerbPromote, "End the soak of a wave now",
-			"The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries looked at, no alarms",
+			"The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries checked, no alerts",
 		},
 		{
 			fleetv1.VerbRestart, "Start a rollout of the same target again, after the last one has ended",
@@ -86,8 +87,8 @@ func actionCommands(o *options) []*cobra.Command {
 		},
 		{
 			fleetv1.VerbUpgradeNow, "Upgrade clusters next, regardless of their wave",
-			"Limits, the approval of their wave, health and versions still count, and the canaries must have\n" +
-				"succeeded. It needs the ClusterRole windlass-emergency.", "CVE-2026-1234",
+			"Limits, wave approvals, health checks and version rules still apply, and the canaries must have\n" +
+				"succeeded. This requires the ClusterRole windlass-emergency.", "CVE-2026-1234",
 		},
 	} {
 		all = append(all, actionCommand(o, v.verb, v.example, cobra.Command{Short: v.short, Long: v.short + ".\n" + v.long}))
@@ -128,23 +129,23 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 
 // approveCommand lets a wave begin.
 func approveCommand(o *options) *cobra.Command {
-	return decisionCommand(o, fleetv1.DecisionApproved, "canaries looked at, no alarms", &cobra.Command{
-		Use: "approve <rollout or policy> [wave]", Short: "Approve a wave of a rollout, and show what that covers",
+	return decisionCommand(o, fleetv1.DecisionApproved, "canaries checked, no alerts", &cobra.Command{
+		Use: "approve <rollout or policy> [wave]", Short: "Approve a wave of a rollout",
 		Long: "approve shows the clusters and settings of the wave, and approves them as they are now. If the plan\n" +
-			"changes so that it allows more, the approval no longer counts. Without a wave it is the one that waits.\n" +
+			"changes so that it allows more, the approval becomes invalid. The default wave is the one waiting for approval.\n" +
 			"To preview it, use --dry-run=server.",
-		Example: "  windlass approve k8s-1-33 --dry-run=server --reason \"only looking\"\n" +
-			"  windlass approve k8s-1-33 rest --reason \"canaries looked at, no alarms\"",
+		Example: "  windlass approve k8s-1-33 --dry-run=server --reason preview\n" +
+			"  windlass approve k8s-1-33 rest --reason \"canaries checked, no alerts\"",
 	})
 }
 
 // rejectCommand keeps a wave from beginning.
 func rejectCommand(o *options) *cobra.Command {
-	return decisionCommand(o, fleetv1.DecisionRejected, "alarms in eu-1 since the upgrade", &cobra.Command{
+	return decisionCommand(o, fleetv1.DecisionRejected, "alerts in eu-1 since the upgrade", &cobra.Command{
 		Use: "reject <rollout or policy> [wave]", Short: "Reject a wave of a rollout",
 		Long: "No cluster of the wave starts until you approve it. Clusters in progress continue; freeze stops them.\n" +
-			"Without a wave it is the one that waits for approval.",
-		Example: "  windlass reject k8s-1-33 rest --reason \"alarms in eu-1 since the upgrade\"",
+			"The default wave is the one waiting for approval.",
+		Example: "  windlass reject k8s-1-33 rest --reason \"alerts in eu-1 since the upgrade\"",
 	})
 }
 
@@ -153,7 +154,7 @@ func decisionCommand(o *options, decision fleetv1.Decision, reason string, comma
 	command.ValidArgsFunction = o.complete
 	command.Args = func(c *cobra.Command, args []string) error {
 		if len(args) < 1 || len(args) > 2 {
-			return fmt.Errorf("name a rollout or policy, and at most one wave: %s", c.UseLine())
+			return fmt.Errorf("specify a rollout or policy, and at most one wave: %s", c.UseLine())
 		}
 		return nil
 	}
@@ -212,7 +213,7 @@ func thawCommand(o *options) *cobra.Command {
 		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("name one freeze: %s; kubectl get freezes lists them", c.UseLine())
+				return fmt.Errorf("specify one Freeze: %s; kubectl get freezes lists them", c.UseLine())
 			}
 			return nil
 		},
@@ -227,16 +228,16 @@ type end struct {
 
 func (e *end) flags(flags *pflag.FlagSet, usage string) {
 	flags.StringVar(&e.until, "until", "", usage)
-	flags.DurationVar(&e.after, "for", 0, "The same as a duration, for example 4h")
+	flags.DurationVar(&e.after, "for", 0, "Duration instead of --until, for example 4h")
 }
 
 // from is the end of what begins at an instant; zero: nothing was said.
 func (e *end) from(begin time.Time) (time.Time, error) {
 	switch {
 	case e.until != "" && e.after != 0:
-		return time.Time{}, errors.New("--until and --for are two ends; give one")
+		return time.Time{}, errors.New("--until and --for are mutually exclusive")
 	case e.after < 0:
-		return time.Time{}, fmt.Errorf("--for %s is in the past; write, for example, 4h", e.after)
+		return time.Time{}, fmt.Errorf("--for %s must be positive, for example 4h", text.Setting(e.after))
 	case e.after > 0:
 		return begin.Add(e.after), nil
 	}

@@ -22,8 +22,8 @@ func boardCommand(o *options) *cobra.Command {
 		Use:   "board",
 		Short: "Show the fleet in a browser",
 		Long: "board serves a live dashboard of required actions, the fleet, rollouts and clusters.\n" +
-			"It runs until Ctrl-C, with the permissions of your kubeconfig. Only this machine can reach it, and only\n" +
-			"with the secret URL that it prints.",
+			"It runs until Ctrl-C, with the permissions of your kubeconfig. It listens only on localhost, and requires\n" +
+			"the secret URL that it prints.",
 		Example: "  windlass board\n  windlass board --port 9000 --context hub-eu",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -55,7 +55,7 @@ func (s *situation) expect(line string, code int, phrases ...string) string {
 // exactCommand returns the command that a dry run offers.
 func (s *situation) exactCommand(line string) string {
 	s.t.Helper()
-	_, command, _ := strings.Cut(s.expect(line+" --dry-run=server --reason=x", exitOK, "To do exactly this:"), "To do exactly this: windlass ")
+	_, command, _ := strings.Cut(s.expect(line+" --dry-run=server --reason=x", exitOK, "To apply exactly this change:"), "To apply exactly this change: windlass ")
 	return command
 }
 

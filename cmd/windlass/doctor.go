@@ -24,7 +24,7 @@ func doctorCommand(o *options) *cobra.Command {
 		Use: "doctor", Short: "Check the hub and its management clusters, and suggest fixes",
 		Long: "doctor checks that the hub is installed correctly and running, whether it can use its\n" +
 			"management clusters, and which clusters no policy can upgrade. It changes nothing, and lists the objects that you may not\n" +
-			"read. The exit code is 2 if something must be done.",
+			"read. The exit code is 2 if action is required.",
 		Example: "  windlass doctor\n  windlass doctor --all-namespaces -o json",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {

@@ -32,13 +32,13 @@ func explain(err error) error {
 		return fmt.Errorf("%w: this cluster does not serve %s, so it is not a Windlass hub; %s", err, fleetv1.GroupVersion,
 			another)
 	case errors.As(err, &certificate):
-		return fmt.Errorf("%w: the hub's certificate is not trusted; give its CA file with --certificate-authority, or %s", err, another)
+		return fmt.Errorf("%w: the hub's certificate is not trusted; specify its CA file with --certificate-authority, or %s", err, another)
 	case utilnet.IsConnectionRefused(err), utilnet.IsTimeout(err), errors.As(err, &name):
-		return fmt.Errorf("%w: the hub does not answer; %s", err, another)
+		return fmt.Errorf("%w: the hub is unreachable; %s", err, another)
 	case apierrors.IsUnauthorized(err):
 		return fmt.Errorf("%w: the hub does not accept the credentials of this context; renew them, or %s", err, another)
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%w; you need get, list and watch on all kinds of %s: ask for the ClusterRole windlass-viewer",
+		return fmt.Errorf("%w; you need get, list and watch on all resources of %s, as in the ClusterRole windlass-viewer",
 			err, fleetv1.GroupVersion.Group)
 	}
 	return err

@@ -36,7 +36,7 @@ func explainFlag(c *cobra.Command, err error) error {
 // onePolicy accepts no name or one.
 func onePolicy(_ *cobra.Command, args []string) error {
 	if len(args) > 1 {
-		return fmt.Errorf("%d policies are given (%s); give at most one", len(args), strings.Join(args, ", "))
+		return fmt.Errorf("%d policies were specified (%s); specify at most one", len(args), strings.Join(args, ", "))
 	}
 	return nil
 }
@@ -49,13 +49,13 @@ func oneRollout(c *cobra.Command, args []string) error {
 	case 1:
 		return nil
 	}
-	return fmt.Errorf("%s is about a whole rollout, but %d names are given; name one rollout or policy", c.Name(), len(args))
+	return fmt.Errorf("%s applies to a whole rollout, but %d names were specified; specify one rollout or policy", c.Name(), len(args))
 }
 
 // oneOrMore accepts the name of a rollout or policy, and then others.
 func oneOrMore(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("name a rollout or policy: %s; windlass status lists them", c.UseLine())
+		return fmt.Errorf("specify a rollout or policy: %s; windlass status lists them", c.UseLine())
 	}
 	return nil
 }
@@ -69,7 +69,7 @@ func flagsOnly(c *cobra.Command, args []string) error {
 	if f := c.Flags().Lookup("filename"); f != nil {
 		instead = "use -f " + args[0]
 	}
-	return fmt.Errorf("%s takes no arguments, but %q is given; %s", c.CommandPath(), args[0], instead)
+	return fmt.Errorf("%s takes no arguments, but got %q; %s", c.CommandPath(), args[0], instead)
 }
 
 // topic accepts the name of a command.

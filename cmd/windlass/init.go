@@ -32,7 +32,8 @@ func initCommand(o *options) *cobra.Command {
 		Use:   "init",
 		Short: "Install the hub in the current context, or upgrade it to the version of this CLI",
 		Long: "init installs its embedded Helm chart as release windlass in namespace windlass-system, and waits\n" +
-			"until the hub leads. Run it again to upgrade the hub or to change a value; the others stay as they are.\n\n" +
+			"until a replica is the leader. Run it again to upgrade the hub or to change a value; other values are kept.\n" +
+			"\n" +
 			"The values are described in docs/values.md.",
 		Example: "  windlass init\n" +
 			"  windlass init --set 'namespaces={fleet,bank}' --set monitoring.alerts=true\n" +
@@ -70,15 +71,15 @@ func initCommand(o *options) *cobra.Command {
 			if client.List(c.Context(), &registered) == nil && len(registered.Items) > 0 {
 				return say(c, "Next: %s doctor checks the hub and its management clusters.", c.Root().CommandPath())
 			}
-			return say(c, "Next: %s register <name> --member-context <context> makes a management cluster known to it (docs/register.md).",
+			return say(c, "Next: %s register <name> --member-context <context> registers a management cluster (docs/register.md).",
 				c.Root().CommandPath())
 		},
 	}
 	flags := command.Flags()
-	flags.StringVarP(&file, "values", "f", "", "A file with values of the chart")
-	flags.StringArrayVar(&set, "set", nil, "A value of the chart, as name=value")
+	flags.StringVarP(&file, "values", "f", "", "File with chart values")
+	flags.StringArrayVar(&set, "set", nil, "Chart value, as name=value")
 	flags.StringVar(&out, "out", "", "Write the objects to this file instead of applying them")
-	flags.DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the hub runs")
+	flags.DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the hub is running")
 	return command
 }
 
@@ -112,7 +113,7 @@ func migrateCommand(o *options) *cobra.Command {
 		Use:   "migrate",
 		Short: "Convert the ManagementClusters of storage format 1 after an upgrade with Helm, kustomize or GitOps",
 		Long: "migrate sets spec.refresh of ManagementClusters of storage format 1, labels their Secrets, and lets the hub read\n" +
-			"Secrets in their namespaces. windlass init does this by itself. Running it again changes nothing.",
+			"Secrets in their namespaces. windlass init does this automatically. Running it again changes nothing.",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			client, _, err := o.hub()

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command windlass shows the state of a fleet and what a policy would do in it, and asks the hub for what a person on
-// call needs. For that it uses the API of the hub and files, never a management cluster: only register and unregister do.
-// Named kubectl-windlass it is a kubectl plugin.
+// Command windlass plans, monitors and controls the upgrades of a fleet. It uses the hub's API and files; only inventory,
+// register, unregister and cleanup connect to a management cluster. Installed as kubectl-windlass, it is a kubectl plugin.
 package main
 
 import (

@@ -49,10 +49,10 @@ func (o *options) hub() (client.WithWatch, string, error) {
 	}
 	config, err := o.flags.ToRESTConfig()
 	if err != nil {
-		return nil, "", fmt.Errorf("finding the hub: %w; choose a kubeconfig with --kubeconfig or KUBECONFIG", err)
+		return nil, "", fmt.Errorf("loading the kubeconfig: %w; choose one with --kubeconfig or KUBECONFIG", err)
 	}
 	if o.unconfigured(config) {
-		return nil, "", errors.New("finding the hub: there is no kubeconfig; set --kubeconfig, the variable KUBECONFIG, or --server")
+		return nil, "", errors.New("no kubeconfig was found; set --kubeconfig, the variable KUBECONFIG, or --server")
 	}
 	namespace, err := o.namespace()
 	if err != nil {
@@ -76,7 +76,7 @@ func (o *options) hub() (client.WithWatch, string, error) {
 func (o *options) namespace() (string, error) {
 	name, isFlag, err := o.flags.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
-		return "", fmt.Errorf("finding the namespace: %w; choose one with --namespace", err)
+		return "", fmt.Errorf("determining the namespace: %w; choose one with --namespace", err)
 	}
 	if name == metav1.NamespaceDefault && !isFlag {
 		name = config.FleetNamespace

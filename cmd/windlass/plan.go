@@ -31,7 +31,7 @@ func planCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "plan [policy | -f policy.yaml]",
 		Short: "Preview the order and times of a rollout",
-		Long: "plan prints which clusters a policy selects, in which wave and order, and when each will probably be upgraded.\n" +
+		Long: "plan prints which clusters a policy selects, in which wave and order, and when each is expected to be upgraded.\n" +
 			"It reads the inventory from the hub, or from the files if they contain one. Nothing is created.\n" +
 			"Upgrades of other rollouts that are in progress are not counted.",
 		Example: "  windlass plan k8s-1-33\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json",
@@ -63,8 +63,8 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 		return nil, err
 	}
 	if len(objects.Members) == 0 {
-		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one: windlass register mgmt-eu "+
-			"--member-context=…, or choose another namespace: with --namespace, or that of the policy in -f", namespace)
+		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with windlass register mgmt-eu "+
+			"--member-context=…, or choose another namespace with --namespace or in the policy's metadata", namespace)
 	}
 	if err = list(ctx, hub, namespace, &fleetv1.WorkloadClusterList{}, &objects.Clusters); err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 // list adds the objects of one kind in a namespace to a list.
 func list[T any](ctx context.Context, hub client.Reader, namespace string, all client.ObjectList, into *[]*T) error {
 	if err := hub.List(ctx, all, client.InNamespace(namespace)); err != nil {
-		return explain(fmt.Errorf("listing each %s of namespace %q: %w", reflect.TypeFor[T]().Name(), namespace, err))
+		return explain(fmt.Errorf("listing %s objects in namespace %q: %w", reflect.TypeFor[T]().Name(), namespace, err))
 	}
 	return meta.EachListItem(all, func(item runtime.Object) error {
 		if object, is := any(item).(*T); is {

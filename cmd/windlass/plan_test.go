@@ -89,12 +89,12 @@ func TestErrorsOfPlanAndSimulateSayWhatToDo(t *testing.T) {
 		args []string
 		says string
 	}{
-		"a mistyped policy": {[]string{"plan", "smal"}, `there is no RolloutPolicy "smal"; there are: small`},
-		"two policies":      {[]string{"plan", "a", "b"}, "give at most one"},
+		"a mistyped policy": {[]string{"plan", "smal"}, `there is no RolloutPolicy "smal"; available: small`},
+		"two policies":      {[]string{"plan", "a", "b"}, "specify at most one"},
 		"no hub to ask": {
 			[]string{"plan", "small", "--server=http://127.0.0.1:1"}, "choose another cluster with --context or --kubeconfig",
 		},
-		"no file to play":      {[]string{"simulate"}, "give the files, for example -f policy.yaml -f inventory.yaml"},
+		"no file to play":      {[]string{"simulate"}, "required, for example -f policy.yaml -f inventory.yaml"},
 		"an argument":          {[]string{"simulate", "small"}, "small"},
 		"a file of none":       {[]string{"simulate", "-f", "nowhere.yaml"}, "nowhere.yaml"},
 		"a form that is none":  {[]string{"plan", "-f", small, "-o", "table"}, "use text, json or yaml"},

@@ -16,7 +16,7 @@ import (
 func policyCommand(o *options) *cobra.Command {
 	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
 	command.AddCommand(&cobra.Command{
-		Use: "new [name]", Short: "Print a first policy for the clusters of this hub, to be edited",
+		Use: "new [name]", Short: "Generate a starter policy for your clusters",
 		Long: "new prints a RolloutPolicy with a comment for each field and with names that exist on this hub: one canary, then\n" +
 			"the rest. Nothing is created. Review its plan, then apply it.",
 		Example: "  windlass policy new > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",

@@ -31,11 +31,13 @@ func registerCommand(o *options) *cobra.Command {
 		Short: "Register a management cluster, change its registration, or renew the hub's token for it",
 		Long: "register creates a ServiceAccount in the management cluster, with the RBAC permissions that the flags require. On\n" +
 			"the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has\n" +
-			"connected, and prints what it found.\n\n" +
-			"Run it again to renew the token. Omitted flags keep their values.\n\n" +
-			"With --member-out and --hub-out the objects are written to files, for Git. The hub's side contains a token, which\n" +
-			"exists only when the management cluster has the other side: until then only that is written. Encrypt the Secret\n" +
-			"before you commit it. With --hub-out nothing is read from the hub, so give every flag each time.",
+			"connected, and prints what it found.\n" +
+			"\n" +
+			"Run it again to renew the token. Omitted flags keep their values.\n" +
+			"\n" +
+			"With --member-out and --hub-out the objects are written to files, for Git. The hub's objects contain a token, so they\n" +
+			"can only be written after the management cluster's objects have been applied. Encrypt the Secret\n" +
+			"before you commit it. With --hub-out nothing is read from the hub, so specify every flag each time.",
 		Example: "  windlass register mgmt-eu --member-context mgmt-eu\n" +
 			"  windlass register mgmt-eu --member-context mgmt-eu --access Upgrade --namespaces shop,bank\n" +
 			"  windlass register mgmt-eu --member-context mgmt-eu --member-out member.yaml --hub-out hub.yaml",
@@ -60,10 +62,10 @@ func registerCommand(o *options) *cobra.Command {
 	flags := command.Flags()
 	there.flags(flags)
 	flags.StringVar(&there.server, "member-server", "",
-		"The address at which the hub reaches the management cluster. Default: that of the registration, or else of the kubeconfig")
+		"Address at which the hub reaches the management cluster. Default: from the existing registration or the kubeconfig")
 	flags.StringVar(&there.caFile, "member-certificate-authority", "",
-		"A file with the CA certificate of that address. Default: that of the registration, or else of the kubeconfig")
-	flags.BoolVar(&skipVerify, "skip-verify", false, "Do not try the new credential from this machine; the hub still verifies it")
+		"File with the CA certificate of that address. Default: from the existing registration or the kubeconfig")
+	flags.BoolVar(&skipVerify, "skip-verify", false, "Do not test the new credential from this machine; the hub still verifies it")
 	flags.BoolVar(&renewToken, "renew-token", false, "Let the hub renew its token, for API servers that limit its lifetime, such as EKS and GKE")
 	flags.StringVar(&engineImage, "engine-image", "", "The image of the agent with a tag or digest, or the repository of a mirror")
 	flags.BoolVar(&drain, "drain", false, "Let the hub read the Secrets that it needs to drain nodes")
@@ -89,7 +91,7 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringSliceVar(&given.EnginePullSecrets, "engine-pull-secret", nil, "Secrets in windlass-system with which the agent's image is pulled")
 	flags.IntSliceVar(&given.EngineAPIPorts, "engine-api-ports", nil,
 		"Ports of the API server that the agent's NetworkPolicy opens to every destination. Default: 443,6443")
-	flags.DurationVar(&given.TokenDuration, "token-duration", 365*24*time.Hour, "How long the hub's token lasts")
+	flags.DurationVar(&given.TokenDuration, "token-duration", 365*24*time.Hour, "Lifetime of the hub's token")
 	flags.DurationVar(&given.Timeout, "timeout", time.Minute, "How long to wait until the hub has connected")
 	flags.StringVar(&given.MemberOut, "member-out", "", "Write the objects of the management cluster to this file instead of applying them")
 	flags.StringVar(&given.HubOut, "hub-out", "", "Write the objects of the hub to this file instead of applying them")
@@ -102,9 +104,10 @@ func unregisterCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "unregister <name> [--member-context <context>]",
 		Short: "Remove a management cluster from the hub",
-		Long: "unregister deletes the ManagementCluster and its Secret. With --member-context it first deletes the objects that register created\n" +
-			"in the management cluster. It is refused while clusters there are being upgraded. Clusters and machines stay as\n" +
-			"they are.",
+		Long: "unregister deletes the ManagementCluster and its Secret. With --member-context it first deletes the objects that register " +
+			"created\n" +
+			"in the management cluster. It fails while clusters there are being upgraded. Clusters and machines are not\n" +
+			"modified.",
 		Example: "  windlass unregister mgmt-eu --member-context mgmt-eu",
 		Args:    oneManagementCluster,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -116,14 +119,15 @@ func unregisterCommand(o *options) *cobra.Command {
 		},
 	}
 	there.flags(command.Flags())
-	command.Flags().BoolVar(&force, "force", false, "Also while clusters are being upgraded: windlass cleanup removes the annotations that stay")
+	command.Flags().BoolVar(&force, "force", false, "Proceed even while clusters are being upgraded; windlass cleanup removes the "+
+		"remaining annotations")
 	return command
 }
 
 // oneManagementCluster accepts the name of a management cluster.
 func oneManagementCluster(c *cobra.Command, args []string) error {
 	if len(args) != 1 {
-		return fmt.Errorf("name one management cluster: %s", c.UseLine())
+		return fmt.Errorf("specify one management cluster: %s", c.UseLine())
 	}
 	return nil
 }
@@ -133,7 +137,7 @@ type member struct{ context, kubeconfig, server, caFile string }
 
 func (m *member) flags(flags *pflag.FlagSet) {
 	flags.StringVar(&m.context, "member-context", "", "The context of your kubeconfig for the management cluster")
-	flags.StringVar(&m.kubeconfig, "member-kubeconfig", "", "The kubeconfig for the management cluster. Default: that for the hub")
+	flags.StringVar(&m.kubeconfig, "member-kubeconfig", "", "The kubeconfig for the management cluster. Default: the same as for the hub")
 }
 
 // config is the connection to the management cluster; nil if the person does not say which it is.
@@ -149,7 +153,7 @@ func (m *member) config(hubs string) (*rest.Config, error) {
 	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{CurrentContext: m.context}).
 		ClientConfig()
 	if err != nil {
-		return nil, fmt.Errorf("finding the management cluster: %w; see --member-context and --member-kubeconfig", err)
+		return nil, fmt.Errorf("loading the management cluster's kubeconfig: %w; see --member-context and --member-kubeconfig", err)
 	}
 	return config, nil
 }

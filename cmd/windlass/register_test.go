@@ -39,9 +39,9 @@ func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
 	h := newHub(t)
 	for args, says := range map[string]string{
 		"register mgmt-a":                                  "--member-context is required",
-		"register --member-context=hub":                    "name one management cluster: windlass register <name>",
-		"register mgmt-a --member-context=nowhere":         `finding the management cluster: context "nowhere" does not exist`,
-		"register mgmt-a --member-context=hub":             "which leads the hub to itself; give the address",
+		"register --member-context=hub":                    "specify one management cluster: windlass register <name>",
+		"register mgmt-a --member-context=nowhere":         `loading the management cluster's kubeconfig: context "nowhere" does not exist`,
+		"register mgmt-a --member-context=hub":             "; specify the address",
 		"register mgmt-a --member-context=hub -A":          "use --namespace instead of --all-namespaces",
 		"register mgmt-a --member-context=hub --access=rw": `--access "rw" is unknown; use ReadOnly or Upgrade`,
 		"unregister mgmt-a":                                "there is no ManagementCluster mgmt-a in namespace fleet",

@@ -18,12 +18,12 @@ func reportCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "report <rollout>",
 		Short: "Print the audit record of a rollout that has ended",
-		Long: "report prints the record of a rollout: who approved it, who did what, when each cluster was upgraded, and\n" +
-			"whether outside a window. The rollout and its policy may be gone.",
+		Long: "report prints the record of a rollout: its approvals and actions, when each cluster was upgraded, and\n" +
+			"any upgrade outside a maintenance window. It also works after the rollout and its policy were deleted.",
 		Example: "  windlass report k8s-1-33-7c2f1\n  windlass report k8s-1-33-7c2f1 -o csv > clusters.csv",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return errors.New("give the name of one rollout; kubectl get rolloutrecords lists those that have ended")
+				return errors.New("specify one rollout; kubectl get rolloutrecords lists those that have ended")
 			}
 			return nil
 		},
@@ -37,7 +37,7 @@ func reportCommand(o *options) *cobra.Command {
 				return err
 			}
 			if o.allNamespaces {
-				return errors.New("a rollout is in one namespace: write --namespace instead of --all-namespaces")
+				return errors.New("a rollout is in one namespace: use --namespace instead of --all-namespaces")
 			}
 			r, err := audit.Load(c.Context(), hub, namespace, args[0])
 			if err != nil {

@@ -196,12 +196,12 @@ func TestExitCodesTellErrorsFromFindings(t *testing.T) {
 		"a trouble that is none": {
 			[]string{"status", "--fail-on=halt"}, exitError, "halted, failed, stalled, unreachable",
 		},
-		"a hub without management clusters":  {[]string{"doctor"}, exitFinding, "1 thing must be done."},
-		"a policy for no clusters":           {[]string{"policy", "new"}, exitError, "register one: windlass register mgmt-eu"},
+		"a hub without management clusters":  {[]string{"doctor"}, exitFinding, "1 action required."},
+		"a policy for no clusters":           {[]string{"policy", "new"}, exitError, "register one with windlass register mgmt-eu"},
 		"a policy for everywhere":            {[]string{"policy", "new", "-A"}, exitError, "use --namespace instead of --all-namespaces"},
 		"a mistyped policy":                  {[]string{"status", "k8s-1-3"}, exitError, `did you mean "k8s-1-33"?`},
 		"a mistyped policy to watch":         {[]string{"watch", "k8s-1-3"}, exitError, `did you mean "k8s-1-33"?`},
-		"two policies":                       {[]string{"status", "a", "b"}, exitError, "give at most one"},
+		"two policies":                       {[]string{"status", "a", "b"}, exitError, "specify at most one"},
 		"an unknown form":                    {[]string{"status", "-o", "wide"}, exitError, `--output "wide" is not a known format; use table, json or yaml`},
 		"an unknown form of the version":     {[]string{"version", "-o", "table"}, exitError, "use text, json or yaml"},
 		"a mistyped flag":                    {[]string{"status", "--fial-on=halted"}, exitError, "unknown flag: --fial-on; did you mean --fail-on? windlass status --help lists all flags"},
@@ -210,18 +210,18 @@ func TestExitCodesTellErrorsFromFindings(t *testing.T) {
 		"a flag without its value":           {[]string{"plan", "--from"}, exitError, "see windlass plan --help"},
 		"help on nothing":                    {[]string{"help", "statu"}, exitError, `unknown command "statu"`},
 		"help on a command":                  {[]string{"help", "status"}, exitOK, ""},
-		"an argument for a flag":             {[]string{"simulate", "policy.yaml"}, exitError, `takes no arguments, but "policy.yaml" is given; use -f policy.yaml`},
+		"an argument for a flag":             {[]string{"simulate", "policy.yaml"}, exitError, `takes no arguments, but got "policy.yaml"; use -f policy.yaml`},
 		"no kubeconfig of that name":         {[]string{"status", "--kubeconfig=/nowhere"}, exitError, "/nowhere"},
-		"a namespace without a fleet":        {[]string{"plan", "k8s-1-33"}, exitError, `namespace "fleet" of the hub has no ManagementCluster; register one: windlass register`},
+		"a namespace without a fleet":        {[]string{"plan", "k8s-1-33"}, exitError, `namespace "fleet" of the hub has no ManagementCluster; register one with windlass register`},
 		"a mistyped command":                 {[]string{"statsu"}, exitError, "status"},
 		"the version needs no hub":           {[]string{"version"}, exitOK, ""},
 		"no hub behind the address":          {[]string{"status", "--server=http://127.0.0.1:1"}, exitError, "--context"},
 		"a context that does not exist":      {[]string{"status", "--context=nowhere"}, exitError, "nowhere"},
-		"an act without a reason":            {[]string{"retry", "k8s-1-33", "eu-1"}, exitError, `--reason is required: say why, for example --reason "disk replaced"`},
-		"an act on nothing":                  {[]string{"skip"}, exitError, "name a rollout or policy: windlass skip <rollout or policy> <cluster>…"},
-		"a cluster for a whole rollout":      {[]string{"cancel", "k8s-1-33", "eu-1"}, exitError, "cancel is about a whole rollout"},
+		"an act without a reason":            {[]string{"retry", "k8s-1-33", "eu-1"}, exitError, `--reason is required, for example --reason "disk replaced"`},
+		"an act on nothing":                  {[]string{"skip"}, exitError, "specify a rollout or policy: windlass skip <rollout or policy> <cluster>…"},
+		"a cluster for a whole rollout":      {[]string{"cancel", "k8s-1-33", "eu-1"}, exitError, "cancel applies to a whole rollout"},
 		"an act everywhere":                  {[]string{"cancel", "k8s-1-33", "-A", "--reason=x"}, exitError, "use --namespace instead of --all-namespaces"},
-		"two ends":                           {[]string{"freeze", "--all", "--reason=x", "--for=1h", "--until=2036-01-01"}, exitError, "--until and --for are two ends"},
+		"two ends":                           {[]string{"freeze", "--all", "--reason=x", "--for=1h", "--until=2036-01-01"}, exitError, "--until and --for are mutually exclusive"},
 		"an end in the past":                 {[]string{"freeze", "--all", "--reason=x", "--until=2016-01-01"}, exitError, "--until 2016-01-01 is in the past"},
 		"a wave too many":                    {[]string{"approve", "k8s-1-33", "a", "b"}, exitError, "at most one wave"},
 		"no freeze to end":                   {[]string{"thaw"}, exitError, "kubectl get freezes lists them"},
@@ -247,7 +247,7 @@ func TestAClusterThatIsNotAHubIsAnError(t *testing.T) {
 		t.Errorf("exit %d: %s", code, errs)
 	}
 	code, out, errs := windlass(t, "doctor")
-	if code != exitFinding || !strings.Contains(out, "is not installed here\n      windlass init\n") {
+	if code != exitFinding || !strings.Contains(out, "installed\n      windlass init\n") {
 		t.Errorf("doctor: exit %d: %s%s", code, errs, out)
 	}
 }
@@ -257,7 +257,7 @@ func TestWithoutAKubeconfigItSaysSo(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	for _, command := range []string{"status", "watch", "plan"} {
 		code, _, errs := windlass(t, command)
-		if code != exitError || !strings.Contains(errs, "there is no kubeconfig; set --kubeconfig") {
+		if code != exitError || !strings.Contains(errs, "no kubeconfig was found; set --kubeconfig") {
 			t.Errorf("%s: exit %d: %s", command, code, errs)
 		}
 	}
@@ -265,7 +265,7 @@ func TestWithoutAKubeconfigItSaysSo(t *testing.T) {
 
 func TestAHubThatRefusesIsExplained(t *testing.T) {
 	for code, says := range map[int]string{
-		http.StatusForbidden:    "you need get, list and watch on all kinds of fleet.windlass.dev: ask for the ClusterRole windlass-viewer",
+		http.StatusForbidden:    "you need get, list and watch on all resources of fleet.windlass.dev, as in the ClusterRole windlass-viewer",
 		http.StatusUnauthorized: "the hub does not accept the credentials of this context",
 	} {
 		h := newHub(t)
@@ -290,7 +290,7 @@ func TestACertificateThatIsNotTrustedIsExplained(t *testing.T) {
 
 func TestAHubWhoseNameIsNotKnownDoesNotAnswer(t *testing.T) {
 	err := explain(fmt.Errorf("listing: %w", &net.DNSError{Err: "no such host", Name: "hub.example.com", IsNotFound: true}))
-	if !strings.Contains(err.Error(), "the hub does not answer; choose another cluster with --context") {
+	if !strings.Contains(err.Error(), "the hub is unreachable; choose another cluster with --context") {
 		t.Errorf("said %v", err)
 	}
 }
@@ -354,8 +354,8 @@ func TestReportReadsTheRecordAlone(t *testing.T) {
 		}
 	}
 	for args, says := range map[string]string{
-		"":                      "give the name of one rollout",
-		"k8s-1-33-7xk2p -A":     "write --namespace instead of --all-namespaces",
+		"":                      "specify one rollout",
+		"k8s-1-33-7xk2p -A":     "use --namespace instead of --all-namespaces",
 		"k8s-1-33-7xk2p -o xml": `--output "xml" is not a known format; use text, csv, json or yaml`,
 		"k8s":                   "there is no record of a rollout k8s in namespace fleet",
 	} {

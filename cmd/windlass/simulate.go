@@ -34,7 +34,7 @@ func simulateCommand() *cobra.Command {
 	commonFlags(flags, &s.Common)
 	flags.StringVar(&s.Events, "events", "", "File with events to simulate: failures, approvals, unreachable management clusters")
 	flags.StringVar(&s.Until, "until", "", "When the simulation stops at the latest. Default: one year after --from")
-	flags.BoolVar(&s.Approve, "approve", false, "Give every approval as soon as it is needed")
+	flags.BoolVar(&s.Approve, "approve", false, "Approve every wave automatically")
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")
 	flags.BoolVar(&s.MustSucceed, "must-succeed", false, "Exit with code 2 unless the rollout ends in Succeeded")
 	flags.BoolVar(&s.Log, "log", false, "Print every change before the summary")
@@ -43,7 +43,8 @@ func simulateCommand() *cobra.Command {
 
 // commonFlags are the flags that plan and simulate share.
 func commonFlags(flags *pflag.FlagSet, c *dryrun.Common) {
-	flags.StringSliceVarP(&c.Files, "filename", "f", nil, "File or folder with the policy and the inventory, or - for standard input; can be repeated")
+	flags.StringSliceVarP(&c.Files, "filename", "f", nil, "File or directory with the policy and the inventory, or - for standard "+
+		"input; can be repeated")
 	flags.StringVar(&c.Policy, "policy", "", "Name of the policy, if the files contain several")
 	flags.StringVar(&c.From, "from", "", "When the rollout starts: a date, or a time in RFC 3339. Default: now")
 	flags.StringVar(&c.Zone, "zone", "UTC", "Time zone of the dates in flags and in the output")

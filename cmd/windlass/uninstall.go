@@ -23,7 +23,7 @@ func uninstallCommand(o *options) *cobra.Command {
 		Use:   "uninstall",
 		Short: "Remove the hub from the current context",
 		Long: "uninstall removes the Helm release of the hub, and the finalizers of Rollouts, so that their namespaces can be\n" +
-			"deleted. It also completes a helm uninstall. The CRDs stay, with all policies and records.",
+			"deleted. It also completes a helm uninstall. The CRDs are kept, with all policies and records.",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			client, _, err := o.hub()
@@ -39,7 +39,8 @@ func uninstallCommand(o *options) *cobra.Command {
 			return err
 		},
 	}
-	command.Flags().BoolVar(&force, "force", false, "Also while clusters are being upgraded; windlass cleanup removes the annotations that stay")
+	command.Flags().BoolVar(&force, "force", false, "Proceed even while clusters are being upgraded; windlass cleanup removes the "+
+		"remaining annotations")
 	command.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the objects are deleted")
 	return command
 }

@@ -48,13 +48,13 @@ spec:
   validations:
   - expression: '!variables.acts || variables.by == variables.caller || variables.attests'
     messageExpression: '"spec.by: \"" + variables.by + "\" is not the caller; write
-      \"" + variables.caller + "\" (who holds the verb attest on " + request.resource.resource
-      + " may name somebody else, with a spec.reference)"'
+      \"" + variables.caller + "\" (users with the verb attest on " + request.resource.resource
+      + " may name another user, with a spec.reference)"'
     reason: Forbidden
   - expression: '!variables.acts || variables.by == variables.caller || !variables.attests
       || has(variables.spec.reference)'
-    messageExpression: '"spec.reference: is required where spec.by is not the caller:
-      where the act of \"" + variables.by + "\" can be looked up, for example a commit"'
+    messageExpression: '"spec.reference: is required when spec.by is not the caller:
+      a reference to the action of \"" + variables.by + "\", for example a commit"'
     reason: Forbidden
   - expression: '!variables.acts || request.resource.resource != "approvals" || variables.isPerson
       || variables.attests'
@@ -65,25 +65,25 @@ spec:
   - expression: '!variables.withdraws || has(variables.oldSpec.by) && variables.oldSpec.by
       == variables.caller || variables.isController || variables.attests'
     messageExpression: '"only its author \"" + (has(variables.oldSpec.by) ? variables.oldSpec.by
-      : "") + "\" takes this Approval back; if they have left, " + "ask somebody who
-      holds the verb attest on approvals"'
+      : "") + "\" may revoke this Approval, " + "or a user with the verb attest on
+      approvals"'
     reason: Forbidden
   - expression: '!variables.asks || variables.requestedBy == "" || variables.requestedBy
       == variables.caller && variables.isPerson || variables.attests'
     messageExpression: '"spec.change.requestedBy: \"" + variables.requestedBy + "\"
-      does not make this change; " + variables.nameYourself + (variables.isPerson
-      ? " (who holds the verb attest on rolloutpolicies may name somebody else, with
-      a change.reference)" : "")'
+      is not the caller; " + variables.nameYourself + (variables.isPerson ? " (users
+      with the verb attest on rolloutpolicies may name another user, with a change.reference)"
+      : "")'
     reason: Forbidden
   - expression: '!variables.asks || variables.requestedBy in ["", variables.caller]
       || !variables.attests || has(variables.spec.change.reference)'
-    messageExpression: '"spec.change.reference: is required where requestedBy is not
-      the caller: where the change of \"" + variables.requestedBy + "\" can be looked
-      up, for example a commit"'
+    messageExpression: '"spec.change.reference: is required when requestedBy is not
+      the caller: a reference to the change by \"" + variables.requestedBy + "\",
+      for example a commit"'
     reason: Invalid
   - expression: '!variables.asks || variables.requestedBy != "" || !variables.needsApproval'
-    messageExpression: '"spec.change.requestedBy: is required where an approval is
-      needed, since who asks for a change cannot approve it; " + variables.nameYourself'
+    messageExpression: '"spec.change.requestedBy: is required when a wave needs approval,
+      since the requester cannot approve the change; " + variables.nameYourself'
     reason: Invalid
   variables:
   - expression: dyn(object.spec)
@@ -121,7 +121,7 @@ spec:
       || has(variables.spec.waves) && variables.spec.waves.exists(wave, has(wave.approval))
     name: needsApproval
   - expression: 'variables.isPerson ? "write \"" + variables.caller + "\"" : "a ServiceAccount
-      needs the verb attest on rolloutpolicies, to name the person who asked"'
+      needs the verb attest on rolloutpolicies, to name the requester"'
     name: nameYourself
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -146,14 +146,14 @@ spec:
   - expression: '!variables.shortens && !variables.removes || variables.isAuthor ||
       variables.isController || variables.lifts'
     messageExpression: '"only its author \"" + (has(oldObject.spec.by) ? oldObject.spec.by
-      : "") + "\" ends this Freeze before its time, " + "or who holds the verb lift
-      on freezes, as the ClusterRole windlass-emergency has it"'
+      : "") + "\" may end this Freeze early, " + "or a user with the verb lift on
+      freezes, as in the ClusterRole windlass-emergency"'
     reason: Forbidden
   - expression: 'variables.liftedBy == variables.caller || (variables.shortens ? variables.liftedBy
       == "" && variables.isAuthor : variables.liftedBy == "" || variables.liftedBy
       == variables.liftedBefore)'
-    messageExpression: '"spec.liftedBy: must be who ends the Freeze; write \"" + variables.caller
-      + "\""'
+    messageExpression: '"spec.liftedBy: must be the user who ends the Freeze; write
+      \"" + variables.caller + "\""'
     reason: Forbidden
   variables:
   - expression: request.userInfo.username
@@ -200,8 +200,8 @@ spec:
   - expression: variables.verb == "" || authorizer.group("fleet.windlass.dev").resource("rolloutactions")
       .namespace(request.namespace).check(variables.verb).allowed()
     messageExpression: '"spec.verb: you need the verb " + variables.verb + " on rolloutactions
-      in namespace " + request.namespace + ", as the ClusterRole " + (variables.verb
-      == "upgradenow" ? "windlass-emergency" : "windlass-editor") + " has it"'
+      in namespace " + request.namespace + ", as in the ClusterRole " + (variables.verb
+      == "upgradenow" ? "windlass-emergency" : "windlass-editor")'
     reason: Forbidden
   variables:
   - expression: 'has(object.spec.verb) ? object.spec.verb.lowerAscii() : ""'

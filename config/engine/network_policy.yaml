@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Nobody but the kubelet reaches the engine. It never talks to the metadata service of a cloud, which gives credentials
-# to whoever asks.
+# Ingress is limited to kubelet probes. Egress to cloud metadata services, which issue credentials, is denied.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

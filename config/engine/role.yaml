@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The files of this folder are for a management cluster with engine: Agent. `windlass register` applies them.
+# This directory is for a management cluster with engine: Agent. `windlass register` applies it.
 
-# Annotations on machines and owners, by patch.
+# Patches of annotations on Machines and node groups.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -22,7 +22,7 @@ rules:
   resources: [ck8scontrolplanes] # and what --control-plane-kinds adds
   verbs: [get, list, watch, patch]
 ---
-# What counts only where it is bound: binding.yaml, for each namespace with clusters.
+# Namespaced permissions: binding.yaml grants them in each namespace with clusters.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -51,7 +51,7 @@ subjects:
   name: windlass-engine
   namespace: windlass-system
 ---
-# The Lease that one of the replicas holds.
+# Permissions for leader election.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The files of this folder are for a management cluster: the hub's user there, and what it may do. `windlass register` applies
-# what a registration needs of them, and `windlass register --member-out` writes that to a file.
+# This directory has the hub's ServiceAccount and RBAC permissions in a management cluster. `windlass register` applies the
+# objects that a registration needs, or writes them to a file with --member-out.
 apiVersion: v1
 kind: Namespace
 metadata:

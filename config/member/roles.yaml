@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Always, and in all namespaces: who this cluster is, and whether controllers that refresh machines run here.
+# Always, cluster-wide: the cluster's identity, and the Lease of the Canonical Kubernetes providers.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -15,7 +15,7 @@ rules:
   resourceNames: [kube-system]
   verbs: [get]
 ---
-# Always: what Cluster API says of clusters and machines.
+# Always: read access to Cluster API objects.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -31,7 +31,7 @@ rules:
   resources: ["*"]
   verbs: [list, watch]
 ---
-# access: Upgrade. Marks on owners and machines, the claim on Clusters: annotations, by patch.
+# access: Upgrade. Patches of annotations on Clusters, node groups and Machines.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -47,7 +47,7 @@ rules:
   resources: [ck8scontrolplanes]
   verbs: [get, patch]
 ---
-# access: Upgrade, refresh: Provider. Events are where the controllers that refresh a machine say why it failed.
+# access: Upgrade, refresh: Provider. The providers report the cause of a failed refresh in events.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -60,8 +60,8 @@ rules:
   resources: [events]
   verbs: [list]
 ---
-# access: Upgrade, refresh: K8sd, engine: Hub. The hub's engine keeps its lock in a ConfigMap and tells what it does in events. It
-# needs windlass-member-secrets, too.
+# access: Upgrade, refresh: K8sd, engine: Hub. The engine keeps its lock in a ConfigMap and records events. It also needs
+# windlass-member-secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -77,9 +77,9 @@ rules:
   resources: [events]
   verbs: [create]
 ---
-# access: Upgrade, clusterAPI: true. The verb replace is no request: writes.yaml lets who has it set the version of a Cluster, a control
-# plane or a pool, for which Cluster API then replaces the machines, and the machine template, which must exist. writes.yaml also limits
-# deletions to control plane machines without a Node, which keep a corrected template from being rolled out.
+# access: Upgrade, clusterAPI: true. The custom verb replace is checked by writes.yaml: it allows setting the version and machine
+# template of a Cluster, control plane or pool. writes.yaml also limits deletions to control plane machines without a Node, which
+# block the rollout of a corrected template.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -98,7 +98,7 @@ rules:
   resources: ["*"]
   verbs: [get]
 ---
-# The way to the nodes of workload clusters, to drain them and to ask their k8sd: the kubeconfig and the token of each cluster.
+# The kubeconfig and node token of each workload cluster, to drain nodes and call k8sd.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

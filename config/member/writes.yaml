@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The hub and its engine patch annotations, and RBAC cannot tell these from the rest of an object: who may patch a pool may also
-# scale it to zero. So the API server refuses every other change by their users. The hub tries this, and shows the result as
-# the condition WriteConfined of the ManagementCluster. Kubernetes 1.30 or newer.
+# RBAC cannot limit a patch to annotations: permission to patch a pool also allows scaling it to zero. This policy rejects every
+# other change by the hub and the engine. The hub tests it and reports the WriteConfined condition of the ManagementCluster. It
+# requires Kubernetes 1.30 or newer.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -26,8 +26,8 @@ spec:
     expression: '"annotations" in oldObject.metadata ? oldObject.metadata.annotations : {}'
   - name: after
     expression: '"annotations" in object.metadata ? object.metadata.annotations : {}'
-  # Who has the verb replace on clusters may also set the version for which Cluster API replaces machines, with it the class or the name of
-  # the machine template, and may pause or defer a pool.
+  # The verb replace on clusters also allows setting the version, the ClusterClass and the machine template, and pausing or
+  # deferring a pool.
   - name: replaces
     expression: authorizer.group("cluster.x-k8s.io").resource("clusters").namespace(request.namespace).check("replace").allowed()
   - name: others # annotations of others that were added, changed or removed

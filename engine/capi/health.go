@@ -55,7 +55,7 @@ func (c ControlPlane) Health() Verdict {
 	case c.Deleting:
 		return bad("control plane %s is being deleted", c.Name)
 	case c.Replicas == nil:
-		return unknown("control plane %s does not say how many replicas it has", c.Name)
+		return unknown("control plane %s does not report its number of replicas", c.Name)
 	case *c.Replicas != c.StatusReplicas || *c.Replicas != c.ReadyReplicas:
 		return bad("control plane %s has %d of %d replicas ready (%d exist)", c.Name, c.ReadyReplicas, *c.Replicas,
 			c.StatusReplicas)
@@ -94,7 +94,7 @@ func (c ControlPlane) RollsOut(machines []Machine) string {
 	case c.RollingOut == True, c.SpecUpToDate == False:
 		return fmt.Sprintf("control plane %s is replacing its machines", c.Name)
 	case c.UpToDateReplicas != nil && *c.UpToDateReplicas < c.StatusReplicas:
-		return fmt.Sprintf("%d of %d machines of control plane %s have the spec that they should have",
+		return fmt.Sprintf("%d of %d machines of control plane %s are up to date",
 			*c.UpToDateReplicas, c.StatusReplicas, c.Name)
 	}
 	return ""
@@ -140,7 +140,7 @@ func (d MachineDeployment) RollsOut(sets []MachineSet, machines []Machine) strin
 	case d.RollingOut == True && !known:
 		return fmt.Sprintf("pool %s is replacing its machines", d.Name)
 	case d.SpecNotObserved:
-		return fmt.Sprintf("the spec of pool %s has changed and no controller has looked at it yet", d.Name)
+		return fmt.Sprintf("the spec of pool %s has changed and has not been reconciled yet", d.Name)
 	}
 	return ""
 }

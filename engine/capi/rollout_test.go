@@ -53,7 +53,7 @@ func TestAPoolRollsOutWhileMachinesOfMoreThanOneSetAreThereOrWanted(t *testing.T
 		"a condition denies it": {pool: capi.MachineDeployment{RollingOut: capi.False}},
 		"the spec has just changed": {
 			pool: capi.MachineDeployment{SpecNotObserved: true},
-			want: "the spec of pool a has changed and no controller has looked at it yet",
+			want: "the spec of pool a has changed and has not been reconciled yet",
 		},
 	}
 	for name, c := range cases {
@@ -81,7 +81,7 @@ func TestAControlPlaneRollsOutWhereItSaysSo(t *testing.T) {
 		},
 		"a machine has an old spec": {
 			capi.ControlPlane{StatusReplicas: 3, UpToDateReplicas: new(int32(2))},
-			"2 of 3 machines of control plane cp have the spec that they should have",
+			"2 of 3 machines of control plane cp are up to date",
 		},
 	}
 	for name, c := range cases {

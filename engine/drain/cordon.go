@@ -28,7 +28,7 @@ func (c *Client) Cordoned(ctx context.Context, cluster types.NamespacedName, nod
 	defer cancel()
 	workload, err := c.opts.Connect(ctx, cluster)
 	if err != nil {
-		return false, fmt.Errorf("looking at node %s of cluster %s: %w", node, cluster, err)
+		return false, fmt.Errorf("reading node %s of cluster %s: %w", node, cluster, err)
 	}
 	n, err := workload.CoreV1().Nodes().Get(ctx, node, metav1.GetOptions{})
 	if err != nil {

@@ -180,7 +180,7 @@ func evictionBlocker(ctx context.Context, err error) string {
 			}
 		}
 	case ctx.Err() != nil:
-		return "its eviction was not answered in time"
+		return "its eviction request timed out"
 	}
 	return err.Error()
 }

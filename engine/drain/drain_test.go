@@ -172,8 +172,8 @@ func TestAClusterIsReachedByItsKubeconfigSecretIfThatIsComplete(t *testing.T) {
 	good := string(workload.Kubeconfig())
 	for name, c := range map[string]struct{ kubeconfig, because string }{
 		"complete":          {good, ""},
-		"with a plugin":     {strings.Replace(good, "token:", "exec: {apiVersion: client.authentication.k8s.io/v1, command: sh}\n    token:", 1), "plugins are refused"},
-		"with a token file": {strings.Replace(good, "token:", "tokenFile: /etc/passwd\n    token:", 1), "files are refused"},
+		"with a plugin":     {strings.Replace(good, "token:", "exec: {apiVersion: client.authentication.k8s.io/v1, command: sh}\n    token:", 1), "plugins are not allowed"},
+		"with a token file": {strings.Replace(good, "token:", "tokenFile: /etc/passwd\n    token:", 1), "file references are not allowed"},
 		"none":              {"", "no kubeconfig"},
 	} {
 		t.Run(name, func(t *testing.T) {

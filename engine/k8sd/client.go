@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package k8sd asks k8sd on one node to refresh its snap, and asks for the status of the refresh. Every error says
-// whether the request may have reached the node, because a refresh must never be sent twice.
+// Package k8sd requests a snap refresh from k8sd on one node, and queries its status. Every error reports whether the
+// request may have reached the node, because a refresh must never be sent twice.
 //
 // The connection uses only what the cluster gives to its management cluster. The kubeconfig Secret has the address of
 // the workload API server. That server forwards a port to the k8sd-proxy pod on the node, and the pod forwards to
@@ -106,7 +106,7 @@ func (c *Client) Refresh(ctx context.Context, node Node, target protocol.Target)
 	defer cancel()
 	err := c.call(ctx, node, request{path: refreshPath, body: refreshRequestFor(target), fresh: true}, &answer)
 	if err == nil && len(answer.ChangeID) > maxChangeID {
-		err = unknown(http.StatusOK, fmt.Errorf("k8sd answered with a change id of %d bytes", len(answer.ChangeID)))
+		err = unknown(http.StatusOK, fmt.Errorf("k8sd returned a change id of %d bytes", len(answer.ChangeID)))
 	}
 	if err != nil {
 		return "", fmt.Errorf("refreshing %s: %w", node, err)
@@ -122,7 +122,7 @@ func (c *Client) RefreshStatus(ctx context.Context, node Node, changeID string) 
 	defer cancel()
 	err := c.call(ctx, node, request{path: statusPath, body: statusRequest{ChangeID: changeID}}, &answer)
 	if err != nil {
-		return Status{}, fmt.Errorf("asking %s about change %q: %w", node, changeID, err)
+		return Status{}, fmt.Errorf("querying %s for change %q: %w", node, changeID, err)
 	}
 	answer.Status, answer.ErrorMessage = truncated(answer.Status), truncated(Reason(answer.ErrorMessage))
 	return answer, nil

@@ -145,12 +145,12 @@ func TestAnErrorSaysWhetherTheNodeCanHaveSeenTheRequest(t *testing.T) {
 					Command: "/bin/true", APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: "Never",
 				}
 			})})
-		}, k8sd.NotSent, "plugins are refused"},
+		}, k8sd.NotSent, "plugins are not allowed"},
 		"a kubeconfig that reads a file": {func(w *world) {
 			w.rewrite("eu-kubeconfig", map[string][]byte{"value": w.kubeconfig(func(c *clientcmdapi.Config) {
 				c.AuthInfos["admin"].TokenFile = "/etc/passwd"
 			})})
-		}, k8sd.NotSent, "files are refused"},
+		}, k8sd.NotSent, "file references are not allowed"},
 		"a kubeconfig that leads to metadata": {func(w *world) {
 			w.rewrite("eu-kubeconfig", map[string][]byte{"value": w.kubeconfig(func(c *clientcmdapi.Config) {
 				c.Clusters["eu"].Server = "https://169.254.169.254"
@@ -162,23 +162,23 @@ func TestAnErrorSaysWhetherTheNodeCanHaveSeenTheRequest(t *testing.T) {
 		"no node":      {func(w *world) { w.nodes["n0"].name = "n1" }, k8sd.NotSent, "reading node n0"},
 		"no proxy pod": {func(w *world) { w.nodes["n0"].pod = "" }, k8sd.NotSent, "missing k8sd-proxy pod for node n0"},
 		"a workload API server that is down": {
-			func(w *world) { w.api.Close() }, k8sd.NotSent, "it cannot be reached",
+			func(w *world) { w.api.Close() }, k8sd.NotSent, "it is unreachable",
 		},
-		"a kubelet that is mute":       {func(w *world) { w.mute = "n0" }, k8sd.NotSent, "did not answer in time"},
+		"a kubelet that is mute":       {func(w *world) { w.mute = "n0" }, k8sd.NotSent, "request timed out"},
 		"a k8sd that is not there":     {func(w *world) { _ = w.nodes["n0"].listener.Close() }, k8sd.NotSent, "nothing listens in the pod"},
 		"a kubelet that fails at once": {func(w *world) { w.failsFast = "n0" }, k8sd.NotSent, "nothing listens in the pod"},
 		"a k8sd that cuts the call":    {func(w *world) { w.nodes["n0"].answer = nil }, k8sd.Unknown, "EOF"},
-		"a k8sd that does not answer":  {func(w *world) { w.nodes["n0"].hang = make(chan struct{}) }, k8sd.Unknown, "deadline exceeded"},
+		"a k8sd that is unreachable":   {func(w *world) { w.nodes["n0"].hang = make(chan struct{}) }, k8sd.Unknown, "deadline exceeded"},
 		"an answer that breaks off":    {func(w *world) { w.nodes["n0"].answer = []byte("HTTP/1.1 200 OK\r\nContent-Le") }, k8sd.Unknown, "deadline exceeded"},
 		"a body that breaks off and ends": {func(w *world) {
 			w.nodes["n0"].answer = []byte("HTTP/1.1 200 OK\r\nContent-Length: 500\r\nConnection: close\r\n\r\n{")
-		}, k8sd.Unknown, "reading the answer"},
+		}, k8sd.Unknown, "reading the response"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, "n0")
 			client := w.client(func(o *k8sd.Options) {
 				o.Timeout = time.Minute
-				if c.text == "deadline exceeded" || c.text == "did not answer in time" || c.text == "reading the answer" { // would never end
+				if c.text == "deadline exceeded" || c.text == "request timed out" || c.text == "reading the response" { // would never end
 					o.Timeout = 3 * time.Second // enough even on a slow machine
 				}
 				o.DialTimeout = o.Timeout

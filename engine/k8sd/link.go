@@ -108,7 +108,7 @@ func (l *link) connect(ctx context.Context, fresh bool) (string, error) {
 	defer l.mu.Unlock()
 	if l.done { // by Close
 		t.close()
-		return "", fmt.Errorf("the way to %s has been closed", l.node)
+		return "", fmt.Errorf("the connection to %s was closed", l.node)
 	}
 	l.tunnel, l.proxy = t, at
 	return at.host, nil

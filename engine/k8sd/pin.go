@@ -23,7 +23,7 @@ type pins struct {
 func (p *pins) verifier(node Node) func(tls.ConnectionState) error {
 	return func(s tls.ConnectionState) error {
 		if len(s.PeerCertificates) == 0 {
-			return errors.New("k8sd shows no certificate")
+			return errors.New("k8sd presented no certificate")
 		}
 		sum := sha256.Sum256(s.PeerCertificates[0].Raw)
 		return p.check(node, "sha256:"+hex.EncodeToString(sum[:]))
@@ -39,8 +39,7 @@ func (p *pins) check(node Node, fingerprint string) error {
 		return nil
 	}
 	if first != fingerprint {
-		return fmt.Errorf("k8sd of %s shows another certificate than before: was %s, is %s; restart the engine to "+
-			"accept it", node, first, fingerprint)
+		return fmt.Errorf("the certificate of k8sd on %s has changed from %s to %s; restart the engine to accept it", node, first, fingerprint)
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ const (
 	resetReasonTimeout = time.Second
 )
 
-var errTunnelLost = errors.New("the port-forward tunnel is lost")
+var errTunnelLost = errors.New("the port-forward connection was lost")
 
 // tunnel is a port-forward to one pod. It uses SPDY directly, not inside WebSocket: a lost backend is noticed at once
 // instead of after a ping, and every API server that runs the proxy pods supports it.

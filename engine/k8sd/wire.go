@@ -134,7 +134,7 @@ func (r request) send(ctx context.Context, transport http.RoundTripper, to endpo
 	}
 	text, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
 	if err != nil {
-		return unknown(resp.StatusCode, fmt.Errorf("reading the answer: %w", err))
+		return unknown(resp.StatusCode, fmt.Errorf("reading the response: %w", err))
 	}
 	if to.masksToken() {
 		text = bytes.ReplaceAll(text, []byte(to.token), []byte(masked))

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lease tells whether this process still is the leader. After a process was suspended, or could not reach
-// the API server, another one may be the leader without its knowledge. So this is checked before each write to a
-// management cluster.
+// Package lease reports whether this process is still the leader. A process that was suspended or disconnected may have lost
+// its Lease without noticing, so this is checked before each write to a management cluster.
 package lease
 
 import (
@@ -15,6 +14,8 @@ import (
 
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/utils/clock"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // ErrNotRenewed means that another process may be the leader, since the lease was not renewed in time.
@@ -65,7 +66,7 @@ func (l *Lock) MayWrite() error {
 	renewed := time.Duration(l.renewed.Load())
 	age := l.clock.Since(l.start) - renewed
 	if renewed == never || age > l.deadline {
-		return fmt.Errorf("%w: not for %s, the limit is %s", ErrNotRenewed, age.Truncate(time.Millisecond), l.deadline)
+		return fmt.Errorf("%w: not for %s, the limit is %s", ErrNotRenewed, text.Duration(age.Truncate(time.Millisecond)), text.Duration(l.deadline))
 	}
 	return nil
 }

@@ -37,7 +37,7 @@ func TestFault13_C094_ALockThatCannotBeReadIsNamedAndRepairedInOneWrite(t *testi
 		},
 		"the lock of a cluster that was there before": {
 			data: map[string]string{"lock-information": held0}, owner: "uid-before",
-			text: "it belongs to a cluster eu with the UID uid-before, this one's is uid-eu",
+			text: "it belongs to a cluster eu with UID uid-before, not uid-eu",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -44,7 +44,7 @@ func configMap(c capi.Cluster, m capi.Machine) *corev1.ConfigMap {
 func decode(config *corev1.ConfigMap, c capi.Cluster) (Holder, error) {
 	for _, owner := range config.OwnerReferences {
 		if owner.Kind == "Cluster" && owner.Name == c.Name && owner.UID != c.UID {
-			return Holder{}, fmt.Errorf("it belongs to a cluster %s with the UID %s, this one's is %s", c.Name, owner.UID, c.UID)
+			return Holder{}, fmt.Errorf("it belongs to a cluster %s with UID %s, not %s", c.Name, owner.UID, c.UID)
 		}
 	}
 	record, err := protocol.ParseLock(config.Data[protocol.LockDataKey])

@@ -119,7 +119,7 @@ func (l Lock) repair(ctx context.Context, c capi.Cluster, current state) error {
 	}
 	for _, m := range machines {
 		if member.Busy(m) {
-			return fmt.Errorf("lock %s: %w while machine %s is in flight: %w", key(c), ErrMalformed, m.Name,
+			return fmt.Errorf("lock %s: %w while machine %s is being upgraded: %w", key(c), ErrMalformed, m.Name,
 				current.malformed)
 		}
 	}

@@ -57,7 +57,7 @@ func TestC100_HowAChangeEndsThatDoesNotEndWell(t *testing.T) {
 	}{
 		"Done":                            {[]k8sd.Status{done}, ""},
 		"Error":                           {[]k8sd.Status{ends("Error", "hook failed")}, "hook failed"},
-		"Error that says nothing":         {[]k8sd.Status{ends("Error", "")}, "the change failed, and snapd says nothing more"},
+		"Error that says nothing":         {[]k8sd.Status{ends("Error", "")}, "the change failed, and snapd reported no error"},
 		"Undone":                          {[]k8sd.Status{ends("Undone", "")}, "invalid refresh status Undone"},
 		"Undoing":                         {[]k8sd.Status{ends("Undoing", "")}, "invalid refresh status Undoing"},
 		"Hold":                            {[]k8sd.Status{ends("Hold", "")}, "invalid refresh status Hold"},
@@ -92,7 +92,7 @@ func TestC101_ARefreshThatIsDoneAndLeavesTheVersionIsAFailureWithinTheDeadline(t
 	w.settle(15 * time.Minute)
 	same(t, "marks after 15m", "{to,status=in-progress,change-id=1}", describe(w.machine().GetAnnotations()))
 	w.settle(16 * time.Minute)
-	const why = `change "1" is done, and the node still runs v1.33.4 instead of v1.34 after 30m0s`
+	const why = `change "1" is done, and the node still runs v1.33.4 instead of v1.34 after 30m`
 	same(t, "last error after 31m", why, w.attempt().LastError)
 	w.settle(24 * time.Hour)
 	same(t, "refreshes in a day", 3, w.node.posts)
@@ -149,7 +149,7 @@ func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
 		},
 		"C104: an empty change id, kubelet below": {
 			refreshes: accepts(""), version: oldVersion, marks: "{to,status=failed,change-id=,last-failed}", posts: 3,
-			lastError: "k8sd started no change, and the node still runs v1.33.4 after 30m0s",
+			lastError: "k8sd started no change, and the node still runs v1.33.4 after 30m",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -124,7 +125,7 @@ func (o Observation) failDrain(now time.Time, a protocol.Attempt, limit time.Dur
 	a.Target = o.Marks.To
 	a.Count++
 	a.Quarantined = a.Count >= o.plan().MaxAttempts
-	why := fmt.Sprintf("drain: not finished after %s: %s", limit, o.Drain.Drained.describe())
+	why := fmt.Sprintf("drain: not finished after %s: %s", text.Duration(limit), o.Drain.Drained.describe())
 	d := protocol.NodeDrain{Node: o.NodeName, By: o.Drain.Record.By, Target: o.Marks.To, Failed: true}
 	return o.failed(now, a, why, member.Patch{protocol.DrainKey: d.Format()})
 }
@@ -211,7 +212,7 @@ func (l Pod) String() string {
 	case l.Name == "":
 		return l.Reason
 	case l.Reason == "":
-		return "pod " + l.Name + " is still going"
+		return "pod " + l.Name + " is still terminating"
 	}
 	return "pod " + l.Name + ": " + l.Reason
 }

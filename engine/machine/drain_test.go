@@ -184,8 +184,8 @@ func TestADrainContinuesWhenTheRecordCannotListAllPods(t *testing.T) {
 }
 
 func TestADrainThatDoesNotFinishIsAFailedAttempt(t *testing.T) {
-	const why = "drain: not finished after 10m0s: pod shop/web-0 is still going; pod shop/web-1: PodDisruptionBudget: " +
-		"The disruption budget web needs 2 healthy pods and has 2 currently"
+	const why = "drain: not finished after 10m: pod shop/web-0 is still terminating; pod shop/web-1: PodDisruptionBudget: The " +
+		"disruption budget web needs 2 healthy pods and has 2 currently"
 	w, d := newDrainWorld(t, blocked)
 	w.settle(11 * time.Minute)
 	a := w.attempt()
@@ -221,7 +221,7 @@ func TestANodeThatCannotBeAskedIsAFailedAttemptInTheEnd(t *testing.T) {
 	w, d := newDrainWorld(t, none)
 	d.err = errors.New("dial tcp 192.0.2.1:6443: connect: connection refused")
 	w.settle(10 * time.Minute)
-	same(t, "last error", "drain: not finished after 10m0s: "+d.err.Error(), w.attempt().LastError)
+	same(t, "last error", "drain: not finished after 10m: "+d.err.Error(), w.attempt().LastError)
 	d.err = nil
 	w.settle(time.Hour)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
@@ -492,23 +492,23 @@ func TestInTheEndNoNodeStaysCordoned(t *testing.T) {
 		}
 		w.node.refreshes = []func() (string, error){sends}
 		happens := map[string]func(){
-			"pods go":        func() { d.pods = [][]machine.Pod{none} },
-			"pods stay":      func() { d.pods = [][]machine.Pod{blocked} },
-			"node away":      func() { d.err, d.uncordonErr = errors.New("x"), errors.New("x") },
-			"node back":      func() { d.err, d.uncordonErr = nil, nil },
-			"restart":        w.restart,
-			"withdrawn":      func() { w.annotate(nil, keys.To, protocol.PlanKey) },
-			"asked":          func() { w.annotate(map[string]string{keys.To: target, protocol.PlanKey: drainPlan}) },
-			"another target": func() { w.annotate(map[string]string{keys.To: "revision=640"}) },
-			"no drain":       func() { w.annotate(map[string]string{protocol.PlanKey: plan}) },
-			"sick":           func() { w.healthy(false) },
-			"well":           func() { w.healthy(true) },
-			"changes fail":   func() { w.node.statuses = says(failed) },
-			"changes run":    func() { w.node.statuses = says(doing) },
-			"refused":        func() { w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "500")} },
-			"accepted":       func() { w.node.refreshes = []func() (string, error){sends} },
-			"old":            func() { w.runs(oldVersion) },
-			"a person":       func() { d.by = person },
+			"pods go":      func() { d.pods = [][]machine.Pod{none} },
+			"pods stay":    func() { d.pods = [][]machine.Pod{blocked} },
+			"node away":    func() { d.err, d.uncordonErr = errors.New("x"), errors.New("x") },
+			"node back":    func() { d.err, d.uncordonErr = nil, nil },
+			"restart":      w.restart,
+			"withdrawn":    func() { w.annotate(nil, keys.To, protocol.PlanKey) },
+			"asked":        func() { w.annotate(map[string]string{keys.To: target, protocol.PlanKey: drainPlan}) },
+			"a new target": func() { w.annotate(map[string]string{keys.To: "revision=640"}) },
+			"no drain":     func() { w.annotate(map[string]string{protocol.PlanKey: plan}) },
+			"sick":         func() { w.healthy(false) },
+			"well":         func() { w.healthy(true) },
+			"changes fail": func() { w.node.statuses = says(failed) },
+			"changes run":  func() { w.node.statuses = says(doing) },
+			"refused":      func() { w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "500")} },
+			"accepted":     func() { w.node.refreshes = []func() (string, error){sends} },
+			"old":          func() { w.runs(oldVersion) },
+			"a person":     func() { d.by = person },
 		}
 		names := slices.Sorted(maps.Keys(happens))
 		for range rapid.IntRange(1, 5).Draw(r, "events") {

@@ -91,8 +91,8 @@ func TestFault09_WhatFailsBeforeTheRefreshIsSeen(t *testing.T) {
 			refresh: refuses(k8sd.NotSent, why+"missing k8sd-proxy pod for node node-0"), text: "k8sd-proxy", posts: 1,
 		},
 		"another certificate": {
-			refresh: refuses(k8sd.NotSent, why+"k8sd shows another certificate than before: was sha256:1, is sha256:2"),
-			text:    "was sha256:1, is sha256:2", posts: 1,
+			refresh: refuses(k8sd.NotSent, why+"the certificate of k8sd has changed from sha256:1 to sha256:2"),
+			text:    "from sha256:1 to sha256:2", posts: 1,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -240,7 +240,7 @@ func TestACrashBetweenRecordAndRefreshWaitsForTheTimeoutAndThenSendsOnce(t *test
 	same(t, "refreshes after it", 1, w.node.posts)
 	same(t, "marks after it", finished, describe(w.machine().GetAnnotations()))
 	same(t, "events", []string{
-		failure + "k8sd's answer to the refresh was lost, and the node still runs v1.33.4 after 30m0s", began, ended,
+		failure + "the response of k8sd to the refresh request was lost, and the node still runs v1.33.4 after 30m", began, ended,
 	}, w.NewEvents())
 }
 
@@ -271,7 +271,7 @@ func TestFault25_EveryReasonOfAnEventIsTold(t *testing.T) {
 
 // docs/protocol.md, fault 25.
 func TestFault25_AWithdrawnUpgradeSaysOnceThatItWasCancelled(t *testing.T) {
-	cancelled := fmt.Sprintf("Normal InPlaceUpgradeCancelled In place upgrade with %s is not asked for any more", target)
+	cancelled := fmt.Sprintf("Normal InPlaceUpgradeCancelled In place upgrade with %s is no longer requested", target)
 	for name, c := range map[string]struct {
 		statuses []func() (k8sd.Status, error)
 		wait     time.Duration

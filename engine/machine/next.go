@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Next decides the next step for a machine. It returns a step for every observation.
@@ -108,7 +109,7 @@ func (o Observation) recoverAttempt(now time.Time) Step {
 	case o.Requested: // the provider's annotations will show the result
 		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
 	}
-	return o.decideByVersion(now, "k8sd's answer to the refresh was lost")
+	return o.decideByVersion(now, "the response of k8sd to the refresh request was lost")
 }
 
 // checkedTarget returns the requested target, or an error if the request cannot be carried out.
@@ -313,7 +314,7 @@ func (o Observation) decideByVersion(now time.Time, why string) Step {
 	case now.Before(o.deadline()):
 		return waitUntil(Undecided, o.deadline())
 	}
-	return o.fail(now, fmt.Sprintf("%s, and the node still runs %s after %s", why, o.KubeletVersion, o.timeout()))
+	return o.fail(now, fmt.Sprintf("%s, and the node still runs %s after %s", why, o.KubeletVersion, text.Duration(o.timeout())))
 }
 
 // failureReason describes why a change failed.
@@ -322,7 +323,7 @@ func failureReason(s k8sd.Status) string {
 	case s.Status == k8sd.StatusFailed:
 		return s.ErrorMessage
 	case s.Status == k8sd.StatusError && s.ErrorMessage == "":
-		return "the change failed, and snapd says nothing more"
+		return "the change failed, and snapd reported no error"
 	case s.Status == k8sd.StatusError:
 		return s.ErrorMessage
 	}

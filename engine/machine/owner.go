@@ -38,7 +38,7 @@ func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.M
 	case apierrors.IsNotFound(err):
 		return true, nil
 	case err != nil:
-		return false, fmt.Errorf("reading the owner %s of machine %s: %w", name, m.Key(), err)
+		return false, fmt.Errorf("reading the node group %s of machine %s: %w", name, m.Key(), err)
 	}
 	asked := protocol.Own.Read(o.GetAnnotations())
 	return !asked.HasTo || asked.To != keys.Read(m.Annotations).To || o.GetDeletionTimestamp() != nil, nil

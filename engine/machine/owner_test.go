@@ -159,7 +159,7 @@ func TestLaw11_AMachineGoesOnWhenItsOwnerIsAskedAgain(t *testing.T) {
 // Other controllers may mark a machine just after our owner did. They refresh it first, then we do.
 func TestFault09b_AMachineThatOtherControllersWereAskedToUpgradeTooIsRefreshedAfterThem(t *testing.T) {
 	others := protocol.Provider
-	for name, mark := range map[string]string{"asked": others.To, "with a change": others.ChangeID} {
+	for name, mark := range map[string]string{"asked": others.To, "returned a change": others.ChangeID} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, requested())
 			w.node.refreshes, w.node.statuses = accepts("1"), says(done)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -46,5 +47,5 @@ func (o Observation) changeDone(now time.Time) Step {
 		return waitUntil(NotShown, earlier(o.NextPoll, o.deadline()))
 	}
 	return o.fail(now, fmt.Sprintf("change %q is done, and the node still runs %s instead of %s after %s",
-		o.Marks.ChangeID, o.KubeletVersion, o.plan().ExpectedVersion, o.timeout()))
+		o.Marks.ChangeID, o.KubeletVersion, o.plan().ExpectedVersion, text.Duration(o.timeout())))
 }

@@ -167,7 +167,7 @@ func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) e
 		return err
 	}
 	if Next(o, r.now()).Action != Send || !r.mayStart(m) {
-		return fmt.Errorf("refreshing machine %s: its cluster or its owner does not want it any more: %w", m.Key(), member.ErrStale)
+		return fmt.Errorf("refreshing machine %s: the request was withdrawn from its cluster or node group: %w", m.Key(), member.ErrStale)
 	}
 	return nil
 }
@@ -232,7 +232,7 @@ func logFailure(ctx context.Context, what string, err error) {
 
 func (r *Reconciler) poll(ctx context.Context, m capi.Machine, changeID string) *Answer {
 	status, err := r.Refresher.Status(ctx, m, changeID)
-	logFailure(ctx, "how the refresh is getting on is not known", err)
+	logFailure(ctx, "the status of the refresh is unknown", err)
 	return &Answer{Status: status, Err: err}
 }
 
@@ -271,7 +271,7 @@ func (r *Reconciler) send(ctx context.Context, seen capi.Machine, o Observation,
 		return err
 	}
 	if r.now().Sub(step.Attempt.SentAt) > min(maxSendDelay, o.timeout()) {
-		return fmt.Errorf("refreshing machine %s: this process stood still: %w", seen.Key(), member.ErrStale)
+		return fmt.Errorf("refreshing machine %s: this process was suspended: %w", seen.Key(), member.ErrStale)
 	}
 	o.Attempt, seen.Meta = step.Attempt, meta
 	changeID, err := r.Refresher.Refresh(ctx, seen, step.Target)

@@ -43,7 +43,7 @@ func (r *Reconciler) machinesOfCluster(ctx context.Context, o *unstructured.Unst
 func (r *Reconciler) busyMachines(ctx context.Context, cluster types.NamespacedName) []reconcile.Request {
 	machines, err := r.Member.Machines(ctx, r.Member.Cache, cluster)
 	if err != nil {
-		log.FromContext(ctx).Error(err, "machines of a changed cluster are not looked at", "cluster", cluster)
+		log.FromContext(ctx).Error(err, "enqueuing the machines of a changed cluster failed", "cluster", cluster)
 		return nil
 	}
 	var requests []reconcile.Request

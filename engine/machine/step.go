@@ -105,7 +105,7 @@ func (o Observation) cleanUp() Step {
 	s.TakeBack = true
 	if o.Attempt.Target != "" {
 		s.Events = []member.Event{member.Normal(protocol.EventCancelled,
-			"In place upgrade with "+o.Attempt.Target+" is not asked for any more")}
+			"In place upgrade with "+o.Attempt.Target+" is no longer requested")}
 	}
 	return s
 }

@@ -101,17 +101,17 @@ func TestFault01_Fault04_Fault09_EveryAttemptEndsVisiblyAndBounded(t *testing.T)
 		},
 		"a change that snapd does not know and a node that stays as it is": {
 			refreshes: accepts("1"), statuses: says(unknown),
-			posts: 3, lastError: `k8sd does not know change "1", and the node still runs v1.33.4 after 30m0s`,
+			posts: 3, lastError: `k8sd does not know change "1", and the node still runs v1.33.4 after 30m`,
 			end: "{to,status=failed,change-id=1,last-failed}",
 		},
 		"an empty change id and a node that stays as it is": {
 			refreshes: accepts(""),
-			posts:     3, lastError: "k8sd started no change, and the node still runs v1.33.4 after 30m0s",
+			posts:     3, lastError: "k8sd started no change, and the node still runs v1.33.4 after 30m",
 			end: "{to,status=failed,change-id=,last-failed}",
 		},
 		"answers that are lost and a node that stays as it is": {
 			refreshes: []func() (string, error){refuses(k8sd.Unknown, "EOF")},
-			posts:     3, lastError: "k8sd's answer to the refresh was lost, and the node still runs v1.33.4 after 30m0s",
+			posts:     3, lastError: "the response of k8sd to the refresh request was lost, and the node still runs v1.33.4 after 30m",
 			end: "{to,status=failed,last-failed}",
 		},
 		"a target that cannot be read": {

@@ -31,7 +31,7 @@ const FieldOwner = "windlass-engine"
 const retryDelay = time.Second
 
 // ErrStale means that the object has changed or was deleted since it was read: read it and decide again.
-var ErrStale = errors.New("the object has changed since it was seen")
+var ErrStale = errors.New("the object has changed since it was read")
 
 // Member is one management cluster. All fields but Events are required.
 type Member struct {

@@ -15,7 +15,7 @@ import (
 )
 
 // errOutdated means that the step, decided from the cache, is not valid for the live objects.
-var errOutdated = errors.New("the step does not hold any more")
+var errOutdated = errors.New("the step is no longer valid")
 
 // Nodes reads the nodes of workload clusters.
 type Nodes interface {

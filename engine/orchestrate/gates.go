@@ -44,7 +44,7 @@ func (o Observation) waitForBusy() (Step, bool) {
 		case m.Foreign:
 			return wait(ForeignUpgrade, "machine %s is upgraded by other controllers", m.Name), true
 		case !m.Marked() && m.Marks.Busy():
-			step = wait(AskedByHand, "machine %s is asked, or keeps a change id, that this owner has not set", m.Name)
+			step = wait(AskedByHand, "machine %s has an upgrade request or change id that its node group did not set", m.Name)
 		case step.Action == "":
 			step = wait(MachineInFlight, "machine %s is being upgraded", m.Name)
 		}
@@ -97,7 +97,7 @@ func nodesUnknown(o Observation, now time.Time) (Step, bool) {
 	if o.NodesErr == nil {
 		return Step{}, false
 	}
-	step := wait(NodesUnknown, "whether nodes are cordoned is not known: %s", o.NodesErr)
+	step := wait(NodesUnknown, "the cordon status of the nodes is unknown: %s", o.NodesErr)
 	step.Recheck = now.Add(nodeCheckInterval)
 	return step, true
 }
@@ -110,13 +110,13 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 	case o.ControlPlaneBusy != "":
 		return wait(ControlPlaneInFlight, "control plane machine %s is being upgraded", o.ControlPlaneBusy), true
 	case o.ControlPlaneAsked != "": // workers are never newer than the control plane (law 19)
-		return wait(ControlPlaneInFlight, "control plane %s is asked to upgrade, and goes first", o.ControlPlaneAsked), true
+		return wait(ControlPlaneInFlight, "control plane %s has a pending upgrade, which runs first", o.ControlPlaneAsked), true
 	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, hasQuorum(n-1, n):
 		return Step{}, false
 	case n == 1:
-		return wait(SingleControlPlane, "the plan does not allow a control plane of one machine to be upgraded"), true
+		return wait(SingleControlPlane, "the plan does not allow upgrading a single-machine control plane"), true
 	}
-	return wait(NoQuorum, "%d of %d control plane machines are no quorum, and the plan does not allow that", n-1, n), true
+	return wait(NoQuorum, "%d of %d control plane machines are not a quorum, and the plan does not allow that", n-1, n), true
 }
 
 // hasQuorum reports whether some of all members are a majority.
@@ -129,7 +129,7 @@ func retryNotPermitted(o Observation, now time.Time) (Step, bool) {
 			continue
 		}
 		if why, waits := notPermitted(o, now); waits {
-			return wait(NotPermitted, "machine %s failed and is not tried again yet: %s", m.Name, why.Message), true
+			return wait(NotPermitted, "machine %s failed and is waiting to be retried: %s", m.Name, why.Message), true
 		}
 	}
 	return Step{}, false
@@ -145,7 +145,7 @@ func notPermitted(o Observation, now time.Time) (Step, bool) {
 	case o.StartBefore.IsZero() && planned:
 		return wait(NotPermitted, "the cluster has no annotation %s", protocol.StartBeforeKey), true
 	case !o.StartBefore.IsZero() && !now.Before(o.StartBefore):
-		return wait(NotPermitted, "machines may begin before %s only", o.StartBefore.Format(time.RFC3339)), true
+		return wait(NotPermitted, "machines may only start before %s", o.StartBefore.Format(time.RFC3339)), true
 	}
 	return Step{}, false
 }

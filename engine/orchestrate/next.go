@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -126,7 +127,7 @@ func (o Observation) unfinished() Step {
 			return wait(MachineNotProven, "%s", v.Message)
 		}
 	}
-	return wait(MachinesMissing, "%d machines, %s expected", len(o.Machines), replicas(o.Subject.Replicas))
+	return wait(MachinesMissing, "%s, %s expected", text.Count(len(o.Machines), "machine"), replicas(o.Subject.Replicas))
 }
 
 func invalid(o Observation, now time.Time) (Step, bool) {

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package orchestrate upgrades the machines of an owner: control plane machines one at a time, workers up to a limit.
-// The next machine begins only when the earlier ones are healthy and proven. All kinds of owners use the same code;
-// the interface Owner has the differences.
+// Package orchestrate upgrades the machines of a node group: control plane machines one at a time, workers up to a limit.
+// The next machine starts only when the earlier ones are healthy and verified. The interface Owner abstracts the kinds of
+// node groups.
 //
 // If the request is withdrawn or the permission ends, the machine in flight finishes and no other begins.
 package orchestrate

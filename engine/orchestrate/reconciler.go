@@ -245,7 +245,7 @@ func (r *Reconciler) kind(gk schema.GroupKind) (Owner, schema.GroupVersionKind, 
 	}
 	gvk, found := r.Member.Kinds.ControlPlane(capi.Ref{Group: gk.Group, Kind: gk.Kind})
 	if !found {
-		return nil, gvk, reconcile.TerminalError(fmt.Errorf("%s is no kind of owner here", gk))
+		return nil, gvk, reconcile.TerminalError(fmt.Errorf("%s is not a supported node group kind", gk))
 	}
 	return ControlPlane{}, gvk, nil
 }

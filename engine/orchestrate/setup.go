@@ -57,7 +57,7 @@ func (r *Reconciler) ownersOfMachine(ctx context.Context, o *unstructured.Unstru
 	key := types.NamespacedName{Namespace: m.Namespace, Name: m.Cluster}
 	c, found, err := r.Member.Cluster(ctx, r.Member.Cache, key)
 	if err != nil {
-		log.FromContext(ctx).Error(err, "owners of a changed machine are not looked at", "machine", m.Key())
+		log.FromContext(ctx).Error(err, "enqueuing the node groups of a changed machine failed", "machine", m.Key())
 	}
 	if !found {
 		return nil
@@ -131,7 +131,7 @@ func (r *Reconciler) pools(ctx context.Context, cluster types.NamespacedName) []
 	err := r.Member.Cache.List(ctx, list, client.InNamespace(cluster.Namespace),
 		client.MatchingLabels{capi.ClusterNameLabel: cluster.Name})
 	if err != nil {
-		log.FromContext(ctx).Error(err, "pools of a changed cluster are not looked at", "cluster", cluster)
+		log.FromContext(ctx).Error(err, "enqueuing the pools of a changed cluster failed", "cluster", cluster)
 	}
 	for i := range list.Items {
 		requests = append(requests, requestFor(ctx, &list.Items[i])...)

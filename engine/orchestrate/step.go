@@ -87,7 +87,7 @@ func unmark(o Observation, _ time.Time) (Step, bool) {
 func finishing(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if m.Marked() && !m.Deleting {
-			return wait(Withdrawing, "machine %s finishes", m.Name), true
+			return wait(Withdrawing, "machine %s is finishing", m.Name), true
 		}
 	}
 	return Step{}, false

@@ -64,7 +64,7 @@ func TestLaw10_AnOwnerSaysThatAMachineWhichFailedMayNotBeTriedAgain(t *testing.T
 	w.settle("a")
 	shown, err := protocol.ParseWaiting(w.get("a").GetAnnotations()[protocol.WaitingKey])
 	same(t, "reason", string(orchestrate.NotPermitted), shown.Reason)
-	same(t, "message", "machine a-0 failed and is not tried again yet: machines may begin before 2026-09-01T12:00:00Z only",
+	same(t, "message", "machine a-0 failed and is waiting to be retried: machines may only start before 2026-09-01T12:00:00Z",
 		shown.Message)
 	same(t, "error", nil, err)
 	w.grant("a")

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package outbound makes connections to servers that others choose: management clusters and workload clusters, whose
-// kubeconfigs a tenant or a compromised cluster may have written. Such a server may lead the program to services that only
-// the program can reach, and may answer anything.
+// Package outbound connects to untrusted servers: management and workload clusters, whose kubeconfigs a tenant or a
+// compromised cluster may have written. It guards against requests to internal addresses and against oversized responses.
 package outbound
 
 import (
@@ -34,10 +33,10 @@ const (
 
 // AddFlags adds the flags that set the rules.
 func (r *Rules) AddFlags(f *flag.FlagSet) {
-	f.Func(allowFlag, "networks that kubeconfigs of management and workload clusters may lead to although they are loopback, "+
-		"link-local or metadata addresses, for example 127.0.0.0/8", r.allow)
+	f.Func(allowFlag, "loopback, link-local or metadata networks that kubeconfigs of management and workload clusters may point to, "+
+		"for example 127.0.0.0/8", r.allow)
 	f.BoolVar(&r.Insecure, insecureFlag, false, "allow kubeconfigs of management and workload clusters with http or "+
-		"insecure-skip-tls-verify; whoever is on the way can then read the tokens in them")
+		"insecure-skip-tls-verify, which exposes their tokens to interception")
 }
 
 func (r *Rules) allow(text string) error {
@@ -70,8 +69,8 @@ func localNetworks() []netip.Prefix {
 type addressError struct{ address netip.Addr }
 
 func (e *addressError) Error() string {
-	return fmt.Sprintf("it leads to %s, which is a loopback, link-local or metadata address; use another address, or allow "+
-		"this one with the flag --%s=%s", e.address, allowFlag, netip.PrefixFrom(e.address, e.address.BitLen()))
+	return fmt.Sprintf("it resolves to %s, which is a loopback, link-local or metadata address; use another address, or allow this "+
+		"one with the flag --%s=%s", e.address, allowFlag, netip.PrefixFrom(e.address, e.address.BitLen()))
 }
 
 // Check returns an error for an address that must not be reached.

@@ -32,13 +32,13 @@ const (
 )
 
 var (
-	errAnswerTooLarge = fmt.Errorf("the answer is larger than %d MiB, which is the limit for one answer of a cluster", maxAnswer>>20)
-	errTooManyValues  = fmt.Errorf("the answer has more than %d objects and lists, which is the limit for one answer of a cluster", maxValues)
-	errEventTooLarge  = fmt.Errorf("an event is larger than %d MiB, which is the limit for one event of a watch", maxEvent>>20)
+	errAnswerTooLarge = fmt.Errorf("the response exceeds the limit of %d MiB", maxAnswer>>20)
+	errTooManyValues  = fmt.Errorf("the response exceeds the limit of %d objects and lists", maxValues)
+	errEventTooLarge  = fmt.Errorf("a watch event exceeds the limit of %d MiB", maxEvent>>20)
 )
 
 // notKubernetes stands for every text that no Kubernetes API has written: it may be that of an internal service.
-const notKubernetes = "something that is no Kubernetes API"
+const notKubernetes = "content that is not from a Kubernetes API"
 
 // limited is a connection to an API server that may be hostile. It lets only answers of a Kubernetes API through, up to a
 // size, and follows no redirect.
@@ -64,7 +64,7 @@ func (l limited) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	defer func() { _ = answer.Body.Close() }()
 	if answer.StatusCode >= 300 && answer.StatusCode < 400 {
-		return nil, fmt.Errorf("it answered %d, a redirect, which is not followed; write the last address as server",
+		return nil, fmt.Errorf("it returned the redirect %d, which is not followed; set server to the final address",
 			answer.StatusCode)
 	}
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer+1))
@@ -77,7 +77,7 @@ func (l limited) RoundTrip(r *http.Request) (*http.Response, error) {
 		return nil, errTooManyValues
 	case isKubernetes(r.URL.Path, answer.StatusCode, text):
 	case answer.StatusCode < 300:
-		return nil, fmt.Errorf("it answered %d with %s", answer.StatusCode, notKubernetes)
+		return nil, fmt.Errorf("it returned %d with %s", answer.StatusCode, notKubernetes)
 	default: // client-go quotes it and makes its error from the status code
 		text = []byte(notKubernetes)
 		answer.Header.Set("Content-Type", "text/plain")
@@ -160,20 +160,20 @@ func publicText(err error) string {
 		return "its certificate is not accepted: " + certificateProblem(err)
 	}
 	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) {
-		return "it did not answer in time"
+		return "the request timed out"
 	}
-	return "it cannot be reached, or does not speak TLS"
+	return "it is unreachable, or does not use TLS"
 }
 
 // certificateProblem says it without the names in the certificate.
 func certificateProblem(err error) string {
 	if _, is := errors.AsType[x509.HostnameError](err); is {
-		return "it is for other names than that of the server"
+		return "it is not valid for the server's name"
 	}
 	if invalid, is := errors.AsType[x509.CertificateInvalidError](err); is && invalid.Reason == x509.Expired {
 		return "it has expired, or is not valid yet"
 	}
-	return "certificate-authority-data has not signed it"
+	return "it is not signed by certificate-authority-data"
 }
 
 // Cause is the text of an error for the log of this process, with what hide has left out; empty if that is nothing.

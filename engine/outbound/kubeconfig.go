@@ -19,10 +19,9 @@ import (
 
 var (
 	errNoKubeconfig = errors.New("it is not a kubeconfig") // a parser's error may contain credentials
-	errPlugin       = errors.New("exec and auth-provider plugins are refused; use a token or a client certificate " +
-		"inside the kubeconfig")
-	errFile = errors.New("files are refused; use certificate-authority-data, client-certificate-data, " +
-		"client-key-data, token")
+	errPlugin       = errors.New("exec and auth-provider plugins are not allowed; use a token or a client certificate inside the " +
+		"kubeconfig")
+	errFile = errors.New("file references are not allowed; use certificate-authority-data, client-certificate-data, client-key-data, token")
 )
 
 // Config reads a kubeconfig that somebody else has written, for connections that these rules and the limits of answers hold
@@ -68,8 +67,8 @@ func (r Rules) checkCluster(c *clientcmdapi.Cluster) error {
 		return errFile
 	}
 	if c.InsecureSkipTLSVerify && !r.Insecure {
-		return fmt.Errorf("insecure-skip-tls-verify: true gives the token to whoever answers; use "+
-			"certificate-authority-data, or allow it with the flag --%s", insecureFlag)
+		return fmt.Errorf("insecure-skip-tls-verify: true sends the token to an unverified server; use certificate-authority-data, or "+
+			"allow it with the flag --%s", insecureFlag)
 	}
 	server, err := r.checkURL("server", c.Server)
 	if err != nil {

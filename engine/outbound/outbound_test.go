@@ -103,8 +103,8 @@ func TestAKubeconfigIsRefusedByItsFields(t *testing.T) {
 		change func(*clientcmdapi.Cluster)
 		says   string
 	}{
-		"loopback": {same, "server " + s.URL + ": it leads to 127.0.0.1"},
-		"metadata": {func(c *clientcmdapi.Cluster) { c.Server = "https://169.254.169.254" }, "server https://169.254.169.254: it leads to"},
+		"loopback": {same, "server " + s.URL + ": it resolves to 127.0.0.1"},
+		"metadata": {func(c *clientcmdapi.Cluster) { c.Server = "https://169.254.169.254" }, "server https://169.254.169.254: it resolves to"},
 		"http": {
 			func(c *clientcmdapi.Cluster) { c.Server = "http://me:s3cr3t@mgmt:80/x" },
 			"server http://mgmt:80 sends the token in clear text; use https, or allow it with the flag --allow-insecure-members",
@@ -116,7 +116,7 @@ func TestAKubeconfigIsRefusedByItsFields(t *testing.T) {
 		},
 		"a proxy on this machine": {
 			func(c *clientcmdapi.Cluster) { c.Server, c.ProxyURL = "https://mgmt", "http://me:s3cr3t@[::1]:3128" },
-			"proxy-url http://[::1]:3128: it leads to ::1",
+			"proxy-url http://[::1]:3128: it resolves to ::1",
 		},
 		"a proxy that is none": {
 			func(c *clientcmdapi.Cluster) { c.Server, c.ProxyURL = "https://mgmt", "http://me:s3cr3t@proxy:port" },
@@ -171,9 +171,9 @@ func TestWhatANameLeadsToCounts(t *testing.T) {
 func TestNoTextButThatOfAStatusIsShown(t *testing.T) {
 	s := serve(t, hostile.Service)
 	for path, says := range map[string]string{
-		"/text":  "it answered 200 with something that is no Kubernetes API",
-		"/json":  "it answered 200 with something that is no Kubernetes API",
-		"/error": `("something that is no Kubernetes API")`,
+		"/text":  "it returned 200 with content that is not from a Kubernetes API",
+		"/json":  "it returned 200 with content that is not from a Kubernetes API",
+		"/error": `("content that is not from a Kubernetes API")`,
 	} {
 		err := ask(t, loopback, kubeconfig(t, s, func(c *clientcmdapi.Cluster) { c.Server += path }))
 		if err == nil || !strings.Contains(err.Error(), says) || strings.Contains(err.Error(), hostile.Secret) {
@@ -219,7 +219,7 @@ func TestNoRedirectIsFollowed(t *testing.T) {
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, elsewhere.URL, http.StatusTemporaryRedirect)
 	})
-	if err := ask(t, loopback, kubeconfig(t, s, same)); err == nil || !strings.Contains(err.Error(), "a redirect, which is not followed") {
+	if err := ask(t, loopback, kubeconfig(t, s, same)); err == nil || !strings.Contains(err.Error(), "the redirect 307, which is not followed") {
 		t.Errorf("it gave %v", err)
 	}
 }
@@ -229,11 +229,11 @@ func TestALargeAnswerEndsOnlyItsRequest(t *testing.T) {
 		answer http.HandlerFunc
 		says   string
 	}{
-		"gzip": {hostile.Bomb, "it answered 200 with something that is no Kubernetes API"},
+		"gzip": {hostile.Bomb, "it returned 200 with content that is not from a Kubernetes API"},
 		"many values": {func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = io.WriteString(w, `{"kind":"NodeList","apiVersion":"v1","items":[{}`+strings.Repeat(",{}", 2_000_000)+"]}")
-		}, "the answer has more than 1000000 objects and lists"},
-		"one that never ends": {hostile.Endless, "the answer is larger than 64 MiB, which is the limit"},
+		}, "the response exceeds the limit of 1000000 objects and lists"},
+		"one that never ends": {hostile.Endless, "the response exceeds the limit of 64 MiB"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var before, after runtime.MemStats
@@ -265,7 +265,7 @@ func TestALargeEventEndsItsWatch(t *testing.T) {
 	}
 	defer w.Stop()
 	for e := range w.ResultChan() {
-		if text := fmt.Sprint(e.Object); !strings.Contains(text, "an event is larger than 4 MiB") {
+		if text := fmt.Sprint(e.Object); !strings.Contains(text, "a watch event exceeds the limit of 4 MiB") {
 			t.Errorf("it gave %s", text)
 		}
 	}

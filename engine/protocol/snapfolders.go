@@ -17,7 +17,7 @@ type SnapFolders []string
 func ParseSnapFolders(folders []string) (SnapFolders, error) {
 	for _, f := range folders {
 		if !path.IsAbs(f) || path.Clean(f) != f || f == "/" {
-			return nil, fmt.Errorf("%q must be the absolute path of a folder, for example /var/snaps", f)
+			return nil, fmt.Errorf("%q must be the absolute path of a directory, for example /var/snaps", f)
 		}
 	}
 	return folders, nil
@@ -46,6 +46,6 @@ func (f SnapFolders) Check(t Target) error {
 		return fmt.Errorf("target %q: files may not be installed here, since snapd does not check their signature; use a channel or a "+
 			"revision, or start the hub and its engines with --snap-folders=%s", t, path.Dir(path.Clean("/"+t.Value)))
 	}
-	return fmt.Errorf("target %q: the file must be in one of the folders that --snap-folders allows (%s), without \"..\"", t,
+	return fmt.Errorf("target %q: the file must be in one of the directories that --snap-folders allows (%s), without \"..\"", t,
 		strings.Join(f, ", "))
 }

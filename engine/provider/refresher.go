@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package provider has machines refreshed by the controllers that are there already: it asks them through their
-// annotations on the Machine, and reads how they are getting on from their marks (docs/provider.md). It asks for one
-// machine at a time and never writes to an owner.
+// Package provider refreshes machines through the Canonical Kubernetes providers: it writes their request annotations on the
+// Machine and reads their status annotations (docs/provider.md). It requests one machine at a time and never writes to a
+// node group.
 //
 // They send a refresh that failed again within 50 to 100 ms, for as long as the request stands. So a request is taken back
 // as soon as its failure is seen; a refresh that they have sent meanwhile goes on, and is followed to its end.
@@ -36,7 +36,7 @@ var theirs, ours = protocol.Provider, protocol.OnMachine
 // askTries bounds how often a request is written again after a conflict: the status of a machine is written often.
 const askTries = 5
 
-var errNotOurs = errors.New("the machine is not ours to refresh any more")
+var errNotOurs = errors.New("the machine is no longer part of this upgrade")
 
 // Refresher asks the existing controllers of one member.
 type Refresher struct{ Member member.Member }
@@ -150,9 +150,9 @@ func (r Refresher) TakeBack(ctx context.Context, m capi.Machine, over bool) (cap
 	err = r.Member.Writer.Patch(ctx, o, client.RawPatch(types.JSONPatchType, body), client.FieldOwner(member.FieldOwner))
 	switch {
 	case apierrors.IsNotFound(err), apierrors.IsInvalid(err), apierrors.IsConflict(err):
-		return m.Meta, fmt.Errorf("taking back the request of machine %s: %w", m.Key(), errors.Join(member.ErrStale, err))
+		return m.Meta, fmt.Errorf("withdrawing the request of machine %s: %w", m.Key(), errors.Join(member.ErrStale, err))
 	case err != nil:
-		return m.Meta, fmt.Errorf("taking back the request of machine %s: %w", m.Key(), err)
+		return m.Meta, fmt.Errorf("withdrawing the request of machine %s: %w", m.Key(), err)
 	}
 	after := m.Meta
 	after.ResourceVersion, after.Annotations = o.GetResourceVersion(), o.GetAnnotations()

@@ -135,7 +135,7 @@ func TestC104_NothingToRefreshTo(t *testing.T) {
 			a := w.machine().GetAnnotations()
 			same(t, "release", c.release, ours.Read(a).Release)
 			same(t, "their request and change", false, theirs.Read(a).Busy())
-			if c.release == "" && !strings.Contains(w.attempt().LastError, "there was nothing to refresh to") {
+			if c.release == "" && !strings.Contains(w.attempt().LastError, "no update was available") {
 				t.Errorf("says %q", w.attempt().LastError)
 			}
 		})
@@ -165,7 +165,7 @@ func TestARequestThatNobodyAnswersIsTakenBackWithTheReleaseOfBefore(t *testing.T
 	same(t, "asked", true, theirs.Read(w.machine().GetAnnotations()).HasTo)
 	w.pass(time.Minute, 0)
 	same(t, "their marks", protocol.Marks{Release: before}, theirs.Read(w.machine().GetAnnotations()))
-	same(t, "what is said", "the controllers that are there have begun no refresh within 2m0s", w.attempt().LastError)
+	same(t, "what is said", "the Canonical Kubernetes providers did not start a refresh within 2m", w.attempt().LastError)
 }
 
 func TestLaw10_C115_ARequestIsTakenBackWhenMachinesMayNotBeginAnyMore(t *testing.T) {
@@ -247,7 +247,7 @@ func TestARequestWaitsNoLongerOnceAnotherRefreshHasBegun(t *testing.T) {
 		w.away = true
 		w.pass(10*time.Minute, 0)
 		same(t, "quarantined", true, w.attempt().Quarantined)
-		same(t, "what is said", "the controllers that are there have begun no refresh within 2m0s", w.attempt().LastError)
+		same(t, "what is said", "the Canonical Kubernetes providers did not start a refresh within 2m", w.attempt().LastError)
 	}
 }
 

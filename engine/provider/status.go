@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -55,7 +56,7 @@ func unasked(m capi.Machine, a protocol.Attempt, p protocol.Plan) k8sd.Status {
 	case !a.FailedAt.IsZero():
 		return ended("") // taken back since it failed
 	}
-	return ended("its request was taken away before it was done")
+	return ended("its request was removed before the refresh finished")
 }
 
 // notBegun is a refresh that the controllers have not begun, or for which there was nothing to do: its change has no id.
@@ -71,9 +72,9 @@ func notBegun(m capi.Machine, p protocol.Plan, waited time.Duration) k8sd.Status
 	case waited < limit:
 		return k8sd.Status{Status: waiting}
 	case nothing:
-		return ended("there was nothing to refresh to, and the node runs " + m.KubeletVersion + " instead of " + p.ExpectedVersion)
+		return ended("no update was available, and the node runs " + m.KubeletVersion + " instead of " + p.ExpectedVersion)
 	}
-	return ended(fmt.Sprintf("the controllers that are there have begun no refresh within %s", limit))
+	return ended(fmt.Sprintf("the Canonical Kubernetes providers did not start a refresh within %s", text.Duration(limit)))
 }
 
 func ended(why string) k8sd.Status {

@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apiserver/pkg/endpoints/request"
 	"k8s.io/client-go/transport"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -45,7 +47,7 @@ func (t timeouts) RoundTrip(r *http.Request) (*http.Response, error) {
 		limit *= listFactor
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
-	expired := fmt.Errorf("no response within %s", limit)
+	expired := fmt.Errorf("no response within %s", text.Duration(limit))
 	timer := time.AfterFunc(limit, func() { cancel(expired) })
 	done := func() { timer.Stop(); cancel(nil) }
 	response, err := t.next.RoundTrip(r.WithContext(ctx))

@@ -13,6 +13,8 @@ import (
 
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Watchdog knows when each controller of a process last made progress.
@@ -67,7 +69,7 @@ func (w *Watchdog) Check(*http.Request) error {
 	defer w.mu.Unlock()
 	for name, q := range w.queues {
 		if age := w.Clock.Since(q.moved); q.busy > 0 && age > w.Limit {
-			return fmt.Errorf("controller %s has not finished a request for %s", name, age.Round(time.Second))
+			return fmt.Errorf("controller %s has not finished a request for %s", name, text.Duration(age.Round(time.Second)))
 		}
 	}
 	return nil

@@ -39,7 +39,7 @@ func TestTheStatusSaysWhetherAnApprovalCounts(t *testing.T) {
 		want   string
 	}{
 		"it counts":                      {func(*parts) {}, "True Counted"},
-		"a rejection counts":             {func(p *parts) { p.a.Spec.Decision = fleetv1.DecisionRejected }, "True Counted: no cluster of wave rest begins while it stands"},
+		"a rejection counts":             {func(p *parts) { p.a.Spec.Decision = fleetv1.DecisionRejected }, "True Counted: no cluster of wave rest starts while this rejection exists"},
 		"the wave needs none":            {func(p *parts) { p.a.Spec.Wave = "early" }, "True Counted: wave early needs no approval"},
 		"the policy was deleted":         {func(p *parts) { p.p.Name = "other" }, "True Counted"},
 		"a new policy has the same name": {func(p *parts) { p.p.UID, p.p.Spec.Change.RequestedBy = "uid-other", "jane" }, "True Counted"},
@@ -57,11 +57,11 @@ func TestTheStatusSaysWhetherAnApprovalCounts(t *testing.T) {
 		},
 		"nobody says who requested it": {
 			func(p *parts) { p.p.Spec.Change = nil },
-			"False RequesterUnknown: the policy does not say who asked for the change; set spec.change.requestedBy",
+			"False RequesterUnknown: the policy does not name the requester of the change; set spec.change.requestedBy",
 		},
 		"a rejection, and nobody says who requested it": {
 			func(p *parts) { p.p.Spec.Change, p.a.Spec.Decision = nil, fleetv1.DecisionRejected },
-			"True Counted: no cluster of wave rest begins while it stands",
+			"True Counted: no cluster of wave rest starts while this rejection exists",
 		},
 		"replaced":           {func(p *parts) { p.others = append(p.others, newer("b", "jane")) }, "False Replaced: b of the same author is newer"},
 		"of another author":  {func(p *parts) { p.others = append(p.others, newer("b", "john")) }, "True Counted"},

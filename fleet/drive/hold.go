@@ -90,7 +90,7 @@ func (m Member) applyHolds(ctx context.Context, gvk schema.GroupVersionKind, see
 	case err != nil:
 		return fmt.Errorf("writing the holds of %s %s: %w", gvk.Kind, seen.Key(), err)
 	case o.GetResourceVersion() == seen.ResourceVersion:
-		return fmt.Errorf("the hold on %s %s belongs to another field manager now, perhaps after a restore: remove it by hand", gvk.Kind, seen.Key())
+		return fmt.Errorf("the hold on %s %s now belongs to another field manager, possibly after a restore: remove it manually", gvk.Kind, seen.Key())
 	}
 	return nil
 }

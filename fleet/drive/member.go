@@ -52,7 +52,7 @@ func (m Member) TakeClaim(ctx context.Context, seen capi.Cluster, now time.Time)
 	case err != nil:
 		return err
 	case found && !claim.HeldBy(m.Holder):
-		return fmt.Errorf("cluster %s is held by %s: %w", c.Key(), claim.By(), ErrClaimLost)
+		return fmt.Errorf("cluster %s is claimed by %s: %w", c.Key(), claim.By(), ErrClaimLost)
 	case found:
 		return nil
 	}
@@ -153,9 +153,9 @@ func (m Member) readClaimed(ctx context.Context, seen capi.Cluster) (capi.Cluste
 		return capi.Cluster{}, err
 	case !found && m.Unclaimed:
 	case !found:
-		return capi.Cluster{}, fmt.Errorf("the claim on cluster %s has vanished: %w", c.Key(), ErrClaimLost)
+		return capi.Cluster{}, fmt.Errorf("the claim on cluster %s was removed: %w", c.Key(), ErrClaimLost)
 	case !claim.HeldBy(m.Holder):
-		return capi.Cluster{}, fmt.Errorf("cluster %s is held by %s: %w", c.Key(), claim.By(), ErrClaimLost)
+		return capi.Cluster{}, fmt.Errorf("cluster %s is claimed by %s: %w", c.Key(), claim.By(), ErrClaimLost)
 	}
 	return c, nil
 }
@@ -168,7 +168,7 @@ func (m Member) readLive(ctx context.Context, seen capi.Cluster) (capi.Cluster, 
 	}
 	c := capi.ParseCluster(o)
 	if c.UID != seen.UID {
-		return capi.Cluster{}, fmt.Errorf("cluster %s is another object now: %w", seen.Key(), ErrStale)
+		return capi.Cluster{}, fmt.Errorf("cluster %s was re-created: %w", seen.Key(), ErrStale)
 	}
 	return c, nil
 }

@@ -23,9 +23,9 @@ import (
 // Errors that are expected.
 var (
 	// ErrStale means that the object has changed since it was read. Read it again.
-	ErrStale = errors.New("the object has changed since it was seen")
+	ErrStale = errors.New("the object has changed since it was read")
 	// ErrClaimLost means that the claim on the cluster is not ours. Claim it again before the next write.
-	ErrClaimLost = errors.New("the claim is not ours")
+	ErrClaimLost = errors.New("the claim belongs to another upgrade")
 )
 
 // changes are annotations to set, or to remove where the value is nil.

@@ -34,11 +34,11 @@ func (m Member) Replace(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 		return err
 	}
 	if err := m.MayWrite(); err != nil {
-		return fmt.Errorf("asking for %s: %w", v.Version, err)
+		return fmt.Errorf("requesting %s: %w", v.Version, err)
 	}
 	err := m.ask(ctx, seen, o, v)
 	if isStale(err) {
-		return fmt.Errorf("asking for %s: %w", v.Version, ErrStale)
+		return fmt.Errorf("requesting %s: %w", v.Version, ErrStale)
 	}
 	return err
 }
@@ -60,7 +60,7 @@ func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 	case err == nil, apierrors.IsConflict(err), apierrors.IsNotFound(err): // which another look will show
 		return "", nil
 	case (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)) && errors.As(err, &refused):
-		return "Cluster API refuses it: " + refused.Status().Message, nil
+		return "Cluster API rejected the change: " + refused.Status().Message, nil
 	}
 	return "", err
 }

@@ -153,13 +153,13 @@ func TestAMachineTemplateMustExist(t *testing.T) {
 		"both exist": {to("ubuntu-v1.34.2", field), to("ubuntu-v1.34.2", field), ""},
 		"that of the pool does not, which is said before the control plane is upgraded": {
 			to("ubuntu-v1.34.2", field), to("ubuntu-v1.34.3", field),
-			"DevMachineTemplate shop/ubuntu-v1.34.3, of which the machines of eu-1-md are to be made, does not exist: create it, or change " +
+			"DevMachineTemplate shop/ubuntu-v1.34.3, the machine template for eu-1-md, does not exist: create it, or change " +
 				"target.clusterAPI.templates",
 		},
 		"the control plane has none": {
 			to("ubuntu-v1.34.2"),
 			capi.Template{},
-			"CK8sControlPlane shop/eu-1-cp refers to no machine template that could be changed: leave it out of target.clusterAPI.templates",
+			"CK8sControlPlane shop/eu-1-cp has no machine template reference to change: remove it from target.clusterAPI.templates",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -25,7 +25,7 @@ func (m Member) MissingTemplate(ctx context.Context, owners []Owner) (string, er
 			continue
 		}
 		if len(t.Field) == 0 {
-			return fmt.Sprintf("%s %s refers to no machine template that could be changed: leave it out of target.clusterAPI.templates",
+			return fmt.Sprintf("%s %s has no machine template reference to change: remove it from target.clusterAPI.templates",
 				o.GVK.Kind, o.Key()), nil
 		}
 		key := types.NamespacedName{Namespace: o.Namespace, Name: t.Name}
@@ -35,12 +35,11 @@ func (m Member) MissingTemplate(ctx context.Context, owners []Owner) (string, er
 		}
 		switch {
 		case apierrors.IsNotFound(err):
-			return fmt.Sprintf("%s %s, of which the machines of %s are to be made, does not exist: create it, or change "+
-				"target.clusterAPI.templates", t.Kind, key, o.Name), nil
+			return fmt.Sprintf("%s %s, the machine template for %s, does not exist: create it, or change target.clusterAPI.templates", t.Kind, key, o.Name), nil
 		case apierrors.IsForbidden(err):
-			return fmt.Sprintf("the hub may not look whether %s %s exists: %v", t.Kind, key, err), nil
+			return fmt.Sprintf("the hub is not allowed to check whether %s %s exists: %v", t.Kind, key, err), nil
 		case err != nil:
-			return "", fmt.Errorf("looking whether %s %s exists: %w", t.Kind, key, err)
+			return "", fmt.Errorf("checking whether %s %s exists: %w", t.Kind, key, err)
 		}
 	}
 	return "", nil

@@ -24,11 +24,11 @@ func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owne
 	look := func(gvk schema.GroupVersionKind, meta capi.Meta) error {
 		o := capi.Object(gvk)
 		if err := m.Live.Get(ctx, meta.Key(), o); err != nil {
-			return fmt.Errorf("reading who wrote %s %s: %w", gvk.Kind, meta.Key(), err)
+			return fmt.Errorf("reading the field managers of %s %s: %w", gvk.Kind, meta.Key(), err)
 		}
 		if e, found := lastEntry(o.GetManagedFields()); found && (text == "" || compareEntries(e, last) > 0) {
 			last = e
-			text = fmt.Sprintf("%q wrote %s %s last, at %s", e.Manager, gvk.Kind, meta.Name, writtenAt(e).UTC().Format(time.RFC3339))
+			text = fmt.Sprintf("%q last wrote %s %s at %s", e.Manager, gvk.Kind, meta.Name, writtenAt(e).UTC().Format(time.RFC3339))
 		}
 		return nil
 	}

@@ -44,12 +44,12 @@ func TestLaw16WhoWroteLastIsNamed(t *testing.T) {
 		"the last of several": {
 			[]metav1.ManagedFieldsEntry{wrote("kubectl", 1, "{}"), us},
 			[]metav1.ManagedFieldsEntry{wrote("terraform", 2, "{}"), wrote("argocd", 3, "{}"), us, status},
-			`"argocd" wrote CK8sControlPlane cp last, at 2026-11-30T02:03:00Z`,
+			`"argocd" last wrote CK8sControlPlane cp at 2026-11-30T02:03:00Z`,
 		},
 		"rather one that wrote an annotation of ours": {
 			[]metav1.ManagedFieldsEntry{wrote("kubectl", 5, hold)},
 			[]metav1.ManagedFieldsEntry{wrote("script", 2, to), us},
-			`"script" wrote CK8sControlPlane cp last, at 2026-11-30T02:02:00Z`,
+			`"script" last wrote CK8sControlPlane cp at 2026-11-30T02:02:00Z`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -69,10 +69,10 @@ func TestAFreezeBeginsAndEndsWithoutAnotherEvent(t *testing.T) {
 		active, until string
 		requeueAfter  time.Duration
 	}{
-		{"False NotBegun: begins at 2026-11-30T12:01:00Z", "2026-11-30T12:01:00Z", time.Minute},
-		{"True InForce: no cluster begins before 2026-11-30T12:12:00Z: Christmas (jane)", "2026-11-30T12:12:00Z", 5 * time.Minute},
-		{"True InForce: no cluster begins before 2026-11-30T12:12:00Z: Christmas (jane)", "2026-11-30T12:12:00Z", 5 * time.Minute},
-		{"True InForce: no cluster begins before 2026-11-30T12:12:00Z: Christmas (jane)", "2026-11-30T12:12:00Z", time.Minute},
+		{"False NotBegun: starts at 2026-11-30T12:01:00Z", "2026-11-30T12:01:00Z", time.Minute},
+		{"True InForce: no cluster starts before 2026-11-30T12:12:00Z: Christmas (jane)", "2026-11-30T12:12:00Z", 5 * time.Minute},
+		{"True InForce: no cluster starts before 2026-11-30T12:12:00Z: Christmas (jane)", "2026-11-30T12:12:00Z", 5 * time.Minute},
+		{"True InForce: no cluster starts before 2026-11-30T12:12:00Z: Christmas (jane)", "2026-11-30T12:12:00Z", time.Minute},
 		{"False Over: ended at 2026-11-30T12:12:00Z", "", 0},
 	} {
 		requeueAfter := update(t, r, fz)
@@ -95,7 +95,7 @@ func TestAFreezeWithoutAnEndStaysUntilAPersonDeletesIt(t *testing.T) {
 		ObservedGeneration: 1, Effect: fleetv1.FreezeNoNewMachines, Scope: "all", Clusters: new(int32(0)), Until: "act",
 		Conditions: []metav1.Condition{{
 			Type: fleetv1.ActiveCondition, Status: metav1.ConditionTrue, Reason: fleetv1.InForceReason, ObservedGeneration: 1,
-			LastTransitionTime: metav1.NewTime(noon), Message: "no machine begins until somebody ends it: Christmas (jane)",
+			LastTransitionTime: metav1.NewTime(noon), Message: "no machine starts until further notice: Christmas (jane)",
 		}, {
 			Type: fleetv1.HoldingCondition, Status: metav1.ConditionTrue, Reason: fleetv1.StoppedReason, ObservedGeneration: 1,
 			LastTransitionTime: metav1.NewTime(noon), Message: "no further machine can start",

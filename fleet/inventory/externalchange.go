@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // ExternalChange returns a condition if machines have another kubelet version than before although no rollout
@@ -34,8 +35,8 @@ func ExternalChange(before, now fleetv1.WorkloadClusterStatus) (metav1.Condition
 	}
 	return metav1.Condition{
 		Type: fleetv1.ExternalChangeCondition, Status: metav1.ConditionTrue, Reason: fleetv1.ExternalChangeReason,
-		Message: fleetv1.Bound(fmt.Sprintf("%d machines changed their kubelet version without a rollout: %s",
-			machines, strings.Join(changes, "; "))),
+		Message: fleetv1.Bound(fmt.Sprintf("%s changed kubelet version without a rollout: %s",
+			text.Count(machines, "machine"), strings.Join(changes, "; "))),
 	}, machines > 0
 }
 

@@ -35,8 +35,7 @@ func TestC103_MachinesThatMovedWithoutARolloutAreReported(t *testing.T) {
 	}{
 		"two of three changed": {
 			pool(at("v1.32.8", 3)), pool(at("v1.33.4", 2), at("v1.32.8", 1)),
-			"2 machines changed their kubelet version without a rollout: MachineDeployment md now has 2 at v1.33.4, " +
-				"1 at v1.32.8, before 3 at v1.32.8",
+			"2 machines changed kubelet version without a rollout: MachineDeployment md now has 2 at v1.33.4, 1 at v1.32.8, before 3 at v1.32.8",
 		},
 		"nothing changed":                   {pool(at("v1.32.8", 3)), pool(at("v1.32.8", 3)), ""},
 		"during a rollout":                  {claimed(pool(at("v1.32.8", 3))), claimed(pool(at("v1.33.4", 3))), ""},

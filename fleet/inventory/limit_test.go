@@ -110,7 +110,7 @@ func TestNoClusterIsRecordedAsAnother(t *testing.T) {
 	other.Spec = fleetv1.WorkloadClusterSpec{ManagementCluster: "b", Cluster: ref}
 	r := newReconciler(t, time.Unix(0, 0), []client.Object{c}, mc, other)
 	_, err := r.Reconcile(t.Context(), member.Request("fleet/a", client.ObjectKeyFromObject(c)))
-	if err == nil || !strings.Contains(err.Error(), "is that of another cluster") {
+	if err == nil || !strings.Contains(err.Error(), "belongs to another cluster") {
 		t.Error(err)
 	}
 	got := &fleetv1.WorkloadCluster{}

@@ -128,7 +128,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 		err = r.Hub.Create(ctx, wc)
 	}
 	if err == nil && (wc.Spec.ManagementCluster != mc.Name || wc.Spec.Cluster != ref) {
-		err = fmt.Errorf("WorkloadCluster %s is that of another cluster", key.Name) // somebody chose a UID that makes the names equal
+		err = fmt.Errorf("WorkloadCluster %s belongs to another cluster", key.Name) // somebody chose a UID that makes the names equal
 	}
 	if err != nil {
 		return false, 0, fmt.Errorf("recording cluster %s: %w", w.Cluster.Key(), err)
@@ -137,7 +137,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 		base := wc.DeepCopy()
 		wc.Labels = labels
 		if err := r.Hub.Patch(ctx, wc, client.MergeFrom(base)); err != nil {
-			return false, 0, fmt.Errorf("labelling %s: %w", key, err)
+			return false, 0, fmt.Errorf("labeling %s: %w", key, err)
 		}
 	}
 	upgrades, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),

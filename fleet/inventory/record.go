@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package inventory creates a WorkloadCluster on the hub for each workload cluster of each member. With them the hub
-// can plan and decide also while a member does not answer. It writes nothing on members.
+// Package inventory creates a WorkloadCluster on the hub for each workload cluster, so that the hub can plan and decide
+// while a management cluster is unreachable. It never writes to management clusters.
 package inventory
 
 import (
@@ -117,7 +117,7 @@ func holds(w member.World) []fleetv1.Hold {
 }
 
 // noReason is shown if the owner of a cluster gives no reason.
-const noReason = "no reason is given"
+const noReason = "no reason was reported"
 
 // setOwnerRequest shows what the owner of a cluster asks for. A time that cannot be read counts as a hold.
 func setOwnerRequest(s *fleetv1.WorkloadClusterStatus, c capi.Cluster) {

@@ -295,9 +295,9 @@ func TestC155TheWishOfAnOwnerIsShown(t *testing.T) {
 			map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-27T00:00Z; sale"}, shown{Until: sunday, Reason: "sale"},
 		},
 		"held":                  {map[string]string{fleetv1.HoldAnnotation: "audit"}, shown{Holds: "audit"}},
-		"held without a reason": {map[string]string{fleetv1.HoldAnnotation: ""}, shown{Holds: "no reason is given"}},
+		"held without a reason": {map[string]string{fleetv1.HoldAnnotation: ""}, shown{Holds: "no reason was reported"}},
 		"what cannot be read": {map[string]string{fleetv1.DeferUntilAnnotation: "soon"}, shown{
-			Holds: `fleet.windlass.dev/defer-until "soon" has no time; write for example: 2026-12-01T02:00:00Z; the reason`,
+			Holds: `fleet.windlass.dev/defer-until "soon" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
 		"C109: its API may be away": {
 			map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"}, shown{Single: true},

@@ -100,7 +100,7 @@ func (c objectCache) List(_ context.Context, out client.ObjectList, opts ...clie
 	}
 	o := (&client.ListOptions{}).ApplyOptions(opts)
 	if o.FieldSelector != nil {
-		return errors.New("objects of a management cluster are found by labels only")
+		return errors.New("objects of a management cluster can only be selected by labels")
 	}
 	found, err := k.find(o)
 	if err != nil {
@@ -140,7 +140,7 @@ func (objectCache) IndexField(context.Context, client.Object, string, client.Ind
 	return errNoIndex
 }
 
-var errNoIndex = errors.New("objects of management clusters are found by their Cluster, and by no other field")
+var errNoIndex = errors.New("objects of a management cluster are indexed only by their Cluster")
 
 // Start watches until ctx ends.
 func (c objectCache) Start(ctx context.Context) error {

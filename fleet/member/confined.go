@@ -38,7 +38,7 @@ func tryWrites(ctx context.Context, c client.Client, kinds capi.Kinds) (metav1.C
 		return is, err
 	}
 	if len(list.Items) == 0 {
-		is.Message = "there is no cluster yet to try it on"
+		is.Message = "there is no cluster yet to test it on"
 		return is, nil
 	}
 	o := capi.Object(kinds.Cluster)
@@ -47,12 +47,12 @@ func tryWrites(ctx context.Context, c client.Client, kinds capi.Kinds) (metav1.C
 	switch err := c.Patch(ctx, o, forbiddenWrite, client.DryRunAll); {
 	case err == nil:
 		is.Status, is.Reason = metav1.ConditionFalse, fleetv1.NotConfinedReason
-		is.Message = "the hub's user there may change every field of clusters and machines, and needs only annotations; " +
-			"register it again, or apply config/member/writes.yaml there"
+		is.Message = "the hub's ServiceAccount may change every field of clusters and machines, but needs only annotations; register the " +
+			"management cluster again, or apply config/member/writes.yaml there"
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), writesPolicy):
 		is.Status, is.Reason = metav1.ConditionTrue, fleetv1.ConfinedReason
 	default:
-		is.Message = "trying to change a label of a cluster, as a dry run: " + err.Error()
+		is.Message = "changing a label of a cluster in a dry run: " + err.Error()
 	}
 	return is, nil
 }

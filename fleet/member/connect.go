@@ -28,10 +28,11 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // errNotStarted is returned while the manager has not started the provider, because this replica is not the leader.
-var errNotStarted = errors.New("the member provider has not started")
+var errNotStarted = errors.New("the multicluster provider has not started")
 
 // Connection says how to connect to a management cluster.
 type Connection struct {
@@ -223,7 +224,7 @@ var coreKinds = func() meta.RESTMapper {
 func (p *Provider) watchFailed(e *entry) func(context.Context, error) {
 	return func(ctx context.Context, err error) {
 		p.recordWatchError(e.Name, err)
-		log.FromContext(ctx).V(1).Info("a watch has failed and is tried again", "member", e.Name, "error", err.Error())
+		log.FromContext(ctx).V(1).Info("a watch failed; retrying", "member", e.Name, "error", err.Error())
 	}
 }
 
@@ -251,7 +252,7 @@ func (p *Provider) startCaches(ctx context.Context, e *entry) error {
 		if e.taken.Load() > p.opts.MaxCached {
 			return errTooManyObjects
 		}
-		return fmt.Errorf("caches have not synced within %s%s", p.opts.ConnectTimeout, p.lastWatchError(e.Name))
+		return fmt.Errorf("caches have not synced within %s%s", text.Duration(p.opts.ConnectTimeout), p.lastWatchError(e.Name))
 	}
 	return nil
 }

@@ -92,7 +92,7 @@ func (p *Provider) serverVersion(ctx context.Context, c rest.Interface) (string,
 	}
 	var info apiversion.Info
 	if err := json.Unmarshal(body, &info); err != nil {
-		return "", errors.New("it is no Kubernetes API server: /version is not JSON")
+		return "", errors.New("it is not a Kubernetes API server: /version is not JSON")
 	}
 	return info.GitVersion, nil
 }

@@ -34,7 +34,7 @@ func TestAnInternalServiceIsNotShown(t *testing.T) {
 		log.take()
 		status := h.reconcile()
 		ready := meta.FindStatusCondition(status.Conditions, fleetv1.ReadyCondition)
-		if ready.Reason != fleetv1.UnreachableReason || !strings.Contains(ready.Message, "something that is no Kubernetes API") {
+		if ready.Reason != fleetv1.UnreachableReason || !strings.Contains(ready.Message, "a response that is not from a Kubernetes API") {
 			t.Errorf("%s: Ready says %s, %q", path, ready.Reason, ready.Message)
 		}
 		for _, c := range status.Conditions {
@@ -123,7 +123,7 @@ func TestAMemberTakesNoMoreMemoryThanItMay(t *testing.T) {
 	p, _ := started(t, member.Options{MaxCached: 100 * each})
 	s := serve(t, func(s *server) { s.clusters = slices.Repeat([]string{"eu"}, 200) })
 	err := p.Connect(t.Context(), "fleet/a", to(s, "1"))
-	if err == nil || !strings.Contains(err.Error(), "more objects than the hub keeps") {
+	if err == nil || !strings.Contains(err.Error(), "more objects than the hub caches") {
 		t.Errorf("with too many clusters: %v", err)
 	}
 	synctest.Test(t, func(t *testing.T) {

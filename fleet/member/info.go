@@ -47,7 +47,7 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 	system, live := &corev1.Namespace{}, m.Cluster.GetAPIReader()
 	err := live.Get(ctx, types.NamespacedName{Name: "kube-system"}, system)
 	if err != nil {
-		return s, fmt.Errorf("reading namespace kube-system, whose UID identifies the member: %w", err)
+		return s, fmt.Errorf("reading namespace kube-system, whose UID identifies the management cluster: %w", err)
 	}
 	s.clusterID = string(system.UID)
 	if s.provider, err = r.isAlive(ctx, live, protocol.ProviderLeases()...); err != nil {
@@ -63,7 +63,7 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 	}
 	secrets := right{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 	if _, s.drain, err = allowed(ctx, m.Cluster.GetClient(), secrets, spec.Namespaces); err != nil {
-		return s, fmt.Errorf("asking whether the kubeconfig Secrets of workload clusters may be read: %w", err)
+		return s, fmt.Errorf("checking access to the kubeconfig Secrets of workload clusters: %w", err)
 	}
 	s.readAt = r.Clock.Now()
 	return s, nil
@@ -87,7 +87,7 @@ func (r *Reconciler) isAlive(ctx context.Context, live client.Reader, leases ...
 func listLeases(ctx context.Context, live client.Reader, name string) ([]coordinationv1.Lease, error) {
 	var l coordinationv1.LeaseList
 	if err := live.List(ctx, &l, client.MatchingFields{"metadata.name": name}); err != nil {
-		return nil, fmt.Errorf("looking for the Lease %s: %w", name, err)
+		return nil, fmt.Errorf("reading Lease %s: %w", name, err)
 	}
 	return l.Items, nil
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-var errTooManyObjects = errors.New("it has sent more objects than the hub keeps of one management cluster, which is enough for " +
-	"50,000 machines; set spec.namespaces to those that matter")
+var errTooManyObjects = errors.New("it has more objects than the hub caches per management cluster, which is enough for 50,000 " +
+	"machines; limit them with spec.namespaces")
 
 // takeFor returns what trims the objects of a management cluster for its cache and counts their memory. One must not take that of all:
 // it is disconnected when its cache got more than Options.MaxCached since it was last measured.

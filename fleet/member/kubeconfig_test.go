@@ -54,31 +54,31 @@ func TestParseKubeconfigRefuses(t *testing.T) {
 	}{
 		"an exec plugin": {
 			map[string]string{"kubeconfig": kubeconfig(address, exec)},
-			[]string{`"kubeconfig"`, "exec", "are refused", "use a token"},
+			[]string{`"kubeconfig"`, "exec", "are not allowed", "use a token"},
 		},
 		"an auth provider": {
 			map[string]string{"value": kubeconfig(address, "auth-provider: {name: oidc}")},
-			[]string{`"value"`, "auth-provider", "are refused", "use a token"},
+			[]string{`"value"`, "auth-provider", "are not allowed", "use a token"},
 		},
 		"a file with a token": {
 			map[string]string{"kubeconfig": kubeconfig(address, "tokenFile: /etc/hostname")},
-			[]string{"files are refused", "use certificate-authority-data"},
+			[]string{"file references are not allowed", "use certificate-authority-data"},
 		},
 		"a file of a user that is in no context": {
 			map[string]string{"kubeconfig": kubeconfig(address, "token: x") + "- {name: v, user: {tokenFile: /etc/hostname}}"},
-			[]string{"files are refused"},
+			[]string{"file references are not allowed"},
 		},
 		"a file with an authority": {
 			map[string]string{"kubeconfig": kubeconfig(address+", certificate-authority: /etc/ca.crt", "token: x")},
-			[]string{"files are refused"},
+			[]string{"file references are not allowed"},
 		},
 		"a file with a certificate": {
 			map[string]string{"kubeconfig": kubeconfig(address, "client-certificate: /etc/c.crt, client-key-data: eA==")},
-			[]string{"files are refused"},
+			[]string{"file references are not allowed"},
 		},
 		"a file with a key": {
 			map[string]string{"kubeconfig": kubeconfig(address, "client-certificate-data: eA==, client-key: /etc/k")},
-			[]string{"files are refused"},
+			[]string{"file references are not allowed"},
 		},
 		"no kubeconfig":        {map[string]string{"kubeconfig": "password"}, []string{`"kubeconfig"`, "not a kubeconfig"}},
 		"an empty one":         {map[string]string{"kubeconfig": ""}, []string{`"kubeconfig"`, "not a kubeconfig"}},

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package member connects the hub to each management cluster through multicluster-runtime, and reports its state. A
-// management cluster is called a member in this code. One that does not answer never blocks another: each has its own
-// reconcile with a time limit, and no watch is started synchronously.
+// Package member connects the hub to each management cluster (a member, in this code) through multicluster-runtime, and
+// reports its state. An unreachable one never blocks another: each has its own reconcile with a timeout, and no watch is
+// started synchronously.
 package member
 
 import (

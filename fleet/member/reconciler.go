@@ -108,10 +108,10 @@ func (r *Reconciler) recordSilence(mc *fleetv1.ManagementCluster, before *metav1
 	switch {
 	case r.Events == nil:
 	case before == nil && since != nil:
-		r.Events.Eventf(mc, nil, corev1.EventTypeWarning, "MemberSilent", "Probing", "it has not answered since %s; its clusters keep the "+
-			"state that was last seen. Why: kubectl describe mc -n %s %s", since.UTC().Format(time.RFC3339), mc.Namespace, mc.Name)
+		r.Events.Eventf(mc, nil, corev1.EventTypeWarning, "MemberSilent", "Probing", "it has been unreachable since %s; its clusters "+
+			"keep their last observed state. For the cause, run: kubectl describe mc -n %s %s", since.UTC().Format(time.RFC3339), mc.Namespace, mc.Name)
 	case before != nil && since == nil:
-		r.Events.Eventf(mc, nil, corev1.EventTypeNormal, "MemberBack", "Probing", "it answers again; it had not since %s",
+		r.Events.Eventf(mc, nil, corev1.EventTypeNormal, "MemberBack", "Probing", "it is reachable again, after being unreachable since %s",
 			before.UTC().Format(time.RFC3339))
 	}
 }
@@ -227,7 +227,7 @@ func (r *Reconciler) readCredential(
 	case err != nil:
 		return credential{}, err
 	case secret.Labels[fleetv1.CredentialLabel] != "true":
-		return credential{}, fixedBy("the Secret is not meant for the hub",
+		return credential{}, fixedBy("the Secret is not labeled as a credential for the hub",
 			fmt.Sprintf("kubectl label secret -n %s %s %s=true", mc.Namespace, name, fleetv1.CredentialLabel))
 	}
 	c := credential{secret: string(secret.UID) + "/" + secret.ResourceVersion}

@@ -137,7 +137,7 @@ func TestConditionsReportTheFirstProblem(t *testing.T) {
 		"its kubeconfig is refused": {
 			func(*testing.T) string { return kubeconfig(address, "tokenFile: /etc/hostname") },
 			conditions("False KubeconfigInvalid", "Unknown KubeconfigInvalid", "Unknown Unreachable", "Unknown Unreachable"),
-			"files are refused",
+			"file references are not allowed",
 		},
 		"nobody is there": {
 			func(t *testing.T) string { return kubeconfigFor(serve(t, func(s *server) { s.status = 503 })) },
@@ -430,8 +430,8 @@ func TestAMemberWithTooManyClustersSaysSo(t *testing.T) {
 			t.Errorf("at most %d: %v, %d clusters until %v", most, says(got), *got.Clusters, got.ClustersUntil)
 		}
 	}
-	const message = "it has 4 clusters, and the hub takes up the 3 oldest ones of a management cluster: leave namespaces out " +
-		"(spec.namespaces), or start the hub with a higher --max-clusters-per-member"
+	const message = "it has 4 clusters, and the hub manages only the oldest 3 per management cluster: limit spec.namespaces, or start " +
+		"the hub with a higher --max-clusters-per-member"
 	h.reconciler.MaxClusters = 3
 	if got := meta.FindStatusCondition(h.reconcile().Conditions, fleetv1.ReadyCondition).Message; got != message {
 		t.Errorf("it says %q", got)

@@ -143,7 +143,7 @@ func expiresSoon(end *metav1.Time, now time.Time) *metav1.Condition {
 		return nil
 	}
 	c := holds(fleetv1.CredentialExpiresCondition, fleetv1.ExpiresSoonReason)
-	c.Message = "the hub's credential ends on " + end.UTC().Format("2006-01-02 15:04 UTC") + "; renew it with windlass register"
+	c.Message = "the hub's credential expires on " + end.UTC().Format("2006-01-02 15:04 UTC") + "; renew it with windlass register"
 	return &c
 }
 
@@ -211,24 +211,25 @@ func ready(f findings) metav1.Condition {
 	switch {
 	case f.identityChanged():
 		c.Reason = fleetv1.IdentityChangedReason
-		c.Message = "the kubeconfig leads to another cluster (kube-system has UID " + f.clusterID + ") than the one " +
-			"registered (" + f.registeredID + "); nothing there is touched, and nothing is read as removed. Delete this " +
-			"ManagementCluster and create it anew if that is meant"
+		c.Message = "the kubeconfig points to another cluster (kube-system has UID " + f.clusterID + ") than the one " +
+			"registered (" + f.registeredID + "); the hub neither modifies it nor treats any cluster as removed. If this is intended, " +
+			"delete this " +
+			"ManagementCluster and create it again"
 	case f.duplicateOf != "":
 		c.Reason = fleetv1.DuplicateReason
-		c.Message = "ManagementCluster " + f.duplicateOf + " is the same member and looks at the same namespaces"
+		c.Message = "ManagementCluster " + f.duplicateOf + " is the same management cluster and covers the same namespaces"
 	case f.notUpgraded != "":
 		c.Reason, c.Message = fleetv1.UpgradeNotPermittedReason, f.notUpgraded
 		return c
 	case f.leftOut > 0:
 		c.Reason = fleetv1.TooManyClustersReason
-		c.Message = fmt.Sprintf("it has %d clusters, and the hub takes up the %d oldest ones of a management cluster: leave "+
-			"namespaces out (spec.namespaces), or start the hub with a higher --max-clusters-per-member", int(f.clusters)+f.leftOut,
+		c.Message = fmt.Sprintf("it has %d clusters, and the hub manages only the oldest %d per management cluster: limit "+
+			"spec.namespaces, or start the hub with a higher --max-clusters-per-member", int(f.clusters)+f.leftOut,
 			f.clusters)
 		return c
 	case f.alsoRegistered:
 		c.Reason = fleetv1.AlsoRegisteredReason // who reads this may not be allowed to know whose it is
-		c.Message = "a ManagementCluster of another namespace has the same status.clusterID; if that is not meant, delete one of the two"
+		c.Message = "a ManagementCluster in another namespace has the same status.clusterID; if this is not intended, delete one of the two"
 		return c
 	default:
 		return c

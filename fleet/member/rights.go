@@ -152,7 +152,7 @@ func (r *rights) check(ctx context.Context, c client.Client, now time.Time) (not
 	for _, needed := range ask {
 		namespace, allowed, err := allowed(ctx, c, needed, r.spec.Namespaces)
 		if err != nil {
-			return "", fmt.Errorf("asking whether the hub may %s there: %w", needed, err)
+			return "", fmt.Errorf("checking whether the hub may %s there: %w", needed, err)
 		}
 		if !allowed {
 			missing = append(missing, missingRight{needed, namespace})
@@ -179,7 +179,7 @@ func (r *rights) explain() string {
 	if more := len(r.missing) - shown; more > 0 {
 		words = append(words, fmt.Sprintf("and %d more", more))
 	}
-	return fmt.Sprintf(`the hub's user there may not %s; run "windlass register" for it again`, strings.Join(words, ", "))
+	return fmt.Sprintf(`the hub's ServiceAccount may not %s; run "windlass register" for this management cluster again`, strings.Join(words, ", "))
 }
 
 // allowed asks whether the hub has a right in these namespaces; in all, if the list is empty. If not, it returns the

@@ -30,24 +30,24 @@ func TestASilentMemberIsToldOnce(t *testing.T) {
 		does  string
 		want  string
 	}{
-		{after: time.Hour, does: "falls silent"},
+		{after: time.Hour, does: "becomes unreachable"},
 		{after: 14 * time.Minute},
 		{does: "answers"},
-		{does: "falls silent"},
+		{does: "becomes unreachable"},
 		{after: 15*time.Minute - time.Second},
 		{
-			after: time.Second, want: "Warning MemberSilent it has not answered since 2026-11-30T03:14:00Z; its clusters keep the state that " +
-				"was last seen. Why: kubectl describe mc -n fleet a",
+			after: time.Second, want: "Warning MemberSilent it has been unreachable since 2026-11-30T03:14:00Z; its clusters keep their " +
+				"last observed state. For the cause, run: kubectl describe mc -n fleet a",
 		},
 		{after: time.Hour},
 		{does: "restart of the hub"},
-		{does: "answers", want: "Normal MemberBack it answers again; it had not since 2026-11-30T03:14:00Z"},
+		{does: "answers", want: "Normal MemberBack it is reachable again, after being unreachable since 2026-11-30T03:14:00Z"},
 		{does: "restart of the hub"},
 	} {
 		h.clock.Step(step.after)
 		switch step.does {
-		case "falls silent", "answers":
-			s.gone.Store(step.does == "falls silent")
+		case "becomes unreachable", "answers":
+			s.gone.Store(step.does == "becomes unreachable")
 		case "restart of the hub":
 			h.reconciler.Provider, _ = started(t, member.Options{})
 		}

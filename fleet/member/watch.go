@@ -138,7 +138,7 @@ func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, ver
 		}
 	}
 	if version == from && w.clock.Since(started) < time.Second { // client-go returns such a watch if the connection breaks
-		return "", errors.New("the watch was closed at once")
+		return "", errors.New("the watch was closed immediately")
 	}
 	return version, nil
 }

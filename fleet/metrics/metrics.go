@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package metrics tells a monitoring system how the fleet is. The series are made from the hub's caches each time they are
-// asked for, so one ends with the object that it is about. Their number grows with policies and management clusters, and not
-// with clusters.
+// Package metrics exports the fleet's Prometheus metrics. They are computed from the hub's caches on each scrape, so a
+// series disappears with its object. Their number grows with policies and management clusters, not with clusters.
 package metrics
 
 import (
@@ -37,7 +36,7 @@ var (
 	machines = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase    = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
 	person   = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
-	eta      = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout will probably be complete.", "policy", "rollout")
+	eta      = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout is expected to complete.", "policy", "rollout")
 	ready    = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
 	answer   = metric("member_last_answer_timestamp_seconds", "When a management cluster last responded, to within five minutes.", "member")
 	expiry   = metric("member_credential_expiry_timestamp_seconds", "When the credential for a management cluster expires.", "member")

@@ -107,7 +107,7 @@ func (r *Recorder) distribute(ctx context.Context, namespace string, m message) 
 	for _, key := range []format{generic, slack, teams} {
 		for address := range strings.FieldsSeq(string(secret.Data[string(key)])) {
 			if !r.chats.add(chat{namespace, address, key.of(address)}, m) {
-				log.FromContext(ctx).Info("a notification was dropped, since too many are waiting", "namespace", namespace)
+				log.FromContext(ctx).Info("a notification was dropped because the queue is full", "namespace", namespace)
 			}
 		}
 	}

@@ -191,8 +191,8 @@ func TestAnAddressIsNeverLogged(t *testing.T) {
 		"http":               {"http://chat.example.com/s3cr3t", "must hold https URLs"},
 		"no address":         {"s3cr3t", "must hold https URLs"},
 		"nobody is there":    {closed.URL + "/s3cr3t", closed.Listener.Addr().String() + ": "},
-		"it is refused":      {refused.URL + "/s3cr3t", "answered 403"},
-		"it leads elsewhere": {elsewhere.URL + "/s3cr3t", "answered 302"},
+		"it is refused":      {refused.URL + "/s3cr3t", "returned 403"},
+		"it leads elsewhere": {elsewhere.URL + "/s3cr3t", "returned 302"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := New(nil, nil, new(net.Dialer).DialContext)

@@ -72,7 +72,7 @@ func (r *Recorder) post(ctx context.Context, address, body string, backoff time.
 	case res.StatusCode/100 == 5, res.StatusCode == http.StatusTooManyRequests:
 		retry = min(max(backoff, r.retryAfter(res.Header.Get("Retry-After"))), maxRetry)
 	}
-	return retry, fmt.Errorf("%s answered %s", req.URL.Host, res.Status)
+	return retry, fmt.Errorf("%s returned %s", req.URL.Host, res.Status)
 }
 
 // retryAfter reads seconds or a date; anything else is 0.

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package objects is what all controllers of the hub have in common: how they read and write objects of the fleet API,
-// log, and retry. Whoever writes many objects goes on after an error, and returns all errors together.
+// Package objects has the helpers that all hub controllers share for reading, writing, logging and retrying. Bulk writes
+// continue after an error and return all errors together.
 package objects
 
 import (

@@ -98,8 +98,8 @@ func (x *calendarFinder) add(name string, cu *fleetv1.ClusterUpgrade, wc *fleetv
 	case cal == nil:
 		c.Message = notFound(name, x.hub.Rollout.Namespace)
 	case zoned && zone == "":
-		c.Message = fmt.Sprintf("calendar %s takes the time zone of each cluster, and there is none; set the annotation "+
-			"%s: Europe/Berlin on the Cluster or its ManagementCluster", name, fleetv1.TimeZoneAnnotation)
+		c.Message = fmt.Sprintf("calendar %s uses the time zone of each cluster, and this cluster has none; set the annotation %s: "+
+			"Europe/Berlin on the Cluster or its ManagementCluster", name, fleetv1.TimeZoneAnnotation)
 	default:
 		c = x.compiled(cal, zone)
 	}
@@ -118,7 +118,7 @@ func (x *calendarFinder) compiled(cal *fleetv1.MaintenanceCalendar, zone string)
 		return c
 	}
 	if _, inUTC := x.hub.Compiled.Compile(cal, ""); inUTC == nil {
-		c.Message = fmt.Sprintf("calendar %s takes the time zone of each cluster, and the annotation %s does not name one: %v",
+		c.Message = fmt.Sprintf("calendar %s uses the time zone of each cluster, and the annotation %s is invalid: %v",
 			cal.Name, fleetv1.TimeZoneAnnotation, err)
 	}
 	return c

@@ -66,9 +66,9 @@ func compile(cal *fleetv1.MaintenanceCalendar, zone string) (*window.Calendar, e
 	case s.TimeZoneFrom != "" && s.TimeZoneFrom != fleetv1.TimeZoneFromCluster:
 		return nil, fmt.Errorf("spec.timeZoneFrom: %q is not supported; use Cluster", s.TimeZoneFrom)
 	case s.TimeZoneFrom != "" && s.TimeZone != nil:
-		return nil, errors.New("spec.timeZone: cannot be combined with timeZoneFrom; leave both out for UTC")
+		return nil, errors.New("spec.timeZone: cannot be combined with timeZoneFrom; omit both for UTC")
 	case s.TimeZone != nil && *s.TimeZone == "":
-		return nil, errors.New("spec.timeZone: must not be empty, for example Europe/Berlin; leave it out for UTC")
+		return nil, errors.New("spec.timeZone: must not be empty, for example Europe/Berlin; omit it for UTC")
 	}
 	if _, err := selectorOf("spec.clusterSelector", s.ClusterSelector, false); err != nil {
 		return nil, err
@@ -131,7 +131,7 @@ const noCalendar = "spec.calendars: is required, for example [eu-nights], or " +
 	"anyTime: true in place of calendars"
 
 func notFound(name, namespace string) string {
-	return fmt.Sprintf("there is no MaintenanceCalendar %q in namespace %q, so it is closed; make it, or name another",
+	return fmt.Sprintf("there is no MaintenanceCalendar %q in namespace %q, so it is closed; create it, or reference another",
 		name, namespace)
 }
 

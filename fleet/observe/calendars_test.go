@@ -313,7 +313,7 @@ func TestC024_WhatIsWrongWithACalendarIsSaid(t *testing.T) {
 	}{
 		"it is fine": {stored(func(*fleetv1.MaintenanceCalendarSpec) {}), nil},
 		"it is not there": {
-			nil, []string{"spec.calendars[0]", `"nights"`, `"fleet"`, "make it"},
+			nil, []string{"spec.calendars[0]", `"nights"`, `"fleet"`, "create it"},
 		},
 		"C024: an hour of 24": {
 			[]*fleetv1.MaintenanceCalendar{calendar("nights", "* 7-24 * * 0-6", time.Hour)},
@@ -328,7 +328,7 @@ func TestC024_WhatIsWrongWithACalendarIsSaid(t *testing.T) {
 		},
 		"C030: an empty zone": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.TimeZone = new("") }),
-			[]string{"spec.timeZone", "leave it out for UTC"},
+			[]string{"spec.timeZone", "omit it for UTC"},
 		},
 		"two zones": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.TimeZone, s.TimeZoneFrom = new("UTC"), "Cluster" }),

@@ -127,8 +127,8 @@ func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
 	track, _, _ := strings.Cut(*t.Channel, "/")
 	minor, _, _ := strings.Cut(track, "-")
 	if !version.OnlyMinor(minor) {
-		return t, fmt.Errorf("spec.target.version is required, for example v1.33.9, because the track of channel %q "+
-			"does not begin with a minor version", *t.Channel)
+		return t, fmt.Errorf("spec.target.version is required, for example v1.33.9, because the track of channel %q does not start with "+
+			"a minor version", *t.Channel)
 	}
 	t.Version = "v" + minor
 	return t, nil
@@ -138,7 +138,7 @@ func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
 func waveSpec(i int, w *fleetv1.Wave) (plan.WaveSpec, error) {
 	spec := plan.WaveSpec{Name: w.Name, Rest: w.Rest != nil && *w.Rest}
 	if w.Name == fleetv1.WaveCanaries || w.Name == fleetv1.WaveCatchUp {
-		return spec, fmt.Errorf("spec.waves[%d].name: %s is a name that the hub uses itself; choose another one, for example early", i, w.Name)
+		return spec, fmt.Errorf("spec.waves[%d].name: %s is a reserved name; choose another one, for example early", i, w.Name)
 	}
 	if w.Percent != nil {
 		spec.Percent = int(*w.Percent)

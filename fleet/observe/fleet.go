@@ -369,7 +369,7 @@ func member(mc *fleetv1.ManagementCluster, active int, replaced *fleetv1.Cluster
 	}
 	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 	if ready == nil {
-		m.NeverAnswered, m.Reason, m.Message = true, fleetv1.ConnectingReason, "it has not been looked at yet"
+		m.NeverAnswered, m.Reason, m.Message = true, fleetv1.ConnectingReason, "it has not been reconciled yet"
 		return m
 	}
 	m.Ready = ready.Status == metav1.ConditionTrue

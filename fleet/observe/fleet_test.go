@@ -200,7 +200,7 @@ func TestFleet(t *testing.T) {
 		Calendars:   map[string]policy.Calendar{},
 		Unreachable: policy.Unreachable{Grace: 10 * time.Minute, MaxUnknown: -1}, CatchUpFor: 720 * time.Hour,
 		Members: map[string]policy.Member{"mgmt-a": {
-			Active: 3, NeverAnswered: true, Reason: fleetv1.ConnectingReason, Message: "it has not been looked at yet",
+			Active: 3, NeverAnswered: true, Reason: fleetv1.ConnectingReason, Message: "it has not been reconciled yet",
 		}},
 	}
 	got := observe.Fleet(hub)
@@ -270,7 +270,7 @@ func TestAMemberIsReadyOnlyByItsCondition(t *testing.T) {
 		want policy.Member
 	}{
 		"never looked at": {member("mgmt-a", nil), policy.Member{
-			NeverAnswered: true, Reason: fleetv1.ConnectingReason, Message: "it has not been looked at yet",
+			NeverAnswered: true, Reason: fleetv1.ConnectingReason, Message: "it has not been reconciled yet",
 		}},
 		"never answered": {
 			func() *fleetv1.ManagementCluster {

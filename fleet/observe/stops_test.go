@@ -138,7 +138,7 @@ func TestApprovalsOfTheRollout(t *testing.T) {
 			approval("a", func(a *fleetv1.Approval) { a.Spec.Decision = "Maybe" }), func(a *policy.Approval) { a.Rejected = true },
 		},
 		"of another rollout":    {approval("a", func(a *fleetv1.Approval) { a.Spec.Rollout = "other" }), nil},
-		"of another namespace":  {approval("a", func(a *fleetv1.Approval) { a.Namespace = "other" }), nil},
+		"in another namespace":  {approval("a", func(a *fleetv1.Approval) { a.Namespace = "other" }), nil},
 		"with a misspelt field": {approval("a", func(a *fleetv1.Approval) { a.Spec.Unknown = []string{"spec.expires"} }), nil},
 		"that is being deleted": {
 			approval("a", func(a *fleetv1.Approval) { a.DeletionTimestamp = new(metav1.NewTime(now)) }), nil,

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ratelimit limits how often controllers write an object, and how long they wait until they look at it again.
+// Package ratelimit limits how often controllers write an object, and how soon they reconcile it again.
 package ratelimit
 
 import (

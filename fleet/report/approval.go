@@ -63,7 +63,7 @@ func (g *Gate) note(a *fleetv1.Approval) string {
 	case g.Rollout.Status.Plan != nil && !g.isNeeded(a):
 		return fmt.Sprintf("wave %s needs no approval", a.Spec.Wave)
 	case a.Spec.Decision != fleetv1.DecisionApproved:
-		return fmt.Sprintf("no cluster of wave %s begins while it stands", a.Spec.Wave)
+		return fmt.Sprintf("no cluster of wave %s starts while this rejection exists", a.Spec.Wave)
 	}
 	return ""
 }
@@ -92,7 +92,7 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 		return fleetv1.ExpiredReason, "expired at " + formatTime(g.ExpiresAt)
 	}
 	if g.RequesterUnknown && g.isNeeded(a) && a.Spec.Decision == fleetv1.DecisionApproved {
-		return fleetv1.RequesterUnknownReason, "the policy does not say who asked for the change; set spec.change.requestedBy"
+		return fleetv1.RequesterUnknownReason, "the policy does not name the requester of the change; set spec.change.requestedBy"
 	}
 	return "", ""
 }

@@ -91,7 +91,7 @@ func calendarReady(
 	case warnings != nil:
 		c.Message = fleetv1.Bound("careful: " + warnings.Error())
 	case readable == 0:
-		c.Message = "it takes the time zone of each cluster, and no cluster has one yet"
+		c.Message = "it uses the time zone of each cluster, and no cluster has one yet"
 	}
 	return c
 }

@@ -11,6 +11,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Types of Kubernetes events.
@@ -30,7 +31,7 @@ type Event struct {
 
 // WindowMissed reports an opening in which no cluster started.
 func WindowMissed(m policy.Missed) Event {
-	text := fmt.Sprintf("nothing began from %s to %s: %s", m.Span.Start.UTC().Format(time.RFC3339),
+	text := fmt.Sprintf("no upgrade started from %s to %s: %s", m.Span.Start.UTC().Format(time.RFC3339),
 		m.Span.End.UTC().Format(time.RFC3339), m.Reason)
 	if m.Message != "" {
 		text += ": " + m.Message
@@ -42,8 +43,8 @@ func WindowMissed(m policy.Missed) Event {
 func AnyTime(pending int) Event {
 	return Event{
 		Type: eventWarning, What: "AnyTime", Action: "Deciding",
-		Message: fmt.Sprintf("the policy names no calendar any more: %d clusters that have not begun may begin at any time, "+
-			"as far as no calendar binds them by its clusterSelector", pending),
+		Message: fmt.Sprintf("the policy no longer references a calendar: %s may start at any time, unless a calendar's clusterSelector "+
+			"applies", text.Count(pending, "pending cluster")),
 	}
 }
 
@@ -78,7 +79,7 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 	for i := range after.Waves {
 		w := &after.Waves[i]
 		if at := w.AnnouncedStart; at != nil && (i >= len(before.Waves) || before.Waves[i].AnnouncedStart == nil) {
-			say(eventNormal, "WaveBeginsSoon", "wave %s begins in %s, at %s", w.Name,
+			say(eventNormal, "WaveBeginsSoon", "wave %s starts in %s, at %s", w.Name,
 				duration.HumanDuration(at.Sub(now).Round(time.Minute)), at.UTC().Format(time.RFC3339))
 		}
 	}

@@ -46,8 +46,8 @@ func TestWhatPeopleWantToHearIsToldOnce(t *testing.T) {
 		"it is still halted":        {before: halted, after: halted},
 		"it succeeds":               {before: progressing, after: ended(fleetv1.RolloutSucceeded), want: []string{"Normal Ended: Succeeded: 2 of 9 clusters are at the target, 1 failed"}},
 		"it is cancelled":           {before: halted, after: ended(fleetv1.RolloutCancelled), want: []string{"Warning Ended: Cancelled: 2 of 9 clusters are at the target, 1 failed"}},
-		"it has ended already":      {before: ended(fleetv1.RolloutSucceeded), after: ended(fleetv1.RolloutSucceeded)},
-		"a wave begins soon":        {before: progressing, after: announced(15*time.Minute - time.Second), want: []string{"Normal WaveBeginsSoon: wave early begins in 15m, at 2026-12-05T01:59:59Z"}},
+		"it has already ended":      {before: ended(fleetv1.RolloutSucceeded), after: ended(fleetv1.RolloutSucceeded)},
+		"a wave begins soon":        {before: progressing, after: announced(15*time.Minute - time.Second), want: []string{"Normal WaveBeginsSoon: wave early starts in 15m, at 2026-12-05T01:59:59Z"}},
 		"it was announced before":   {before: announced(time.Hour), after: announced(time.Minute)},
 		"it goes on after approval": {before: awaiting, after: progressing},
 	} {

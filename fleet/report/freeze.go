@@ -43,7 +43,7 @@ func Freeze(fz *fleetv1.Freeze, o ObservedFreeze, now time.Time) (s fleetv1.Free
 	case !o.Until.IsZero() && !now.Before(o.Until):
 		c.Reason, c.Message, s.Until = fleetv1.OverReason, "ended at "+formatTime(o.Until), ""
 	case now.Before(o.From):
-		c.Reason, c.Message = fleetv1.NotBegunReason, "begins at "+formatTime(o.From)
+		c.Reason, c.Message = fleetv1.NotBegunReason, "starts at "+formatTime(o.From)
 		s.Until, next = formatTime(o.From), o.From
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, fleetv1.InForceReason, inForceText(fz, s.Effect, o.Until)
@@ -54,7 +54,7 @@ func Freeze(fz *fleetv1.Freeze, o ObservedFreeze, now time.Time) (s fleetv1.Free
 	}
 	if why := fz.Spec.WhyUnknown(); why != "" {
 		if o.Unreadable {
-			why += "; until that is put right it stops everything"
+			why += "; until this is fixed, it stops all upgrades"
 		}
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, fleetv1.UnknownFieldReason, why
 	}
@@ -97,14 +97,14 @@ func whyNotHolding(cu *fleetv1.ClusterUpgrade) string {
 }
 
 func inForceText(fz *fleetv1.Freeze, effect fleetv1.FreezeEffect, until time.Time) string {
-	what, when := "machine", "until somebody ends it"
+	what, when := "machine", "until further notice"
 	if effect == fleetv1.FreezeNoNewClusters {
 		what = "cluster"
 	}
 	if !until.IsZero() {
 		when = "before " + formatTime(until)
 	}
-	return fmt.Sprintf("no %s begins %s: %s (%s)", what, when, fz.Spec.Reason, fz.Spec.By)
+	return fmt.Sprintf("no %s starts %s: %s (%s)", what, when, fz.Spec.Reason, fz.Spec.By)
 }
 
 // scopeText is the text of the SCOPE column.

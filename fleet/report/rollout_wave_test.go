@@ -215,10 +215,10 @@ func TestEvents(t *testing.T) {
 		Reason: policy.ReasonHubDown, Message: strings.Repeat("m", 2000),
 	})
 	if missed.Type != "Warning" || missed.What != "WindowMissed" || missed.Action == "" || len([]rune(missed.Message)) > 1024 ||
-		!strings.HasPrefix(missed.Message, "nothing began from 2026-11-30T02:00:00Z to 2026-11-30T03:00:00Z: HubDown: m") {
+		!strings.HasPrefix(missed.Message, "no upgrade started from 2026-11-30T02:00:00Z to 2026-11-30T03:00:00Z: HubDown: m") {
 		t.Errorf("%+v", missed)
 	}
-	if free := report.AnyTime(2); free.What != "AnyTime" || free.Action == "" || !strings.Contains(free.Message, "2 clusters") {
+	if free := report.AnyTime(2); free.What != "AnyTime" || free.Action == "" || !strings.Contains(free.Message, "2 pending clusters") {
 		t.Errorf("%+v", free)
 	}
 }

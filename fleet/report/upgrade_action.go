@@ -23,7 +23,7 @@ func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 		}
 	}
 	s := fleetv1.ClusterUpgradeStatus{
-		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "tried again: " + cu.Spec.Action,
+		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "retried: " + cu.Spec.Action,
 		Retries: cu.Spec.Retries, Owners: was.Owners, Windows: was.Windows,
 		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions,
 	}
@@ -47,7 +47,7 @@ func skipped(cu *fleetv1.ClusterUpgrade, step cluster.Step) cluster.Step {
 
 // skippedBy says which action left a cluster out.
 func skippedBy(cu *fleetv1.ClusterUpgrade) string {
-	return "left out by RolloutAction " + cu.Spec.Action
+	return "skipped by RolloutAction " + cu.Spec.Action
 }
 
 func decidedByPerson(cu *fleetv1.ClusterUpgrade, s fleetv1.ClusterUpgradeStatus, now time.Time) fleetv1.ClusterUpgradeStatus {

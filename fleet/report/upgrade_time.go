@@ -75,14 +75,14 @@ func setOutsideWindow(
 	})
 	switch {
 	case !seen && s.StartedAt != nil && atWork >= 0 && !mayStart(cu, at.Time) && before == nil:
-		set(metav1.ConditionUnknown, fleetv1.NotObservedReason, fmt.Sprintf("machine %s was at work when the time in which "+
-			"machines may begin was over, and its management cluster cannot be seen", s.Machines[atWork].Name))
+		set(metav1.ConditionUnknown, fleetv1.NotObservedReason, fmt.Sprintf("machine %s was being upgraded at the start deadline, and "+
+			"its management cluster is unreachable", s.Machines[atWork].Name))
 	case !seen || before == nil || before.Reason != fleetv1.NotObservedReason:
 	case len(ended) == 0:
 		meta.RemoveStatusCondition(&s.Conditions, fleetv1.OutsideWindowCondition)
 	default:
-		set(metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("machines %s ended between %s and %s, while their "+
-			"management cluster could not be seen and no machine was to begin", strings.Join(ended, ", "),
+		set(metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("machines %s finished between %s and %s, while their "+
+			"management cluster was unreachable and no machine was allowed to start", strings.Join(ended, ", "),
 			fleetv1.UntilText(&before.LastTransitionTime), fleetv1.UntilText(&at)))
 	}
 }

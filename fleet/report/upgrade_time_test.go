@@ -161,18 +161,17 @@ func TestLaw10MachinesThatEndUnobservedOutsideAWindowAreReported(t *testing.T) {
 	}{
 		"it ended while nobody looked": {
 			[]look{{61, fleetv1.IntentRun, away}, {90, fleetv1.IntentHold, away}, {120, fleetv1.IntentHold, ended}},
-			"True OutsideWindow: machines cp-1 ended between 2026-11-30T03:01:00Z and 2026-11-30T04:00:00Z, while their " +
-				"management cluster could not be seen and no machine was to begin",
+			"True OutsideWindow: machines cp-1 finished between 2026-11-30T03:01:00Z and 2026-11-30T04:00:00Z, while their management " +
+				"cluster was unreachable and no machine was allowed to start",
 		},
 		"the next window is open when it is seen": {
 			[]look{{70, fleetv1.IntentHold, away}, {120, fleetv1.IntentRun, ended}},
-			"True OutsideWindow: machines cp-1 ended between 2026-11-30T03:10:00Z and 2026-11-30T04:00:00Z, while their " +
-				"management cluster could not be seen and no machine was to begin",
+			"True OutsideWindow: machines cp-1 finished between 2026-11-30T03:10:00Z and 2026-11-30T04:00:00Z, while their management " +
+				"cluster was unreachable and no machine was allowed to start",
 		},
 		"nobody inputs yet": {
 			[]look{{61, fleetv1.IntentRun, away}},
-			"Unknown NotObserved: machine cp-1 was at work when the time in which machines may begin was over, and its " +
-				"management cluster cannot be seen",
+			"Unknown NotObserved: machine cp-1 was being upgraded at the start deadline, and its management cluster is unreachable",
 		},
 		"it is still at work":              {[]look{{61, fleetv1.IntentHold, away}, {120, fleetv1.IntentHold, busy}}, ""},
 		"it ended before the window did":   {[]look{{30, fleetv1.IntentRun, away}, {50, fleetv1.IntentRun, ended}}, ""},

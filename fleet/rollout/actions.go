@@ -22,6 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // maxUrgent is how long UpgradeNow may last, and its default.
@@ -44,7 +45,7 @@ func (r *Reconciler) openActions(ctx context.Context, rollout types.NamespacedNa
 func (r *Reconciler) act(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) error {
 	done := recorded(h.Rollout, a)
 	if done != nil && isRepeat(h.Rollout, a, done) {
-		return r.answer(ctx, a, fleetv1.ActionRefused, fmt.Sprintf("an action with this name and spec was carried out at %s; to repeat it, "+
+		return r.answer(ctx, a, fleetv1.ActionRefused, fmt.Sprintf("an action with this name and spec was applied at %s; to repeat it, "+
 			"use another name", done.At.UTC().Format(time.RFC3339)), r.Clock.Now())
 	}
 	var err error
@@ -79,7 +80,7 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if o.Refused {
 		return nil, r.answer(ctx, a, fleetv1.ActionRefused, o.Message, now)
 	}
-	log.FromContext(ctx).Info("carrying out an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
+	log.FromContext(ctx).Info("applying an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
 		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
 		o.Message, err = r.createRestarted(ctx, policyOfName(h), h.Rollout.Spec.Target, h.Rollout.Spec.Number+1, a)
@@ -140,7 +141,7 @@ func (r *Reconciler) refusal(ctx context.Context, h observe.Hub, a *fleetv1.Roll
 	case a.Spec.Verb != fleetv1.VerbUpgradeNow:
 		return "", nil
 	case until.Sub(a.CreationTimestamp.Time) > maxUrgent:
-		return fmt.Sprintf("spec.until: must be at most %s after the action was created, for example %s", maxUrgent,
+		return fmt.Sprintf("spec.until: must be at most %s after the action was created, for example %s", text.Duration(maxUrgent),
 			a.CreationTimestamp.Add(maxUrgent).UTC().Format(time.RFC3339)), nil
 	case !r.Clock.Now().Before(until):
 		return "spec.until: has passed", nil
@@ -154,7 +155,7 @@ func (r *Reconciler) unauthorized(ctx context.Context, a *fleetv1.RolloutAction)
 		return why, nil
 	}
 	if r.UnverifiedAction == nil {
-		return "nothing verifies its author", nil
+		return "its author is not verified", nil
 	}
 	return r.UnverifiedAction(ctx, a)
 }
@@ -223,7 +224,7 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	}
 	target, err := observe.Resolve(p.Spec.Target)
 	if err != nil || !sameTarget(target, h.Rollout.Spec.Target) {
-		return fmt.Sprintf("RolloutPolicy %s has another target now: its rollout begins by itself", p.Name)
+		return fmt.Sprintf("RolloutPolicy %s has a new target: its rollout starts automatically", p.Name)
 	}
 	return ""
 }

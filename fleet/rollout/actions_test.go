@@ -71,7 +71,7 @@ func TestAfterAHaltAClusterIsTriedAgainAndTheRolloutContinues(t *testing.T) {
 	h, name := halted(t)
 	h.ask("again", name, fleetv1.VerbRetry, "mgmt-a/shop/b")
 	h.settle(name)
-	if got := h.result("again"); !strings.HasPrefix(got, "Done tried again, with new attempts: mgmt-a/shop/b") {
+	if got := h.result("again"); !strings.HasPrefix(got, "Done retrying with new attempts: mgmt-a/shop/b") {
 		t.Fatalf("answer %q", got)
 	}
 	cu := &fleetv1.ClusterUpgrade{}
@@ -217,7 +217,7 @@ func TestACopyOfAnActionDoesNothing(t *testing.T) {
 	h.settle(name)
 	cu := &fleetv1.ClusterUpgrade{}
 	h.get(name+"-a", cu)
-	if got := h.result("again"); !strings.HasPrefix(got, "Refused an action with this name and spec was carried out") || cu.Spec.Retries != 1 {
+	if got := h.result("again"); !strings.HasPrefix(got, "Refused an action with this name and spec was applied") || cu.Spec.Retries != 1 {
 		t.Errorf("the copy: %q, tried again %d times", got, cu.Spec.Retries)
 	}
 }
@@ -271,7 +271,7 @@ func TestAnEndedRolloutIsNeverWritten(t *testing.T) {
 	if after.ResourceVersion != before.ResourceVersion || len(h.upgrades()) != 3 {
 		t.Errorf("written after its end: %+v", after.Status)
 	}
-	if got := h.result("stop"); got != "Done it has ended already: Succeeded" {
+	if got := h.result("stop"); got != "Done it has already ended: Succeeded" {
 		t.Errorf("cancel: %q", got)
 	}
 }

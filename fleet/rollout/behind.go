@@ -59,7 +59,7 @@ func (r *PolicyReconciler) upgradeBehind(
 		return last, client.IgnoreNotFound(err) // the cache has not seen the newest one yet
 	}
 	if err := r.Hub.Create(ctx, next); err != nil && !apierrors.IsAlreadyExists(err) {
-		return last, fmt.Errorf("making Rollout %s: %w", next.Name, err)
+		return last, fmt.Errorf("creating Rollout %s: %w", next.Name, err)
 	}
 	return next, nil
 }

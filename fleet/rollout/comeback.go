@@ -30,16 +30,16 @@ func (r *PolicyReconciler) stoppedBefore(
 	for _, ro := range all {
 		if ro.Status.EndedAt == nil && equality.Semantic.DeepEqual(ro.Spec.Target, target) {
 			return &notReady{string(fleetv1.RolloutPlanning), fmt.Sprintf(
-				"waiting until Rollout %s has ended, which a deleted policy of this name has left", ro.Name)}, nil
+				"waiting for Rollout %s, of a deleted policy with this name, to end", ro.Name)}, nil
 		}
 	}
 	last, err := record.Last(ctx, r.Live, client.ObjectKeyFromObject(p), target)
 	if err != nil || last == nil || last.Spec.Phase != fleetv1.RolloutCancelled {
 		return nil, err
 	}
-	next := "to upgrade all the same: windlass restart " + p.Name
+	next := "to upgrade anyway: windlass restart " + p.Name
 	if slices.ContainsFunc(all, func(ro *fleetv1.Rollout) bool { return ro.UID == last.Spec.Rollout.UID }) {
-		next = "to upgrade all the same: windlass restart " + last.Spec.Rollout.Name
+		next = "to upgrade anyway: windlass restart " + last.Spec.Rollout.Name
 	}
 	return &notReady{string(fleetv1.RolloutCancelled), fmt.Sprintf("an earlier policy of this name had the same target, and "+
 		"its Rollout %s was cancelled at %s; %s", last.Spec.Rollout.Name, fleetv1.UntilText(last.Spec.EndedAt), next)}, nil

@@ -21,7 +21,7 @@ func TestAPolicyThatComesBack(t *testing.T) {
 		starts   bool
 		says     string
 	}{
-		"after its rollout was cancelled": {false, first, false, "; to upgrade all the same: windlass restart "},
+		"after its rollout was cancelled": {false, first, false, "; to upgrade anyway: windlass restart "},
 		"after its rollout succeeded":     {true, first, true, ""},
 		"with another target":             {false, second, true, ""},
 	} {
@@ -42,7 +42,7 @@ func TestAPolicyThatComesBack(t *testing.T) {
 				c := meta.FindStatusCondition(again.Status.Conditions, fleetv1.ReadyCondition)
 				return c.Reason + ": " + c.Message
 			}
-			if is := ready(); !c.starts && !strings.HasPrefix(is, "Planning: waiting until Rollout "+old+" has ended") {
+			if is := ready(); !c.starts && !strings.HasPrefix(is, "Planning: waiting for Rollout "+old+", of a deleted policy") {
 				t.Errorf("while the old one is withdrawn: %s", is)
 			}
 			if !c.finished {
@@ -83,7 +83,7 @@ func TestAPolicyThatComesBackWithoutItsCancelledRollout(t *testing.T) {
 	h.reconcilePolicy()
 	h.get("k8s", again)
 	c := meta.FindStatusCondition(again.Status.Conditions, fleetv1.ReadyCondition)
-	if len(h.allRollouts()) != 0 || !strings.HasSuffix(c.Message, "; to upgrade all the same: windlass restart k8s") {
+	if len(h.allRollouts()) != 0 || !strings.HasSuffix(c.Message, "; to upgrade anyway: windlass restart k8s") {
 		t.Errorf("%d Rollouts: %s", len(h.allRollouts()), c.Message)
 	}
 }

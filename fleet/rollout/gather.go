@@ -124,7 +124,7 @@ func (r *Reconciler) verifiedAuthors(ctx context.Context, approvals []*fleetv1.A
 	verified, err := r.AuthorsVerified(ctx, approvals)
 	r.authorsUnknown = err != nil
 	if err != nil {
-		log.FromContext(ctx).Error(err, "telling whether the authors of Approvals are verified")
+		log.FromContext(ctx).Error(err, "checking whether the authors of Approvals are verified")
 		return nil
 	}
 	return verified

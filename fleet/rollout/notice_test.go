@@ -32,7 +32,7 @@ func (h *hub) passes(name, until string) {
 }
 
 func TestAWaveIsAnnouncedOnce(t *testing.T) {
-	const soon = "Normal WaveBeginsSoon wave rest begins in "
+	const soon = "Normal WaveBeginsSoon wave rest starts in "
 	for name, c := range map[string]struct {
 		from  string
 		needs client.Object

@@ -88,7 +88,7 @@ func missingInventory(inv observe.Inventory) string {
 		ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 		switch {
 		case ready == nil:
-			missing = append(missing, name+" (not looked at yet)")
+			missing = append(missing, name+" (not reconciled yet)")
 		case ready.Status == metav1.ConditionTrue && mc.Status.Clusters != nil && recorded[name] < *mc.Status.Clusters:
 			missing = append(missing, fmt.Sprintf("%s (%d of %d recorded)", name, recorded[name], *mc.Status.Clusters))
 		}

@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -172,7 +173,7 @@ func (r *PolicyReconciler) createRollout(
 ) (*fleetv1.Rollout, error) {
 	ro := newRollout(p, target, number)
 	if err := r.Hub.Create(ctx, ro); err != nil && !apierrors.IsAlreadyExists(err) {
-		return nil, fmt.Errorf("making Rollout %s: %w", ro.Name, err)
+		return nil, fmt.Errorf("creating Rollout %s: %w", ro.Name, err)
 	}
 	return ro, nil
 }
@@ -244,8 +245,8 @@ func (r *PolicyReconciler) report(
 	case ro.Status.Plan != nil && ro.Status.Plan.Total == 0:
 		c.Message = fmt.Sprintf("Rollout %s has nothing to do: %s", ro.Name, atTarget(ro))
 	case ro.Status.Plan != nil:
-		c.Message = fmt.Sprintf("Rollout %s is planned: %d clusters in %d waves", ro.Name, ro.Status.Plan.Total,
-			len(ro.Status.Waves))
+		c.Message = fmt.Sprintf("Rollout %s is planned: %s in %s", ro.Name, text.Count(ro.Status.Plan.Total, "cluster"),
+			text.Count(len(ro.Status.Waves), "wave"))
 	default:
 		c.Status, c.Reason = metav1.ConditionFalse, string(fleetv1.RolloutPlanning)
 		if w := ro.Status.Waiting; w != nil {
@@ -266,7 +267,7 @@ func (r *PolicyReconciler) report(
 
 // atTarget says why a Rollout upgrades no cluster, and how to ask for a newer patch.
 func atTarget(ro *fleetv1.Rollout) string {
-	text := fmt.Sprintf("all %d clusters are at the target already", ro.Status.Plan.AtTarget)
+	text := fmt.Sprintf("every selected cluster (%d) is already at the target", ro.Status.Plan.AtTarget)
 	if v := ro.Spec.Target.Version; version.OnlyMinor(v) {
 		text += fmt.Sprintf(", which is any patch of %s; for a newer one set spec.target.version, for example %s.9", v, v)
 	}

@@ -176,7 +176,7 @@ func TestThePolicyReportsItsState(t *testing.T) {
 			t.Fatal(err)
 		}
 		h.reconcilePolicy()
-		want := "Rollout " + ro.Name + " has nothing to do: all 2 clusters are at the target already, which is any patch of " +
+		want := "Rollout " + ro.Name + " has nothing to do: every selected cluster (2) is already at the target, which is any patch of " +
 			"v1.33; for a newer one set spec.target.version, for example v1.33.9"
 		if diff := cmp.Diff(want, ready(h).Message); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
@@ -240,7 +240,7 @@ func TestName(t *testing.T) {
 	sameText := first
 	sameText.Version = "v1.33.10"
 	for what, got := range map[string]string{
-		"another target": rollout.Name(p, second, 1), "another version": rollout.Name(p, sameText, 1),
+		"a new target": rollout.Name(p, second, 1), "another version": rollout.Name(p, sameText, 1),
 		"another number": rollout.Name(p, first, 2), "another policy of that name": rollout.Name(other, first, 1),
 	} {
 		if got == name {

@@ -473,7 +473,7 @@ func TestPlanningWaitsUntilSomethingCanBeUpgraded(t *testing.T) {
 		"a minor upgrade that is not allowed": {
 			[]client.Object{member("mgmt-a", 1), older},
 			"NoClusters",
-			"nothing can be upgraded, because the target does not suit mgmt-a/shop/a (MinorUpgradeNotAllowed); mgmt-a/shop/a: runs " +
+			"nothing can be upgraded, because the target cannot be applied to mgmt-a/shop/a (MinorUpgradeNotAllowed); mgmt-a/shop/a: runs " +
 				"an older minor version than v1.33.9, and the policy does not allow minor upgrades; set target.minorUpgrade: Allow",
 		},
 		"a cluster is not recorded yet": {
@@ -484,7 +484,7 @@ func TestPlanningWaitsUntilSomethingCanBeUpgraded(t *testing.T) {
 		"a member was never looked at": {
 			[]client.Object{member("mgmt-a", 1), newCluster("a"), silent},
 			"InventoryIncomplete",
-			"waiting for the clusters of mgmt-b (not looked at yet)",
+			"waiting for the clusters of mgmt-b (not reconciled yet)",
 		},
 		"there is no cluster": {[]client.Object{member("mgmt-a", 0)}, "NoClusters", "the policy selects no cluster: change spec.clusters"},
 	}

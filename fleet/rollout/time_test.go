@@ -212,7 +212,7 @@ func TestC029_TakingTheLastCalendarAwayIsSaid(t *testing.T) {
 	h.policy(func(s *fleetv1.RolloutPolicySpec) { s.Calendars, s.AnyTime = nil, new(true) })
 	h.settle(name)
 	told := h.newEvents()
-	if h.running() != 1 || len(told) != 1 || !strings.HasPrefix(told[0], "Warning AnyTime") || !strings.Contains(told[0], "2 clusters") {
+	if h.running() != 1 || len(told) != 1 || !strings.HasPrefix(told[0], "Warning AnyTime") || !strings.Contains(told[0], "2 pending clusters") {
 		t.Errorf("%d run, told %q", h.running(), told)
 	}
 }

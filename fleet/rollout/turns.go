@@ -28,7 +28,7 @@ const (
 )
 
 // errMore ends a turn in which work is left.
-var errMore = errors.New("the rest is done in the next turn")
+var errMore = errors.New("the remaining writes are deferred to the next reconcile")
 
 // piece is what may be written of all in one turn.
 func piece[T any](all []T) []T { return all[:min(len(all), pieceSize)] }

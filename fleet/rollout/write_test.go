@@ -39,7 +39,7 @@ func (h *hub) interceptPatches(answer func(cu client.Object, patch func() error)
 	}})
 }
 
-var errAnswer = errors.New("the API server does not answer")
+var errAnswer = errors.New("the API server is unreachable")
 
 func TestC075_AFailedWriteStopsNoOther(t *testing.T) {
 	p := newPolicy("k8s")

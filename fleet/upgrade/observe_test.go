@@ -456,13 +456,13 @@ func TestReach(t *testing.T) {
 				mc := mc(metav1.ConditionTrue)
 				mc.Status.Conditions[0].Reason = fleetv1.UpgradeNotPermittedReason
 				return mc
-			}(), true, up, Reach{Ready: true, Message: "management cluster a may only be read: m"},
+			}(), true, up, Reach{Ready: true, Message: "management cluster a is read-only: m"},
 		},
 		"it is not registered": {
 			&fleetv1.ManagementCluster{}, false, member.Health{}, Reach{Message: "its ManagementCluster does not exist"},
 		},
 		"it was not looked at": {
-			mc(""), true, up, Reach{Message: "its ManagementCluster has not been looked at yet", Access: true},
+			mc(""), true, up, Reach{Message: "its ManagementCluster has not been reconciled yet", Access: true},
 		},
 		"it is not accepted, though it answers": {
 			mc(metav1.ConditionFalse), true, up, Reach{Message: "management cluster a: R: m", Access: true},

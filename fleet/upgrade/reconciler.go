@@ -248,16 +248,16 @@ func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, repla
 	case mc.UID == "":
 		reach.Message = "its ManagementCluster does not exist"
 	case ready == nil:
-		reach.Message = "its ManagementCluster has not been looked at yet"
+		reach.Message = "its ManagementCluster has not been reconciled yet"
 	case mc.Status.ObservedGeneration != mc.Generation:
-		reach.Message = "its ManagementCluster has not been looked at since it was changed"
+		reach.Message = "its ManagementCluster has not been reconciled since it was changed"
 	case !member.Accepted(mc):
 		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, ready.Reason, ready.Message)
 	case !engaged || h.State != member.Ready:
 		reach.Connecting = true
 		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, h.State, h.Message)
 	case readOnly != "":
-		reach.Ready, reach.Message = true, fmt.Sprintf("management cluster %s may only be read: %s", mc.Name, readOnly)
+		reach.Ready, reach.Message = true, fmt.Sprintf("management cluster %s is read-only: %s", mc.Name, readOnly)
 	default:
 		reach.Ready = true
 	}

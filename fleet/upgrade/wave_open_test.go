@@ -71,7 +71,7 @@ func TestLaw14SilentSince(t *testing.T) {
 	}{
 		"not ready":                      {ready(metav1.ConditionFalse), cu, start},
 		"ready":                          {ready(metav1.ConditionTrue), cu, time.Time{}},
-		"not looked at yet":              {fresh, cu, time.Time{}},
+		"not reconciled yet":             {fresh, cu, time.Time{}},
 		"gone, and not said yet":         {&fleetv1.ManagementCluster{}, planned("v1.33.9"), time.Time{}},
 		"gone, since that was said once": {&fleetv1.ManagementCluster{}, cu, start.Add(time.Hour)},
 	} {

@@ -74,7 +74,7 @@ func (s snapshot) tooEarly() policy.Waiting {
 	if s.begun || !s.now.Before(s.NotBefore) {
 		return policy.Waiting{}
 	}
-	w := waiting(policy.ReasonWaiting, "nothing begins before %s (refreshedAfter)", s.NotBefore.UTC().Format(time.RFC3339))
+	w := waiting(policy.ReasonWaiting, "nothing starts before %s (refreshedAfter)", s.NotBefore.UTC().Format(time.RFC3339))
 	w.Until = s.NotBefore
 	return w
 }
@@ -84,8 +84,8 @@ func managedTopology(refusedClass string) policy.Waiting {
 	if refusedClass == "" {
 		return policy.Waiting{}
 	}
-	return waiting(policy.ReasonManagedTopology, "the cluster has got ClusterClass %s since this rollout was "+
-		"planned: upgrade it through spec.topology.version of its Cluster", refusedClass)
+	return waiting(policy.ReasonManagedTopology, "the cluster was moved to ClusterClass %s after this rollout was planned: upgrade it "+
+		"through spec.topology.version of its Cluster", refusedClass)
 }
 
 // notReady is what keeps one of some owners from being granted.
@@ -121,7 +121,7 @@ func upgradedByOthers(machine string) policy.Waiting {
 	if machine == "" {
 		return policy.Waiting{}
 	}
-	return waiting(policy.ReasonForeignUpgrade, "machine %s is being upgraded by somebody else", machine)
+	return waiting(policy.ReasonForeignUpgrade, "machine %s is being upgraded by another client", machine)
 }
 
 // notHealthy: nothing begins in a cluster that is not known to be healthy.

@@ -276,7 +276,7 @@ func TestLaw17AMachineThatIsBeingPreparedIsNamed(t *testing.T) {
 	w := halfWay(t)
 	machine("pool-a", 1, func(m *cluster.Machine) { m.Requested, m.Preparing, m.LastError = true, true, "snap refused" })(&w.o)
 	step := w.pass(t, 60)
-	want := "MachineDeployment/pool-a: machine pool-a-1 is being prepared for its next attempt (snap refused), 1 of 2 proven"
+	want := "MachineDeployment/pool-a: machine pool-a-1 is being prepared for its next attempt (snap refused), 1 of 2 verified"
 	if step.Reason != policy.ReasonUpgrading || step.CurrentMachine != "pool-a-1" || step.Message != want {
 		t.Errorf("%v: %s", step, step.Message)
 	}

@@ -27,7 +27,7 @@ func awaitTopology(s snapshot) (Step, bool) {
 
 func awaitSecondRead(s snapshot) (Step, bool) {
 	step := Step{
-		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "every machine is proven and is read once more",
+		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "every machine is verified; waiting for a second read to confirm",
 		AllProven: true, Recheck: s.now,
 	}
 	if s.ProvenSince.IsZero() {
@@ -53,14 +53,14 @@ func (s snapshot) confirm() Step {
 	if step, found := s.unconfirmed(); found {
 		return step
 	}
-	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "proven; what we have written is being removed", AllProven: true}
+	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllProven: true}
 	done := Step{
-		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: "every machine is proven in two reads", AllProven: true,
+		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: "every machine was verified in two reads", AllProven: true,
 		Versions: s.turn.versions(),
 	}
 	if !slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
 		done.Reason = policy.ReasonUpgradedElsewhere
-		done.Message += "; this rollout did not ask for that, so it shows nothing about other clusters"
+		done.Message += "; another client upgraded it, so it is no evidence for other clusters"
 	}
 	return s.cleanUp(during, done)
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // OwnerRequest is what the owner of a cluster asks for on its Cluster: to wait until an instant, or to be left alone.
@@ -41,7 +42,7 @@ func ReadOwnerRequest(annotations map[string]string, deferKey, holdKey string) O
 			return r
 		}
 	}
-	r.Problem = fmt.Sprintf("%s %q has no time; write for example: 2026-12-01T02:00:00Z; the reason", deferKey, text)
+	r.Problem = fmt.Sprintf("%s %q has no time; use, for example: 2026-12-01T02:00:00Z; the reason", deferKey, text)
 	return r
 }
 
@@ -83,18 +84,18 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 	if !d.honoured(now) {
 		return policy.Waiting{}
 	}
-	message := "the cluster's owner defers it until " + d.DeferUntil.Format(time.RFC3339)
+	message := "the cluster owner deferred it until " + d.DeferUntil.Format(time.RFC3339)
 	why, until := d.DeferReason, d.DeferUntil
 	if d.Hold || d.Problem != "" {
-		message, why, until = "the cluster's owner holds it", d.HoldReason, d.end()
+		message, why, until = "the cluster owner put it on hold", d.HoldReason, d.end()
 	}
 	if !d.Hold {
 		why = cmp.Or(d.Problem, why)
 	}
-	message += ": " + cmp.Or(why, "no reason is given")
+	message += ": " + cmp.Or(why, "no reason was given")
 	if end := d.end(); !end.IsZero() && !until.Before(end) {
 		until = end
-		message += fmt.Sprintf("; that is honoured until %s (deferral.max: %s)", end.UTC().Format(time.RFC3339), d.Max)
+		message += fmt.Sprintf("; the deferral applies until %s (deferral.max: %s)", end.UTC().Format(time.RFC3339), text.Setting(d.Max))
 	}
 	return policy.Waiting{
 		Reason: policy.ReasonDeferredByOwner, Message: message, Until: until, NeedsPerson: until.IsZero() && !waveOpen,
@@ -107,8 +108,8 @@ func (d Deferral) ignored(now time.Time) string {
 	case !d.asked(now) || d.honoured(now):
 		return ""
 	case d.Max <= 0:
-		return "; the request of the cluster's owner to wait is not honoured (deferral.max: 0s)"
+		return "; the cluster owner's deferral is ignored (deferral.max: 0s)"
 	}
-	return fmt.Sprintf("; the request of the cluster's owner to wait is no longer honoured since %s (deferral.max: %s)",
-		d.end().UTC().Format(time.RFC3339), d.Max)
+	return fmt.Sprintf("; the cluster owner's deferral expired at %s (deferral.max: %s)",
+		d.end().UTC().Format(time.RFC3339), text.Setting(d.Max))
 }

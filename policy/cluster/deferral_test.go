@@ -44,10 +44,10 @@ func TestC155RequestsOfOwnersAreRead(t *testing.T) {
 			cluster.OwnerRequest{DeferUntil: midnight, DeferReason: "sale", Hold: true, HoldReason: "audit"},
 		},
 		"what cannot be read": {map[string]string{"defer": "tomorrow; sale"}, cluster.OwnerRequest{
-			DeferReason: "sale", Problem: `defer "tomorrow; sale" has no time; write for example: 2026-12-01T02:00:00Z; the reason`,
+			DeferReason: "sale", Problem: `defer "tomorrow; sale" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
 		"a date is no instant": {map[string]string{"defer": "2026-09-27"}, cluster.OwnerRequest{
-			Problem: `defer "2026-09-27" has no time; write for example: 2026-12-01T02:00:00Z; the reason`,
+			Problem: `defer "2026-09-27" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -105,27 +105,27 @@ func TestC155ADeferralSaysHowLongItIsHonoured(t *testing.T) {
 	}{
 		"an instant": {
 			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), open},
-			"the cluster's owner defers it until 2026-12-04T12:00:00Z: sale", friday, true,
+			"the cluster owner deferred it until 2026-12-04T12:00:00Z: sale", friday, true,
 		},
 		"an instant in a wave that is not open": {
 			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday}), intent(policy.Wait)},
-			"the cluster's owner defers it until 2026-12-04T12:00:00Z: no reason is given", friday, false,
+			"the cluster owner deferred it until 2026-12-04T12:00:00Z: no reason was given", friday, false,
 		},
 		"an instant beyond deferral.max": {
 			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), honouredSince(noon.Add(24*time.Hour - week))},
-			"the cluster's owner defers it until 2026-12-04T12:00:00Z: sale; that is honoured until 2026-12-02T12:00:00Z " +
-				"(deferral.max: 168h0m0s)", noon.Add(24 * time.Hour), true,
+			"the cluster owner deferred it until 2026-12-04T12:00:00Z: sale; the deferral applies until 2026-12-02T12:00:00Z (deferral.max: " +
+				"168h)", noon.Add(24 * time.Hour), true,
 		},
 		"a hold": {
 			[]edit{asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"}), honouredSince(noon)},
-			"the cluster's owner holds it: audit; that is honoured until 2026-12-08T12:00:00Z (deferral.max: 168h0m0s)", noon.Add(week), true,
+			"the cluster owner put it on hold: audit; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)", noon.Add(week), true,
 		},
 		"a hold in a wave that is not open": {
-			[]edit{asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})}, "the cluster's owner holds it: audit", time.Time{}, false,
+			[]edit{asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})}, "the cluster owner put it on hold: audit", time.Time{}, false,
 		},
 		"a mark that cannot be read": {
 			[]edit{asks(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honouredSince(noon)},
-			"the cluster's owner holds it: names no instant; that is honoured until 2026-12-08T12:00:00Z (deferral.max: 168h0m0s)",
+			"the cluster owner put it on hold: names no instant; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)",
 			noon.Add(week), true,
 		},
 	} {
@@ -148,8 +148,8 @@ func TestC155ADeferralSaysHowLongItIsHonoured(t *testing.T) {
 	o := idle()
 	asks(cluster.OwnerRequest{Hold: true})(&o)
 	o.Intent, o.Deferral.Since = policy.Wait, noon.Add(-week)
-	if got := cluster.Next(o, noon); !strings.HasSuffix(got.Message, "is no longer honoured since 2026-12-01T12:00:00Z "+
-		"(deferral.max: 168h0m0s)") || !got.DeferralCounts {
+	if got := cluster.Next(o, noon); !strings.HasSuffix(got.Message, "deferral expired at 2026-12-01T12:00:00Z "+
+		"(deferral.max: 168h)") || !got.DeferralCounts {
 		t.Errorf("a request that is no longer honoured is not told, or counts anew: %+v", got)
 	}
 }

@@ -37,6 +37,6 @@ func (s snapshot) recovered() Step {
 		return step
 	}
 	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.turn.versions(), true
-	step.Message = "every machine is proven in two reads; the cluster was brought to the target after it had failed: " + s.Message
+	step.Message = "every machine was verified in two reads; the cluster reached the target after it had failed: " + s.Message
 	return step
 }

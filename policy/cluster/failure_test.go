@@ -90,8 +90,7 @@ func TestLaw3AClusterThatFailedAndIsFoundAtTheTargetHasSucceeded(t *testing.T) {
 	w.settle(t)
 	w.now = w.now.Add(cluster.ConfirmAfter)
 	step := w.settle(t)
-	if want := "every machine is proven in two reads; the cluster was brought to the target after it had failed: machine cp-1 " +
-		"failed 3 times"; step.Message != want || step.LastError != "" || step.Versions["amd64"] != latest {
+	if want := "every machine was verified in two reads; the cluster reached the target after it had failed: machine cp-1 failed 3 times"; step.Message != want || step.LastError != "" || step.Versions["amd64"] != latest {
 		t.Errorf("%+v", step)
 	}
 }

@@ -25,7 +25,7 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 	var step Step
 	switch {
 	case o.needsRefresh() && !s.NotAfter.IsZero() && s.NotAfterFor != "" && s.NotAfterFor != o.Role:
-		step = progressing(policy.ReasonWindowUnknown, "until when machines of %s may begin is being worked out", o.ID())
+		step = progressing(policy.ReasonWindowUnknown, "computing the start deadline for %s", o.ID())
 	case !o.needsRefresh() && !o.open():
 		if step = o.notProven(); !s.begun {
 			return s.wait(policy.Waiting{Reason: step.Reason, Message: step.Message})
@@ -42,14 +42,14 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 
 // grant returns the step that starts a node group.
 func (o Owner) grant(target string) Step {
-	step := progressing(policy.ReasonStarting, "%s is given %s", o.ID(), target)
+	step := progressing(policy.ReasonStarting, "requesting the upgrade of %s to %s", o.ID(), target)
 	step.Action, step.Owner = GrantOwner, o.ID()
 	return step
 }
 
 // waitFor returns the step of a node group that starts after another one.
 func (o Owner) waitFor(other Owner, machine string) Step {
-	step := progressing(policy.ReasonWaitingForOwner, "%s waits for %s", o.ID(), other.ID())
+	step := progressing(policy.ReasonWaitingForOwner, "%s is waiting for %s", o.ID(), other.ID())
 	step.CurrentMachine = machine
 	return step
 }

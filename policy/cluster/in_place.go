@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Permission is how far ahead machines may start without the hub. It is renewed at half time.
@@ -33,10 +34,10 @@ func (inPlace) unable(s snapshot) policy.Waiting {
 	switch {
 	case s.ProviderAbsent:
 		return waiting(policy.ReasonProviderAbsent,
-			"no controller that answers there is alive: set refresh: K8sd, or start the controllers")
+			"the Canonical Kubernetes providers are not running: start them, or set refresh: K8sd")
 	case s.EngineAbsent:
 		return waiting(policy.ReasonEngineAbsent,
-			"no windlass-engine is alive in the management cluster: start it there, or set engine: Hub")
+			"windlass-engine is not running in the management cluster: start it there, or set engine: Hub")
 	}
 	return policy.Waiting{}
 }
@@ -51,7 +52,7 @@ func (inPlace) start(s snapshot, o Owner) Step {
 	again, unhealthy := o.GrantedAt.Add(Quiet), s.notHealthy()
 	switch {
 	case found && other.lacksMachines():
-		step := progressing(policy.ReasonStarting, "%s lacks a machine: %s goes first", other.ID(), o.ID())
+		step := progressing(policy.ReasonStarting, "%s lacks a machine: %s is upgraded first", other.ID(), o.ID())
 		step.Action, step.Owner = WithdrawOwner, other.ID()
 		return step
 	case found:
@@ -60,14 +61,14 @@ func (inPlace) start(s snapshot, o Owner) Step {
 		return s.wait(unhealthy)
 	case o.Ours && !o.HasTo && s.now.Before(again):
 		step := progressing(policy.ReasonMachineNotProven,
-			"%s is not proven, although the engine took it for done: it is granted again", o.ID())
+			"%s is not verified, although the engine reported it as done: requesting the upgrade again", o.ID())
 		step.Recheck, step.WaitUntil = again, again
 		return step
 	}
 	step := o.grant(o.Target)
 	if o.RefreshAgain && o.has(func(m Machine) bool { return m.Release == o.Target }) {
 		step.Action = ClearReleases // a machine that carries it afterwards was refreshed
-		step.Message = "the machines of " + o.ID() + " are to be refreshed once more: their release is taken off"
+		step.Message = "the machines of " + o.ID() + " must be refreshed again: removing their release annotation"
 	}
 	return step
 }
@@ -79,7 +80,7 @@ func (o Owner) inTheWay() policy.Waiting {
 	case !busy, o.hasTarget():
 		return policy.Waiting{}
 	case o.Ours:
-		return waiting(policy.ReasonWaitingForOwner, "%s gets its target when machine %s has finished", o.ID(), machine.Name)
+		return waiting(policy.ReasonWaitingForOwner, "the upgrade of %s is requested when machine %s has finished", o.ID(), machine.Name)
 	}
 	return upgradedByOthers(machine.Name)
 }
@@ -112,7 +113,7 @@ func (inPlace) failure(s snapshot, timedOut bool) (Step, bool) {
 		why := cmp.Or(m.LastError, "no error was reported")
 		return Step{
 			Phase: policy.Failed, Reason: policy.ReasonMachineQuarantined, CurrentMachine: m.Name, LastError: m.LastError,
-			Message: fmt.Sprintf("machine %s failed %d times: %s", m.Name, m.Attempts, why),
+			Message: fmt.Sprintf("machine %s failed %s: %s", m.Name, text.Times(m.Attempts), why),
 		}, true
 	}
 	if !timedOut {
@@ -120,7 +121,7 @@ func (inPlace) failure(s snapshot, timedOut bool) (Step, bool) {
 	}
 	return Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: s.all.inFlight(),
-		Message: fmt.Sprintf("no machine has ended while work was allowed for %s (progressDeadline)", s.ProgressDeadline),
+		Message: fmt.Sprintf("no machine has finished in %s of allowed time (progressDeadline)", text.Duration(s.ProgressDeadline)),
 	}, true
 }
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cluster decides the next step for one workload cluster: which of its owners gets its target, until when
-// machines may begin, what is taken back, and when everything is cleaned up. It takes plain values and gives one step at
-// a time: the caller carries it out, looks again and asks again.
+// Package cluster decides the next step for one workload cluster: which node group gets its target, the start deadline for
+// machines, which requests are withdrawn, and when to clean up. It takes plain values and returns one step: the caller
+// applies it, reads the cluster again and calls it again.
 //
 // Each file holds one answer to the question why a cluster waits:
 //
@@ -124,7 +124,7 @@ func (s snapshot) upgrade() Step {
 	stop := s.stop()
 	if s.marked && s.Claim.State == ClaimNone {
 		return Step{
-			Action: TakeClaim, Phase: policy.Holding, Reason: policy.ReasonStarting, Message: "the claim is gone and is taken again",
+			Action: TakeClaim, Phase: policy.Holding, Reason: policy.ReasonStarting, Message: "the claim was removed; claiming the cluster again",
 		}
 	}
 	if w := cmp.Or(stop, s.deletionOfHeld()); w.Reason != "" && s.Claim.State == ClaimOurs {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Quiet is how long a granted owner may stand still before that is said.
@@ -26,7 +27,7 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 		step.CurrentMachine = machine.Name
 		return step
 	case prepares:
-		step := progressing(policy.ReasonUpgrading, "%s: machine %s is being prepared%s, %d of %d proven", o.ID(), preparing.Name,
+		step := progressing(policy.ReasonUpgrading, "%s: machine %s is being prepared%s, %d of %d verified", o.ID(), preparing.Name,
 			preparing.failedBefore(), o.proven(), o.Replicas)
 		step.CurrentMachine = preparing.Name
 		return step
@@ -47,7 +48,8 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 		step.Recheck = quiet
 		return step
 	}
-	return progressing(policy.ReasonEngineSilent, "%s was granted, and nothing has moved since %s: is the engine running?", o.ID(),
+	return progressing(policy.ReasonEngineSilent, "the upgrade of %s was requested, but has made no progress since %s: check that the "+
+		"engine is running", o.ID(),
 		moved.UTC().Format(time.RFC3339))
 }
 
@@ -78,11 +80,11 @@ func (o Owner) notProven() Step {
 		return progressing(policy.ReasonUpgrading, "%s: machine %s is being upgraded", o.ID(), machine.Name)
 	case found:
 		return progressing(policy.ReasonMachineNotProven, "%s",
-			cmp.Or(unproven.Proven.Message, "machine "+unproven.Name+" is not proven yet"))
+			cmp.Or(unproven.Proven.Message, "machine "+unproven.Name+" is not verified yet"))
 	case o.has(Machine.asked):
-		return progressing(policy.ReasonMachineNotProven, "a machine of %s is asked to upgrade once more", o.ID())
+		return progressing(policy.ReasonMachineNotProven, "a machine of %s has a new upgrade request", o.ID())
 	case o.Health.Status == False:
 		return progressing(policy.ReasonClusterUnhealthy, "%s: %s", o.ID(), o.Health.Message)
 	}
-	return progressing(policy.ReasonOwnerScaling, "%s has %d machines and should have %d", o.ID(), len(o.Machines), o.Replicas)
+	return progressing(policy.ReasonOwnerScaling, "%s has %s and should have %d", o.ID(), text.Count(len(o.Machines), "machine"), o.Replicas)
 }

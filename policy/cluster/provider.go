@@ -31,7 +31,7 @@ func (p ProviderOrders) retire(step Step) Step {
 	step.Action, step.Owner = RetireOwner, p.Owner
 	if p.Stale && !Final(step.Phase) {
 		step.Reason, step.Message = policy.ReasonStaleOwnerRelease, p.Owner+" has release "+p.Release+
-			", which one of its machines lacks: it is taken off first"
+			", which one of its machines lacks: removing that annotation first"
 	}
 	return step
 }

@@ -7,10 +7,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // replacement has the rules of upgrades in which Cluster API replaces the machines. It needs no permission. A pool can be held between
@@ -146,13 +145,8 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	}
 	return Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,
-		Message: fmt.Sprintf("no progress for %s (machine.timeout): %s. %s", shortDuration(s.ProgressDeadline), b.Cause, b.Advice),
+		Message: fmt.Sprintf("no progress for %s (machine.timeout): %s. %s", text.Duration(s.ProgressDeadline), b.Cause, b.Advice),
 	}, true
-}
-
-// shortDuration formats 30m0s as 30m, and 1h0m0s as 1h.
-func shortDuration(d time.Duration) string {
-	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
 }
 
 // maxRewrites covers a crash between the record of a write and the write.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // MaxRewrites is how often in one upgrade something is written again that somebody else has taken off or changed.
@@ -26,8 +27,8 @@ func (s snapshot) respectOthers(step Step) Step {
 		return step
 	}
 	return s.wait(waiting(policy.ReasonChangedByOther,
-		"what the hub writes to %s is taken off or changed each time, %d times so far: %s", cmp.Or(step.Owner, "the Cluster"),
-		s.Rewrites+1, cmp.Or(s.ChangedBy, "its managed fields do not say by whom")))
+		"the hub's changes to %s were reverted %s: %s", cmp.Or(step.Owner, "the Cluster"),
+		text.Times(s.Rewrites+1), cmp.Or(s.ChangedBy, "its managed fields do not identify the client")))
 }
 
 // rewrites reports whether the action of a step writes something again that was there.

@@ -25,14 +25,14 @@ func (s snapshot) versionSkew() policy.Waiting {
 func tooFarAhead(o Owner, target version.Version, workers []string) policy.Waiting {
 	for _, m := range o.Machines {
 		if v, err := version.Parse(m.Kubelet); err == nil && target.Minors(v) > 1 {
-			return waiting(policy.ReasonSkewTooWide, "machine %s runs %s: a control plane moves to %s one minor at a time",
+			return waiting(policy.ReasonSkewTooWide, "machine %s runs %s: a control plane is upgraded to %s one minor version at a time",
 				m.Name, v, target)
 		}
 	}
 	for _, text := range workers {
 		if v, err := version.Parse(text); err == nil && target.Minors(v) > version.MaxWorkerLag {
 			return waiting(policy.ReasonSkewTooWide,
-				"workers at %s would be more than %d minors older than a control plane at %s", v, version.MaxWorkerLag, target)
+				"workers at %s would be more than %d minor versions older than a control plane at %s", v, version.MaxWorkerLag, target)
 		}
 	}
 	return policy.Waiting{}

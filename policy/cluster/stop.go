@@ -18,9 +18,9 @@ func (s snapshot) stop() policy.Waiting {
 		w = s.Hold
 		w.NeedsPerson = w.Until.IsZero()
 	case s.Intent == policy.Hold:
-		w = waiting(policy.ReasonOnHold, "the rollout holds it: no further machine begins")
+		w = waiting(policy.ReasonOnHold, "the rollout has stopped it: no further machine starts")
 	case s.windowEnded():
-		w = waiting(policy.ReasonWindowEnded, "no machine begins after %s", s.NotAfter.UTC().Format(time.RFC3339))
+		w = waiting(policy.ReasonWindowEnded, "no machine starts after %s", s.NotAfter.UTC().Format(time.RFC3339))
 	case s.begun: // before that, see obstacle
 		w = s.Deferral.wait(s.now, s.WaveOpen)
 	}

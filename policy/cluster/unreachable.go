@@ -39,7 +39,7 @@ func (s snapshot) unavailable() (Step, bool) {
 	case !s.Reachable:
 		return s.unreachable(), true
 	case !s.Access:
-		w = waiting(policy.ReasonAccessReadOnly, "%s", cmp.Or(s.ReachMessage, "the management cluster may only be read"))
+		w = waiting(policy.ReasonAccessReadOnly, "%s", cmp.Or(s.ReachMessage, "the management cluster is read-only"))
 	case !s.Present && ended:
 		return s.stored(true), true
 	case !s.Present:
@@ -47,7 +47,7 @@ func (s snapshot) unavailable() (Step, bool) {
 			Phase: policy.Removed, Reason: policy.ReasonClusterRemoved, Message: "the cluster no longer exists", Settled: true,
 		}, true
 	case s.Claim.State == ClaimOther && (s.marked || !ended):
-		w = waiting(policy.ReasonClaimedByOther, "driven by %s", cmp.Or(s.Claim.By, "another"))
+		w = waiting(policy.ReasonClaimedByOther, "claimed by %s", cmp.Or(s.Claim.By, "another"))
 	default:
 		return Step{}, false
 	}
@@ -59,7 +59,7 @@ func (s snapshot) unavailable() (Step, bool) {
 
 // unreachable is a cluster whose management cluster does not answer. One that is half-way is not judged (law 14).
 func (s snapshot) unreachable() Step {
-	w := waiting(policy.ReasonMemberUnreachable, "%s", cmp.Or(s.ReachMessage, "the management cluster does not answer"))
+	w := waiting(policy.ReasonMemberUnreachable, "%s", cmp.Or(s.ReachMessage, "the management cluster is unreachable"))
 	fails, limit := s.BeforeStart == BeforeStartFail, s.SilentSince.Add(DeferAfter)
 	if fails {
 		limit = s.SilentSince.Add(FailAfter)

@@ -35,8 +35,8 @@ func (j checker) check(c *Candidate) eligibility {
 	case c.Unsupported != "":
 		return eligibility{reason: policy.ReasonUnsupported, message: c.Unsupported}
 	case c.ClusterClass != "" && !j.AllowManagedTopology:
-		return ineligible(policy.ReasonManagedTopology, "it has ClusterClass %s, and after an upgrade in place Cluster API 1.14 "+
-			"and newer refuse every other version for it: upgrade it through spec.topology.version of its Cluster, or set "+
+		return ineligible(policy.ReasonManagedTopology, "it has ClusterClass %s, and after an in-place upgrade Cluster API 1.14 and "+
+			"newer reject every other version for it: upgrade it through spec.topology.version of its Cluster, or set "+
 			"upgrade.managedTopology: Allow", c.ClusterClass)
 	case c.AtTarget:
 		return eligibility{}
@@ -87,17 +87,17 @@ func (j checker) checkMachines(c *Candidate) eligibility {
 		return ineligible(policy.ReasonSingleControlPlane, "the control plane would be unavailable while a machine of it is "+
 			"upgraded, and singleControlPlane is Refuse")
 	case c.FailedBefore:
-		return ineligible(policy.ReasonFailedBefore, "it failed or was left out in an earlier rollout of this target; windlass "+
-			"restart takes it again")
+		return ineligible(policy.ReasonFailedBefore, "it failed or was skipped in an earlier rollout of this target; windlass restart "+
+			"includes it")
 	case c.DrainNotPermitted:
-		return ineligible(policy.ReasonDrainNotPermitted, "upgrade.drain needs the kubeconfig Secrets of the workload clusters, "+
-			"and the hub may not read those of management cluster %s: allow it there, or leave drain out", c.Member)
+		return ineligible(policy.ReasonDrainNotPermitted, "upgrade.drain needs the kubeconfig Secrets of the workload clusters, and the "+
+			"hub may not read those of management cluster %s: grant that permission, or remove upgrade.drain", c.Member)
 	case wanted == "":
 		return eligibility{}
 	case len(c.Architectures) == 0:
 		return eligibility{unknown: "the architecture of its machines has not been read"}
 	case len(c.Architectures) > 1 || c.Architectures[0] != wanted:
-		return ineligible(policy.ReasonOtherArchitecture, "has machines of %s, and the target is of %s",
+		return ineligible(policy.ReasonOtherArchitecture, "has %s machines, and the target is built for %s",
 			strings.Join(c.Architectures, ", "), wanted)
 	}
 	return eligibility{}

@@ -128,7 +128,7 @@ func (in Input) check() error {
 		return planError(policy.ReasonClusterNotFound, "canaries %s are not among the selected clusters: correct them",
 			policy.JoinNames(in.AbsentCanaries))
 	case len(in.AbsentNames) > 0:
-		return planError(policy.ReasonClusterNotFound, "no cluster is called %s: correct the name",
+		return planError(policy.ReasonClusterNotFound, "no cluster is named %s: correct the name",
 			policy.JoinNames(in.AbsentNames))
 	case len(in.Candidates) == 0:
 		return planError(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
@@ -141,16 +141,16 @@ func (in Input) checkWaves() error {
 	names := map[string]bool{}
 	for i, w := range in.Waves {
 		if w.Percent < 0 || w.Percent > 100 || !w.MaxConcurrency.inRange(1) || !w.MaxFailures.inRange(0) {
-			return planError(policy.ReasonInvalid, "wave %s: percent %d, maxConcurrency %s and maxFailures %s: give "+
-				"percentages from 1 to 100 (maxFailures from 0) and counts that are not negative", w.Name, w.Percent,
+			return planError(policy.ReasonInvalid, "wave %s: percent %d, maxConcurrency %s and maxFailures %s: use percentages from 1 to "+
+				"100 (maxFailures from 0) and counts that are not negative", w.Name, w.Percent,
 				w.MaxConcurrency, w.MaxFailures)
 		}
 		switch {
 		case w.Name == CanaryWave || w.Name == catchUpWave && len(in.Waves) > 1:
-			return planError(policy.ReasonInvalid, "waves[%d]: the hub adds a wave called %s itself: choose another name", i,
+			return planError(policy.ReasonInvalid, "waves[%d]: %s is a reserved name: choose another name", i,
 				w.Name)
 		case names[w.Name]:
-			return planError(policy.ReasonInvalid, "waves[%d]: there are two waves called %s: choose different names", i, w.Name)
+			return planError(policy.ReasonInvalid, "waves[%d]: two waves are named %s: choose different names", i, w.Name)
 		case w.Rest && i+1 < len(in.Waves):
 			return planError(policy.ReasonInvalid, "waves[%d]: %s has rest: true, and %s comes after it: only the last wave may "+
 				"have that", i, w.Name, in.Waves[i+1].Name)

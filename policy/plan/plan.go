@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package plan puts the selected clusters into waves before a rollout begins. It also says what people approve: the
-// plan, and the settings that go with it.
+// Package plan assigns the selected clusters to waves before a rollout starts, and defines the digest that an approval
+// covers: the plan and its settings.
 package plan
 
 import (
@@ -133,7 +133,7 @@ func (p Plan) CheckUseful() error {
 	for _, c := range p.Ineligible {
 		refused = append(refused, fmt.Sprintf("%s (%s)", c.Path, c.Reason))
 	}
-	return planError(policy.ReasonNoClusters, "nothing can be upgraded, because the target does not suit %s; %s",
+	return planError(policy.ReasonNoClusters, "nothing can be upgraded, because the target cannot be applied to %s; %s",
 		policy.JoinNames(refused), p.Ineligible[0].Message)
 }
 
@@ -169,8 +169,7 @@ type planner struct {
 // addCanaries adds the first wave: one cluster at a time, and none may fail.
 func (p *planner) addCanaries(canaries []*entry) error {
 	if len(canaries) == 0 {
-		return planError(policy.ReasonClusterNotFound, "no selected cluster is a canary: name one, or set "+
-			"canaries: {none: true}")
+		return planError(policy.ReasonClusterNotFound, "no selected cluster is a canary: specify one, or set canaries: {none: true}")
 	}
 	var refused []string
 	for _, e := range inPlanOrder(canaries) {
@@ -179,7 +178,7 @@ func (p *planner) addCanaries(canaries []*entry) error {
 		}
 	}
 	if len(refused) > 0 {
-		return planError(policy.ReasonCanaryIneligible, "the target does not suit the canaries %s", policy.JoinNames(refused))
+		return planError(policy.ReasonCanaryIneligible, "the target cannot be applied to the canaries %s", policy.JoinNames(refused))
 	}
 	for _, e := range canaries {
 		for architecture, kubelet := range e.Kubelets {

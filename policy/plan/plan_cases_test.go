@@ -189,9 +189,9 @@ func TestC077WavesRunInTheOrderOfTheList(t *testing.T) {
 		waves []plan.WaveSpec
 		says  string
 	}{
-		"C077: two waves of one name":       {[]plan.WaveSpec{{Name: "w"}, {Name: "v"}, {Name: "w"}}, "waves[2]: there are two waves called w"},
-		"a wave named as that of canaries":  {[]plan.WaveSpec{{Name: "canaries", Rest: true}}, "waves[0]: the hub adds a wave called canaries"},
-		"a wave named as that of catch-up":  {[]plan.WaveSpec{{Name: "v"}, {Name: "catch-up"}}, "waves[1]: the hub adds a wave called catch-up"},
+		"C077: two waves of one name":       {[]plan.WaveSpec{{Name: "w"}, {Name: "v"}, {Name: "w"}}, "waves[2]: two waves are named w"},
+		"a wave named as that of canaries":  {[]plan.WaveSpec{{Name: "canaries", Rest: true}}, "waves[0]: canaries"},
+		"a wave named as that of catch-up":  {[]plan.WaveSpec{{Name: "v"}, {Name: "catch-up"}}, "waves[1]: catch-up"},
 		"waves after the one that has rest": {[]plan.WaveSpec{{Name: "v", Rest: true}, {Name: "w"}}, "waves[0]: v has rest: true, and w"},
 	} {
 		t.Run(name, func(t *testing.T) {

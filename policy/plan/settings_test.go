@@ -60,7 +60,7 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 		"a longer soak": {edit: func(s *plan.Settings) { s.Waves[1].Soak = 2 * time.Hour }},
 		"a shorter soak": {
 			edit:  func(s *plan.Settings) { s.Waves[1].Soak = time.Minute },
-			wider: []string{"wave early: soakDuration 1m0s, was 1h0m0s"},
+			wider: []string{"wave early: soakDuration 1m, was 1h"},
 		},
 		"more approvals": {edit: func(s *plan.Settings) { s.Waves[1].Approvals = 2 }},
 		"no approval": {
@@ -71,26 +71,26 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 		"a deadline that halts":          {edit: func(s *plan.Settings) { s.Waves[2].Deadline = time.Hour }},
 		"a later deadline that halts": {
 			edit:  func(s *plan.Settings) { s.Waves[0].Deadline = 3 * time.Hour },
-			wider: []string{"wave canaries: deadline 3h0m0s (Halt), was 2h0m0s (Halt)"},
+			wider: []string{"wave canaries: deadline 3h (Halt), was 2h (Halt)"},
 		},
 		"no deadline": {
 			edit:  func(s *plan.Settings) { s.Waves[0].Deadline = 0 },
-			wider: []string{"wave canaries: deadline none, was 2h0m0s (Halt)"},
+			wider: []string{"wave canaries: deadline none, was 2h (Halt)"},
 		},
 		"a deadline that halts and no longer continues": {
 			edit: func(s *plan.Settings) { s.Waves[1].DeadlineContinue = false },
 		},
 		"a deadline that continues and no longer halts": {
 			edit:  func(s *plan.Settings) { s.Waves[0].DeadlineContinue = true },
-			wider: []string{"wave canaries: deadline 2h0m0s (Continue), was 2h0m0s (Halt)"},
+			wider: []string{"wave canaries: deadline 2h (Continue), was 2h (Halt)"},
 		},
 		"an earlier deadline that continues": {
 			edit:  func(s *plan.Settings) { s.Waves[1].Deadline = time.Hour },
-			wider: []string{"wave early: deadline 1h0m0s (Continue), was 8h0m0s (Continue)"},
+			wider: []string{"wave early: deadline 1h (Continue), was 8h (Continue)"},
 		},
 		"a later deadline that continues": {
 			edit:  func(s *plan.Settings) { s.Waves[1].Deadline = 9 * time.Hour },
-			wider: []string{"wave early: deadline 9h0m0s (Continue), was 8h0m0s (Continue)"},
+			wider: []string{"wave early: deadline 9h (Continue), was 8h (Continue)"},
 		},
 		"another wave": {
 			edit:  func(s *plan.Settings) { s.Waves[2].Name = "last" },
@@ -165,7 +165,7 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 		"a longer grace": {edit: func(s *plan.Settings) { s.Grace = time.Hour }},
 		"a shorter grace": {
 			edit:  func(s *plan.Settings) { s.Grace = time.Minute },
-			wider: []string{"unreachable.grace 1m0s, was 10m0s"},
+			wider: []string{"unreachable.grace 1m, was 10m"},
 		},
 		"waiting for who is silent": {edit: func(s *plan.Settings) { s.BeforeStart = "Wait" }},
 		"failing who is silent":     {edit: func(s *plan.Settings) { s.BeforeStart = "Fail" }},
@@ -186,12 +186,12 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 		"more patience with owners": {edit: func(s *plan.Settings) { s.DeferralMax = 48 * time.Hour }},
 		"less patience with owners": {
 			edit:  func(s *plan.Settings) { s.DeferralMax = 0 },
-			wider: []string{"deferral.max 0s, was 24h0m0s"},
+			wider: []string{"deferral.max 0s, was 24h"},
 		},
 		"a shorter catch-up": {edit: func(s *plan.Settings) { s.CatchUpFor = time.Hour }},
 		"an endless catch-up": {
 			edit:  func(s *plan.Settings) { s.CatchUpFor = 0 },
-			wider: []string{"catchUp.until no limit, was 720h0m0s"},
+			wider: []string{"catchUp.until no limit, was 720h"},
 		},
 		"a target that may move": {
 			edit:  func(s *plan.Settings) { s.OnMovedHalt = false },

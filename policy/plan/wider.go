@@ -9,6 +9,8 @@ import (
 	"reflect"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Widens reports whether settings allow more than the covered ones, or something else, so that an approval no longer
@@ -57,8 +59,8 @@ func (d *difference) wave(was, is WaveSettings) {
 	d.say(is.MaxConcurrency > was.MaxConcurrency, "wave %s: maxConcurrency %d, was %d", is.Name, is.MaxConcurrency,
 		was.MaxConcurrency)
 	d.say(is.MaxFailures > was.MaxFailures, "wave %s: maxFailures %d, was %d", is.Name, is.MaxFailures, was.MaxFailures)
-	d.say(is.Soak < was.Soak, "wave %s: soakDuration %s, was %s", is.Name, is.Soak, was.Soak)
-	d.say(is.Approvals < was.Approvals, "wave %s: %d approvals, was %d", is.Name, is.Approvals, was.Approvals)
+	d.say(is.Soak < was.Soak, "wave %s: soakDuration %s, was %s", is.Name, text.Setting(is.Soak), text.Setting(was.Soak))
+	d.say(is.Approvals < was.Approvals, "wave %s: %s, was %d", is.Name, text.Count(is.Approvals, "approval"), was.Approvals)
 	// With Continue the next wave begins at the deadline, so neither an earlier nor a later one is always slower.
 	same := is.Deadline == was.Deadline && is.DeadlineContinue == was.DeadlineContinue
 	d.say(!same && (is.DeadlineContinue || longer(is.Deadline, was.Deadline)), "wave %s: deadline %s, was %s", is.Name,
@@ -70,9 +72,9 @@ func (w WaveSettings) deadline() string {
 	case w.Deadline == 0:
 		return "none"
 	case w.DeadlineContinue:
-		return w.Deadline.String() + " (Continue)"
+		return text.Setting(w.Deadline) + " (Continue)"
 	}
-	return w.Deadline.String() + " (Halt)"
+	return text.Setting(w.Deadline) + " (Halt)"
 }
 
 // longer compares time limits of which zero means no limit.
@@ -125,11 +127,11 @@ func (d *difference) calendars() {
 // stops are the settings that say when clusters do not begin.
 func (d *difference) stops() {
 	was, is := d.was, d.is
-	d.say(is.Grace < was.Grace, "unreachable.grace %s, was %s", is.Grace, was.Grace)
+	d.say(is.Grace < was.Grace, "unreachable.grace %s, was %s", text.Setting(is.Grace), text.Setting(was.Grace))
 	slower := is.BeforeStart == was.BeforeStart || was.BeforeStart == beforeStartCatchUp &&
 		(is.BeforeStart == beforeStartWait || is.BeforeStart == beforeStartFail)
 	d.say(!slower, "unreachable.beforeStart %s, was %s", is.BeforeStart, was.BeforeStart)
-	d.say(is.DeferralMax < was.DeferralMax, "deferral.max %s, was %s", is.DeferralMax, was.DeferralMax)
+	d.say(is.DeferralMax < was.DeferralMax, "deferral.max %s, was %s", text.Setting(is.DeferralMax), text.Setting(was.DeferralMax))
 	d.say(longer(is.CatchUpFor, was.CatchUpFor), "catchUp.until %s, was %s", formatLimit(is.CatchUpFor),
 		formatLimit(was.CatchUpFor))
 	d.say(was.OnMovedHalt && !is.OnMovedHalt, "target.onMoved Continue, was Halt")
@@ -142,7 +144,7 @@ func formatLimit(d time.Duration) string {
 	if d == 0 {
 		return "no limit"
 	}
-	return d.String()
+	return text.Setting(d)
 }
 
 // clusters are the settings for the upgrade of one cluster.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // effect is what an event of one kind changes, and its text in the log.
@@ -21,7 +22,7 @@ type effect struct {
 func effects() map[EventKind]effect {
 	return map[EventKind]effect{
 		MachineFails: {
-			"a machine of {cluster} is going to fail",
+			"a machine of {cluster} will fail",
 			onCluster(func(c *sharedCluster, _ Event) { c.failing = true }),
 		},
 		ClusterSlow: {
@@ -40,25 +41,25 @@ func effects() map[EventKind]effect {
 			onCluster(func(c *sharedCluster, _ Event) { c.paused = false }),
 		},
 		ClusterClaimed: {
-			"another hub drives {cluster}",
+			"another hub claims {cluster}",
 			onCluster(func(c *sharedCluster, _ Event) { c.claimedBy = "another hub" }),
 		},
 		ClusterFreed: {
-			"the other hub is done with {cluster}",
+			"the other hub releases {cluster}",
 			onCluster(func(c *sharedCluster, _ Event) { c.claimedBy = "" }),
 		},
 		OwnerDefers: {
-			"the owner of {cluster} puts it off until {until}",
+			"the cluster owner defers {cluster} until {until}",
 			onCluster(func(c *sharedCluster, e Event) {
 				c.ownerRequest = cluster.OwnerRequest{DeferUntil: e.Until, Hold: e.Until.IsZero(), DeferReason: e.Text}
 			}),
 		},
 		ClusterLeaves: {"{cluster} is deleted", onCluster(func(c *sharedCluster, _ Event) { c.gone = true })},
 		LabelFlaps:    {"{cluster} loses its label and gets it back", func(*world, Event) {}},
-		MemberSilent:  {"{member} falls silent", setReady(false)},
-		MemberBack:    {"{member} answers again", setReady(true)},
+		MemberSilent:  {"{member} becomes unreachable", setReady(false)},
+		MemberBack:    {"{member} is reachable again", setReady(true)},
 		HubDown:       {"the hub stops", func(w *world, _ Event) { w.hubDownSince = w.now }},
-		HubBack:       {"the hub runs again", func(w *world, _ Event) { w.hubDownSince = time.Time{} }},
+		HubBack:       {"the hub is running again", func(w *world, _ Event) { w.hubDownSince = time.Time{} }},
 		Frozen:        {"freeze {name} by {by} of {whom}, from {from} until {until}", (*world).addFreeze},
 		Thawed:        {"freeze {name} is removed", (*world).removeFreeze},
 		Approved:      {"{by} approves wave {wave}{expiry}", addApproval(false)},
@@ -70,9 +71,9 @@ func effects() map[EventKind]effect {
 			"the policy is edited: its digest is {name} now",
 			onFleet(func(f *policy.Fleet, e Event) { f.Digest = e.Name }),
 		},
-		TargetMoves:      {"the channel holds {version} now", (*world).moveTarget},
+		TargetMoves:      {"the channel now has {version}", (*world).moveTarget},
 		RolloutCancelled: {"the rollout is cancelled", onFleet(func(f *policy.Fleet, _ Event) { f.Cancelled = true })},
-		TargetChanges:    {"a newer target takes over", onFleet(func(f *policy.Fleet, _ Event) { f.Superseded = true })},
+		TargetChanges:    {"a newer target supersedes the rollout", onFleet(func(f *policy.Fleet, _ Event) { f.Superseded = true })},
 	}
 }
 
@@ -80,7 +81,7 @@ func effects() map[EventKind]effect {
 func (w *world) applyEvent(e Event) {
 	ef, known := effects()[e.Kind]
 	if !known {
-		ef = effect{"nothing happens, since there is no " + string(e.Kind), func(*world, Event) {}}
+		ef = effect{"ignored, since there is no " + string(e.Kind), func(*world, Event) {}}
 	}
 	for _, r := range w.rollouts {
 		r.addEntry(EventEntry, "", "%s", e.describe(ef.text))
@@ -97,7 +98,7 @@ func (w *world) applyEvent(e Event) {
 }
 
 // describe fills the fields of the event into a text.
-func (e Event) describe(text string) string {
+func (e Event) describe(template string) string {
 	whom, from, expiry := e.Cluster, formatTime(e.From), ""
 	if whom == "" {
 		whom = "every cluster"
@@ -109,13 +110,13 @@ func (e Event) describe(text string) string {
 		expiry = ", until " + formatTime(e.Until)
 	}
 	if e.Text != "" {
-		text += ": " + e.Text
+		template += ": " + e.Text
 	}
 	return strings.NewReplacer(
 		"{cluster}", e.Cluster, "{member}", e.Member, "{wave}", e.Wave, "{name}", e.Name, "{by}", e.By, "{whom}", whom,
-		"{from}", from, "{until}", formatTime(e.Until), "{expiry}", expiry, "{takes}", formatDuration(e.Takes),
+		"{from}", from, "{until}", formatTime(e.Until), "{expiry}", expiry, "{takes}", text.Duration(e.Takes),
 		"{version}", e.Version,
-	).Replace(text)
+	).Replace(template)
 }
 
 // affects reports whether a cluster must be reconciled after the event.
@@ -173,7 +174,7 @@ func setReady(ready bool) func(*world, Event) {
 			if m, known := f.Members[e.Member]; known && m.Ready != ready {
 				m.Ready, m.Since, m.Reason, m.Message = ready, w.now, "", ""
 				if !ready {
-					m.Reason, m.Message = "Unreachable", "it does not answer"
+					m.Reason, m.Message = "Unreachable", "it is unreachable"
 				}
 				f.Members[e.Member] = m
 			}

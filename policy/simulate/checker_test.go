@@ -152,7 +152,7 @@ func wave(f policy.Fleet, c policy.Cluster) int {
 func (ch *checker) checkStart(s simulate.Step, c policy.Cluster) {
 	f, at := s.Before, s.At
 	member := f.Members[c.Member]
-	ch.require(member.Ready && member.Upgrade, at, "%s begins, and %s does not answer or is read only", c.Path, c.Member)
+	ch.require(member.Ready && member.Upgrade, at, "%s begins, and %s is unreachable or is read only", c.Path, c.Member)
 	ch.require(!f.Paused && !f.Cancelled && !f.Superseded && f.Stopped == "", at,
 		"%s begins in a rollout that is stopped", c.Path)
 	free := c.Phase == policy.Pending && !policy.ReasonIs(c.Reason, policy.ReleasesSlot)
@@ -377,7 +377,7 @@ func (ch *checker) violations(r simulate.Result) []string {
 	if r.Stopped == "" && r.EndedAt.IsZero() {
 		found = append(found, "it did not end and gives no reason")
 	}
-	for _, broken := range []string{"it goes round", "it is to be decided again"} {
+	for _, broken := range []string{"the decisions do", "the next decision is due"} {
 		if strings.HasPrefix(r.Stopped, broken) {
 			found = append(found, r.Stopped)
 		}

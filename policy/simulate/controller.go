@@ -27,7 +27,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.BeforeStart, o.WaveOpen, o.AllowSingleControlPlane = rc.in.BeforeStart, rc.read.waveOpen, true
 	o.Reachable, o.Access, o.Present, o.Paused = m.Ready, m.Upgrade, !rc.gone, rc.paused
 	if !m.Ready {
-		o.ReachMessage, o.SilentSince = "management cluster "+rc.member+" does not answer", m.Since
+		o.ReachMessage, o.SilentSince = "management cluster "+rc.member+" is unreachable", m.Since
 	}
 	switch {
 	case rc.holder == rc:

@@ -35,7 +35,7 @@ func TestEventsCanBeStoredAsJSON(t *testing.T) {
 func TestAnUnknownEventKindIsLoggedAndChangesNothing(t *testing.T) {
 	s := sixClusters().events(simulate.Event{At: at("01 21:00"), Kind: "HubDwon"})
 	timeline := simulate.Run(s.Input).Timeline()
-	line := "  21:00  * nothing happens, since there is no HubDwon\n"
+	line := "  21:00  * ignored, since there is no HubDwon\n"
 	without := simulate.Run(sixClusters().Input).Timeline()
 	if !strings.Contains(timeline, line) || strings.Replace(timeline, line, "", 1) != without {
 		t.Errorf("%s", timeline)

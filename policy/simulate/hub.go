@@ -57,9 +57,9 @@ func (r *rollout) detectLoop(d policy.Decision) {
 	r.decisionsNow++
 	switch {
 	case !d.Recheck.IsZero() && !d.Recheck.After(r.now):
-		r.abortReason = fmt.Sprintf("it is to be decided again at %s, which is not later", formatTime(d.Recheck))
+		r.abortReason = fmt.Sprintf("the next decision is due at %s, which is not in the future", formatTime(d.Recheck))
 	case r.decisionsNow > maxDecisionsNow+len(r.clusters):
-		r.abortReason = fmt.Sprintf("it goes round in circles: %s", d)
+		r.abortReason = fmt.Sprintf("the decisions do not converge: %s", d)
 	}
 }
 

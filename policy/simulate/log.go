@@ -41,20 +41,20 @@ func (rc *rolloutCluster) name() string { return rc.path[strings.LastIndex(rc.pa
 func (r *rollout) logIntent(c policy.Cluster, change policy.IntentChange) {
 	until := ""
 	if !change.NotAfter.IsZero() {
-		until = ", machines may begin until " + formatTime(change.NotAfter)
+		until = ", machines may start until " + formatTime(change.NotAfter)
 	}
 	begun := r.byID[c.ID].done > 0 || c.Phase == policy.Holding || c.Phase == policy.Progressing
 	switch {
 	case change.Intent == policy.Run && c.Intent == policy.Run:
-		r.addEntry(StartEntry, c.Path, "may begin machines until %s", formatTime(change.NotAfter))
+		r.addEntry(StartEntry, c.Path, "may start machines until %s", formatTime(change.NotAfter))
 	case change.Intent == policy.Run && begun:
-		r.addEntry(StartEntry, c.Path, "goes on%s", until)
+		r.addEntry(StartEntry, c.Path, "continues%s", until)
 	case change.Intent == policy.Run:
-		r.addEntry(StartEntry, c.Path, "begins%s", until)
+		r.addEntry(StartEntry, c.Path, "starts%s", until)
 	case change.Intent == policy.Hold:
-		r.addEntry(StartEntry, c.Path, "is to hold: no further machine begins")
+		r.addEntry(StartEntry, c.Path, "is stopped: no further machine starts")
 	case change.Intent == policy.Wait:
-		r.addEntry(StartEntry, c.Path, "gives its slot back")
+		r.addEntry(StartEntry, c.Path, "releases its slot")
 	case change.Intent == policy.Withdraw:
 		r.addEntry(StartEntry, c.Path, "is withdrawn")
 	}
@@ -69,15 +69,15 @@ func (rc *rolloutCluster) logPhase(c policy.Cluster) {
 	case policy.Failed:
 		rc.addEntry(ClusterEntry, rc.path, "failed after %s: %s", progress, c.LastError)
 	case policy.Holding:
-		rc.addEntry(ClusterEntry, rc.path, "holds after %s (%s: %s)", progress, c.Reason, c.Message)
+		rc.addEntry(ClusterEntry, rc.path, "stops after %s (%s: %s)", progress, c.Reason, c.Message)
 	case policy.Deferred:
 		rc.addEntry(ClusterEntry, rc.path, "is deferred (%s: %s)", c.Reason, c.Message)
 	case policy.Skipped:
-		rc.addEntry(ClusterEntry, rc.path, "is taken back after %s", progress)
+		rc.addEntry(ClusterEntry, rc.path, "is withdrawn after %s", progress)
 	case policy.Removed:
 		rc.addEntry(ClusterEntry, rc.path, "no longer exists")
 	case policy.Ineligible:
-		rc.addEntry(ClusterEntry, rc.path, "is not suited: %s", c.Message)
+		rc.addEntry(ClusterEntry, rc.path, "is ineligible: %s", c.Message)
 	case policy.Pending:
 		rc.logPending(c)
 	case policy.Progressing, policy.Verifying:
@@ -87,9 +87,9 @@ func (rc *rolloutCluster) logPhase(c policy.Cluster) {
 func (rc *rolloutCluster) logPending(c policy.Cluster) {
 	switch {
 	case c.Reason != policy.ReasonWaiting:
-		rc.addEntry(ClusterEntry, rc.path, "cannot begin (%s: %s)", c.Reason, c.Message)
+		rc.addEntry(ClusterEntry, rc.path, "cannot start (%s: %s)", c.Reason, c.Message)
 	case rc.status.Reason != "" && rc.status.Reason != policy.ReasonWaiting:
-		rc.addEntry(ClusterEntry, rc.path, "may begin again")
+		rc.addEntry(ClusterEntry, rc.path, "may start again")
 	}
 }
 
@@ -99,10 +99,10 @@ func (rc *rolloutCluster) logMachines() {
 	}
 	first, last := rc.done+1, rc.done+rc.running.Count
 	if first == last {
-		rc.addEntry(MachineEntry, rc.path, "begins machine %d of %d", first, rc.total)
+		rc.addEntry(MachineEntry, rc.path, "starts machine %d of %d", first, rc.total)
 		return
 	}
-	rc.addEntry(MachineEntry, rc.path, "begins machines %d to %d of %d", first, last, rc.total)
+	rc.addEntry(MachineEntry, rc.path, "starts machines %d to %d of %d", first, last, rc.total)
 }
 
 // logChanges logs what changed since the last instant: the phase, the waves and the reason for waiting.
@@ -170,7 +170,7 @@ func formatWaiting(w policy.Waiting) string {
 	case !w.Until.IsZero():
 		text += " (until " + formatTime(w.Until) + ")"
 	case w.NeedsPerson:
-		text += " (until somebody acts)"
+		text += " (action required)"
 	}
 	return text
 }
@@ -187,7 +187,7 @@ func waveCounts(f policy.Fleet, d policy.Decision) string {
 		for _, count := range []struct {
 			n    int
 			name string
-		}{{w.Active, "in flight"}, {w.Failed, "failed"}, {w.Deferred, "deferred"}, {w.Skipped, "left out"}} {
+		}{{w.Active, "in progress"}, {w.Failed, "failed"}, {w.Deferred, "deferred"}, {w.Skipped, "skipped"}} {
 			if count.n > 0 {
 				others = append(others, fmt.Sprintf("%d %s", count.n, count.name))
 			}

@@ -41,7 +41,7 @@ func TestPredictSaysWhenEachClusterIsUpgradedAndInWhichWindow(t *testing.T) {
 			},
 		},
 		"a cluster that cannot be reached has none": {
-			edit: func(f *policy.Fleet) { f.Members["us"] = policy.Member{Upgrade: true, Message: "it does not answer"} },
+			edit: func(f *policy.Fleet) { f.Members["us"] = policy.Member{Upgrade: true, Message: "it is unreachable"} },
 			want: map[string]simulate.Prediction{
 				"eu-shop-1": {Start: first, End: first.Add(took), Window: night("01")},
 				"eu-shop-2": {Start: second, End: second.Add(took), Window: night("01")},

@@ -49,9 +49,9 @@ func (r *rollout) stopped() string {
 	case r.ended():
 		return ""
 	case r.hubDown():
-		return "the hub does not run"
+		return "the hub is not running"
 	case r.limitReached():
-		return "it was decided " + strconv.Itoa(r.decisions) + " times, which is the bound"
+		return "it reached the limit of " + strconv.Itoa(r.decisions) + " decisions"
 	case d.Waiting != nil:
 		return formatWaiting(*d.Waiting)
 	case len(d.ClusterWaits) > 0:
@@ -71,10 +71,10 @@ func leftInFlight(f policy.Fleet) string {
 	}
 	switch len(left) {
 	case 0:
-		return "nothing says what it waits for"
+		return "no reason was reported"
 	case 1:
-		return left[0] + " is in flight, and nothing is heard of it"
+		return left[0] + " is in progress, and reports no status"
 	default:
-		return joinNames(left) + " are in flight, and nothing is heard of them"
+		return joinNames(left) + " are in progress, and report no status"
 	}
 }

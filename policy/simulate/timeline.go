@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Timeline formats the log for people: a heading for each day and the time in UTC where it changes. The result of the
@@ -70,9 +72,7 @@ func plural(text string) string {
 	switch verb {
 	case "is":
 		verb = "are"
-	case "goes":
-		verb = "go"
-	case "begins", "holds", "gives", "waits":
+	case "continues", "starts", "stops", "releases", "waits":
 		verb = strings.TrimSuffix(verb, "s")
 	}
 	return strings.TrimSpace(verb + end + " " + rest)
@@ -84,7 +84,7 @@ const maxNames = 6
 // joinNames lists the first clusters and counts the others.
 func joinNames(names []string) string {
 	if len(names) > maxNames {
-		return fmt.Sprintf("%s and %d others", strings.Join(names[:maxNames], ", "), len(names)-maxNames)
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNames], ", "), len(names)-maxNames)
 	}
 	last := len(names) - 1
 	return strings.Join(names[:last], ", ") + " and " + names[last]
@@ -117,11 +117,11 @@ func (r Result) outcome() string {
 	if r.Reason != end {
 		end += "(" + r.Reason + ")"
 	}
-	peak := fmt.Sprintf("at most %d in flight", r.Peak)
+	peak := fmt.Sprintf("at most %d in progress", r.Peak)
 	if r.Stopped == "" {
 		return fmt.Sprintf("%s at %s; %s.", end, formatTime(r.EndedAt), peak)
 	}
-	return fmt.Sprintf("%s, and stands still: %s; %s.", end, r.Stopped, peak)
+	return fmt.Sprintf("%s, and is blocked: %s; %s.", end, r.Stopped, peak)
 }
 
 // describe describes the result of a cluster.
@@ -138,7 +138,7 @@ func (c ClusterResult) describe() string {
 	for _, span := range c.Spans {
 		worked += span.End.Sub(span.Start)
 	}
-	line += ", " + formatDuration(worked) + " at work"
+	line += ", " + text.Duration(worked) + " of upgrade time"
 	switch {
 	case c.Windows == 1:
 		line += " in one window"
@@ -146,15 +146,4 @@ func (c ClusterResult) describe() string {
 		line += fmt.Sprintf(" in %d windows", c.Windows)
 	}
 	return line
-}
-
-// formatDuration leaves out zero minutes and seconds at the end.
-func formatDuration(d time.Duration) string {
-	text := d.String()
-	for _, zero := range []string{"m0s", "h0m"} {
-		if strings.HasSuffix(text, zero) {
-			text = strings.TrimSuffix(text, zero[1:])
-		}
-	}
-	return text
 }

@@ -268,7 +268,7 @@ func memberTests() map[string]timelineTest {
 	return map[string]timelineTest{
 		"a-member-is-dead-before-its-turn": {
 			title: "A management cluster is silent when its turn comes: no other waits for it, catch-up does it later",
-			about: aboutSix + " us falls silent during the canary.",
+			about: aboutSix + " us becomes unreachable during the canary.",
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
 				return only(sixClusters().events(
@@ -289,8 +289,8 @@ func memberTests() map[string]timelineTest {
 			},
 		},
 		"a-member-falls-silent-in-flight": {
-			title: "A management cluster falls silent in flight: after ten minutes its slot is given back, later it goes on",
-			about: `Four clusters, one at a time. us falls silent while us/shop/1 is at work; machines of its control plane go on while
+			title: "A management cluster becomes unreachable in flight: after ten minutes its slot is given back, later it goes on",
+			about: `Four clusters, one at a time. us becomes unreachable while us/shop/1 is at work; machines of its control plane go on while
 they have permission, for an hour at most, and the workers wait for the hub. At most one cluster in flight may be out of sight.`,
 			end: "Succeeded",
 			rollouts: func() []*scenario {
@@ -361,7 +361,7 @@ start.`,
 		},
 		"the-owner-puts-it-off": {
 			title: "C155: an owner puts the next maintenance off: the wave is complete without it, catch-up does it",
-			about: `Nights from 22:00 to 02:00 UTC. The owner of eu/shop/3 puts it off until noon of the 2nd.`,
+			about: `Nights from 22:00 to 02:00 UTC. The owner of eu/shop/3 until noon of the 2nd.`,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
 				s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 2}, "eu/shop/1", "eu/shop/2", "eu/shop/3").

@@ -6,6 +6,8 @@ package window
 import (
 	"fmt"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Compile checks a Spec and makes a Calendar of it. If something is wrong, the error is of type Problems and
@@ -95,29 +97,17 @@ func (c *compiler) starts(field string, spec Recurrence) starts {
 }
 
 func checkDuration(d time.Duration) *Problem {
-	least, most := durationText(MinDuration), durationText(MaxDuration)
+	least, most := text.Setting(MinDuration), text.Setting(MaxDuration)
 	fix := fmt.Sprintf("write a duration from %s to %s, for example 4h", least, most)
 	switch {
 	case d == 0:
 		return problemf("", fix, "is missing")
 	case d < 0:
-		return problemf(durationText(d), fix, "is negative")
+		return problemf(text.Setting(d), fix, "is negative")
 	case d < MinDuration:
-		return problemf(durationText(d), fix, "is shorter than %s", least)
+		return problemf(text.Setting(d), fix, "is shorter than %s", least)
 	case d > MaxDuration:
-		return problemf(durationText(d), fix, "is longer than %s", most)
+		return problemf(text.Setting(d), fix, "is longer than %s", most)
 	}
 	return nil
-}
-
-// durationText formats a duration without trailing zeros: 4h, 15m, 1h30m.
-func durationText(d time.Duration) string {
-	text := d.String()
-	if d%time.Minute == 0 && d != 0 {
-		text = text[:len(text)-len("0s")]
-	}
-	if d%time.Hour == 0 && d != 0 {
-		text = text[:len(text)-len("0m")]
-	}
-	return text
 }

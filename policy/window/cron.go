@@ -62,8 +62,8 @@ func parseCron(text string) (*rule, *Problem) {
 	}
 	fields := strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == '\t' })
 	if len(fields) != len(cronFields) {
-		return nil, problemf(text, suggestFields(fields), "has %d fields instead of 5 (minute, hour, day, "+
-			"month, weekday)", len(fields))
+		return nil, problemf(text, suggestFields(fields), "needs 5 fields (minute, hour, day, month, weekday), and has %d",
+			len(fields))
 	}
 	sets := make([]numbers, len(fields))
 	for i, field := range fields {
@@ -239,7 +239,7 @@ func (f cronField) checkRange(text string, low, high int, ranged bool) *Problem 
 		return problemf(text, "write "+rangeText(low, f.high)+",0", with7)
 	case low > high:
 		return problemf(text, "write "+rangeText(low, f.high)+","+rangeText(f.low, high),
-			"is a range that ends before it begins")
+			"is a range that ends before it starts")
 	}
 	return nil
 }

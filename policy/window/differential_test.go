@@ -173,7 +173,7 @@ func agrees(t *rapid.T, places []place, recurrence window.Recurrence, rule slowR
 		}
 		calendar, _, err := window.Compile(testSpec(place.zone, recurrence))
 		if err != nil {
-			if len(starts) == 0 && strings.Contains(err.Error(), "never begins") {
+			if len(starts) == 0 && strings.Contains(err.Error(), "never starts") {
 				return
 			}
 			t.Fatalf("%+v: %v", recurrence, err)

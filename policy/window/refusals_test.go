@@ -72,12 +72,12 @@ func TestSchedulesRefused(t *testing.T) {
 		"C012: @weekly": {"@weekly", "does not show the time of day; write 0 0 * * 0"},
 		"C012: six fields": {
 			"0 0 2 * * 0",
-			"has 6 fields instead of 5 (minute, hour, day, month, weekday); " +
+			"needs 5 fields (minute, hour, day, month, weekday), and has 6; " +
 				"write 0 2 * * 0, without the field for seconds",
 		},
 		"C012: four fields": {
 			"2 * * 0",
-			"has 4 fields instead of 5 (minute, hour, day, month, weekday); write for example 0 2 * * 0",
+			"needs 5 fields (minute, hour, day, month, weekday), and has 4; write for example 0 2 * * 0",
 		},
 		"C012: a zone": {
 			"TZ=EST 0 2 * * 0",
@@ -93,7 +93,7 @@ func TestSchedulesRefused(t *testing.T) {
 		},
 		"C025: from Saturday to Sunday": {
 			"0 0 * * sat-sun",
-			`day of week "sat-sun" is a range that ends before it begins; write 6,0`,
+			`day of week "sat-sun" is a range that ends before it starts; write 6,0`,
 		},
 		"C025: from Monday to Sunday": {
 			"30 10 * * 1-7",
@@ -110,11 +110,11 @@ func TestSchedulesRefused(t *testing.T) {
 		},
 		"C025: over New Year": {
 			"0 0 1 NOV-feb *",
-			`month "NOV-feb" is a range that ends before it begins; write 11-12,1-2`,
+			`month "NOV-feb" is a range that ends before it starts; write 11-12,1-2`,
 		},
 		"C025: over midnight": {
 			"0 22-4 * * *",
-			`hour "22-4" is a range that ends before it begins; write 22-23,0-4`,
+			`hour "22-4" is a range that ends before it starts; write 22-23,0-4`,
 		},
 		"only spaces": {" ", "is empty; write for example 0 2 * * 0"},
 		"a line break": {
@@ -165,9 +165,9 @@ func TestSchedulesRefused(t *testing.T) {
 
 func TestC025_TheMessageHasFieldTextAndWhatToWrite(t *testing.T) {
 	ok := cron("0 2 * * *", hour)
-	const want = `windows[2].schedule: "0 0 * * sat-sun": day of week "sat-sun" is a range that ends before it begins; ` +
-		`write 6,0; windows[3].schedule: "30 10 * * 1-7": day of week "1-7" has 7 for Sunday in a range, where it is not ` +
-		`allowed; write * for every day, or for example 1-6,0`
+	const want = "windows[2].schedule: \"0 0 * * sat-sun\": day of week \"sat-sun\" is a range that ends before it starts; write 6,0; " +
+		"windows[3].schedule: \"30 10 * * 1-7\": day of week \"1-7\" has 7 for Sunday in a range, where it is not allowed; write * for " +
+		"every day, or for example 1-6,0"
 	got := refusal(t, testSpec("UTC", ok, ok, cron("0 0 * * sat-sun", hour), cron("30 10 * * 1-7", hour))).Error()
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("message (-want +got):\n%s", diff)

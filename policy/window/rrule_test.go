@@ -141,12 +141,11 @@ func TestRRulesRefused(t *testing.T) {
 		},
 		"UNTIL before DTSTART": {
 			start + "RRULE:FREQ=DAILY;UNTIL=20261017",
-			`"DTSTART:20261018T023000\nRRULE:FREQ=DAILY;UNTIL=20261017": never begins; check DTSTART, UNTIL and EXDATE`,
+			`"DTSTART:20261018T023000\nRRULE:FREQ=DAILY;UNTIL=20261017": never starts; check DTSTART, UNTIL and EXDATE`,
 		},
 		"EXDATE for the only start": {
 			start + "RRULE:FREQ=DAILY;COUNT=1\nEXDATE:20261018T023000",
-			`"DTSTART:20261018T023000\nRRULE:FREQ=DAILY;COUNT=1\nEXDATE:20261018T023000": never begins; ` +
-				`check DTSTART, UNTIL and EXDATE`,
+			"\"DTSTART:20261018T023000\\nRRULE:FREQ=DAILY;COUNT=1\\nEXDATE:20261018T023000\": never starts; check DTSTART, UNTIL and EXDATE",
 		},
 		"no time of day": {
 			"RRULE:FREQ=DAILY",
@@ -154,8 +153,7 @@ func TestRRulesRefused(t *testing.T) {
 		},
 		"no day": {
 			"RRULE:FREQ=WEEKLY;BYHOUR=2",
-			`"FREQ=WEEKLY;BYHOUR=2": does not say on which day; ` +
-				`add a line such as DTSTART:20261018T023000 before it, or add BYDAY`,
+			"\"FREQ=WEEKLY;BYHOUR=2\": does not specify a day; add a line such as DTSTART:20261018T023000 before it, or add BYDAY",
 		},
 		"INTERVAL without DTSTART": {
 			"RRULE:FREQ=DAILY;BYHOUR=2;INTERVAL=2",
@@ -253,24 +251,24 @@ func TestWarnings(t *testing.T) {
 	}{
 		"C020: a window that is longer than the time to the next one": {
 			testSpec("UTC", rrule("DTSTART:20260926T050000\nRRULE:FREQ=WEEKLY;BYDAY=SA,SU", 38*hour)),
-			`windows[0].duration: "38h": is longer than the 24h from one start (Sat 2026-09-26 05:00) to the next ` +
-				`(Sun 2026-09-27 05:00), so that they become one; write at most 24h`,
+			"windows[0].duration: \"38h\": is longer than the 24h from one start (Sat 2026-09-26 05:00) to the next (Sun 2026-09-27 05:00), " +
+				"so the occurrences merge; write at most 24h",
 		},
 		"C020: the same with cron": {
 			testSpec("UTC", cron("30 3,4 * * *", 2*hour)),
-			`windows[0].duration: "2h": is longer than the 1h from one start (Fri 2027-01-01 03:30) to the next ` +
-				`(Fri 2027-01-01 04:30), so that they become one; write at most 1h`,
+			"windows[0].duration: \"2h\": is longer than the 1h from one start (Fri 2027-01-01 03:30) to the next (Fri 2027-01-01 04:30), so " +
+				"the occurrences merge; write at most 1h",
 		},
 		"C026: whole days do not overlap": {testSpec("Europe/Berlin", cron("0 0 * * *", 24*hour)), ""},
 		"a DTSTART that does not match": {
 			testSpec("UTC", rrule(start+"RRULE:FREQ=WEEKLY;BYDAY=MO", hour)),
-			`windows[0].rrule: "DTSTART:20261018T023000\nRRULE:FREQ=WEEKLY;BYDAY=MO": has DTSTART at Sun 2026-10-18 02:30, ` +
-				`which its RRULE does not match, so nothing begins then; write a DTSTART that matches its RRULE`,
+			"windows[0].rrule: \"DTSTART:20261018T023000\\nRRULE:FREQ=WEEKLY;BYDAY=MO\": has DTSTART at Sun 2026-10-18 02:30, which its RRULE " +
+				"does not match, so no window starts then; write a DTSTART that matches its RRULE",
 		},
 		"an EXDATE without effect": {
 			testSpec("UTC", rrule(start+"RRULE:FREQ=WEEKLY\nEXDATE:20261025T023001", hour)),
-			`windows[0].rrule: "DTSTART:20261018T023000\nRRULE:FREQ=WEEKLY\nEXDATE:20261025T023001": has EXDATE at ` +
-				`Sun 2026-10-25 02:30:01, and nothing begins then; write a time at which something begins`,
+			"windows[0].rrule: \"DTSTART:20261018T023000\\nRRULE:FREQ=WEEKLY\\nEXDATE:20261025T023001\": has EXDATE at Sun 2026-10-25 02:30:01, " +
+				"which matches no occurrence; write the start time of an occurrence",
 		},
 		"exclusions that cover everything": {
 			excluded(testSpec("UTC", cron("0 2 * * *", hour)), window.Exclusion{Recurrence: cron("0 1 * * *", 3*hour)}),

@@ -264,7 +264,7 @@ func (p *ruleParts) checkComplete() *Problem {
 	case !p.has("BYHOUR"):
 		return problemf(p.value, fix+", or add BYHOUR", "has no time of day")
 	case p.freq != daily && !p.hasDay():
-		return problemf(p.value, fix+", or add BYDAY", "does not say on which day")
+		return problemf(p.value, fix+", or add BYDAY", "does not specify a day")
 	case p.count > 0 || p.interval > 1:
 		return problemf(p.value, fix, "has INTERVAL or COUNT, but no DTSTART to count from")
 	}

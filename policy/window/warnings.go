@@ -8,6 +8,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // So many starts, or seconds, are checked for windows that overlap the next one.
@@ -66,17 +68,17 @@ func (c *compiler) checkStarts(field string, spec Recurrence, s *starts) {
 		return false
 	})
 	if !found {
-		c.addProblem(field+name, problemf(text, "check DTSTART, UNTIL and EXDATE", "never begins"))
+		c.addProblem(field+name, problemf(text, "check DTSTART, UNTIL and EXDATE", "never starts"))
 		return
 	}
 	if s.first != math.MinInt64 && !s.includes(s.first) {
 		c.addWarning(field+name, problemf(text, "write a DTSTART that matches its RRULE",
-			"has DTSTART at %s, which its RRULE does not match, so nothing begins then", formatWall(s.first)))
+			"has DTSTART at %s, which its RRULE does not match, so no window starts then", formatWall(s.first)))
 	}
 	for _, wall := range slices.Sorted(maps.Keys(s.exdates)) {
 		if len(s.rdateInstants) == 0 && !s.includes(wall) {
-			c.addWarning(field+name, problemf(text, "write a time at which something begins",
-				"has EXDATE at %s, and nothing begins then", formatWall(wall)))
+			c.addWarning(field+name, problemf(text, "write the start time of an occurrence",
+				"has EXDATE at %s, which matches no occurrence", formatWall(wall)))
 		}
 	}
 }
@@ -103,9 +105,9 @@ func (c *compiler) warnIfOverlapping(field string, r *recurrence) {
 	r.each(c.zone, r.checkFrom(), func(wall int64) bool {
 		apart := time.Duration(wall-before) * time.Second
 		if seen > 0 && apart > 0 && apart < duration {
-			c.addWarning(field+".duration", problemf(durationText(duration), "write at most "+durationText(apart),
-				"is longer than the %s from one start (%s) to the next (%s), so that they become one",
-				durationText(apart), formatWall(before), formatWall(wall)))
+			c.addWarning(field+".duration", problemf(text.Setting(duration), "write at most "+text.Setting(apart),
+				"is longer than the %s from one start (%s) to the next (%s), so the occurrences merge",
+				text.Setting(apart), formatWall(before), formatWall(wall)))
 			return false
 		}
 		if seen == 0 {

@@ -56,7 +56,8 @@ func rules() []rule {
 	clients := []string{"k8s.io/client-go", "sigs.k8s.io/controller-runtime", multicluster}
 	return []rule{
 		{tree: "policy", only: []string{semver}},
-		{tree: "policy/window", only: []string{}},
+		{tree: "policy/window", only: ours("policy/text")},
+		{tree: "policy/text", only: []string{}},
 		{tree: "policy/version", never: ours("policy"), but: ours("policy/version")},
 		{tree: "engine/protocol", only: []string{}},
 		{tree: "engine/capi", only: append(ours("policy/version"), apimachinery, semver)},
@@ -64,7 +65,7 @@ func rules() []rule {
 		// that the plan counts as upgraded must also be proven, and the other way round.
 		{
 			tree:  "engine",
-			never: append(ours("fleet", "policy", "test", "cmd"), multicluster), but: ours("policy/version"),
+			never: append(ours("fleet", "policy", "test", "cmd"), multicluster), but: ours("policy/version", "policy/text"),
 		},
 		{tree: "fleet/api", only: []string{apimachinery, apimachineryJSON}},
 		{tree: "fleet/report", never: clients},

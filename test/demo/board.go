@@ -40,7 +40,7 @@ func openBoard(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
 		printed, err := os.ReadFile(filepath.Join(f.World.Dir(), "board.log"))
 		address := boardURL.Find(printed)
 		if address != nil {
-			say(out, "Open %s to see it in a browser, too.\n", address)
+			say(out, "Open %s to follow it in a browser.\n", address)
 		}
 		return address != nil, err
 	})
@@ -51,7 +51,7 @@ var boardURL = regexp.MustCompile(`http://localhost:\S+`)
 // stay keeps the world of a demo until the person who looks at the board presses Ctrl-C.
 func stay(ctx context.Context, out io.Writer) {
 	if withBoard() {
-		say(out, "\nThe board stays at http://localhost:8765 until you press Ctrl-C.")
+		say(out, "\nThe dashboard is served at http://localhost:8765 until you press Ctrl-C.")
 		<-ctx.Done()
 	}
 }

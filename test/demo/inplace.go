@@ -70,7 +70,7 @@ func inPlace(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer func() { _ = f.Close() }()
-	say(out, "ready after %s. In mgmt-a the controllers that are there refresh the machines, in mgmt-b Windlass does.\n",
+	say(out, "ready after %s. In mgmt-a the Canonical Kubernetes providers refresh the machines; in mgmt-b Windlass calls k8sd.\n",
 		time.Since(begin).Round(time.Second))
 	if err := script(f); err != nil {
 		return err
@@ -95,9 +95,10 @@ func inPlace(ctx context.Context, out io.Writer) error {
 	if err := judge(f, w, r); err != nil {
 		return err
 	}
-	say(out, "\nSeen in every change of the hub's and the members' objects: the canary was alone until it had succeeded; no two "+
-		"control\nplane machines of one cluster were in flight; no wave exceeded its maxConcurrency. %d machines took %d "+
-		"refreshes: one\nmachine failed once, as scripted, and succeeded when it was tried again.",
+	say(out, "\n"+
+		"Verified on every change in the hub and the management clusters: the canary ran alone until it had succeeded; no two control\n"+
+		"plane machines of one cluster were upgraded at once; no wave exceeded its maxConcurrency. %d machines took %d refreshes: one\n"+
+		"machine failed once, as scripted, and succeeded on retry.",
 		machines, len(f.World.Sim().Log()))
 	stay(ctx, out)
 	return nil
@@ -148,7 +149,7 @@ func provide(ctx context.Context, f *fleet.Fleet) error {
 			return err == nil, client.IgnoreNotFound(err)
 		}
 		if err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, alive); err != nil {
-			return fmt.Errorf("waiting for the existing controllers: %w", err)
+			return fmt.Errorf("waiting for the Canonical Kubernetes providers: %w", err)
 		}
 	}
 	return nil
@@ -159,7 +160,7 @@ func provide(ctx context.Context, f *fleet.Fleet) error {
 func judge(f *fleet.Fleet, w *fleet.Witness, r report.Report) error {
 	errs := expected{canary: canary, clusters: clusterCount, limits: limits()}.judge(w)
 	if posts := len(f.World.Sim().Log()); posts != machines+1 {
-		errs = append(errs, fmt.Errorf("%d refreshes were asked for, %d machines and one retry need %d", posts, machines,
+		errs = append(errs, fmt.Errorf("%d refreshes were requested, %d machines and one retry need %d", posts, machines,
 			machines+1))
 	}
 	return errors.Join(append(errs, proven(r)...)...)

@@ -61,7 +61,7 @@ func upgrade(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, t
 	if err := openBoard(ctx, out, f); err != nil {
 		return err
 	}
-	say(out, "The policy, as one would `kubectl apply` it:\n\n%s", text)
+	say(out, "The policy, as you would `kubectl apply` it:\n\n%s", text)
 	p := &fleetv1.RolloutPolicy{}
 	if err := yaml.UnmarshalStrict([]byte(text), p); err != nil {
 		return err
@@ -106,11 +106,11 @@ func (e expected) judge(w *fleet.Witness) []error {
 		errs = append(errs, errors.New(rule))
 	}
 	if began := w.Began(); len(began) != e.clusters || began[0] != e.canary {
-		errs = append(errs, fmt.Errorf("clusters began in the order %v, the canary %s is to be first of %d", began, e.canary, e.clusters))
+		errs = append(errs, fmt.Errorf("clusters started in the order %v, expected the canary %s to be first of %d", began, e.canary, e.clusters))
 	}
 	for wave, limit := range e.limits {
 		if most := w.Most(wave); most != limit {
-			errs = append(errs, fmt.Errorf("wave %s had %d clusters in flight at most, %d are allowed and were to be seen",
+			errs = append(errs, fmt.Errorf("wave %s had at most %d clusters in progress, expected %d",
 				wave, most, limit))
 		}
 	}

@@ -56,14 +56,14 @@ func replacing(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer func() { _ = stack.Close() }()
-	say(out, "Cluster API makes four workload clusters with Kubernetes %s, each with a control plane machine and a worker.\n"+
+	say(out, "Cluster API creates four workload clusters with Kubernetes %s, each with a control plane machine and a worker.\n"+
 		"class-a and class-b have a ClusterClass, plain-a and plain-b have none. This takes a minute or two …", oldVersion)
 	before, err := makeClusters(ctx, stack)
 	if err != nil {
 		return err
 	}
 	say(out, "ready after %s. Windlass upgrades them to %s: class-a first, then the others, two at a time.\n"+
-		"Cluster API makes a new machine for each old one.\n", time.Since(begin).Round(time.Second), newVersion)
+		"Cluster API replaces each machine.\n", time.Since(begin).Round(time.Second), newVersion)
 	limits := map[string]int{plan.CanaryWave: 1, "rest": 2}
 	w, err := f.Watch(ctx, fleet.Rules{Limits: limits})
 	if err != nil {
@@ -87,8 +87,9 @@ func replacing(ctx context.Context, out io.Writer) error {
 	if err := errors.Join(append(errs, replaced(before, after)...)...); err != nil {
 		return err
 	}
-	say(out, "\nRead from the management cluster: all %d machines are new, and each kubelet runs %s.\n"+
-		"The canary was alone until it had succeeded, and no more than two clusters were upgraded at once.", len(after), newVersion)
+	say(out, "\n"+
+		"Read from the management cluster: all %d machines are new, and each kubelet runs %s.\n"+
+		"The canary ran alone until it had succeeded, and no more than two clusters were upgraded at once.", len(after), newVersion)
 	stay(ctx, out)
 	return nil
 }

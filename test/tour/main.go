@@ -48,12 +48,12 @@ func runTour(out io.Writer) error {
 	if err := writeInventory(inventoryFile); err != nil {
 		return err
 	}
-	printf("A fleet of 500 clusters in 12 management clusters on four continents is to go from 1.33.4 to 1.33.9. Policy,")
-	printf("calendars and a Christmas freeze are in %s; what befalls the fleet in %s.", sampleDir, eventsFile)
+	printf("This tour upgrades 500 clusters in 12 management clusters on four continents from 1.33.4 to 1.33.9. The policy,")
+	printf("calendars and a Christmas freeze are in %s; simulated failures are in %s.", sampleDir, eventsFile)
 	if err := printFile(printf, filepath.Join(sampleDir, "policy.yaml")); err != nil {
 		return err
 	}
-	printf("What would it do, and when? windlass simulate plays it with the code that the hub decides with.")
+	printf("windlass simulate runs the rollout in virtual time, with the same decision code as the hub.")
 	full := simulation(sampleDir)
 	full.SVG = svgFile
 	text, err := runSimulation(printf, full)
@@ -66,7 +66,7 @@ func runTour(out io.Writer) error {
 			return fmt.Errorf("%s: %w", w.question, err)
 		}
 	}
-	printf("\nThe whole calendar as a picture: %s. The files of the tour are in %s and %s: change some and play again.",
+	printf("\nThe timeline is in %s. The input files are in %s and %s: edit them and run it again.",
 		svgFile, outputDir, sampleDir)
 	printf("  go run ./cmd/windlass simulate %s", arguments(full))
 	printf("  go run ./cmd/windlass plan -f %s -f %s --from %s", sampleDir, inventoryFile, from)
@@ -148,10 +148,10 @@ func whatIfs() []whatIf {
 	policy, calendars := filepath.Join(sampleDir, "policy.yaml"), filepath.Join(sampleDir, "calendars.yaml")
 	holiday := filepath.Join(sampleDir, "holiday.yaml")
 	return []whatIf{
-		{question: "What if nobody froze Christmas?", simulation: func() (dryrun.Simulation, error) {
+		{question: "What if there is no Christmas freeze?", simulation: func() (dryrun.Simulation, error) {
 			return simulation(policy, calendars), nil
 		}},
-		{question: "What if the link to Perth stays dead?", simulation: func() (dryrun.Simulation, error) {
+		{question: "What if Perth stays unreachable?", simulation: func() (dryrun.Simulation, error) {
 			path, err := writeEdited(eventsFile, "dead-link.yaml", func(text string) string {
 				before, _, _ := strings.Cut(text, "- at: \"2027-01-07")
 				return before
@@ -161,7 +161,7 @@ func whatIfs() []whatIf {
 			return s, err
 		}},
 		{
-			question: "What if all that is in flight counted as failed (failureBudget: Reserved)?",
+			question: "What if clusters in progress count as failed (failureBudget: Reserved)?",
 			simulation: func() (dryrun.Simulation, error) {
 				path, err := writeEdited(policy, "reserved.yaml", func(text string) string {
 					return strings.Replace(text, "  limits:\n", "  failureBudget: Reserved\n  limits:\n", 1)
@@ -169,7 +169,7 @@ func whatIfs() []whatIf {
 				return simulation(path, calendars, holiday), err
 			},
 		},
-		{question: "What if somebody misspelt maxFailures?", wantError: true, simulation: func() (dryrun.Simulation, error) {
+		{question: "What if maxFailures is misspelled?", wantError: true, simulation: func() (dryrun.Simulation, error) {
 			path, err := writeEdited(policy, "misspelt.yaml", func(text string) string {
 				return strings.Replace(text, "maxFailures: 1%", "maxFailure: 1%", 1)
 			})
@@ -186,7 +186,7 @@ func writeEdited(path, name string, change func(string) string) (string, error) 
 	}
 	text := change(string(data))
 	if text == string(data) {
-		return "", fmt.Errorf("%s has not what is to be changed", path)
+		return "", fmt.Errorf("%s does not contain the text to replace", path)
 	}
 	name = filepath.Join(outputDir, name)
 	return name, os.WriteFile(name, []byte(text), 0o600)

@@ -107,7 +107,7 @@ func TestAnActionThatReusesANameDoesWhatItsResultSays(t *testing.T) {
 		state    string
 	}{
 		"a cancel":      {fleetv1.VerbCancel, nil, fleetv1.ActionDone, "cancelled", "Cancelled Failed"},
-		"a skip":        {fleetv1.VerbSkip, []string{"a"}, fleetv1.ActionDone, "left out", "Succeeded Skipped"},
+		"a skip":        {fleetv1.VerbSkip, []string{"a"}, fleetv1.ActionDone, "skipped", "Succeeded Skipped"},
 		"an exact copy": {fleetv1.VerbRetry, []string{"a"}, fleetv1.ActionRefused, "use another name", "Halted Failed"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package act does on the hub what a person asks for: it creates a RolloutAction, an Approval or a Freeze, waits until
-// the hub has answered, and says what changed.
+// Package act implements the rollout control commands: it creates a RolloutAction, an Approval or a Freeze, waits until the
+// hub has processed it, and prints the result.
 package act
 
 import (
@@ -63,13 +63,13 @@ func (o Options) Check(example string) error {
 	}
 	switch {
 	case strings.TrimSpace(o.Reason) == "":
-		return fmt.Errorf("--reason is required: say why, for example --reason %q", example)
+		return fmt.Errorf("--reason is required, for example --reason %q", example)
 	case o.Digest != "" && len(o.Digest) < shortestDigest:
-		return fmt.Errorf("--digest %q is too short: give at least %d characters, as --dry-run=server prints them", o.Digest, shortestDigest)
+		return fmt.Errorf("--digest %q is too short: use at least %d characters, as --dry-run=server prints them", o.Digest, shortestDigest)
 	case o.DryRun == "client":
-		return errors.New("--dry-run=client does not exist; use -o yaml to print the object, or --dry-run=server")
+		return errors.New("--dry-run=client is not supported; use -o yaml to print the object, or --dry-run=server")
 	case o.DryRun != "" && o.DryRun != "none" && o.DryRun != "server":
-		return fmt.Errorf("--dry-run=%s does not exist; use --dry-run=server", o.DryRun)
+		return fmt.Errorf("--dry-run=%s is not supported; use --dry-run=server", o.DryRun)
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (p *Person) item(text string, args ...any) {
 }
 
 // unchanged is the end of a dry run.
-const unchanged = "The API server accepts this. Nothing was changed (--dry-run=server)."
+const unchanged = "The API server accepted the request. Nothing was changed (--dry-run=server)."
 
 // changed says what was changed, or that nothing was.
 func (p *Person) changed(text string, args ...any) {
@@ -110,7 +110,7 @@ func (p *Person) changed(text string, args ...any) {
 func (p *Person) name(ctx context.Context) (string, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := p.Hub.Create(ctx, review); err != nil {
-		return "", fmt.Errorf("asking the API server who you are: %w", err)
+		return "", fmt.Errorf("looking up your user name: %w", err)
 	}
 	return review.Status.UserInfo.Username, nil
 }

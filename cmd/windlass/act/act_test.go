@@ -143,14 +143,14 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		},
 		"a misspelt policy": {
 			do(act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-3"}),
-			`there is no rollout or policy "k8s-1-3" in namespace "fleet"; did you mean k8s-1-33? there are: k8s-1-33, k8s-1-34`,
+			`there is no rollout or policy "k8s-1-3" in namespace "fleet"; did you mean k8s-1-33? available: k8s-1-33, k8s-1-34`,
 		},
 		"a policy without a rollout": {
 			do(act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-34"}), "policy k8s-1-34 has no rollout yet",
 		},
-		"no cluster":        {retry(), "name the clusters, for example: windlass retry k8s-1-33 eu-1; or use --failed"},
-		"an unknown one":    {retry("us-1"), `there is no cluster "us-1" in rollout k8s-1-33-7c2f1; there are: mgmt-a/shop/eu-1`},
-		"one of two":        {retry("eu-3"), `2 clusters are called "eu-3"; write one of: mgmt-a/shop/eu-3, mgmt-b/shop/eu-3`},
+		"no cluster":        {retry(), "specify the clusters, for example: windlass retry k8s-1-33 eu-1; or use --failed"},
+		"an unknown one":    {retry("us-1"), `there is no cluster "us-1" in rollout k8s-1-33-7c2f1; available: mgmt-a/shop/eu-1`},
+		"one of two":        {retry("eu-3"), `2 clusters are named "eu-3"; specify one of: mgmt-a/shop/eu-3, mgmt-b/shop/eu-3`},
 		"an unknown bypass": {do(act.Action{Rollout: "k8s-1-33", Bypass: []string{"health"}}), "use calendar, freeze or deferral"},
 		"an unknown wave": {func(t *testing.T, p *act.Person) error {
 			return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "erly")
@@ -163,7 +163,7 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		}, `there is no "mgmt-b" in namespace "fleet"; did you mean mgmt-a?`},
 		"an unknown Freeze": {func(t *testing.T, p *act.Person) error {
 			return p.Thaw(t.Context(), "stop")
-		}, `there is no Freeze "stop" in namespace "fleet"; there are: freeze-all-4d2kq, holidays`},
+		}, `there is no Freeze "stop" in namespace "fleet"; available: freeze-all-4d2kq, holidays`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, _ := newWorld(t).person(act.Options{})
@@ -179,7 +179,7 @@ func TestAHubThatDoesNotAnswerIsSaid(t *testing.T) {
 	w.answers = nil
 	p, _ := w.person(act.Options{Timeout: time.Millisecond})
 	err := p.Do(t.Context(), act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-33"})
-	want := "the hub has not answered yet (--timeout 1ms). RolloutAction cancel-k8s-1-33-7c2f1-x7k2p exists"
+	want := "the hub has not processed the request (--timeout 1ms). RolloutAction cancel-k8s-1-33-7c2f1-x7k2p exists"
 	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("said %v", err)
 	}
@@ -190,7 +190,7 @@ func TestWhoIsNotAllowedIsToldWhatToDo(t *testing.T) {
 		return &apierrors.StatusError{ErrStatus: metav1.Status{Reason: metav1.StatusReasonForbidden, Code: http.StatusForbidden, Message: message}}
 	}
 	for message, want := range map[string]string{
-		`rolloutactions.fleet.windlass.dev is forbidden: User "vera" cannot create resource "rolloutactions"`: "; ask for the ClusterRole windlass-editor",
+		`rolloutactions.fleet.windlass.dev is forbidden: User "vera" cannot create resource "rolloutactions"`: "; this requires the ClusterRole windlass-editor",
 		`ValidatingAdmissionPolicy 'windlass-verbs' denied request: spec.verb: you need the verb cancel`:      "you need the verb cancel",
 	} {
 		w := newWorld(t)
@@ -209,7 +209,7 @@ func TestAReasonIsRequired(t *testing.T) {
 		options act.Options
 		want    string
 	}{
-		"no reason":            {act.Options{}, `--reason is required: say why, for example --reason "disk replaced"`},
+		"no reason":            {act.Options{}, `--reason is required, for example --reason "disk replaced"`},
 		"a dry run of kubectl": {act.Options{Reason: "x", DryRun: "client"}, "use -o yaml"},
 		"an unknown dry run":   {act.Options{Reason: "x", DryRun: "yes"}, "use --dry-run=server"},
 		"an unknown output":    {act.Options{Reason: "x", Output: "wide"}, "use text, json or yaml"},

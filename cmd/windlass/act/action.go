@@ -69,7 +69,7 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	if len(named) > 0 {
 		of = strings.Join(named, ", ") + " in " + of
 	}
-	p.say("%s asks for %s of %s.", by, a.Verb, of)
+	p.say("%s requests %s of %s.", by, a.Verb, of)
 	role := editor
 	if a.Verb == fleetv1.VerbUpgradeNow {
 		role = emergency
@@ -80,7 +80,7 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	})
 	switch {
 	case done && a.Verb == fleetv1.VerbUpgradeNow:
-		p.say("See what it still waits for: %s explain %s", p.Program, named[0])
+		p.say("Check its remaining start conditions with: %s explain %s", p.Program, named[0])
 	case done:
 		p.say("Follow it with: %s watch %s", p.Program, ro.Spec.Policy.Name)
 	}
@@ -133,7 +133,7 @@ func (p *Person) chosen(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]s
 	case a.Failed:
 		return nil, fmt.Errorf("no cluster of rollout %s has failed", ro.Name)
 	}
-	example := fmt.Sprintf("name the clusters, for example: %s %s %s eu-1", p.Program, Command(a.Verb), a.Rollout)
+	example := fmt.Sprintf("specify the clusters, for example: %s %s %s eu-1", p.Program, Command(a.Verb), a.Rollout)
 	if a.Verb == fleetv1.VerbRetry {
 		example += "; or use --failed for all that failed"
 	}
@@ -153,7 +153,7 @@ func (a Action) bypass() ([]fleetv1.Bypass, error) {
 	for _, name := range a.Bypass {
 		b, found := known[strings.ToLower(name)]
 		if !found {
-			return nil, fmt.Errorf("--bypass %q does not exist; use calendar, freeze or deferral", name)
+			return nil, fmt.Errorf("unknown value %q for --bypass; use calendar, freeze or deferral", name)
 		}
 		all = append(all, b)
 	}

@@ -95,7 +95,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 	case len(gated) == 0:
 		return nil, fmt.Errorf("no wave of rollout %s needs an approval", ro.Name)
 	}
-	return nil, fmt.Errorf("no wave of rollout %s waits for an approval; name one: %s", ro.Name,
+	return nil, fmt.Errorf("no wave of rollout %s is waiting for approval; specify one: %s", ro.Name,
 		strings.Join(gated, ", "))
 }
 
@@ -106,9 +106,9 @@ func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, error) {
 	case valid == nil:
 		return "", nil
 	case valid.Status != metav1.ConditionTrue:
-		return "", &RefusedError{fmt.Sprintf("%s does not count: %s: %s", o.Name, valid.Reason, valid.Message)}
+		return "", &RefusedError{fmt.Sprintf("%s is not valid: %s: %s", o.Name, valid.Reason, valid.Message)}
 	case o.Spec.Decision == fleetv1.DecisionRejected:
-		return fmt.Sprintf("Rejected by %s. No cluster of wave %s begins until you approve it or delete Approval %s.",
+		return fmt.Sprintf("Rejected by %s. No cluster of wave %s starts until you approve it or delete Approval %s.",
 			o.Spec.By, wave.Name, o.Name), nil
 	case wave.Approvals == nil:
 		return fmt.Sprintf("Approved by %s, although wave %s needs no approval.", o.Spec.By, wave.Name), nil
@@ -119,9 +119,9 @@ func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, error) {
 	}
 	text := fmt.Sprintf("Approved by %s: %d of %s.", o.Spec.By, min(given, needed), format.Plural(needed, "approval"))
 	if given < needed {
-		return text + " The wave waits for more people.", nil
+		return text + " The wave needs more approvals.", nil
 	}
-	return text + " Its clusters begin when it is their turn and their calendars are open.", nil
+	return text + " Its clusters start in order, inside their maintenance windows.", nil
 }
 
 // showWave prints what an approval covers: the clusters of the wave, its settings, and what has changed since an
@@ -134,7 +134,7 @@ func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv
 	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave != wave.Name })
 	target := observe.Text(ro.Spec.Target)
 	if ro.Spec.Target.Version != "" {
-		target += ", done at " + ro.Spec.Target.Version
+		target += ", minimum version " + ro.Spec.Target.Version
 	}
 	p.say("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, format.Plural(len(upgrades), "cluster"), target)
 	for _, cu := range upgrades[:min(len(upgrades), clustersShown)] {
@@ -157,9 +157,9 @@ func when(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	case begins == nil || begins.Window == "" && begins.StartAt == nil:
 		return ""
 	case begins.Window == "":
-		return ": probably " + begins.StartAt.UTC().Format("Mon 2006-01-02 15:04 MST")
+		return ": expected " + begins.StartAt.UTC().Format("Mon 2006-01-02 15:04 MST")
 	default:
-		return ": probably " + begins.Window
+		return ": expected " + begins.Window
 	}
 }
 

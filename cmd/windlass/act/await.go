@@ -12,6 +12,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // watchAgain is the pause before a watch that has ended is started again.
@@ -66,9 +68,9 @@ func (p *Person) follow(ctx context.Context, r request) (string, error) {
 // unanswered says what exists now, and where to look. The error of the last connection may be nil.
 func (p *Person) unanswered(r request, last error) error {
 	name := r.object.GetName()
-	err := fmt.Errorf("the hub has not answered yet (--timeout %s). %s %s exists, and counts as soon as the hub runs. "+
-		"Look at it with: kubectl get -n %s %s %s. Does windlass-hub run? kubectl get pods -n windlass-system",
-		p.Timeout, r.kind, name, p.Namespace, strings.ToLower(r.kind), name)
+	err := fmt.Errorf("the hub has not processed the request (--timeout %s). %s %s exists, and takes effect as soon as the hub runs. "+
+		"Check it with: kubectl get -n %s %s %s. Check that windlass-hub is running with: kubectl get pods -n windlass-system",
+		text.Setting(p.Timeout), r.kind, name, p.Namespace, strings.ToLower(r.kind), name)
 	if last != nil {
 		return fmt.Errorf("%w. The last error was: %w", err, last)
 	}

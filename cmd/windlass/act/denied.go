@@ -35,7 +35,7 @@ func denied(err error, role string) error {
 	if strings.Contains(err.Error(), "ValidatingAdmissionPolicy") {
 		return &DeniedError{err: err}
 	}
-	return &DeniedError{err, "; ask for the ClusterRole " + role}
+	return &DeniedError{err, "; this requires the ClusterRole " + role}
 }
 
 // RefusedError says that the hub has refused an act, and why.

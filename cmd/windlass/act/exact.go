@@ -20,7 +20,7 @@ import (
 const shortestDigest = 12
 
 // ErrChanged means that the state is not the one that Options.Digest identifies. The current one was printed.
-var ErrChanged = errors.New("the rollout has changed since you reviewed it, and nothing was done")
+var ErrChanged = errors.New("the rollout has changed since you reviewed it, so the request was not applied")
 
 // checkDigest compares the digest of the state that was just printed with the one that the person has reviewed.
 func (p *Person) checkDigest(digest string) error {
@@ -40,7 +40,7 @@ func (p *Person) offer(args []string) {
 		p.Exact(args)
 		return
 	}
-	p.say("To do exactly this:")
+	p.say("To apply exactly this change:")
 	_, _ = io.WriteString(p.Out, format.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // as in say
 }
 

@@ -34,7 +34,7 @@ func (p *Person) rollout(ctx context.Context, name string) (*fleetv1.Rollout, er
 	case err != nil:
 		return nil, err
 	case of.Status.Rollout == "":
-		return nil, fmt.Errorf("policy %s has no rollout yet; windlass status %[1]s says why", name)
+		return nil, fmt.Errorf("policy %s has no rollout yet; windlass status %[1]s shows the reason", name)
 	}
 	err = p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: of.Status.Rollout}, ro)
 	if apierrors.IsNotFound(err) {
@@ -87,9 +87,9 @@ func names[T any, P interface {
 // thereAre ends the message about a name that does not exist.
 func thereAre(name string, known []string) string {
 	if len(known) == 0 {
-		return "; there is none; choose another namespace with --namespace"
+		return "; the namespace has none; choose another namespace with --namespace"
 	}
-	text := "; there are: " + policy.JoinNames(slices.Sorted(slices.Values(known)))
+	text := "; available: " + policy.JoinNames(slices.Sorted(slices.Values(known)))
 	if nearest := spelling.Nearest(name, known); nearest != "" {
 		return fmt.Sprintf("; did you mean %s?%s", nearest, text[1:])
 	}
@@ -127,7 +127,7 @@ func Cluster(name, where string, paths []string) (string, error) {
 	case 1:
 		return found[0], nil
 	}
-	return "", fmt.Errorf("%d clusters are called %q; write one of: %s", len(found), name, policy.JoinNames(found))
+	return "", fmt.Errorf("%d clusters are named %q; specify one of: %s", len(found), name, policy.JoinNames(found))
 }
 
 // clusters finds several, each once.

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Scope is what a Freeze stops: exactly one of its fields.
@@ -58,12 +59,12 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 
 // notHolding lists the clusters that a Freeze has not stopped in time, and returns the error for that.
 func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
-	p.say("Freeze %s is in force, but %s.", o.Name, held.Message)
+	p.say("Freeze %s is active, but %s.", o.Name, held.Message)
 	for _, c := range o.Status.NotHolding {
 		p.item("%s: %s", c.Name, c.Message)
 	}
 	p.say("Keep waiting with: kubectl wait -n %s freeze/%s --for=condition=Holding", o.Namespace, o.Name)
-	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", p.Timeout)
+	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 
 // covers is what the hub says about a Freeze, once its clusters hold.
@@ -85,7 +86,7 @@ func (p *Person) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope,
 		}
 	}
 	if given != 1 {
-		return scope, "", errors.New("say what to stop: exactly one of --all, --policy, --cluster and --management-cluster")
+		return scope, "", errors.New("exactly one of --all, --policy, --cluster and --management-cluster is required")
 	}
 	var known []string
 	switch {

@@ -36,7 +36,7 @@ func (p *Person) Thaw(ctx context.Context, name string) error {
 	from, until := observe.FreezeSpan(&o.Spec)
 	switch {
 	case !until.IsZero() && !until.After(now):
-		p.say("Freeze %s ended at %s already. Nothing was changed.", name, until.UTC().Format(time.RFC3339))
+		p.say("Freeze %s already ended at %s. Nothing was changed.", name, until.UTC().Format(time.RFC3339))
 		return nil
 	case from.After(now):
 		return p.withdraw(ctx, o)
@@ -49,7 +49,7 @@ func (p *Person) Thaw(ctx context.Context, name string) error {
 // withdraw deletes a Freeze that has not begun.
 func (p *Person) withdraw(ctx context.Context, o *fleetv1.Freeze) error {
 	if !p.asText() {
-		return fmt.Errorf("%s has not begun, so thaw would delete it; take it out of Git instead", o.Name)
+		return fmt.Errorf("%s has not started, so thaw would delete it; remove it from Git instead", o.Name)
 	}
 	options := []client.DeleteOption{client.Preconditions{UID: new(o.UID)}}
 	if p.dry() {
@@ -58,7 +58,7 @@ func (p *Person) withdraw(ctx context.Context, o *fleetv1.Freeze) error {
 	if err := p.Hub.Delete(ctx, o, options...); err != nil {
 		return denied(err, editor)
 	}
-	p.changed("Freeze %s had not begun, and was deleted.", o.Name)
+	p.changed("Freeze %s had not started, and was deleted.", o.Name)
 	return nil
 }
 
@@ -88,7 +88,7 @@ func (p *Person) end(ctx context.Context, o *fleetv1.Freeze, at time.Time) error
 	if err := p.Hub.Patch(ctx, o, patch, options...); err != nil {
 		return denied(err, editor)
 	}
-	p.changed("Freeze %s ended at %s. Clusters go on where nothing else stops them.", o.Name,
+	p.changed("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name,
 		at.UTC().Format(time.RFC3339))
 	return nil
 }

@@ -156,7 +156,7 @@ func answer(o client.Object) {
 	}
 	switch o := o.(type) {
 	case *fleetv1.RolloutAction:
-		o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: "tried again: 2 clusters, 3 machines"}
+		o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: "retried: 2 clusters, 3 machines"}
 		if o.Spec.Verb == fleetv1.VerbResume {
 			o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionRefused, Message: "the rollout is not halted: it awaits approval"}
 		}
@@ -165,7 +165,7 @@ func answer(o client.Object) {
 	case *fleetv1.Freeze:
 		o.Status.Clusters = new(int32(4))
 		o.Status.Conditions = condition(fleetv1.ActiveCondition, fleetv1.InForceReason,
-			"no machine begins until somebody ends it: "+o.Spec.Reason+" ("+o.Spec.By+")")
+			"no machine starts until further notice: "+o.Spec.Reason+" ("+o.Spec.By+")")
 	}
 }
 

@@ -72,7 +72,7 @@ func kindOf(object map[string]any) (*kind, error) {
 	name := fmt.Sprintf("%v %v", object["apiVersion"], object["kind"])
 	find, is := all[name]
 	if !is {
-		return nil, fmt.Errorf("%s is not a kind of the hub", name)
+		return nil, fmt.Errorf("%s is not a Windlass kind", name)
 	}
 	return find()
 }

@@ -56,8 +56,8 @@ func hub(t *testing.T) client.Client {
 	urgent.Bypass, urgent.Action = []fleetv1.Bypass{fleetv1.BypassCalendar}, "now-eu-2"
 	unseen := succeeded("mgmt-b/prod/us-1-19-shop", "rest", at(2, 22, 0), at(4, 0, 10))
 	unseen.Windows = 2
-	unseen.OutsideWindow = "machines us-1-cp-2 ended between 2026-12-03T02:00:00Z and 2026-12-03T04:00:00Z, while their management " +
-		"cluster could not be seen and no machine was to begin"
+	unseen.OutsideWindow = "machines us-1-cp-2 finished between 2026-12-03T02:00:00Z and 2026-12-03T04:00:00Z, while their management " +
+		"cluster was unreachable and no machine was allowed to start"
 	failed := fleetv1.RecordedCluster{
 		Name: "mgmt-b/prod/us-2", Wave: "rest", Result: fleetv1.UpgradeFailed, From: []string{"v1.33.4"},
 		To: []string{"v1.33.4", "v1.33.9"}, StartedAt: at(2, 22, 0), EndedAt: at(2, 23, 40), Attempts: 3, Windows: 1,
@@ -86,7 +86,7 @@ func hub(t *testing.T) client.Client {
 				},
 				{
 					Name: "jane", Wave: "rest", Decision: fleetv1.DecisionApproved, By: "jane@example.com", At: at(1, 13, 5), Valid: "Counted",
-					Reason: "canaries looked at, no alarms", Reference: "CHG0042",
+					Reason: "canaries checked, no alerts", Reference: "CHG0042",
 				},
 			},
 			Actions: []fleetv1.RecordedAction{{
@@ -124,8 +124,8 @@ func TestTheReportAsTextAndCSV(t *testing.T) {
 
 func TestWhereThereIsNoRecordTheErrorSaysWhatToDo(t *testing.T) {
 	for name, says := range map[string]string{
-		"k8s-1-34-00000": "rollout k8s-1-34-00000 has not ended yet, and its record is written at the end; see windlass status k8s-1-34",
-		"k8s-1-33":       "k8s-1-33 is a policy; give one of its rollouts, the last one first: " + rollout,
+		"k8s-1-34-00000": "rollout k8s-1-34-00000 has not ended, so it has no record yet; see windlass status k8s-1-34",
+		"k8s-1-33":       "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rollout,
 		"k8s":            "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all",
 	} {
 		if _, err := audit.Load(t.Context(), hub(t), namespace, name); err == nil || err.Error() != says {

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package audit prints the record of a rollout that has ended, for people who must prove who approved and did what, and
-// when each cluster was upgraded.
+// Package audit prints the record of a rollout that has ended: its approvals and actions, and when each cluster was
+// upgraded.
 package audit
 
 import (
@@ -62,7 +62,7 @@ func absent(ctx context.Context, hub client.Reader, namespace, name string) erro
 	ro := &fleetv1.Rollout{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, ro)
 	if err == nil {
-		return fmt.Errorf("rollout %s has not ended yet, and its record is written at the end; see windlass status %s", name,
+		return fmt.Errorf("rollout %s has not ended, so it has no record yet; see windlass status %s", name,
 			ro.Spec.Policy.Name)
 	}
 	if !apierrors.IsNotFound(err) {
@@ -74,7 +74,7 @@ func absent(ctx context.Context, hub client.Reader, namespace, name string) erro
 		return err
 	case len(names) > 0:
 		const shown = 5
-		return fmt.Errorf("%s is a policy; give one of its rollouts, the last one first: %s", name,
+		return fmt.Errorf("%s is a policy; specify one of its rollouts (newest first): %s", name,
 			strings.Join(names[:min(len(names), shown)], ", "))
 	}
 	return fmt.Errorf("there is no record of a rollout %s in namespace %s; kubectl get rolloutrecords -n %[2]s lists all", name,

@@ -66,20 +66,19 @@ func (p *page) head(r Report) {
 		p.wrap(indent, indent, r.Message)
 	}
 	p.text.WriteString("\n")
-	p.row("target", r.Target+", done at "+r.Version)
+	p.row("target", r.Target+", minimum version "+r.Version)
 	change := r.Reference
 	if r.RequestedBy != "" {
 		change = strings.TrimSpace(change + " requested by " + r.RequestedBy)
 	}
 	p.row("change", change)
 	if r.Action != "" {
-		p.row("restart", "by the RolloutAction "+r.Action)
+		p.row("restart", "by RolloutAction "+r.Action)
 	}
 	p.row("started", cmp.Or(when(r.StartedAt), "never"))
 	p.row("ended", when(r.EndedAt))
 	if r.Plan != nil {
-		p.row("clusters", fmt.Sprintf("%d planned: %d succeeded, %d failed, %d deferred; %d were at the target already, "+
-			"%d did not suit it", r.Plan.Total, r.Done, r.Failed, r.Deferred, r.Plan.AtTarget, r.Plan.Ineligible))
+		p.row("clusters", fmt.Sprintf("%d planned: %d succeeded, %d failed, %d deferred; %d already at the target, %d ineligible", r.Plan.Total, r.Done, r.Failed, r.Deferred, r.Plan.AtTarget, r.Plan.Ineligible))
 	}
 	p.row("windows", outside(r.Clusters))
 	p.row("times", "in UTC")
@@ -107,7 +106,7 @@ func (p *page) approvals(all []fleetv1.RecordedApproval) {
 		text := fmt.Sprintf("%s %s wave %s: %s", a.By, strings.ToLower(string(a.Decision)), a.Wave,
 			reason(a.Reason, a.Reference))
 		if a.Valid != fleetv1.CountedReason {
-			text += "; at the end it did not count: " + cmp.Or(a.Valid, "not checked")
+			text += "; not valid at the end of the rollout: " + cmp.Or(a.Valid, "not checked")
 		}
 		p.dated(a.At, text)
 	}
@@ -127,7 +126,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 		p.title("FREEZES")
 	}
 	for _, fz := range all {
-		until := "until somebody ends it"
+		until := "until further notice"
 		if fz.Until != nil {
 			until = "until " + when(fz.Until)
 		}

@@ -29,7 +29,7 @@ func (p *page) wave(r Report, name string) {
 	text := fmt.Sprintf("WAVE %s: %s", name, format.Plural(n, "cluster"))
 	i := slices.IndexFunc(r.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == name })
 	if i < 0 && ineligible {
-		text = fmt.Sprintf("IN NO WAVE: %s that the target does not suit", format.Plural(n, "cluster"))
+		text = fmt.Sprintf("IN NO WAVE: %s ineligible for the target", format.Plural(n, "cluster"))
 	}
 	if p.usual != "" {
 		text += ", " + p.usual
@@ -56,7 +56,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "in "+format.Plural(int(c.Windows), "window"))
 	}
 	if len(c.Bypass) > 0 {
-		notes = append(notes, "did not wait for: "+list(c.Bypass))
+		notes = append(notes, "bypassed: "+list(c.Bypass))
 	}
 	if c.Action != "" {
 		notes = append(notes, "see action "+c.Action)

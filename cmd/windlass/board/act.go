@@ -28,28 +28,28 @@ type verb struct {
 // verbs are those commands. The board makes no object itself: it runs the command, as the person could.
 var verbs = map[string]verb{
 	"approve": {
-		"Approve the wave", "The clusters below begin when their turn comes, their calendars are open and nothing else stops them.",
-		"canaries looked at, no alarms",
+		"Approve the wave", "The clusters below start in order, inside their maintenance windows, unless something else blocks them.",
+		"canaries checked, no alerts",
 	},
-	"reject": {"Reject the wave", "No cluster of the wave begins until you approve it. Clusters that have begun go on.", "alarms since the upgrade"},
+	"reject": {"Reject the wave", "No cluster of the wave starts until you approve it. Clusters in progress continue.", "alerts since the upgrade"},
 	"freeze": {
-		"Stop upgrades", "Machines that are being upgraded finish, and no other begins until somebody ends the freeze.", "nodes lose their disks",
+		"Freeze upgrades", "Machines that are being upgraded finish, and no other starts until the freeze is ended.", "nodes lose their disks",
 	},
-	"thaw":   {"End the freeze", "Clusters go on where nothing else stops them.", "disks replaced"},
-	"resume": {"Continue the rollout", "What has failed until now no longer stops it. Other clusters begin.", "the failure was a bad disk"},
+	"thaw":   {"Thaw the freeze", "Upgrades continue unless something else blocks them.", "disks replaced"},
+	"resume": {"Resume the rollout", "Past failures no longer halt the rollout. The remaining clusters start.", "the failure was a bad disk"},
 	"retry": {
-		"Try again", "The clusters that failed get new attempts. If they succeed, a halted rollout goes on by itself.", "disk replaced",
+		"Retry", "The failed clusters get new attempts. If they succeed, a halted rollout continues automatically.", "disk replaced",
 	},
 	"skip": {
-		"Leave out the cluster", "The rollout no longer waits for it, and its failure no longer counts. A machine that is being upgraded finishes.",
+		"Skip the cluster", "The rollout no longer waits for it, and its failure no longer counts. A machine that is being upgraded finishes.",
 		"in repair until May",
 	},
 	"promote": {
-		"End the soak now", "The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries looked at, no alarms",
+		"Promote the wave", "The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries checked, no alerts",
 	},
-	"cancel": {"End the rollout", "No further machine starts. Machines that are being upgraded finish.", "wrong version"},
+	"cancel": {"Cancel the rollout", "No further machine starts. Machines that are being upgraded finish.", "wrong version"},
 	"restart": {
-		"Start the rollout again", "The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target.", "proxy repaired",
+		"Restart the rollout", "The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target.", "proxy repaired",
 	},
 }
 
@@ -67,15 +67,15 @@ func wordsOf(command []string) ([]string, error) {
 		switch {
 		case i == 0 && word == "windlass", strings.HasPrefix(word, "--reason="), word == "--dry-run=server":
 		case len(words) == 0 && verbs[word].Title == "":
-			return nil, fmt.Errorf("the board does not offer %q", word)
+			return nil, fmt.Errorf("the dashboard does not support the command %q", word)
 		case !name.MatchString(word) && !flag.MatchString(word) && word != "-n":
-			return nil, fmt.Errorf("%q is no part of what the board offers", word)
+			return nil, fmt.Errorf("the dashboard does not support the argument %q", word)
 		default:
 			words = append(words, word)
 		}
 	}
 	if len(words) == 0 {
-		return nil, errors.New("the board was not told what to do")
+		return nil, errors.New("the request has no command")
 	}
 	return words, nil
 }
@@ -129,7 +129,7 @@ func (b *board) actPage(r *http.Request, _ seen) (string, any, error) {
 		return "", nil, err
 	}
 	if subtle.ConstantTimeCompare([]byte(r.PostForm.Get("token")), []byte(b.token)) != 1 {
-		return "", nil, errors.New("this page is from another board, which has ended: load it again")
+		return "", nil, errors.New("this page is from a previous run of windlass board: reload it")
 	}
 	a, err := newAct(r.PostForm["w"])
 	if err != nil {

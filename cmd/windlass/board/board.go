@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package board shows the fleet in a browser: what needs a person, versions and calendars, rollouts and clusters. It runs on the
-// machine of the person who looks, with the rights of their kubeconfig.
+// Package board serves the dashboard: required actions, versions, calendars, rollouts and clusters. It runs on the user's
+// machine, with the RBAC permissions of their kubeconfig.
 package board
 
 import (

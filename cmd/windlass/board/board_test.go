@@ -218,7 +218,7 @@ func TestTheFirstViewNeedsFewRequestsToTheHub(t *testing.T) {
 func TestABoardWithoutItsHubSaysSo(t *testing.T) {
 	b, _ := newTest(t, report.Input{})
 	b.update(func(now *seen) { now.broken = "connection refused" })
-	if got := ask(b, http.MethodGet, "/", nil); !strings.Contains(got.Body.String(), "The hub does not answer, so this may be old: connection refused") {
+	if got := ask(b, http.MethodGet, "/", nil); !strings.Contains(got.Body.String(), "The hub is unreachable, so this may be stale: connection refused") {
 		t.Errorf("%s", got.Body)
 	}
 	b.update(func(now *seen) { now.ready = false })
@@ -260,7 +260,7 @@ func TestAFormSubmitsExactlyWhatItsPageShows(t *testing.T) {
 		return "8 at once", commands.ErrChanged
 	}
 	page := ask(b, http.MethodPost, "/act", form).Body.String()
-	for _, want := range []string{"Not done", "8 at once", `href="/act?w=approve&amp;w=k8s-7c2f1&amp;w=rest"`} {
+	for _, want := range []string{"Not applied", "8 at once", `href="/act?w=approve&amp;w=k8s-7c2f1&amp;w=rest"`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q:\n%s", want, page)
 		}

@@ -140,7 +140,7 @@ func (b *board) fleetPage(r *http.Request, now seen) (string, any, error) {
 		}
 	}
 	f.Timeline.Rows = first(f.Timeline.Rows, shown).List
-	return "The fleet", f, nil
+	return "Fleet overview", f, nil
 }
 
 func rowOf(wc *fleetv1.WorkloadCluster) clusterRow {

@@ -51,7 +51,7 @@ func (b *board) rolloutPage(r *http.Request, now seen) (string, any, error) {
 	namespace, name := r.PathValue("namespace"), r.PathValue("name")
 	i := slices.IndexFunc(now.input.Rollouts, func(ro fleetv1.Rollout) bool { return ro.Namespace == namespace && ro.Name == name })
 	if i < 0 {
-		return "", nil, &notFoundError{fmt.Sprintf("There is no rollout %s in namespace %s. If it has ended, look at its record.", name, namespace)}
+		return "", nil, &notFoundError{fmt.Sprintf("There is no rollout %s in namespace %s. If it has ended, see its record.", name, namespace)}
 	}
 	ro := &now.input.Rollouts[i]
 	page := rollout{ETA: ro.Status.ETA, Ended: ro.Status.EndedAt != nil}
@@ -112,7 +112,7 @@ func actsOn(ro report.Rollout) []report.Way {
 	command := func(words ...string) string {
 		return "windlass " + strings.Join(append(words, "-n", ro.Namespace), " ")
 	}
-	freeze := report.Way{When: "Stop upgrades", Command: command("freeze", "--policy="+ro.Policy)}
+	freeze := report.Way{When: "Freeze upgrades", Command: command("freeze", "--policy="+ro.Policy)}
 	switch {
 	case ro.EndedAt != nil:
 		return nil
@@ -125,7 +125,7 @@ func actsOn(ro report.Rollout) []report.Way {
 	case ro.Phase == string(fleetv1.RolloutAwaitingApproval):
 		return []report.Way{{When: "Approve", Command: command("approve", ro.Name)}, {When: "Reject", Command: command("reject", ro.Name)}}
 	case ro.Why != nil && ro.Why.Reason == policy.ReasonSoaking:
-		return []report.Way{{When: "End the soak", Command: command("promote", ro.Name)}, freeze}
+		return []report.Way{{When: "Promote the wave", Command: command("promote", ro.Name)}, freeze}
 	}
 	return []report.Way{freeze}
 }
@@ -157,7 +157,7 @@ func (b *board) waveTimeline(r *http.Request, now seen, ro *fleetv1.Rollout) (ti
 			row.Bars = append(row.Bars, t.bar("planned", "expected until "+b.clock(&metav1.Time{Time: p.End}), p)...)
 		}
 		if s := w.Soak; s != nil && w.CompletedAt != nil && s.Until != nil {
-			row.Bars = append(row.Bars, t.bar("soak", "watched until "+b.clock(s.Until), window.Span{Start: w.CompletedAt.Time, End: s.Until.Time})...)
+			row.Bars = append(row.Bars, t.bar("soak", "soaks until "+b.clock(s.Until), window.Span{Start: w.CompletedAt.Time, End: s.Until.Time})...)
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -255,7 +255,7 @@ func (b *board) clusterPage(r *http.Request, now seen) (string, any, error) {
 	page.Machines = first(page.Cluster.Machines, 4*shown)
 	waits, err := why.Find(r.Context(), b.Hub, why.In{Namespace: namespace, HubNamespace: b.HubNamespace}, path, b.Now())
 	if apierrors.IsForbidden(err) {
-		page.Said = "You may not read all that it can wait for: " + err.Error()
+		page.Said = "Some start conditions could not be read: " + err.Error()
 		return path, page, nil
 	}
 	if err != nil {
@@ -286,13 +286,13 @@ func findCluster(r report.Report, namespace, path string) (cluster, bool) {
 			command := func(verb string) string {
 				return "windlass " + strings.Join([]string{verb, ro.Name, path, "-n", namespace}, " ")
 			}
-			skip := report.Way{When: "Leave it out", Command: command("skip")}
+			skip := report.Way{When: "Skip the cluster", Command: command("skip")}
 			switch phase := policy.ClusterPhase(page.Phase); {
 			case ro.EndedAt != nil:
 			case phase == policy.Failed:
-				page.Acts = []report.Way{{When: "Try again", Command: command("retry")}, skip}
+				page.Acts = []report.Way{{When: "Retry", Command: command("retry")}, skip}
 			case phase == policy.Deferred, !phase.Ended():
-				page.Acts = []report.Way{skip, {When: "Stop its upgrade", Command: "windlass freeze --cluster=" + path + " -n " + namespace}}
+				page.Acts = []report.Way{skip, {When: "Freeze its upgrade", Command: "windlass freeze --cluster=" + path + " -n " + namespace}}
 			}
 			return page, true
 		}

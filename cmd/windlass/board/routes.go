@@ -46,7 +46,7 @@ func (b *board) newRoutes() http.Handler {
 func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	host, port, err := net.SplitHostPort(r.Host)
 	if err != nil || port != b.port || host != "localhost" && host != "127.0.0.1" {
-		http.Error(w, "the board answers at http://localhost:"+b.port+" only", http.StatusForbidden)
+		http.Error(w, "the dashboard is served at http://localhost:"+b.port+" only", http.StatusForbidden)
 		return
 	}
 	origin := r.Header.Get("Origin")
@@ -56,7 +56,7 @@ func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		foreign = foreign || r.Header.Get("Sec-Fetch-Mode") != "navigate" || r.URL.Path == "/act"
 	}
 	if foreign {
-		http.Error(w, "another web page may not use the board", http.StatusForbidden)
+		http.Error(w, "cross-origin requests are not allowed", http.StatusForbidden)
 		return
 	}
 	if !b.authenticate(w, r) {
@@ -116,7 +116,7 @@ func (b *board) page(name string, body func(*http.Request, seen) (title string, 
 			title, content, err = body(r, now)
 		}
 		if err != nil {
-			use, title, content, status = lost, "That did not work", err.Error(), http.StatusBadGateway
+			use, title, content, status = lost, "Request failed", err.Error(), http.StatusBadGateway
 			if _, is := err.(*notFoundError); is { //nolint:errorlint // it is never wrapped
 				title, status = "Not found", http.StatusNotFound
 			}

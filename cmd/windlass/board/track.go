@@ -131,11 +131,11 @@ func (b *board) tracks(t *timeline, cal *fleetv1.MaintenanceCalendar) []track {
 			continue
 		}
 		open := openings(window.NewSet(compiled), t.Span)
-		row.Note = "not open in this time"
+		row.Note = "closed for the whole period"
 		for i, s := range open {
 			text := "open " + b.span(s, compiled.Location())
 			if !s.Start.After(t.Start) && !s.End.Before(t.End) {
-				text = "open all this time"
+				text = "open for the whole period"
 			}
 			if i == 0 {
 				row.Note = text

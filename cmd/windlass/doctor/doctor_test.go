@@ -127,8 +127,8 @@ func TestOtherContentIsReported(t *testing.T) {
 	w.changedPolicy = "windlass-acts"
 	w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["by"].XValidations[0].Rule = "true"
 	want := []doctor.Finding{
-		{Message: "these CRDs are older than this windlass, or were modified: approvals.fleet.windlass.dev", Command: "windlass init"},
-		{Message: "these admission policies are older than this windlass, or were modified: windlass-acts", Command: "windlass init"},
+		{Message: "these CRDs are older than this CLI, or were modified: approvals.fleet.windlass.dev", Command: "windlass init"},
+		{Message: "these admission policies are older than this CLI, or were modified: windlass-acts", Command: "windlass init"},
 	}
 	if diff := cmp.Diff(want, w.judge(t).ToDo); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -212,11 +212,11 @@ func TestWhatMustBeDone(t *testing.T) {
 		"nothing that a viewer sees": {func(w *world) { w.viewer = true }, nil},
 		"Windlass is not installed": {
 			func(w *world) { w.crds = nil },
-			[][2]string{{"this cluster does not serve the kinds of fleet.windlass.dev/v1alpha1", "windlass init"}},
+			[][2]string{{"this cluster has no CRDs for fleet.windlass.dev/v1alpha1", "windlass init"}},
 		},
 		"nor does a viewer see it": {
 			func(w *world) { w.crds, w.viewer = nil, true },
-			[][2]string{{"this cluster does not serve the kinds of fleet.windlass.dev/v1alpha1", "windlass init"}},
+			[][2]string{{"this cluster has no CRDs for fleet.windlass.dev/v1alpha1", "windlass init"}},
 		},
 		"a CRD is missing": {
 			func(w *world) { w.crds = w.crds[1:] }, [][2]string{{"CRD approvals.fleet.windlass.dev does not exist", "windlass init"}},
@@ -225,7 +225,7 @@ func TestWhatMustBeDone(t *testing.T) {
 			func(w *world) {
 				delete(w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties, "expiresAt")
 			},
-			[][2]string{{"CRD approvals.fleet.windlass.dev is older than this windlass, and lacks spec.expiresAt", "windlass init"}},
+			[][2]string{{"CRD approvals.fleet.windlass.dev is older than this CLI, and lacks spec.expiresAt", "windlass init"}},
 		},
 		"a CRD is newer": {
 			func(w *world) {
@@ -235,26 +235,26 @@ func TestWhatMustBeDone(t *testing.T) {
 		},
 		"nobody leads": {
 			func(w *world) { w.lease.Spec.HolderIdentity = new("") },
-			[][2]string{{"windlass-hub does not run: nobody holds its Lease", "kubectl get pods -n windlass-system"}},
+			[][2]string{{"windlass-hub is not running: no replica holds its Lease", "kubectl get pods -n windlass-system"}},
 		},
 		"the leader is gone": {
 			func(w *world) { w.lease.Spec.RenewTime = new(metav1.NewMicroTime(now.Add(-2 * time.Minute))) },
-			[][2]string{{"windlass-hub does not run: windlass-hub-7f9c renewed its Lease last at 2026-12-01T09:28:00Z", "kubectl get pods"}},
+			[][2]string{{"windlass-hub is not running: windlass-hub-7f9c last renewed its Lease at 2026-12-01T09:28:00Z", "kubectl get pods"}},
 		},
 		"the hub has never run": {
-			func(w *world) { w.lease.Name = "another" }, [][2]string{{"windlass-hub does not run: it has no Lease", "kubectl get pods"}},
+			func(w *world) { w.lease.Name = "another" }, [][2]string{{"windlass-hub is not running: it has no Lease", "kubectl get pods"}},
 		},
 		"the hub is not deployed": {
 			func(w *world) { w.lease.Name, w.deployment.Name = "another", "another" },
-			[][2]string{{"windlass-hub does not run: it has no Lease", "windlass init"}},
+			[][2]string{{"windlass-hub is not running: it has no Lease", "windlass init"}},
 		},
 		"the hub is older": {
 			func(w *world) { w.deployment.Labels["app.kubernetes.io/version"] = "0.3.9" },
-			[][2]string{{"the hub has version 0.3.9, and this windlass is v0.4.0", "windlass init"}},
+			[][2]string{{"the hub has version 0.3.9, and the CLI has version v0.4.0", "windlass init"}},
 		},
 		"the hub is newer": {
 			func(w *world) { w.deployment.Labels["app.kubernetes.io/version"] = "v0.5.0" },
-			[][2]string{{"this windlass has version v0.4.0, and the hub is v0.5.0", "windlass version"}},
+			[][2]string{{"the CLI has version v0.4.0, and the hub has version v0.5.0", "windlass version"}},
 		},
 		"the hub does not tell its version": {func(w *world) { w.deployment.Labels = nil }, nil},
 		"this machine is slow, and the hub runs": {
@@ -262,7 +262,7 @@ func TestWhatMustBeDone(t *testing.T) {
 				w.clock = now.Add(5 * time.Minute)
 				w.lease.Spec.RenewTime = new(metav1.NewMicroTime(w.clock))
 			},
-			[][2]string{{"the clock of this machine is 5m0s behind", "timedatectl"}},
+			[][2]string{{"the clock of this machine is 5m behind", "timedatectl"}},
 		},
 		"the clocks are a little apart": {func(w *world) { w.clock = now.Add(-time.Minute) }, nil},
 		"no management cluster": {
@@ -271,7 +271,7 @@ func TestWhatMustBeDone(t *testing.T) {
 		},
 		"a token expires": {
 			func(w *world) { expiring(w.mgmtA) },
-			[][2]string{{"management cluster mgmt-a: ExpiresSoon: the hub's credential ends on 2026-12-04 09:30 UTC", "windlass register mgmt-a -n fleet --member-context=…"}},
+			[][2]string{{"management cluster mgmt-a: ExpiresSoon: the hub's credential expires on 2026-12-04 09:30 UTC", "windlass register mgmt-a -n fleet --member-context=…"}},
 		},
 		"the hub may not read Secrets": {
 			func(w *world) {
@@ -364,7 +364,7 @@ func TestClustersThatNoPolicyUpgrades(t *testing.T) {
 		{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Clusters: []string{"mgmt-a/shop/other"}, Command: "windlass policy new"},
 		{Reason: "ClusterPaused", Message: "spec.paused is set", Clusters: []string{"mgmt-a/shop/paused"}},
 		{
-			Reason: "AccessReadOnly", Message: "the hub may only read management cluster mgmt-b",
+			Reason: "AccessReadOnly", Message: "the hub has read-only access to management cluster mgmt-b",
 			Clusters: []string{"mgmt-b/shop/us-1", "mgmt-b/shop/us-2"}, Command: "windlass register mgmt-b -n fleet --member-context=… --access=Upgrade",
 		},
 	}
@@ -379,7 +379,7 @@ func TestClustersThatNoPolicyUpgrades(t *testing.T) {
 
 func expiring(mc *fleetv1.ManagementCluster) {
 	set(&mc.Status.Conditions, fleetv1.CredentialExpiresCondition, metav1.ConditionTrue, fleetv1.ExpiresSoonReason,
-		"the hub's credential ends on 2026-12-04 09:30 UTC; renew it with windlass register")
+		"the hub's credential expires on 2026-12-04 09:30 UTC; renew it with windlass register")
 }
 
 func TestTheTextFitsATerminal(t *testing.T) {

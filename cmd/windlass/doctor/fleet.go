@@ -23,7 +23,7 @@ func (d *Diagnosis) members(in report.Input) {
 	if len(in.ManagementClusters) == 0 {
 		where := "the hub has no ManagementCluster"
 		if in.Namespace != "" {
-			where = "namespace " + in.Namespace + " of the hub has no ManagementCluster; to look into all namespaces use -A"
+			where = "namespace " + in.Namespace + " of the hub has no ManagementCluster; to check all namespaces use -A"
 		}
 		d.toDo("windlass register mgmt-eu --member-context=…", "%s", where)
 		return
@@ -37,7 +37,7 @@ func (d *Diagnosis) members(in report.Input) {
 		}
 	}
 	if ready > 0 {
-		d.fine("%d of %s ready, with a token for two weeks at least", ready, are(len(in.ManagementClusters), "management cluster"))
+		d.fine("%d of %s ready, with a token that is valid for at least two weeks", ready, are(len(in.ManagementClusters), "management cluster"))
 	}
 }
 
@@ -53,7 +53,7 @@ func (d *Diagnosis) member(mc *fleetv1.ManagementCluster) {
 		d.toDo(again, "%s: %s: %s", name, c.Reason, c.Message)
 	}
 	if mc.Status.MachinePoolsUnread {
-		d.toDo(again, "%s: the hub may not list MachinePools, and notices them only by the worker counts of a Cluster", name)
+		d.toDo(again, "%s: the hub may not list MachinePools, and detects them only by the worker counts of a Cluster", name)
 	}
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition); c != nil {
 		if mc.Spec.RenewToken {
@@ -82,11 +82,11 @@ func (d *Diagnosis) refreshers(mc *fleetv1.ManagementCluster) {
 	switch {
 	case e == nil || mc.Spec.Access != fleetv1.AccessUpgrade:
 	case mc.Spec.Engine == fleetv1.EngineAgent && !e.AgentPresent:
-		d.toDo(register(mc), "management cluster %s: %s: windlass-engine does not run there",
+		d.toDo(register(mc), "management cluster %s: %s: windlass-engine is not running there",
 			mc.Name, policy.ReasonEngineAbsent)
 	case mc.Spec.Refresher() == fleetv1.RefreshProvider && !e.ProviderPresent:
-		d.toDo(register(mc)+" --refresh=K8sd --namespaces=…", "management cluster %s: %s: no controllers that refresh machines run there; "+
-			"start them, or have the hub ask k8sd on the nodes", mc.Name, policy.ReasonProviderAbsent)
+		d.toDo(register(mc)+" --refresh=K8sd --namespaces=…", "management cluster %s: %s: the Canonical Kubernetes providers are not "+
+			"running; start them, or let the hub call k8sd directly", mc.Name, policy.ReasonProviderAbsent)
 	}
 }
 
@@ -131,7 +131,7 @@ func (d *Diagnosis) clusters(in report.Input) {
 	for _, c := range d.NotUpgraded {
 		left -= len(c.Clusters)
 	}
-	d.fine("policies reach %d of %s", left, format.Plural(len(in.WorkloadClusters), "cluster"))
+	d.fine("policies select %d of %s", left, format.Plural(len(in.WorkloadClusters), "cluster"))
 }
 
 // gitOps warns of clusters whose version a policy would write although a GitOps tool owns it.
@@ -154,7 +154,7 @@ func (d *Diagnosis) externalChanges(in report.Input) {
 	}
 	if len(paths) > 0 {
 		d.Warnings = append(d.Warnings, "machines of "+policy.JoinNames(paths)+" changed their version outside a rollout. snapd installs "+
-			"patches by itself unless each node has run: snap refresh k8s --hold (docs/engine.md)")
+			"patches automatically unless each node has run: snap refresh k8s --hold (docs/engine.md)")
 	}
 }
 
@@ -219,7 +219,7 @@ func (f fleet) whyNot(wc *fleetv1.WorkloadCluster) Clusters {
 		return Clusters{}
 	case mc.Spec.Access != fleetv1.AccessUpgrade:
 		return Clusters{
-			Reason: policy.ReasonAccessReadOnly, Message: "the hub may only read management cluster " + mc.Name,
+			Reason: policy.ReasonAccessReadOnly, Message: "the hub has read-only access to management cluster " + mc.Name,
 			Command: register(mc) + " --access=Upgrade",
 		}
 	case wc.Status.Unsupported != "":

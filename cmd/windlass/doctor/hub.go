@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/internal/installation"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -35,7 +36,7 @@ func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefini
 	}) {
 		return true
 	}
-	d.toDo(install, "this cluster does not serve the kinds of %s: Windlass is not installed here", fleetv1.GroupVersion)
+	d.toDo(install, "this cluster has no CRDs for %s: Windlass is not installed", fleetv1.GroupVersion)
 	return false
 }
 
@@ -64,26 +65,27 @@ func (d *Diagnosis) crds(differences installation.Differences) {
 		d.toDo(install, "CRD %s does not exist", name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(differences.MissingFields)) {
-		d.toDo(install, "CRD %s is older than this windlass, and lacks %s", name, more(differences.MissingFields[name], 1))
+		d.toDo(install, "CRD %s is older than this CLI, and lacks %s", name, more(differences.MissingFields[name], 1))
 	}
 	if len(differences.ChangedCRDs) > 0 {
-		d.toDo(install, "these CRDs are older than this windlass, or were modified: %s", strings.Join(differences.ChangedCRDs, ", "))
+		d.toDo(install, "these CRDs are older than this CLI, or were modified: %s", strings.Join(differences.ChangedCRDs, ", "))
 	} else if !differences.LosesData() {
-		d.fine("the hub has the %d CRDs of this windlass, or newer ones", len(installation.Own().CRDs))
+		d.fine("the hub has the %d CRDs of this CLI, or newer ones", len(installation.Own().CRDs))
 	}
 }
 
 func (d *Diagnosis) admission(differences installation.Differences) {
 	missing, changed := differences.MissingPolicies, differences.ChangedPolicies
 	if len(missing) > 0 {
-		d.toDo(install, "these admission policies or their bindings are missing, so changes are not checked and approvals may not count: %s",
+		d.toDo(install, "these admission policies or their bindings are missing, so changes are not validated and approvals may be "+
+			"ignored: %s",
 			strings.Join(missing, ", "))
 	}
 	if len(changed) > 0 {
-		d.toDo(install, "these admission policies are older than this windlass, or were modified: %s", strings.Join(changed, ", "))
+		d.toDo(install, "these admission policies are older than this CLI, or were modified: %s", strings.Join(changed, ", "))
 	}
 	if len(missing)+len(changed) == 0 {
-		d.fine("its %d admission policies are in force", len(installation.Own().Policies))
+		d.fine("its %d admission policies are enforced", len(installation.Own().Policies))
 	}
 }
 
@@ -111,17 +113,17 @@ func (d *Diagnosis) leader(s Seen, now time.Time) {
 	}
 	i := slices.IndexFunc(s.Leases.Items, func(l coordinationv1.Lease) bool { return l.Name == program })
 	if i < 0 {
-		d.toDo(command, "%s does not run: it has no Lease in namespace %s", program, config.Namespace)
+		d.toDo(command, "%s is not running: it has no Lease in namespace %s", program, config.Namespace)
 		return
 	}
 	lease := s.Leases.Items[i].Spec
 	switch holder, renewed := ptr.Deref(lease.HolderIdentity, ""), lease.RenewTime; {
 	case holder == "" || renewed == nil:
-		d.toDo(command, "%s does not run: nobody holds its Lease in namespace %s", program, config.Namespace)
+		d.toDo(command, "%s is not running: no replica holds its Lease in namespace %s", program, config.Namespace)
 	case now.Sub(renewed.Time) > tolerance:
-		d.toDo(command, "%s does not run: %s renewed its Lease last at %s", program, holder, renewed.UTC().Format(time.RFC3339))
+		d.toDo(command, "%s is not running: %s last renewed its Lease at %s", program, holder, renewed.UTC().Format(time.RFC3339))
 	default:
-		d.fine("%s runs, and %s leads", program, holder)
+		d.fine("%s is running, and %s is the leader", program, holder)
 	}
 }
 
@@ -143,11 +145,11 @@ func (d *Diagnosis) version(s Seen, own string) {
 	switch hubs := s.hub().Labels["app.kubernetes.io/version"]; {
 	case hubs == "" || own == "":
 	case version.Same(hubs, own):
-		d.fine("hub and windlass have the same version, %s", hubs)
+		d.fine("the hub and the CLI have the same version, %s", hubs)
 	case version.Newer(own, hubs):
-		d.toDo(install, "the hub has version %s, and this windlass is %s", hubs, own)
+		d.toDo(install, "the hub has version %s, and the CLI has version %s", hubs, own)
 	default:
-		d.toDo("windlass version", "this windlass has version %s, and the hub is %s: install the windlass of the hub's version", own, hubs)
+		d.toDo("windlass version", "the CLI has version %s, and the hub has version %s: install the CLI of the hub's version", own, hubs)
 	}
 }
 
@@ -156,13 +158,13 @@ func (d *Diagnosis) clock(hubs, now time.Time) {
 	apart := now.Sub(hubs).Round(time.Second)
 	switch {
 	case hubs.IsZero():
-		d.NotLookedAt = append(d.NotLookedAt, "the clock of the hub's API server: its answers have no date")
+		d.NotLookedAt = append(d.NotLookedAt, "the clock of the hub's API server: its responses have no Date header")
 	case apart.Abs() > tolerance:
 		which := "ahead of"
 		if apart < 0 {
 			which = "behind"
 		}
-		d.toDo("timedatectl status", "the clock of this machine is %s %s that of the hub's API server; have both set by NTP", apart.Abs(), which)
+		d.toDo("timedatectl status", "the clock of this machine is %s %s that of the hub's API server; synchronize both with NTP", text.Duration(apart.Abs()), which)
 	default:
 		d.fine("the clocks of the hub's API server and of this machine agree")
 	}

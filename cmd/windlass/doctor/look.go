@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package doctor says what must be done before a hub can upgrade clusters, and which command does it. It judges the
-// installation of the hub itself; of management clusters and clusters it repeats what the hub has found out.
+// Package doctor reports the actions that are required before a hub can upgrade clusters, each with its command. It checks
+// the hub's installation itself, and reads the state of management clusters and clusters from their status.
 package doctor
 
 import (

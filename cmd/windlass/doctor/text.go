@@ -15,11 +15,11 @@ import (
 func (d Diagnosis) Summary() string {
 	switch len(d.ToDo) {
 	case 0:
-		return "Nothing must be done."
+		return "No action required."
 	case 1:
-		return "1 thing must be done."
+		return "1 action required."
 	}
-	return fmt.Sprintf("%d things must be done.", len(d.ToDo))
+	return fmt.Sprintf("%d actions required.", len(d.ToDo))
 }
 
 // Text writes it for people: first what must be done, each with the command for it.
@@ -37,7 +37,7 @@ func (d Diagnosis) Text(w io.Writer) error {
 		}
 	}
 	b.WriteString(d.Summary() + "\n")
-	title("TO DO", len(d.ToDo))
+	title("ACTION REQUIRED", len(d.ToDo))
 	for _, f := range d.ToDo {
 		say(f.Message, f.Command)
 	}
@@ -50,11 +50,11 @@ func (d Diagnosis) Text(w io.Writer) error {
 		const shown = 3
 		say(fmt.Sprintf("%s, %s: %s (%s)", format.Plural(len(c.Clusters), "cluster"), c.Reason, c.Message, more(c.Clusters, shown)), c.Command)
 	}
-	title("FINE", len(d.Fine))
+	title("PASSED", len(d.Fine))
 	for _, text := range d.Fine {
 		say(text, "")
 	}
-	title("NOT LOOKED AT", len(d.NotLookedAt))
+	title("NOT CHECKED", len(d.NotLookedAt))
 	for _, text := range d.NotLookedAt {
 		say(text, "")
 	}

@@ -51,7 +51,7 @@ type draft struct {
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
 	kubelets := count(objects.Clusters, kubeletsOf)
 	if len(kubelets) == 0 {
-		return "", fmt.Errorf("the hub has read no machine in namespace %s yet; windlass doctor says what keeps it from that", namespace)
+		return "", fmt.Errorf("the hub has not read any machine in namespace %s yet; run windlass doctor to find the cause", namespace)
 	}
 	runs, err := version.Parse(kubelets[0].name)
 	if err != nil {
@@ -73,7 +73,7 @@ func Policy(objects *files.Objects, namespace, name string, now time.Time) (stri
 	}
 	d.Name = cmp.Or(name, d.Name)
 	if slices.ContainsFunc(objects.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == d.Name }) {
-		return "", fmt.Errorf("namespace %s has a RolloutPolicy %s already; choose another name: windlass policy new <name>", namespace, d.Name)
+		return "", fmt.Errorf("namespace %s already has a RolloutPolicy %s; choose another name: windlass policy new <name>", namespace, d.Name)
 	}
 	if _, err := d.plan(objects, now); err != nil {
 		return "", err

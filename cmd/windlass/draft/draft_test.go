@@ -113,10 +113,10 @@ func TestWithoutADraftItSaysWhy(t *testing.T) {
 		hub        *files.Objects
 		name, says string
 	}{
-		"no cluster":           {hub(), "", "windlass doctor says what keeps it from that"},
+		"no cluster":           {hub(), "", "windlass doctor to find the cause"},
 		"one is not known yet": {hub(cluster("eu-1", "v1.33.4", "unknown", nil), unread), "", "InventoryIncomplete"},
 		"a strange version":    {hub(cluster("eu-1", "new", "unknown", nil)), "", `"new" is not a Kubernetes version`},
-		"the name is taken":    {taken, "", "has a RolloutPolicy k8s-1-33 already; choose another name: windlass policy new <name>"},
+		"the name is taken":    {taken, "", "has a RolloutPolicy k8s-1-33; choose another name: windlass policy new <name>"},
 		"another name":         {taken, "first", ""},
 		"no name":              {taken, "First!", `metadata.name: Invalid value: "First!"`},
 	} {

@@ -101,7 +101,7 @@ func TestApprovalsThatAManagementClusterAsksForAreShown(t *testing.T) {
 		t.Errorf("not for canaries and a wave:\n%s", out)
 	}
 	out := simulated(t, dryrun.Simulation{Common: common(asks)})
-	for _, want := range []string{"wave canaries has 0 of 2 approvals", "ManagementCluster mgmt-a asks for 2 (minApprovals)"} {
+	for _, want := range []string{"wave canaries has 0 of 2 approvals", "ManagementCluster mgmt-a requires 2 (minApprovals)"} {
 		if !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
 		}
@@ -170,7 +170,7 @@ func TestTheLogComesFirstAndNamesClusters(t *testing.T) {
 	out := simulated(t, dryrun.Simulation{Common: c, Approve: true, Log: true})
 	for _, want := range []string{
 		"2026-12-28 22:50  mgmt-a/shop/a-1 is done: 5 of 5 machines\n",
-		"2026-12-28 22:00  mgmt-a/shop/a-1 begins, machines may begin until Mon 2026-12-28 23:50\n",
+		"2026-12-28 22:00  mgmt-a/shop/a-1 starts, machines may start until Mon 2026-12-28 23:50\n",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
@@ -183,14 +183,14 @@ func TestInvalidFlagsAreNamedWithWhatToWrite(t *testing.T) {
 		edit func(*dryrun.Simulation)
 		says string
 	}{
-		"no file":        {func(s *dryrun.Simulation) { s.Files = nil }, "give the files, for example -f policy.yaml"},
+		"no file":        {func(s *dryrun.Simulation) { s.Files = nil }, "required, for example -f policy.yaml"},
 		"a bad date":     {func(s *dryrun.Simulation) { s.From = "1st of May" }, `--from "1st of May" is neither a date nor a time; write, for example, 2026-12-01`},
 		"a bad end":      {func(s *dryrun.Simulation) { s.Until = "never" }, `--until "never"`},
 		"an early end":   {func(s *dryrun.Simulation) { s.Until = "2026-12-01" }, "is not after --from"},
 		"a bad zone":     {func(s *dryrun.Simulation) { s.Zone = "Berlin" }, `--zone "Berlin" is not a time zone; use a region`},
 		"no zone":        {func(s *dryrun.Simulation) { s.Zone = "" }, "use a region"},
 		"a bad form":     {func(s *dryrun.Simulation) { s.Output = "xml" }, "use text, json or yaml"},
-		"another policy": {func(s *dryrun.Simulation) { s.Policy = "smal" }, `there is no RolloutPolicy "smal"; there are: small`},
+		"another policy": {func(s *dryrun.Simulation) { s.Policy = "smal" }, `there is no RolloutPolicy "smal"; available: small`},
 		"no such events": {func(s *dryrun.Simulation) { s.Events = "nowhere.yaml" }, "nowhere.yaml"},
 		"no such folder": {func(s *dryrun.Simulation) { s.SVG = "/nowhere/x.svg" }, "--svg: open /nowhere/x.svg"},
 	} {

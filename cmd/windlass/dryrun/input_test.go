@@ -194,8 +194,10 @@ func TestAPlanShowsTheWholeCalendarBeforeTheHubMayUpgrade(t *testing.T) {
 	const b = "engine: Agent, refresh: K8sd, access: Upgrade}\nstatus:\n  conditions: [{type: Ready, status: \"True\", reason: "
 	readOnly := changed(t, "access: Upgrade", "access: ReadOnly")
 	path := edited(t, readOnly, b+"Available", b+"UpgradeNotPermitted, message: may not patch machines")
-	const missing = "\nThe hub may not upgrade 2 management clusters of this plan yet. What is missing:\n" +
-		"  mgmt-a: spec.access is ReadOnly; set Upgrade to have its clusters upgraded\n  mgmt-b: may not patch machines\n"
+	const missing = "\n" +
+		"The hub is not yet allowed to upgrade 2 management clusters of this plan:\n" +
+		"  mgmt-a: spec.access is ReadOnly; set it to Upgrade to allow upgrades\n" +
+		"  mgmt-b: may not patch machines\n"
 	for command, run := range map[string]func(path string) string{
 		"plan":     func(path string) string { return planned(t, dryrun.Plan{Common: common(path)}) },
 		"simulate": func(path string) string { return simulated(t, dryrun.Simulation{Common: common(path), Approve: true}) },

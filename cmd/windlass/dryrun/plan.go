@@ -42,7 +42,8 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 			return err
 		}
 		if objects.Merge(inventory); len(objects.Policies) == 0 {
-			return errors.New("this namespace of the hub has no RolloutPolicy; give one with -f policy.yaml, or choose another namespace with --namespace")
+			return errors.New("this namespace of the hub has no RolloutPolicy; specify one with -f policy.yaml, or choose another namespace " +
+				"with --namespace")
 		}
 	}
 	r, err := forecast.New(objects, p.Policy, p.HubNamespace, from)

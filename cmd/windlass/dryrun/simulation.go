@@ -46,7 +46,7 @@ func (e *UnsuccessfulError) Error() string {
 // Run simulates the rollout and prints the summary. now is the default of From.
 func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if len(s.Files) == 0 {
-		return errors.New("--filename is missing; give the files, for example -f policy.yaml -f inventory.yaml")
+		return errors.New("--filename is required, for example -f policy.yaml -f inventory.yaml")
 	}
 	from, zone, err := s.parse(now)
 	if err != nil {

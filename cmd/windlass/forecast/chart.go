@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -27,7 +28,7 @@ func (r *Rollout) Chart(t *Simulation) gantt.Chart {
 	}
 	chart := gantt.Chart{
 		Title: fmt.Sprintf("%s: %s", r.Policy.Name, observe.Text(r.Hub.Rollout.Spec.Target)), Zone: t.zone,
-		Subtitle: fmt.Sprintf("%d clusters in %d management clusters, %s: %s (times are %s)", len(t.Clusters), r.members(), t.Phase,
+		Subtitle: fmt.Sprintf("%s in %s, %s: %s (times are %s)", text.Count(len(t.Clusters), "cluster"), text.Count(r.members(), "management cluster"), t.Phase,
 			t.Message, t.zone),
 		Span: window.Span{Start: t.from, End: end.Add(12 * time.Hour)},
 	}

@@ -191,7 +191,7 @@ func (r *Rollout) partialUpgrades() []string {
 	case settings.Order == fleetv1.OrderControlPlaneOnly:
 		return []string{"upgrade.order is ControlPlaneOnly, and " + policy.PartialUpgradeWarning}
 	case len(r.Fleet.Calendars) > 0 && settings.WorkersWithin == nil:
-		return []string{"a cluster may wait for its next window half upgraded, and " + policy.PartialUpgradeWarning +
+		return []string{"a partially upgraded cluster may wait for its next window, and " + policy.PartialUpgradeWarning +
 			". upgrade.workersWithin limits that wait"}
 	}
 	return nil

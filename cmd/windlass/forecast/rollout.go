@@ -124,8 +124,7 @@ func withNamespace(p *fleetv1.RolloutPolicy, objects *files.Objects) (*fleetv1.R
 	namespaces = slices.Compact(namespaces)
 	switch {
 	case len(namespaces) == 0:
-		return nil, errors.New("the inventory has no ManagementCluster; " +
-			"add what kubectl get mc,wc,cal,fz -n fleet -o yaml prints with -f")
+		return nil, errors.New("the inventory has no ManagementCluster; add the output of kubectl get mc,wc,cal,fz -n fleet -o yaml with -f")
 	case slices.Contains(namespaces, p.Namespace):
 		return p, nil
 	case p.Namespace == "" && len(namespaces) == 1:
@@ -191,7 +190,7 @@ func choose(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.RolloutPol
 	case name == "":
 		return nil, fmt.Errorf("there are %d policies: %s; choose one with --policy", len(names), strings.Join(names, ", "))
 	}
-	return nil, fmt.Errorf("there is no RolloutPolicy %q; there are: %s", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("there is no RolloutPolicy %q; available: %s", name, strings.Join(names, ", "))
 }
 
 // inventory contains the clusters that a policy of this namespace can select.

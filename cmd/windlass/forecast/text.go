@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -69,7 +70,7 @@ func (p *printer) days(all []Day) {
 			continue // it was written by this package
 		}
 		if quiet := int(day.Sub(last).Hours()/24) - 1; !last.IsZero() && quiet >= gap {
-			p.line("%-15s nothing happened for %d days", "…", quiet)
+			p.line("%-15s no changes for %s", "…", text.Count(quiet, "day"))
 		}
 		last = day
 		p.line("%s", strings.TrimRight(fmt.Sprintf("%-15s %7d %5d %6d  %s", day.Format(date), d.Begun, d.Done, d.Failed,
@@ -100,12 +101,12 @@ func (p *printer) end(o Summary) {
 	if o.EndedAt.IsZero() {
 		p.wrapped("", "  ", "The rollout does not end: "+o.Stopped)
 		if strings.Contains(o.Stopped, "AwaitingApproval") {
-			p.line("  With --approve every approval is given as soon as it is needed.")
+			p.line("  Use --approve to approve every wave automatically.")
 		}
 		return
 	}
-	p.wrapped("", "  ", fmt.Sprintf("%s on %s %s, after %s, at most %d clusters at once: %s", o.Phase, p.when(o.EndedAt), p.zone,
-		days(o.EndedAt.Sub(o.From)), o.Peak, o.Message))
+	p.wrapped("", "  ", fmt.Sprintf("%s on %s %s, after %s, at most %s at once: %s", o.Phase, p.when(o.EndedAt), p.zone,
+		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), o.Message))
 }
 
 // printer writes text for people.
@@ -187,7 +188,7 @@ func (p *printer) left(o Summary) {
 }
 
 func (p *printer) notSuited(h Overview) {
-	p.clusters("INELIGIBLE", "cannot be upgraded to this target; they are not touched and do not count as failures", h.NotSuited)
+	p.clusters("INELIGIBLE", "ineligible for this target; they are not modified and do not count as failures", h.NotSuited)
 }
 
 func (c Cluster) text() string {

@@ -16,7 +16,7 @@ func (p *printer) head(h Overview) {
 	if h.Namespace != "" {
 		name = h.Namespace + "/" + name
 	}
-	p.line("RolloutPolicy %s: upgrade to %s; a cluster is done at %s.", name, h.Target, h.Version)
+	p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, h.Target, h.Version)
 	p.wrapped("", "  ", fmt.Sprintf("It selects %s in %s: %d to upgrade (%d patch, %d minor), %d at the target, %d ineligible.",
 		format.Plural(h.Selected, "cluster"), format.Plural(h.Members, "management cluster"), h.Planned, h.Patch, h.Minor, h.AtTarget, h.Ineligible))
 	rows := make([][]any, 0, len(h.Terms))
@@ -52,7 +52,7 @@ func (p *printer) missing(h Overview) {
 		return
 	}
 	p.line("")
-	p.line("The hub may not upgrade %s of this plan yet. What is missing:", format.Plural(len(h.Missing), "management cluster"))
+	p.line("The hub is not yet allowed to upgrade %s of this plan:", format.Plural(len(h.Missing), "management cluster"))
 	for _, m := range h.Missing {
 		p.wrapped("  ", "    ", m.ManagementCluster+": "+m.Message)
 	}
@@ -128,7 +128,7 @@ func (p *printer) freeze(f Freeze) {
 		span = " from " + p.when(f.From)
 	}
 	if f.Until.IsZero() {
-		span += " until somebody ends it"
+		span += " until further notice"
 	} else {
 		span += " until " + p.when(f.Until)
 	}

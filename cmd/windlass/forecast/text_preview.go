@@ -18,9 +18,9 @@ import (
 func (v Preview) Text(w io.Writer, zone *time.Location) error {
 	p := &printer{zone: zone}
 	p.head(v.Overview)
-	p.wrapped("", "  ", fmt.Sprintf("Expected times, if the rollout starts on %s, nothing fails and every approval is given at once. "+
-		"START and END are in %s. WINDOW is the maintenance window in which the upgrade starts, in the time zone of its calendar; "+
-		"(+1) means that one more window is needed.", p.when(v.From), zone))
+	p.wrapped("", "  ", fmt.Sprintf("Expected times, if the rollout starts on %s, nothing fails and every wave is approved "+
+		"immediately. START and END are in %s. WINDOW is the maintenance window in which the upgrade starts, in the time zone of its "+
+		"calendar; (+1) means that one more window is needed.", p.when(v.From), zone))
 	for _, wave := range v.Waves {
 		p.line("")
 		p.previewWave(wave)

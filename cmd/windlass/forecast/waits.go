@@ -117,7 +117,8 @@ func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, wave string) {
 		l.add(at, waitKey{reason: c.Reason, wave: wave, detail: c.Member}, c.Message, c.Path, false)
 	case policy.Holding:
 		l.holdingSince[c.ID] = at
-		l.add(at, waitKey{reason: c.Reason, wave: wave, detail: string(policy.Holding)}, "partly upgraded, and no further machine starts for now", c.Path, false)
+		l.add(at, waitKey{reason: c.Reason, wave: wave, detail: string(policy.Holding)}, "partially upgraded; no further machine starts "+
+			"for now", c.Path, false)
 	case policy.Failed:
 		l.add(at, waitKey{reason: string(policy.Failed), wave: wave, detail: c.Path}, c.LastError, c.Path, false)
 	case policy.Pending, policy.Progressing, policy.Verifying, policy.Succeeded, policy.Skipped, policy.Removed,

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Wrap breaks a text into lines of at most width columns, with one indent for the first line and another for the others. A
@@ -35,10 +37,7 @@ func Wrap(width int, first, others, text string) string {
 
 // Plural counts something: "1 cluster", "2 clusters".
 func Plural(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
+	return text.Count(n, noun)
 }
 
 // Duration is a duration as people write it in a policy, such as 2h; it is empty for zero.
@@ -46,7 +45,7 @@ func Duration(d time.Duration) string {
 	if d == 0 {
 		return ""
 	}
-	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
+	return text.Setting(d)
 }
 
 // Instant reads the date or time of a flag; an empty text means the default.

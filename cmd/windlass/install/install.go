@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package install installs a hub, or upgrades it, as Helm does: what it makes is a release that helm lists, rolls back and removes.
+// Package install installs or upgrades a hub as a Helm release, which helm can list, roll back and uninstall.
 package install
 
 import (
@@ -151,12 +151,12 @@ func (h Hub) report(ctx context.Context, c *chart.Chart) error {
 	embedded, image := imageOf(c.Values), d.Spec.Template.Spec.Containers[0].Image
 	switch {
 	case embedded.digest == "":
-		h.say("The hub runs, with this image:")
+		h.say("The hub is running, with this image:")
 		h.print(image)
 	case strings.HasSuffix(image, "@"+embedded.digest):
-		h.say("The hub runs, at version %s.", c.Metadata.Version)
+		h.say("The hub is running, at version %s.", c.Metadata.Version)
 	default:
-		h.say("The hub runs, with an image that a value has set:")
+		h.say("The hub is running, with an image that a chart value overrides:")
 		h.print(image)
 		h.say("To run version %s, add:", c.Metadata.Version)
 		h.print("--set image.digest=" + embedded.digest)
@@ -180,15 +180,15 @@ func last(helm *action.Configuration, timeout time.Duration) (*release.Release, 
 		return nil, nil //nolint:nilnil // there is none
 	}
 	if err != nil {
-		return nil, fmt.Errorf("reading Helm's release %s/%s: %w", config.Namespace, config.Release, err)
+		return nil, fmt.Errorf("reading Helm release %s/%s: %w", config.Namespace, config.Release, err)
 	}
 	r, is := found.(*release.Release)
 	if !is {
-		return nil, fmt.Errorf("release %s/%s of Helm has a format that this program does not know: use a newer one",
+		return nil, fmt.Errorf("Helm release %s/%s has an unknown format: use a newer CLI",
 			config.Namespace, config.Release)
 	}
 	if r.Info.Status.IsPending() && helm.Now().Sub(r.Info.LastDeployed) > timeout {
-		r.SetStatus(common.StatusFailed, "it was begun and never ended")
+		r.SetStatus(common.StatusFailed, "the operation was interrupted")
 		return r, helm.Releases.Update(r)
 	}
 	return r, nil
@@ -243,7 +243,7 @@ func (h Hub) awaitLeader(ctx context.Context) error {
 		return !first.Equal(lease.Spec.RenewTime), nil
 	})
 	if err != nil {
-		return fmt.Errorf("the hub runs, but none of its replicas leads: %w; see why with kubectl logs -n %s deployment/windlass-hub",
+		return fmt.Errorf("the hub is running, but no replica is the leader: %w; check kubectl logs -n %s deployment/windlass-hub",
 			err, config.Namespace)
 	}
 	return nil

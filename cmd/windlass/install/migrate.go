@@ -87,7 +87,7 @@ func (h Hub) Migrate(ctx context.Context) (int, error) {
 func (h Hub) migrate(ctx context.Context, mc *fleetv1.ManagementCluster) error {
 	name := client.ObjectKeyFromObject(mc)
 	if err := client.IgnoreAlreadyExists(h.Client.Create(ctx, secretsBinding(mc.Namespace))); err != nil {
-		return fmt.Errorf("letting the hub read the Secret of ManagementCluster %s: %w", name, err)
+		return fmt.Errorf("granting the hub access to the Secret of ManagementCluster %s: %w", name, err)
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: mc.Spec.KubeconfigSecretRef.Name}}
 	err := h.Client.Patch(ctx, secret, mergePatch(fmt.Sprintf(`{"metadata":{"labels":{%q:"true"}}}`, fleetv1.CredentialLabel)))

@@ -45,7 +45,8 @@ func resolveValues(c *chart.Chart, given map[string]any, old *release.Release, r
 	kept := map[string]any{}
 	switch {
 	case given["local"] == true && running != nil:
-		return nil, errors.New("a hub already runs in this cluster, and local=true would remove it; use that one, or run windlass uninstall first")
+		return nil, errors.New("a hub is already running in this cluster, and local=true would remove it; use that hub, or run windlass " +
+			"uninstall first")
 	case old != nil:
 		maps.Copy(kept, old.Config)
 		delete(kept, "local")

@@ -40,7 +40,7 @@ func TestResolveValues(t *testing.T) {
 		"make deploy after make run": {
 			old: "{local: true, hubID: eu}", given: released, want: "{hubID: eu, " + released + "}",
 		},
-		"make run beside a hub": {old: released, args: []string{}, given: "local: true", err: "already runs"},
+		"make run beside a hub": {old: released, args: []string{}, given: "local: true", err: "already running"},
 		"installed without Helm": {
 			chart: released, args: []string{"--hub-id", "eu", "--probe-interval=5s"}, want: "{hubID: eu, args: [--probe-interval=5s]}",
 		},

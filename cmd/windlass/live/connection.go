@@ -58,12 +58,12 @@ func (c *connection) result(ctx context.Context, kind client.Object, err error) 
 // change is the state of the connection as a line of output.
 func (s State) change(now time.Time) report.Change {
 	if s.Broken == nil {
-		return report.Change{Time: now, Subject: "hub", Phase: "Reachable", Why: "it answers again"}
+		return report.Change{Time: now, Subject: "hub", Phase: "Reachable", Why: "the hub is reachable again"}
 	}
 	why := s.Broken
 	if request, is := errors.AsType[*url.Error](why); is {
 		// The long URL adds nothing to the cause.
 		why = request.Err
 	}
-	return report.Change{Time: now, Subject: "hub", Phase: "Unreachable", Why: "trying again: " + why.Error()}
+	return report.Change{Time: now, Subject: "hub", Phase: "Unreachable", Why: "retrying: " + why.Error()}
 }

@@ -251,7 +251,7 @@ func TestABrokenConnectionIsReportedAndRestored(t *testing.T) {
 		return nil
 	}
 	all, err := watching(t, c, live.Options{UntilDone: true}, func(line string) {
-		if strings.Contains(line, "it answers again") {
+		if strings.Contains(line, "the hub is reachable again") {
 			change(t, c, succeed)
 		}
 	})
@@ -265,8 +265,8 @@ func TestABrokenConnectionIsReportedAndRestored(t *testing.T) {
 		}
 	}
 	want := []string{
-		"02:30:00Z  hub: Unreachable, trying again: connection refused",
-		"02:30:00Z  hub: Reachable, it answers again",
+		"02:30:00Z  hub: Unreachable, retrying: connection refused",
+		"02:30:00Z  hub: Reachable, the hub is reachable again",
 	}
 	if diff := cmp.Diff(want, told); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

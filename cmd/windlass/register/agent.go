@@ -32,14 +32,15 @@ func (a Agent) image(released string) (string, error) {
 	}
 	const example = "registry.example.com/windlass-engine"
 	if _, err := name.ParseReference(a.Image); err != nil {
-		return "", fmt.Errorf("--engine-image %q is not an image reference; write it like %s:v0.1.0", a.Image, example)
+		return "", fmt.Errorf("--engine-image %q is not an image reference; use, for example, %s:v0.1.0", a.Image, example)
 	}
 	if strings.Contains(a.Image[strings.LastIndex(a.Image, "/")+1:], ":") {
 		return a.Image, nil
 	}
 	_, digest, known := strings.Cut(released, "@")
 	if !known {
-		return "", fmt.Errorf("--engine-image %q needs a tag or a digest, because this build has no embedded image; write it like %s:v0.1.0",
+		return "", fmt.Errorf("--engine-image %q needs a tag or a digest, because this build has no embedded image; use, for example, "+
+			"%s:v0.1.0",
 			a.Image, example)
 	}
 	return a.Image + "@" + digest, nil
@@ -48,7 +49,7 @@ func (a Agent) image(released string) (string, error) {
 func (a Agent) validate() error {
 	for _, secret := range a.PullSecrets {
 		if len(validation.IsDNS1123Subdomain(secret)) > 0 {
-			return fmt.Errorf("--engine-pull-secret %q is not the name of a Secret; write it like registry-credentials", secret)
+			return fmt.Errorf("--engine-pull-secret %q is not the name of a Secret; use, for example, registry-credentials", secret)
 		}
 	}
 	for _, port := range a.APIPorts {

@@ -55,7 +55,7 @@ func (h Hub) write(ctx context.Context, old *fleetv1.ManagementCluster, secret *
 	}
 	err = fmt.Errorf("writing ManagementCluster %s/%s: %w", mc.Namespace, mc.Name, err)
 	if left := h.Delete(ctx, secret); client.IgnoreNotFound(left) != nil {
-		err = fmt.Errorf("%w; Secret %s/%s is of no use now, and deleting it failed: %w", err, secret.Namespace, secret.Name, left)
+		err = fmt.Errorf("%w; Secret %s/%s is unused, and deleting it failed: %w", err, secret.Namespace, secret.Name, left)
 	}
 	return err
 }

@@ -149,7 +149,7 @@ func (p *Person) verify(ctx context.Context, kubeconfig []byte) error {
 	if err == nil {
 		err = c.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{})
 	}
-	const advice = "give the address of the API server itself with --member-server and its CA with --member-certificate-authority, " +
+	const advice = "specify the address of the API server itself with --member-server and its CA with --member-certificate-authority, " +
 		"or use --skip-verify if the hub reaches another server at this address"
 	if untrusted, is := errors.AsType[*tls.CertificateVerificationError](err); is {
 		return fmt.Errorf("the certificate of %s is not trusted (%w); %s", config.Host, untrusted.Err, advice)

@@ -40,9 +40,9 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 		}
 	}
 	lines = append(lines, token(r, mc, expires))
-	next := "Next: " + program + " policy new prints a first policy for its clusters (docs/first-policy.md)."
+	next := "Next: " + program + " policy new generates a starter policy for its clusters (docs/first-policy.md)."
 	if r.Spec.Access != fleetv1.AccessUpgrade {
-		next += " The hub may only read there; to have clusters upgraded, register again with --access Upgrade."
+		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade."
 	}
 	return append(lines, next)
 }
@@ -63,23 +63,23 @@ func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) str
 func refreshers(r Registration, s *fleetv1.EngineStatus) string {
 	switch {
 	case r.Spec.ClusterAPI && !s.AgentPresent && !s.ProviderPresent:
-		return "Policies with target.clusterAPI may have Cluster API replace the machines there."
+		return "Policies with target.clusterAPI may upgrade its clusters by replacing machines."
 	case r.Spec.Engine == fleetv1.EngineAgent && s.AgentPresent:
-		return "windlass-engine runs there and upgrades its machines."
+		return "windlass-engine is running there and performs in-place upgrades."
 	case r.Spec.Engine == fleetv1.EngineAgent && r.EngineImage != "":
-		return "windlass-engine was installed there and is starting; it will upgrade the machines."
+		return "windlass-engine was installed there and is starting; it will perform in-place upgrades."
 	case r.Spec.Engine == fleetv1.EngineAgent:
-		return "windlass-engine does not run there yet, and without it nothing is upgraded. This build has no embedded image: " +
-			"register again with --engine-image."
+		return "windlass-engine is not running there yet, and in-place upgrades require it. This build has no embedded image: register " +
+			"again with --engine-image."
 	case r.Spec.Refresh == fleetv1.RefreshK8sd && s.ProviderPresent:
-		return "The hub asks k8sd on the nodes. Controllers that refresh machines run there, too, and are not used."
+		return "The hub calls k8sd on the nodes. The Canonical Kubernetes providers are running, but are not used."
 	case r.Spec.Refresh == fleetv1.RefreshK8sd:
-		return "The hub asks k8sd on the nodes."
+		return "The hub calls k8sd on the nodes."
 	case s.ProviderPresent:
-		return "Controllers that refresh machines run there; the hub works through them."
+		return "The Canonical Kubernetes providers are running; the hub uses them for in-place upgrades."
 	}
-	return "No controllers that refresh machines run there, and without them nothing is upgraded: start them, or register again with " +
-		"--refresh K8sd."
+	return "The Canonical Kubernetes providers are not running, and in-place upgrades require them: start them, or register again " +
+		"with --refresh K8sd."
 }
 
 // kubelets counts machines by version, the most frequent first: " (v1.33.4: 9, v1.33.9: 3)".

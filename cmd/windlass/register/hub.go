@@ -17,6 +17,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Hub is a namespace of a hub.
@@ -108,8 +109,8 @@ func notReady(mc *fleetv1.ManagementCluster, waited time.Duration) error {
 	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 	switch {
 	case ready == nil || ready.ObservedGeneration < mc.Generation:
-		return fmt.Errorf("the hub has not looked at ManagementCluster %s/%s within %s; does windlass-hub run? "+
-			"kubectl get pods -n windlass-system", mc.Namespace, mc.Name, waited)
+		return fmt.Errorf("the hub has not reconciled ManagementCluster %s/%s within %s; check that windlass-hub is running with: "+
+			"kubectl get pods -n windlass-system", mc.Namespace, mc.Name, text.Duration(waited))
 	case ready.Status != metav1.ConditionTrue:
 		return errors.New("ManagementCluster " + mc.Namespace + "/" + mc.Name + " is not ready: " + ready.Reason + ": " + ready.Message)
 	}

@@ -54,8 +54,8 @@ func (m Member) Address() (string, error) {
 	}
 	ip, _ := netip.ParseAddr(address.Hostname()) // not valid: it is a name
 	if address.Hostname() == "localhost" || ip.IsLoopback() || ip.IsUnspecified() {
-		return "", fmt.Errorf("the kubeconfig has %s for the management cluster, which leads the hub to itself; "+
-			"give the address at which the hub reaches it, for example --member-server https://mgmt.example.com:6443", m.Config.Host)
+		return "", fmt.Errorf("the kubeconfig has the loopback address %s for the management cluster; specify the address at which the "+
+			"hub reaches it, for example --member-server https://mgmt.example.com:6443", m.Config.Host)
 	}
 	return m.Config.Host, nil
 }
@@ -66,11 +66,11 @@ func (m Member) check(ctx context.Context, mc *fleetv1.ManagementCluster) error 
 	name := mc.Name
 	user := &corev1.ServiceAccount{}
 	if err := m.Get(ctx, client.ObjectKey{Namespace: system, Name: account}, user); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("looking into the management cluster at %s: %w", m.Config.Host, err)
+		return fmt.Errorf("reading the management cluster at %s: %w", m.Config.Host, err)
 	}
 	if other := user.Labels[madeFor]; other != "" && other != name {
-		return fmt.Errorf("the management cluster is registered as %s already: its ServiceAccount %s/%s says so; use that name, "+
-			"or run windlass unregister %[1]s with --member-context first", other, system, account)
+		return fmt.Errorf("the management cluster is already registered as %s, according to its ServiceAccount %s/%s; use that name, or "+
+			"run windlass unregister %[1]s with --member-context first", other, system, account)
 	}
 	identity := &corev1.Namespace{}
 	if id := mc.Status.ClusterID; id != "" && m.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, identity) == nil && id != string(identity.UID) {
@@ -128,7 +128,7 @@ func (m Member) remove(ctx context.Context, name string, except map[string]bool)
 		if err := m.List(ctx, made, client.MatchingLabels{madeFor: name}); lacksPolicies(kind, err) {
 			continue
 		} else if err != nil {
-			return fmt.Errorf("looking for what was made for %s: %w", name, err)
+			return fmt.Errorf("listing the objects that were created for %s: %w", name, err)
 		}
 		for i := range made.Items {
 			o := &made.Items[i]
@@ -154,7 +154,7 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 		Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(lasts.Seconds()))},
 	}
 	if err := m.SubResource("token").Create(ctx, user, token); err != nil {
-		return nil, time.Time{}, fmt.Errorf("asking for a token of ServiceAccount %s/%s: %w", system, account, err)
+		return nil, time.Time{}, fmt.Errorf("requesting a token for ServiceAccount %s/%s: %w", system, account, err)
 	}
 	text, err := e.kubeconfig(name, token.Status.Token)
 	return text, token.Status.ExpirationTimestamp.Time, err

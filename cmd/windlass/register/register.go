@@ -86,13 +86,13 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 		return err
 	}
 	if p.Member == nil {
-		p.say("Apply it to the management cluster. Then run this command again with --member-context, for the side of the hub.")
+		p.say("Apply it to the management cluster. Then run this command again with --member-context to create the hub's objects.")
 		return nil
 	}
 	kubeconfig, expires, err := p.Member.Credential(ctx, r.Name, o.TokenDuration)
 	if o.MemberOut != "" && apierrors.IsNotFound(err) {
-		p.say("Apply it to the management cluster. Then run this command again for the side of the hub: the hub's user, whose token " +
-			"that needs, does not exist yet.")
+		p.say("Apply it to the management cluster. Then run this command again to create the hub's objects, which need a token of the " +
+			"new ServiceAccount.")
 		return nil
 	}
 	if err == nil {
@@ -111,7 +111,7 @@ func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r 
 		if err := write(o.HubOut, secret, mc); err != nil {
 			return p.halfDone(r.Name, err)
 		}
-		p.say("%s has the hub's side, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
+		p.say("%s contains the hub's objects, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
 			o.HubOut, day(expires))
 		p.warnIfShortened(r, o, expires)
 		return nil
@@ -148,8 +148,8 @@ func (p *Person) activate(
 	case err == nil:
 		return clusters, p.Hub.deleteReplaced(ctx, mc)
 	case old.UID == "":
-		return nil, fmt.Errorf("%w. Both sides exist; when that is solved the hub connects by itself. To change the registration run this "+
-			"command again, to take it away %s unregister %s", err, p.Program, r.Name)
+		return nil, fmt.Errorf("%w. The registration is complete, and the hub connects automatically when this is fixed. To change the "+
+			"registration, run this command again; to remove it, run %s unregister %s", err, p.Program, r.Name)
 	}
 	if failed := p.Hub.restore(ctx, old, mc, secret); failed != nil {
 		return nil, fmt.Errorf("%w. The previous Secret still exists, but %w", err, failed)
@@ -186,7 +186,7 @@ func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Re
 	}
 	same, err := Settings{RenewToken: o.RenewToken}.Registration(old)
 	if old.UID != "" && (err != nil || same.Drain != r.Drain || !reflect.DeepEqual(same.Spec, r.Spec)) {
-		if err := p.refuse(ctx, r.Name, "what the hub may do there is not changed meanwhile", r.unblocks); err != nil {
+		if err := p.refuse(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {
 			return err
 		}
 	}
@@ -213,8 +213,8 @@ func (p *Person) refuse(ctx context.Context, name, because string, exempt func(*
 	if n := len(clusters) - shown; n > 0 {
 		more = fmt.Sprintf(" and %d more", n)
 	}
-	return fmt.Errorf("%s of %s in an upgrade (%s%s), and the hub has marks there that only it removes: %s. Wait until "+
-		"they are done, or end their rollouts with %s cancel", format.Plural(len(clusters), "cluster"), name,
+	return fmt.Errorf("%s of %s being upgraded (%s%s), with annotations that only the hub removes: %s. Wait until the upgrades "+
+		"finish, or cancel their rollouts with %s cancel", format.Plural(len(clusters), "cluster"), name,
 		strings.Join(clusters[:min(len(clusters), shown)], ", "), more, because, p.Program)
 }
 
@@ -237,14 +237,14 @@ func (p *Person) allow(ctx context.Context, r Registration, file string) error {
 	if err := write(file, all...); err != nil {
 		return err
 	}
-	p.say("%s has the management cluster's side.", file)
+	p.say("%s contains the management cluster's objects.", file)
 	return nil
 }
 
 // halfDone adds to an error what exists now.
 func (p *Person) halfDone(name string, err error) error {
-	return fmt.Errorf("%w. On the hub nothing was changed. In the management cluster there may be a part of what it needs: run this "+
-		"command again to complete it, or %s unregister %s with the same --member-context to remove it", err, p.Program, name)
+	return fmt.Errorf("%w. Nothing was changed on the hub. The management cluster may be partially configured: run this command again "+
+		"to complete it, or %s unregister %s with the same --member-context to remove it", err, p.Program, name)
 }
 
 // write writes objects to a file that only its owner may read.
@@ -268,8 +268,8 @@ func write(file string, objects ...any) error {
 func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, force bool) error {
 	name := mc.Name
 	if mc.UID == "" && p.Member == nil {
-		return fmt.Errorf("there is no ManagementCluster %s in namespace %s; to remove what register made in the management cluster "+
-			"add --member-context", name, mc.Namespace)
+		return fmt.Errorf("there is no ManagementCluster %s in namespace %s; to remove the objects that register created in the "+
+			"management cluster, add --member-context", name, mc.Namespace)
 	}
 	if !force {
 		if err := p.refuse(ctx, name, "use --force if the management cluster is gone", nil); err != nil {
@@ -281,9 +281,9 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	}
 	if p.Member != nil {
 		if err := p.Member.remove(ctx, name, nil); err != nil {
-			return fmt.Errorf("%w. The hub's side is unchanged; run this command again", err)
+			return fmt.Errorf("%w. The hub's objects are unchanged; run this command again", err)
 		}
-		p.say("Removed the hub's user and its rights from the management cluster; the namespace %s stays.", system)
+		p.say("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
 	}
 	if mc.UID == "" {
 		return nil
@@ -298,15 +298,15 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	}
 	p.say("Removed ManagementCluster %s/%s from the hub.", mc.Namespace, name)
 	if !slices.Contains(own, current) {
-		p.say("Its Secret %s was not made by %s register, and stays.", current, p.Program)
+		p.say("Its Secret %s was not created by %s register, and is kept.", current, p.Program)
 	}
 	if p.Member == nil {
 		until := ""
 		if t := mc.Status.CredentialExpiry; t != nil {
 			until = " until " + day(t.Time)
 		}
-		p.say("In the management cluster the hub's user still exists, and its token is valid%s. To remove them run %s unregister %s "+
-			"--member-context <context>.", until, p.Program, name)
+		p.say("The hub's ServiceAccount still exists in the management cluster, and its token is valid%s. To remove them, run %s "+
+			"unregister %s --member-context <context>.", until, p.Program, name)
 	}
 	return nil
 }

@@ -85,11 +85,11 @@ func TestSettingsThatCannotBeAreExplained(t *testing.T) {
 		`--access "Write" is unknown; use ReadOnly or Upgrade`: {Access: "Write"},
 		`--engine "hub" is unknown; use Hub or Agent`:          {Engine: "hub"},
 		"use --refresh K8sd":                                   {Engine: "Agent", Refresh: "Provider"},
-		"--drain needs --access Upgrade":                       {Drain: new(true)},
-		"--cluster-api needs --access Upgrade":                 {ClusterAPI: new(true)},
+		"--drain requires --access Upgrade":                    {Drain: new(true)},
+		"--cluster-api requires --access Upgrade":              {ClusterAPI: new(true)},
 		"--drain does not work with --engine Agent":            {Access: "Upgrade", Engine: "Agent", Drain: new(true)},
-		"say in which namespaces there are clusters":           {Access: "Upgrade", Refresh: "K8sd"},
-		"need --engine Agent":                                  {EngineImage: new("registry.example.com/engine:v1")},
+		"specify the namespaces of the clusters":               {Access: "Upgrade", Refresh: "K8sd"},
+		"require --engine Agent":                               {EngineImage: new("registry.example.com/engine:v1")},
 		`--engine-pull-secret "A B" is not`:                    {Engine: "Agent", EnginePullSecrets: []string{"A B"}},
 		"--engine-api-ports 0 is not a port":                   {Engine: "Agent", EngineAPIPorts: []int{0}},
 		"for example --namespaces shop":                        {Access: "Upgrade", Drain: new(true)},
@@ -189,7 +189,7 @@ func TestWhatFailsSaysWhatExists(t *testing.T) {
 		w := newWorld(t)
 		w.denies = denied
 		_, err := w.register(register.Options{})
-		if err == nil || !strings.Contains(err.Error(), "On the hub nothing was changed") {
+		if err == nil || !strings.Contains(err.Error(), "Nothing was changed on the hub") {
 			t.Errorf("%s denied: %v", denied, err)
 		}
 		if diff := cmp.Diff(want, w.made()); diff != "" {
@@ -210,7 +210,7 @@ func TestAHubThatDoesNotConnectIsAnError(t *testing.T) {
 		t.Errorf("it does not answer: %v", err)
 	}
 	w.finds.Conditions = nil
-	if _, err := w.register(register.Options{}); err == nil || !strings.Contains(err.Error(), "does windlass-hub run?") {
+	if _, err := w.register(register.Options{}); err == nil || !strings.Contains(err.Error(), "check that windlass-hub is running with:") {
 		t.Errorf("no hub runs: %v", err)
 	}
 }
@@ -231,7 +231,7 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 	if _, err := w.register(register.Options{}); err != nil {
 		t.Errorf("a new token: %v", err)
 	}
-	const says = "1 cluster of mgmt-eu in an upgrade (shop/eu-1 by rollout k8s-1-33-7c2f1)"
+	const says = "1 cluster of mgmt-eu being upgraded (shop/eu-1 by rollout k8s-1-33-7c2f1)"
 	if _, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade"}}); err == nil || !strings.Contains(err.Error(), says) {
 		t.Errorf("other rights: %v", err)
 	}
@@ -251,7 +251,7 @@ func TestAManagementClusterHasOneRegistration(t *testing.T) {
 	}
 	p, mc, _ := w.person()
 	mc = &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: "other"}}
-	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "is registered as mgmt-eu already") {
+	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "is already registered as mgmt-eu") {
 		t.Errorf("said %v", err)
 	}
 }

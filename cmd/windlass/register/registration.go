@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package register makes a management cluster known to a hub, and takes that back. In the management cluster it makes the
-// hub's user and its rights; on the hub the ManagementCluster, and the Secret with the credential of that user.
+// Package register registers and unregisters management clusters. It creates the hub's ServiceAccount and RBAC permissions
+// in the management cluster, and the ManagementCluster and its credential Secret on the hub.
 package register
 
 import (

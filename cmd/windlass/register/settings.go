@@ -66,7 +66,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 		r.Drain = drains && old.Spec.Refresh == r.Spec.Refresh && old.Spec.Engine == r.Spec.Engine
 	}
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
-		return r, errors.New("--cluster-api needs --access Upgrade")
+		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
 	return r, cmp.Or(s.suit(r, drains), s.checkAgent(r))
 }
@@ -85,7 +85,7 @@ func (s Settings) agent(a Agent) Agent {
 
 func (s Settings) checkAgent(r Registration) error {
 	if r.Spec.Engine != fleetv1.EngineAgent && (s.EngineImage != nil || s.EnginePullSecrets != nil || s.EngineAPIPorts != nil) {
-		return errors.New("--engine-image, --engine-pull-secret and --engine-api-ports need --engine Agent")
+		return errors.New("--engine-image, --engine-pull-secret and --engine-api-ports require --engine Agent")
 	}
 	return r.Agent.validate()
 }
@@ -96,12 +96,12 @@ func (s Settings) suit(r Registration, drains bool) error {
 	case r.Spec.Engine == fleetv1.EngineAgent && r.Spec.Refresh != fleetv1.RefreshK8sd:
 		return errors.New("--refresh Provider does not work with --engine Agent; use --refresh K8sd")
 	case r.Spec.Access != fleetv1.AccessUpgrade && s.Drain != nil && r.Drain:
-		return errors.New("--drain needs --access Upgrade")
+		return errors.New("--drain requires --access Upgrade")
 	case s.Drain != nil && r.Drain && r.Spec.Engine == fleetv1.EngineAgent:
-		return errors.New("--drain does not work with --engine Agent, which drains nodes without the hub; leave it out")
+		return errors.New("--drain does not work with --engine Agent, which drains nodes without the hub; omit it")
 	case r.readsSecrets() && !drains && len(r.Spec.Namespaces) == 0 && len(s.Namespaces) == 0:
-		return errors.New("with --refresh K8sd or --drain the hub may read Secrets: say in which namespaces there are clusters, " +
-			"for example --namespaces shop; --namespaces '*' allows it in all")
+		return errors.New("with --refresh K8sd or --drain the hub may read Secrets: specify the namespaces of the clusters, for example " +
+			"--namespaces shop, or --namespaces '*' for all")
 	}
 	return nil
 }

@@ -139,7 +139,7 @@ func (w *Why) line() string {
 		text += ": " + format.Line(w.Message)
 	}
 	if w.Until == fleetv1.UntilAct {
-		text += " (until act)"
+		text += " (action required)"
 	}
 	return text
 }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package report turns the hub's objects into one report of the fleet: what is done, what is under way, what waits,
-// why, since when and until when.
+// Package report builds a report of the fleet from the hub's objects: finished, running and waiting upgrades, with the
+// reason, start and end of each wait.
 //
 //	hub objects ──Load──▶ Input ──Build(now)──▶ Report ──Text──▶ text
 //	                reads only       pure          value        pure

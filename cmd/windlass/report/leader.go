@@ -129,7 +129,7 @@ func (r Report) needsOfHub() []Need {
 		return nil
 	}
 	return []Need{{
-		What: "the hub is not running: this report may be old, and freezes have no effect", Causes: []Cause{{Why: r.Hub.Why}},
+		What: "the hub is not running: this report may be stale, and freezes have no effect", Causes: []Cause{{Why: r.Hub.Why}},
 		Next: []Way{{"Check its pods:", "kubectl get pods -n " + r.Hub.Namespace}},
 	}}
 }

@@ -56,7 +56,7 @@ func (r Report) needsOfMembers() []Need {
 	for _, mc := range r.ManagementClusters {
 		if mc.Expires != nil {
 			needs = append(needs, Need{
-				What: "the hub's credential for management cluster " + r.name(mc.Namespace, mc.Name) + " ends soon", Causes: []Cause{{Why: mc.Expires}},
+				What: "the hub's credential for management cluster " + r.name(mc.Namespace, mc.Name) + " expires soon", Causes: []Cause{{Why: mc.Expires}},
 				Next: []Way{{"Renew it:", "windlass register " + mc.Name + " -n " + mc.Namespace + " --member-context …"}},
 			})
 		}
@@ -67,14 +67,14 @@ func (r Report) needsOfMembers() []Need {
 		matter := "is not ready, and its " + clusters + " wait"
 		switch {
 		case mc.Why.Reason == fleetv1.TooManyClustersReason:
-			matter = "has more clusters than the " + strconv.Itoa(mc.Clusters) + " that the hub takes up"
+			matter = "has more clusters than the " + strconv.Itoa(mc.Clusters) + " that the hub manages"
 		case mc.Ready == "True":
-			matter = "can only be read, and its " + clusters + " wait"
+			matter = "is read-only, and its " + clusters + " wait"
 		}
 		needs = append(needs, Need{
 			What:   "management cluster " + r.name(mc.Namespace, mc.Name) + " " + matter,
 			Causes: []Cause{{Why: mc.Why}},
-			Next:   []Way{{"See what the hub knows of it:", "kubectl describe mc " + mc.Name + " -n " + mc.Namespace}},
+			Next:   []Way{{"See its conditions:", "kubectl describe mc " + mc.Name + " -n " + mc.Namespace}},
 		})
 	}
 	return needs
@@ -89,7 +89,7 @@ func (r Report) needsOfPolicies() []Need {
 		})
 		if p.Why.needsPerson() && !told {
 			needs = append(needs, Need{
-				What: "policy " + r.name(p.Namespace, p.Name) + " is not carried out", Causes: []Cause{{Why: p.Why}},
+				What: "policy " + r.name(p.Namespace, p.Name) + " is not reconciled", Causes: []Cause{{Why: p.Why}},
 				Next: []Way{planAgain(p.Namespace, p.Name)},
 			})
 		}
@@ -116,7 +116,7 @@ func (r Report) needsOf(ro Rollout) []Need {
 	if len(failed) > 0 {
 		needs = append(needs, Need{
 			What: format.Plural(len(failed), "cluster") + " of " + name + " failed", Causes: failed,
-			Next: []Way{retry(ro), ro.skip("Or leave one out:", failed[0].Cluster)},
+			Next: []Way{retry(ro), ro.skip("Or skip one:", failed[0].Cluster)},
 		})
 	}
 	waiting := ro.reasons(func(c Cluster) bool {
@@ -124,7 +124,7 @@ func (r Report) needsOf(ro Rollout) []Need {
 	})
 	if len(waiting) > 0 {
 		needs = append(needs, Need{
-			What: format.Plural(len(waiting), "cluster") + " of " + name + " cannot go on", Causes: waiting,
+			What: format.Plural(len(waiting), "cluster") + " of " + name + " cannot continue", Causes: waiting,
 			Next: ro.waysAround(waiting[0]),
 		})
 	}
@@ -153,7 +153,7 @@ func (r Report) leftBehind(ro Rollout) []Need {
 	return []Need{{
 		What:   "rollout " + r.name(ro.Namespace, ro.Name) + " has ended without " + format.Plural(len(left)+more, "cluster"),
 		Causes: left, More: more,
-		Next: []Way{{"Upgrade what is left, in a new rollout:", act(ro, "restart")}},
+		Next: []Way{{"Upgrade the remaining clusters in a new rollout:", act(ro, "restart")}},
 	}}
 }
 
@@ -206,19 +206,19 @@ func WaysOn(ro Rollout) []Way {
 	case policy.ReasonTargetMoved:
 		return ro.waysAfterHalt("Accept the new version and continue:")
 	case policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded:
-		return ro.waysAfterHalt("Give it the same time again:")
+		return ro.waysAfterHalt("Restart the deadline and continue:")
 	case policy.ReasonCanaryRemoved:
 		return ro.waysAfterHalt("Continue with the other canaries:")
 	case policy.ReasonPlanIncomplete:
-		return []Way{{"End it, then start it again with windlass restart:", act(ro, "cancel")}}
+		return []Way{{"Cancel it, then start it again with windlass restart:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:
 		return approval(ro, ro.waveToApprove())
 	case policy.ReasonFrozen:
 		if ro.Why.Freeze != "" {
-			return []Way{{"When it may go on, end that freeze:", thaw(ro.Namespace, ro.Why.Freeze)}}
+			return []Way{{"To continue, end that freeze:", thaw(ro.Namespace, ro.Why.Freeze)}}
 		}
 	case policy.ReasonPaused:
-		return []Way{{"Let it go on:", fmt.Sprintf(`kubectl patch rp %s -n %s --type=merge -p '{"spec":{"paused":false}}'`,
+		return []Way{{"Unpause it:", fmt.Sprintf(`kubectl patch rp %s -n %s --type=merge -p '{"spec":{"paused":false}}'`,
 			ro.Policy, ro.Namespace)}}
 	}
 	if ro.Phase == string(fleetv1.RolloutPlanning) {
@@ -252,7 +252,7 @@ func (ro Rollout) waysAfterHalt(resume string) []Way {
 		ways = append(ways, Way{resume, act(ro, "resume")})
 	}
 	if len(ways) == 0 {
-		return []Way{{"End it, then name another canary in the policy:", act(ro, "cancel")}}
+		return []Way{{"Cancel it, then choose another canary in the policy:", act(ro, "cancel")}}
 	}
 	return append(ways, Way{"Or cancel the rollout:", act(ro, "cancel")})
 }
@@ -281,7 +281,7 @@ func (ro Rollout) skip(when, cluster string) Way {
 	}
 	for _, w := range ro.Waves {
 		if w.Canary && slices.ContainsFunc(w.Clusters, named) && !slices.ContainsFunc(w.Clusters, another) {
-			return Way{"It is the last canary. If it cannot be fixed, end the rollout:", act(ro, "cancel")}
+			return Way{"It is the last canary. If it cannot be fixed, cancel the rollout:", act(ro, "cancel")}
 		}
 	}
 	return Way{when, act(ro, "skip", cluster)}
@@ -296,7 +296,7 @@ func (ro Rollout) waysAround(of Cause) []Way {
 			}
 		}
 	}
-	return []Way{ro.skip("Put that right, or leave one out:", of.Cluster)}
+	return []Way{ro.skip("Fix the cause, or skip one:", of.Cluster)}
 }
 
 // approval leads to the approval of a wave for the plan that is shown.
@@ -306,7 +306,7 @@ func approval(ro Rollout, wave string) []Way {
 		exact = append(exact, "--digest="+policy.ShortDigest(ro.Digest))
 	}
 	return []Way{
-		{"See what that covers:", act(ro, "approve", wave, "--dry-run=server")},
+		{"Review the wave:", act(ro, "approve", wave, "--dry-run=server")},
 		{"Then approve it:", act(ro, "approve", exact...)},
 	}
 }
@@ -319,7 +319,7 @@ func thaw(namespace, name string) string {
 }
 
 func planAgain(namespace, name string) Way {
-	return Way{"Correct the policy, then look at its plan:", "windlass plan " + name + " -n " + namespace}
+	return Way{"Correct the policy, then check its plan:", "windlass plan " + name + " -n " + namespace}
 }
 
 // retry names the clusters that are shown, so that the command does not retry others that fail later.
@@ -374,7 +374,7 @@ func (c Cluster) whyWithError() *Why {
 	}
 	for _, m := range c.Machines {
 		if c.running() && m.Name == c.Machine && m.State != MachineDone && m.Attempts > 1 {
-			why.Message = join(why.Message, fmt.Sprintf("try %d of %d", m.Attempts, c.MaxAttempts))
+			why.Message = join(why.Message, fmt.Sprintf("attempt %d of %d", m.Attempts, c.MaxAttempts))
 			last = format.Line(m.LastError)
 		}
 	}

@@ -392,11 +392,11 @@ func TestAMistypedPolicyIsAnsweredWithTheClosestNames(t *testing.T) {
 	}{
 		"one letter off": {
 			"k8s-1-3", midWay(),
-			`there is no RolloutPolicy "k8s-1-3" in namespace "fleet"; did you mean "k8s-1-33"? There are: k8s-1-33`,
+			`there is no RolloutPolicy "k8s-1-3" in namespace "fleet"; did you mean "k8s-1-33"? Available: k8s-1-33`,
 		},
 		"nothing like it": {
 			"security", midWay(),
-			`there is no RolloutPolicy "security" in namespace "fleet"; there are: k8s-1-33`,
+			`there is no RolloutPolicy "security" in namespace "fleet"; available: k8s-1-33`,
 		},
 		"none there": {
 			"k8s-1-33",
@@ -453,7 +453,7 @@ func TestAMemberWithTooManyClustersNeedsAPerson(t *testing.T) {
 	}}
 	page := strings.Join(strings.Fields(text(t, in, false)), " ")
 	for _, want := range []string{
-		"management cluster " + mc.Name + " has more clusters than the 2000 that the hub takes up", "TooManyClusters", "it has 20000",
+		"management cluster " + mc.Name + " has more clusters than the 2000 that the hub manages", "TooManyClusters", "it has 20000",
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("%q is missing in: %s", want, page)

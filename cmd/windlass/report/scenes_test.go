@@ -57,8 +57,8 @@ func canaryHalted() report.Input {
 	why := &fleetv1.Waiting{
 		Reason: "CanaryFailed", Since: ago(58 * time.Minute),
 		Message: "canary mgmt-a/shop/eu-1 failed: eu-1-cp-2 failed 3 of 3 attempts: Download snap \"k8s\" (640) from channel " +
-			"\"1.33-classic/stable\": connection refused; 3 other clusters were not started. Next: windlass retry k8s-1-33-7xk2p " +
-			"--failed or windlass cancel k8s-1-33-7xk2p",
+			"\"1.33-classic/stable\": connection refused; 3 other clusters were not started. Next: windlass retry k8s-1-33-7xk2p --failed or " +
+			"windlass cancel k8s-1-33-7xk2p",
 	}
 	return world(fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutHalted, Wave: "canaries", Progress: "0/4", Failed: 1, Waiting: why, Until: fleetv1.UntilAct,
@@ -90,7 +90,7 @@ func midWay() report.Input {
 		Since: ago(30 * time.Minute), Until: "2026-07-01T02:31:00Z",
 	}
 	why := &fleetv1.Waiting{
-		Reason: "MaxConcurrency", Message: "1 of 1 clusters of wave early are in flight", Since: ago(50 * time.Minute),
+		Reason: "MaxConcurrency", Message: "1 of 1 clusters of wave early in progress", Since: ago(50 * time.Minute),
 	}
 	return world(fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutProgressing, Wave: "early", Progress: "1/4", Done: 1, Active: 1, Waiting: why,
@@ -131,7 +131,7 @@ func silentMember() report.Input {
 		cu := &in.ClusterUpgrades[i]
 		if cu.Spec.ManagementCluster == "mgmt-b" && cu.Status.Phase == fleetv1.UpgradeProgressing {
 			cu.Status.Phase, cu.Status.Reason, cu.Status.Since = fleetv1.UpgradeHolding, "MemberUnreachable", ago(40*time.Minute)
-			cu.Status.Message = "mgmt-b does not answer: dial tcp 10.0.0.7:6443: i/o timeout"
+			cu.Status.Message = "mgmt-b is unreachable: dial tcp 10.0.0.7:6443: i/o timeout"
 		}
 	}
 	return in

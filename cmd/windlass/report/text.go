@@ -231,9 +231,9 @@ func (p *page) partiallyUpgraded() {
 // behindRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.
 func (p *page) behindRows(ro Rollout) []format.Row {
 	behind := p.behind(ro)
-	why := "behind: rollout " + ro.Name + " does not upgrade it, and has to end first"
+	why := "behind: rollout " + ro.Name + " does not upgrade it, and must end first"
 	if ro.ended() {
-		why = "behind: the hub upgrades it in a rollout of its own, an hour after " + ro.Name
+		why = "behind: the hub upgrades it in a separate rollout, an hour after " + ro.Name
 		if !behind.upgraded {
 			return nil // a person must act
 		}
@@ -277,9 +277,9 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 func (c Cluster) because(ro Rollout) string {
 	why := c.whyWithError()
 	told := why.Reason == policy.ReasonMemberUnreachable || c.halfWay() && why.same(ro.Why)
-	text := strings.TrimSuffix(why.brief(told).line(), " (until act)") // which has a column of its own
+	text := strings.TrimSuffix(why.brief(told).line(), " (action required)") // which has a column of its own
 	if c.halfWay() {
-		text = fmt.Sprintf("begun, %s machines done: %s", c.Done(), text)
+		text = fmt.Sprintf("started, %s machines done: %s", c.Done(), text)
 	}
 	return text
 }
@@ -295,7 +295,7 @@ func (p *page) more(waiting bool) {
 	p.text.WriteString("\n")
 	tell := func(command, what string) { p.wrap(fmt.Sprintf("%-28s", command), strings.Repeat(" ", 28), what) }
 	if waiting {
-		tell("windlass explain <cluster>", "every condition for the start of one that waits")
+		tell("windlass explain <cluster>", "the start conditions of a waiting cluster")
 	}
 	what := "all clusters and management clusters"
 	if ended > 0 {

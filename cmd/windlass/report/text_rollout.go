@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // rollout shows one rollout with its waves, and every cluster and machine.
@@ -26,11 +27,11 @@ func (p *page) rollout(ro Rollout) {
 	}
 	about("target", target)
 	if plan := ro.Plan; plan != nil {
-		about("plan", fmt.Sprintf("%s (%d patch, %d minor), %d at the target before, %d ineligible",
+		about("plan", fmt.Sprintf("%s (%d patch, %d minor), %d already at the target, %d ineligible",
 			format.Plural(plan.Total, "cluster"), plan.Patch, plan.Minor, plan.AtTarget, plan.Ineligible))
 	}
 	for _, v := range ro.Proven {
-		about("proven", v.Version+" on "+v.Architecture+", by the canaries")
+		about("verified", v.Version+" on "+v.Architecture+", by the canaries")
 	}
 	about("kubelets", countsText(p.Fleet.ByKubelet))
 	var waves []format.Row
@@ -70,7 +71,7 @@ func (p *page) cluster(c Cluster) string {
 	why := c.whyWithError()
 	text += wrap("  ", "  ", p.because(why.brief(why.own() == nil))) // what all wait for stands with their wave
 	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
-		text += wrap("  ", "  ", "This may be old: "+p.lastAnswer(c))
+		text += wrap("  ", "  ", "This may be stale: "+p.lastAnswer(c))
 	}
 	return text
 }
@@ -84,9 +85,9 @@ func (p *page) lastAnswer(c Cluster) string {
 		return "management cluster " + c.ManagementCluster + " is not registered"
 	}
 	mc := p.ManagementClusters[at]
-	text := "management cluster " + mc.Name + " does not answer"
+	text := "management cluster " + mc.Name + " is unreachable"
 	if !mc.Seen.IsZero() {
-		text += ", last answer " + p.age(mc.Seen) + " ago"
+		text += ", last seen " + p.age(mc.Seen) + " ago"
 	}
 	return text
 }
@@ -98,9 +99,9 @@ func machineRows(c Cluster) []format.Row {
 	for _, m := range c.Machines {
 		about := installed(m.Kubelet, m.Release)
 		if m.Attempts > 1 && m.State == MachineDone {
-			about += fmt.Sprintf("; after %d tries", m.Attempts)
+			about += fmt.Sprintf("; after %s", text.Count(m.Attempts, "attempt"))
 		} else if m.Attempts > 1 {
-			about += fmt.Sprintf("; try %d of %d", m.Attempts, c.MaxAttempts)
+			about += fmt.Sprintf("; attempt %d of %d", m.Attempts, c.MaxAttempts)
 		}
 		last := format.Line(m.LastError)
 		if last != "" && m.State != MachineDone && !strings.Contains(told, last) {

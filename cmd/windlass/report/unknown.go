@@ -36,9 +36,9 @@ func (e *UnknownPolicyError) Error() string {
 	case len(names) == 0:
 		return text + "; " + elsewhere
 	case spelling.Distance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
-		return fmt.Sprintf("%s; did you mean %q? There are: %s", text, names[0], e.list(names))
+		return fmt.Sprintf("%s; did you mean %q? Available: %s", text, names[0], e.list(names))
 	}
-	return fmt.Sprintf("%s; there are: %s", text, e.list(names))
+	return fmt.Sprintf("%s; available: %s", text, e.list(names))
 }
 
 func (e *UnknownPolicyError) list(names []string) string {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package spelling compares names that people typed with those that exist.
+// Package spelling suggests existing names for misspelled ones.
 package spelling
 
 // Distance is how many letters must be added, removed or changed to turn one name into another.

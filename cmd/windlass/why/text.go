@@ -42,7 +42,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		p.inRollout(c.Path, in, program)
 	}
 	if len(c.Rollouts) == 0 {
-		runs := cmp.Or(strings.Join(c.Kubelets, ", "), "nothing that the hub has seen")
+		runs := cmp.Or(strings.Join(c.Kubelets, ", "), "an unknown version")
 		p.say("%s is in no rollout. It runs %s.", c.Path, runs)
 	}
 	if len(c.Rollouts)+len(c.Behind) == 0 {
@@ -50,7 +50,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	}
 	for _, name := range c.Behind {
 		p.say("It is behind the target of policy %s, and no rollout is going to upgrade it.", name)
-		p.say("To start another one after the last has ended: %s restart %s --reason …", program, name)
+		p.say("To start a new rollout after the last has ended: %s restart %s --reason …", program, name)
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
@@ -66,11 +66,11 @@ func (p *page) inRollout(path string, in InRollout, program string) {
 	case len(in.Conditions) == 0:
 		p.begun(path, where, in, program)
 	default:
-		p.say("%s has not begun. It is in %s.", path, where)
+		p.say("%s has not started. It is in %s.", path, where)
 		p.conditions(in.Conditions)
 		if predicted := cu.Spec.Predicted; predicted != nil && predicted.Window != "" {
 			p.say("")
-			p.say("It will probably begin in the window %s.", predicted.Window)
+			p.say("It is expected to start in the window %s.", predicted.Window)
 		}
 	}
 }
@@ -85,9 +85,9 @@ func (p *page) conditions(all []policy.Condition) {
 		}
 	}
 	if why == nil {
-		p.say("Nothing keeps it back: it begins with the next decision of the hub.")
+		p.say("All start conditions are met: it starts at the hub's next reconcile.")
 	} else {
-		p.say("It waits because of %s, the first condition that is not met.", why.Reason)
+		p.say("It is waiting because of %s, the first condition that is not met.", why.Reason)
 	}
 	fmt.Fprintf(&p.b, "\n%-*s%s\n", answer, "MET", "CONDITION")
 	said := map[string]bool{}
@@ -129,9 +129,9 @@ func (p *page) begun(path, where string, in InRollout, program string) {
 	}
 	switch s.Until {
 	case fleetv1.UntilAct:
-		row("until", "a person does something")
+		row("until", "action is taken")
 	case fleetv1.UntilEvent:
-		row("until", "that is over; then it goes on by itself")
+		row("until", "that clears; then it continues automatically")
 	default:
 		row("until", s.Until)
 	}
@@ -143,6 +143,6 @@ func (p *page) begun(path, where string, in InRollout, program string) {
 		row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
 	}
 	if s.Phase == fleetv1.UpgradeFailed && in.Rollout.Status.EndedAt == nil {
-		p.say("To try it again: %s retry %s %s --reason …", program, in.Rollout.Spec.Policy.Name, path)
+		p.say("To retry it: %s retry %s %s --reason …", program, in.Rollout.Spec.Policy.Name, path)
 	}
 }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package why says why a cluster does not begin: it makes the hub's decision again, from the objects of the hub, and
-// prints each condition with its answer.
+// Package why explains why a cluster has not started: it repeats the hub's decision and prints each start condition with its
+// result.
 package why
 
 import (

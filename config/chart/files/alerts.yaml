@@ -18,8 +18,8 @@ groups:
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: Rollout {{ $labels.rollout }} in namespace {{ $labels.namespace }} has waited for a person for an hour ({{ $labels.reason }})
-      description: "What to do: windlass status -n {{ $labels.namespace }}"
+      summary: Rollout {{ $labels.rollout }} in namespace {{ $labels.namespace }} has required action for an hour ({{ $labels.reason }})
+      description: "For the next steps, run: windlass status -n {{ $labels.namespace }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
   # Each leader has series of its own, so they are aggregated. The offset excludes a rollout that is younger than the range.
   - alert: WindlassNothingMoves
@@ -32,16 +32,16 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: No machine of policy {{ $labels.policy }} in namespace {{ $labels.namespace }} was upgraded in two hours in which work was allowed
-      description: "Which clusters, and why: kubectl get cu -n {{ $labels.namespace }}"
+      summary: No machine of policy {{ $labels.policy }} in namespace {{ $labels.namespace }} was upgraded in two hours of allowed time
+      description: "For the clusters and reasons, run: kubectl get cu -n {{ $labels.namespace }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#no-progress
   - alert: WindlassMemberSilent
     expr: windlass_member_ready == 0
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: Management cluster {{ $labels.member }} in namespace {{ $labels.namespace }} cannot be worked with ({{ $labels.reason }})
-      description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n {{ $labels.namespace }} {{ $labels.member }}"
+      summary: Management cluster {{ $labels.member }} in namespace {{ $labels.namespace }} is not ready ({{ $labels.reason }})
+      description: "Its clusters keep their last observed state. For the cause, run: kubectl describe mc -n {{ $labels.namespace }} {{ $labels.member }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-is-unreachable
   - alert: WindlassCredentialExpires
     expr: >-
@@ -57,6 +57,6 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: No replica of the hub leads
-      description: "Nothing is upgraded or watched: kubectl get pods,lease -n windlass-system"
+      summary: The hub has no leader
+      description: "No cluster is upgraded or monitored. Run: kubectl get pods,lease -n windlass-system"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#the-hub-has-no-leader

@@ -36,8 +36,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: fleet, policy: k8s, rollout: k8s-2, reason: AwaitingApproval}
       exp_annotations:
-        summary: Rollout k8s-2 in namespace fleet has waited for a person for an hour (AwaitingApproval)
-        description: "What to do: windlass status -n fleet"
+        summary: Rollout k8s-2 in namespace fleet has required action for an hour (AwaitingApproval)
+        description: "For the next steps, run: windlass status -n fleet"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
 - name: an open window in which nothing moves
   interval: 1m
@@ -55,8 +55,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: fleet, policy: stuck}
       exp_annotations:
-        summary: No machine of policy stuck in namespace fleet was upgraded in two hours in which work was allowed
-        description: "Which clusters, and why: kubectl get cu -n fleet"
+        summary: No machine of policy stuck in namespace fleet was upgraded in two hours of allowed time
+        description: "For the clusters and reasons, run: kubectl get cu -n fleet"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#no-progress
 - name: a healthy start, a change of the leader, and a policy that ends
   interval: 1m
@@ -89,8 +89,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: fleet, member: mgmt-a, reason: Unreachable}
       exp_annotations:
-        summary: Management cluster mgmt-a in namespace fleet cannot be worked with (Unreachable)
-        description: "Its clusters keep the state that was last seen. Why: kubectl describe mc -n fleet mgmt-a"
+        summary: Management cluster mgmt-a in namespace fleet is not ready (Unreachable)
+        description: "Its clusters keep their last observed state. For the cause, run: kubectl describe mc -n fleet mgmt-a"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-management-cluster-is-unreachable
   - alertname: WindlassCredentialExpires
     eval_time: 30m
@@ -112,6 +112,6 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations:
-        summary: No replica of the hub leads
-        description: "Nothing is upgraded or watched: kubectl get pods,lease -n windlass-system"
+        summary: The hub has no leader
+        description: "No cluster is upgraded or monitored. Run: kubectl get pods,lease -n windlass-system"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#the-hub-has-no-leader

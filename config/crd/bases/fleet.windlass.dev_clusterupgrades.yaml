@@ -165,7 +165,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI.templates: must name a template
                         for controlPlane, workers or both, for example {workers: ''ubuntu-${version}''};
-                        leave it out to keep the templates'
+                        omit it to keep the templates'
                       rule: has(self.controlPlane) || has(self.workers)
                 type: object
               from:
@@ -514,7 +514,7 @@ spec:
             - workloadCluster
             type: object
             x-kubernetes-validations:
-            - message: a ClusterUpgrade's spec never changes but for intent, notAfter,
+            - message: a ClusterUpgrade's spec is immutable except for intent, notAfter,
                 notAfterFor, windowEnd, hold, predicted, retries, skip, urgent and
                 action
               rule: self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster

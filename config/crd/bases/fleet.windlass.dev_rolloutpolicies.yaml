@@ -86,7 +86,7 @@ spec:
                   Exactly one of calendars and anyTime is given.
                 type: boolean
                 x-kubernetes-validations:
-                - message: 'spec.anyTime: can only be true; leave it out otherwise'
+                - message: 'spec.anyTime: can only be true; otherwise omit it'
                   rule: self
               calendars:
                 description: |-
@@ -155,7 +155,7 @@ spec:
                     description: none is true where no canary is wanted.
                     type: boolean
                     x-kubernetes-validations:
-                    - message: 'canaries.none: can only be true; leave it out otherwise'
+                    - message: 'canaries.none: can only be true; otherwise omit it'
                       rule: self
                   selector:
                     description: selector matches labels of WorkloadClusters among
@@ -302,7 +302,7 @@ spec:
                     description: all selects every cluster.
                     type: boolean
                     x-kubernetes-validations:
-                    - message: 'clusters.all: can only be true; leave it out otherwise'
+                    - message: 'clusters.all: can only be true; otherwise omit it'
                       rule: self
                   managementClusterSelector:
                     description: managementClusterSelector matches labels of ManagementClusters.
@@ -464,7 +464,7 @@ spec:
                     type: string
                     x-kubernetes-validations:
                     - message: 'deferral.max: must be a duration from 0s to 8760h,
-                        for example 168h; with 0s nobody can defer'
+                        for example 168h; 0s disables deferrals'
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('0s') && duration(self) <= duration('8760h')
                 type: object
@@ -529,7 +529,7 @@ spec:
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
                 - message: 'spec.limits: must not be empty, for example [{per: ManagementCluster,
-                    max: 3}]; leave it out for no limits'
+                    max: 3}]; omit it for no limits'
                   rule: size(self) > 0
               paused:
                 description: 'paused suspends the policy: nothing is planned or started.'
@@ -612,7 +612,7 @@ spec:
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
-                            ''ubuntu-${version}''}; leave it out to keep the templates'
+                            ''ubuntu-${version}''}; omit it to keep the templates'
                           rule: has(self.controlPlane) || has(self.workers)
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
@@ -675,7 +675,7 @@ spec:
                   rule: '[has(self.channel), has(self.revision), has(self.localPath),
                     has(self.clusterAPI)].filter(given, given).size() == 1'
                 - fieldPath: .version
-                  message: 'target.version: must be a whole version with clusterAPI,
+                  message: 'target.version: must be a full version with clusterAPI,
                     for example v1.34.2'
                   reason: FieldValueRequired
                   rule: '!has(self.clusterAPI) || (has(self.version) && self.version.matches(''^v[0-9]+[.][0-9]+[.]''))'
@@ -701,14 +701,13 @@ spec:
                   rule: has(self.version) || !has(self.localPath)
                 - fieldPath: .version
                   message: 'target.version: is required with a channel whose track
-                    does not begin with a minor version, for example v1.33.9'
+                    does not start with a minor version, for example v1.33.9'
                   reason: FieldValueRequired
                   rule: has(self.version) || !has(self.channel) || size(self.channel)
                     == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')
                 - fieldPath: .version
-                  message: 'target.version: must have the minor version with which
-                    the channel''s track begins, for example v1.33.9 with channel
-                    1.33-classic/stable'
+                  message: 'target.version: must have the minor version of the channel''s
+                    track, for example v1.33.9 with channel 1.33-classic/stable'
                   rule: '!has(self.version) || !has(self.channel) || !self.channel.matches(''^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$'')
                     || (self.version + ''.'').startsWith(''v'' + self.channel.find(''^[0-9]+[.][0-9]+'')
                     + ''.'')'
@@ -718,8 +717,8 @@ spec:
                   reason: FieldValueRequired
                   rule: has(self.architecture) || !has(self.revision)
                 - fieldPath: .architecture
-                  message: 'target.architecture: can only be set with revision; leave
-                    it out, and select clusters by their labels'
+                  message: 'target.architecture: can only be set with revision; omit
+                    it, and select clusters by their labels'
                   reason: FieldValueForbidden
                   rule: '!has(self.architecture) || has(self.revision)'
               unreachable:
@@ -993,8 +992,8 @@ spec:
                       x-kubernetes-validations:
                       - message: 'waves[].name: must be a DNS label, for example early'
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
-                      - message: 'waves[].name: canaries and catch-up are names that
-                          the hub uses itself; choose another one, for example early'
+                      - message: 'waves[].name: canaries and catch-up are reserved
+                          names; choose another one, for example early'
                         rule: '!(self in [''canaries'', ''catch-up''])'
                     names:
                       description: names of clusters, as <management cluster>/<namespace>/<name>.
@@ -1033,7 +1032,7 @@ spec:
                         wave may set it.
                       type: boolean
                       x-kubernetes-validations:
-                      - message: 'waves[].rest: can only be true; leave it out otherwise'
+                      - message: 'waves[].rest: can only be true; otherwise omit it'
                         rule: self
                     selector:
                       description: selector matches labels of WorkloadClusters among
@@ -1107,7 +1106,7 @@ spec:
                       has(self.rest)].filter(given, given).size() == 1'
                   - fieldPath: .selector
                     message: 'waves[].selector: must not be empty, for example matchLabels:
-                      {tier: prod}; to select all clusters that are left, write rest:
+                      {tier: prod}; to select all remaining clusters, write rest:
                       true instead'
                     rule: '!has(self.selector) || (has(self.selector.matchLabels)
                       && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
@@ -1122,9 +1121,9 @@ spec:
                 - name
                 x-kubernetes-list-type: map
                 x-kubernetes-validations:
-                - message: 'waves: rest: true selects all clusters that are left,
-                    so only the last wave can have it, for example [{name: early,
-                    percent: 10}, {name: rest, rest: true}]'
+                - message: 'waves: rest: true selects all remaining clusters, so only
+                    the last wave can have it, for example [{name: early, percent:
+                    10}, {name: rest, rest: true}]'
                   rule: self.all(wave, !has(wave.rest)) || (has(self[size(self) -
                     1].rest) && self.filter(wave, has(wave.rest)).size() == 1)
                 - message: 'waves: the percentages must not add up to more than 100,
@@ -1164,7 +1163,7 @@ spec:
             - fieldPath: .upgrade
               message: 'spec.upgrade: order, maxConcurrentMachines, drain, singleControlPlane,
                 managedTopology, progressDeadline, machine.maxAttempts and machine.backoff
-                are for upgrades in place; leave them out with target.clusterAPI,
+                apply only to in-place upgrades; omit them with target.clusterAPI,
                 where machine.timeout is the longest time in which no machine is replaced'
               reason: FieldValueForbidden
               rule: '!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade)

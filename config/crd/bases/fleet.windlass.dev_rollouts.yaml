@@ -181,7 +181,7 @@ spec:
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
-                            ''ubuntu-${version}''}; leave it out to keep the templates'
+                            ''ubuntu-${version}''}; omit it to keep the templates'
                           rule: has(self.controlPlane) || has(self.workers)
                     type: object
                   localPath:
@@ -242,7 +242,7 @@ spec:
                   rule: '[has(self.channel), has(self.revision), has(self.localPath),
                     has(self.clusterAPI)].filter(given, given).size() == 1'
                 - fieldPath: .version
-                  message: 'target.version: must be a whole version with clusterAPI,
+                  message: 'target.version: must be a full version with clusterAPI,
                     for example v1.34.2'
                   reason: FieldValueRequired
                   rule: '!has(self.clusterAPI) || (has(self.version) && self.version.matches(''^v[0-9]+[.][0-9]+[.]''))'
@@ -268,14 +268,13 @@ spec:
                   rule: has(self.version) || !has(self.localPath)
                 - fieldPath: .version
                   message: 'target.version: is required with a channel whose track
-                    does not begin with a minor version, for example v1.33.9'
+                    does not start with a minor version, for example v1.33.9'
                   reason: FieldValueRequired
                   rule: has(self.version) || !has(self.channel) || size(self.channel)
                     == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')
                 - fieldPath: .version
-                  message: 'target.version: must have the minor version with which
-                    the channel''s track begins, for example v1.33.9 with channel
-                    1.33-classic/stable'
+                  message: 'target.version: must have the minor version of the channel''s
+                    track, for example v1.33.9 with channel 1.33-classic/stable'
                   rule: '!has(self.version) || !has(self.channel) || !self.channel.matches(''^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$'')
                     || (self.version + ''.'').startsWith(''v'' + self.channel.find(''^[0-9]+[.][0-9]+'')
                     + ''.'')'
@@ -285,8 +284,8 @@ spec:
                   reason: FieldValueRequired
                   rule: has(self.architecture) || !has(self.revision)
                 - fieldPath: .architecture
-                  message: 'target.architecture: can only be set with revision; leave
-                    it out, and select clusters by their labels'
+                  message: 'target.architecture: can only be set with revision; omit
+                    it, and select clusters by their labels'
                   reason: FieldValueForbidden
                   rule: '!has(self.architecture) || has(self.revision)'
             required:
@@ -295,8 +294,8 @@ spec:
             - target
             type: object
             x-kubernetes-validations:
-            - message: a Rollout's spec never changes; a new target in its RolloutPolicy
-                makes a new Rollout
+            - message: a Rollout's spec is immutable; a new target in its RolloutPolicy
+                creates a new Rollout
               rule: self == oldSelf
           status:
             description: status is how far it is.

@@ -68,7 +68,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`has(self.planDigest)`,message="spec.planDigest: is required: the value of status.digest of the Rollout",fieldPath=".planDigest",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.decision)`,message="spec.decision: is required: Approved or Rejected",fieldPath=".decision",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.by)`,message="spec.by: is required: your own user name, as kubectl auth whoami prints it",fieldPath=".by",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.reason)`,message="spec.reason: is required, for example canaries looked at, no alarms",fieldPath=".reason",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.reason)`,message="spec.reason: is required, for example canaries checked, no alerts",fieldPath=".reason",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.wave) == has(oldSelf.wave) && (!has(self.wave) || self.wave == oldSelf.wave) && has(self.planDigest) == has(oldSelf.planDigest) && (!has(self.planDigest) || self.planDigest == oldSelf.planDigest) && has(self.decision) == has(oldSelf.decision) && (!has(self.decision) || self.decision == oldSelf.decision) && has(self.expiresAt) == has(oldSelf.expiresAt) && (!has(self.expiresAt) || self.expiresAt == oldSelf.expiresAt) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="an Approval cannot be changed; create another one, since the newest of each author counts, or delete this one"
 type ApprovalSpec struct {
 	// rollout is the name of the Rollout, in this namespace.
@@ -100,7 +100,7 @@ type ApprovalSpec struct {
 	// reason is shown to other users.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example canaries looked at, no alarms"
+	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example canaries checked, no alerts"
 	Reason string `json:"reason,omitempty"`
 	// by is who acts: the caller, as the API server knows them.
 	// +optional
@@ -110,7 +110,7 @@ type ApprovalSpec struct {
 	// reference to more, such as a change, a commit or an incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
-	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or leave it out"
+	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or omit it"
 	Reference string `json:"reference,omitempty"`
 
 	// Unknown are the paths of the fields that were read and that no field here has. Such an Approval does not count.

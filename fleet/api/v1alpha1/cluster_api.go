@@ -22,7 +22,7 @@ type ClusterAPITarget struct {
 // MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.
 // ${version} in a name is replaced by target.version.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; leave it out to keep the templates"
+// +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; omit it to keep the templates"
 type MachineTemplates struct {
 	// controlPlane is the template of control plane machines, such as ubuntu-${version}. Default: it stays.
 	// +optional

@@ -1,13 +1,12 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package v1alpha1 promises the kinds that the hub serves: what people ask for (ManagementCluster, RolloutPolicy) and
-// what the hub answers (WorkloadCluster, Rollout, ClusterUpgrade). It holds types, words and defaults, and nothing that
-// acts. What the API server accepts is said here, in the markers, so that no webhook is needed to be safe.
+// Package v1alpha1 contains the API types of the hub: those that users write, such as ManagementCluster and RolloutPolicy,
+// and those that the hub writes, such as WorkloadCluster, Rollout and ClusterUpgrade. All validation is in the markers, so
+// no webhook is required.
 //
-// Two rules shape every field. An omitted field never means more clusters, more at once, or any time (law 21 of the
-// design); a misspelt one is kept, so that it can be refused by its name (test/admission, Unknown). And no field is accepted and ignored: one that is not built yet has its
-// place in the schema and is refused with "is not supported yet".
+// Two rules apply to every field. Omitting it never selects more clusters, more concurrency or any time. And no field is
+// accepted and ignored: unknown fields are preserved so that they can be rejected by name (test/admission, Unknown).
 //
 // +kubebuilder:object:generate=true
 // +groupName=fleet.windlass.dev

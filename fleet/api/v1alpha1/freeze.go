@@ -62,7 +62,7 @@ const (
 
 // FreezeSpec is the scope, time and reason of a Freeze.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.scope)`,message="spec.scope: is required: what is stopped, for example {all: true}, {policies: [k8s-1-33]} or {clusters: [mgmt-a/shop/eu-1]}",fieldPath=".scope",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.scope)`,message="spec.scope: is required, for example {all: true}, {policies: [k8s-1-33]} or {clusters: [mgmt-a/shop/eu-1]}",fieldPath=".scope",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.by)`,message="spec.by: is required: your own user name, as kubectl auth whoami prints it",fieldPath=".by",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.reason)`,message="spec.reason: is required, for example Christmas holidays",fieldPath=".reason",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.from) || !has(self.until) || !self.from.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') || !self.until.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') || timestamp(self.from) < timestamp(self.until)`,message="spec.until: must be later than from",fieldPath=".until"
@@ -101,13 +101,13 @@ type FreezeSpec struct {
 	// reference to more, such as a change, a commit or an incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
-	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or leave it out"
+	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or omit it"
 	Reference string `json:"reference,omitempty"`
 	// liftedBy is the user who ended the Freeze early, and must be the caller. Other users than its author need the RBAC verb lift on
 	// freezes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
-	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.liftedBy: must be your own user name, as kubectl auth whoami prints it; or leave it out"
+	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.liftedBy: must be your own user name, as kubectl auth whoami prints it; or omit it"
 	LiftedBy string `json:"liftedBy,omitempty"`
 
 	// Unknown are the paths of the fields that were read and that no field here has.
@@ -121,7 +121,7 @@ type FreezeSpec struct {
 type FreezeScope struct {
 	// all selects every cluster.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.scope.all: can only be true; leave it out otherwise"
+	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.scope.all: can only be true; otherwise omit it"
 	All *bool `json:"all,omitempty"`
 	// policies selects the rollouts of these policies.
 	// +optional

@@ -55,14 +55,14 @@ const TimeZoneFromCluster TimeZoneFrom = "Cluster"
 
 // MaintenanceCalendarSpec defines maintenance windows and exclusions.
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.timeZone) || !has(self.timeZoneFrom)`,message="spec.timeZone: cannot be combined with timeZoneFrom; leave both out for UTC",fieldPath=".timeZone",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.timeZone) || !has(self.timeZoneFrom)`,message="spec.timeZone: cannot be combined with timeZoneFrom; omit both for UTC",fieldPath=".timeZone",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`has(self.windows) && size(self.windows) > 0`,message="spec.windows: is required, for example [{schedule: 0 2 * * 6, duration: 4h}]",fieldPath=".windows",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`!has(self.clusterSelector) || (has(self.clusterSelector.matchLabels) && size(self.clusterSelector.matchLabels) > 0) || (has(self.clusterSelector.matchExpressions) && size(self.clusterSelector.matchExpressions) > 0)`,message="spec.clusterSelector: must not be empty, for example matchLabels: {tier: prod}; leave it out otherwise",fieldPath=".clusterSelector"
+// +kubebuilder:validation:XValidation:rule=`!has(self.clusterSelector) || (has(self.clusterSelector.matchLabels) && size(self.clusterSelector.matchLabels) > 0) || (has(self.clusterSelector.matchExpressions) && size(self.clusterSelector.matchExpressions) > 0)`,message="spec.clusterSelector: must not be empty, for example matchLabels: {tier: prod}; otherwise omit it",fieldPath=".clusterSelector"
 type MaintenanceCalendarSpec struct {
 	// timeZone is the region name of a time zone, such as Europe/Berlin. Default UTC.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^(UTC|Etc/UTC|(Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Europe|Indian|Mexico|Pacific|US)(/[A-Z][A-Za-z_-]*){1,2})$')`,message="spec.timeZone: must be UTC or a region of the IANA time zone database, for example Europe/Berlin or America/New_York; offsets and abbreviations do not follow summer time"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^(UTC|Etc/UTC|(Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Europe|Indian|Mexico|Pacific|US)(/[A-Z][A-Za-z_-]*){1,2})$')`,message="spec.timeZone: must be UTC or a region of the IANA time zone database, for example Europe/Berlin or America/New_York; offsets and abbreviations do not follow daylight saving time"
 	TimeZone *string `json:"timeZone,omitempty"`
 	// timeZoneFrom: Cluster takes the zone from the annotation fleet.windlass.dev/time-zone of each Cluster, else of its
 	// ManagementCluster. It is read at planning; for a cluster without one the calendar is closed.
@@ -100,8 +100,8 @@ type MaintenanceCalendarSpec struct {
 // +kubebuilder:validation:XValidation:rule=`self.contains('TZ=') || !self.matches('^[^ ]+( +[^ ]+){4}$') || self.matches('^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +(((0?[0-6]|(?i:sun|mon|tue|wed|thu|fri|sat))-(0?[0-6]|(?i:sun|mon|tue|wed|thu|fri|sat))|[*])(/0?[1-9]|/[1-5][0-9])?|(0?[0-7]|(?i:sun|mon|tue|wed|thu|fri|sat)))(,(((0?[0-6]|(?i:sun|mon|tue|wed|thu|fri|sat))-(0?[0-6]|(?i:sun|mon|tue|wed|thu|fri|sat))|[*])(/0?[1-9]|/[1-5][0-9])?|(0?[0-7]|(?i:sun|mon|tue|wed|thu|fri|sat))))*$')`,message="schedule: the day of the week must be 0 to 6 or sun to sat, without # and L, for example 0 or mon-fri, and 1-6,0 for 1-7; for the first Sunday use rrule: RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"
 // +kubebuilder:validation:XValidation:rule=`!self.matches('^[^ ]+ +[^ ]+ +([^* ]|[*][^ ])[^ ]* +[^ ]+ +([^* ]|[*][^ ])[^ ]*$')`,message="schedule: must not set both day fields, because cron matches either of them; write * in one, or for the first Sunday use rrule: RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"
 // +kubebuilder:validation:XValidation:rule=`!self.matches('^[^ ]+ +[^ ]+ +(3[01](-3[01])?(,3[01](-3[01])?)* +(0?2|(?i:feb))|31(,31)* +(0?[2469]|11|(?i:feb|apr|jun|sep|nov))(,(0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*) +[^ ]+$')`,message="schedule: no year has this date; write 0 2 28 2 *, or for the last day of a month use rrule: RRULE:FREQ=MONTHLY;BYMONTHDAY=-1;BYHOUR=2"
-// +kubebuilder:validation:XValidation:rule=`self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0]) <= int(r.split('-')[1]))`,message="schedule: a range must not end before it begins; write 22,23,0-5 for 22-5"
-// +kubebuilder:validation:XValidation:rule=`self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r, 'sun mon tue wed thu fri sat jan feb mar apr may jun jul aug sep oct nov dec'.indexOf(r.substring(0, 3)) <= 'sun mon tue wed thu fri sat jan feb mar apr may jun jul aug sep oct nov dec'.indexOf(r.substring(4)))`,message="schedule: a range of days or months must not end before it begins; write sat,sun for sat-sun, and nov,dec,jan for nov-jan"
+// +kubebuilder:validation:XValidation:rule=`self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0]) <= int(r.split('-')[1]))`,message="schedule: a range must not end before it starts; write 22,23,0-5 for 22-5"
+// +kubebuilder:validation:XValidation:rule=`self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r, 'sun mon tue wed thu fri sat jan feb mar apr may jun jul aug sep oct nov dec'.indexOf(r.substring(0, 3)) <= 'sun mon tue wed thu fri sat jan feb mar apr may jun jul aug sep oct nov dec'.indexOf(r.substring(4)))`,message="schedule: a range of days or months must not end before it starts; write sat,sun for sat-sun, and nov,dec,jan for nov-jan"
 type Schedule string
 
 // RRule is a recurrence as RFC 5545 writes it, on one line or, with DTSTART, EXDATE or RDATE, on several.

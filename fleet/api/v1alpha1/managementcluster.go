@@ -88,11 +88,11 @@ func (mc *ManagementCluster) WhyReadOnly(replaced *ClusterAPITarget) string {
 	ready := meta.FindStatusCondition(mc.Status.Conditions, ReadyCondition)
 	switch {
 	case mc.Spec.Access != AccessUpgrade:
-		return "spec.access is ReadOnly; set Upgrade to have its clusters upgraded"
+		return "spec.access is ReadOnly; set it to Upgrade to allow upgrades"
 	case ready != nil && ready.Reason == UpgradeNotPermittedReason:
 		return ready.Message
 	case replaced != nil && !mc.Spec.ClusterAPI:
-		return "spec.clusterAPI is not true; run windlass register for it with --cluster-api to have its machines replaced"
+		return "spec.clusterAPI is not true; run windlass register with --cluster-api to allow machine replacement"
 	}
 	return ""
 }
@@ -163,7 +163,7 @@ type ManagementClusterSpec struct {
 	Namespaces []string `json:"namespaces,omitempty"`
 	// maxConcurrentClusters limits the concurrent upgrades in this management cluster, over all policies. Default: no limit.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 10000`,message="spec.maxConcurrentClusters: must be 1 to 10000, for example 3; or leave it out"
+	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 10000`,message="spec.maxConcurrentClusters: must be 1 to 10000, for example 3; or omit it"
 	MaxConcurrentClusters *int32 `json:"maxConcurrentClusters,omitempty"`
 	// minApprovals is the minimum number of approvals for each wave with a cluster of this management cluster, regardless of the
 	// policy. Default 0.

@@ -117,7 +117,7 @@ type MissedOpening struct {
 
 // RolloutSpec identifies one execution of a policy. It is immutable.
 //
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a Rollout's spec never changes; a new target in its RolloutPolicy makes a new Rollout"
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a Rollout's spec is immutable; a new target in its RolloutPolicy creates a new Rollout"
 type RolloutSpec struct {
 	// policy that is executed.
 	// +required

@@ -92,10 +92,10 @@ const (
 // +kubebuilder:validation:XValidation:rule=`has(self.by)`,message="spec.by: is required: your own user name, as kubectl auth whoami prints it",fieldPath=".by",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.reason)`,message="spec.reason: is required, for example disk replaced",fieldPath=".reason",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || !(self.verb in ['Retry', 'Skip', 'UpgradeNow']) || has(self.clusters)`,message="spec.clusters: is required with Retry, Skip and UpgradeNow, for example [mgmt-a/shop/eu-1]",fieldPath=".clusters",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Retry', 'Skip', 'UpgradeNow'] || !has(self.clusters)`,message="spec.clusters: can only be set with Retry, Skip and UpgradeNow: other verbs are about the whole rollout",fieldPath=".clusters",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Retry', 'Skip', 'UpgradeNow'] || !has(self.clusters)`,message="spec.clusters: can only be set with Retry, Skip and UpgradeNow: other verbs apply to the whole rollout",fieldPath=".clusters",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.until)`,message="spec.until: can only be set with UpgradeNow",fieldPath=".until",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.bypass)`,message="spec.bypass: can only be set with UpgradeNow",fieldPath=".bypass",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="a RolloutAction cannot be changed, since it is carried out once; create another one"
+// +kubebuilder:validation:XValidation:rule=`has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="a RolloutAction cannot be changed, since it is applied once; create another one"
 type RolloutActionSpec struct {
 	// rollout is the name of the Rollout, in this namespace.
 	// +optional
@@ -126,7 +126,7 @@ type RolloutActionSpec struct {
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=3
-	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.bypass: must not be empty, for example [Calendar]; leave it out to bypass nothing"
+	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.bypass: must not be empty, for example [Calendar]; omit it to bypass nothing"
 	Bypass []Bypass `json:"bypass,omitempty"`
 	// reason is shown to other users.
 	// +optional
@@ -141,7 +141,7 @@ type RolloutActionSpec struct {
 	// reference to more, such as a change, a commit or an incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
-	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example INC4711; or leave it out"
+	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example INC4711; or omit it"
 	Reference string `json:"reference,omitempty"`
 
 	// Unknown are the paths of the fields that were read and that no field here has. Such an action is refused.

@@ -74,7 +74,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.anyTime)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.singleControlPlane) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, singleControlPlane, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff are for upgrades in place; leave them out with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.singleControlPlane) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, singleControlPlane, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
 type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional
@@ -90,14 +90,14 @@ type RolloutPolicySpec struct {
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=20
-	// +kubebuilder:validation:XValidation:rule=`self.all(wave, !has(wave.rest)) || (has(self[size(self) - 1].rest) && self.filter(wave, has(wave.rest)).size() == 1)`,message="waves: rest: true selects all clusters that are left, so only the last wave can have it, for example [{name: early, percent: 10}, {name: rest, rest: true}]"
+	// +kubebuilder:validation:XValidation:rule=`self.all(wave, !has(wave.rest)) || (has(self[size(self) - 1].rest) && self.filter(wave, has(wave.rest)).size() == 1)`,message="waves: rest: true selects all remaining clusters, so only the last wave can have it, for example [{name: early, percent: 10}, {name: rest, rest: true}]"
 	// +kubebuilder:validation:XValidation:rule=`self.map(wave, has(wave.percent) ? wave.percent : 0).sum() <= 100`,message="waves: the percentages must not add up to more than 100, for example percent: 10 and percent: 90"
 	Waves []Wave `json:"waves"`
 	// limits restricts concurrent upgrades over all waves, per management cluster or per label value. All limits apply.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
-	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.limits: must not be empty, for example [{per: ManagementCluster, max: 3}]; leave it out for no limits"
+	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.limits: must not be empty, for example [{per: ManagementCluster, max: 3}]; omit it for no limits"
 	Limits []Limit `json:"limits,omitempty"`
 	// failureBudget is Observed (default: only failures count against maxFailures) or Reserved (clusters in progress also count).
 	// +optional
@@ -113,7 +113,7 @@ type RolloutPolicySpec struct {
 	Calendars []string `json:"calendars,omitempty"`
 	// anyTime is true where no calendar restricts the rollout. Exactly one of calendars and anyTime is given.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; leave it out otherwise"
+	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; otherwise omit it"
 	AnyTime *bool `json:"anyTime,omitempty"`
 	// upgrade configures the upgrade of each cluster.
 	// +optional
@@ -174,15 +174,15 @@ const (
 // Target is the version to upgrade to. Exactly one of channel, revision, localPath and clusterAPI must be set.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.channel), has(self.revision), has(self.localPath), has(self.clusterAPI)].filter(given, given).size() == 1`,message="target: exactly one of channel, revision, localPath and clusterAPI is required, for example channel: 1.33-classic/stable"
-// +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+[.]'))`,message="target.version: must be a whole version with clusterAPI, for example v1.34.2",fieldPath=".version",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+[.]'))`,message="target.version: must be a full version with clusterAPI, for example v1.34.2",fieldPath=".version",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || !has(self.refreshedAfter)`,message="target.refreshedAfter: cannot be combined with clusterAPI, which refreshes no machine",fieldPath=".refreshedAfter",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || !has(self.onMoved)`,message="target.onMoved: cannot be combined with clusterAPI, whose version does not move",fieldPath=".onMoved",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.revision)`,message="target.version: is required with revision, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.localPath)`,message="target.version: is required with localPath, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.channel) || size(self.channel) == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')`,message="target.version: is required with a channel whose track does not begin with a minor version, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`!has(self.version) || !has(self.channel) || !self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$') || (self.version + '.').startsWith('v' + self.channel.find('^[0-9]+[.][0-9]+') + '.')`,message="target.version: must have the minor version with which the channel's track begins, for example v1.33.9 with channel 1.33-classic/stable",fieldPath=".version"
+// +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.channel) || size(self.channel) == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')`,message="target.version: is required with a channel whose track does not start with a minor version, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.version) || !has(self.channel) || !self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$') || (self.version + '.').startsWith('v' + self.channel.find('^[0-9]+[.][0-9]+') + '.')`,message="target.version: must have the minor version of the channel's track, for example v1.33.9 with channel 1.33-classic/stable",fieldPath=".version"
 // +kubebuilder:validation:XValidation:rule=`has(self.architecture) || !has(self.revision)`,message="target.architecture: is required with revision, which is built for one architecture, for example amd64 or arm64",fieldPath=".architecture",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`!has(self.architecture) || has(self.revision)`,message="target.architecture: can only be set with revision; leave it out, and select clusters by their labels",fieldPath=".architecture",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.architecture) || has(self.revision)`,message="target.architecture: can only be set with revision; omit it, and select clusters by their labels",fieldPath=".architecture",reason=FieldValueForbidden
 type Target struct {
 	// channel of the snap, such as 1.33-classic/stable.
 	// +optional
@@ -256,7 +256,7 @@ type ClusterSelection struct {
 	Names []string `json:"names,omitempty"`
 	// all selects every cluster.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`self`,message="clusters.all: can only be true; leave it out otherwise"
+	// +kubebuilder:validation:XValidation:rule=`self`,message="clusters.all: can only be true; otherwise omit it"
 	All *bool `json:"all,omitempty"`
 }
 
@@ -278,7 +278,7 @@ type Canaries struct {
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 	// none is true where no canary is wanted.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`self`,message="canaries.none: can only be true; leave it out otherwise"
+	// +kubebuilder:validation:XValidation:rule=`self`,message="canaries.none: can only be true; otherwise omit it"
 	None *bool `json:"none,omitempty"`
 	// soakDuration is how long the canaries must stay healthy before the first wave starts. Default: none.
 	// +optional

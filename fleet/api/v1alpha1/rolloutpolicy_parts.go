@@ -93,7 +93,7 @@ type Deferral struct {
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('0s') && duration(self) <= duration('8760h')`,message="deferral.max: must be a duration from 0s to 8760h, for example 168h; with 0s nobody can defer"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('0s') && duration(self) <= duration('8760h')`,message="deferral.max: must be a duration from 0s to 8760h, for example 168h; 0s disables deferrals"
 	Max *metav1.Duration `json:"max,omitempty"`
 }
 

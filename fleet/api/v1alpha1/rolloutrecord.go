@@ -69,7 +69,7 @@ type RolloutRecordList struct {
 
 // RolloutRecordSpec is one part of a record. Part 1 has everything but the clusters; the other parts have the clusters.
 //
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a RolloutRecord never changes"
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a RolloutRecord is immutable"
 type RolloutRecordSpec struct {
 	// rollout that this is about. It may no longer exist.
 	// +required

@@ -34,14 +34,14 @@ const (
 // Wave is an ordered group of clusters. It takes exactly one of names, selector, percent and rest.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.names), has(self.selector), has(self.percent), has(self.rest)].filter(given, given).size() == 1`,message="waves[]: exactly one of names, selector, percent and rest is required, for example percent: 10, or rest: true in the last wave"
-// +kubebuilder:validation:XValidation:rule=`!has(self.selector) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message="waves[].selector: must not be empty, for example matchLabels: {tier: prod}; to select all clusters that are left, write rest: true instead",fieldPath=".selector"
+// +kubebuilder:validation:XValidation:rule=`!has(self.selector) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message="waves[].selector: must not be empty, for example matchLabels: {tier: prod}; to select all remaining clusters, write rest: true instead",fieldPath=".selector"
 // +kubebuilder:validation:XValidation:rule=`!has(self.onDeadline) || has(self.deadline)`,message="waves[].onDeadline: can only be set with a deadline, for example deadline: 8h",fieldPath=".onDeadline"
 type Wave struct {
 	// name of the wave: a DNS label, and neither canaries nor catch-up.
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="waves[].name: must be a DNS label, for example early"
-	// +kubebuilder:validation:XValidation:rule=`!(self in ['canaries', 'catch-up'])`,message="waves[].name: canaries and catch-up are names that the hub uses itself; choose another one, for example early"
+	// +kubebuilder:validation:XValidation:rule=`!(self in ['canaries', 'catch-up'])`,message="waves[].name: canaries and catch-up are reserved names; choose another one, for example early"
 	Name string `json:"name"`
 	// names of clusters, as <management cluster>/<namespace>/<name>.
 	// +optional
@@ -60,7 +60,7 @@ type Wave struct {
 	Percent *int32 `json:"percent,omitempty"`
 	// rest selects all remaining clusters. Only the last wave may set it.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule=`self`,message="waves[].rest: can only be true; leave it out otherwise"
+	// +kubebuilder:validation:XValidation:rule=`self`,message="waves[].rest: can only be true; otherwise omit it"
 	Rest *bool `json:"rest,omitempty"`
 	// maxConcurrency limits the clusters in progress: a number, or a percentage of the wave's planned clusters, rounded down to at
 	// least 1. Default 1.

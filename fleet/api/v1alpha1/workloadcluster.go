@@ -50,7 +50,7 @@ type WorkloadClusterList struct {
 
 // WorkloadClusterSpec identifies a workload cluster.
 //
-// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a WorkloadCluster's spec is its identity and never changes; a Cluster with another UID is another WorkloadCluster"
+// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a WorkloadCluster's spec is its identity and is immutable; a Cluster with another UID is another WorkloadCluster"
 type WorkloadClusterSpec struct {
 	// managementCluster is the name of the ManagementCluster, in the same namespace.
 	// +required

@@ -34,7 +34,7 @@ var _ = It("takes an action from windlass, which waits for the hub's answer", fu
 		defer close(answered)
 		Eventually(func(g Gomega) {
 			g.Expect(hub.Get(ctx, client.ObjectKeyFromObject(action), action)).To(Succeed())
-			action.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: "tried again: 1 cluster"}
+			action.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: "retried: 1 cluster"}
 			g.Expect(hub.Status().Update(ctx, action)).To(Succeed())
 		}).Should(Succeed())
 	}()
@@ -44,7 +44,7 @@ var _ = It("takes an action from windlass, which waits for the hub's answer", fu
 		Suffix: "x7k2p", Program: "windlass",
 	}
 	Expect(person.Do(ctx, act.Action{Verb: fleetv1.VerbRetry, Rollout: ro.Name, Clusters: []string{"eu-1"}})).To(Succeed())
-	Expect(out.String()).To(ContainSubstring("Done: tried again: 1 cluster\n"))
+	Expect(out.String()).To(ContainSubstring("Done: retried: 1 cluster\n"))
 	<-answered
 	Expect(action.Spec.By).To(Equal(admin))
 	Expect(action.Spec.Clusters).To(ConsistOf("mgmt-a/shop/eu-1"))

@@ -77,7 +77,7 @@ windows:
 - {schedule: 0 2 * * 6, duration: 4h}
 - {schedule: 0 2 * * 0, duration: 4h}
 - {schedule: 0 0 * * sat-sun, duration: 4h}`, "spec.windows[2].schedule",
-		`Invalid value: "0 0 * * sat-sun": schedule: a range of days or months must not end before it begins; write sat,sun for sat-sun, and nov,dec,jan for nov-jan`),
+		`Invalid value: "0 0 * * sat-sun": schedule: a range of days or months must not end before it starts; write sat,sun for sat-sun, and nov,dec,jan for nov-jan`),
 	Entry("C025: a range to the Sunday after", `
 windows:
 - {schedule: 0 2 * * 6, duration: 4h}
@@ -86,7 +86,7 @@ windows:
 		`Invalid value: "30 10 * * 1-7": schedule: the day of the week must be 0 to 6 or sun to sat, without # and L, `+
 			`for example 0 or mon-fri, and 1-6,0 for 1-7`),
 	Entry("C025: a range of hours over midnight", window1("0 22-5 * * *", "1h"), "spec.windows[0].schedule",
-		"a range must not end before it begins; write 22,23,0-5 for 22-5"),
+		"a range must not end before it starts; write 22,23,0-5 for 22-5"),
 	Entry("an rrule that is none", `windows: [{rrule: every Sunday, duration: 2h}]`, "spec.windows[0].rrule",
 		"must be an RFC 5545 rule that repeats daily or less often, for example RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"),
 	Entry("an rrule of hours", `windows: [{rrule: "RRULE:FREQ=HOURLY", duration: 2h}]`, "spec.windows[0].rrule", "daily or less often"),
@@ -95,16 +95,16 @@ windows:
 		"must be UTC or a region of the IANA time zone database, for example Europe/Berlin or America/New_York"),
 	Entry("C030: Local", `timeZone: Local`, "spec.timeZone", "for example Europe/Berlin or America/New_York"),
 	Entry("C030: local", `timeZone: local`, "spec.timeZone", "for example Europe/Berlin or America/New_York"),
-	Entry("C032: EST", `timeZone: EST`, "spec.timeZone", "offsets and abbreviations do not follow summer time"),
-	Entry("C032: GMT+2", `timeZone: GMT+2`, "spec.timeZone", "offsets and abbreviations do not follow summer time"),
-	Entry("C032: UTC+02:00", `timeZone: UTC+02:00`, "spec.timeZone", "offsets and abbreviations do not follow summer time"),
-	Entry("C032: Etc/GMT-2", `timeZone: Etc/GMT-2`, "spec.timeZone", "offsets and abbreviations do not follow summer time"),
+	Entry("C032: EST", `timeZone: EST`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("C032: GMT+2", `timeZone: GMT+2`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("C032: UTC+02:00", `timeZone: UTC+02:00`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("C032: Etc/GMT-2", `timeZone: Etc/GMT-2`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
 	Entry("a zone that is a path", `timeZone: /etc/passwd`, "spec.timeZone", "must be UTC or a region"),
 	Entry("a zone that climbs", `timeZone: Europe/../Local`, "spec.timeZone", "must be UTC or a region"),
 	Entry("a zone with a blank", `timeZone: "Europe/Berlin "`, "spec.timeZone", "must be UTC or a region"),
 	Entry("a zone with a line break", `timeZone: "Europe/Berlin\n"`, "spec.timeZone", "must be UTC or a region"),
 	Entry("a zone and where to take it from", `{timeZone: UTC, timeZoneFrom: Cluster}`, "spec.timeZone",
-		"cannot be combined with timeZoneFrom; leave both out for UTC"),
+		"cannot be combined with timeZoneFrom; omit both for UTC"),
 	Entry("a zone from somewhere else", `timeZoneFrom: Node`, "spec.timeZoneFrom", `supported values: "Cluster"`),
 
 	Entry("an exclusion of nothing", `exclusions: [{reason: holidays}]`, "spec.exclusions[0]",
@@ -141,7 +141,7 @@ windows:
 		`exclusions: [{from: "2026-12-24T18:00:00+01:00", to: "2026-12-24T17:00:00Z"}]`, "spec.exclusions[0].to",
 		"must be later than from"),
 	Entry("C025: a wrapping range in an exclusion", `exclusions: [{schedule: 0 0 * * fri-mon, duration: 24h}]`,
-		"spec.exclusions[0].schedule", "a range of days or months must not end before it begins"),
+		"spec.exclusions[0].schedule", "a range of days or months must not end before it starts"),
 )
 
 var _ = DescribeTable("a MaintenanceCalendar is accepted", func(ctx SpecContext, change string) {

@@ -121,10 +121,10 @@ var _ = Describe("what is frozen", func() {
 		for _, part := range parts {
 			create(ctx, part)
 			part.Spec.Policy = "another"
-			Expect(strict.Update(ctx, part)).To(MatchError(ContainSubstring("a RolloutRecord never changes")))
+			Expect(strict.Update(ctx, part)).To(MatchError(ContainSubstring("a RolloutRecord is immutable")))
 		}
 		parts[1].Spec.Policy, parts[1].Spec.Clusters[7].Result = "", fleetv1.UpgradeFailed
-		Expect(strict.Update(ctx, parts[1])).To(MatchError(ContainSubstring("a RolloutRecord never changes")))
+		Expect(strict.Update(ctx, parts[1])).To(MatchError(ContainSubstring("a RolloutRecord is immutable")))
 	})
 
 	It("is a WorkloadCluster's identity", func(ctx SpecContext) {
@@ -263,7 +263,7 @@ var _ = It("prints calendars, freezes and approvals as people on call read them"
 		},
 		"freezes": {"printed", "True", "Accepted", "NoNewMachines", "all", int64(500), "act", admin, "Christmas holidays"},
 		"approvals": {
-			"printed", "k8s-1-33-7c2f1", "early", "Approved", "True", "Accepted", admin, "2027-01-07T06:00:00Z", "canaries looked at",
+			"printed", "k8s-1-33-7c2f1", "early", "Approved", "True", "Accepted", admin, "2027-01-07T06:00:00Z", "canaries checked",
 		},
 	} {
 		table, err := tableOf(ctx, resource)

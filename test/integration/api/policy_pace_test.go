@@ -52,7 +52,7 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 	Entry("an approval that counts nothing", `waves: [{name: a, rest: true, approval: {}}]`, "spec.waves[0].approval.count", "Required value"),
 
 	Entry("an empty list of limits", `limits: []`, "spec.limits",
-		"must not be empty, for example [{per: ManagementCluster, max: 3}]; leave it out for no limits"),
+		"must not be empty, for example [{per: ManagementCluster, max: 3}]; omit it for no limits"),
 	Entry("a limit of nothing", `limits: [{max: 3}]`, "spec.limits[0]",
 		"exactly one of per and perLabel is required, for example {per: ManagementCluster, max: 3}, or {perLabel: example.com/site, max: 1}"),
 	Entry("a limit of two things", `limits: [{per: ManagementCluster, perLabel: a, max: 3}]`, "spec.limits[0]",
@@ -70,7 +70,7 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 		`supported values: "CatchUp", "Wait", "Fail"`),
 	Entry("fewer unknown than none", `unreachable: {maxUnknown: -1}`, "spec.unreachable.maxUnknown", "must be 0 to 10000, for example 3"),
 	Entry("a deferral below zero", `deferral: {max: -1h}`, "spec.deferral.max",
-		"must be a duration from 0s to 8760h, for example 168h; with 0s nobody can defer"),
+		"must be a duration from 0s to 8760h, for example 168h; 0s disables deferrals"),
 	Entry("an unknown answer to clusters behind", `catchUp: {behind: Halt}`, "spec.catchUp.behind", `supported values: "Report", "Upgrade"`),
 	Entry("catch-up until at once", `catchUp: {until: 0s}`, "spec.catchUp.until", "must be a duration from 1s to 8760h, for example 720h"),
 	Entry("a priority beyond reason", `priority: 1001`, "spec.priority", "must be -1000 to 1000, for example 0 or 10"),
@@ -173,7 +173,7 @@ var _ = Describe("C076: a selector", func() {
 	}
 	for where, place := range places {
 		for text, takes := range accepted {
-			It(where+", "+cmp.Or(text, "left out")+", takes what it says", func(ctx SpecContext) {
+			It(where+", "+cmp.Or(text, "skipped")+", takes what it says", func(ctx SpecContext) {
 				written := place.field + text
 				if text == "" {
 					written = ""
@@ -200,7 +200,7 @@ var _ = Describe("C076: a selector", func() {
 			Expect(err == nil).To(Equal(accepted), "%s: %v", text, err)
 			if !accepted {
 				Expect(err).To(MatchError(ContainSubstring("spec.clusterSelector: must not be empty, "+
-					"for example matchLabels: {tier: prod}; leave it out otherwise")), text)
+					"for example matchLabels: {tier: prod}; otherwise omit it")), text)
 			}
 		}
 	})

@@ -106,7 +106,7 @@ var _ = Describe("the board", Ordered, func() {
 			{"fleet", "/fleet", []string{"mgmt-eu", "v1.33.9", "berlin-nights", "holidays", hostile}},
 			{"rollout", rolloutPath(ctx), []string{"mgmt-eu/shop/web-1", "mgmt-eu/shop/db", "canaries", "vera@example.com"}},
 			{"cluster", clusterPath("web-1"), []string{"web-1-blue-0", "Quarantined", "disk full: " + hostile}},
-			{"act", "/act?w=resume&w=" + policy + "&w=-n&w=" + env.HubNamespace, []string{"Continue the rollout?", "windlass resume"}},
+			{"act", "/act?w=resume&w=" + policy + "&w=-n&w=" + env.HubNamespace, []string{"Resume the rollout?", "windlass resume"}},
 		} {
 			for _, theme := range []string{"light", "dark"} {
 				for _, width := range []int64{1280, 390} {
@@ -146,7 +146,7 @@ var _ = Describe("the board", Ordered, func() {
 	}, SpecTimeout(time.Minute))
 
 	It("keeps the page and the focus while the hub is away, and goes on when it is back", func(ctx SpecContext) {
-		const away = "The hub does not answer"
+		const away = "The hub is unreachable"
 		open("/fleet")
 		get[bool](`document.querySelector('nav a').focus(); true`)
 		world.Server.Stop()

@@ -130,7 +130,7 @@ func cancelled(ctx context.Context, g Gomega) {
 	counts := refreshes(ctx, g, path)
 	g.Expect(counts).To(HaveKeyWithValue(begun.Name, 1))
 	delete(counts, begun.Name)
-	g.Expect(counts).To(HaveEach(0), "no further machine begins")
+	g.Expect(counts).To(HaveEach(0), "no further machine starts")
 
 	p := &fleetv1.RolloutPolicy{}
 	g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: name}, p)).To(Succeed())

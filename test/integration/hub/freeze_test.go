@@ -42,7 +42,7 @@ func freeze(ctx context.Context, g Gomega) {
 		g.Expect(world.Hub.Get(ctx, key(fz), fz)).To(Succeed())
 		g.Expect(meta.FindStatusCondition(fz.Status.Conditions, fleetv1.ActiveCondition)).To(HaveValue(SatisfyAll(
 			HaveField("Status", metav1.ConditionTrue), HaveField("Reason", fleetv1.InForceReason),
-			HaveField("Message", "no machine begins until somebody ends it: disks are lost (windlass-test)"))))
+			HaveField("Message", "no machine starts until further notice: disks are lost (windlass-test)"))))
 		g.Expect(fz.Status.Clusters).To(HaveValue(BeEquivalentTo(1)))
 		g.Expect(fz.Status.Scope).To(Equal("clusters " + frozen))
 		g.Expect(fz.Status.Until).To(Equal(fleetv1.UntilAct))

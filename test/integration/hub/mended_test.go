@@ -45,6 +45,6 @@ func mended(ctx context.Context, g Gomega) {
 	g.Eventually(func(g Gomega) {
 		cu := upgrade(ctx, g, name, path).Status
 		g.Expect(cu.Phase).To(Equal(fleetv1.UpgradeSucceeded))
-		g.Expect(cu.Message).To(ContainSubstring("brought to the target after it had failed"))
+		g.Expect(cu.Message).To(ContainSubstring("reached the target after it had failed"))
 	}).WithContext(ctx).Should(Succeed())
 }

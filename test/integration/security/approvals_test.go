@@ -74,7 +74,7 @@ var _ = It("upgrades nothing that a second person has not approved, whoever writ
 
 	By("taking the gate out of the policy")
 	Expect(asks.Patch(ctx, p, merge(`{"spec":{"waves":[{"name":"rest","rest":true}]}}`))).To(Succeed())
-	ro = waiting(ctx, p, "ManagementCluster bank asks for 1 (minApprovals)")
+	ro = waiting(ctx, p, "ManagementCluster bank requires 1 (minApprovals)")
 
 	By("approving it oneself")
 	own := approvalOf("own", edith, fleetv1.DecisionApproved, ro)

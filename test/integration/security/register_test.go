@@ -53,14 +53,14 @@ var _ = It("registers a management cluster, takes rights back, and leaves nothin
 		return strings.Join(strings.Fields(said.String()), " ")
 	}
 
-	Expect(again("a", register.Settings{Namespaces: []string{"shop"}})).To(ContainSubstring("The hub may only read there"))
+	Expect(again("a", register.Settings{Namespaces: []string{"shop"}})).To(ContainSubstring("The hub has read-only access"))
 	plans(ctx, name, member)
 
 	text := again("b", register.Settings{Access: "Upgrade"})
-	Expect(text).To(And(ContainSubstring("1 cluster, 1 machine (v1."), ContainSubstring("No controllers that refresh machines run there")))
+	Expect(text).To(And(ContainSubstring("1 cluster, 1 machine (v1."), ContainSubstring("The Canonical Kubernetes providers are not running")))
 	Expect(text).NotTo(ContainSubstring("Warning"))
 
-	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub may only read there"))
+	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
 	Expect(left(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read"))
 	Expect(left(ctx, world.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))).To(
 		And(ContainElement("office-kubeconfig-c"), Not(ContainElement("office-kubeconfig-b"))))

@@ -73,7 +73,7 @@ func upgradeSpecs(release string) {
 
 	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "init", "--timeout=1m", "--set=image.repository=registry.example.com/windlass-hub", "--set=image.tag=next")).
-			To(ContainSubstring("The hub runs"))
+			To(ContainSubstring("The hub is running"))
 		Expect(in.deployment(ctx).Spec.Template.Spec.Containers[0].Args).To(ContainElement("--hub-id=" + released.HubID))
 		var all fleetv1.ManagementClusterList
 		Expect(in.Hub.Client.List(ctx, &all)).To(Succeed())
@@ -134,7 +134,7 @@ func upgradeSpecs(release string) {
 
 	It("has the CRDs and admission policies of this version, and nothing left to migrate", func(ctx SpecContext) {
 		out, _ := in.windlass(ctx, "doctor") // the rejected wave requires action
-		Expect(out).To(And(ContainSubstring("CRDs of this windlass"), ContainSubstring("admission policies are in force")))
+		Expect(out).To(And(ContainSubstring("CRDs of this CLI"), ContainSubstring("admission policies are enforced")))
 		Expect(in.windlass(ctx, "migrate")).To(Equal("No ManagementCluster needs a migration.\n"))
 	}, SpecTimeout(time.Minute))
 }

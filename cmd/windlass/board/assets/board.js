@@ -36,7 +36,7 @@ async function refresh() {
     replace(document.querySelector('nav'), next.querySelector('nav'))
     document.title = next.title
   } catch {
-    say('The board has ended or cannot be reached; this may be old.')
+    say('windlass board has stopped or is unreachable; this may be stale.')
   } finally {
     loading = false
     if (again) { again = false; setTimeout(refresh, 500) }
@@ -59,10 +59,10 @@ const changes = new EventSource('/changes')
 let silence
 changes.onmessage = () => {
   clearTimeout(silence)
-  silence = setTimeout(() => say('The board does not answer; this may be old.'), 12000)
+  silence = setTimeout(() => say('windlass board is not responding; this may be stale.'), 12000)
   refresh()
 }
-changes.onerror = () => say('The board has ended or cannot be reached; this may be old.')
+changes.onerror = () => say('windlass board has stopped or is unreachable; this may be stale.')
 
 function ask(page) {
   dialog.replaceChildren(page.getElementById('asked-body') ?? page.querySelector('main'))

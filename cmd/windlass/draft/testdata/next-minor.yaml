@@ -7,9 +7,9 @@ metadata:
   namespace: fleet
 spec:
   target:
-    # A snap channel. The one of the next minor version is 1.35-classic/stable.
+    # A snap channel. The next minor version has 1.35-classic/stable.
     channel: 1.34-classic/stable
-    # Whether clusters may leave their minor version: Allow or Refuse.
+    # Whether minor version upgrades are allowed: Allow or Refuse.
     minorUpgrade: Allow
   clusters:
     # Every cluster; or names: [mgmt-eu/shop/eu-1]
@@ -17,17 +17,17 @@ spec:
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-eu/shop/eu-1]
-    # How long they must stay healthy before the others begin.
+    # How long they must stay healthy before the first wave starts.
     soakDuration: 30m
-  # The others, wave by wave; an earlier one can be {name: early, percent: 10}.
+  # The other clusters. Add earlier waves such as {name: early, percent: 10}.
   waves:
   - name: rest
-    # Every cluster that is left; or names, selector or percent.
+    # All remaining clusters; or names, selector or percent.
     rest: true
-    # How many are upgraded at once; or a share of the wave, such as 10%.
+    # Clusters upgraded at once: a number, or a percentage such as 10%.
     maxConcurrency: 2
-    # How many may fail before the rollout halts; or a share of the wave.
+    # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
-    # If somebody must approve it: approval: {count: 1}, and change.requestedBy.
-  # Machines begin at any time; or in maintenance windows: calendars: [nights]
+    # To require approval: approval: {count: 1}, and change.requestedBy.
+  # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true

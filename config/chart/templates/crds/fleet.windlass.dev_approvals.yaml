@@ -116,8 +116,8 @@ spec:
                 maxLength: 1024
                 type: string
                 x-kubernetes-validations:
-                - message: 'spec.reason: must not be empty, for example canaries looked
-                    at, no alarms'
+                - message: 'spec.reason: must not be empty, for example canaries checked,
+                    no alerts'
                   rule: self.trim() != ''
               reference:
                 description: reference to more, such as a change, a commit or an incident.
@@ -125,7 +125,7 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'spec.reference: must not be empty, for example CHG0042;
-                    or leave it out'
+                    or omit it'
                   rule: self.trim() != ''
               rollout:
                 description: rollout is the name of the Rollout, in this namespace.
@@ -169,8 +169,8 @@ spec:
               reason: FieldValueRequired
               rule: has(self.by)
             - fieldPath: .reason
-              message: 'spec.reason: is required, for example canaries looked at,
-                no alarms'
+              message: 'spec.reason: is required, for example canaries checked, no
+                alerts'
               reason: FieldValueRequired
               rule: has(self.reason)
             - message: an Approval cannot be changed; create another one, since the

@@ -109,7 +109,7 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'spec.liftedBy: must be your own user name, as kubectl
-                    auth whoami prints it; or leave it out'
+                    auth whoami prints it; or omit it'
                   rule: self.trim() != ''
               reason:
                 description: reason is shown to other users.
@@ -125,7 +125,7 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'spec.reference: must not be empty, for example CHG0042;
-                    or leave it out'
+                    or omit it'
                   rule: self.trim() != ''
               scope:
                 description: scope selects the clusters.
@@ -134,7 +134,7 @@ spec:
                     description: all selects every cluster.
                     type: boolean
                     x-kubernetes-validations:
-                    - message: 'spec.scope.all: can only be true; leave it out otherwise'
+                    - message: 'spec.scope.all: can only be true; otherwise omit it'
                       rule: self
                   clusters:
                     description: clusters selects clusters by <management cluster>/<namespace>/<name>.
@@ -259,8 +259,8 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .scope
-              message: 'spec.scope: is required: what is stopped, for example {all:
-                true}, {policies: [k8s-1-33]} or {clusters: [mgmt-a/shop/eu-1]}'
+              message: 'spec.scope: is required, for example {all: true}, {policies:
+                [k8s-1-33]} or {clusters: [mgmt-a/shop/eu-1]}'
               reason: FieldValueRequired
               rule: has(self.scope)
             - fieldPath: .by

@@ -212,12 +212,12 @@ spec:
                         rule: '!self.matches(''^[^ ]+ +[^ ]+ +(3[01](-3[01])?(,3[01](-3[01])?)*
                           +(0?2|(?i:feb))|31(,31)* +(0?[2469]|11|(?i:feb|apr|jun|sep|nov))(,(0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*)
                           +[^ ]+$'')'
-                      - message: 'schedule: a range must not end before it begins;
+                      - message: 'schedule: a range must not end before it starts;
                           write 22,23,0-5 for 22-5'
                         rule: self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0])
                           <= int(r.split('-')[1]))
                       - message: 'schedule: a range of days or months must not end
-                          before it begins; write sat,sun for sat-sun, and nov,dec,jan
+                          before it starts; write sat,sun for sat-sun, and nov,dec,jan
                           for nov-jan'
                         rule: self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
                           'sun mon tue wed thu fri sat jan feb mar apr may jun jul
@@ -276,7 +276,7 @@ spec:
                 x-kubernetes-validations:
                 - message: 'spec.timeZone: must be UTC or a region of the IANA time
                     zone database, for example Europe/Berlin or America/New_York;
-                    offsets and abbreviations do not follow summer time'
+                    offsets and abbreviations do not follow daylight saving time'
                   rule: self.matches('^(UTC|Etc/UTC|(Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Europe|Indian|Mexico|Pacific|US)(/[A-Z][A-Za-z_-]*){1,2})$')
               timeZoneFrom:
                 description: |-
@@ -364,12 +364,12 @@ spec:
                         rule: '!self.matches(''^[^ ]+ +[^ ]+ +(3[01](-3[01])?(,3[01](-3[01])?)*
                           +(0?2|(?i:feb))|31(,31)* +(0?[2469]|11|(?i:feb|apr|jun|sep|nov))(,(0?[2469]|11|(?i:feb|apr|jun|sep|nov)))*)
                           +[^ ]+$'')'
-                      - message: 'schedule: a range must not end before it begins;
+                      - message: 'schedule: a range must not end before it starts;
                           write 22,23,0-5 for 22-5'
                         rule: self.findAll('[0-9]{1,2}-[0-9]{1,2}').all(r, int(r.split('-')[0])
                           <= int(r.split('-')[1]))
                       - message: 'schedule: a range of days or months must not end
-                          before it begins; write sat,sun for sat-sun, and nov,dec,jan
+                          before it starts; write sat,sun for sat-sun, and nov,dec,jan
                           for nov-jan'
                         rule: self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r,
                           'sun mon tue wed thu fri sat jan feb mar apr may jun jul
@@ -393,8 +393,8 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .timeZone
-              message: 'spec.timeZone: cannot be combined with timeZoneFrom; leave
-                both out for UTC'
+              message: 'spec.timeZone: cannot be combined with timeZoneFrom; omit
+                both for UTC'
               reason: FieldValueForbidden
               rule: '!has(self.timeZone) || !has(self.timeZoneFrom)'
             - fieldPath: .windows
@@ -404,7 +404,7 @@ spec:
               rule: has(self.windows) && size(self.windows) > 0
             - fieldPath: .clusterSelector
               message: 'spec.clusterSelector: must not be empty, for example matchLabels:
-                {tier: prod}; leave it out otherwise'
+                {tier: prod}; otherwise omit it'
               rule: '!has(self.clusterSelector) || (has(self.clusterSelector.matchLabels)
                 && size(self.clusterSelector.matchLabels) > 0) || (has(self.clusterSelector.matchExpressions)
                 && size(self.clusterSelector.matchExpressions) > 0)'

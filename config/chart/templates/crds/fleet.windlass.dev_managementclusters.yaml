@@ -125,7 +125,7 @@ spec:
                 type: integer
                 x-kubernetes-validations:
                 - message: 'spec.maxConcurrentClusters: must be 1 to 10000, for example
-                    3; or leave it out'
+                    3; or omit it'
                   rule: self >= 1 && self <= 10000
               minApprovals:
                 description: |-

@@ -92,7 +92,7 @@ spec:
                 x-kubernetes-list-type: set
                 x-kubernetes-validations:
                 - message: 'spec.bypass: must not be empty, for example [Calendar];
-                    leave it out to bypass nothing'
+                    omit it to bypass nothing'
                   rule: size(self) > 0
               clusters:
                 description: clusters that it is about, as <management cluster>/<namespace>/<name>.
@@ -123,7 +123,7 @@ spec:
                 type: string
                 x-kubernetes-validations:
                 - message: 'spec.reference: must not be empty, for example INC4711;
-                    or leave it out'
+                    or omit it'
                   rule: self.trim() != ''
               rollout:
                 description: rollout is the name of the Rollout, in this namespace.
@@ -185,7 +185,7 @@ spec:
                 || has(self.clusters)'
             - fieldPath: .clusters
               message: 'spec.clusters: can only be set with Retry, Skip and UpgradeNow:
-                other verbs are about the whole rollout'
+                other verbs apply to the whole rollout'
               reason: FieldValueForbidden
               rule: '!has(self.verb) || self.verb in [''Retry'', ''Skip'', ''UpgradeNow'']
                 || !has(self.clusters)'
@@ -197,8 +197,8 @@ spec:
               message: 'spec.bypass: can only be set with UpgradeNow'
               reason: FieldValueForbidden
               rule: '!has(self.verb) || self.verb == ''UpgradeNow'' || !has(self.bypass)'
-            - message: a RolloutAction cannot be changed, since it is carried out
-                once; create another one
+            - message: a RolloutAction cannot be changed, since it is applied once;
+                create another one
               rule: has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout)
                 || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb)
                 && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters)

@@ -709,7 +709,7 @@ spec:
             - rollout
             type: object
             x-kubernetes-validations:
-            - message: a RolloutRecord never changes
+            - message: a RolloutRecord is immutable
               rule: self == oldSelf
         required:
         - spec

@@ -110,7 +110,7 @@ spec:
             - managementCluster
             type: object
             x-kubernetes-validations:
-            - message: a WorkloadCluster's spec is its identity and never changes;
+            - message: a WorkloadCluster's spec is its identity and is immutable;
                 a Cluster with another UID is another WorkloadCluster
               rule: self == oldSelf
           status:

@@ -64,7 +64,7 @@ spec:
             path: /readyz
             port: health
         resources:
-          {{- /* In MiB, as docs/scale.md says. The limit has room for the worst answer that a cluster may give. */}}
+          {{- /* In MiB; see docs/scale.md. The limit allows for the largest accepted response of a cluster. */}}
           {{- $need := add 128 .Values.fleet.managementClusters (div .Values.fleet.machines 32) }}
           {{- $request := dict "memory" (printf "%dMi" $need) }}
           {{- $limit := dict "memory" (printf "%dMi" (max 4096 (mul 2 $need))) }}

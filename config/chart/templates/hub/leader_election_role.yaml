@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# What the hub needs in its own namespace: the Lease that says which replica leads.
+# Permissions for leader election.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -18,7 +18,7 @@ rules:
   resources: [events]
   verbs: [create, patch]
 ---
-# windlass status tells all its users when no replica leads. The Lease contains only the name of a pod and a time.
+# Every user may read the Lease, so that windlass status can report a missing leader. It contains only a pod name and a time.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

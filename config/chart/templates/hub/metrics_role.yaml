@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# What serving metrics over TLS to authenticated callers needs.
+# Permissions to authenticate and authorize requests for metrics.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Where the ManagementClusters are. These namespaces stay when the chart is removed.
+# Namespaces for ManagementClusters. They are kept when the chart is uninstalled.
 {{- range .Values.namespaces }}
 {{- if ne . $.Release.Namespace }}
 ---

@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 {{- if .Values.networkPolicy }}
-# Others reach only the metrics of the hub; the kubelet is always let in. It never talks to the metadata service of a cloud, which gives credentials
-# to whoever asks.
+# Ingress is limited to metrics and kubelet probes. Egress to cloud metadata services, which issue credentials, is denied.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For people who run the fleet. ManagementClusters are written with windlass-registrar. WorkloadClusters, Rollouts,
-# ClusterUpgrades and RolloutRecords are the hub's: nobody else writes or deletes them. To end a Rollout is the RolloutAction
-# Cancel. An Approval and a RolloutAction never change. The verb attest, to act in the name of others, is in no shipped role: see
-# docs/approvals.md.
+# For fleet operators. ManagementClusters require windlass-registrar. Only the hub writes WorkloadClusters, Rollouts,
+# ClusterUpgrades and RolloutRecords; to end a Rollout, create a Cancel action. Approvals and RolloutActions are immutable. No
+# shipped role has the verb attest, which allows acting on behalf of another user (docs/approvals.md).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

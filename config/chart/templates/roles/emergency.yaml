@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For people who may upgrade a cluster at once, whatever its wave, and in spite of calendars and Freezes, and who may end the Freeze
-# of somebody else. Bind it beside windlass-editor.
+# For users who may upgrade a cluster regardless of waves, calendars and Freezes, and end another user's Freeze. Bind it in
+# addition to windlass-editor.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

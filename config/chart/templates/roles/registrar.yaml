@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For people who say which management clusters there are, and what may be done to them: access, and how many people must
-# approve (minApprovals). Who also writes policies could lower that for a change of their own, so give it to others.
+# For users who register management clusters and set their access and minApprovals. Do not bind it to policy authors, who could
+# lower minApprovals for their own changes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For people who look: everything of Windlass, and no Secret.
+# Read access to all Windlass resources, but not to Secrets.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -25,7 +25,7 @@ func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
 	if c.Topology.Failed() {
 		return cluster.Blocker{
 			Cause:  "Cluster API cannot reconcile the topology: " + oneLine(c.Topology.Message),
-			Advice: "Fix the ClusterClass, or name another one in target.clusterAPI.clusterClass",
+			Advice: "Fix the ClusterClass, or set another one in target.clusterAPI.clusterClass",
 		}
 	}
 	if hook := lineWith(c.Topology.Message, "blocking"); hook != "" {
@@ -103,7 +103,7 @@ func pendingDeletion(_ group, m capi.Machine) cluster.Blocker {
 	}
 	return cluster.Blocker{
 		Cause:  strings.TrimSuffix("machine "+m.Name+" is still being deleted: "+oneLine(m.Deletion), ": "),
-		Advice: "Resolve what its condition Deleting is waiting for", Routine: true,
+		Advice: "Resolve the cause in its Deleting condition", Routine: true,
 	}
 }
 

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package text formats counts and durations for messages. It is shared by the hub, the engine and the CLI, and is not a
+// stable API.
+package text
+
+import (
+	"fmt"
+	"strings"
+	"time"
+)
+
+// Count returns a number with a regular noun: "1 cluster", "2 clusters".
+func Count[N int | int32 | int64](n N, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// Times returns "once", "twice" or "3 times".
+func Times[N int | int32 | int64](n N) string {
+	switch n {
+	case 1:
+		return "once"
+	case 2:
+		return "twice"
+	}
+	return fmt.Sprintf("%d times", n)
+}
+
+// Duration formats a duration without trailing zero units, and with days from 48 hours: "90ms", "1h30m", "36h", "7d".
+func Duration(d time.Duration) string {
+	const day = 24 * time.Hour
+	switch {
+	case d < 2*day:
+		return Setting(d)
+	case d%day == 0:
+		return fmt.Sprintf("%dd", d/day)
+	}
+	return fmt.Sprintf("%dd%s", d/day, Setting(d%day))
+}
+
+// Setting formats a duration as it is written in a field or flag, where days are not accepted: "168h".
+func Setting(d time.Duration) string {
+	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
+}
