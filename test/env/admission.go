@@ -90,7 +90,7 @@ func (s *Server) guard(ctx context.Context, root string) error {
 // they were created.
 func (s *Server) Guarded(ctx context.Context) error {
 	words := map[string]string{
-		"misspelt": `unknown field "misspelt"`, "of-another": "where spec.by is not the caller", "lifted": "must be who ends the Freeze",
+		"misspelt": `unknown field "misspelt"`, "of-another": "when spec.by is not the caller", "lifted": "must be the user who ends the Freeze",
 	}
 	return s.tryUntil(ctx, func(name string, err error) bool {
 		return err != nil && strings.Contains(err.Error(), words[name])
