@@ -7,18 +7,18 @@
 package files
 
 import (
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
+	"maps"
 	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Objects are objects of the hub by kind.
@@ -29,27 +29,37 @@ type Objects struct {
 	Calendars []*fleetv1.MaintenanceCalendar
 	Freezes   []*fleetv1.Freeze
 	Approvals []*fleetv1.Approval
+	// Notes name the files and objects that were skipped.
+	Notes []string
 }
 
 // Stdin is the path that means standard input.
-const Stdin = "-"
+const Stdin = manifest.Stdin
 
-// Read reads files, standard input, and the .yaml, .yml and .json files of folders in the order of their names. The
-// error lists every document that the hub would refuse, with its file and position.
+// Read reads files, standard input, and the .yaml, .yml and .json files of directories in the order of their names. The
+// error lists the documents that the hub would reject, with their file and position.
 func Read(stdin io.Reader, paths ...string) (*Objects, error) {
-	all := &reading{Objects: &Objects{}, seen: map[string]string{}}
-	var errs []error
-	for _, path := range paths {
-		names, err := expand(path)
-		if err != nil {
-			errs = append(errs, err)
-			continue
+	all := &reading{Objects: &Objects{}, seen: map[string]string{}, foreign: map[string][]string{}}
+	reader := manifest.Reader{Stdin: stdin}
+	err := reader.Read(all.add, paths...)
+	all.Notes = reader.Notes
+	for _, kind := range slices.Sorted(maps.Keys(all.foreign)) {
+		note := fmt.Sprintf("skipped %s, which is not a Windlass kind: %s", kind, policy.JoinNames(all.foreign[kind]))
+		if strings.HasPrefix(kind, "Cluster ("+capi.Group+"/") {
+			note += "; convert Cluster API objects with windlass inventory -f"
 		}
-		for _, name := range names {
-			errs = append(errs, all.readFile(stdin, name))
-		}
+		all.Notes = append(all.Notes, note)
 	}
-	return all.Objects, errors.Join(errs...)
+	return all.Objects, err
+}
+
+// reading collects the objects while files are read.
+type reading struct {
+	*Objects
+	// seen is the file and document of each object, by kind, namespace and name.
+	seen map[string]string
+	// foreign are the names of the objects of other API groups, by kind.
+	foreign map[string][]string
 }
 
 // Merge adds objects. If an object with the same name exists, the existing one is kept.
@@ -73,33 +83,4 @@ func merge[T metav1.Object](kept, added []T) []T {
 		}
 	}
 	return kept
-}
-
-// expand returns a file itself, or the manifests of a folder.
-func expand(path string) ([]string, error) {
-	if path == Stdin {
-		return []string{path}, nil
-	}
-	info, err := os.Stat(path)
-	if err != nil || !info.IsDir() {
-		return []string{path}, err
-	}
-	var names []string
-	err = filepath.WalkDir(path, func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && manifest(name) {
-			names = append(names, name)
-		}
-		return err
-	})
-	if err == nil && len(names) == 0 {
-		err = fmt.Errorf("%s: contains no .yaml, .yml or .json file", path)
-	}
-	return names, err
-}
-
-// manifest reports whether a file of a folder is read, by its name. The files of kustomize are not.
-func manifest(name string) bool {
-	extension := filepath.Ext(name)
-	return slices.Contains([]string{".yaml", ".yml", ".json"}, extension) &&
-		strings.TrimSuffix(filepath.Base(name), extension) != "kustomization"
 }

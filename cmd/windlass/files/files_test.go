@@ -109,14 +109,14 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 			header + "kind: Freeze\nmetadata:\n\tname: f\n",
 			[]string{"document 1: yaml: line 4: found character that cannot start any token: YAML does not allow tabs for indentation; use spaces"},
 		},
-		"what kubectl would drop": {policy(least) + "...\n" + policy(least), []string{`"..." ends the document`, "write --- between documents"}},
+		"what kubectl would drop": {policy(least) + "...\n" + policy(least), []string{`kubectl ignores the end of this document, after "..."`, "write --- between documents"}},
 		"an unknown kind": {
 			header + "kind: Rolloutpolicy\nmetadata: {name: p}\n",
 			[]string{`kind "Rolloutpolicy" is not known`, "RolloutPolicy, ManagementCluster"},
 		},
 		"another API": {
-			"apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: d}\n",
-			[]string{`Deployment d: apiVersion "apps/v1" is not known; use fleet.windlass.dev/v1alpha1`},
+			"apiVersion: apps/v1\nkind: Freeze\nmetadata: {name: d}\n",
+			[]string{`Freeze d: apiVersion "apps/v1" is not known; use fleet.windlass.dev/v1alpha1`},
 		},
 		"no kind":            {"a: b\n", []string{"document 1: kind is missing; use one of RolloutPolicy"}},
 		"nothing at all":     {"# a comment\n", []string{"f.yaml: the file is empty; it must contain objects"}},

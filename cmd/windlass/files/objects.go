@@ -10,38 +10,38 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/json"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 	kjson "sigs.k8s.io/json"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, and lists of them"
 
-// add reads one document, which may be a list of objects.
-func (r *reading) add(place string, document any) error {
-	values, is := document.(map[string]any)
+// add reads one object.
+func (r *reading) add(d manifest.Document) error {
+	place := d.Place
+	values, is := d.Value.(map[string]any)
 	if !is {
 		return fmt.Errorf("%s: not a Kubernetes object; it needs apiVersion, kind, metadata: {name: …} and spec", place)
 	}
 	o := unstructured.Unstructured{Object: values}
 	kind := o.GetKind()
-	if items, is := values["items"].([]any); is && strings.HasSuffix(kind, "List") {
-		var errs []error
-		for i, item := range items {
-			errs = append(errs, r.add(fmt.Sprintf("%s, items[%d]", place, i), item))
-		}
-		return errors.Join(errs...)
-	}
 	if kind == "" {
 		return fmt.Errorf("%s: kind is missing; use one of %s", place, kinds)
 	}
 	object := fmt.Sprintf("%s, %s %s", place, kind, cmp.Or(o.GetName(), "without a name"))
+	if isForeign(o) {
+		key := kind + " (" + o.GetAPIVersion() + ")"
+		r.foreign[key] = append(r.foreign[key], cmp.Or(o.GetName(), "one without a name"))
+		return nil
+	}
 	if o.GetAPIVersion() != fleetv1.GroupVersion.String() {
 		return fmt.Errorf("%s: apiVersion %q is not known; use %s", object, o.GetAPIVersion(), fleetv1.GroupVersion)
 	}
@@ -50,55 +50,72 @@ func (r *reading) add(place string, document any) error {
 		return fmt.Errorf("%s: the same object is in %s; remove one of them", object, before)
 	}
 	r.seen[key] = place
-	return r.addKind(kind, object, values)
+	d.Place = object
+	return r.addKind(kind, d, values)
 }
 
-func (r *reading) addKind(kind, place string, values map[string]any) error {
+// isForeign reports whether an object belongs to another API, rather than being one of the hub with a misspelled apiVersion.
+func isForeign(o unstructured.Unstructured) bool {
+	return o.GetAPIVersion() != "" && !strings.Contains(o.GetAPIVersion(), "windlass") &&
+		!slices.Contains(strings.Split(kinds, ", "), o.GetKind())
+}
+
+// checkTimeZone rejects a zone that has a valid form but does not exist.
+func checkTimeZone(place string, values map[string]any) error {
+	zone, _, _ := unstructured.NestedString(values, "spec", "timeZone")
+	if _, err := time.LoadLocation(zone); err != nil {
+		return fmt.Errorf("%s: spec.timeZone: %q is not in the time zone database; use a region such as Europe/Berlin, or UTC", place, zone)
+	}
+	return nil
+}
+
+func (r *reading) addKind(kind string, d manifest.Document, values map[string]any) error {
 	switch kind {
 	case "RolloutPolicy":
-		return readChecked(&r.Policies, func(o *fleetv1.RolloutPolicy) []string { return o.Spec.Unknown }, place, values)
+		return readChecked(&r.Policies, func(o *fleetv1.RolloutPolicy) []string { return o.Spec.Unknown }, d, values)
 	case "ManagementCluster":
-		return readChecked(&r.Members, func(o *fleetv1.ManagementCluster) []string { return o.Spec.Unknown }, place, values)
+		return readChecked(&r.Members, func(o *fleetv1.ManagementCluster) []string { return o.Spec.Unknown }, d, values)
 	case "MaintenanceCalendar":
-		return readChecked(&r.Calendars, func(o *fleetv1.MaintenanceCalendar) []string { return o.Spec.Unknown }, place, values)
+		return cmp.Or(readChecked(&r.Calendars, func(o *fleetv1.MaintenanceCalendar) []string { return o.Spec.Unknown }, d, values),
+			checkTimeZone(d.Place, values))
 	case "Freeze":
-		return readChecked(&r.Freezes, func(o *fleetv1.Freeze) []string { return o.Spec.Unknown }, place, values)
+		return readChecked(&r.Freezes, func(o *fleetv1.Freeze) []string { return o.Spec.Unknown }, d, values)
 	case "Approval":
-		return readChecked(&r.Approvals, func(o *fleetv1.Approval) []string { return o.Spec.Unknown }, place, values)
+		return readChecked(&r.Approvals, func(o *fleetv1.Approval) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
-		return readAsIs(&r.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, place, values)
-	case "Rollout", "ClusterUpgrade":
+		return readAsIs(&r.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
+	case "Rollout", "ClusterUpgrade", "RolloutAction", "RolloutRecord":
 		return nil // a simulation starts a new rollout; those of the hub are not needed
 	}
-	return fmt.Errorf("%s: kind %q is not known; use one of %s", place, kind, kinds)
+	return fmt.Errorf("%s: kind %q is not known; use one of %s", d.Place, kind, kinds)
 }
 
 // readChecked reads an object of a kind that people write. It sets the defaults and refuses what the API server would
 // refuse. The spec of such a kind keeps its unknown fields, which unknown returns.
-func readChecked[T any](into *[]*T, unknown func(*T) []string, place string, values map[string]any) error {
+func readChecked[T any](into *[]*T, unknown func(*T) []string, d manifest.Document, values map[string]any) error {
 	refused, err := admit.Create(values)
 	if err != nil {
-		return fmt.Errorf("%s: %w", place, err)
+		return fmt.Errorf("%s: %w", d.Place, err)
 	}
 	if len(refused) == 0 {
-		return readAsIs(into, unknown, place, values)
+		return readAsIs(into, unknown, d, values)
 	}
 	misspelt, _ := decode(new(T), unknown, values) // refused already contains the error
-	return joined(place, append(misspelt, texts(values, refused)...))
+	return joined(d.Place, append(misspelt, texts(d, values, refused)...))
 }
 
 // readAsIs reads an object without the checks of the API server.
-func readAsIs[T any](into *[]*T, unknown func(*T) []string, place string, values map[string]any) error {
+func readAsIs[T any](into *[]*T, unknown func(*T) []string, d manifest.Document, values map[string]any) error {
 	object := new(T)
 	wrong, err := decode(object, unknown, values)
 	if err != nil {
 		shape, _ := admit.Shape(values)
-		if wrong = append(wrong, texts(values, shape)...); len(wrong) == 0 {
+		if wrong = append(wrong, texts(d, values, shape)...); len(wrong) == 0 {
 			wrong = []string{"cannot be read: " + err.Error()}
 		}
 	}
 	if len(wrong) > 0 {
-		return joined(place, wrong)
+		return joined(d.Place, wrong)
 	}
 	*into = append(*into, object)
 	return nil
@@ -129,13 +146,6 @@ func decode[T any](object *T, unknown func(*T) []string, values map[string]any) 
 		}
 	}
 	return misspelt, err
-}
-
-func texts(values map[string]any, refused field.ErrorList) (all []string) {
-	for _, e := range refused {
-		all = append(all, admit.Text(values, e))
-	}
-	return all
 }
 
 func joined(place string, texts []string) error {

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package files
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/admit"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
+)
+
+// maxHints limits how often a document is parsed again for the text of a field.
+const maxHints = 20
+
+// texts words the errors of the API server. A common mistake gets one message, with the value as written and its fix.
+func texts(d manifest.Document, values map[string]any, refused field.ErrorList) []string {
+	var all []string
+	hints := map[string]string{}
+	for _, e := range refused[:min(len(refused), maxHints)] {
+		if written, found := d.Written(e.Field); found {
+			if fix := hint(e, written); fix != "" {
+				hints[e.Field] = fmt.Sprintf("%s: Invalid value: %s: %s", e.Field, written, fix)
+			}
+		}
+	}
+	for _, e := range refused {
+		text, hinted := hints[e.Field]
+		if !hinted {
+			text = admit.Text(values, e)
+		}
+		if !hinted || !slices.Contains(all, text) {
+			all = append(all, text)
+		}
+	}
+	return all
+}
+
+var (
+	bareVersion = regexp.MustCompile(`^\d+\.\d+`)
+	days        = regexp.MustCompile(`^(\d{1,4})d(?:(\d{1,4})h)?$`)
+	percentage  = regexp.MustCompile(`^\d+ ?%$`)
+)
+
+func hint(e *field.Error, written string) string {
+	wrongType := e.Type == field.ErrorTypeTypeInvalid
+	switch inDays := days.FindStringSubmatch(written); {
+	case strings.HasSuffix(e.Field, ".version") && bareVersion.MatchString(written):
+		return "a version starts with v; write v" + written
+	case inDays != nil && strings.Contains(e.Detail, "duration"):
+		d, _ := strconv.Atoi(inDays[1])
+		h, _ := strconv.Atoi(inDays[2])
+		return fmt.Sprintf("there is no unit d; write %dh", 24*d+h)
+	case wrongType && strings.Contains(e.Detail, "of type integer") && percentage.MatchString(written):
+		return "must be a number; write " + strings.TrimRight(written, " %")
+	case wrongType && strings.Contains(e.Detail, "of type string"):
+		return fmt.Sprintf("must be a string; write %q, in quotes", written)
+	}
+	return ""
+}
