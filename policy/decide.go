@@ -61,22 +61,27 @@ func (s *snapshot) intents(is state, starts map[int]bool, waits map[int]*Waiting
 	held []ClusterWait,
 ) {
 	for i := range s.Clusters {
-		c := &s.Clusters[i]
-		if !starts[i] && !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw) {
-			continue
-		}
-		want, until, why := s.hours.next(is, c, starts[i])
-		if why != nil {
+		if why := s.intentOf(is, i, starts[i], &changes, &held); why != nil {
 			waits[i] = why
-		}
-		if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
-			changes = append(changes, IntentChange{c.ID, want, until})
-		}
-		if want == Hold && !c.Phase.Ended() {
-			held = append(held, ClusterWait{c.ID, c.Path, is.heldBecause(why)})
 		}
 	}
 	return changes, held
+}
+
+// intentOf appends the intent of a cluster if it changes, and the cluster if it is held. It returns why its hours hold it.
+func (s *snapshot) intentOf(is state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
+	c := &s.Clusters[i]
+	if !starts && !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw) {
+		return nil
+	}
+	want, until, why := s.hours.next(is, c, starts)
+	if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
+		*changes = append(*changes, IntentChange{c.ID, want, until})
+	}
+	if want == Hold && !c.Phase.Ended() {
+		*held = append(*held, ClusterWait{c.ID, c.Path, is.heldBecause(why)})
+	}
+	return why
 }
 
 // heldBecause is why a cluster is held: its hours, or the state of the whole rollout.

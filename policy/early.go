@@ -22,7 +22,7 @@ func (s *snapshot) startEarly(is state, starts map[int]bool, waits map[int]*Wait
 	}
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !s.isEarly(is, c) || !c.pending() || c.intent() != Wait || c.Skip {
+		if !s.isEarly(is, c) || !c.awaitsStart() {
 			continue
 		}
 		if why := s.earlyWaits(c); why != nil {

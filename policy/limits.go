@@ -5,6 +5,7 @@ package policy
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -109,22 +110,33 @@ func (s *slots) memberFull(c *Cluster) *Waiting {
 	return wait(ReasonMaxConcurrency, "%d of %d slots of management cluster %s are taken", active, most, c.Member)
 }
 
-// groupFull is the wait for one of Fleet.Limits. All rollouts count.
-func (s *slots) groupFull(c *Cluster) *Waiting {
+// fullLimit returns the index of the first of Fleet.Limits that has no slot for a cluster, or -1. All rollouts count.
+func (s *slots) fullLimit(c *Cluster) int {
 	for k, limit := range s.fleet.Limits {
-		group := s.group(c, k)
-		most, active := max(1, limit.Max), s.byGroup[k][group]+limit.Elsewhere[group]
-		if active < most {
-			continue
+		if group := s.group(c, k); s.byGroup[k][group]+limit.Elsewhere[group] >= max(1, limit.Max) {
+			return k
 		}
-		where := fmt.Sprintf("with %s=%s", limit.Label, group)
-		switch {
-		case limit.Label == "":
-			where = "in management cluster " + group
-		case group == "":
-			where = "without label " + limit.Label
-		}
-		return wait(ReasonMaxConcurrency, "%d of at most %s %s in progress", active, text.Count(most, "cluster"), where)
 	}
-	return nil
+	return -1
+}
+
+// groupFull is the wait for one of Fleet.Limits.
+func (s *slots) groupFull(c *Cluster) *Waiting {
+	k := s.fullLimit(c)
+	if k < 0 {
+		return nil
+	}
+	limit, group := s.fleet.Limits[k], s.group(c, k)
+	where := "with " + limit.Label + "=" + group
+	switch {
+	case limit.Label == "":
+		where = "in management cluster " + group
+	case group == "":
+		where = "without label " + limit.Label
+	}
+	active := s.byGroup[k][group] + limit.Elsewhere[group]
+	return &Waiting{ // without fmt, since most waiting clusters get here in each decision
+		Reason:  ReasonMaxConcurrency,
+		Message: strconv.Itoa(active) + " of at most " + text.Count(max(1, limit.Max), "cluster") + " " + where + " in progress",
+	}
 }

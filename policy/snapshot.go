@@ -144,6 +144,8 @@ func (c *Cluster) toSkip() bool { return c.Skip && !c.final() }
 
 func (c *Cluster) pending() bool { return c.Phase == Pending || c.Phase == "" }
 
+func (c *Cluster) awaitsStart() bool { return c.pending() && c.intent() == Wait && !c.Skip }
+
 // proves: this rollout has upgraded it, so that others may follow. Of one that was found at the target only annotations may
 // say so, which whoever may write to its management cluster can forge. A person who continues the rollout accepts it.
 func (f *Fleet) proves(c *Cluster) bool {

@@ -10,7 +10,7 @@ func (s *snapshot) start(starts map[int]bool, waits map[int]*Waiting) *Waiting {
 	var sum summary
 	var checks []check
 	for i, c := range s.wave().all() {
-		if !c.pending() || c.intent() != Wait || c.Skip || starts[i] {
+		if !c.awaitsStart() || starts[i] {
 			continue
 		}
 		if checks == nil {

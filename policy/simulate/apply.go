@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -88,7 +89,7 @@ func (w *world) applyEvent(e Event) {
 	}
 	ef.apply(w, e)
 	for _, r := range w.rollouts {
-		r.needsDecision = true
+		r.needsDecision, r.incremental = true, nil
 		for _, rc := range r.clusters {
 			if e.affects(rc) {
 				rc.reconcile()
@@ -231,6 +232,7 @@ func (w *world) moveTarget(e Event) {
 		architecture = "amd64"
 	}
 	for _, r := range w.rollouts {
+		r.versions = maps.Clone(r.versions) // clusters that have finished share the old ones
 		r.versions[architecture] = e.Version
 	}
 }

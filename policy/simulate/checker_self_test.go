@@ -41,7 +41,7 @@ func TestTheCheckerFindsEachViolation(t *testing.T) {
 		"soaks from":                            waves(func(w *policy.Wave) { w.Soak = time.Hour }),
 		"before wave early is closed":           waves(func(w *policy.Wave) { w.ClosedAt = time.Time{} }),
 		"closes and us/shop/1 is Progressing":   closeTooEarly,
-		"is unreachable or is read only":       fleets(func(f *policy.Fleet) { f.Members = nil }),
+		"is unreachable or is read only":        fleets(func(f *policy.Fleet) { f.Members = nil }),
 		"begins in a rollout that is stopped":   fleets(func(f *policy.Fleet) { f.Paused = true }),
 		"begins while it is closed":             fleets(func(f *policy.Fleet) { f.Calendars = nil }),
 		"begins in freeze now":                  freezeAll,

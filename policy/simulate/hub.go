@@ -32,15 +32,23 @@ func (r *rollout) limitReached() bool { return r.in.Decisions > 0 && r.decisions
 
 // decide makes one decision, stores it and writes the intents.
 func (r *rollout) decide() {
+	if r.decideIncrementally() {
+		return
+	}
+	r.incremental, r.outdated = nil, false
 	r.countActiveElsewhere()
 	before := r.snapshot()
 	d := policy.Decide(r.fleet, r.now)
 	r.decisions++
 	r.idleDecisions++
 	r.lastDecision, r.recheck = d, d.Recheck
-	r.needsDecision = r.store(d)
+	stateChanged := r.store(d)
+	r.needsDecision = r.setWaiting(d.Waiting) || stateChanged
 	r.writeIntents(d)
-	changed := r.writeInstructions(d)
+	changed := r.writeInstructions(d, r.clusters)
+	if !stateChanged {
+		r.startIncremental()
+	}
 	r.peak = max(r.peak, inFlight(r.fleet))
 	r.notifyWatcher(Step{Before: before, Decision: d, Decided: true})
 	r.detectLoop(d)
@@ -63,7 +71,7 @@ func (r *rollout) detectLoop(d policy.Decision) {
 	}
 }
 
-// store keeps what the hub would store in its objects: clocks, final phases and the wait that is shown. It reports
+// store keeps what the hub would store in its objects: clocks and final phases. It reports
 // whether the next decision can be different.
 func (r *rollout) store(d policy.Decision) bool {
 	changed := false
@@ -82,9 +90,6 @@ func (r *rollout) store(d policy.Decision) bool {
 	r.fleet.Proven = d.Proven
 	if d.Missed != nil {
 		r.missed = d.Missed // only part of the decision while the wait is the same
-	}
-	if r.setWaiting(d.Waiting) {
-		changed = true
 	}
 	switch d.Phase {
 	case policy.PhaseHalted, policy.PhaseCancelled, policy.PhaseSuperseded:
@@ -125,6 +130,7 @@ func (r *rollout) writeIntents(d policy.Decision) {
 		rc := r.byID[change.ID]
 		c := &r.fleet.Clusters[rc.index]
 		r.needsDecision = true
+		r.changed(rc.index)
 		r.logIntent(*c, change)
 		if c.Wave >= 0 && c.Wave < len(r.waves) && change.Intent == policy.Run && r.waves[c.Wave].Began.IsZero() {
 			r.waves[c.Wave].Began = r.now
@@ -139,13 +145,13 @@ func (r *rollout) writeIntents(d policy.Decision) {
 }
 
 // writeInstructions tells the controllers what has changed for their clusters, and returns these clusters.
-func (r *rollout) writeInstructions(d policy.Decision) []*rolloutCluster {
+func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluster) []*rolloutCluster {
 	holds := make(map[string]policy.Waiting, len(d.Held))
 	for _, held := range d.Held {
 		holds[held.ID] = held.Waiting
 	}
 	var changed []*rolloutCluster
-	for _, rc := range r.clusters {
+	for _, rc := range clusters {
 		c := &r.fleet.Clusters[rc.index]
 		open := policy.ReasonIs(c.Reason, policy.ReleasesSlot) && rc.waveOpen()
 		idle := c.Intent == policy.Wait || c.Intent == ""
@@ -274,19 +280,22 @@ func (r *rollout) ended() bool {
 
 // snapshot copies the fleet for Input.Watch.
 func (r *rollout) snapshot() policy.Fleet {
-	if r.in.Watch == nil {
+	if r.in.Watch == nil || r.in.Brief {
 		return policy.Fleet{}
 	}
 	return clone(r.fleet)
 }
 
 func (r *rollout) notifyWatcher(step Step) {
+	step.Rollout, step.At, step.After, step.Began = r.in.Name, r.now, r.fleet, r.newBatches
+	r.newBatches = nil
 	if r.in.Watch == nil {
 		return
 	}
-	step.Rollout, step.At, step.After, step.Began = r.in.Name, r.now, clone(r.fleet), r.newBatches
+	if !r.in.Brief {
+		step.After = clone(r.fleet)
+	}
 	r.in.Watch(step)
-	r.newBatches = nil
 }
 
 // notifyRemaining reports the machines that began after the last decision.

@@ -42,8 +42,13 @@ type Input struct {
 	Decisions int
 	// Watch is called after every step, if it is set.
 	Watch func(Step)
-	// quiet turns the log off.
-	quiet bool
+	// Brief logs only events, and allows incremental steps while all waits are routine. Step.Before is then empty, and Step.After
+	// is valid only during the call of Watch.
+	Brief bool
+	// Progress, if set, is called whenever a cluster has reached a final phase.
+	Progress func(done, total int)
+	// Quiet turns the log off, and allows incremental steps.
+	Quiet bool
 }
 
 // Step is one step of a rollout, for checks.
@@ -56,6 +61,10 @@ type Step struct {
 	// Decision of this step. If Decided is false there was none, and only machines began.
 	Decision policy.Decision
 	Decided  bool
+	// Incremental means that Decision has only its phase, wave and intents, and that only the clusters at the indexes Changed
+	// differ from the last step.
+	Incremental bool
+	Changed     []int
 	// Began are the machines that began since the last step, in order.
 	Began []Batch
 }

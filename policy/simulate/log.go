@@ -21,7 +21,7 @@ type loggedState struct {
 
 // addEntry adds an entry. The cluster may be empty.
 func (r *rollout) addEntry(kind EntryKind, cluster, format string, args ...any) {
-	if r.in.quiet {
+	if r.in.Quiet || r.in.Brief && kind != EventEntry {
 		return
 	}
 	r.log = append(r.log, Entry{At: r.now, Kind: kind, Cluster: cluster, Text: fmt.Sprintf(format, args...)})
@@ -113,7 +113,7 @@ func (r *rollout) logChanges() {
 	case r.endedAt.IsZero():
 		r.endedAt = r.now
 	}
-	if r.decisions == 0 || r.in.quiet {
+	if r.decisions == 0 || r.in.Quiet || r.in.Brief {
 		return
 	}
 	d := r.lastDecision

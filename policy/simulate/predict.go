@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -22,8 +23,11 @@ type Prediction struct {
 // and that members stay as they are. There is no prediction for a cluster that cannot be reached or does not finish
 // within a year. The number of decisions is limited, so in a large fleet the last clusters may have no prediction.
 func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
+	if slices.ContainsFunc(fleet.Clusters, tooLarge) {
+		return nil
+	}
 	result := Run(Input{
-		Fleet: fleet, From: from, Approved: true, Decisions: maxDecisions(len(fleet.Clusters)), quiet: true,
+		Fleet: fleet, From: from, Approved: true, Decisions: maxDecisions(len(fleet.Clusters)), Quiet: true,
 	})
 	predictions := make(map[string]Prediction, len(result.Clusters))
 	for _, c := range result.Clusters {
@@ -37,3 +41,14 @@ func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
 
 // maxDecisions keeps a prediction within a few seconds: the decisions look at about two million clusters in total.
 func maxDecisions(clusters int) int { return 100 + 2_000_000/max(1, clusters) }
+
+// MaxMachines is the largest cluster that can be simulated: twice the number of nodes that Kubernetes supports.
+const MaxMachines = 10_000
+
+func tooLarge(c policy.Cluster) bool {
+	machines := 0
+	for _, w := range c.Work {
+		machines += max(0, w.Machines)
+	}
+	return machines > MaxMachines
+}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -60,6 +61,28 @@ func TestOneRolloutAtATimeDrivesAClusterInRandomWorlds(t *testing.T) {
 	}
 }
 
+// TestIncrementalStepsGiveTheResultOfWholeDecisions compares each cluster's times, and the end of the rollout.
+func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
+	t.Parallel()
+	steps := 0
+	for seed := range uint64(runs / 5) {
+		s := randomScenarioOf(seed, 30)
+		want := simulate.Run(s.Input)
+		s.Brief, s.Quiet = true, seed%2 == 0
+		s.Watch = func(step simulate.Step) {
+			if step.Incremental {
+				steps++
+			}
+		}
+		if diff := cmp.Diff(want, simulate.Run(s.Input), cmpopts.IgnoreFields(simulate.Result{}, "Log", "Decisions")); diff != "" {
+			t.Fatalf("seed %d (-whole +incremental):\n%s", seed, diff)
+		}
+	}
+	if steps < runs {
+		t.Errorf("only %d steps were incremental", steps)
+	}
+}
+
 // checkStable checks, for some steps, that the decision does not change before its Recheck.
 func checkStable(in *simulate.Input, ch *checker, seed uint64) {
 	check, rng := in.Watch, rand.New(rand.NewPCG(seed, 5))
@@ -79,7 +102,10 @@ func checkStable(in *simulate.Input, ch *checker, seed uint64) {
 }
 
 // randomScenario returns a fleet with random limits, windows and events.
-func randomScenario(seed uint64) *scenario {
+func randomScenario(seed uint64) *scenario { return randomScenarioOf(seed, 5) }
+
+// randomScenarioOf has at most perWave clusters in each wave.
+func randomScenarioOf(seed uint64, perWave int) *scenario {
 	rng := rand.New(rand.NewPCG(seed, 1))
 	s := newScenario()
 	s.LogMachines = true
@@ -100,7 +126,7 @@ func randomScenario(seed uint64) *scenario {
 	for i := range 1 + rng.IntN(3) {
 		s.wave(policy.Wave{
 			Name: fmt.Sprintf("w%d", i+1), MaxConcurrency: 1 + rng.IntN(4), MaxFailures: rng.IntN(3),
-		}, take(rng.IntN(6))...)
+		}, take(rng.IntN(perWave+1))...)
 	}
 	s.catchUp()
 	randomRules(s, rng)

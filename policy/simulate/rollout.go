@@ -35,6 +35,11 @@ type rollout struct {
 	decisionsNowAt time.Time
 	abortReason    string
 
+	// incremental replaces decisions while it can. steps counts its steps, and outdated is set if one followed lastDecision.
+	incremental *policy.Incremental
+	steps       int
+	outdated    bool
+
 	lastDecision policy.Decision
 	// missed is a missed window that is not yet logged.
 	missed     *policy.Missed
@@ -43,7 +48,9 @@ type rollout struct {
 	logged     loggedState
 	waves      []WaveResult
 	peak       int
-	endedAt    time.Time
+	// finalClusters counts the clusters that have reached a final phase in this simulation.
+	finalClusters int
+	endedAt       time.Time
 }
 
 // addRollout adds a rollout with the state that its fleet describes.

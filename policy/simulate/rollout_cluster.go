@@ -4,7 +4,6 @@
 package simulate
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -166,8 +165,11 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	status.Work, status.Health, status.HealthSince = rc.work, rc.health, rc.healthSince
 	if cluster.Final(status.Phase) && !cluster.Final(was.Phase) {
 		status.EndedAt, rc.result.Ended = rc.now, rc.now
+		if rc.finalClusters++; rc.in.Progress != nil {
+			rc.in.Progress(rc.finalClusters, len(rc.clusters))
+		}
 		if status.Phase == policy.Succeeded {
-			status.Versions = maps.Clone(rc.versions)
+			status.Versions = rc.versions
 		}
 	}
 	if status.Phase != was.Phase || status.Reason != was.Reason {
@@ -194,6 +196,7 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 	*c = status
 	c.Wave, c.Intent, c.NotAfter, c.Rival, c.Groups = was.Wave, was.Intent, was.NotAfter, was.Rival, was.Groups
 	c.ReleasingSlot = was.ReleasingSlot && !released
+	rc.changed(rc.index)
 	rc.needsDecision = rc.needsDecision || differs(was, *c)
 }
 

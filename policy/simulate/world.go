@@ -5,9 +5,12 @@ package simulate
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/window"
 )
 
 // world is what all rollouts share: the time, the members and the clusters.
@@ -83,6 +86,7 @@ func (w *world) run() {
 		w.now = at
 	}
 	for _, r := range w.rollouts {
+		r.finishIncremental()
 		r.notifyRemaining()
 	}
 }
@@ -136,9 +140,33 @@ func (w *world) finished() bool {
 		return true
 	}
 	for _, r := range w.rollouts {
-		if !r.ended() && !r.limitReached() {
+		if !r.ended() && !r.limitReached() && !r.noWindowFits() {
 			return false
 		}
 	}
 	return true
+}
+
+// noWindowFits reports whether the rollout waits only for windows that are too short. Such a wait has searched a year ahead, so
+// stepping through each of those windows would change nothing.
+func (r *rollout) noWindowFits() bool {
+	d := &r.lastDecision
+	if r.needsDecision || r.outdated || d.Phase != policy.PhaseProgressing || d.Waiting == nil || r.until.Sub(r.now) > window.Horizon {
+		return false
+	}
+	held := r.heldByShortWindows()
+	waits := d.Waiting.Reason == policy.ReasonWindowTooShort || d.Waiting.Reason == policy.ReasonMaxConcurrency && held > 0
+	hasDeadline := slices.ContainsFunc(r.fleet.Waves, func(w policy.Wave) bool { return w.Name == d.Current && w.Deadline > 0 })
+	return waits && len(r.rollouts) == 1 && len(d.Held) == held && len(d.ClusterWaits) == held && held == inFlight(r.fleet) && !hasDeadline
+}
+
+// heldByShortWindows counts the idle clusters in progress whose next machine fits no window.
+func (r *rollout) heldByShortWindows() (held int) {
+	for _, h := range r.lastDecision.Held {
+		rc := r.byID[h.ID]
+		if h.Waiting.Reason == policy.ReasonWindowTooShort && rc.running == nil && r.fleet.Clusters[rc.index].Phase == policy.Holding {
+			held++
+		}
+	}
+	return held
 }
