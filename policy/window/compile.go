@@ -28,7 +28,7 @@ func Compile(s Spec) (c *Calendar, warnings Problems, err error) {
 	}
 	for i, window := range s.Windows {
 		field := fmt.Sprintf("windows[%d]", i)
-		if r, ok := compiler.recurrence(field, window); ok {
+		if r, ok := compiler.recurrence(field, window, false); ok {
 			c.windows = append(c.windows, r)
 			compiler.warnIfOverlapping(field, &r)
 		}
@@ -59,9 +59,9 @@ func (c *compiler) addWarning(field string, problem *Problem) {
 }
 
 // recurrence reads a Recurrence, and reports whether it is valid.
-func (c *compiler) recurrence(field string, spec Recurrence) (recurrence, bool) {
+func (c *compiler) recurrence(field string, spec Recurrence, exclusion bool) (recurrence, bool) {
 	before := len(c.problems)
-	s := c.starts(field, spec)
+	s := c.starts(field, spec, exclusion)
 	if problem := checkDuration(spec.Duration); problem != nil {
 		c.addProblem(field+".duration", problem)
 	}
@@ -74,12 +74,12 @@ func (c *compiler) recurrence(field string, spec Recurrence) (recurrence, bool) 
 	return newRecurrence(s, c.zone, spec.Duration), true
 }
 
-func (c *compiler) starts(field string, spec Recurrence) starts {
+func (c *compiler) starts(field string, spec Recurrence, exclusion bool) starts {
 	switch {
 	case spec.Schedule != "" && spec.RRule != "":
 		c.addProblem(field, problemf("", "remove one of them", "has both schedule and rrule"))
 	case spec.RRule != "":
-		s, problem := parseRRule(spec.RRule, c.zone)
+		s, problem := parseRRule(spec.RRule, c.zone, exclusion)
 		if problem != nil {
 			c.addProblem(field+".rrule", problem)
 		}

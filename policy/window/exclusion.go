@@ -23,7 +23,7 @@ func (c *compiler) exclusion(calendar *Calendar, field string, spec Exclusion) {
 				"has neither a schedule nor a date"))
 			return
 		}
-		if r, ok := c.recurrence(field, spec.Recurrence); ok {
+		if r, ok := c.recurrence(field, spec.Recurrence, true); ok {
 			calendar.exclusions = append(calendar.exclusions, r)
 		}
 		return

@@ -6,6 +6,7 @@ package window_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -20,6 +21,13 @@ func except(zone, from, to string) window.Spec {
 	}
 }
 
+// exceptDays returns a calendar that is always open, with a recurring exclusion.
+func exceptDays(zone, rule string, duration time.Duration) window.Spec {
+	spec := except(zone, "", "")
+	spec.Exclusions[0].Recurrence = rrule(rule, duration)
+	return spec
+}
+
 func TestExclusions(t *testing.T) {
 	tests := map[string]struct {
 		spec   window.Spec
@@ -30,6 +38,17 @@ func TestExclusions(t *testing.T) {
 			[][]probe{
 				open("2026-12-23T22:59:59Z"), closed("2026-12-23T23:00Z", "2026-12-26T22:59:59Z"), open("2026-12-26T23:00Z"),
 			},
+		},
+		"a recurring date is that whole local day": {
+			exceptDays("Europe/Berlin", "DTSTART;VALUE=DATE:20200501\nRRULE:FREQ=YEARLY\nRDATE;VALUE=DATE:20270506", hour),
+			[][]probe{
+				open("2027-04-30T21:59:59Z"), closed("2027-04-30T22:00Z", "2027-05-01T21:59:59Z"), open("2027-05-01T22:00Z"),
+				closed("2027-05-05T22:00Z", "2027-05-06T21:59:59Z"), open("2027-05-06T22:00Z"),
+			},
+		},
+		"recurring dates end at midnight also if the clock changes": {
+			exceptDays("Europe/Berlin", "DTSTART:20201024\nRRULE:FREQ=YEARLY", 48*hour),
+			[][]probe{open("2026-10-23T21:59:59Z"), closed("2026-10-23T22:00Z", "2026-10-25T22:59:59Z"), open("2026-10-25T23:00Z")},
 		},
 		"C037: a day of 23 hours": {
 			except("Europe/Berlin", "2026-03-29", "2026-03-29"),

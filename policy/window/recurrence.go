@@ -35,6 +35,8 @@ type starts struct {
 	// exdates are local times, exdateDays whole days, exdateInstants UTC times. daysNearExdates are all days on
 	// which one of them may fall.
 	exdates, exdateDays, exdateInstants, daysNearExdates map[int64]bool
+	// allDay means that each occurrence covers whole local days, however long they are.
+	allDay bool
 }
 
 // unbounded returns all starts of a rule.
@@ -104,7 +106,7 @@ func (r *recurrence) appendDay(spans []span, day int64, times []int64, offsets *
 	periods := offsets.aroundDay(day)
 	offset := periods[0].offset
 	inside := midnight >= r.first && midnight+daySeconds <= r.last && midnight-offset+daySeconds <= r.lastInstant
-	if len(periods) > 1 || !inside || r.daysNearExdates[day] {
+	if r.allDay || len(periods) > 1 || !inside || r.daysNearExdates[day] {
 		for _, time := range times {
 			wall := midnight + time
 			at := periods.earliest(wall)
@@ -126,7 +128,14 @@ func (r *recurrence) appendDay(spans []span, day int64, times []int64, offsets *
 }
 
 // from returns the span that begins at a UTC time in seconds.
-func (r *recurrence) from(at int64) span { return span{at * second, at*second + r.duration} }
+func (r *recurrence) from(at int64) span {
+	if !r.allDay {
+		return span{at * second, at*second + r.duration}
+	}
+	first := floorDiv(at+offsetPeriodAt(r.location, at).offset, daySeconds)
+	last := first + (r.duration-1)/(daySeconds*second)
+	return span{dayStart(r.location, first) * second, dayEnd(r.location, last) * second}
+}
 
 // isExcluded reports whether EXDATE takes out a start.
 func (s *starts) isExcluded(wall, at int64) bool {

@@ -11,9 +11,9 @@ import (
 // rruleWeekdays are the weekdays of RFC 5545, from Sunday on.
 var rruleWeekdays = []string{"SU", "MO", "TU", "WE", "TH", "FR", "SA"}
 
-// parseRRule reads the lines of a recurrence of RFC 5545.
-func parseRRule(text string, zone *time.Location) (starts, *Problem) {
-	reader := rruleReader{zone: zone}
+// parseRRule reads the lines of a recurrence of RFC 5545. Only an exclusion may have dates without a time of day.
+func parseRRule(text string, zone *time.Location, exclusion bool) (starts, *Problem) {
+	reader := rruleReader{zone: zone, exclusion: exclusion}
 	for line := range strings.SplitSeq(text, "\n") {
 		if line = strings.TrimSpace(line); line == "" {
 			continue
@@ -32,6 +32,8 @@ func parseRRule(text string, zone *time.Location) (starts, *Problem) {
 type rruleReader struct {
 	zone *time.Location
 	rule string
+	// exclusion allows dates as starts, and allDay is set if there is one.
+	exclusion, allDay bool
 	// dtstart is a local time in seconds, or nil.
 	dtstart         *int64
 	rdates, exdates []dateTime
@@ -87,6 +89,8 @@ func (r *rruleReader) readDTStart(line, params, value string) *Problem {
 	switch {
 	case problem != nil:
 		return problem
+	case start.dateOnly && r.exclusion:
+		r.allDay = true
 	case start.dateOnly:
 		return problemf(line, "write DTSTART:"+value+"T020000", "has no time of day")
 	case start.utc:
@@ -110,7 +114,10 @@ func (r *rruleReader) readDates(line, params, value string, into *[]dateTime) *P
 			return problem
 		}
 		if date.dateOnly && into == &r.rdates {
-			return problemf(text, "write "+text+"T020000", "has no time of day")
+			if !r.exclusion {
+				return problemf(text, "write "+text+"T020000", "has no time of day")
+			}
+			r.allDay = true
 		}
 		*into = append(*into, date)
 	}
@@ -205,6 +212,7 @@ func (r *rruleReader) starts() (starts, *Problem) {
 		return starts{}, problem
 	}
 	s := unbounded(rule)
+	s.allDay = r.allDay
 	if r.dtstart != nil {
 		s.first = *r.dtstart
 	}
