@@ -4,8 +4,8 @@
 // Command summary runs go test and says what ran: a line for each package as it ends, the output of what failed, and the
 // totals. A test that was skipped fails the run: it claims what nobody saw.
 //
-// Its arguments are packages, which start in the given order: name the slowest first. Four run at a time, since the suites
-// that start API servers spend about half of their time waiting.
+// Its arguments are packages, which start in the given order: name the slowest first. Three run at a time, since the suites
+// that start API servers spend about half of their time waiting. With more, requests to those servers time out on two cores.
 package main
 
 import (
@@ -21,7 +21,7 @@ func main() {
 	timeout := flag.Duration("timeout", 0, "as of go test")
 	flag.Parse()
 	s := newSummary(os.Stdout)
-	flags := []string{"-timeout", timeout.String(), "-p", "4", "-vet", "off"} // make verify runs go vet
+	flags := []string{"-timeout", timeout.String(), "-p", "3", "-vet", "off"} // make verify runs go vet
 	if err := errors.Join(s.test(flags, flag.Args()), s.totals()); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
