@@ -64,6 +64,7 @@ linters:
           list-mode: lax # an allowed package may lie below a denied one
           allow:
             - github.com/windlass-dev/windlass/policy/version$
+            - github.com/windlass-dev/windlass/policy/text$
           deny:
             - pkg: github.com/windlass-dev/windlass/fleet
               desc: "engine serves any driver; it knows nothing of fleets"

@@ -34,7 +34,7 @@ func TestAnInternalServiceIsNotShown(t *testing.T) {
 		log.take()
 		status := h.reconcile()
 		ready := meta.FindStatusCondition(status.Conditions, fleetv1.ReadyCondition)
-		if ready.Reason != fleetv1.UnreachableReason || !strings.Contains(ready.Message, "a response that is not from a Kubernetes API") {
+		if ready.Reason != fleetv1.UnreachableReason || !strings.Contains(ready.Message, "content that is not from a Kubernetes API") {
 			t.Errorf("%s: Ready says %s, %q", path, ready.Reason, ready.Message)
 		}
 		for _, c := range status.Conditions {

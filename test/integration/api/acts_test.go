@@ -242,7 +242,7 @@ var _ = Describe("the author of an act", Ordered, func() {
 			err := try(ctx, as("john@example.com"), object(kind, least(kind), `by: jane@example.com`))
 			Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
 			Expect(err).To(MatchError(ContainSubstring(`spec.by: "jane@example.com" is not the caller; write "john@example.com" ` +
-				`(who holds the verb attest on ` + resource + ` may name somebody else, with a spec.reference)`)))
+				`(users with the verb attest on ` + resource + ` may name another user, with a spec.reference)`)))
 		})
 
 		It("is nobody else with a reference alone, in a "+kind, func(ctx SpecContext) {
@@ -255,8 +255,8 @@ var _ = Describe("the author of an act", Ordered, func() {
 			Expect(try(ctx, as("git"), object(kind, least(kind), `{by: jane@example.com, reference: 9e0f2c1}`))).To(Succeed())
 			err := try(ctx, as("git"), object(kind, least(kind), `by: jane@example.com`))
 			Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
-			Expect(err).To(MatchError(ContainSubstring(`spec.reference: is required where spec.by is not the caller: where the ` +
-				`act of "jane@example.com" can be looked up, for example a commit`)))
+			Expect(err).To(MatchError(ContainSubstring(`spec.reference: is required when spec.by is not the caller: a reference to the ` +
+				`action of "jane@example.com", for example a commit`)))
 		})
 	}
 

@@ -65,7 +65,7 @@ var _ = Describe("what is frozen", func() {
 		edit(&cu.Spec)
 		err := strict.Update(ctx, cu)
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("never changes but for intent, notAfter, notAfterFor, windowEnd, hold, predicted")))
+		Expect(err).To(MatchError(ContainSubstring("is immutable except for intent, notAfter, notAfterFor, windowEnd, hold, predicted")))
 	},
 		Entry("the rollout", func(s *fleetv1.ClusterUpgradeSpec) { s.Rollout.UID = "other" }),
 		Entry("the workload cluster", func(s *fleetv1.ClusterUpgradeSpec) { s.WorkloadCluster.UID = "other" }),
@@ -103,7 +103,7 @@ var _ = Describe("what is frozen", func() {
 		ro := rollout("frozen")
 		create(ctx, ro)
 		ro.Spec.Number = 2
-		Expect(strict.Update(ctx, ro)).To(MatchError(ContainSubstring("a new target in its RolloutPolicy makes a new Rollout")))
+		Expect(strict.Update(ctx, ro)).To(MatchError(ContainSubstring("a new target in its RolloutPolicy creates a new Rollout")))
 	})
 
 	It("is a RolloutRecord, also one as large as they come", func(ctx SpecContext) {

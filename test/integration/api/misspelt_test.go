@@ -103,7 +103,7 @@ wave: early
 planDigest: 5f0c1d9e27b34a68c1d2
 decision: Approved
 expiresAt: "2026-12-12T00:00:00Z"
-reason: canaries looked at
+reason: canaries checked
 by: ` + admin + `
 reference: CHG0042`},
 		"RolloutAction": {`

@@ -139,10 +139,10 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry(nil, "edith", "Promote", ""),
 		Entry(nil, "edith", "Restart", ""),
 		Entry(nil, "edith", "UpgradeNow",
-			"upgradenow on rolloutactions in namespace "+env.HubNamespace+", as the ClusterRole windlass-emergency has it"),
+			"upgradenow on rolloutactions in namespace "+env.HubNamespace+", as in the ClusterRole windlass-emergency"),
 		Entry(nil, "erika", "UpgradeNow", ""),
 		Entry(nil, "erika", "Retry",
-			"retry on rolloutactions in namespace "+env.HubNamespace+", as the ClusterRole windlass-editor has it"),
+			"retry on rolloutactions in namespace "+env.HubNamespace+", as in the ClusterRole windlass-editor"),
 	)
 })
 

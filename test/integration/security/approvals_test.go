@@ -70,7 +70,7 @@ var _ = It("upgrades nothing that a second person has not approved, whoever writ
 	no := approvalOf("no", joe, fleetv1.DecisionRejected, ro)
 	Expect(other.Create(ctx, no)).To(Succeed())
 	waiting(ctx, p, joe+" rejected wave rest: looked at")
-	forbidden(asks.Delete(ctx, no), `only its author "joe@example.com" takes this Approval back`)
+	forbidden(asks.Delete(ctx, no), `only its author "joe@example.com" may revoke this Approval`)
 
 	By("taking the gate out of the policy")
 	Expect(asks.Patch(ctx, p, merge(`{"spec":{"waves":[{"name":"rest","rest":true}]}}`))).To(Succeed())
@@ -157,22 +157,22 @@ var _ = Describe("a RolloutPolicy", Ordered, func() {
 	},
 		Entry("the one who asked", edith, `{"spec":{"priority":5}}`, ""),
 		Entry("another person, in the name of the first", joe, `{"spec":{"priority":5}}`,
-			`spec.change.requestedBy: "edith@example.com" does not make this change; write "joe@example.com"`),
+			`spec.change.requestedBy: "edith@example.com" is not the caller; write "joe@example.com"`),
 		Entry("another person, in their own name", joe, `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com"}}}`, ""),
-		Entry("the one who asked, in the name of another", edith, `{"spec":{"change":{"requestedBy":"joe@example.com"}}}`, "does not make this change"),
+		Entry("the one who asked, in the name of another", edith, `{"spec":{"change":{"requestedBy":"joe@example.com"}}}`, "is not the caller"),
 		Entry("another person who pauses it", joe, `{"spec":{"paused":true}}`, ""),
 		Entry("another person who labels it", joe, `{"metadata":{"labels":{"a":"b"}}}`, ""),
 		Entry("nobody, where no approval is needed", joe, `{"spec":{"priority":5,"change":null}}`, ""),
 		Entry("nobody, where one is needed", edith,
 			`{"spec":{"change":null,"waves":[{"name":"rest","rest":true,"approval":{"count":1}}]}}`,
-			`spec.change.requestedBy: is required where an approval is needed, since who asks for a change cannot approve it; write "edith@example.com"`),
+			`spec.change.requestedBy: is required when a wave needs approval, since the requester cannot approve the change; write "edith@example.com"`),
 		Entry("nobody, where one is needed for the canaries", edith,
-			`{"spec":{"change":null,"canaries":{"none":null,"names":["bank/shop/none"],"approval":{"count":1}}}}`, "is required where an approval is needed"),
+			`{"spec":{"change":null,"canaries":{"none":null,"names":["bank/shop/none"],"approval":{"count":1}}}}`, "is required when a wave needs approval"),
 		Entry("a ServiceAccount", robot, `{"spec":{"priority":5,"change":{"requestedBy":"`+robot+`"}}}`,
-			"a ServiceAccount needs the verb attest on rolloutpolicies, to name the person who asked"),
+			"a ServiceAccount needs the verb attest on rolloutpolicies, to name the requester"),
 		Entry("a Git controller that attests", "git", `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com","reference":"9e0f2c1"}}}`, ""),
 		Entry("a Git controller that does not say where", "git", `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com"}}}`,
-			"spec.change.reference: is required where requestedBy is not the caller"),
+			"spec.change.reference: is required when requestedBy is not the caller"),
 	)
 })
 
@@ -210,7 +210,7 @@ var _ = Describe("an Approval", func() {
 			Expect(author.Create(ctx, approvalOf(name, joe, fleetv1.DecisionRejected, ro))).To(Succeed())
 		}
 		left, mine := approvalOf("left", joe, "", ro), approvalOf("mine", joe, "", ro)
-		forbidden(person(ctx, edith, "windlass-editor").Delete(ctx, left), "ask somebody who holds the verb attest on approvals")
+		forbidden(person(ctx, edith, "windlass-editor").Delete(ctx, left), "or a user with the verb attest on approvals")
 		attester(ctx, "auditor", "approvals")
 		auditor := person(ctx, "auditor", "windlass-editor")
 		Eventually(func() error { return auditor.Delete(ctx, left) }).WithContext(ctx).Should(Succeed())

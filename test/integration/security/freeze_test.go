@@ -60,7 +60,7 @@ var _ = Describe("a Freeze", Ordered, func() {
 	})
 
 	It("is not ended by who only edits the fleet", func(ctx SpecContext) {
-		const words = `only its author "joe@example.com" ends this Freeze before its time, or who holds the verb lift on freezes`
+		const words = `only its author "joe@example.com" may end this Freeze early, or a user with the verb lift on freezes`
 		for what, change := range map[string]string{
 			"an earlier end":    `{"spec":{"until":` + at(time.Second) + `}}`,
 			"a later beginning": `{"spec":{"from":` + at(time.Hour) + `}}`,
@@ -73,12 +73,12 @@ var _ = Describe("a Freeze", Ordered, func() {
 		forbidden(editor.Delete(ctx, freeze.DeepCopy()), words)
 		Expect(thaw(editor)).To(MatchError(ContainSubstring(words)))
 		Expect(editor.Patch(ctx, freeze.DeepCopy(), merge(`{"spec":{"until":`+at(48*time.Hour)+`}}`))).To(Succeed(), "a later end")
-		forbidden(editor.Patch(ctx, freeze.DeepCopy(), merge(`{"spec":{"liftedBy":"joe@example.com"}}`)), "spec.liftedBy: must be who ends the Freeze")
+		forbidden(editor.Patch(ctx, freeze.DeepCopy(), merge(`{"spec":{"liftedBy":"joe@example.com"}}`)), "spec.liftedBy: must be the user who ends the Freeze")
 	})
 
 	It("says who has ended it", func(ctx SpecContext) {
 		end := `{"spec":{"until":` + at(time.Second)
-		forbidden(oncall.Patch(ctx, freeze.DeepCopy(), merge(end+`}}`)), `spec.liftedBy: must be who ends the Freeze; write "erika"`)
+		forbidden(oncall.Patch(ctx, freeze.DeepCopy(), merge(end+`}}`)), `spec.liftedBy: must be the user who ends the Freeze; write "erika"`)
 		forbidden(oncall.Patch(ctx, freeze.DeepCopy(), merge(end+`,"liftedBy":"joe@example.com"}}`)), "spec.liftedBy")
 		Eventually(thaw).WithArguments(oncall).Should(Succeed()) // the hub may write its status meanwhile
 		lifted := &fleetv1.Freeze{}

@@ -123,9 +123,9 @@ var _ = Describe("a tenant", Ordered, func() {
 		lead("metadata", "https://169.254.169.254", nil)
 		lead("plain", "http://127.0.0.1:8080", nil)
 		for name, c := range map[string][2]string{
-			"internal": {"Unreachable", "a response that is not from a Kubernetes API"},
-			"bomb":     {"Unreachable", "a response that is not from a Kubernetes API"},
-			"endless":  {"Unreachable", "larger than 64 MiB"},
+			"internal": {"Unreachable", "content that is not from a Kubernetes API"},
+			"bomb":     {"Unreachable", "content that is not from a Kubernetes API"},
+			"endless":  {"Unreachable", "exceeds the limit of 64 MiB"},
 			"metadata": {"KubeconfigInvalid", "--allow-member-addresses=169.254.169.254/32"},
 			"plain":    {"KubeconfigInvalid", "--allow-insecure-members"},
 		} {

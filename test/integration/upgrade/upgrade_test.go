@@ -67,7 +67,7 @@ func upgradeSpecs(release string) {
 		out, err := in.windlass(ctx, "doctor")
 		Expect(err).To(HaveOccurred())
 		Expect(strings.Join(strings.Fields(out), " ")).To(And(
-			ContainSubstring("CRD managementclusters.fleet.windlass.dev is older than this windlass"),
+			ContainSubstring("CRD managementclusters.fleet.windlass.dev is older than this CLI"),
 			ContainSubstring("windlass-hub-secrets"), ContainSubstring("windlass init")))
 	}, NodeTimeout(time.Minute)) // a SpecTimeout would include BeforeAll
 
