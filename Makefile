@@ -78,6 +78,7 @@ RAPID_SEED ?= 20261130
 .PHONY: test
 test: export RAPID_SEED := $(RAPID_SEED)
 test: export GOGC := 400
+test: export WINDLASS_SERVER_THREADS := 1
 test: binaries ## Run the unit, architecture and integration tests, and print what ran.
 	@go run ./test/summary -timeout 25m $(addprefix ./test/integration/,clusterapi install hub provider scale capi upgrade) ./...
 
@@ -126,6 +127,7 @@ tour: ## Play an upgrade of 500 clusters in virtual time and print its calendar:
 .PHONY: bench
 bench: apiservers ## Run the benchmarks of the decisions and of the engine: some minutes (docs/benchmarks.md).
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
+	go test -run '^$$' -bench . -benchtime 1x ./cmd/windlass/dryrun
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
 
 .PHONY: bench-scale
@@ -136,7 +138,7 @@ bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 
 # What they find is written to testdata: commit it, and make test tries it every time.
 FUZZTIME := 60s
 .PHONY: fuzz
-fuzz: ## Look for calendars and fleets that break a test, FUZZTIME (60s) each. Not part of CI.
+fuzz: ## Look for calendars, fleets and files that break a test, FUZZTIME (60s) each. Not part of CI.
 	@fuzz() {
 		echo "go test -fuzz $$1 $$2"
 		log=$$(mktemp)
@@ -150,6 +152,7 @@ fuzz: ## Look for calendars and fleets that break a test, FUZZTIME (60s) each. N
 	}
 	fuzz FuzzWindow ./policy/window/
 	fuzz FuzzDecide ./policy/
+	fuzz FuzzRead ./cmd/windlass/files/
 
 # A failure prints the seed to repeat it with: make test RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000

@@ -232,7 +232,7 @@ func TestTheExamplesOfCommandsAreWhatTheyPrint(t *testing.T) {
 	for _, name := range []string{
 		"dryrun/testdata/plan.txt", "dryrun/testdata/simulation.txt", "audit/testdata/report.txt", "why/testdata/closed-calendar.txt",
 		"act/testdata/retry.txt",
-		"act/testdata/approve.txt", "doctor/testdata/admin.txt",
+		"act/testdata/approve.txt", "doctor/testdata/admin.txt", "testdata/inventory.txt",
 	} {
 		if !strings.Contains(text, page(t, filepath.Join("cmd/windlass", name))) {
 			t.Errorf("docs/cli.md does not show cmd/windlass/%s as it is", name)

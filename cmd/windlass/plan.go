@@ -38,6 +38,7 @@ func planCommand(o *options) *cobra.Command {
 		Args:    onePolicy, ValidArgsFunction: o.complete,
 		RunE: func(c *cobra.Command, args []string) error {
 			p.Stdin, p.Warnings = c.InOrStdin(), c.ErrOrStderr()
+			p.Progress = progressOn(c.ErrOrStderr())
 			p.Policy = cmp.Or(strings.Join(args, ""), p.Policy)
 			return p.Run(c.OutOrStdout(), o.now(), func(namespace string) (*files.Objects, error) {
 				return o.inventory(c.Context(), c.ErrOrStderr(), namespace, p.HubNamespace)

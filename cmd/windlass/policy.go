@@ -4,29 +4,33 @@
 package main
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // policyCommand has the commands for writing policies.
 func policyCommand(o *options) *cobra.Command {
 	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
-	command.AddCommand(&cobra.Command{
+	var paths []string
+	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
-		Long: "new prints a RolloutPolicy with a comment for each field and with names that exist on this hub: one canary, then\n" +
-			"the rest. Nothing is created. Review its plan, then apply it.",
-		Example: "  windlass policy new > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
+		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
+			"the rest. It reads the hub, or the inventory in -f. Nothing is created. Review its plan, then apply it.",
+		Example: "  windlass policy new -f fleet.yaml > policy.yaml\n  windlass policy new > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args:    onePolicy,
 		RunE: func(c *cobra.Command, args []string) error {
-			_, namespace, err := o.oneNamespace(c)
-			if err != nil {
-				return err
-			}
-			objects, err := o.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
+			objects, namespace, err := o.draftInput(c, paths)
 			if err != nil {
 				return err
 			}
@@ -37,6 +41,33 @@ func policyCommand(o *options) *cobra.Command {
 			_, err = io.WriteString(c.OutOrStdout(), text)
 			return err
 		},
-	})
+	}
+	generate.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File with the output of windlass inventory -o yaml, or - for standard input")
+	command.AddCommand(generate)
 	return command
+}
+
+// draftInput reads an inventory and its namespace from files, or else from the hub.
+func (o *options) draftInput(c *cobra.Command, paths []string) (*files.Objects, string, error) {
+	if len(paths) == 0 {
+		_, namespace, err := o.oneNamespace(c)
+		if err != nil {
+			return nil, "", err
+		}
+		objects, err := o.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
+		return objects, namespace, err
+	}
+	objects, err := files.Read(c.InOrStdin(), paths...)
+	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
+		return nil, "", err
+	}
+	if len(objects.Clusters) == 0 {
+		return nil, "", errors.New("the files have no WorkloadCluster; create an inventory with windlass inventory -o yaml")
+	}
+	namespace := cmp.Or(*o.flags.Namespace, objects.Clusters[0].Namespace, config.FleetNamespace)
+	if i := slices.IndexFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return cmp.Or(wc.Namespace, namespace) != namespace }); i >= 0 {
+		return nil, "", fmt.Errorf("cluster %s is in namespace %s, not %s; use an inventory of one namespace",
+			objects.Clusters[i].Path(), objects.Clusters[i].Namespace, namespace)
+	}
+	return objects, namespace, nil
 }

@@ -101,7 +101,7 @@ func root(name string, w outside) *cobra.Command {
 	o.flags.AddFlags(flags)
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Read every namespace of the hub")
 	command.SetFlagErrorFunc(explainFlag)
-	addGroup(command, "plan", "Planning Commands:", planCommand(o), simulateCommand(), policyCommand(o))
+	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(), policyCommand(o), calendarCommand(o))
 	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",
 		append(actionCommands(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)

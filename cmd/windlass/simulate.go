@@ -4,6 +4,7 @@
 package main
 
 import (
+	"errors"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -19,20 +20,21 @@ func simulateCommand() *cobra.Command {
 		Use:   "simulate -f policy.yaml -f inventory.yaml",
 		Short: "Simulate a rollout day by day, with optional failures",
 		Long: "simulate runs a RolloutPolicy in virtual time, with the same code as the hub, and prints what happens on which\n" +
-			"day, which clusters wait and why, and when the rollout ends. It only reads files: the policy, and an inventory as\n" +
-			"kubectl get mc,wc,cal,fz -n fleet -o yaml prints it. No cluster is read or changed.",
+			"day, which clusters wait and why, and when the rollout ends. It only reads files: the policy, and the output of\n" +
+			"windlass inventory -o yaml or of kubectl get mc,wc,cal,fz -n fleet -o yaml. No cluster is read or changed.",
 		Example: "  windlass simulate -f policy.yaml -f inventory.yaml --from 2026-12-01 --approve\n" +
 			"  windlass simulate -f fleet/ --events events.yaml --svg rollout.svg\n" +
 			"  windlass simulate -f - -f inventory.yaml --approve --must-succeed < policy.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			s.Stdin, s.Warnings = c.InOrStdin(), c.ErrOrStderr()
+			s.Progress = progressOn(c.ErrOrStderr())
 			return s.Run(c.OutOrStdout(), time.Now())
 		},
 	}
 	flags := command.Flags()
 	commonFlags(flags, &s.Common)
-	flags.StringVar(&s.Events, "events", "", "File with events to simulate: failures, approvals, unreachable management clusters")
+	flags.Var(once{&s.Events}, "events", "File with events to simulate: failures, approvals, unreachable management clusters")
 	flags.StringVar(&s.Until, "until", "", "When the simulation stops at the latest. Default: one year after --from")
 	flags.BoolVar(&s.Approve, "approve", false, "Approve every wave automatically")
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")
@@ -46,7 +48,7 @@ func commonFlags(flags *pflag.FlagSet, c *dryrun.Common) {
 	flags.StringSliceVarP(&c.Files, "filename", "f", nil, "File or directory with the policy and the inventory, or - for standard "+
 		"input; can be repeated")
 	flags.StringVar(&c.Policy, "policy", "", "Name of the policy, if the files contain several")
-	flags.StringVar(&c.From, "from", "", "When the rollout starts: a date, or a time in RFC 3339. Default: now")
+	flags.StringVar(&c.From, "from", "", "When the rollout starts: a date or a time, such as 2026-12-01 02:00. Default: now")
 	flags.StringVar(&c.Zone, "zone", "UTC", "Time zone of the dates in flags and in the output")
 	flags.StringVarP(&c.Output, "output", "o", "text", "Output format: text, json or yaml")
 	hubNamespaceFlag(flags, &c.HubNamespace)
@@ -55,4 +57,18 @@ func commonFlags(flags *pflag.FlagSet, c *dryrun.Common) {
 // hubNamespaceFlag says whose Freezes apply to all namespaces.
 func hubNamespaceFlag(flags *pflag.FlagSet, namespace *string) {
 	flags.StringVar(namespace, "hub-namespace", "windlass-system", "Namespace of the hub itself, with its Lease and the Freezes for all namespaces")
+}
+
+// once is a string flag that rejects a second value instead of dropping the first.
+type once struct{ value *string }
+
+func (o once) String() string { return *o.value }
+func (once) Type() string     { return "string" }
+
+func (o once) Set(value string) error {
+	if *o.value != "" {
+		return errors.New("the flag can be set only once; join the files with --- between them")
+	}
+	*o.value = value
+	return nil
 }

@@ -113,18 +113,12 @@ func (r *Reconciler) isLeftOut(
 func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, w member.World) (
 	wrote bool, later time.Duration, err error,
 ) {
-	ref := fleetv1.ObjectRef{Namespace: w.Cluster.Namespace, Name: w.Cluster.Name, UID: w.Cluster.UID}
-	key := types.NamespacedName{Namespace: mc.Namespace, Name: Name(mc.Name, mc.Status.ClusterID, ref)}
-	labels := Labels(mc.Name, w.Cluster)
+	want := newWorkloadCluster(mc, w.Cluster)
+	ref, key, labels := want.Spec.Cluster, client.ObjectKeyFromObject(want), want.Labels
 	wc := &fleetv1.WorkloadCluster{}
 	err = r.Hub.Get(ctx, key, wc)
 	if apierrors.IsNotFound(err) {
-		wc = &fleetv1.WorkloadCluster{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: key.Namespace, Name: key.Name, Labels: labels, Annotations: fleetv1.NotPruned(),
-			},
-			Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: mc.Name, Cluster: ref},
-		}
+		wc = want
 		err = r.Hub.Create(ctx, wc)
 	}
 	if err == nil && (wc.Spec.ManagementCluster != mc.Name || wc.Spec.Cluster != ref) {

@@ -132,11 +132,14 @@ func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadC
 	if err != nil {
 		return nil, err
 	}
+	byID := map[string]*fleetv1.WorkloadCluster{}
+	for _, wc := range objects.Clusters {
+		byID[wc.Name] = wc
+	}
 	var planned []*fleetv1.WorkloadCluster
 	for _, w := range r.Plan.Waves {
 		for _, c := range w.Clusters {
-			i := slices.IndexFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Name == c.ID })
-			planned = append(planned, objects.Clusters[i])
+			planned = append(planned, byID[c.ID])
 		}
 	}
 	return planned, nil

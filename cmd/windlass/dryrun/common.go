@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
@@ -17,8 +18,10 @@ type Common struct {
 	// Files and folders with the policy and the inventory; "-" means Stdin.
 	Files []string
 	Stdin io.Reader
-	// Warnings receives a note for each deprecated field. It may be nil.
+	// Warnings receives notes on deprecated fields and on input that has no effect. It may be nil.
 	Warnings io.Writer
+	// Progress, if set, receives the current step, and an empty text before anything is printed.
+	Progress func(step string)
 	// Policy by name; empty: the only one.
 	Policy string
 	// From is when the rollout starts: a date or a time; empty means now.
@@ -44,19 +47,47 @@ func (c Common) parse(now time.Time) (from time.Time, zone *time.Location, err e
 	return from, zone, err
 }
 
-// warn prints the notes on deprecated fields.
-func (c Common) warn(objects *files.Objects) {
-	note := func(kind, name string, notes []string) {
-		for _, text := range notes {
-			if c.Warnings != nil {
-				_, _ = fmt.Fprintf(c.Warnings, "Warning: %s %s: %s\n", kind, name, text)
-			}
-		}
+func (c Common) progress(step string) {
+	if c.Progress != nil {
+		c.Progress(step)
+	}
+}
+
+// read reads the files, and prints notes on skipped input and deprecated fields.
+func (c Common) read() (*files.Objects, error) {
+	c.progress("Reading files")
+	objects, err := files.Read(c.Stdin, c.Files...)
+	c.warn("", objects.Notes)
+	if err != nil {
+		return nil, err
 	}
 	for _, p := range objects.Policies {
-		note("RolloutPolicy", p.Name, p.Spec.Deprecations())
+		c.warn("RolloutPolicy "+p.Name+": ", p.Spec.Deprecations())
 	}
 	for _, mc := range objects.Members {
-		note("ManagementCluster", mc.Name, mc.Spec.Deprecations())
+		c.warn("ManagementCluster "+mc.Name+": ", mc.Spec.Deprecations())
+	}
+	return objects, nil
+}
+
+// forecast plans the policy. fromFiles are the objects for which it prints a note if they have no effect.
+func (c Common) forecast(objects, fromFiles *files.Objects, from time.Time) (*forecast.Rollout, error) {
+	c.progress("Planning")
+	r, err := forecast.New(objects, c.Policy, c.HubNamespace, from)
+	if err != nil {
+		c.progress("")
+		return nil, err
+	}
+	c.warn("", r.Unused(fromFiles, c.HubNamespace))
+	r.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
+	return r, nil
+}
+
+func (c Common) warn(prefix string, notes []string) {
+	c.progress("")
+	for _, note := range notes {
+		if c.Warnings != nil {
+			_, _ = fmt.Fprintf(c.Warnings, "Warning: %s%s\n", prefix, format.Line(note))
+		}
 	}
 }

@@ -208,7 +208,9 @@ func TestInvalidFlagsAreNamedWithWhatToWrite(t *testing.T) {
 func TestFromTakesADateAnInstantAndALocalTime(t *testing.T) {
 	for text, want := range map[string]string{
 		"2026-12-29": "Tue 2026-12-29 00:00", "2026-12-29T01:00:00+01:00": "Tue 2026-12-29 01:00", "2026-12-29T07:30": "Tue 2026-12-29 07:30",
-		"": "Mon 2026-12-28 01:00",
+		"": "Mon 2026-12-28 01:00", "Tue 2026-12-29 07:30": "Tue 2026-12-29 07:30", "2026-12-29 07:30": "Tue 2026-12-29 07:30",
+		"Tue 2026-12-29": "Tue 2026-12-29 00:00", "2026-12-29 07:30Z": "Tue 2026-12-29 08:30", "2026-12-29 07:30 UTC": "Tue 2026-12-29 08:30",
+		"Tue 2026-12-29 07:30 CET": "Tue 2026-12-29 07:30",
 	} {
 		c := common(fleet)
 		c.From, c.Zone = text, "Europe/Berlin"

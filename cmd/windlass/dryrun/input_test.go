@@ -10,11 +10,16 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // changed is the small fleet with one text replaced by another.
@@ -117,13 +122,21 @@ func TestInvalidEventsAreRefusedWithTheirPlace(t *testing.T) {
 		"a slow cluster without a time": {
 			`- {at: "2026-12-29T10:00:00Z", kind: ClusterSlow, cluster: mgmt-a/shop/a-3}`, "event 1: takes is missing",
 		},
-		"no instant":            {"- {kind: HubDown}\n", "event 1: at is missing; write, for example, 2026-12-07T18:00:00Z"},
-		"no kind":               {`- {at: "2026-12-29T10:00:00Z"}`, "event 1: kind is missing; write, for example, "},
-		"an unknown kind":       {`- {at: "2026-12-29T10:00:00Z", kind: HubSleeps}`, `event 1: kind "HubSleeps" is not known; use one of `},
-		"a cluster of no plan":  {`- {at: "2026-12-29T10:00:00Z", kind: MachineFails, cluster: a-3}`, `event 1: cluster: "a-3" is not in the plan`},
-		"an unknown member":     {`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent, member: mgmt-x}`, `ManagementCluster "mgmt-x" is not in the inventory`},
-		"an unknown wave":       {`- {at: "2026-12-29T10:00:00Z", kind: Approved, wave: rets, by: a}`, `event 1: wave: "rets" is not in the plan`},
-		"a member without name": {`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent}`, "event 1: member is missing"},
+		"no instant":           {"- {kind: HubDown}\n", "event 1: at is missing; write, for example, 2026-12-07T18:00:00Z"},
+		"no kind":              {`- {at: "2026-12-29T10:00:00Z"}`, "event 1: kind is missing; write, for example, "},
+		"an unknown kind":      {`- {at: "2026-12-29T10:00:00Z", kind: HubSleeps}`, `event 1: kind "HubSleeps" is not known; use one of `},
+		"a cluster of no plan": {`- {at: "2026-12-29T10:00:00Z", kind: MachineFails, cluster: a-3}`, `event 1: cluster: "a-3" is not in the plan`},
+		"an unknown member":    {`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent, member: mgmt-x}`, `ManagementCluster "mgmt-x" is not in the inventory`},
+		"an unknown wave":      {`- {at: "2026-12-29T10:00:00Z", kind: Approved, wave: rets, by: a}`, `event 1: wave: "rets" is not in the plan`},
+		"a field that the kind does not use": {
+			`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent, member: mgmt-a, until: "2026-12-29T11:00:00Z"}`,
+			"event 1: until has no effect on MemberSilent, whose fields are at, kind, member, text",
+		},
+		"an unknown freeze": {
+			`- {at: "2026-12-29T10:00:00Z", kind: Thawed, name: newyear}`, `event 1: name: there is no freeze "newyear" at that time; available: new-year`,
+		},
+		"an error in a second document": {"- {at: 2026-12-29T10:00:00Z, kind: HubDown}\n---\n- {kind: HubBack}\n", "event 2: at is missing"},
+		"a member without name":         {`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent}`, "event 1: member is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := dryrun.Simulation{Common: common(fleet), Events: file(t, "events.yaml", tc.text)}
@@ -205,5 +218,73 @@ func TestAPlanShowsTheWholeCalendarBeforeTheHubMayUpgrade(t *testing.T) {
 		if diff := cmp.Diff(run(fleet)+missing, run(path)); diff != "" {
 			t.Errorf("%s (-with all rights +without):\n%s", command, diff)
 		}
+	}
+}
+
+func TestInputWithoutEffectIsNamed(t *testing.T) {
+	for name, tc := range map[string]struct{ before, after, want string }{
+		"nothing": {"fireworks", "holiday", ""},
+		"a Freeze in another namespace": {
+			"new-year, namespace: fleet", "new-year, namespace: default",
+			"Warning: Freeze new-year does not apply: it is in namespace default, and the policy is in fleet\n",
+		},
+		"a Freeze of another policy": {
+			"scope: {all: true}", "scope: {policies: [smal]}",
+			"Warning: Freeze new-year does not apply: spec.scope.policies has smal, and the policy is named small\n",
+		},
+		"a Freeze of another cluster": {
+			"scope: {all: true}", "scope: {clusters: [mgmt-a/shop/a1]}", "Warning: Freeze new-year does not apply: spec.scope matches no cluster of the plan\n",
+		},
+		"a calendar in another namespace": {
+			"nights, namespace: fleet", "nights, namespace: default",
+			"Warning: MaintenanceCalendar nights does not apply: it is in namespace default, and the policy is in fleet\n",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var warnings strings.Builder
+			c := common(changed(t, tc.before, tc.after))
+			c.Warnings = &warnings
+			planned(t, dryrun.Plan{Common: c})
+			simulated(t, dryrun.Simulation{Common: c})
+			if diff := cmp.Diff(tc.want+tc.want, warnings.String()); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestAnInventoryThatCannotBePlannedNamesTheCluster(t *testing.T) {
+	for name, tc := range map[string]struct{ before, after, want string }{
+		"its management cluster is missing": {
+			"{name: mgmt-b, namespace", "{name: mgmt-c, namespace",
+			"cluster mgmt-b/shop/b-1 belongs to ManagementCluster mgmt-b, which is not in the inventory; add it with -f",
+		},
+		"it has too many replicas": {
+			"a-1-cp, replicas: 3", "a-1-cp, replicas: 2000000000", "cluster mgmt-a/shop/a-1 has 2000000002 machines, which exceeds the limit of 10000 per cluster",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			err := dryrun.Plan{Common: common(changed(t, tc.before, tc.after))}.Run(io.Discard, now, noHub)
+			if err == nil || err.Error() != tc.want {
+				t.Errorf("got %v, want %s", err, tc.want)
+			}
+		})
+	}
+}
+
+func TestWindowsThatAreTooShortEndTheSimulationAtOnce(t *testing.T) {
+	objects, err := files.Read(nil, changed(t, "0 22 * * *, duration: 2h", "0 * * * *, duration: 15m"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, wc := range objects.Clusters {
+		wc.Status.Durations = []fleetv1.RoleDuration{{Role: fleetv1.RoleControlPlane, P90: metav1.Duration{Duration: 25 * time.Minute}, Samples: 5}}
+	}
+	r, err := forecast.New(objects, "", "", now)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := r.Simulate(simulate.Input{From: now}, time.UTC); !strings.HasPrefix(got.Stopped, "WindowTooShort: ") || got.Decisions > 5 {
+		t.Errorf("stopped after %d decisions: %s", got.Decisions, got.Stopped)
 	}
 }

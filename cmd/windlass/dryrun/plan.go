@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
@@ -24,13 +23,11 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 	if err != nil {
 		return err
 	}
-	objects := &files.Objects{}
-	if len(p.Files) > 0 {
-		if objects, err = files.Read(p.Stdin, p.Files...); err != nil {
-			return err
-		}
+	objects, err := p.read()
+	if err != nil {
+		return err
 	}
-	p.warn(objects)
+	fromFiles := *objects
 	if len(objects.Members) == 0 {
 		namespace := ""
 		if len(objects.Policies) == 1 {
@@ -46,10 +43,11 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 				"with --namespace")
 		}
 	}
-	r, err := forecast.New(objects, p.Policy, p.HubNamespace, from)
+	r, err := p.forecast(objects, &fromFiles, from)
 	if err != nil {
 		return err
 	}
 	preview := r.Preview()
+	p.progress("")
 	return format.Print(out, p.Output, preview, func(out io.Writer) error { return preview.Text(out, zone) })
 }

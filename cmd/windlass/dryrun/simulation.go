@@ -11,7 +11,6 @@ import (
 	"os"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -59,16 +58,15 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if !until.IsZero() && !until.After(from) {
 		return fmt.Errorf("--until %s is not after --from %s", until.Format(time.RFC3339), from.Format(time.RFC3339))
 	}
-	objects, err := files.Read(s.Stdin, s.Files...)
+	objects, err := s.read()
 	if err != nil {
 		return err
 	}
-	s.warn(objects)
-	r, err := forecast.New(objects, s.Policy, s.HubNamespace, from)
+	r, err := s.forecast(objects, objects, from)
 	if err != nil {
 		return err
 	}
-	in := simulate.Input{From: from, Until: until, Approved: s.Approve}
+	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: !s.Log}
 	if s.Events != "" {
 		if in.Events, err = r.ReadEvents(s.Events); err != nil {
 			return err
@@ -78,6 +76,7 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 }
 
 func (s Simulation) report(out io.Writer, r *forecast.Rollout, t *forecast.Simulation, zone *time.Location) error {
+	s.progress("")
 	if s.SVG != "" {
 		if err := draw(s.SVG, r, t); err != nil {
 			return err

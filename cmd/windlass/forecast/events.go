@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,8 +15,8 @@ import (
 	"time"
 
 	kjson "sigs.k8s.io/json"
-	"sigs.k8s.io/yaml"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -42,28 +43,53 @@ type eventFields struct {
 // ReadEvents reads a list of events from a YAML file. The error names the event and the field, and says what to write.
 // A cluster or management cluster that is not in the rollout is an error, too.
 func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
-	text, err := os.ReadFile(path)
+	var events []simulate.Event
+	err := (&manifest.Reader{Stdin: os.Stdin}).Read(func(d manifest.Document) error {
+		list, is := d.Value.([]any)
+		if !is {
+			return fmt.Errorf("%s: not a list of events; write, for example, [{at: 2026-12-07T18:00:00Z, kind: MemberSilent, member: mgmt-a}]",
+				path)
+		}
+		for _, one := range list {
+			var event simulate.Event
+			data, err := json.Marshal(one)
+			if err == nil {
+				event, err = r.event(data)
+			}
+			if err != nil {
+				return fmt.Errorf("%s: event %d: %w", path, len(events)+1, err)
+			}
+			events = append(events, event)
+		}
+		return nil
+	}, path)
 	if err != nil {
 		return nil, err
 	}
-	data, err := yaml.YAMLToJSONStrict(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	var list []json.RawMessage
-	if err := json.Unmarshal(data, &list); err != nil {
-		return nil, fmt.Errorf("%s: not a list of events; write, for example, [{at: 2026-12-07T18:00:00Z, kind: MemberSilent, member: mgmt-a}]",
-			path)
-	}
-	events := make([]simulate.Event, 0, len(list))
-	for i, one := range list {
-		event, err := r.event(one)
-		if err != nil {
-			return nil, fmt.Errorf("%s: event %d: %w", path, i+1, err)
+	return events, r.checkThaws(path, events)
+}
+
+// checkThaws rejects an event that ends a freeze which neither the files nor an earlier event contain.
+func (r *Rollout) checkThaws(path string, events []simulate.Event) error {
+	for i, thaw := range events {
+		if thaw.Kind != simulate.Thawed {
+			continue
 		}
-		events = append(events, event)
+		var names []string
+		for _, f := range r.Fleet.Freezes {
+			names = append(names, f.Name)
+		}
+		for _, e := range events {
+			if e.Kind == simulate.Frozen && !e.At.After(thaw.At) {
+				names = append(names, e.Name)
+			}
+		}
+		if !slices.Contains(names, thaw.Name) {
+			return fmt.Errorf("%s: event %d: name: there is no freeze %q at that time; available: %s", path, i+1, thaw.Name,
+				cmp.Or(policy.JoinNames(names), "none"))
+		}
 	}
-	return events, nil
+	return nil
 }
 
 // event reads one event.
@@ -133,18 +159,30 @@ func kinds() map[simulate.EventKind][]string {
 	}
 }
 
-// has reports whether a field that some kinds need is set.
-func (h eventFields) has(field string) bool {
-	return map[string]string{
-		"cluster": h.Cluster, "member": h.Member, "wave": h.Wave, "by": h.By, "name": h.Name, "takes": h.Takes, "until": h.Until,
-		"version": h.Version,
-	}[field] != ""
+// optionalFields are those that a kind uses if they are set. Every kind uses text.
+func optionalFields(kind simulate.EventKind) []string {
+	return map[simulate.EventKind][]string{
+		simulate.Frozen: {"by", "cluster", "from", "until", "newClustersOnly"}, simulate.TargetMoves: {"architecture"},
+		simulate.Approved: {"name", "until"}, simulate.Rejected: {"name", "until"},
+	}[kind]
+}
+
+// set returns the names of the fields that are set, other than at, kind and text.
+func (h eventFields) set() []string {
+	fields := map[string]bool{
+		"cluster": h.Cluster != "", "member": h.Member != "", "wave": h.Wave != "", "by": h.By != "", "name": h.Name != "",
+		"takes": h.Takes != "", "from": h.From != "", "until": h.Until != "", "version": h.Version != "",
+		"architecture": h.Architecture != "", "newClustersOnly": h.NewClusters,
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(fields)), func(name string) bool { return !fields[name] })
 }
 
 // check returns what is wrong with an event: a missing field, or something that is not in this fleet.
 func (r *Rollout) check(h eventFields) error {
 	needs, known := kinds()[h.Kind]
-	missing := slices.IndexFunc(needs, func(field string) bool { return !h.has(field) })
+	set, used := h.set(), slices.Concat([]string{"at", "kind"}, needs, optionalFields(h.Kind), []string{"text"})
+	missing := slices.IndexFunc(needs, func(field string) bool { return !slices.Contains(set, field) })
+	unused := slices.IndexFunc(set, func(field string) bool { return !slices.Contains(used, field) })
 	switch {
 	case h.At == "":
 		return errors.New("at is missing; write, for example, 2026-12-07T18:00:00Z")
@@ -158,7 +196,14 @@ func (r *Rollout) check(h eventFields) error {
 		return fmt.Errorf("kind %q is not known; use one of %s", h.Kind, strings.Join(names, ", "))
 	case missing >= 0:
 		return fmt.Errorf("%s is missing: %s needs it", needs[missing], h.Kind)
+	case unused >= 0:
+		return fmt.Errorf("%s has no effect on %s, whose fields are %s", set[unused], h.Kind, strings.Join(used, ", "))
 	}
+	return r.checkNames(h)
+}
+
+// checkNames rejects a name that is not in this fleet.
+func (r *Rollout) checkNames(h eventFields) error {
 	if h.Cluster != "" && !slices.ContainsFunc(r.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == h.Cluster }) {
 		return fmt.Errorf("cluster: %q is not in the plan; write <management cluster>/<namespace>/<name>", h.Cluster)
 	}

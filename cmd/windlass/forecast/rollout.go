@@ -37,6 +37,8 @@ type Rollout struct {
 	Missing []Missing
 	// At is when it was planned.
 	At time.Time
+	// Progress, if set, receives the number of clusters that a simulation or preview has finished.
+	Progress func(done, total int)
 }
 
 // Missing is what must be changed before the hub may upgrade the clusters of a management cluster.
@@ -60,6 +62,9 @@ func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Roll
 		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
 	inv := inventory(objects, p.Namespace)
+	if err := checkInventory(inv); err != nil {
+		return nil, err
+	}
 	in, err := observe.PlanInput(&p.Spec, target, inv)
 	if err != nil {
 		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
@@ -144,11 +149,14 @@ type Simulation struct {
 	waits *waitLog
 }
 
-// Simulate runs the rollout in virtual time. Only From, Until, Events and Approved of the input are used; the rollout
+// Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, Brief and Quiet of the input are used; the rollout
 // gives the rest. Times in the texts of the result are in the time zone.
 func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
 	t := &Simulation{from: in.From, zone: zone, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
-	in.Name, in.Fleet, in.Watch = r.Policy.Name, r.Fleet, t.waits.watch
+	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
+	if !in.Quiet {
+		in.Watch = t.waits.watch
+	}
 	in.MachineTimeout = r.Policy.Spec.Settings().Machine.Timeout.Duration
 	if u := r.Policy.Spec.Unreachable; u != nil {
 		in.BeforeStart = cluster.BeforeStart(u.BeforeStart)

@@ -188,7 +188,7 @@ func (p *printer) left(o Summary) {
 }
 
 func (p *printer) notSuited(h Overview) {
-	p.clusters("INELIGIBLE", "ineligible for this target; they are not modified and do not count as failures", h.NotSuited)
+	p.clusters("INELIGIBLE", "cannot be upgraded to this target; they are not modified and do not count as failures", h.NotSuited)
 }
 
 func (c Cluster) text() string {

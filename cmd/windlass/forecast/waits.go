@@ -37,10 +37,13 @@ type waitLog struct {
 	waits       map[string][]*dayWait
 	lastMessage map[waitKey]string
 	// phases are the newest phases of the clusters. holdingSince is when a cluster in phase Holding entered it.
-	phases       map[string]policy.ClusterPhase
+	phases       []policy.ClusterPhase
 	holdingSince map[string]time.Time
 	// deferredAt are the times at which each cluster was deferred.
 	deferredAt map[string][]time.Time
+	// lastDay and lastOpen are the day and the open calendars with which closedCalendars last ran.
+	lastDay  string
+	lastOpen map[string]bool
 }
 
 type waitKey struct{ reason, wave, detail string }
@@ -56,7 +59,7 @@ type dayWait struct {
 func newWaitLog(fleet policy.Fleet, calendars []string, zone *time.Location) *waitLog {
 	return &waitLog{
 		fleet: fleet, policyCalendars: calendars, zone: zone, waits: map[string][]*dayWait{}, lastMessage: map[waitKey]string{},
-		phases: map[string]policy.ClusterPhase{}, holdingSince: map[string]time.Time{}, deferredAt: map[string][]time.Time{},
+		phases: make([]policy.ClusterPhase, len(fleet.Clusters)), holdingSince: map[string]time.Time{}, deferredAt: map[string][]time.Time{},
 	}
 }
 
@@ -80,11 +83,17 @@ func (l *waitLog) watch(m simulate.Step) {
 			l.add(m.At, waitKey{reason: h.Waiting.Reason, wave: d.Current}, message, h.Path, d.MoreClusterWaits > 0)
 		}
 	}
-	for i := range m.After.Clusters {
-		if c := &m.After.Clusters[i]; l.phases[c.ID] != c.Phase {
-			l.phases[c.ID] = c.Phase
+	notePhase := func(i int) {
+		if c := &m.After.Clusters[i]; l.phases[i] != c.Phase {
+			l.phases[i] = c.Phase
 			l.phaseChanged(m.At, c, waveNow(&m.After, c))
 		}
+	}
+	for _, i := range m.Changed {
+		notePhase(i)
+	}
+	for i := 0; !m.Incremental && i < len(m.After.Clusters); i++ {
+		notePhase(i)
 	}
 	if d.Waiting == nil || routine(d.Waiting.Reason) {
 		l.closedCalendars(m, d.Current)
@@ -132,6 +141,11 @@ func (l *waitLog) closedCalendars(m simulate.Step, wave string) {
 	for key, c := range l.fleet.Calendars {
 		open[key] = c.Hours != nil && c.Hours.Open(m.At)
 	}
+	day := dayOf(m.At, l.zone)
+	if m.Incremental && day == l.lastDay && maps.Equal(open, l.lastOpen) {
+		return
+	}
+	l.lastDay, l.lastOpen = day, open
 	for i := range m.After.Clusters {
 		c := &m.After.Clusters[i]
 		begun := c.Phase != policy.Pending && c.Phase != ""

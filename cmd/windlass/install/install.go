@@ -184,7 +184,7 @@ func last(helm *action.Configuration, timeout time.Duration) (*release.Release, 
 	}
 	r, is := found.(*release.Release)
 	if !is {
-		return nil, fmt.Errorf("Helm release %s/%s has an unknown format: use a newer CLI",
+		return nil, fmt.Errorf("the Helm release %s/%s has an unknown format: use a newer CLI",
 			config.Namespace, config.Release)
 	}
 	if r.Info.Status.IsPending() && helm.Now().Sub(r.Info.LastDeployed) > timeout {

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/simulate"
+)
+
+// checkInventory rejects clusters that a plan would silently omit, or that are too large to simulate.
+func checkInventory(inv observe.Inventory) error {
+	for _, wc := range inv.Clusters {
+		if inv.Members[wc.Spec.ManagementCluster] == nil {
+			return fmt.Errorf("cluster %s belongs to ManagementCluster %s, which is not in the inventory; add it with -f",
+				wc.Path(), wc.Spec.ManagementCluster)
+		}
+		machines := 0
+		for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+			counted := 0
+			for _, v := range group.ByKubelet {
+				counted += max(0, int(v.Count))
+			}
+			machines += max(counted, int(group.Replicas))
+		}
+		if machines > simulate.MaxMachines {
+			return fmt.Errorf("cluster %s has %d machines, which exceeds the limit of %d per cluster", wc.Path(), machines, simulate.MaxMachines)
+		}
+	}
+	return nil
+}
+
+// Unused returns a note for each object of the files that was read and has no effect on the rollout.
+func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
+	var notes []string
+	namespace := r.Policy.Namespace
+	for _, f := range objects.Freezes {
+		scope := f.Spec.Scope
+		switch {
+		case !slices.Contains([]string{"", namespace, hubNamespace}, f.Namespace):
+			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: it is in namespace %s, and the policy is in %s", f.Name, f.Namespace, namespace))
+		case len(scope.Policies) > 0 && !slices.Contains(scope.Policies, r.Policy.Name):
+			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope.policies has %s, and the policy is named %s",
+				f.Name, policy.JoinNames(scope.Policies), r.Policy.Name))
+		case !r.covered(f.Name, f.Namespace+"/"+f.Name):
+			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope matches no cluster of the plan", f.Name))
+		}
+	}
+	for _, c := range objects.Calendars {
+		if c.Namespace != "" && c.Namespace != namespace {
+			notes = append(notes, fmt.Sprintf("MaintenanceCalendar %s does not apply: it is in namespace %s, and the policy is in %s",
+				c.Name, c.Namespace, namespace))
+		}
+	}
+	if others := len(objects.Clusters) - len(within(objects.Clusters, namespace)); others > 0 {
+		notes = append(notes, fmt.Sprintf("the policy in namespace %s cannot select the WorkloadClusters of other namespaces (%d)", namespace, others))
+	}
+	if len(objects.Approvals) > 0 {
+		notes = append(notes, "Approvals in files have no effect: plan assumes all approvals, and simulate takes --approve or events")
+	}
+	return notes
+}
+
+// covered reports whether a Freeze with one of the names covers a cluster of the plan.
+func (r *Rollout) covered(names ...string) bool {
+	return slices.ContainsFunc(r.Fleet.Freezes, func(f policy.Freeze) bool {
+		return slices.Contains(names, f.Name) && (f.All || len(f.Clusters) > 0)
+	})
+}

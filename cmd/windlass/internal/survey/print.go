@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package survey
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Print writes an inventory as a table, or as the List that plan and simulate read.
+func Print(out io.Writer, output string, objects *files.Objects) error {
+	list := struct {
+		APIVersion string          `json:"apiVersion"`
+		Kind       string          `json:"kind"`
+		Items      []client.Object `json:"items"`
+	}{APIVersion: "v1", Kind: "List"}
+	for _, mc := range objects.Members {
+		list.Items = append(list.Items, mc)
+	}
+	for _, wc := range objects.Clusters {
+		list.Items = append(list.Items, wc)
+	}
+	return format.Print(out, output, list, func(out io.Writer) error {
+		_, err := io.WriteString(out, table(objects))
+		return err
+	})
+}
+
+func table(objects *files.Objects) string {
+	var rows []format.Row
+	var details strings.Builder
+	machines := 0
+	for _, wc := range objects.Clusters {
+		method, why := upgradeMethod(wc)
+		health, cause := healthOf(wc)
+		machines += int(wc.Status.Machines)
+		rows = append(rows, format.Row{Cells: []string{wc.Path(), distribution(wc), format.Line(cmp.Or(wc.Status.Kubelets, "unknown")), health, method}})
+		if why = cmp.Or(why, cause); why != "" {
+			details.WriteString(format.Wrap(format.Width, "  ", "    ", wc.Path()+": "+why))
+		}
+	}
+	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows)
+	if details.Len() > 0 {
+		page += "\nDETAILS\n" + details.String()
+	}
+	return page + fmt.Sprintf("\n%s with %s in %s.\n", text.Count(len(objects.Clusters), "cluster"), text.Count(machines, "machine"),
+		text.Count(len(objects.Members), "management cluster"))
+}
+
+// upgradeMethod returns how a policy with default settings can upgrade a cluster, or why it cannot.
+func upgradeMethod(wc *fleetv1.WorkloadCluster) (method, why string) {
+	s := &wc.Status
+	switch {
+	case s.Unsupported != "":
+		return "unsupported", s.Unsupported
+	case s.NotInPlace != "" || s.ClusterClass != "":
+		return "replacement", ""
+	}
+	return "in place, replacement", ""
+}
+
+func healthOf(wc *fleetv1.WorkloadCluster) (health, cause string) {
+	if paused := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.PausedCondition); paused != nil && paused.Status == metav1.ConditionTrue {
+		return "paused", paused.Message
+	}
+	switch c := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition); {
+	case c == nil || wc.Status.Unsupported != "": // the hub cannot read all of its machines
+		return "unknown", ""
+	case c.Status == metav1.ConditionTrue:
+		return "healthy", ""
+	case c.Status == metav1.ConditionFalse:
+		return "unhealthy", c.Message
+	default:
+		return "unknown", c.Message
+	}
+}
+
+// distribution is named after the kind of the control plane.
+func distribution(wc *fleetv1.WorkloadCluster) string {
+	if wc.Status.ControlPlane == nil {
+		return "unknown"
+	}
+	kind := strings.TrimSuffix(wc.Status.ControlPlane.Kind, "ControlPlane")
+	return cmp.Or(map[string]string{"CK8s": "Canonical", "Kubeadm": "kubeadm", "KThrees": "k3s", "K0s": "k0s"}[kind], kind)
+}

@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package survey
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
+	"github.com/windlass-dev/windlass/engine/capi"
+)
+
+// Context is a source that lists the objects of some namespaces, or of all if there are none.
+func Context(name string, namespaces []string, connect func() (client.Client, error)) Source {
+	if len(namespaces) == 0 || slices.Contains(namespaces, "*") {
+		namespaces = []string{""}
+	}
+	return Source{Label: "context " + name, Name: name, Read: func(ctx context.Context) ([]*unstructured.Unstructured, []string, error) {
+		c, err := connect()
+		if err != nil {
+			return nil, nil, err
+		}
+		l := lister{client: c, namespaces: slices.Compact(slices.Sorted(slices.Values(namespaces)))}
+		err = l.listAll(ctx)
+		if apierrors.IsForbidden(err) && namespaces[0] == "" {
+			err = fmt.Errorf("%w; if you may read only some namespaces, specify them with --namespaces", err)
+		}
+		return l.objects, l.notes, err
+	}}
+}
+
+type lister struct {
+	client     client.Client
+	namespaces []string
+	objects    []*unstructured.Unstructured
+	notes      []string
+}
+
+func (l *lister) listAll(ctx context.Context) error {
+	kinds, err := capi.Discover(l.client.RESTMapper(), nil)
+	if meta.IsNoMatchError(err) {
+		return errors.New("this cluster does not serve Cluster API v1beta1 or v1beta2; choose a management cluster")
+	}
+	if err != nil {
+		return err
+	}
+	for _, kind := range []schema.GroupVersionKind{kinds.Cluster, kinds.MachineDeployment, kinds.Machine} {
+		if err := l.list(ctx, kind); err != nil {
+			return err
+		}
+	}
+	for _, kind := range append(controlPlaneKinds(l.objects), schema.GroupKind{Group: capi.Group, Kind: "MachinePool"}) {
+		mapping, err := l.client.RESTMapper().RESTMapping(kind)
+		if err == nil {
+			err = l.list(ctx, mapping.GroupVersionKind)
+		}
+		switch {
+		case apierrors.IsForbidden(err):
+			l.notes = append(l.notes, fmt.Sprintf("you may not list %s objects, so their clusters are reported as unsupported", kind.Kind))
+		case err != nil && !meta.IsNoMatchError(err):
+			return err
+		}
+	}
+	return nil
+}
+
+func (l *lister) list(ctx context.Context, kind schema.GroupVersionKind) error {
+	const pageSize = 500
+	for _, namespace := range l.namespaces {
+		for next, more := "", true; more; more = next != "" {
+			page := capi.List(kind)
+			if err := l.client.List(ctx, page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next)); err != nil {
+				return fmt.Errorf("listing %s objects: %w", kind.Kind, err)
+			}
+			for i := range page.Items {
+				l.objects = append(l.objects, &page.Items[i])
+			}
+			next = page.GetContinue()
+		}
+	}
+	return nil
+}
+
+func isKind(o *unstructured.Unstructured, kind string) bool {
+	return o.GroupVersionKind().GroupKind() == schema.GroupKind{Group: capi.Group, Kind: kind}
+}
+
+// controlPlaneKinds returns the kinds that the Clusters among the objects refer to.
+func controlPlaneKinds(objects []*unstructured.Unstructured) []schema.GroupKind {
+	var kinds []schema.GroupKind
+	for _, o := range objects {
+		if !isKind(o, "Cluster") {
+			continue
+		}
+		ref := capi.ParseCluster(o).ControlPlaneRef
+		if kind := (schema.GroupKind{Group: ref.Group, Kind: ref.Kind}); ref.Kind != "" && !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
+
+const dumpCommand = "kubectl get clusters.cluster.x-k8s.io,machinedeployments,machinepools,machines,<control plane resources> -A -o yaml"
+
+// Dump is a source that reads a file or directory with the output of kubectl get.
+func Dump(path string, stdin io.Reader) Source {
+	label, name := path, strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
+	if path == manifest.Stdin {
+		label = "standard input"
+	}
+	return Source{Label: label, Name: name, Read: func(context.Context) ([]*unstructured.Unstructured, []string, error) {
+		var objects []*unstructured.Unstructured
+		seen, reader := map[string]string{}, manifest.Reader{Stdin: stdin}
+		err := reader.Read(func(d manifest.Document) error {
+			values, _ := d.Value.(map[string]any)
+			o := &unstructured.Unstructured{Object: values}
+			if o.GetKind() == "" || o.GetName() == "" {
+				return fmt.Errorf("%s: not a Kubernetes object; it needs apiVersion, kind and metadata.name", d.Place)
+			}
+			key := fmt.Sprint(o.GroupVersionKind().GroupKind(), " ", o.GetNamespace(), "/", o.GetName())
+			if before, twice := seen[key]; twice {
+				return fmt.Errorf("%s: %s is also in %s; use one -f for each management cluster", d.Place, key, before)
+			}
+			seen[key], objects = d.Place, append(objects, o)
+			return nil
+		}, path)
+		if err == nil && !slices.ContainsFunc(objects, func(o *unstructured.Unstructured) bool { return isKind(o, "Cluster") }) {
+			err = errors.New("it has no Cluster API Cluster; create the file with: " + dumpCommand)
+		}
+		return objects, append(reader.Notes, missingKinds(objects)...), err
+	}}
+}
+
+// missingKinds returns a note for each kind that the Clusters of a dump need and that it lacks.
+func missingKinds(objects []*unstructured.Unstructured) []string {
+	var notes []string
+	for _, kind := range append(controlPlaneKinds(objects), schema.GroupKind{Group: capi.Group, Kind: "Machine"}) {
+		if !slices.ContainsFunc(objects, func(o *unstructured.Unstructured) bool { return o.GroupVersionKind().GroupKind() == kind }) {
+			notes = append(notes, fmt.Sprintf("it has no %s objects, so the inventory is incomplete; include them in: %s", kind.Kind, dumpCommand))
+		}
+	}
+	return notes
+}

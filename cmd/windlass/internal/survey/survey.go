@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package survey builds the inventory of management clusters without a hub, from their API servers or from dumps.
+package survey
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+)
+
+// Source is one management cluster.
+type Source struct {
+	// Label identifies it in messages, and Name is what its ManagementCluster is named after.
+	Label, Name string
+	// Read returns its Cluster API objects, and notes on those that are missing.
+	Read func(context.Context) (objects []*unstructured.Unstructured, notes []string, err error)
+}
+
+// Collect reads all sources concurrently. The result has those that could be read, and the error names the others.
+func Collect(ctx context.Context, sources []Source, namespace string, now time.Time) (*files.Objects, error) {
+	found, errs := make([]files.Objects, len(sources)), make([]error, len(sources))
+	var names []string
+	var group sync.WaitGroup
+	for i, source := range sources {
+		name := uniqueName(source.Name, names)
+		names = append(names, name)
+		group.Go(func() {
+			if err := source.collect(ctx, managementCluster(name, namespace, now), now, &found[i]); err != nil {
+				errs[i] = fmt.Errorf("%s: %w", source.Label, err)
+			}
+		})
+	}
+	group.Wait()
+	all := &files.Objects{}
+	for i := range found {
+		all.Merge(&found[i])
+		all.Notes = append(all.Notes, found[i].Notes...)
+	}
+	return all, errors.Join(errs...)
+}
+
+func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now time.Time, into *files.Objects) error {
+	objects, notes, err := s.Read(ctx)
+	if err != nil {
+		return err
+	}
+	if into.Clusters, err = inventory.Snapshot(ctx, mc, objects, now); err != nil {
+		return err
+	}
+	if len(into.Clusters) == 0 {
+		notes = append(notes, "it has no Cluster")
+	}
+	into.Members = append(into.Members, mc)
+	for _, note := range notes {
+		into.Notes = append(into.Notes, s.Label+": "+note)
+	}
+	return nil
+}
+
+// managementCluster returns a registration that allows both upgrade methods, so that a plan shows what a policy would do.
+func managementCluster(name, namespace string, now time.Time) *fleetv1.ManagementCluster {
+	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	mc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))
+	mc.Spec.KubeconfigSecretRef.Name, mc.Spec.Access, mc.Spec.ClusterAPI = name, fleetv1.AccessUpgrade, true
+	mc.Status.Conditions = []metav1.Condition{{
+		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: "Available", LastTransitionTime: metav1.NewTime(now),
+		Message: "read by windlass inventory",
+	}}
+	return mc
+}
+
+var notInLabel = regexp.MustCompile(`[^a-z0-9]+`)
+
+// uniqueName turns a context such as admin@mgmt or arn:aws:eks:…:cluster/mgmt into a DNS label that is not taken.
+func uniqueName(text string, taken []string) string {
+	const longest = 36 // leaves room for a number within the 40 characters of a name
+	base := notInLabel.ReplaceAllString(strings.ToLower(text[strings.LastIndexAny(text, "@/")+1:]), "-")
+	if base = strings.Trim(base[max(0, len(base)-longest):], "-"); base == "" {
+		base = "mgmt"
+	}
+	name := base
+	for n := 2; slices.Contains(taken, name); n++ {
+		name = fmt.Sprintf("%s-%d", base, n)
+	}
+	return name
+}
