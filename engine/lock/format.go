@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// MachineKey is the annotation with the name and UID of the holder, "<name>/<uid>". The format of the existing
-// controllers has no field for the UID.
+// MachineKey holds `<name>/<UID>` of the holder, since the providers' format has no UID.
+// +windlass:annotation=Windlass;Lock ConfigMap
 const MachineKey = "windlass.dev/lock-machine"
 
 // ownerAPIVersion is the version that the existing controllers write, whatever version is served.

@@ -9,10 +9,11 @@ import (
 )
 
 const (
-	// DrainKey stands on a machine from before its node is cordoned until the cordon is taken back (see NodeDrain).
+	// DrainKey holds JSON: `node`, `by`, `target`, `since`, `failed`, `blocked`, from before the cordon until the uncordon.
+	// +windlass:annotation=Windlass;Machine
 	DrainKey = "windlass.dev/drain"
-	// CordonedKey stands on a Node of a workload cluster that the engine has cordoned: the UID of the machine. A
-	// cordon without it is somebody else's and stays.
+	// CordonedKey holds the UID of the Machine for which the engine cordoned it. A cordon without it is kept.
+	// +windlass:annotation=Windlass;Node
 	CordonedKey = "windlass.dev/cordoned"
 )
 

@@ -13,22 +13,28 @@ const (
 
 // Annotations of Windlass beside the protocol's own. They never carry the protocol's prefix.
 const (
-	// PlanKey stands on an owner, and on a machine that the owner has marked: what the engine needs to know beyond
-	// the target, as JSON (see Plan).
+	// PlanKey holds JSON: `expectedVersion`, `timeout`, `maxAttempts`, `backoff`, `maxConcurrentMachines`,
+	// `allowSingleControlPlane`, `drain`, and `hub`, which is empty for an agent.
+	// +windlass:annotation=Windlass;Node group, Machine
 	PlanKey = "windlass.dev/plan"
-	// HolderKey stands beside whatever we write: "<hub id>/<ClusterUpgrade UID>".
+	// HolderKey holds `<hub ID>/<ClusterUpgrade UID>`, beside every annotation that Windlass writes.
+	// +windlass:annotation=Windlass;Node group, Machine
 	HolderKey = "windlass.dev/holder"
-	// StartBeforeKey stands on a Cluster: the instant (RFC 3339) at which the permission to begin machines ends.
+	// StartBeforeKey holds the RFC 3339 time from which no machine starts.
+	// +windlass:annotation=Windlass;Cluster
 	StartBeforeKey = "windlass.dev/start-before"
-	// AttemptKey stands on a machine while it is upgraded: what was sent, when, how often (see Attempt).
+	// AttemptKey holds JSON: the target, count, time, previous version and last error.
+	// +windlass:annotation=Windlass;Machine
 	AttemptKey = "windlass.dev/attempt"
-	// WaitingKey stands on an owner while it waits for something else than its own machine in flight (see Waiting).
+	// WaitingKey holds JSON: `reason`, `message`, `since`, while it waits for anything but its own machine.
+	// +windlass:annotation=Windlass;Node group
 	WaitingKey = "windlass.dev/waiting"
-	// SkipRemediationKey stands on a machine beside Cluster API's annotation skip-remediation where we have set that
-	// one: from the machine's mark to its proof or withdrawal. Without it that annotation is somebody else's and stays.
+	// SkipRemediationKey holds `set` if the engine set `cluster.x-k8s.io/skip-remediation`. Otherwise that annotation is kept.
+	// +windlass:annotation=Windlass;Machine
 	SkipRemediationKey = "windlass.dev/skip-remediation"
-	// RequestKey stands on a machine that the engine has asked the existing controllers to refresh, until that refresh is
-	// known to have ended (see Request). While it stands, what the machine runs is not known.
+	// RequestKey holds the pending request to the providers, and the previous release. While it exists, the machine's release is
+	// unknown.
+	// +windlass:annotation=Windlass;Machine
 	RequestKey = "windlass.dev/provider-request"
 )
 

@@ -13,7 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// ClaimKey is the annotation on a management cluster's Cluster that says which ClusterUpgrade may change it (law 2).
+// ClaimKey holds the only ClusterUpgrade that may change the cluster, as JSON: `v`, `hub`, `rollout`, `uid`, `cluster`,
+// `since`.
+// +windlass:annotation=Windlass;Cluster
 const ClaimKey = "fleet.windlass.dev/claim"
 
 // claimVersion is the only version of the format.

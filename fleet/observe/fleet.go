@@ -310,7 +310,8 @@ func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred)
 }
 
-// PredictionAnnotation is the last generation of a ClusterUpgrade in which only its prediction was written.
+// PredictionAnnotation holds the last generation in which only the prediction changed.
+// +windlass:annotation=Windlass;ClusterUpgrade
 const PredictionAnnotation = "fleet.windlass.dev/predicted-generation"
 
 // NeverAsked reports whether the cluster was never asked to start: apart from the prediction its spec has not changed.

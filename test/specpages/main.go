@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command specpages writes the tables of fields into the pages of docs/spec, from the CRDs, and the reasons into
-// docs/status.md, from where they are declared, so that a page never says less than the programs. What stands outside the
-// markers is left alone.
+// Command specpages generates the reference tables of the docs from the code: API fields, reasons, annotations, chart values
+// and metrics. Text outside the markers is kept.
 package main
 
 import (
@@ -22,7 +21,9 @@ import (
 )
 
 func main() {
-	if err := errors.Join(run("config/chart/templates/crds", "docs/spec"), writeReasons("docs/status.md"), writeValues("docs/values.md")); err != nil {
+	err := errors.Join(run("config/chart/templates/crds", "docs/spec"), writeReasons("docs/status.md"), writeValues("docs/values.md"),
+		writeConstants("docs/status.md", "docs/annotations.md"), writeMetrics("docs/metrics.md"))
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

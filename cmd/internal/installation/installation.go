@@ -25,7 +25,8 @@ import (
 // Command installs the CRDs and admission policies of this build.
 const Command = "windlass init"
 
-// revisionAnnotation on the CRDs increases with each release. It tells a newer installation from a modified one.
+// revisionAnnotation holds a number that increases with each release, to distinguish a newer installation from a modified one.
+// +windlass:annotation=Windlass;CRD
 const revisionAnnotation = "fleet.windlass.dev/revision"
 
 // Objects are the CRDs and admission policies of a cluster or of the chart.

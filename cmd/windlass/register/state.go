@@ -11,7 +11,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// stateAnnotation on a ManagementCluster has what the next run of register needs. A registrar may neither read nor list Secrets.
+// stateAnnotation holds the address, agent settings and obsolete Secrets, since a registrar cannot read Secrets.
+// +windlass:annotation=Windlass;ManagementCluster
 const stateAnnotation = "fleet.windlass.dev/register-state"
 
 // state is the value of stateAnnotation. It holds nothing secret.

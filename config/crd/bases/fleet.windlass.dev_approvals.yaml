@@ -82,8 +82,7 @@ spec:
             description: spec never changes.
             properties:
               by:
-                description: 'by is who acts: the caller, as the API server knows
-                  them.'
+                description: by is the author, and must be the user name of the caller.
                 maxLength: 256
                 type: string
                 x-kubernetes-validations:

@@ -55,7 +55,7 @@ type Decision string
 
 // The decisions.
 const (
-	// DecisionApproved: the wave may begin, as far as its author is asked.
+	// DecisionApproved approves the wave on behalf of the author.
 	DecisionApproved Decision = "Approved"
 	// DecisionRejected: it may not.
 	DecisionRejected Decision = "Rejected"
@@ -102,7 +102,7 @@ type ApprovalSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example canaries checked, no alerts"
 	Reason string `json:"reason,omitempty"`
-	// by is who acts: the caller, as the API server knows them.
+	// by is the author, and must be the user name of the caller.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.by: must be your own user name, as kubectl auth whoami prints it"

@@ -63,13 +63,13 @@ type Intent string
 
 // The intents.
 const (
-	// IntentWait: nothing is written to the member.
+	// IntentWait means that nothing is written to the management cluster.
 	IntentWait Intent = "Wait"
-	// IntentRun: machines may begin until notAfter.
+	// IntentRun allows machines to start until notAfter.
 	IntentRun Intent = "Run"
-	// IntentHold: no machine begins; marks stay.
+	// IntentHold starts no further machine, and keeps the upgrade annotations.
 	IntentHold Intent = "Hold"
-	// IntentWithdraw: our marks are taken back (law 11), then the claim is given back.
+	// IntentWithdraw removes the upgrade annotations, and then the claim.
 	IntentWithdraw Intent = "Withdraw"
 )
 
@@ -95,19 +95,19 @@ const (
 	UpgradePending UpgradePhase = "Pending"
 	// UpgradeProgressing: machines are upgraded.
 	UpgradeProgressing UpgradePhase = "Progressing"
-	// UpgradeVerifying: every machine has been upgraded; the proof is being taken.
+	// UpgradeVerifying means that every machine has been upgraded, and is being verified.
 	UpgradeVerifying UpgradePhase = "Verifying"
-	// UpgradeHolding: no machine begins; its marks stay.
+	// UpgradeHolding means that no further machine starts, and the upgrade annotations are kept.
 	UpgradeHolding UpgradePhase = "Holding"
 	// UpgradeSucceeded: the cluster is proven at the target.
 	UpgradeSucceeded UpgradePhase = "Succeeded"
 	// UpgradeFailed: the cluster failed for good.
 	UpgradeFailed UpgradePhase = "Failed"
-	// UpgradeDeferred: put off.
+	// UpgradeDeferred means that the upgrade is postponed.
 	UpgradeDeferred UpgradePhase = "Deferred"
 	// UpgradeIneligible: decided at planning; listed, never a failure.
 	UpgradeIneligible UpgradePhase = "Ineligible"
-	// UpgradeSkipped: left out by an act.
+	// UpgradeSkipped means that a user skipped the cluster, or that its upgrade was withdrawn.
 	UpgradeSkipped UpgradePhase = "Skipped"
 	// UpgradeRemoved: the cluster is gone.
 	UpgradeRemoved UpgradePhase = "Removed"
@@ -279,13 +279,13 @@ type UpgradeOwner struct {
 	Version string `json:"version"`
 }
 
-// Path is how people write the cluster: <management cluster>/<namespace>/<name>.
+// Path returns <management cluster>/<namespace>/<name>.
 func (u *ClusterUpgrade) Path() string { return ClusterPath(u.Spec.ManagementCluster, u.Spec.Cluster) }
 
-// TriedAgain reports whether a person had the cluster tried again after it failed, and it has not begun anew yet.
+// TriedAgain reports whether a user retried the failed cluster, and the retry has not started yet.
 func (u *ClusterUpgrade) TriedAgain() bool { return u.Spec.Retries > u.Status.Retries }
 
-// LeftOut reports whether a person left the cluster out after it failed, and its status does not show that yet.
+// LeftOut reports whether a user skipped the failed cluster, and its status does not show that yet.
 func (u *ClusterUpgrade) LeftOut() bool { return u.Spec.Skip && u.Status.Phase == UpgradeFailed }
 
 // GaveUp reports whether a machine has ended without the target of its owner, or is the one for which the upgrade failed.

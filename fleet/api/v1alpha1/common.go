@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Bounds of what a status may hold (law 18). A writer cuts before it writes, or the API server refuses the whole status.
+// Size limits of a status. Writers must truncate to them, or the API server rejects the whole status.
 const (
 	// MaxMessage is the longest message, in characters; see Bound.
 	MaxMessage = 1024
@@ -28,7 +28,7 @@ const (
 	MaxDeferred = 20
 	// MaxSettings is the longest text of the settings that a Rollout's digest covers, in characters.
 	MaxSettings = 8192
-	// MaxRequesters bounds the people whose requests a Rollout remembers.
+	// MaxRequesters limits the requesters that a Rollout records.
 	MaxRequesters = 20
 	// MaxApprovers bounds the authors of Approvals that a wave lists.
 	MaxApprovers = 10
@@ -38,12 +38,12 @@ const (
 	MaxActions = 50
 	// MaxZones bounds the time zones that a MaintenanceCalendar's status lists.
 	MaxZones = 40
-	// MaxOpenings bounds the openings of each of them.
+	// MaxOpenings limits the maintenance windows that are listed for each time zone.
 	MaxOpenings = 5
 )
 
-// CredentialLabel, with the value "true", marks the Secrets whose kubeconfig the hub may use. Without it, who may write
-// ManagementClusters could make the hub use any kubeconfig of the namespace.
+// CredentialLabel must be "true" on a Secret whose kubeconfig the hub may use. Otherwise a user who may write
+// ManagementClusters could make the hub use any kubeconfig in the namespace.
 const CredentialLabel = "fleet.windlass.dev/credential" //nolint:gosec // it is a label, and no credential
 
 // RolloutFinalizer keeps a deleted Rollout until its running upgrades are withdrawn. It is removed when the Rollout ends.
@@ -51,22 +51,24 @@ const RolloutFinalizer = "fleet.windlass.dev/rollout"
 
 // Annotations that the owner of a cluster may write on the Cluster in its management cluster.
 const (
-	// TimeZoneAnnotation names the time zone of a Cluster, or of the clusters of a ManagementCluster, for calendars with
-	// timeZoneFrom: Cluster.
+	// TimeZoneAnnotation holds a region, for calendars with `timeZoneFrom: Cluster`.
+	// +windlass:annotation=users;Cluster, ManagementCluster
 	TimeZoneAnnotation = "fleet.windlass.dev/time-zone"
-	// DeferUntilAnnotation puts a Cluster off: "<time>; <reason>". It is honoured for at most deferral.max.
+	// DeferUntilAnnotation holds `<RFC 3339 time>; <reason>`, which defers the upgrade for at most `deferral.max`.
+	// +windlass:annotation=users;Cluster
 	DeferUntilAnnotation = "fleet.windlass.dev/defer-until"
-	// HoldAnnotation holds a Cluster: "<reason>". It is honoured for at most deferral.max.
+	// HoldAnnotation holds a reason, which defers the upgrade for at most `deferral.max`.
+	// +windlass:annotation=users;Cluster
 	HoldAnnotation = "fleet.windlass.dev/hold"
-	// AllowSingleControlPlaneAnnotation, with the value "true", marks a Cluster whose API may be away during an upgrade, for
-	// policies with singleControlPlane: AllowMarked.
+	// AllowSingleControlPlaneAnnotation holds `true` if API downtime is acceptable, for `singleControlPlane: AllowMarked`.
+	// +windlass:annotation=users;Cluster
 	AllowSingleControlPlaneAnnotation = "fleet.windlass.dev/allow-single-control-plane"
 )
 
-// UntilAct is what the UNTIL column says where nothing moves until a person does.
+// UntilAct is shown in the UNTIL column if action is required.
 const UntilAct = "act"
 
-// UntilEvent is what it says where a wait ends by another event that the hub watches for.
+// UntilEvent is shown in the UNTIL column if another event ends the wait.
 const UntilEvent = "event"
 
 // LocalRef identifies an object in the same namespace by name and UID.

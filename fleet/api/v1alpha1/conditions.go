@@ -11,170 +11,211 @@ const (
 	ReadyCondition = "Ready"
 	// ReconcilingCondition is True while a Rollout or ClusterUpgrade progresses.
 	ReconcilingCondition = "Reconciling"
-	// StalledCondition is True where a Rollout or ClusterUpgrade does not move until a person acts.
+	// StalledCondition is True if a Rollout or ClusterUpgrade requires action.
 	StalledCondition = "Stalled"
 
-	// ReachableCondition tells whether a management cluster answers.
+	// ReachableCondition reports whether a management cluster is reachable.
 	ReachableCondition = "Reachable"
-	// AuthorizedCondition tells whether the credential may do what the access asks for.
+	// AuthorizedCondition reports whether the credential has the RBAC permissions that spec.access requires.
 	AuthorizedCondition = "Authorized"
-	// ClusterAPIInstalledCondition tells whether a management cluster serves Cluster API.
+	// ClusterAPIInstalledCondition reports whether a management cluster serves Cluster API.
 	ClusterAPIInstalledCondition = "ClusterAPIInstalled"
-	// WriteConfinedCondition tells whether a management cluster refuses all changes by the hub that upgrades do not need. It is
+	// WriteConfinedCondition reports whether a management cluster refuses all changes by the hub that upgrades do not need. It is
 	// absent with access: ReadOnly.
 	WriteConfinedCondition = "WriteConfined"
 	// CredentialExpiresCondition is True from 14 days before the hub's credential for a management cluster expires, or, with
 	// spec.renewToken, while the renewal fails; else it is absent.
 	CredentialExpiresCondition = "CredentialExpires" //nolint:gosec // it holds no credential
 
-	// HealthyCondition tells whether a workload cluster is healthy as Cluster API sees it.
+	// HealthyCondition reports whether a workload cluster is healthy as Cluster API sees it.
 	HealthyCondition = "Healthy"
 	// ExternalChangeCondition is True where machines changed their kubelet version while no rollout drove the cluster, since
 	// then. It is absent otherwise, and goes when a rollout takes the cluster.
 	ExternalChangeCondition = "ExternalChange"
 	// PausedCondition is True where the Cluster is paused in its management cluster: the hub writes nothing to it but the
-	// withdrawal of its own marks.
+	// removal of its own annotations.
 	PausedCondition = "Paused"
 
 	// OutsideWindowCondition of a ClusterUpgrade is True where machines ended while their management cluster could not be seen
-	// and no machine was to begin, Unknown while they may; else it is absent.
+	// and no machine was allowed to start, Unknown while they may; else it is absent.
 	OutsideWindowCondition = "OutsideWindow"
 
-	// ActiveCondition tells whether a Freeze is in force.
+	// ActiveCondition reports whether a Freeze is active.
 	ActiveCondition = "Active"
-	// HoldingCondition tells whether a Freeze that is in force has stopped all its clusters.
+	// HoldingCondition reports whether an active Freeze has stopped all its clusters.
 	HoldingCondition = "Holding"
-	// ValidCondition tells whether an Approval counts. Unknown does not count either.
+	// ValidCondition reports whether an Approval counts. Unknown does not count either.
 	ValidCondition = "Valid"
 )
 
 // Reasons of a ManagementCluster.
 const (
-	// AvailableReason: reachable, authorized, Cluster API served.
+	// AvailableReason means that the management cluster is ready for use.
+	// +windlass:reason=ManagementCluster
 	AvailableReason = "Available"
-	// ConnectingReason: nothing has been heard of it yet.
+	// ConnectingReason means that the hub has not connected yet.
+	// +windlass:reason=ManagementCluster;event
 	ConnectingReason = "Connecting"
-	// KubeconfigInvalidReason: the kubeconfig does not parse, or asks for an exec or auth plugin, which are refused.
+	// KubeconfigInvalidReason means that the kubeconfig Secret cannot be used; the message has the cause.
+	// +windlass:reason=ManagementCluster;act
 	KubeconfigInvalidReason = "KubeconfigInvalid"
-	// UnreachableReason: it does not answer; what is known of its clusters is old.
+	// UnreachableReason means that probes or watches fail; the hub's log has the cause.
+	// +windlass:reason=ManagementCluster;event
 	UnreachableReason = "Unreachable"
-	// ReachableReason: it answered the last probe.
+	// ReachableReason means that the last probe succeeded.
+	// +windlass:reason=ManagementCluster
 	ReachableReason = "Reachable"
-	// UnauthorizedReason: it refused the credential, or the hub may not read its clusters.
+	// UnauthorizedReason means that the credential is rejected, or may not list clusters.
+	// +windlass:reason=ManagementCluster;act
 	UnauthorizedReason = "Unauthorized"
-	// UpgradeNotPermittedReason: the hub may read its clusters, and lacks rights that it needs to upgrade them.
+	// UpgradeNotPermittedReason means that it is ready, but an RBAC permission for upgrades is missing.
+	// +windlass:reason=ManagementCluster;act
 	UpgradeNotPermittedReason = "UpgradeNotPermitted"
-	// TooManyClustersReason: it has more clusters than the hub takes up of one management cluster; the newest are left out.
+	// TooManyClustersReason means that it is ready, but clusters beyond `--max-clusters-per-member` (default 2000) are ignored,
+	// newest first.
+	// +windlass:reason=ManagementCluster;act
 	TooManyClustersReason = "TooManyClusters"
-	// AuthorizedReason: the credential is accepted, and the hub may do there what it needs.
+	// AuthorizedReason means that the credential has the required RBAC permissions.
+	// +windlass:reason=ManagementCluster
 	AuthorizedReason = "Authorized"
-	// ConfinedReason: the hub may change annotations there, and nothing else.
+	// ConfinedReason means that admission policies restrict the hub's writes.
+	// +windlass:reason=ManagementCluster
 	ConfinedReason = "Confined"
-	// NotConfinedReason: nothing but the hub itself keeps it from changing other fields.
+	// NotConfinedReason means that no admission policy restricts the hub's writes; run `windlass register`.
+	// +windlass:reason=ManagementCluster;act
 	NotConfinedReason = "NotConfined"
-	// ExpiresSoonReason: the hub's credential ends within 14 days, or has ended; the message says when.
+	// ExpiresSoonReason means that the credential expires within 14 days; run `windlass register`.
+	// +windlass:reason=ManagementCluster;act
 	ExpiresSoonReason = "ExpiresSoon"
-	// RenewalFailedReason: the hub could not renew its token (spec.renewToken); the message has the cause and the expiry.
+	// RenewalFailedReason means that the hub cannot renew its token; run `windlass register --renew-token`.
+	// +windlass:reason=ManagementCluster;act
 	RenewalFailedReason = "RenewalFailed"
-	// MigrationRequiredReason: it was stored in format 1, where engine: Hub had another meaning; windlass migrate converts it.
+	// MigrationRequiredReason means that the object has storage format 1; run `windlass migrate`.
+	// +windlass:reason=ManagementCluster;act
 	MigrationRequiredReason = "MigrationRequired"
-	// NotAManagementClusterReason: it answers and does not serve Cluster API.
+	// NotAManagementClusterReason means that Cluster API is not installed.
+	// +windlass:reason=ManagementCluster;act
 	NotAManagementClusterReason = "NotAManagementCluster"
-	// InstalledReason: it serves Cluster API.
+	// InstalledReason means that Cluster API is installed.
+	// +windlass:reason=ManagementCluster
 	InstalledReason = "Installed"
-	// DuplicateReason: an older ManagementCluster of the same namespace has the same cluster and overlapping namespaces; this one
-	// is inert.
+	// DuplicateReason means that an older ManagementCluster in this namespace covers the same cluster and namespaces, so this one
+	// is ignored.
+	// +windlass:reason=ManagementCluster;act
 	DuplicateReason = "Duplicate"
-	// AlsoRegisteredReason: all is well, and a ManagementCluster of another namespace has, or claims to have, the same cluster.
+	// AlsoRegisteredReason means that it is ready, and also registered in another namespace.
+	// +windlass:reason=ManagementCluster
 	AlsoRegisteredReason = "AlsoRegistered"
-	// UnknownFieldReason: the spec has a field that is not known, misspelt perhaps. It is not acted on; the message names
-	// the field. Of a RolloutPolicy likewise.
+	// UnknownFieldReason means that the spec has an unknown field, so nothing starts; the message names the field.
+	// +windlass:reason=ManagementCluster;act
 	UnknownFieldReason = "UnknownField"
-	// IdentityChangedReason: behind the address answers another cluster than the one that was pinned.
+	// IdentityChangedReason means that a different cluster responds at the address, and is ignored.
+	// +windlass:reason=ManagementCluster;act
 	IdentityChangedReason = "IdentityChanged"
 )
 
 // Reasons of a WorkloadCluster.
 const (
-	// HealthyReason: every owner and machine is healthy.
+	// HealthyReason means that all node groups and machines are healthy.
+	// +windlass:reason=WorkloadCluster
 	HealthyReason = "Healthy"
-	// UnhealthyReason: something is not; the message says what.
+	// UnhealthyReason means that a node group or machine is unhealthy; the message names it.
+	// +windlass:reason=WorkloadCluster;event
 	UnhealthyReason = "Unhealthy"
-	// NotObservedReason: it has not been seen, or not since its management cluster fell silent.
+	// NotObservedReason means that the health is unknown.
+	// +windlass:reason=WorkloadCluster;event
 	NotObservedReason = "NotObserved"
-	// PausedReason: spec.paused of the Cluster, or the paused annotation on an owner.
+	// PausedReason means that the Cluster is paused.
+	// +windlass:reason=WorkloadCluster;act
 	PausedReason = "Paused"
-	// NotPausedReason: neither.
+	// NotPausedReason means that the Cluster is not paused.
+	// +windlass:reason=WorkloadCluster
 	NotPausedReason = "NotPaused"
-	// ExternalChangeReason: the message says how many machines, of which owner, from and to which versions.
+	// ExternalChangeReason means that kubelet versions changed outside a rollout; the next rollout clears this.
+	// +windlass:reason=WorkloadCluster;event
 	ExternalChangeReason = "ExternalChange"
 )
 
 // Reasons of a ClusterUpgrade's condition OutsideWindow; NotObservedReason is another.
 const (
-	// OutsideWindowReason: the message names the machines, and between which instants they ended.
+	// OutsideWindowReason means that machines were upgraded outside a maintenance window. The message names them.
 	OutsideWindowReason = "OutsideWindow"
-	// ControlPlaneUnfinishedReason: the upgrade has stopped, and Cluster API continues with the control plane at any time.
+	// ControlPlaneUnfinishedReason means that the upgrade has stopped, and Cluster API may continue with the control plane at any
+	// time.
 	ControlPlaneUnfinishedReason = "ControlPlaneUnfinished"
 )
 
 // Reasons of a RolloutPolicy.
 const (
-	// PlannedReason: valid, references resolve, planned.
+	// PlannedReason means that the policy is valid and has a plan.
 	PlannedReason = "Planned"
-	// InvalidReason: the stored policy cannot be read; the message names the field, the text and a form that works.
+	// InvalidReason means that the object is invalid. The message names the field, the value and an accepted form.
 	InvalidReason = "Invalid"
 )
 
 // Reasons of a MaintenanceCalendar; InvalidReason and UnknownFieldReason are others.
 const (
-	// AcceptedReason: it can be read, and opens and closes as it says.
+	// AcceptedReason means that the calendar is valid.
+	// +windlass:reason=controls
 	AcceptedReason = "Accepted"
 )
 
 // Reasons of a Freeze; UnknownFieldReason is another.
 const (
-	// StoppedReason means that no further machine of its clusters can start.
+	// StoppedReason means that no further machine can start.
+	// +windlass:reason=controls
 	StoppedReason = "Stopped"
-	// StoppingReason means that the hub has not stopped all its clusters yet.
+	// StoppingReason means that machines may still start in the clusters in `status.notHolding`.
+	// +windlass:reason=controls;event
 	StoppingReason = "Stopping"
-	// InForceReason: what it covers does not begin.
+	// InForceReason means that the Freeze is active until its end or `windlass thaw`.
+	// +windlass:reason=controls;act
 	InForceReason = "InForce"
-	// NotBegunReason: its from is ahead.
+	// NotBegunReason means that the Freeze starts later.
+	// +windlass:reason=controls;instant
 	NotBegunReason = "NotBegun"
-	// OverReason: its until has passed.
+	// OverReason means that the Freeze has ended.
+	// +windlass:reason=controls
 	OverReason = "Over"
 )
 
 // Reasons of an Approval; UnknownFieldReason is another.
 const (
-	// CountedReason: it counts.
+	// CountedReason means that the Approval is valid.
+	// +windlass:reason=controls
 	CountedReason = "Counted"
-	// DigestChangedReason: the plan is another than the one that was approved; the message says what changed.
+	// DigestChangedReason means that the plan has changed; review and approve it again.
+	// +windlass:reason=controls;act
 	DigestChangedReason = "DigestChanged"
-	// ExpiredReason: its expiresAt has passed.
+	// ExpiredReason means that `expiresAt` has passed.
+	// +windlass:reason=controls;act
 	ExpiredReason = "Expired"
-	// AuthorUnverifiedReason: nothing made sure that it was written by the one that it names.
+	// AuthorUnverifiedReason means that no admission policy verified the author; run `windlass init`, then approve again.
+	// +windlass:reason=controls;act
 	AuthorUnverifiedReason = "AuthorUnverified"
-	// RequestedBySelfReason: its author is the one who requested the change.
+	// RequestedBySelfReason means that the author of the Approval requested the change.
+	// +windlass:reason=controls;act
 	RequestedBySelfReason = "RequestedBySelf"
-	// RequesterUnknownReason: the policy does not say who requested the change.
+	// RequesterUnknownReason means that the policy has no `change.requestedBy`.
+	// +windlass:reason=controls;act
 	RequesterUnknownReason = "RequesterUnknown"
-	// UnknownRolloutReason: there is no such Rollout, or it has no such wave.
+	// UnknownRolloutReason means that the Rollout or wave does not exist.
+	// +windlass:reason=controls;act
 	UnknownRolloutReason = "UnknownRollout"
-	// ReplacedReason: its author decided anew.
+	// ReplacedReason means that the author created a newer Approval.
+	// +windlass:reason=controls
 	ReplacedReason = "Replaced"
 )
 
-// Reasons that clients look for. Rollouts and ClusterUpgrades take theirs from the decisions (package policy),
+// Reasons that clients commonly check. Rollouts and ClusterUpgrades take theirs from the decisions (package policy),
 // which this package must not import; docs/status.md explains every one.
 const (
-	// CanaryFailedReason: a canary failed; no other cluster was touched.
+	// CanaryFailedReason means that a canary failed. No other cluster was changed.
 	CanaryFailedReason = "CanaryFailed"
-	// ClaimedByOtherReason: another rollout drives the cluster; the message says which.
+	// ClaimedByOtherReason means that another rollout is upgrading the cluster. The message names it.
 	ClaimedByOtherReason = "ClaimedByOther"
-	// MachineQuarantinedReason: a machine failed as often as it may.
+	// MachineQuarantinedReason means that all attempts on a machine failed.
 	MachineQuarantinedReason = "MachineQuarantined"
-	// DowngradeReason: the target is older than what runs; Ineligible.
+	// DowngradeReason means that the cluster is ineligible, because it is newer than the target.
 	DowngradeReason = "Downgrade"
 )

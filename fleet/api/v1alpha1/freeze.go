@@ -54,9 +54,9 @@ type FreezeEffect string
 
 // The effects.
 const (
-	// FreezeNoNewMachines: machines in flight finish, no other begins. The default.
+	// FreezeNoNewMachines lets machines in progress finish, and starts no other. It is the default.
 	FreezeNoNewMachines FreezeEffect = "NoNewMachines"
-	// FreezeNoNewClusters: clusters in flight finish, no other begins.
+	// FreezeNoNewClusters lets clusters in progress finish, and starts no other.
 	FreezeNoNewClusters FreezeEffect = "NoNewClusters"
 )
 
@@ -93,7 +93,7 @@ type FreezeSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example Christmas holidays"
 	Reason string `json:"reason,omitempty"`
-	// by is who acts: the caller, as the API server knows them.
+	// by is the author, and must be the user name of the caller.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.by: must be your own user name, as kubectl auth whoami prints it"

@@ -104,7 +104,7 @@ type MaintenanceCalendarSpec struct {
 // +kubebuilder:validation:XValidation:rule=`self.lowerAscii().findAll('[a-z]{3}-[a-z]{3}').all(r, 'sun mon tue wed thu fri sat jan feb mar apr may jun jul aug sep oct nov dec'.indexOf(r.substring(0, 3)) <= 'sun mon tue wed thu fri sat jan feb mar apr may jun jul aug sep oct nov dec'.indexOf(r.substring(4)))`,message="schedule: a range of days or months must not end before it starts; write sat,sun for sat-sun, and nov,dec,jan for nov-jan"
 type Schedule string
 
-// RRule is a recurrence as RFC 5545 writes it, on one line or, with DTSTART, EXDATE or RDATE, on several.
+// RRule is an RFC 5545 recurrence rule, with optional DTSTART, EXDATE and RDATE lines.
 //
 // +kubebuilder:validation:MaxLength=2048
 // +kubebuilder:validation:XValidation:rule=`self.matches('(?i)(^|[:;\\n])FREQ=(DAILY|WEEKLY|MONTHLY|YEARLY)(;|[[:space:]]|$)')`,message="rrule: must be an RFC 5545 rule that repeats daily or less often, for example RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"

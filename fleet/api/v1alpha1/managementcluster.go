@@ -24,11 +24,11 @@ const (
 // +kubebuilder:validation:Enum=Provider;K8sd
 type Refresh string
 
-// Who refreshes a machine.
+// Values of spec.refresh.
 const (
 	// RefreshProvider: the controllers that the management cluster already has. The default.
 	RefreshProvider Refresh = "Provider"
-	// RefreshK8sd: k8sd on the machine's node, which the engine asks itself.
+	// RefreshK8sd makes the engine call k8sd on the machine's node.
 	RefreshK8sd Refresh = "K8sd"
 )
 
@@ -82,8 +82,7 @@ type ManagementCluster struct {
 	Status ManagementClusterStatus `json:"status,omitempty,omitzero"`
 }
 
-// WhyReadOnly says why the hub may not upgrade the clusters of a management cluster that it can read, and what to do about
-// it; empty if it may. With a ClusterAPITarget they are upgraded by replacing their machines, else in place.
+// WhyReadOnly returns why the hub may not upgrade the clusters of a management cluster, with the fix, or "" if it may.
 func (mc *ManagementCluster) WhyReadOnly(replaced *ClusterAPITarget) string {
 	ready := meta.FindStatusCondition(mc.Status.Conditions, ReadyCondition)
 	switch {
@@ -127,7 +126,7 @@ type SecretRef struct {
 // +kubebuilder:validation:XValidation:rule=`!has(self.policiesFrom) || self.policiesFrom.from == 'Same'`,message="spec.policiesFrom.from: All and Selector are not supported yet; use Same",fieldPath=".policiesFrom.from",reason=FieldValueForbidden
 type ManagementClusterSpec struct {
 	// kubeconfigSecretRef names the Secret, of the same namespace, whose key "value" or "kubeconfig" holds the kubeconfig.
-	// The Secret has the label fleet.windlass.dev/credential: "true". Exec and auth plugins are refused, proxy-url is honoured.
+	// The Secret has the label fleet.windlass.dev/credential: "true". Exec and auth plugins are not allowed; proxy-url is supported.
 	// +required
 	KubeconfigSecretRef SecretRef `json:"kubeconfigSecretRef"`
 	// engine is where the in-place upgrade engine runs: Hub (default) or Agent (windlass-engine in the management cluster). Provider

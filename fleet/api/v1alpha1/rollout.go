@@ -62,7 +62,7 @@ const (
 	RolloutAwaitingApproval RolloutPhase = "AwaitingApproval"
 	// RolloutProgressing: the plan is committed and being worked through.
 	RolloutProgressing RolloutPhase = "Progressing"
-	// RolloutPaused: the policy is paused; what is in flight ends, nothing starts.
+	// RolloutPaused means that the policy is paused: machines in progress finish, and nothing starts.
 	RolloutPaused RolloutPhase = "Paused"
 	// RolloutHalted: too many failures, a canary's failure or a moved target. Sticky.
 	RolloutHalted RolloutPhase = "Halted"
@@ -72,7 +72,7 @@ const (
 	RolloutSucceeded RolloutPhase = "Succeeded"
 	// RolloutCompletedWithFailures: all waves are over; some clusters failed within the budget.
 	RolloutCompletedWithFailures RolloutPhase = "CompletedWithFailures"
-	// RolloutCancelled: a person ended it, or deleted its policy. Sticky.
+	// RolloutCancelled means that a user cancelled the rollout or deleted its policy. It is final.
 	RolloutCancelled RolloutPhase = "Cancelled"
 	// RolloutSuperseded: its policy has another target now. Sticky.
 	RolloutSuperseded RolloutPhase = "Superseded"

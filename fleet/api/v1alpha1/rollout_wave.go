@@ -93,7 +93,7 @@ type WaveApprovals struct {
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Given int32 `json:"given"`
-	// by are those who have, at most 10.
+	// by lists at most 10 users who have approved.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10

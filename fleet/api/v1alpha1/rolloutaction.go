@@ -67,7 +67,7 @@ const (
 	VerbPromote Verb = "Promote"
 	// VerbRestart makes a new Rollout of the same target, after the last one has ended.
 	VerbRestart Verb = "Restart"
-	// VerbUpgradeNow upgrades clusters next, whatever their wave.
+	// VerbUpgradeNow upgrades clusters next, regardless of their wave.
 	VerbUpgradeNow Verb = "UpgradeNow"
 )
 
@@ -75,13 +75,13 @@ const (
 // +kubebuilder:validation:Enum=Calendar;Freeze;Deferral
 type Bypass string
 
-// What can be bypassed.
+// Values of spec.bypass.
 const (
-	// BypassCalendar lets machines begin while the calendars are closed.
+	// BypassCalendar lets machines start outside maintenance windows.
 	BypassCalendar Bypass = "Calendar"
-	// BypassFreeze lets machines begin in spite of Freezes.
+	// BypassFreeze lets machines start during Freezes.
 	BypassFreeze Bypass = "Freeze"
-	// BypassDeferral does not wait although the cluster's owner asks for it.
+	// BypassDeferral ignores the cluster owner's deferral.
 	BypassDeferral Bypass = "Deferral"
 )
 
@@ -133,7 +133,7 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reason: must not be empty, for example disk replaced"
 	Reason string `json:"reason,omitempty"`
-	// by is who acts: the caller, as the API server knows them.
+	// by is the author, and must be the user name of the caller.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.by: must be your own user name, as kubectl auth whoami prints it"
@@ -156,7 +156,7 @@ type ActionResult string
 const (
 	// ActionDone: it was carried out.
 	ActionDone ActionResult = "Done"
-	// ActionRefused: nothing was changed; the message says why, and what to do instead.
+	// ActionRefused means that nothing was changed. The message has the cause and the next step.
 	ActionRefused ActionResult = "Refused"
 )
 

@@ -60,7 +60,7 @@ type FailureBudget string
 const (
 	// BudgetObserved counts the failures that were seen. The default.
 	BudgetObserved FailureBudget = "Observed"
-	// BudgetReserved also counts what is in flight, as if it would fail, so that the budget can never be overrun.
+	// BudgetReserved also counts clusters in progress as failures, so that the budget is never exceeded.
 	BudgetReserved FailureBudget = "Reserved"
 )
 
@@ -151,7 +151,7 @@ type RolloutPolicySpec struct {
 // +kubebuilder:validation:Enum=Refuse;Allow
 type MinorUpgrade string
 
-// The answers to a minor upgrade.
+// Values of target.minorUpgrade.
 const (
 	// MinorUpgradeRefuse makes clusters of another minor Ineligible(MinorUpgradeNotAllowed). The default.
 	MinorUpgradeRefuse MinorUpgrade = "Refuse"
@@ -163,11 +163,11 @@ const (
 // +kubebuilder:validation:Enum=Halt;Continue
 type OnMoved string
 
-// The answers to a moved target.
+// Values of target.onMoved.
 const (
 	// OnMovedHalt halts the rollout. The default.
 	OnMovedHalt OnMoved = "Halt"
-	// OnMovedContinue goes on and says so.
+	// OnMovedContinue continues the rollout, and reports the new version.
 	OnMovedContinue OnMoved = "Continue"
 )
 

@@ -21,7 +21,7 @@ type ApprovalGate struct {
 // +kubebuilder:validation:Enum=ManagementCluster
 type LimitPer string
 
-// LimitPerManagementCluster counts the clusters in flight of each management cluster.
+// LimitPerManagementCluster counts the clusters in progress in each management cluster.
 const LimitPerManagementCluster LimitPer = "ManagementCluster"
 
 // Limit restricts concurrent upgrades per management cluster or per label value.
@@ -47,7 +47,7 @@ type Limit struct {
 // +kubebuilder:validation:Enum=CatchUp;Wait;Fail
 type BeforeStart string
 
-// The answers to a cluster that cannot be seen.
+// Values of unreachable.beforeStart.
 const (
 	// BeforeStartCatchUp defers it to catch-up. The default.
 	BeforeStartCatchUp BeforeStart = "CatchUp"
@@ -59,11 +59,11 @@ const (
 
 // Defaults of a policy.
 const (
-	// DefaultUnreachableGrace is how long a cluster in flight keeps its slot in the wave while it cannot be seen.
+	// DefaultUnreachableGrace is how long an unreachable cluster in progress keeps its slot in the wave.
 	DefaultUnreachableGrace = 10 * time.Minute
-	// DefaultDeferralMax is how long the request of a cluster's owner to wait is honoured.
+	// DefaultDeferralMax is how long a cluster owner can defer an upgrade.
 	DefaultDeferralMax = 168 * time.Hour
-	// DefaultCatchUpUntil is how long catch-up goes on after the last wave.
+	// DefaultCatchUpUntil is how long catch-up continues after the last wave.
 	DefaultCatchUpUntil = 720 * time.Hour
 	// DefaultHistoryLimit is how many Rollouts that have ended are kept.
 	DefaultHistoryLimit = 5
@@ -89,7 +89,7 @@ type Unreachable struct {
 
 // Deferral limits how long the annotations defer-until and hold of a Cluster are honored.
 type Deferral struct {
-	// max is the longest wait. Default 168h; 0s: such requests are not honoured.
+	// max is the longest wait. Default 168h; 0s disables deferrals.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -102,7 +102,7 @@ type Deferral struct {
 // +kubebuilder:validation:Enum=Report;Upgrade
 type Behind string
 
-// The answers to clusters that are behind.
+// Values of catchUp.behind.
 const (
 	// BehindReport shows them on the policy and changes nothing. The default.
 	BehindReport Behind = "Report"

@@ -154,7 +154,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Deferred int32 `json:"deferred,omitempty"`
-	// waves in order, the canaries first, with those who approved each.
+	// waves in order, the canaries first, with their approvers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=22
@@ -198,7 +198,7 @@ type RecordedApproval struct {
 	// decision: Approved or Rejected.
 	// +optional
 	Decision Decision `json:"decision,omitempty"`
-	// by is who decided.
+	// by is the author of the Approval.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	By string `json:"by,omitempty"`
@@ -242,11 +242,11 @@ type RecordedFreeze struct {
 	// until is when it ended or was to end. Absent: when it was deleted.
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
-	// by is who made it.
+	// by is the author.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	By string `json:"by,omitempty"`
-	// liftedBy is who ended it before its time.
+	// liftedBy is the user who ended it early.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	LiftedBy string `json:"liftedBy,omitempty"`

@@ -59,26 +59,26 @@ func (s *RolloutActionSpec) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// WhyUnknown says which fields of the policy are unknown, and where the known ones are listed; "" when none is.
+// WhyUnknown reports which fields of the policy are unknown, and where the known ones are listed; "" when none is.
 func (s *RolloutPolicySpec) WhyUnknown() string { return why("rolloutpolicy", s.Unknown) }
 
-// WhyUnknown says which fields of the ManagementCluster are unknown, and where the known ones are listed; "" when
+// WhyUnknown reports which fields of the ManagementCluster are unknown, and where the known ones are listed; "" when
 // none is.
 func (s *ManagementClusterSpec) WhyUnknown() string { return why("managementcluster", s.Unknown) }
 
-// WhyUnknown says which fields of the MaintenanceCalendar are unknown, and where the known ones are listed; "" when none is.
+// WhyUnknown reports which fields of the MaintenanceCalendar are unknown, and where the known ones are listed; "" when none is.
 func (s *MaintenanceCalendarSpec) WhyUnknown() string { return why("maintenancecalendar", s.Unknown) }
 
-// WhyUnknown says which fields of the Freeze are unknown, and where the known ones are listed; "" when none is.
+// WhyUnknown reports which fields of the Freeze are unknown, and where the known ones are listed; "" when none is.
 func (s *FreezeSpec) WhyUnknown() string { return why("freeze", s.Unknown) }
 
-// WhyUnknown says which fields of the Approval are unknown, and where the known ones are listed; "" when none is.
+// WhyUnknown reports which fields of the Approval are unknown, and where the known ones are listed; "" when none is.
 func (s *ApprovalSpec) WhyUnknown() string { return why("approval", s.Unknown) }
 
-// WhyUnknown says which fields of the RolloutAction are unknown, and where the known ones are listed; "" when none is.
+// WhyUnknown reports which fields of the RolloutAction are unknown, and where the known ones are listed; "" when none is.
 func (s *RolloutActionSpec) WhyUnknown() string { return why("rolloutaction", s.Unknown) }
 
-// UnreadablePrefix begins the entry of Unknown for a value that cannot be read; the fields after it may be missing, too.
+// UnreadablePrefix starts the entry of Unknown for a value that cannot be read; the fields after it may be missing, too.
 const UnreadablePrefix = "spec: "
 
 // decode reads JSON as the API server does, names case-sensitive, and returns the paths below spec that into lacks. A value

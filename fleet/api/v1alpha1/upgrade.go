@@ -29,7 +29,7 @@ const (
 // +kubebuilder:validation:Enum=Refuse;Allow;AllowMarked
 type SingleControlPlane string
 
-// The answers to a single control plane machine.
+// Values of upgrade.singleControlPlane.
 const (
 	// SingleControlPlaneRefuse makes such clusters Ineligible(SingleControlPlane). The default.
 	SingleControlPlaneRefuse SingleControlPlane = "Refuse"
@@ -43,7 +43,7 @@ const (
 // +kubebuilder:validation:Enum=Refuse;Allow
 type ManagedTopology string
 
-// The answers to a ClusterClass.
+// Values of upgrade.managedTopology.
 const (
 	// ManagedTopologyRefuse makes such clusters Ineligible(ManagedTopology). The default.
 	ManagedTopologyRefuse ManagedTopology = "Refuse"
@@ -57,13 +57,13 @@ const (
 	DefaultMaxConcurrentMachines int32 = 1
 	// DefaultMachineTimeout is how long one attempt on a machine may take.
 	DefaultMachineTimeout = 30 * time.Minute
-	// DefaultMachineMaxAttempts is how often a machine is tried.
+	// DefaultMachineMaxAttempts is the number of attempts per machine.
 	DefaultMachineMaxAttempts int32 = 3
-	// DefaultMachineBackoff is the pause before a machine is tried again.
+	// DefaultMachineBackoff is the delay before a machine is retried.
 	DefaultMachineBackoff = time.Minute
 	// DefaultDrainTimeout is how long the drain of one node may take.
 	DefaultDrainTimeout = 10 * time.Minute
-	// DefaultProgressDeadline is how long a cluster may go on without a machine that ends.
+	// DefaultProgressDeadline is how long a cluster may run without finishing a machine.
 	DefaultProgressDeadline = 4 * time.Hour
 	// DefaultWorkersWithin is how long workers may wait for the version of their control plane.
 	DefaultWorkersWithin = 24 * time.Hour
@@ -208,7 +208,7 @@ type MachineSettings struct {
 	Backoff metav1.Duration `json:"backoff"`
 }
 
-// Settings fills in the defaults of what stands in upgrade. It accepts nil: all defaults. See RolloutPolicySpec.Settings.
+// Settings fills in the defaults of spec.upgrade. It accepts nil: all defaults. See RolloutPolicySpec.Settings.
 func (u *PolicyUpgrade) Settings() UpgradeSettings {
 	s := UpgradeSettings{
 		Order:                 OrderControlPlaneFirst,

@@ -20,11 +20,11 @@ const (
 // +kubebuilder:validation:Enum=Halt;Continue
 type OnDeadline string
 
-// The answers to a deadline.
+// Values of waves[].onDeadline.
 const (
 	// OnDeadlineHalt halts the rollout. The default.
 	OnDeadlineHalt OnDeadline = "Halt"
-	// OnDeadlineContinue leaves the clusters of the wave that have not begun to catch-up and lets the next wave begin.
+	// OnDeadlineContinue moves the wave's pending clusters to catch-up, and starts the next wave.
 	OnDeadlineContinue OnDeadline = "Continue"
 )
 

@@ -261,10 +261,10 @@ type OwnerStatus struct {
 	ByArchitecture []VersionCount `json:"byArchitecture,omitempty"`
 }
 
-// Path is how people write the cluster: <management cluster>/<namespace>/<name>.
+// Path returns <management cluster>/<namespace>/<name>.
 func (w *WorkloadCluster) Path() string { return ClusterPath(w.Spec.ManagementCluster, w.Spec.Cluster) }
 
-// ClusterPath is how people write a cluster: <management cluster>/<namespace>/<name>.
+// ClusterPath returns <management cluster>/<namespace>/<name>.
 func ClusterPath(managementCluster string, cluster ObjectRef) string {
 	return managementCluster + "/" + cluster.Namespace + "/" + cluster.Name
 }

@@ -13,9 +13,11 @@ import (
 )
 
 const (
-	// HeldKey is on a MachineDeployment that Windlass has paused. Its value names the upgrade.
+	// HeldKey holds the name of the upgrade that set `cluster.x-k8s.io/paused`.
+	// +windlass:annotation=Windlass;MachineDeployment
 	HeldKey = "windlass.dev/held"
-	// ReplacingKey is written in the same patch as a version, so it shows that the write was made. Its value names the upgrade.
+	// ReplacingKey holds the name of the upgrade that wrote the version, in the same patch.
+	// +windlass:annotation=Windlass;Cluster, node group
 	ReplacingKey = "windlass.dev/replacing"
 )
 

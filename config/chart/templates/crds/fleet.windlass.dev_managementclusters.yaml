@@ -107,7 +107,7 @@ spec:
               kubeconfigSecretRef:
                 description: |-
                   kubeconfigSecretRef names the Secret, of the same namespace, whose key "value" or "kubeconfig" holds the kubeconfig.
-                  The Secret has the label fleet.windlass.dev/credential: "true". Exec and auth plugins are refused, proxy-url is honoured.
+                  The Secret has the label fleet.windlass.dev/credential: "true". Exec and auth plugins are not allowed; proxy-url is supported.
                 properties:
                   name:
                     description: name of the Secret.

@@ -454,8 +454,8 @@ spec:
                   upgrade.
                 properties:
                   max:
-                    description: 'max is the longest wait. Default 168h; 0s: such
-                      requests are not honoured.'
+                    description: max is the longest wait. Default 168h; 0s disables
+                      deferrals.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

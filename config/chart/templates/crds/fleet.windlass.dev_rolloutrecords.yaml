@@ -152,7 +152,7 @@ spec:
                       format: date-time
                       type: string
                     by:
-                      description: by is who decided.
+                      description: by is the author of the Approval.
                       maxLength: 256
                       type: string
                     decision:
@@ -340,7 +340,7 @@ spec:
                     ended.
                   properties:
                     by:
-                      description: by is who made it.
+                      description: by is the author.
                       maxLength: 256
                       type: string
                     effect:
@@ -354,7 +354,7 @@ spec:
                       format: date-time
                       type: string
                     liftedBy:
-                      description: liftedBy is who ended it before its time.
+                      description: liftedBy is the user who ended it early.
                       maxLength: 256
                       type: string
                     name:
@@ -513,8 +513,7 @@ spec:
                 maxLength: 32
                 type: string
               waves:
-                description: waves in order, the canaries first, with those who approved
-                  each.
+                description: waves in order, the canaries first, with their approvers.
                 items:
                   description: WaveStatus is how far a wave is.
                   properties:
@@ -533,7 +532,7 @@ spec:
                         needs none.
                       properties:
                         by:
-                          description: by are those who have, at most 10.
+                          description: by lists at most 10 users who have approved.
                           items:
                             maxLength: 256
                             type: string

@@ -727,7 +727,7 @@ spec:
                         needs none.
                       properties:
                         by:
-                          description: by are those who have, at most 10.
+                          description: by lists at most 10 users who have approved.
                           items:
                             maxLength: 256
                             type: string
