@@ -4,6 +4,7 @@
 package holidays
 
 import (
+	"github.com/windlass-dev/windlass/policy/text"
 	"cmp"
 	"errors"
 	"fmt"
@@ -14,7 +15,6 @@ import (
 	"time"
 
 	ics "github.com/arran4/golang-ical"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -29,7 +29,7 @@ const (
 
 // converted is an event as an exclusion.
 type converted struct {
-	fleetv1.CalendarExclusion
+	Exclusion
 	start time.Time
 	// over is set if it ends before Scope.From.
 	over bool
@@ -68,7 +68,7 @@ func convert(e *ics.VEvent, moved []*ics.IANAProperty, scope Scope) (converted, 
 		if spec.RRule, err = ruleOf(e, start, moved, scope.Zone); err != nil {
 			return c, err
 		}
-		c.RRule, c.Duration = new(fleetv1.RRule(spec.RRule)), &metav1.Duration{Duration: spec.Duration}
+		c.RRule, c.Duration = new(fleetv1.RRule(spec.RRule)), text.Setting(spec.Duration)
 		return c, check(spec, scope.Zone)
 	case e.HasProperty(ics.ComponentPropertyRdate):
 		return c, errors.New("RDATE without RRULE is not supported")
@@ -135,7 +135,7 @@ var duration = regexp.MustCompile(`^\+?P(?:(\d{1,4})W)?(?:(\d{1,4})D)?(?:T(?:(\d
 // endOf returns the exclusive end of an event. One with only a date lasts that day.
 func endOf(e *ics.VEvent, start moment, zone *time.Location) (time.Time, error) {
 	end := start
-	switch p, text := e.GetProperty(ics.ComponentPropertyDtEnd), value(e, ics.ComponentPropertyDuration); {
+	switch p, length := e.GetProperty(ics.ComponentPropertyDtEnd), value(e, ics.ComponentPropertyDuration); {
 	case p != nil:
 		var err error
 		if end, err = momentOf(p, p.Value, zone); err != nil {
@@ -144,10 +144,10 @@ func endOf(e *ics.VEvent, start moment, zone *time.Location) (time.Time, error) 
 		if end.allDay != start.allDay {
 			return time.Time{}, errors.New("DTSTART and DTEND must both be dates, or both be times")
 		}
-	case text != "":
-		parts := duration.FindStringSubmatch(text)
+	case length != "":
+		parts := duration.FindStringSubmatch(length)
 		if parts == nil {
-			return time.Time{}, fmt.Errorf("DURATION %q is not a duration such as P1D or PT2H", text)
+			return time.Time{}, fmt.Errorf("DURATION %q is not a duration such as P1D or PT2H", length)
 		}
 		n := func(i int) int { number, _ := strconv.Atoi(parts[i]); return number }
 		end.Time = start.AddDate(0, 0, 7*n(1)+n(2)).Add(time.Duration(3600*n(3)+60*n(4)+n(5)) * time.Second)

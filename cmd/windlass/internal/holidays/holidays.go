@@ -38,9 +38,15 @@ type Scope struct {
 	From, Until time.Time
 }
 
+// Exclusion is one of a MaintenanceCalendar, with its duration as users write it.
+type Exclusion struct {
+	fleetv1.CalendarExclusion `json:",inline"`
+	Duration                  string `json:"duration,omitempty"`
+}
+
 // Result has the exclusions in the order of their first start.
 type Result struct {
-	Exclusions []fleetv1.CalendarExclusion `json:"exclusions"`
+	Exclusions []Exclusion `json:"exclusions"`
 	// Failed names each event that could not be converted, with the cause. Notes are about events that were skipped on purpose.
 	Failed []string `json:"-"`
 	Notes  []string `json:"-"`
@@ -56,7 +62,7 @@ func Import(data []byte, scope Scope) (Result, error) {
 	for _, e := range events {
 		moved[e.Id()] = append(moved[e.Id()], e.GetProperties(ics.ComponentPropertyRecurrenceId)...)
 	}
-	result, outside := Result{Exclusions: []fleetv1.CalendarExclusion{}}, 0
+	result, outside := Result{Exclusions: []Exclusion{}}, 0
 	var kept []converted
 	for i, e := range events {
 		name := fmt.Sprintf("event %d (%s)", i+1, describe(e))
@@ -80,12 +86,16 @@ func Import(data []byte, scope Scope) (Result, error) {
 			len(kept), maxExclusions, kept[maxExclusions].start.Format(time.DateOnly))
 	}
 	for _, c := range kept {
-		result.Exclusions = append(result.Exclusions, c.CalendarExclusion)
+		result.Exclusions = append(result.Exclusions, c.Exclusion)
 	}
 	return result, nil
 }
 
-var calendarStart = regexp.MustCompile(`(?mi)^BEGIN:VCALENDAR`)
+var (
+	calendarStart = regexp.MustCompile(`(?mi)^BEGIN:VCALENDAR`)
+	// trailingSpace is at the end of a line that is not continued.
+	trailingSpace = regexp.MustCompile(`[ \t]+(\r?\n[^ \t])`)
+)
 
 func parse(data []byte) ([]*ics.VEvent, error) {
 	if len(data) > maxBytes {
@@ -98,6 +108,7 @@ func parse(data []byte) ([]*ics.VEvent, error) {
 	if err != nil {
 		return nil, err
 	}
+	data = trailingSpace.ReplaceAll(data, []byte("$1"))
 	starts := calendarStart.FindAllIndex(data, -1)
 	if len(starts) == 0 {
 		return nil, errors.New("it is not an iCalendar file: BEGIN:VCALENDAR is missing")

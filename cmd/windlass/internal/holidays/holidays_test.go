@@ -26,7 +26,7 @@ func describe(r holidays.Result) []string {
 	var lines []string
 	for _, e := range r.Exclusions {
 		if e.RRule != nil {
-			lines = append(lines, strings.TrimSpace(fmt.Sprint(strings.Fields(string(*e.RRule)), " ", e.Duration.Duration, " ", e.Reason)))
+			lines = append(lines, strings.TrimSpace(fmt.Sprint(strings.Fields(string(*e.RRule)), " ", e.Duration, " ", e.Reason)))
 		} else {
 			lines = append(lines, strings.TrimSpace(fmt.Sprint(*e.From, " to ", *e.To, " ", e.Reason)))
 		}
@@ -58,16 +58,19 @@ func TestImport(t *testing.T) {
 			file: calendar("UID:a DTSTART;VALUE=DATE:20200501 RRULE:FREQ=YEARLY EXDATE;VALUE=DATE:20280501 SUMMARY:May",
 				"UID:a RECURRENCE-ID;VALUE=DATE:20270501 DTSTART;VALUE=DATE:20270503"),
 			want: []string{
-				"[DTSTART;VALUE=DATE:20200501 RRULE:FREQ=YEARLY EXDATE;VALUE=DATE:20280501 EXDATE;VALUE=DATE:20270501] 24h0m0s May",
+				"[DTSTART;VALUE=DATE:20200501 RRULE:FREQ=YEARLY EXDATE;VALUE=DATE:20280501 EXDATE;VALUE=DATE:20270501] 24h May",
 				"2027-05-03 to 2027-05-03",
 			},
 		},
 		"a recurring time in the calendar's zone": {
 			file: calendar("DTSTART;TZID=Europe/Berlin:20261204T120000 DURATION:PT6H RRULE:FREQ=WEEKLY EXDATE:20261211T110000Z"), zone: "Europe/Berlin",
-			want: []string{"[DTSTART:20261204T120000 RRULE:FREQ=WEEKLY EXDATE:20261211T120000] 6h0m0s"},
+			want: []string{"[DTSTART:20261204T120000 RRULE:FREQ=WEEKLY EXDATE:20261211T120000] 6h"},
 		},
 		"escapes, and a line folded inside a character": {
 			file: calendar("DTSTART:20270101 SUMMARY:F\xc3 _\xaate\\,_a\\nb"), want: []string{"2027-01-01 to 2027-01-01 Fête, a b"},
+		},
+		"trailing spaces": {
+			file: strings.ReplaceAll(calendar(christmas), "\r\n", " \r\n"), want: []string{"2026-12-24 to 2026-12-26 Christmas"},
 		},
 		"concatenated files": {
 			file: "\ufeff" + calendar(christmas) + calendar("DTSTART:20270101"), want: []string{"2026-12-24 to 2026-12-26 Christmas", "2027-01-01 to 2027-01-01"},
