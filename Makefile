@@ -78,7 +78,6 @@ RAPID_SEED ?= 20261130
 .PHONY: test
 test: export RAPID_SEED := $(RAPID_SEED)
 test: export GOGC := 400
-test: export WINDLASS_SERVER_THREADS := 1
 test: binaries ## Run the unit, architecture and integration tests, and print what ran.
 	@go run ./test/summary -timeout 25m $(addprefix ./test/integration/,clusterapi install hub provider scale capi upgrade) ./...
 

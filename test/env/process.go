@@ -11,9 +11,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"runtime"
-	"slices"
 	"syscall"
 	"time"
 )
@@ -35,9 +33,6 @@ func start(name, log string, command ...string) (*process, error) {
 	p := &process{name: name, log: log, cmd: exec.Command(command[0], command[1:]...), done: make(chan struct{})}
 	p.cmd.Stdout, p.cmd.Stderr = f, f
 	p.cmd.SysProcAttr = childAttributes()
-	if threads := os.Getenv(serverThreadsVariable); threads != "" && slices.Contains([]string{"etcd", "kube-apiserver"}, filepath.Base(command[0])) {
-		p.cmd.Env = append(os.Environ(), "GOMAXPROCS="+threads)
-	}
 	started := make(chan error)
 	go func() {
 		// The parent's death signal is bound to the thread that started the child.
@@ -150,7 +145,3 @@ func freePorts(n int) ([]int, error) {
 	}
 	return ports, nil
 }
-
-// serverThreadsVariable limits the threads of each etcd and API server. A dozen of them on two cores otherwise spend much of their
-// time in the scheduler.
-const serverThreadsVariable = "WINDLASS_SERVER_THREADS"
