@@ -53,7 +53,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, format.Plural(int(c.Attempts), "attempt")+" on a machine")
 	}
 	if c.Windows > 1 {
-		notes = append(notes, "in "+format.Plural(int(c.Windows), "window"))
+		notes = append(notes, "in "+format.Plural(int(c.Windows), "period"))
 	}
 	if len(c.Bypass) > 0 {
 		notes = append(notes, "bypassed: "+list(c.Bypass))

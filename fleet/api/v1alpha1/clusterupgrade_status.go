@@ -90,7 +90,7 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Rewrites int32 `json:"rewrites,omitempty"`
-	// windows counts the maintenance windows in which machines started.
+	// windows counts the periods in which machines started. A closed maintenance window, a pause, a Freeze or a retry ends a period.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Windows int32 `json:"windows,omitempty"`

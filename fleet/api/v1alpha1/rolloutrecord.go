@@ -309,7 +309,7 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Attempts int32 `json:"attempts,omitempty"`
-	// windows counts the maintenance windows in which its machines started.
+	// windows counts the periods in which its machines started, as in the status of a ClusterUpgrade.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Windows int32 `json:"windows,omitempty"`

@@ -957,8 +957,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               windows:
-                description: windows counts the maintenance windows in which machines
-                  started.
+                description: windows counts the periods in which machines started.
+                  A closed maintenance window, a pause, a Freeze or a retry ends a
+                  period.
                 format: int32
                 minimum: 0
                 type: integer

@@ -291,8 +291,8 @@ spec:
                       maxLength: 63
                       type: string
                     windows:
-                      description: windows counts the maintenance windows in which
-                        its machines started.
+                      description: windows counts the periods in which its machines
+                        started, as in the status of a ClusterUpgrade.
                       format: int32
                       minimum: 0
                       type: integer
