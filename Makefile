@@ -79,7 +79,7 @@ RAPID_SEED ?= 20261130
 test: export RAPID_SEED := $(RAPID_SEED)
 test: export GOGC := 400
 test: binaries ## Run the unit, architecture and integration tests, and print what ran.
-	@go run ./test/summary -timeout 25m $(addprefix ./test/integration/,clusterapi install hub provider scale capi upgrade) ./...
+	@go run ./test/summary -timeout 25m -last './test/integration/...' ./...
 
 # These suites depend most on the version of the hub's API server.
 .PHONY: test-oldest

@@ -4,8 +4,8 @@
 // Command summary runs go test and says what ran: a line for each package as it ends, the output of what failed, and the
 // totals. A test that was skipped fails the run: it claims what nobody saw.
 //
-// Its arguments are packages, which start in the given order: name the slowest first. Three run at a time, since the suites
-// that start API servers spend about half of their time waiting. With more, requests to those servers time out on two cores.
+// Its arguments are packages. Those that match -last <pattern> start API servers and controllers of their own. They are tested after
+// all others, three at a time, since each spends about half of its time waiting.
 package main
 
 import (
@@ -15,21 +15,51 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strings"
 )
 
 func main() {
+	pattern := flag.String("last", "", "pattern of the packages to test last")
 	timeout := flag.Duration("timeout", 0, "as of go test")
 	flag.Parse()
-	s := newSummary(os.Stdout)
-	flags := []string{"-timeout", timeout.String(), "-p", "3", "-vet", "off"} // make verify runs go vet
-	if err := errors.Join(s.test(flags, flag.Args()), s.totals()); err != nil {
+	if err := run(*pattern, []string{"-timeout", timeout.String()}, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
+func run(pattern string, flags, patterns []string) error {
+	together, err := list(patterns)
+	if err != nil {
+		return err
+	}
+	var last []string
+	if pattern != "" {
+		if last, err = list([]string{pattern}); err != nil {
+			return err
+		}
+		together = slices.DeleteFunc(together, func(p string) bool { return slices.Contains(last, p) })
+	}
+	s := newSummary(os.Stdout)
+	return errors.Join(s.test(flags, together), s.test(append([]string{"-p", "3"}, flags...), last), s.totals())
+}
+
+// list names the packages of patterns.
+func list(patterns []string) ([]string, error) {
+	cmd := exec.Command("go", append([]string{"list"}, patterns...)...)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go list: %w", err)
+	}
+	return strings.Fields(string(out)), nil
+}
+
 // test runs go test on packages and reads what it says.
 func (s *summary) test(flags, packages []string) error {
+	if len(packages) == 0 {
+		return nil
+	}
 	cmd := exec.Command("go", slices.Concat([]string{"test", "-json"}, flags, packages)...)
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()

@@ -72,9 +72,8 @@ var _ = BeforeSuite(func() {
 	stack, err = capistack.Start(ctx, hub.World, member)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return stack.Close() })
-	// If a request to create a Machine times out and still succeeds, Cluster API deletes its infrastructure and never recovers.
 	var made errgroup.Group
-	made.SetLimit(5)
+	made.SetLimit(5) // all at once make requests to the API server time out
 	for _, c := range append(modelledClusters(), []capistack.ClusterSpec{
 		{Name: frozen, Workers: 3},
 		{Name: badImage},
