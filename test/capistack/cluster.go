@@ -5,6 +5,7 @@ package capistack
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	_ "embed"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -72,11 +74,13 @@ func (s *Stack) await(ctx context.Context, spec ClusterSpec) error {
 	defer cancel()
 	again := time.NewTicker(200 * time.Millisecond)
 	defer again.Stop()
+	missing := "it has not been read"
 	for {
-		missing, err := s.missing(ctx, spec)
-		if err == nil && missing == "" {
+		lacks, err := s.missing(ctx, spec)
+		if err == nil && lacks == "" {
 			return nil
 		}
+		missing = cmp.Or(lacks, missing)
 		if ended := s.Ended(); ended != nil {
 			return ended
 		}
@@ -105,11 +109,33 @@ func (s *Stack) missing(ctx context.Context, spec ClusterSpec) (string, error) {
 		switch {
 		case !available(m):
 			lacks = append(lacks, fmt.Sprintf("machine %s is %s", m.Name, m.Status.Phase))
+			if err := s.deleteIfOrphaned(ctx, m); err != nil {
+				return "", err
+			}
 		case !s.nodes.knows(m):
 			lacks = append(lacks, fmt.Sprintf("machine %s has no k8sd", m.Name))
 		}
 	}
 	return strings.Join(lacks, ", "), nil
+}
+
+// deleteIfOrphaned deletes a new Machine that has lost its infrastructure, so that its owner creates another. On a busy API
+// server Cluster API can take the creation of a Machine for failed and delete the infrastructure, and does not recover from that.
+func (s *Stack) deleteIfOrphaned(ctx context.Context, m *clusterv1.Machine) error {
+	if time.Since(m.CreationTimestamp.Time) < 30*time.Second || !m.DeletionTimestamp.IsZero() {
+		return nil
+	}
+	ref := m.Spec.InfrastructureRef
+	mapping, err := s.Client.RESTMapper().RESTMapping(ref.GroupKind())
+	if err != nil {
+		return err
+	}
+	infrastructure := &metav1.PartialObjectMetadata{}
+	infrastructure.SetGroupVersionKind(mapping.GroupVersionKind)
+	if err := s.Client.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: ref.Name}, infrastructure); !apierrors.IsNotFound(err) {
+		return err
+	}
+	return s.Client.Delete(ctx, m)
 }
 
 func available(m *clusterv1.Machine) bool {
