@@ -141,7 +141,7 @@ fuzz: ## Look for calendars, fleets and files that break a test, FUZZTIME (60s) 
 	@fuzz() {
 		echo "go test -fuzz $$1 $$2"
 		log=$$(mktemp)
-		if ! go test -run '^$$' -fuzz "^$$1$$" -fuzztime $(FUZZTIME) "$$2" 2>&1 | tee "$$log"; then
+		if ! go test -run '^$$' -fuzz "^$$1$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 20x "$$2" 2>&1 | tee "$$log"; then
 			# Before Go 1.27 the end of -fuzztime may be told as a failure, with this line alone: go.dev/issue/75804.
 			said=$$(awk '/^--- FAIL/ {on = 1; next} /^FAIL/ {on = 0} on' "$$log")
 			[ "$$said" = '    context deadline exceeded' ] || exit 1
