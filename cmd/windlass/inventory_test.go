@@ -81,3 +81,15 @@ func TestImportedHolidaysFitIntoACalendar(t *testing.T) {
 		t.Errorf("the plan is:\n%s%s", out, errs)
 	}
 }
+
+func TestInventoryDoesNotOfferInPlaceUpgradesThatAPolicyRefusesByDefault(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "mgmt.yaml")
+	small := strings.NewReplacer("replicas: 3", "replicas: 1", "Replicas: 3", "Replicas: 1").Replace(page(t, "cmd/windlass/"+dump))
+	if err := os.WriteFile(path, []byte(small), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, out, errs := windlass(t, "inventory", "-f", path)
+	if strings.Contains(out, "in place,") || !strings.Contains(out, "upgrade.singleControlPlane: Allow") {
+		t.Errorf("the inventory is:\n%s%s", out, errs)
+	}
+}

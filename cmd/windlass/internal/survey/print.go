@@ -47,8 +47,10 @@ func table(objects *files.Objects) string {
 		health, cause := healthOf(wc)
 		machines += int(wc.Status.Machines)
 		rows = append(rows, format.Row{Cells: []string{wc.Path(), distribution(wc), format.Line(cmp.Or(wc.Status.Kubelets, "unknown")), health, method}})
-		if why = cmp.Or(why, cause); why != "" {
-			details.WriteString(format.Wrap(format.Width, "  ", "    ", wc.Path()+": "+why))
+		for _, detail := range []string{cause, why} {
+			if detail != "" {
+				details.WriteString(format.Wrap(format.Width, "  ", "    ", wc.Path()+": "+detail))
+			}
 		}
 	}
 	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows)
@@ -67,6 +69,8 @@ func upgradeMethod(wc *fleetv1.WorkloadCluster) (method, why string) {
 		return "unsupported", s.Unsupported
 	case s.NotInPlace != "" || s.ClusterClass != "":
 		return "replacement", ""
+	case s.ControlPlane != nil && s.ControlPlane.Replicas < 3:
+		return "replacement", "its control plane has fewer than 3 machines, so an in-place upgrade needs upgrade.singleControlPlane: Allow"
 	}
 	return "in place, replacement", ""
 }
