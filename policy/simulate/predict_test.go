@@ -117,3 +117,14 @@ func BenchmarkPredict10k(b *testing.B) {
 		simulate.Predict(s.Fleet, s.From)
 	}
 }
+
+func TestPredictSkipsAFleetWithAClusterAboveTheLimit(t *testing.T) {
+	s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 2}, clusterPaths(2, 1)...).catchUp()
+	if got := simulate.Predict(s.Fleet, s.From); len(got) != 2 {
+		t.Fatalf("%d predictions within the limit, want 2", len(got))
+	}
+	s.Fleet.Clusters[0].Work = []policy.Work{{Machines: simulate.MaxMachines + 1, AtOnce: simulate.MaxMachines}}
+	if got := simulate.Predict(s.Fleet, s.From); len(got) != 0 {
+		t.Errorf("%d predictions above the limit, want none", len(got))
+	}
+}
