@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 version: "2"
-run:
-  timeout: 20m
+run: # no timeout: in CI the linter runs at the lowest priority beside the tests, so its duration depends on them
   build-tags: [browser]
 issues:
   max-issues-per-linter: 0 # show all
