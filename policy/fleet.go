@@ -247,6 +247,8 @@ type Work struct {
 	// end the first worker may have to wait for an opening; 0: for ever.
 	Whole         bool
 	WorkersWithin time.Duration
+	// Pool means that the whole is a MachinePool instead.
+	Pool bool
 }
 
 // Health of a cluster. The zero value is HealthUnknown.

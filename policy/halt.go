@@ -106,6 +106,8 @@ func targetMoved(s *snapshot) *state {
 	if !s.HasCanaries || !s.OnMovedHalt {
 		return nil
 	}
+	// Canaries without Machines report no architecture. The version of a replacement is exact without them.
+	compare := len(s.proven) > 0 || !s.Method.Traits().CreatesMachines
 	first := map[string]*Cluster{} // canary that has succeeded, by architecture
 	var architectures []string
 	for i := range s.Clusters {
@@ -117,12 +119,13 @@ func targetMoved(s *snapshot) *state {
 		slices.Sort(architectures)
 		for _, architecture := range architectures {
 			moved := ""
-			if !s.canary(c) {
-				moved = unlikeProven(c, architecture, s.proven[architecture])
-			} else if other := first[architecture]; other != nil {
-				moved = unlikeCanary(c, architecture, other)
-			} else {
+			switch other := first[architecture]; {
+			case s.canary(c) && other == nil:
 				first[architecture] = c
+			case s.canary(c):
+				moved = unlikeCanary(c, architecture, other)
+			case compare:
+				moved = unlikeProven(c, architecture, s.proven[architecture])
 			}
 			if moved != "" {
 				return s.halt(ReasonTargetMoved, "%s", moved)

@@ -249,6 +249,13 @@ var (
 		"the policy requires drains, and the hub may not read kubeconfig Secrets: run `windlass register --drain`, or remove `upgrade.drain`")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
 		"it failed or was skipped in an earlier rollout of this target; `windlass restart` includes it")
+	ReasonOtherDistribution = declare(OfIneligible, "OtherDistribution", NoWait,
+		"`target.version` is not in the form of its distribution; the message has the right one")
+	ReasonPatchIgnored  = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch upgrade, which its provider would ignore")
+	ReasonVersionPinned = declare(OfIneligible, "VersionPinned", ByPerson,
+		"its configuration selects a snap, which takes precedence over the version: remove that field, or upgrade it in place")
+	ReasonTemplatesDiffer = declare(OfIneligible, "TemplatesDiffer", ByPerson,
+		"its MachineDeployments have different machine templates and would get the same one: use `${pool}` or `mergePools`")
 	ReasonOtherArchitecture = declare(OfIneligible, "OtherArchitecture", NoWait,
 		"the target is of another architecture than all or some of its machines")
 	ReasonMinorUpgradeNotAllowed = declare(OfIneligible, string(version.MinorNotAllowed), NoWait,

@@ -43,14 +43,17 @@ type hours struct {
 	longest time.Duration
 }
 
-// piece is what is not interrupted once it has begun: a machine, or a control plane that Cluster API replaces.
+// piece is what is not interrupted once it has begun: a machine, or a control plane or MachinePool that Cluster API replaces.
 type piece struct {
-	takes time.Duration
-	whole bool
+	takes       time.Duration
+	whole, pool bool
 }
 
 // String is for messages.
 func (p piece) String() string {
+	if p.pool {
+		return fmt.Sprintf("a MachinePool that takes %s", text.Duration(p.takes))
+	}
 	if p.whole {
 		return fmt.Sprintf("a control plane that takes %s", text.Duration(p.takes))
 	}
@@ -309,7 +312,7 @@ func upToSecond(d time.Duration) time.Duration {
 func nextPiece(work []Work) piece {
 	for _, w := range work {
 		if w.Machines > 0 {
-			return piece{upToSecond(w.Each), w.Whole}
+			return piece{upToSecond(w.Each), w.Whole, w.Pool}
 		}
 	}
 	return piece{}

@@ -30,6 +30,9 @@ rules:
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources: ["*"]
   verbs: [list, watch]
+- apiGroups: [infrastructure.cluster.x-k8s.io]
+  resources: [azuremanagedcontrolplanes, azureasomanagedcontrolplanes, gcpmanagedcontrolplanes]
+  verbs: [list, watch]
 ---
 # access: Upgrade. Patches of annotations on Clusters, node groups and Machines.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -96,6 +99,15 @@ rules:
   verbs: [get, patch]
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: ["*"]
+  verbs: [get]
+- apiGroups: [infrastructure.cluster.x-k8s.io]
+  resources: [azuremanagedcontrolplanes, azureasomanagedcontrolplanes, gcpmanagedcontrolplanes]
+  verbs: [patch]
+- apiGroups: [cluster.x-k8s.io]
+  resources: [machinepools]
+  verbs: [get, patch]
+- apiGroups: [bootstrap.cluster.x-k8s.io]
+  resources: [ck8sconfigtemplates] # to find a pinned snap
   verbs: [get]
 ---
 # The kubeconfig and node token of each workload cluster, to drain nodes and call k8sd.

@@ -16,6 +16,10 @@ spec:
       apiVersions: ["*"]
       operations: [UPDATE]
       resources: ["*"]
+    - apiGroups: [infrastructure.cluster.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [azuremanagedcontrolplanes, azureasomanagedcontrolplanes, gcpmanagedcontrolplanes]
   matchConditions:
   - name: by-windlass
     expression: >-
@@ -38,13 +42,17 @@ spec:
       !(k in ["fleet.windlass.dev/claim", "cluster.x-k8s.io/skip-remediation"]) &&
       !(k == "cluster.x-k8s.io/paused" && request.resource.resource == "machinedeployments" && variables.replaces &&
       [variables.before, variables.after].all(side, !(k in side) || side[k] == "windlass")))
-  - name: levels # of the spec, from the outside in, as they were and as they are; a reference to a machine template has one of two places
+  - name: levels # of the spec, from the outside in, as they were and as they are; providers refer to a machine template in different places
     expression: >-
       [oldObject, object].map(o, !("spec" in o) ? [] :
       request.resource.resource == "clusters" ? ("topology" in o.spec ? [o.spec, o.spec.topology] : []) :
       request.resource.resource == "machinedeployments" ?
       [o.spec, o.spec.template, o.spec.template.spec, o.spec.template.spec.infrastructureRef] :
-      request.resource.group == "cluster.x-k8s.io" ? [] : !("machineTemplate" in o.spec) ? [o.spec] :
+      request.resource.resource == "machinepools" ? [o.spec, o.spec.template, o.spec.template.spec] :
+      request.resource.group == "cluster.x-k8s.io" ? [] :
+      "infrastructureTemplate" in o.spec ? [o.spec, o.spec.infrastructureTemplate] : !("machineTemplate" in o.spec) ? [o.spec] :
+      "infrastructureTemplate" in o.spec.machineTemplate ?
+      [o.spec, o.spec.machineTemplate, o.spec.machineTemplate.infrastructureTemplate] :
       "infrastructureRef" in o.spec.machineTemplate ?
       [o.spec, o.spec.machineTemplate, o.spec.machineTemplate.infrastructureRef] :
       "spec" in o.spec.machineTemplate && "infrastructureRef" in o.spec.machineTemplate.spec ?
@@ -53,8 +61,11 @@ spec:
     expression: >-
       request.resource.resource == "clusters" ? [["topology"], ["version", "class", "classRef", "workers", "variables"]] :
       request.resource.resource == "machinedeployments" ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"], ["name"]] :
+      request.resource.resource == "machinepools" ? [["template"], ["spec"], ["version"]] :
       variables.levels[0].size() == 1 ? [["version"]] :
-      variables.levels[0].size() == 3 ? [["version", "machineTemplate"], ["infrastructureRef"], ["name"]] :
+      variables.levels[0].size() == 2 ? [["version", "infrastructureTemplate"], ["name"]] :
+      variables.levels[0].size() == 3 ? [["version", "machineTemplate"],
+      ["infrastructureTemplate" in oldObject.spec.machineTemplate ? "infrastructureTemplate" : "infrastructureRef"], ["name"]] :
       [["version", "machineTemplate"], ["spec"], ["infrastructureRef"], ["name"]]
   - name: workers # of spec.topology, as they were and as they are
     expression: '[oldObject, object].map(o, "topology" in o.spec && "workers" in o.spec.topology ? o.spec.topology.workers : {})'
@@ -79,6 +90,7 @@ spec:
     expression: >-
       variables.replaces && variables.onlyDeferred && variables.onlyDefaults &&
       variables.levels[0].size() > 0 && variables.levels[0].size() == variables.levels[1].size() &&
+      (variables.levels[0].size() != 3 || variables.changeable[1][0] in variables.levels[1][1]) &&
       [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k] == variables.levels[1 - o][i][k])))
   validations:

@@ -29,6 +29,8 @@ const (
 	SkipRemediationAnnotation = Group + "/skip-remediation"
 	// topologyPoolLabel of a MachineDeployment is its name in the spec.topology of its Cluster.
 	topologyPoolLabel = "topology." + Group + "/deployment-name"
+	// topologyMachinePoolLabel is the same for a MachinePool.
+	topologyMachinePoolLabel = "topology." + Group + "/pool-name"
 	// DeferAnnotation on a pool in spec.topology, with any value, keeps it at its version.
 	DeferAnnotation = "topology." + Group + "/defer-upgrade"
 	// DeferredByWindlass is its value where Windlass has set it.
@@ -95,7 +97,7 @@ func served(mapper meta.RESTMapper) (schema.GroupVersion, error) {
 
 // DefaultControlPlanes returns the control plane kinds that are supported by default.
 func DefaultControlPlanes() []schema.GroupKind {
-	return []schema.GroupKind{{Group: "controlplane.cluster.x-k8s.io", Kind: "CK8sControlPlane"}}
+	return []schema.GroupKind{{Group: ControlPlaneGroup, Kind: "CK8sControlPlane"}}
 }
 
 // All returns every kind, core kinds first.

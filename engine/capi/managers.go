@@ -10,12 +10,12 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// VersionField returns the path of the Kubernetes version in a Cluster, a MachineDeployment or a control plane.
+// VersionField returns the path of the Kubernetes version in a Cluster or a node group.
 func VersionField(kind string) []string {
 	switch kind {
 	case "Cluster":
 		return []string{"spec", "topology", "version"}
-	case "MachineDeployment":
+	case "MachineDeployment", MachinePoolKind:
 		return []string{"spec", "template", "spec", "version"}
 	}
 	return []string{"spec", "version"}

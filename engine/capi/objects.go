@@ -49,11 +49,13 @@ type Cluster struct {
 	Class string
 	// TopologyVersion is the version that a ClusterClass gives to all its machines. Empty: it has no ClusterClass.
 	TopologyVersion string
-	// MachinePool is one in spec.topology; empty: there is none.
+	// MachinePool is the first one in spec.topology; empty: there is none.
+	//
+	// Deprecated: see Pools.
 	MachinePool string
 	// DesiredWorkers is the number of workers of all kinds that Cluster API has counted; 0 if it reports none.
 	DesiredWorkers int32
-	// Pools are the MachineDeployments of spec.topology, in their order there.
+	// Pools are the MachineDeployments and then the MachinePools of spec.topology, in their order there.
 	Pools []TopologyPool
 	// Topology is the condition TopologyReconciled.
 	Topology TopologyStatus
@@ -79,19 +81,24 @@ func (s TopologyStatus) Failed() bool {
 // Pending reports whether node groups may lack a part of the topology.
 func (s TopologyStatus) Pending() bool { return s.Stale || s.Failed() }
 
-// TopologyPool is the entry of a MachineDeployment in spec.topology.
+// TopologyPool is the entry of a MachineDeployment or a MachinePool in spec.topology.
 type TopologyPool struct {
-	Name string
+	Name        string
+	MachinePool bool
 	// Held: Windlass keeps it at its version.
 	Held bool
 	// DeferredBy is the annotation with which somebody else does; empty: nobody does.
 	DeferredBy string
 }
 
-// Pool is the entry of a MachineDeployment in spec.topology; zero: it has none.
+// Pool is the entry of a MachineDeployment or a MachinePool in spec.topology; zero: it has none.
 func (c Cluster) Pool(of Meta) TopologyPool {
+	name, machinePool := of.Labels[topologyPoolLabel], of.Kind == MachinePoolKind
+	if machinePool {
+		name = of.Labels[topologyMachinePoolLabel]
+	}
 	for _, p := range c.Pools {
-		if p.Name == of.Labels[topologyPoolLabel] {
+		if p.Name == name && p.MachinePool == machinePool {
 			return p
 		}
 	}
@@ -120,6 +127,15 @@ type ControlPlane struct {
 	Template        Template
 	// GitOpsManager is the field manager of a GitOps tool that owns the version; empty if none does.
 	GitOpsManager string
+	// StatusVersion is the version that the provider reports. Its patch is 0 if the provider only copies that from the spec.
+	StatusVersion string
+	// External means that the control plane has no Nodes, NotReady that status.ready is false, and Updating that the provider reports
+	// an upgrade in progress.
+	External, NotReady, Updating bool
+	// OnDelete is as in MachineDeployment.
+	OnDelete bool
+	// Pinned is a field that makes new machines ignore the version; empty if none is set.
+	Pinned string
 }
 
 // MachineDeployment is a pool of workers.
@@ -159,9 +175,9 @@ type Machine struct {
 	// ControlPlane: it is a control plane machine, not a worker. Deployment is a worker's MachineDeployment.
 	ControlPlane bool
 	Deployment   string
-	// Set is the MachineSet that controls a worker. Empty: none.
-	Set     string
-	Created time.Time
+	// Set and Pool are the MachineSet or the MachinePool that controls a worker. Empty: none.
+	Set, Pool string
+	Created   time.Time
 	// Version is spec.version, which in-place upgrades do not change. KubeletVersion is the version of the node.
 	Version, KubeletVersion, Architecture string
 	NodeName, Phase                       string
@@ -180,10 +196,13 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 	o := object{u.Object}
 	paused, _, _ := unstructured.NestedBool(u.Object, "spec", "paused")
 	class := cmp.Or(o.text("spec", "topology", "classRef", "name"), o.text("spec", "topology", "class")) // v1beta2, v1beta1
+	machinePools := o.topologyPools(machinePoolsOfTopology, true)
 	return Cluster{
-		Meta: metaOf(u), SpecPaused: paused, ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
-		Class: class, TopologyVersion: o.text("spec", "topology", "version"), Pools: o.topologyPools(),
-		MachinePool: o.firstMachinePool(), Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
+		MachinePool: cmp.Or(machinePools...).Name,
+		Meta:        metaOf(u), SpecPaused: paused, ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
+		Class: class, TopologyVersion: o.text("spec", "topology", "version"),
+		Pools:    append(o.topologyPools(poolsOfTopology, false), machinePools...),
+		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
 		DesiredWorkers: orZero(o.countOr(
 			[]string{"status", "workers", "desiredReplicas"}, []string{"status", "v1beta2", "workers", "desiredReplicas"})),
 		Available: o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
@@ -192,9 +211,9 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 
 // ParseControlPlane reads a control plane object.
 func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
-	o := object{u.Object}
+	o, provider := object{u.Object}, ProviderOf(u.GetKind())
 	return ControlPlane{
-		Meta: metaOf(u), Cluster: clusterOf(u), Version: o.text("spec", "version"),
+		Meta: metaOf(u), Cluster: clusterOf(u), Version: fullVersion(o.text("spec", "version")),
 		Replicas:       o.count("spec", "replicas"),
 		StatusReplicas: orZero(o.count("status", "replicas")),
 		ReadyReplicas:  orZero(o.count("status", "readyReplicas")),
@@ -203,8 +222,10 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 		Available: o.condition("Available"), RollingOut: o.condition("RollingOut"),
 		SpecUpToDate: o.condition("MachinesSpecUpToDate"), EtcdHealthy: o.condition("EtcdClusterHealthy"),
 		SpecNotObserved: o.specNotObserved(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
-		Template: o.template( // of the contracts v1beta2 and v1beta1
-			[]string{"spec", "machineTemplate", "spec", "infrastructureRef"}, []string{"spec", "machineTemplate", "infrastructureRef"}),
+		Template: o.template(provider.Templates...), StatusVersion: o.statusVersion(provider),
+		External: o.is(true, "status", "externalManagedControlPlane"), NotReady: o.is(false, "status", "ready"),
+		Updating: provider.Updating != "" && o.condition(provider.Updating) == True,
+		OnDelete: o.onDelete(), Pinned: PinnedSnap(u, "spec", "spec"),
 	}
 }
 
@@ -220,7 +241,7 @@ func ParseMachineDeployment(u *unstructured.Unstructured) MachineDeployment {
 		RollingOut:      o.condition("RollingOut"),
 		SpecNotObserved: o.specNotObserved(u.GetGeneration()),
 		SpecPaused:      paused,
-		OnDelete:        cmp.Or(o.text("spec", "rollout", "strategy", "type"), o.text("spec", "strategy", "type")) == onDelete,
+		OnDelete:        o.onDelete(),
 		GitOpsManager:   gitOpsManager(u),
 		Template:        o.template([]string{"spec", "template", "spec", "infrastructureRef"}),
 	}
@@ -244,6 +265,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 	return Machine{
 		Meta: meta, Cluster: clusterOf(u), ControlPlane: controlPlane, Deployment: meta.Labels[DeploymentNameLabel],
 		Set:            controllerOf(u, "MachineSet"),
+		Pool:           cmp.Or(controllerOf(u, MachinePoolKind), meta.Labels[PoolNameLabel]),
 		Created:        u.GetCreationTimestamp().Time,
 		Version:        o.text("spec", "version"),
 		KubeletVersion: o.text("status", "nodeInfo", "kubeletVersion"),
@@ -285,9 +307,10 @@ func controllerOf(u *unstructured.Unstructured, kind string) string {
 	return ""
 }
 
-// clusterOf returns the cluster name of an object: from its spec, its label or its owner.
+// clusterOf returns the cluster name of an object: from its spec, its label or its owner. In an infrastructure provider's kind,
+// spec.clusterName is the name in the cloud.
 func clusterOf(u *unstructured.Unstructured) string {
-	if name := (object{u.Object}).text("spec", "clusterName"); name != "" {
+	if name := (object{u.Object}).text("spec", "clusterName"); name != "" && u.GroupVersionKind().Group != InfrastructureGroup {
 		return name
 	}
 	if name := Label(u, ClusterNameLabel); name != "" {

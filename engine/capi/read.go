@@ -4,10 +4,13 @@
 package capi
 
 import (
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Status is the status of a condition. The zero value is Unknown.
@@ -52,17 +55,8 @@ var poolsOfTopology = []string{"spec", "topology", "workers", "machineDeployment
 // machinePoolsOfTopology are its MachinePools.
 var machinePoolsOfTopology = []string{"spec", "topology", "workers", "machinePools"}
 
-func (o object) firstMachinePool() string {
-	list, _ := sliceAt(o.fields, machinePoolsOfTopology...)
-	if len(list) == 0 {
-		return ""
-	}
-	fields, _ := list[0].(map[string]any)
-	return object{fields}.text("name")
-}
-
-func (o object) topologyPools() []TopologyPool {
-	list, _ := sliceAt(o.fields, poolsOfTopology...)
+func (o object) topologyPools(path []string, machinePools bool) []TopologyPool {
+	list, _ := sliceAt(o.fields, path...)
 	var pools []TopologyPool
 	sequence := ""
 	for _, p := range list {
@@ -72,7 +66,7 @@ func (o object) topologyPools() []TopologyPool {
 			sequence = holdSequenceAnnotation
 		}
 		pool := TopologyPool{
-			Name: entry.text("name"), DeferredBy: sequence,
+			Name: entry.text("name"), MachinePool: machinePools, DeferredBy: sequence,
 			Held: entry.text("metadata", "annotations", DeferAnnotation) == DeferredByWindlass,
 		}
 		if entry.has("metadata", "annotations", DeferAnnotation) && !pool.Held {
@@ -163,6 +157,49 @@ func (o object) findCondition(kind string) object {
 const topologyReconciled, deleting = "TopologyReconciled", "Deleting"
 
 const onDelete = "OnDelete"
+
+// strategyFields are where the contracts and providers have the type of a rollout strategy.
+var strategyFields = [][]string{{"spec", "rollout", "strategy", "type"}, {"spec", "strategy", "type"}, {"spec", "rolloutStrategy", "type"}}
+
+func (o object) onDelete() bool {
+	return slices.ContainsFunc(strategyFields, func(path []string) bool { return o.text(path...) == onDelete })
+}
+
+// is reports whether a boolean field exists and has a value.
+func (o object) is(value bool, path ...string) bool {
+	got, found, err := unstructured.NestedBool(o.fields, path...)
+	return err == nil && found && got == value
+}
+
+func (o object) statusVersion(p Provider) string {
+	reported := o.text("status", "version")
+	if p.ChoosesPatch {
+		reported = version.MinorOf(reported)
+	}
+	return fullVersion(reported)
+}
+
+// fullVersion adds the v and the patch number that cloud providers may leave out.
+func fullVersion(text string) string {
+	if _, err := version.Parse(text); err != nil {
+		return text
+	}
+	if version.OnlyMinor(text) {
+		text += ".0"
+	}
+	return "v" + strings.TrimPrefix(text, "v")
+}
+
+// PinnedSnap returns the field with which a Canonical Kubernetes config at a path selects its snap regardless of the version; empty if
+// it has none.
+func PinnedSnap(u *unstructured.Unstructured, config ...string) string {
+	for _, name := range [...]string{"channel", "revision", "localPath"} {
+		if path := append(slices.Clip(config), name); strings.HasPrefix(u.GetKind(), "CK8s") && (object{u.Object}).text(path...) != "" {
+			return strings.Join(path, ".")
+		}
+	}
+	return ""
+}
 
 // message returns the message of a condition, shortened to a length that fits into a status.
 func (o object) message() string {

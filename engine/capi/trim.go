@@ -5,6 +5,7 @@ package capi
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -35,6 +36,18 @@ var keptFields = [...][]string{
 	{"status", "workers", "desiredReplicas"},
 }
 
+// keptControlPlaneFields are read in addition from control planes.
+var keptControlPlaneFields = [...][]string{
+	{"spec", "infrastructureTemplate"},
+	{"spec", "machineTemplate", "infrastructureTemplate"},
+	{"spec", "spec", "channel"},
+	{"spec", "spec", "localPath"},
+	{"spec", "spec", "revision"},
+	{"status", "externalManagedControlPlane"},
+	{"status", "ready"},
+	{"status", "version"},
+}
+
 // generations are kept only while they differ: they are read for nothing else.
 var generations = [...][]string{{"metadata", "generation"}, {"status", "observedGeneration"}}
 
@@ -51,17 +64,16 @@ func Trim(obj any) (any, error) {
 		return obj, nil
 	}
 	small := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
-	kept := keptFields[:]
 	o := object{u.Object}
-	if o.specNotObserved(u.GetGeneration()) || o.topologyStatus(u.GetGeneration()).Stale {
-		kept = append(slices.Clone(kept), generations[:]...)
+	if u.GetKind() == MachinePoolKind {
+		put(small, int64(o.readyNodes()), readyNodesField...)
 	}
-	for _, path := range [...][]string{{"spec", "rollout", "strategy", "type"}, {"spec", "strategy", "type"}} {
+	for _, path := range strategyFields {
 		if o.text(path...) == onDelete {
 			put(small, onDelete, path...)
 		}
 	}
-	for _, path := range kept {
+	for _, path := range fieldsToKeep(u) {
 		if v, found, err := unstructured.NestedFieldNoCopy(u.Object, path...); err == nil && found {
 			put(small, v, path...)
 		}
@@ -78,6 +90,20 @@ func Trim(obj any) (any, error) {
 	}
 	u.Object = small
 	return u, nil
+}
+
+func fieldsToKeep(u *unstructured.Unstructured) [][]string {
+	kept, o := keptFields[:], object{u.Object}
+	switch kind := u.GetKind(); {
+	case kind == MachinePoolKind:
+		kept = append(kept, []string{"status", "versions"})
+	case strings.HasSuffix(kind, "ControlPlane"):
+		kept = append(kept, keptControlPlaneFields[:]...)
+	}
+	if o.specNotObserved(u.GetGeneration()) || o.topologyStatus(u.GetGeneration()).Stale {
+		kept = append(kept, generations[:]...)
+	}
+	return kept
 }
 
 // put sets a field without a copy of the value.
@@ -120,7 +146,7 @@ func trimMetadata(u *unstructured.Unstructured) map[string]any {
 }
 
 // keptOwners are the kinds of owners that are read.
-var keptOwners = []string{"Cluster", "MachineDeployment", "MachineSet"}
+var keptOwners = []string{"Cluster", "MachineDeployment", MachinePoolKind, "MachineSet"}
 
 // trimPools keeps names, and the annotations that defer pools.
 func trimPools(pools []any) []any {
@@ -169,7 +195,7 @@ type condition struct{ kind, status, reason string }
 
 var readConditions = []string{
 	"Available", "EtcdClusterHealthy", "EtcdMemberHealthy", "EtcdPodHealthy", "HealthCheckSucceeded", "MachinesSpecUpToDate", "NodeHealthy",
-	"NodeReady", "RemoteConnectionProbe", "RollingOut", "UpToDate", "Updating",
+	"NodeReady", "RemoteConnectionProbe", "RollingOut", "UpToDate", "Updating", "EKSControlPlaneUpdating", "GKEControlPlaneUpdating",
 }
 
 // keptConditions are the conditions that objects share.

@@ -28,15 +28,19 @@ func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, 
 	if this != seen.Pool(pool.Meta) {
 		return fmt.Errorf("pool %s: %w", pool.Key(), ErrStale)
 	}
-	var held []any // all of ours: what an apply leaves out is released
+	workers := object{} // all of ours: what an apply leaves out is released
 	for _, p := range c.Pools {
-		if p == this && deferred || p != this && p.Held {
-			held = append(held, object{"name": p.Name, "metadata": object{"annotations": object{capi.DeferAnnotation: capi.DeferredByWindlass}}})
+		list := "machineDeployments"
+		if p.MachinePool {
+			list = "machinePools"
+		}
+		if held, _ := workers[list].([]any); p == this && deferred || p != this && p.Held {
+			workers[list] = append(held, object{"name": p.Name, "metadata": object{"annotations": object{capi.DeferAnnotation: capi.DeferredByWindlass}}})
 		}
 	}
 	var spec object
-	if len(held) > 0 {
-		spec = object{"topology": object{"workers": object{"machineDeployments": held}}}
+	if len(workers) > 0 {
+		spec = object{"topology": object{"workers": workers}}
 	}
 	return m.applyHolds(ctx, m.Kinds.Cluster, c.Meta, nil, spec)
 }

@@ -25,6 +25,8 @@ type Version struct {
 	Version string
 	// Class is the ClusterClass to move to with it. Empty: the cluster keeps its own.
 	Class string
+	// PreviousTemplate is recorded on a MachineDeployment that gets another template, if it is not empty.
+	PreviousTemplate string
 }
 
 // Replace has Cluster API replace the machines of an owner by ones of a version. Where the cluster has a ClusterClass it is asked
@@ -48,6 +50,11 @@ func (m Member) Unmark(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, remove(workload.ReplacingKey))
 }
 
+// ForgetTemplate removes the record of a MachineDeployment's previous template.
+func (m Member) ForgetTemplate(ctx context.Context, seen capi.Cluster, o Owner) error {
+	return m.patchOwner(ctx, seen, o, remove(workload.PreviousTemplateKey))
+}
+
 // Refusal returns why Cluster API would refuse a Replace, or warns against it; empty if it does neither. It changes nothing.
 func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Version) (string, error) {
 	var warnings []string
@@ -59,8 +66,10 @@ func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 	switch {
 	case err == nil, apierrors.IsConflict(err), apierrors.IsNotFound(err): // which another look will show
 		return "", nil
-	case (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)) && errors.As(err, &refused):
+	case apierrors.IsInvalid(err) && errors.As(err, &refused):
 		return "Cluster API rejected the change: " + refused.Status().Message, nil
+	case apierrors.IsForbidden(err) && errors.As(err, &refused):
+		return "Cluster API rejected the change: " + refused.Status().Message + "; if the hub lacks a permission, run windlass register again", nil
 	}
 	return "", err
 }
@@ -93,10 +102,14 @@ func (m Member) ask(ctx context.Context, seen capi.Cluster, o Owner, v Version, 
 			_ = unstructured.SetNestedField(spec, v.Class, m.ClassField()[2:]...) // below spec.topology, which is a map
 		}
 		spec = object{"topology": spec}
-	case kind == m.Kinds.MachineDeployment:
+	case kind == m.Kinds.MachineDeployment, kind == m.Kinds.MachinePool:
 		spec = object{"template": object{"spec": spec}}
 	}
-	return m.merge(ctx, kind, of, set(workload.ReplacingKey, m.Holder.String()), withTemplate(spec, o.Template), options...)
+	annotations := set(workload.ReplacingKey, m.Holder.String())
+	if v.PreviousTemplate != "" && o.Template.Name != "" {
+		annotations[workload.PreviousTemplateKey] = new(v.PreviousTemplate + "," + o.Template.Name)
+	}
+	return m.merge(ctx, kind, of, annotations, withTemplate(spec, o.Template), options...)
 }
 
 // ClassField is the path of the ClusterClass's name in the served version of a Cluster.

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -43,6 +44,31 @@ func (m Member) MissingTemplate(ctx context.Context, owners []Owner) (string, er
 		}
 	}
 	return "", nil
+}
+
+// PinnedSnap returns the bootstrap template of a pool and its field that selects a snap regardless of the version. The field is empty if
+// there is none, or if the registration is too old to read it.
+func (m Member) PinnedSnap(ctx context.Context, pool Owner) (template, field string, err error) {
+	o := capi.Object(pool.GVK)
+	if err := m.Live.Get(ctx, pool.Key(), o); err != nil {
+		return "", "", fmt.Errorf("reading %s %s: %w", pool.GVK.Kind, pool.Key(), err)
+	}
+	ref, _, _ := unstructured.NestedStringMap(o.Object, "spec", "template", "spec", "bootstrap", "configRef")
+	if ref["kind"] != "CK8sConfigTemplate" {
+		return "", "", nil
+	}
+	mapping, err := m.Client.RESTMapper().RESTMapping(schema.GroupKind{Group: "bootstrap." + capi.Group, Kind: ref["kind"]})
+	if err == nil {
+		o = capi.Object(mapping.GroupVersionKind)
+		err = m.Live.Get(ctx, types.NamespacedName{Namespace: pool.Namespace, Name: ref["name"]}, o)
+	}
+	switch template = ref["kind"] + "/" + ref["name"]; {
+	case apierrors.IsForbidden(err), apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+		return "", "", nil
+	case err != nil:
+		return "", "", fmt.Errorf("reading %s: %w", template, err)
+	}
+	return template, capi.PinnedSnap(o, "spec", "template", "spec"), nil
 }
 
 // withTemplate adds the name of a machine template to a change of its owner's spec.

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -60,15 +61,19 @@ func Labels(managementCluster string, c capi.Cluster) map[string]string {
 	}
 	maps.DeleteFunc(labels, func(key, _ string) bool { return isToolKey(key) })
 	labels[ManagementClusterLabel] = managementCluster
+	if name := strings.ToLower(capi.ProviderOf(c.ControlPlaneRef.Kind).Name); name != "" && len(validation.IsValidLabelValue(name)) == 0 {
+		labels[fleetv1.DistributionLabel] = name
+	}
 	return labels
 }
 
 // Status is what a WorkloadCluster says of a cluster, but for the times, which change only with the rest.
 func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterStatus {
+	machines, kubelets := countKubelets(w)
 	s := fleetv1.WorkloadClusterStatus{
 		Path:        managementCluster + "/" + w.Cluster.Namespace + "/" + w.Cluster.Name,
-		Machines:    int32(len(w.Machines)),
-		Kubelets:    kubeletsText(w.Machines),
+		Machines:    machines,
+		Kubelets:    kubeletsText(kubelets),
 		Template:    templateText(w),
 		Unsupported: fleetv1.Bound(w.Unaccounted()),
 		NotInPlace:  fleetv1.Bound(w.NotInPlace()),
@@ -81,9 +86,9 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 	for _, o := range w.Owners {
 		switch {
 		case o.ControlPlane:
-			s.ControlPlane = new(ownerStatus(o, w.MachinesOf(o)))
-		case len(s.Pools) < fleetv1.MaxPools:
-			s.Pools = append(s.Pools, ownerStatus(o, w.MachinesOf(o)))
+			s.ControlPlane = new(ownerStatus(&w, o))
+		case len(s.Pools) < fleetv1.MaxPools && !slices.ContainsFunc(s.Pools, func(p fleetv1.OwnerStatus) bool { return p.Name == o.Name }):
+			s.Pools = append(s.Pools, ownerStatus(&w, o))
 		}
 	}
 	if s.ControlPlane != nil && !w.TopologyApplied() {
@@ -142,21 +147,24 @@ func TimeZone(mc *fleetv1.ManagementCluster, c capi.Cluster) string {
 	return fleetv1.BoundTo(longest, zone)
 }
 
-func ownerStatus(o member.Owner, machines []capi.Machine) fleetv1.OwnerStatus {
+func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 	release, kubelet, architecture := map[string]int32{}, map[string]int32{}, map[string]int32{}
-	var outdated int32
-	for _, m := range machines {
-		if o.Outdated(m) {
+	outdated := w.Behind(o)
+	for runs, n := range w.Kubelets(o) {
+		kubelet[known(runs)] += n
+	}
+	for _, m := range w.MachinesOf(o) {
+		if o.Summary == nil && o.Outdated(m) {
 			outdated++
 		}
 		release[known(protocol.OnMachine.Read(m.Annotations).Release)]++
-		kubelet[known(m.KubeletVersion)]++
 		architecture[known(m.Architecture)]++
 	}
 	return fleetv1.OwnerStatus{
 		Kind: o.GVK.Kind, Name: o.Name, Version: o.Version, Replicas: ptr.Deref(o.Replicas, 0), Ready: o.ReadyReplicas, Outdated: outdated,
-		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name),
-		ByRelease:       counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
+		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name), Hosted: o.Hosted(), OnDelete: o.OnDelete, Pinned: o.Pinned,
+		PreviousTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.PreviousTemplate()),
+		ByRelease:        counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
 	}
 }
 

@@ -227,7 +227,7 @@ func TestStatusSaysWhoHoldsItAndWhatStopsIt(t *testing.T) {
 	if got.Conditions[1].Status != metav1.ConditionTrue || got.Conditions[1].Reason != fleetv1.PausedReason {
 		t.Errorf("%+v", got.Conditions[1])
 	}
-	if got.Unsupported != "machine md-1 belongs to no MachineDeployment" {
+	if got.Unsupported != "machine md-1 belongs to no MachineDeployment or MachinePool" {
 		t.Errorf("unsupported: %q", got.Unsupported)
 	}
 	void := inventory.Status("mgmt-a", world(func(w *member.World) {
@@ -343,15 +343,23 @@ func TestUnsupportedClusters(t *testing.T) {
 		change func(*member.World)
 		want   string
 	}{
-		"a MachinePool":                        {func(w *member.World) { w.MachinePool = "spot" }, "it has MachinePool spot, which is not supported"},
-		"more workers than it can account for": {counted(5, true), "4 of its workers belong to no MachineDeployment; MachinePools are not supported"},
-		"as many":                              {counted(1, true), ""},
-		"an old count, and no MachinePool":     {counted(5, false), ""},
-		"a hosted control plane": {
+		"a MachinePool of the topology that the hub may not list": {
 			func(w *member.World) {
-				w.Owners[0].InPlace, w.Owners[0].GVK.Kind, w.Machines = false, "KamajiControlPlane", w.Machines[2:]
+				w.Cluster.Pools, w.MachinePoolsUnread = []capi.TopologyPool{{Name: "spot", MachinePool: true}}, true
 			},
-			"control plane KamajiControlPlane/eu-1-cp has no machines; hosted control planes are not supported",
+			"spot in the Cluster's spec.topology is a MachinePool, and the hub may not list MachinePools: run windlass register again",
+		},
+		"more workers than it can account for": {
+			counted(5, true), "4 of its workers belong to no MachineDeployment, and the hub may not list MachinePools: run windlass register again",
+		},
+		"as many":                          {counted(1, true), ""},
+		"an old count, and no MachinePool": {counted(5, false), ""},
+		"two pools of one name": {
+			func(w *member.World) {
+				w.Owners = append(w.Owners, w.Owners[1])
+				w.Owners[2].GVK.Kind = capi.MachinePoolKind
+			},
+			"a MachineDeployment and a MachinePool are both named eu-1-md, which is not supported",
 		},
 		"machines without a template that the hub can read": {func(w *member.World) { w.Owners[0].InPlace = false }, ""},
 	} {

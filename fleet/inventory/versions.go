@@ -14,13 +14,28 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// kubeletsText is which kubelet versions run, for a column: "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
-func kubeletsText(machines []capi.Machine) string {
-	const shown = 3
-	count := map[string]int32{}
-	for _, m := range machines {
-		count[known(m.KubeletVersion)]++
+// countKubelets counts the machines of a cluster, in all and by version. Nodes of a MachinePool count without a Machine.
+func countKubelets(w member.World) (machines int32, byVersion map[string]int32) {
+	byVersion = map[string]int32{}
+	for _, m := range w.Machines {
+		byVersion[known(m.KubeletVersion)]++
 	}
+	machines = int32(len(w.Machines))
+	for _, o := range w.Owners {
+		if o.Summary == nil || slices.ContainsFunc(w.Machines, o.Owns) {
+			continue
+		}
+		for runs, n := range o.Summary.Versions {
+			byVersion[known(runs)] += n
+			machines += n
+		}
+	}
+	return machines, byVersion
+}
+
+// kubeletsText is which kubelet versions run, for a column: "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
+func kubeletsText(count map[string]int32) string {
+	const shown = 3
 	list := counts(count)
 	if len(list) == 1 {
 		return list[0].Name

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 
 	"golang.org/x/sync/semaphore"
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -198,11 +199,16 @@ func (m *Member) chooseOptionalKinds(ctx context.Context, c client.Client, mappe
 	default:
 		m.Kinds.MachinePool = gvk
 	}
-	if spec.ClusterAPI {
-		return nil
+	var required, optional []schema.GroupVersionKind
+	for _, kind := range m.Kinds.OtherControlPlanes {
+		if spec.ClusterAPI && kind.Group == controlPlaneGroup {
+			required = append(required, kind)
+		} else {
+			optional = append(optional, kind)
+		}
 	}
-	var err error
-	m.Kinds.OtherControlPlanes, err = listable(ctx, c, mapper, m.Kinds.OtherControlPlanes, spec.Namespaces)
+	optional, err := listable(ctx, c, mapper, optional, spec.Namespaces)
+	m.Kinds.OtherControlPlanes = slices.Concat(required, optional)
 	return err
 }
 

@@ -12,10 +12,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// controlPlaneGroup is the API group in which providers of Cluster API have their kinds of control planes.
-const controlPlaneGroup = "controlplane.cluster.x-k8s.io"
+// controlPlaneGroup is the API group in which most providers of Cluster API have their kinds of control planes.
+const controlPlaneGroup = capi.ControlPlaneGroup
 
 // otherControlPlanes are the kinds of control planes that a management cluster serves beside those that can be upgraded in place,
 // each in the version that it prefers.
@@ -30,7 +32,7 @@ func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVe
 	}
 	var found []schema.GroupVersionKind
 	for _, group := range groups.Groups {
-		if group.Name != controlPlaneGroup {
+		if group.Name != controlPlaneGroup && group.Name != capi.InfrastructureGroup {
 			continue
 		}
 		for _, v := range append([]metav1.GroupVersionForDiscovery{group.PreferredVersion}, group.Versions...) {
@@ -39,7 +41,7 @@ func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVe
 				return nil, err
 			}
 			for _, r := range resources.APIResources {
-				if strings.HasSuffix(r.Kind, "ControlPlane") && !strings.Contains(r.Name, "/") && !known[r.Kind] {
+				if strings.HasSuffix(r.Kind, "ControlPlane") && capi.ProviderOf(r.Kind).Group == group.Name && !strings.Contains(r.Name, "/") && !known[r.Kind] {
 					known[r.Kind] = true
 					found = append(found, schema.FromAPIVersionAndKind(v.GroupVersion, r.Kind))
 				}

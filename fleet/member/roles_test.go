@@ -22,6 +22,15 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 	upgrade := func(engine fleetv1.Engine, refresh fleetv1.Refresh) fleetv1.ManagementClusterSpec {
 		return fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: engine, Refresh: refresh}
 	}
+	// These are used if they are allowed.
+	const machinePools, infrastructure = "machinepools.cluster.x-k8s.io", "managedcontrolplanes.infrastructure.cluster.x-k8s.io"
+	read := []string{machinePools, "azure" + infrastructure, "azureaso" + infrastructure, "gcp" + infrastructure}
+	optional := func(verb string, resources ...string) (all []right) {
+		for _, resource := range resources {
+			all = append(all, right{verb: verb, resource: schema.ParseGroupResource(resource)})
+		}
+		return all
+	}
 	drain := right{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 	for name, c := range map[string]struct {
 		spec   fleetv1.ManagementClusterSpec
@@ -37,7 +46,8 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 		"clusterAPI: true": {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineHub, Refresh: fleetv1.RefreshProvider, ClusterAPI: true},
 			false,
-			[]right{{verb: "delete", resource: schema.GroupResource{Group: "cluster.x-k8s.io", Resource: "machines"}}}, // used if it is allowed
+			slices.Concat(optional("delete", "machines.cluster.x-k8s.io"), optional("get", machinePools, "ck8sconfigtemplates.bootstrap.cluster.x-k8s.io"),
+				optional("patch", read...)),
 		},
 		"engine: Agent":           {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), false, nil},
 		"engine: Agent, to drain": {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), true, nil},
@@ -48,8 +58,7 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 				inPlace := []schema.GroupResource{{Group: controlPlaneGroup, Resource: "ck8scontrolplanes"}}
 				other := []schema.GroupResource{{Group: controlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
 				var needed []string
-				pools := schema.GroupResource{Group: "cluster.x-k8s.io", Resource: "machinepools"} // used if they are allowed
-				for _, r := range slices.Concat(rightsFor(&c.spec, inPlace, other), c.beside, []right{{verb: "list", resource: pools}, {verb: "watch", resource: pools}}) {
+				for _, r := range slices.Concat(rightsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...)) {
 					where := namespaces
 					if r.everywhere || namespaces == nil {
 						where = []string{""}

@@ -96,6 +96,7 @@ func Target(t fleetv1.Target) plan.Target {
 	return plan.Target{
 		Replaces: Method(t.ClusterAPI).Traits().CreatesMachines, ClusterClass: replaced.ClusterClass,
 		ControlPlaneTemplate: replaced.Templates.ControlPlane, WorkerTemplate: replaced.Templates.Workers,
+		MergePools: replaced.Templates.MergePools,
 
 		Text:         Text(t),
 		Version:      t.Version,
@@ -188,7 +189,8 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 		c.WorkerVersions = append(c.WorkerVersions, versionsOf(pool, t)...)
 	}
 	c.WorkerVersions, c.Architectures = distinct(c.WorkerVersions), distinct(c.Architectures)
-	c.Known = true
+	c.Known, c.Refusal = true, ReplacementRefusal(&wc.Status, t)
+	ignoreChosenPatches(&c, cp.Kind, t)
 	if len(c.ControlPlaneVersions) == 0 || cp.Replicas == 0 || t.Architecture != "" && len(c.Architectures) == 0 {
 		c.Unsupported = cmp.Or(c.Unsupported, "control plane "+cp.Name+" has no machine that reports its version")
 	}
@@ -247,19 +249,19 @@ func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bo
 // hasTemplates reports whether a cluster has the ClusterClass that the target asks for, if any; without a ClusterClass, whether its
 // owners have the machine templates.
 func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
-	has := func(is, wanted string) bool { return wanted == "" || is == wanted }
 	if wc.Status.ClusterClass != "" {
-		return has(wc.Status.ClusterClass, t.ClusterClass)
+		return t.ClusterClass == "" || wc.Status.ClusterClass == t.ClusterClass
 	}
-	return (wc.Status.ControlPlane == nil || has(wc.Status.ControlPlane.MachineTemplate, t.ControlPlaneTemplate)) &&
-		!slices.ContainsFunc(wc.Status.Pools, func(o fleetv1.OwnerStatus) bool { return !has(o.MachineTemplate, t.WorkerTemplate) })
+	changes := func(o fleetv1.OwnerStatus) bool { return NewTemplate(&wc.Status, o, t) != "" }
+	return (wc.Status.ControlPlane == nil || !changes(*wc.Status.ControlPlane)) && !slices.ContainsFunc(wc.Status.Pools, changes)
 }
 
 // hasRelease reports whether every machine of an owner was last upgraded to the target. Where Cluster API replaces machines the
 // owner's version says that, once all its machines have it.
 func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
 	if t.Traits().CreatesMachines {
-		return version.SpecFits(o.Version, t.Version) && o.Outdated == 0
+		ahead := o.Hosted && all(o.ByKubelet, func(runs string) bool { return version.Newer(runs, t.Version) }) // by a release channel
+		return (version.SpecFits(o.Version, t.Version) || ahead) && o.Outdated == 0
 	}
 	return all(o.ByRelease, func(release string) bool { return release == t.Text })
 }

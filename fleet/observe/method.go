@@ -21,3 +21,8 @@ func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
 	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade unless it ignores that field (docs/gitops.md)",
 		wc.Path(), wc.Status.GitOpsManager)
 }
+
+// SupportsInPlace reports whether the machines of a cluster can be upgraded in place.
+func SupportsInPlace(wc *fleetv1.WorkloadCluster) bool {
+	return wc.Status.NotInPlace == "" && wc.Status.Unsupported == ""
+}

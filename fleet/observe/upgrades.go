@@ -100,9 +100,11 @@ func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *
 		if i == 0 && settings.Order != fleetv1.OrderWorkersOnly {
 			role = fleetv1.RoleControlPlane
 		}
-		cu.Spec.Owners = append(cu.Spec.Owners, fleetv1.UpgradeOwner{
-			Kind: o.Kind, Name: o.Name, Role: role, Target: Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
-		})
+		planned := fleetv1.UpgradeOwner{Kind: o.Kind, Name: o.Name, Role: role, Target: Text(ro.Spec.Target), Version: ro.Spec.Target.Version}
+		if NewTemplate(&wc.Status, o, Target(ro.Spec.Target)) != "" {
+			planned.PreviousTemplate = o.MachineTemplate
+		}
+		cu.Spec.Owners = append(cu.Spec.Owners, planned)
 	}
 	cu.Spec.From = Versions(kubelets)
 	return cu

@@ -4,12 +4,14 @@
 package observe
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -66,6 +68,9 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 	for _, p := range e.unfinishedOwners(cu, wc) {
 		w := policy.Work{Machines: int(p.machines), AtOnce: 1, Each: e.machineDuration(p.role, cu, wc)}
 		switch {
+		case p.pool != "":
+			w.Each *= time.Duration(w.Machines)
+			w.Machines, w.Whole, w.Pool = 1, true, true
 		case p.role == fleetv1.RoleWorkers:
 			w.AtOnce = int(cu.Spec.Upgrade.MaxConcurrentMachines)
 		case Traits(cu).AtomicControlPlane:
@@ -85,17 +90,26 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 type ownerWork struct {
 	role     fleetv1.OwnerRole
 	machines int32
+	// pool is the name of a MachinePool.
+	pool string
+}
+
+func newOwnerWork(role fleetv1.OwnerRole, kind, name string, machines int32) ownerWork {
+	if kind != capi.MachinePoolKind {
+		name = ""
+	}
+	return ownerWork{role, machines, name}
 }
 
 // unfinishedOwners are the owners with remaining work, in order.
 func (e workEstimator) unfinishedOwners(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []ownerWork {
 	var list []ownerWork
 	for _, o := range cu.Status.Owners {
-		list = append(list, ownerWork{o.Role, o.Total - o.Done})
+		list = append(list, newOwnerWork(o.Role, o.Kind, o.Name, o.Total-o.Done))
 	}
 	if len(cu.Status.Owners) == 0 {
 		for _, o := range cu.Spec.Owners {
-			list = append(list, ownerWork{o.Role, e.machinesLeft(cu, o, wc)})
+			list = append(list, newOwnerWork(o.Role, o.Kind, o.Name, e.machinesLeft(cu, o, wc)))
 		}
 	}
 	return slices.DeleteFunc(list, func(p ownerWork) bool { return p.machines <= 0 })
@@ -104,6 +118,12 @@ func (e workEstimator) unfinishedOwners(cu *fleetv1.ClusterUpgrade, wc *fleetv1.
 // NextRole is the role of the machine that starts next in a cluster; empty if unknown. The end of the intent depends
 // on how long such a machine takes.
 func NextRole(h Hub, cu *fleetv1.ClusterUpgrade) fleetv1.OwnerRole {
+	role, _ := NextGroup(h, cu)
+	return role
+}
+
+// NextGroup is NextRole, with the name of the MachinePool if one starts next.
+func NextGroup(h Hub, cu *fleetv1.ClusterUpgrade) (role fleetv1.OwnerRole, pool string) {
 	var wc *fleetv1.WorkloadCluster
 	if len(cu.Status.Owners) == 0 {
 		i := slices.IndexFunc(h.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
@@ -114,9 +134,9 @@ func NextRole(h Hub, cu *fleetv1.ClusterUpgrade) fleetv1.OwnerRole {
 		}
 	}
 	if left := (workEstimator{fitCache: map[[2]string]bool{}}).unfinishedOwners(cu, wc); len(left) > 0 {
-		return left[0].role
+		return left[0].role, left[0].pool
 	}
-	return ""
+	return "", ""
 }
 
 // machinesLeft is how many machines of an owner are not at the target, by the inventory. With refreshedAfter it is all
@@ -191,6 +211,9 @@ func (e workEstimator) estimate(
 	var measured []fleetv1.RoleDuration
 	switch {
 	case wc == nil:
+	case role == fleetv1.RoleControlPlane && wc.Status.ControlPlane != nil && wc.Status.ControlPlane.Hosted:
+		// Measured machines say nothing about it.
+		return cmp.Or(cu.Spec.Upgrade.Machine.Expected, &metav1.Duration{Duration: cu.Spec.Upgrade.TimeoutOfHosted()}).Duration
 	case Traits(cu).CreatesMachines:
 		measured = wc.Status.Replacements
 	default:

@@ -12,6 +12,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -102,6 +103,9 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)
+		}
+		for _, o := range s.Owners {
+			kubelets = append(kubelets, strings.Fields(o.Runs)...)
 		}
 		c.To = observe.Versions(kubelets)
 	}

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -179,6 +180,9 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 			}
 			unfinished = append(unfinished, row)
 		}
+		if o.Summary != nil {
+			p.Done, p.Runs = int32(o.Verified()), fleetv1.BoundTo(fleetv1.MaxText, strings.Join(o.Summary.Versions, " "))
+		}
 		proven -= int(p.Done)
 		p.Phase = ownerPhase(o, p)
 		s.Owners = append(s.Owners, p)
@@ -241,6 +245,9 @@ func setMachineTimes(row *fleetv1.MachineProgress, o cluster.Owner, m cluster.Ma
 
 // machineTotal is how many machines an owner has. Cluster API makes a new one before it removes the old one, which does not count.
 func machineTotal(o cluster.Owner) int32 {
+	if o.Summary != nil {
+		return int32(o.Replicas)
+	}
 	if o.Replicas > 0 {
 		return int32(min(len(o.Machines), o.Replicas))
 	}

@@ -102,10 +102,14 @@ func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeSta
 		return
 	}
 	late, unfinished := lateMachines(in.Owners, end)
+	overran := unstoppableSummary(cu, in.Owners)
 	switch stopped := cu.Spec.Intent == fleetv1.IntentWithdraw || s.Phase == fleetv1.UpgradeFailed; {
 	case len(late) > 0:
 		setOutsideWindowCondition(cu, s, metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("Cluster API created %s after the "+
 			"maintenance window ended at %s", policy.JoinNames(late), fleetv1.UntilText(new(metav1.NewTime(end)))), at)
+	case overran != "" && at.After(end):
+		setOutsideWindowCondition(cu, s, metav1.ConditionTrue, fleetv1.OutsideWindowReason, fmt.Sprintf("the upgrade of %s was not "+
+			"verified when the maintenance window ended at %s", overran, fleetv1.UntilText(new(metav1.NewTime(end)))), at)
 	case unfinished != "" && stopped:
 		setOutsideWindowCondition(cu, s, metav1.ConditionUnknown, fleetv1.ControlPlaneUnfinishedReason,
 			"Cluster API had not finished "+unfinished+", and may replace its machines at any time", at)
@@ -114,11 +118,11 @@ func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeSta
 	}
 }
 
-// lateMachines returns the new machines that were created after an instant, and the control plane if it is still being replaced.
-func lateMachines(owners []cluster.Owner, end time.Time) (late []string, controlPlane string) {
+// lateMachines returns the new machines that were created after an instant, and a group that is still being replaced and cannot be stopped.
+func lateMachines(owners []cluster.Owner, end time.Time) (late []string, unfinished string) {
 	for _, o := range owners {
-		if o.Role == cluster.ControlPlane && o.Replacement.Spec == cluster.SpecRollingOut {
-			controlPlane = o.ID()
+		if unstoppable := o.Role == cluster.ControlPlane || o.Summary != nil && o.HasVersion; unstoppable && o.Replacement.Spec == cluster.SpecRollingOut {
+			unfinished = o.ID()
 		}
 		for _, m := range o.Machines {
 			if m.Created.After(end) {
@@ -126,7 +130,20 @@ func lateMachines(owners []cluster.Owner, end time.Time) (late []string, control
 			}
 		}
 	}
-	return late, controlPlane
+	return late, unfinished
+}
+
+// unstoppableSummary returns a summarized group that was being upgraded according to the previous status.
+func unstoppableSummary(cu *fleetv1.ClusterUpgrade, owners []cluster.Owner) string {
+	for _, o := range owners {
+		running := func(p fleetv1.OwnerProgress) bool {
+			return p.Kind == o.Kind && p.Name == o.Name && p.GrantedAt != nil && p.Phase != fleetv1.UpgradeSucceeded
+		}
+		if o.Summary != nil && o.HasVersion && slices.ContainsFunc(cu.Status.Owners, running) {
+			return o.ID()
+		}
+	}
+	return ""
 }
 
 func setOutsideWindowCondition(

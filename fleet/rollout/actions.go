@@ -180,7 +180,7 @@ func (r *Reconciler) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv
 		switch a.Spec.Verb {
 		case fleetv1.VerbRetry:
 			spec.Retries++
-			spec.Intent, spec.NotAfter, spec.NotAfterFor, spec.Hold = fleetv1.IntentWait, nil, "", nil
+			spec.Intent, spec.NotAfter, spec.NotAfterFor, spec.NotAfterPool, spec.Hold = fleetv1.IntentWait, nil, "", "", nil
 		case fleetv1.VerbSkip:
 			spec.Skip = true
 		case fleetv1.VerbUpgradeNow:

@@ -238,7 +238,8 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		spec := cu.Spec
 		spec.Intent, spec.Hold = fleetv1.Intent(change.Intent), held[cu.Name]
 		spec.NotAfter = fleetv1.WholeSeconds(change.NotAfter)
-		spec.NotAfterFor, spec.WindowEnd = endRole(h, cu, spec), windowEnd(cu)
+		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
+		spec.WindowEnd = windowEnd(cu)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.Upgrades {
@@ -246,8 +247,10 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 			continue
 		}
 		spec := cu.Spec
-		spec.Hold, spec.NotAfterFor, spec.WindowEnd = held[cu.Name], endRole(h, cu, spec), windowEnd(cu)
-		if spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.WindowEnd != cu.Spec.WindowEnd { // most have no hold, and need no deep comparison
+		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
+		spec.Hold, spec.WindowEnd = held[cu.Name], windowEnd(cu)
+		if spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.NotAfterPool != cu.Spec.NotAfterPool ||
+			spec.WindowEnd != cu.Spec.WindowEnd { // most have no hold, and need no deep comparison
 			wants = append(wants, desiredSpec{cu, spec})
 		}
 	}
@@ -288,15 +291,17 @@ func (r *Reconciler) writeSpecs(ctx context.Context, wants []desiredSpec) error 
 	return cmp.Or(objects.Join(errs...), stale)
 }
 
-// endRole is the role of the machines that the end of an intent (notAfter) is calculated for: those that start next.
-func endRole(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) fleetv1.OwnerRole {
-	switch {
-	case spec.NotAfter == nil:
-		return ""
-	case spec.Intent != fleetv1.IntentRun:
-		return spec.NotAfterFor
+// deadlineFor returns the role, and the MachinePool if any, for which notAfter is computed: those that start next.
+func deadlineFor(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) (role fleetv1.OwnerRole, pool string) {
+	if spec.NotAfter == nil {
+		return "", ""
 	}
-	return cmp.Or(observe.NextRole(h, cu), spec.NotAfterFor)
+	if spec.Intent == fleetv1.IntentRun {
+		if role, pool = observe.NextGroup(h, cu); role != "" {
+			return role, pool
+		}
+	}
+	return spec.NotAfterFor, spec.NotAfterPool
 }
 
 // writeSpec writes the spec of a ClusterUpgrade if it has changed.

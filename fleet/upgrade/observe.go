@@ -5,6 +5,7 @@ package upgrade
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -77,6 +78,7 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 		Hold:             holdOf(cu.Spec.Hold),
 		NotAfter:         fleetv1.Instant(cu.Spec.NotAfter),
 		NotAfterFor:      endRole(cu),
+		NotAfterPool:     cu.Spec.NotAfterPool,
 		Order:            policy.Order(cu.Spec.Upgrade.Order),
 		NotBefore:        fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter),
 		ProgressDeadline: duration(cu.Spec.Upgrade.ProgressDeadline, 0),
@@ -136,9 +138,15 @@ func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 	all := slices.Clone(planned)
 	for _, o := range w.Owners {
 		joined := method.Planned(o, planned[0].Target, planned[0].Version)
-		if !o.ControlPlane && !slices.Contains(planned, joined) {
+		same := func(p fleetv1.UpgradeOwner) bool { return p.Kind == joined.Kind && p.Name == joined.Name }
+		if !o.ControlPlane && !slices.ContainsFunc(planned, same) {
 			all = append(all, joined)
 		}
+	}
+	if slices.ContainsFunc(all, func(o fleetv1.UpgradeOwner) bool { return o.Kind == capi.MachinePoolKind }) { // the rollout computes notAfter for the first unfinished one
+		slices.SortStableFunc(all, func(a, b fleetv1.UpgradeOwner) int {
+			return cmp.Or(cmp.Compare(a.Role, b.Role), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name))
+		})
 	}
 	return all
 }
@@ -150,6 +158,11 @@ func (s *snapshot) otherKubelets() map[cluster.Role][]string {
 	for _, p := range s.Groups {
 		if g, found := s.State.Group(p.Kind + "/" + p.Name); found {
 			planned = append(planned, g)
+		}
+	}
+	for _, g := range s.State.Owners {
+		if role := cluster.Role(method.Planned(g, "", "").Role); g.Summary != nil && !slices.ContainsFunc(planned, func(p member.Owner) bool { return p.ID() == g.ID() }) {
+			versions[role] = slices.AppendSeq(versions[role], maps.Keys(g.Summary.Versions))
 		}
 	}
 	for _, m := range s.State.Machines {
@@ -172,11 +185,7 @@ func hasProgressed(cu *fleetv1.ClusterUpgrade, owners []cluster.Owner) bool {
 		done -= int(o.Done)
 	}
 	for _, o := range owners {
-		for _, m := range o.Machines {
-			if m.Proven.Good() {
-				done++
-			}
-		}
+		done += o.Verified()
 	}
 	return done > 0
 }

@@ -24,7 +24,7 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 	}
 	var step Step
 	switch {
-	case o.needsRefresh() && !s.NotAfter.IsZero() && s.NotAfterFor != "" && s.NotAfterFor != o.Role:
+	case !s.deadlineCovers(o):
 		step = progressing(policy.ReasonWindowUnknown, "computing the start deadline for %s", o.ID())
 	case !o.needsRefresh() && !o.open():
 		if step = o.notProven(); !s.begun {
@@ -38,6 +38,15 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 		step.Phase = policy.Pending
 	}
 	return step
+}
+
+// deadlineCovers reports whether NotAfter leaves enough time for what a node group starts next.
+func (s snapshot) deadlineCovers(o Owner) bool {
+	starts := o.needsRefresh() || o.Summary != nil && o.open() && o.Verified() < o.Replicas
+	if !starts || s.NotAfter.IsZero() || s.NotAfterFor == "" {
+		return true
+	}
+	return s.NotAfterFor == o.Role && (!o.machinePool() || s.NotAfterPool == o.Name)
 }
 
 // grant returns the step that starts a node group.

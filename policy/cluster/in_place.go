@@ -182,8 +182,8 @@ func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
 
 // remarks says what Canonical Kubernetes does not do between its first refreshed control plane node and its last node.
 func (inPlace) remarks(s snapshot) string {
-	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.proven() > 0 }
-	behind := func(o Owner) bool { return o.Present && o.proven() < len(o.Machines) }
+	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.Verified() > 0 }
+	behind := func(o Owner) bool { return o.Present && o.Verified() < len(o.Machines) }
 	if !slices.ContainsFunc(s.all, refreshed) || !slices.ContainsFunc(s.all, behind) && s.Order != policy.ControlPlaneOnly {
 		return ""
 	}

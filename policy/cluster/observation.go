@@ -21,6 +21,8 @@ type Observation struct {
 	NotAfter time.Time
 	// NotAfterFor is the role of the machines that NotAfter was worked out for: none of another role begins. Zero: any.
 	NotAfterFor Role
+	// NotAfterPool is the MachinePool that it was computed for, if any.
+	NotAfterPool string
 	// Order of owners. Zero: ControlPlaneFirst.
 	Order policy.Order
 	// AllowSingleControlPlane as in plan.Input.

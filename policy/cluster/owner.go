@@ -25,7 +25,7 @@ const (
 	NoRole Role = "None"
 )
 
-// Owner is a control plane or a MachineDeployment with what it should become.
+// Owner is a node group with what it should become.
 type Owner struct {
 	// Kind and Name of the object; Role in its cluster.
 	Kind, Name string
@@ -56,6 +56,8 @@ type Owner struct {
 	Replicas int
 	// Machines that it has.
 	Machines []Machine
+	// Summary is set instead for a group that is verified as a whole.
+	Summary *Summary
 	// Health of the owner itself.
 	Health Verdict
 	// RefreshAgain: each of its machines must be refreshed by this upgrade (refreshedAfter), and may still carry a release
@@ -70,6 +72,32 @@ type Owner struct {
 	// MovedAt is when a machine of it last began or ended; zero: not known.
 	MovedAt time.Time
 }
+
+// Summary is the state of a MachinePool or of a control plane without Nodes. Neither can be stopped once it has its version.
+type Summary struct {
+	// Versions are those that it runs.
+	Versions []string
+	// Verified counts its replicas that have the target. It is less than all of them until Verdict is True.
+	Verified int
+	Verdict  Verdict
+}
+
+// Verified counts the machines that are verified.
+func (o Owner) Verified() int {
+	if o.Summary != nil {
+		return o.Summary.Verified
+	}
+	count := 0
+	for _, m := range o.Machines {
+		if m.Proven.Good() {
+			count++
+		}
+	}
+	return count
+}
+
+// machinePool reports whether it is a pool that cannot be stopped.
+func (o Owner) machinePool() bool { return o.Role == Workers && o.Summary != nil }
 
 // ID is "Kind/Name", as Step.Owner names it.
 func (o Owner) ID() string { return o.Kind + "/" + o.Name }
@@ -128,7 +156,7 @@ func (all owners) nextMachine() string {
 
 // lacksMachines: it is a pool that would be done if no machine was missing.
 func (o Owner) lacksMachines() bool {
-	if o.Role != Workers || len(o.Machines) >= o.Replicas {
+	if o.Role != Workers || o.Summary != nil || len(o.Machines) >= o.Replicas {
 		return false
 	}
 	o.Replicas, o.HasTo, o.Replacement.Spec = len(o.Machines), false, 0
@@ -137,10 +165,13 @@ func (o Owner) lacksMachines() bool {
 
 // done: all its machines are there and proven, and the engine has taken its target off.
 func (o Owner) done() bool {
-	if !o.Present || o.Deleting || o.open() || o.RefreshAgain || len(o.Machines) != o.Replicas || o.Health.Status == False {
+	if !o.Present || o.Deleting || o.open() || o.RefreshAgain || o.Health.Status == False {
 		return false
 	}
-	return !o.has(func(m Machine) bool { return !m.Proven.Good() || m.InFlight || m.Requested })
+	if o.Summary != nil {
+		return o.Summary.Verdict.Good()
+	}
+	return len(o.Machines) == o.Replicas && !o.has(func(m Machine) bool { return !m.Proven.Good() || m.InFlight || m.Requested })
 }
 
 // granted: what GrantOwner would write is there.
@@ -185,7 +216,7 @@ func (m Machine) clearable() bool { return m.Leftovers && !m.InFlight }
 // owners are some owners of one cluster.
 type owners []Owner
 
-// inOrder are those to upgrade, in the order of their turn: control planes before workers, then by name.
+// inOrder are those to upgrade, in the order of their turn: the control plane, MachineDeployments and MachinePools, each by name.
 func (all owners) inOrder(order policy.Order) owners {
 	turn := make(owners, 0, len(all))
 	for _, o := range all {
@@ -198,10 +229,7 @@ func (all owners) inOrder(order policy.Order) owners {
 		}
 	}
 	workers := func(o Owner) int {
-		if o.Role == ControlPlane {
-			return 0
-		}
-		return 1
+		return slices.Index([]bool{o.Role == ControlPlane, !o.machinePool(), true}, true)
 	}
 	slices.SortStableFunc(turn, func(a, b Owner) int {
 		return cmp.Or(workers(a)-workers(b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))

@@ -22,13 +22,13 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 	case o.EngineError != "":
 		return progressing(policy.ReasonEngineError, "%s: %s", o.ID(), o.EngineError)
 	case busy:
-		step := progressing(policy.ReasonUpgrading, "%s: machine %s is being upgraded, %d of %d done", o.ID(), machine.Name, o.proven(),
+		step := progressing(policy.ReasonUpgrading, "%s: machine %s is being upgraded, %d of %d done", o.ID(), machine.Name, o.Verified(),
 			o.Replicas)
 		step.CurrentMachine = machine.Name
 		return step
 	case prepares:
 		step := progressing(policy.ReasonUpgrading, "%s: machine %s is being prepared%s, %d of %d verified", o.ID(), preparing.Name,
-			preparing.failedBefore(), o.proven(), o.Replicas)
+			preparing.failedBefore(), o.Verified(), o.Replicas)
 		step.CurrentMachine = preparing.Name
 		return step
 	case o.Health.Status == False:
@@ -44,7 +44,7 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 		moved = started
 	}
 	if quiet := moved.Add(Quiet); now.Before(quiet) {
-		step := progressing(policy.ReasonUpgrading, "%s: %d of %d machines done", o.ID(), o.proven(), o.Replicas)
+		step := progressing(policy.ReasonUpgrading, "%s: %d of %d machines done", o.ID(), o.Verified(), o.Replicas)
 		step.Recheck = quiet
 		return step
 	}
@@ -61,21 +61,13 @@ func (m Machine) failedBefore() string {
 	return " for its next attempt (" + m.LastError + ")"
 }
 
-func (o Owner) proven() int {
-	count := 0
-	for _, m := range o.Machines {
-		if m.Proven.Good() {
-			count++
-		}
-	}
-	return count
-}
-
 // notProven is an owner whose machines all carry the target, and which is not done yet.
 func (o Owner) notProven() Step {
 	machine, busy := o.inFlight()
 	unproven, found := find(o.Machines, func(m Machine) bool { return !m.Proven.Good() })
 	switch {
+	case o.Summary != nil && !o.Summary.Verdict.Good():
+		return progressing(policy.ReasonMachineNotProven, "%s", o.Summary.Verdict.Message)
 	case busy:
 		return progressing(policy.ReasonUpgrading, "%s: machine %s is being upgraded", o.ID(), machine.Name)
 	case found:

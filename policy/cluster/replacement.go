@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// replacement has the rules of upgrades in which Cluster API replaces the machines. It needs no permission. A pool can be held between
-// two machines, and a control plane cannot.
+// replacement has the rules of upgrades in which Cluster API replaces the machines. It needs no permission. A MachineDeployment can
+// be held between two machines, a MachinePool only before it has the version, and a control plane not at all.
 type replacement struct{}
 
 // prioritize sorts the pools: those that cannot wait, those that Cluster API is replacing, then the rest.
@@ -30,7 +30,12 @@ func (o Owner) running() bool { return o.Ours && o.hasTarget() && !o.Held }
 // cannotWait reports whether a pool starts without waiting for another one. Either it has an unhealthy or missing machine, which is not
 // replaced until then, or it was held after it got the version, and Cluster API starts no other pool before it is done.
 func (o Owner) cannotWait() bool {
-	return o.Role == Workers && !o.running() && (o.has(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion)
+	return o.Role == Workers && o.Summary == nil && !o.running() && (o.has(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion)
+}
+
+// holdable reports whether a hold would keep a node group from being upgraded.
+func (s snapshot) holdable(o Owner) bool {
+	return o.Role == Workers && o.Present && !o.Released && (o.Summary == nil || s.Together && !o.HasVersion)
 }
 
 func (m Machine) unhealthy() bool { return m.LastError != "" }
@@ -91,7 +96,7 @@ func (replacement) prepare(s snapshot, step Step) Step {
 	if step.Action != GrantOwner || next.Role != ControlPlane || !s.Together {
 		return step
 	}
-	unheld := func(o Owner) bool { return o.Role == Workers && o.Present && !o.Held && !o.Released && !o.done() }
+	unheld := func(o Owner) bool { return s.holdable(o) && !o.Held && !o.done() }
 	if pool, found := find(s.all, unheld); found {
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
 		step.Message = fmt.Sprintf("holding %s until %s is upgraded", pool.ID(), next.ID())
@@ -100,7 +105,10 @@ func (replacement) prepare(s snapshot, step Step) Step {
 }
 
 func (replacement) progress(s snapshot, o Owner) Step {
-	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is replacing its machines, %d of %d done", o.ID(), o.proven(), o.Replicas)
+	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is replacing its machines, %d of %d done", o.ID(), o.Verified(), o.Replicas)
+	if o.Summary != nil {
+		step.Message = cmp.Or(o.Summary.Verdict.Message, o.ID()+" is being upgraded") + "; waiting for its provider"
+	}
 	if name := s.Replacement.Obstruction; name != "" {
 		step.Action, step.Machines, step.CurrentMachine = DeleteMachine, []string{name}, name
 		step.Message = fmt.Sprintf("deleting outdated machine %s, which has no Node and blocks %s", name, o.ID())
@@ -143,9 +151,13 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	if found {
 		b.Machine = cmp.Or(b.Machine, next.ID())
 	}
+	setting := "machine.timeout"
+	if s.Replacement.Hosted {
+		setting = "hostedTimeout"
+	}
 	return Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,
-		Message: fmt.Sprintf("no progress for %s (machine.timeout): %s. %s", text.Duration(s.ProgressDeadline), b.Cause, b.Advice),
+		Message: fmt.Sprintf("no progress for %s (%s): %s. %s", text.Duration(s.ProgressDeadline), setting, b.Cause, b.Advice),
 	}, true
 }
 
@@ -171,7 +183,7 @@ func (replacement) suspend(s snapshot, during Step) (Step, bool) {
 		case deleting && o.Held:
 			during.Action = Settle
 			return during, true
-		case !deleting && o.Role == Workers && o.Present && o.running() && !o.Released && !o.Replacement.Idle:
+		case !deleting && s.holdable(o) && o.running() && !o.Replacement.Idle:
 			during.Action, during.Owner = WithdrawOwner, o.ID()
 			return during, true
 		}
@@ -228,6 +240,8 @@ func (replacement) remarks(s snapshot) string {
 			return ""
 		case o.Role == ControlPlane && o.hasTarget():
 			text = "; Cluster API continues to upgrade " + o.ID() + " whenever it can"
+		case o.machinePool() && o.hasTarget() && o.HasVersion:
+			text += "; its provider continues to upgrade " + o.ID()
 		case o.Role == Workers && !o.done():
 			behind = append(behind, o.ID())
 		}

@@ -17,6 +17,8 @@ type Replacement struct {
 	Obstruction string
 	// Blocker is what Cluster API is waiting for.
 	Blocker Blocker
+	// Hosted means that ProgressDeadline is that of a control plane without Nodes.
+	Hosted bool
 	// LastProgressAt is when a machine was last verified, as stored.
 	LastProgressAt time.Time
 }

@@ -4,6 +4,8 @@
 package cluster
 
 import (
+	"cmp"
+
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -27,6 +29,11 @@ func tooFarAhead(o Owner, target version.Version, workers []string) policy.Waiti
 		if v, err := version.Parse(m.Kubelet); err == nil && target.Minors(v) > 1 {
 			return waiting(policy.ReasonSkewTooWide, "machine %s runs %s: a control plane is upgraded to %s one minor version at a time",
 				m.Name, v, target)
+		}
+	}
+	for _, text := range cmp.Or(o.Summary, &Summary{}).Versions {
+		if v, err := version.Parse(text); err == nil && target.Minors(v) > 1 {
+			return waiting(policy.ReasonSkewTooWide, "%s runs %s: a control plane is upgraded to %s one minor version at a time", o.ID(), v, target)
 		}
 	}
 	for _, text := range workers {
@@ -53,6 +60,9 @@ func passesControlPlane(workers Owner, target version.Version, controlPlane []st
 func (all owners) kubelets(role Role) []string {
 	var versions []string
 	for _, o := range all {
+		if o.Summary != nil && o.Role == role {
+			versions = append(versions, o.Summary.Versions...)
+		}
 		for _, m := range o.Machines {
 			if o.Role == role {
 				versions = append(versions, m.Kubelet)

@@ -40,6 +40,8 @@ func (j checker) check(c *Candidate) eligibility {
 			"upgrade.managedTopology: Allow", c.ClusterClass)
 	case c.AtTarget:
 		return eligibility{}
+	case c.Refusal.Reason != "":
+		return eligibility{reason: c.Refusal.Reason, message: c.Refusal.Message}
 	case !c.Known:
 		return eligibility{unknown: "its versions have not been read"}
 	case len(c.ControlPlaneVersions) == 0 || c.ControlPlaneReplicas <= 0:

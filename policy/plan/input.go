@@ -38,6 +38,8 @@ type Candidate struct {
 	ControlPlaneReplicas int
 	// Unsupported says why it cannot be upgraded in place. Empty: it can.
 	Unsupported string
+	// Refusal is why its provider cannot carry out this target; without a reason it can.
+	Refusal policy.Waiting
 	// FailedBefore: an earlier rollout of this target did not succeed with it, and it is not to be taken again.
 	FailedBefore bool
 	// ClusterClass through which Cluster API manages it. Empty: it has none.
@@ -90,6 +92,8 @@ type Target struct {
 	// if they are given.
 	ControlPlaneTemplate string `json:",omitzero"`
 	WorkerTemplate       string `json:",omitzero"`
+	// MergePools allows pools with different templates to get the same one.
+	MergePools bool `json:",omitzero"`
 }
 
 // Input is everything that a plan depends on.

@@ -172,13 +172,14 @@ func (p *planner) addCanaries(canaries []*entry) error {
 		return planError(policy.ReasonClusterNotFound, "no selected cluster is a canary: specify one, or set canaries: {none: true}")
 	}
 	var refused []string
+	why := ""
 	for _, e := range inPlanOrder(canaries) {
 		if e.eligibility.reason != "" {
-			refused = append(refused, fmt.Sprintf("%s (%s)", e.Path, e.eligibility.reason))
+			refused, why = append(refused, fmt.Sprintf("%s (%s)", e.Path, e.eligibility.reason)), cmp.Or(why, e.Path+": "+e.eligibility.message)
 		}
 	}
 	if len(refused) > 0 {
-		return planError(policy.ReasonCanaryIneligible, "the target cannot be applied to the canaries %s", policy.JoinNames(refused))
+		return planError(policy.ReasonCanaryIneligible, "the target cannot be applied to the canaries %s; %s", policy.JoinNames(refused), why)
 	}
 	for _, e := range canaries {
 		for architecture, kubelet := range e.Kubelets {

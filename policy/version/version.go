@@ -52,6 +52,9 @@ func Parse(text string) (Version, error) {
 // String returns the text that was parsed.
 func (v Version) String() string { return v.text }
 
+// Build returns what a vendor has appended, such as "+rke2r1".
+func (v Version) Build() string { return v.build }
+
 // Compare returns -1, 0 or 1 if v is older than, the same as or newer than other. If one of them has no patch, only
 // major and minor are compared.
 func (v Version) Compare(other Version) int {
@@ -99,6 +102,30 @@ func SpecFits(spec, want string) bool {
 	name, numbers := splitBuild(got.build)
 	wantName, wantNumbers := splitBuild(least.build)
 	return name == wantName && slices.CompareFunc(numbers, wantNumbers, compareDigits) >= 0
+}
+
+// KubeletFits is SpecFits if the kubelet reports a build of the same distribution as want, and otherwise Fits.
+func KubeletFits(kubelet, want string) bool {
+	if SameDistribution(kubelet, want) {
+		return SpecFits(kubelet, want)
+	}
+	return Fits(kubelet, want)
+}
+
+// SameDistribution reports whether the builds of two versions differ in nothing but numbers.
+func SameDistribution(a, b string) bool {
+	left, right, ok := parseBoth(a, b)
+	leftName, _ := splitBuild(left.build)
+	rightName, _ := splitBuild(right.build)
+	return ok && leftName == rightName
+}
+
+// MinorOf returns a version without its patch, or the text if it is no version.
+func MinorOf(text string) string {
+	if v, err := Parse(text); err == nil {
+		return v.Minor(0)
+	}
+	return text
 }
 
 var digits = regexp.MustCompile(`[0-9]+`)

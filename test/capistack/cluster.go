@@ -39,6 +39,8 @@ type ClusterSpec struct {
 	ClassVersions []string
 	// MoreWorkers are the machines of a second pool, "more", of a cluster with a ClusterClass. It stands first in spec.topology.
 	MoreWorkers int32
+	// PoolWorkers are the Nodes of a MachinePool, <name>-mp, which has no Machines. They join after Cluster has returned.
+	PoolWorkers int32
 }
 
 // Cluster makes a workload cluster and returns when Cluster API calls all its machines available and each node has its

@@ -12,6 +12,13 @@ kind: KubeadmConfigTemplate
 metadata: {name: {{.Name}}, namespace: {{.Namespace}}}
 spec: {template: {spec: {joinConfiguration: {nodeRegistration: {criSocket: "unix:///var/run/containerd/containerd.sock"}}}}}
 ---
+{{- if .PoolWorkers}}
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: InstanceGroup{{if .ClusterClass}}Template{{end}}
+metadata: {name: {{.Name}}, namespace: {{.Namespace}}}
+spec: {template: {spec: {size: small}}}
+---
+{{- end}}
 {{- if .ClusterClass}}
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: DevClusterTemplate
@@ -40,6 +47,14 @@ spec:
         templateRef: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, name: {{.Name}}}
       infrastructure:
         templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DevMachineTemplate, name: {{.Name}}}
+    {{- if .PoolWorkers}}
+    machinePools:
+    - class: pool
+      bootstrap:
+        templateRef: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, name: {{.Name}}}
+      infrastructure:
+        templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: InstanceGroupTemplate, name: {{.Name}}}
+    {{- end}}
   {{- with .ClassVersions}}
   kubernetesVersions: [{{join . ", "}}]
   {{- end}}
@@ -59,6 +74,9 @@ spec:
       - {class: worker, name: more, replicas: {{.}}}
       {{- end}}
       - {class: worker, name: md, replicas: {{.Workers}}}
+      {{- with .PoolWorkers}}
+      machinePools: [{class: pool, name: mp, replicas: {{.}}}]
+      {{- end}}
 {{- else}}
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: DevCluster
@@ -97,4 +115,19 @@ spec:
       version: {{.Version}}
       bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: {{.Name}}}}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: {{.Name}}}
+{{- if .PoolWorkers}}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachinePool
+metadata: {name: {{.Name}}-mp, namespace: {{.Namespace}}}
+spec:
+  clusterName: {{.Name}}
+  replicas: {{.PoolWorkers}}
+  template:
+    spec:
+      clusterName: {{.Name}}
+      version: {{.Version}}
+      bootstrap: {dataSecretName: unused}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: InstanceGroup, name: {{.Name}}}
+{{- end}}
 {{- end}}

@@ -94,7 +94,7 @@ func (n *nodes) run(ctx context.Context) {
 	again := time.NewTicker(lookAround)
 	defer again.Stop()
 	for {
-		if err := n.look(ctx); err != nil && ctx.Err() == nil {
+		if err := errors.Join(n.look(ctx), n.reconcilePools(ctx)); err != nil && ctx.Err() == nil {
 			_, _ = fmt.Fprintf(n.log, "nodes: %v\n", err)
 		}
 		select {

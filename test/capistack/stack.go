@@ -79,6 +79,9 @@ func (s *Stack) start(ctx context.Context, bin string) error {
 	if err := s.install(ctx, providers); err != nil {
 		return fmt.Errorf("installing Cluster API's kinds: %w", err)
 	}
+	if err := s.InstallSchemaless(ctx, instanceGroup, instanceGroup.GroupVersion().WithKind(instanceGroup.Kind+"Template")); err != nil {
+		return err
+	}
 	kubeconfig := filepath.Join(s.dir, "kubeconfig")
 	if err := os.WriteFile(kubeconfig, s.Kubeconfig(), 0o600); err != nil {
 		return err

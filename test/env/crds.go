@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -135,6 +136,26 @@ func (s *Server) install(ctx context.Context, crds []*apiextensionsv1.CustomReso
 		}
 	}
 	return nil
+}
+
+// InstallSchemaless creates CRDs that accept any field, with the status in the main resource.
+func (s *Server) InstallSchemaless(ctx context.Context, kinds ...schema.GroupVersionKind) error {
+	var crds []*apiextensionsv1.CustomResourceDefinition
+	for _, gvk := range kinds {
+		plural := strings.ToLower(gvk.Kind) + "s"
+		crd := &apiextensionsv1.CustomResourceDefinition{Spec: apiextensionsv1.CustomResourceDefinitionSpec{
+			Group: gvk.Group, Scope: apiextensionsv1.NamespaceScoped, Names: apiextensionsv1.CustomResourceDefinitionNames{Kind: gvk.Kind, Plural: plural},
+			Versions: []apiextensionsv1.CustomResourceDefinitionVersion{{
+				Name: gvk.Version, Served: true, Storage: true,
+				Schema: &apiextensionsv1.CustomResourceValidation{
+					OpenAPIV3Schema: &apiextensionsv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: new(true)},
+				},
+			}},
+		}}
+		crd.Name, crd.Labels = plural+"."+gvk.Group, map[string]string{contractLabel + "v1beta2": gvk.Version}
+		crds = append(crds, crd)
+	}
+	return s.install(ctx, crds)
 }
 
 // discovered: clients find the kind in every version that is served, which is a moment later than it is established.

@@ -81,13 +81,15 @@ func New(t testing.TB, objects ...client.Object) *Server {
 // needs one type for all kinds that are applied.
 var TypeConverter = sync.OnceValue(func() managedfields.TypeConverter {
 	var cluster spec.Schema
+	const byName = `{"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"],
+		"items": {"type": "object", "properties": {"name": {"type": "string"}}}}`
 	err := json.Unmarshal([]byte(`{"type": "object",
 		"x-kubernetes-group-version-kind": [{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "Cluster"},
 		{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "MachineDeployment"},
+		{"group": "controlplane.cluster.x-k8s.io", "version": "v1beta2", "kind": "KubeadmControlPlane"},
 		{"group": "controlplane.cluster.x-k8s.io", "version": "v1beta2", "kind": "CK8sControlPlane"}],
 		"properties": {"spec": {"type": "object", "properties": {"topology": {"type": "object", "properties": {"workers": {"type": "object",
-		"properties": {"machineDeployments": {"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"],
-		"items": {"type": "object", "properties": {"name": {"type": "string"}}}}}}}}}}}}`), &cluster)
+		"properties": {"machineDeployments": `+byName+`, "machinePools": `+byName+`}}}}}}}}`), &cluster)
 	utilruntime.Must(err)
 	converter, err := managedfields.NewTypeConverter(map[string]*spec.Schema{"Cluster": &cluster}, true)
 	utilruntime.Must(err)

@@ -157,9 +157,10 @@ func (*apiClient) GroupVersionKindFor(o runtime.Object) (schema.GroupVersionKind
 	return apiutil.GVKForObject(o, scheme())
 }
 
-// RESTMapper knows the one kind that the hub looks up.
+// RESTMapper knows the kinds that the hub looks up.
 func (*apiClient) RESTMapper() meta.RESTMapper {
-	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion()})
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion(), configKind.GroupVersion()})
+	mapper.Add(configKind, meta.RESTScopeNamespace)
 	mapper.Add(templateKind, meta.RESTScopeNamespace)
 	return mapper
 }

@@ -15,7 +15,6 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // The model of Cluster API covers the topology, control plane, MachineDeployment and Machine controllers with the default rollout
@@ -24,7 +23,7 @@ import (
 // HookAnnotation on a Cluster with a ClusterClass blocks the start of its upgrade.
 const HookAnnotation = "before-upgrade.hook.cluster.cluster.x-k8s.io/backup"
 
-const topologyPoolLabel = "topology.cluster.x-k8s.io/deployment-name"
+const topologyPoolLabel, topologyMachinePoolLabel = "topology.cluster.x-k8s.io/deployment-name", "topology.cluster.x-k8s.io/pool-name"
 
 func isModel(controller string) bool { return controller == "Cluster API" || controller == "provider" }
 
@@ -47,11 +46,12 @@ func (e *Env) triggerModels(k key, o client.Object) {
 // groupsOf returns the control plane and then the pools of a cluster.
 func (e *Env) groupsOf(cluster key) []*group {
 	var all []*group
-	machines := e.objectsOf(cluster, "Machine")
+	machines := append(e.objectsOf(cluster, "Machine"), e.objectsOf(cluster, instanceKind)...)
 	slices.SortStableFunc(machines, func(a, b *unstructured.Unstructured) int {
 		return strings.Compare(text(a, "metadata", "creationTimestamp"), text(b, "metadata", "creationTimestamp"))
 	})
-	for _, o := range slices.Concat(e.objectsOf(cluster, fakeapi.ControlPlane.Kind), e.objectsOf(cluster, "MachineDeployment")) {
+	kind := text(e.Object(cluster.server, "Cluster", cluster.name), "spec", "controlPlaneRef", "kind")
+	for _, o := range slices.Concat(e.objectsOf(cluster, kind), e.objectsOf(cluster, "MachineDeployment"), e.objectsOf(cluster, capi.MachinePoolKind)) {
 		g := &group{env: e, cluster: cluster, object: o}
 		for _, m := range machines {
 			if text(m, "spec", "group") == o.GetName() {
@@ -79,7 +79,7 @@ func (e *Env) reconcileCluster(k key) time.Duration {
 		reason, message := e.reconcileTopology(cluster, groups)
 		c := condition("TopologyReconciled", message == "", reason, message)
 		c["observedGeneration"] = cluster.GetGeneration()
-		e.setStatus(k.server, cluster, fields{"conditions": []any{c}})
+		e.setStatus(k.server, cluster, fields{"conditions": []any{c, connected()}})
 	}
 	for _, g := range groups {
 		if e.version == revision && !e.NoScaling { // each write triggers the next step
@@ -97,6 +97,8 @@ func (e *Env) setStatus(server string, o *unstructured.Unstructured, status fiel
 		e.edit(keyOf(server, o), func(o *unstructured.Unstructured) { o.Object["status"] = status })
 	}
 }
+
+func connected() fields { return condition("RemoteConnectionProbe", true, "", "") }
 
 func condition(kind string, is bool, reason, message string) fields {
 	c := fields{"type": kind, "status": "False", "reason": reason, "message": message}
@@ -134,10 +136,14 @@ func (e *Env) reconcileTopology(cluster *unstructured.Unstructured, groups []*gr
 }
 
 func (g *group) deferred(cluster *unstructured.Unstructured) bool {
-	list, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", "topology", "workers", "machineDeployments")
+	field, label := "machineDeployments", topologyPoolLabel
+	if g.isMachinePool() {
+		field, label = "machinePools", topologyMachinePoolLabel
+	}
+	list, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", "topology", "workers", field)
 	entries, _ := list.([]any)
 	return slices.ContainsFunc(entries, func(entry any) bool {
 		_, found, _ := unstructured.NestedString(entry.(fields), "metadata", "annotations", capi.DeferAnnotation)
-		return found && entry.(fields)["name"] == text(g.object, "metadata", "labels", topologyPoolLabel)
+		return found && entry.(fields)["name"] == text(g.object, "metadata", "labels", label)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// group is a control plane or a MachineDeployment with its machines, oldest first.
+// group is a node group with its machines, oldest first.
 type group struct {
 	env      *Env
 	cluster  key
@@ -23,11 +24,11 @@ type group struct {
 	machines []*unstructured.Unstructured
 }
 
-func (g *group) isControlPlane() bool { return g.object.GetKind() != "MachineDeployment" }
+func (g *group) isControlPlane() bool { return strings.HasSuffix(g.object.GetKind(), "ControlPlane") }
 
 func (g *group) paths() (version, template []string) {
 	if g.isControlPlane() {
-		return []string{"spec", "version"}, []string{"spec", "machineTemplate", "spec", "infrastructureRef", "name"}
+		return []string{"spec", "version"}, strings.Split("spec."+providerModels[g.object.GetKind()].template+".name", ".")
 	}
 	return []string{"spec", "template", "spec", "version"}, []string{"spec", "template", "spec", "infrastructureRef", "name"}
 }
@@ -38,21 +39,29 @@ func (g *group) version() string {
 }
 
 func (g *group) template() string {
+	if g.isHosted() {
+		return InitialImage
+	}
 	_, path := g.paths()
 	return text(g.object, path...)
 }
 
 func (g *group) setSpec(version, template string) {
-	if versionPath, templatePath := g.paths(); g.version() != version || g.template() != template {
+	if versionPath, templatePath := g.paths(); g.version() != version || g.template() != template && !g.isHosted() {
 		g.object = g.env.edit(keyOf(g.cluster.server, g.object), func(o *unstructured.Unstructured) {
 			g.env.must(unstructured.SetNestedField(o.Object, version, versionPath...))
-			g.env.must(unstructured.SetNestedField(o.Object, template, templatePath...))
+			if !g.isHosted() {
+				g.env.must(unstructured.SetNestedField(o.Object, template, templatePath...))
+			}
 		})
 	}
 }
 
 func (g *group) replicas() int {
-	n, _, _ := unstructured.NestedInt64(g.object.Object, "spec", "replicas")
+	n, found, _ := unstructured.NestedInt64(g.object.Object, "spec", "replicas")
+	if !found {
+		return 1
+	}
 	return int(n)
 }
 
@@ -136,6 +145,9 @@ func (g *group) addMachine(created time.Time) string {
 	e.incarnations[counter]++
 	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), e.Object(g.cluster.server, templateKind.Kind, g.template())
 	n := Node{cluster: g.cluster, Image: g.template(), kubelet: cmp.Or(text(image, "spec", "kubelet"), g.version())}
+	if g.object.GetKind() == K0s {
+		n.kubelet = g.version() // it stands for k0s itself, which is downloaded
+	}
 	if !flag(image, "spec", "neverBoots") {
 		n.bootedAt = created.Add(e.BootTime)
 	}
@@ -144,7 +156,10 @@ func (g *group) addMachine(created time.Time) string {
 	if g.isControlPlane() {
 		labels = map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.ControlPlaneLabel: ""}
 	}
-	m := object(Kinds.Machine, name, labels, fields{
+	if g.isMachinePool() {
+		labels = map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.PoolNameLabel: g.object.GetName()}
+	}
+	m := object(Kinds.Machine.GroupVersion().WithKind(g.machineKind()), name, labels, fields{
 		"clusterName": g.cluster.name, "group": g.object.GetName(), "version": g.version(), "infrastructureRef": fields{"name": g.template()},
 	})
 	m.SetCreationTimestamp(metav1.NewTime(created))
@@ -162,7 +177,7 @@ func (g *group) reconcileMachines() (next time.Time) {
 		if deleting(m) && node.DisruptionBudget == "" {
 			drained := m.GetDeletionTimestamp().Add(e.DrainTime)
 			if !now.Before(drained) {
-				e.RemoveObject(g.cluster.server, "Machine", m.GetName())
+				e.RemoveObject(g.cluster.server, m.GetKind(), m.GetName())
 				continue
 			}
 			next = earlier(next, drained)
@@ -177,9 +192,12 @@ func (g *group) reconcileMachines() (next time.Time) {
 
 func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 	node, status := g.node(m), fields{"phase": "Provisioning"}
-	upToDate := condition("UpToDate", !g.outdated(m), "", "")
+	upToDate := condition("UpToDate", !g.outdated(m) || g.isMachinePool(), "", "")
 	conditions := []any{upToDate}
-	if node.Kubelet != "" {
+	if providerModels[g.object.GetKind()].silent {
+		conditions = nil
+	}
+	if node.Kubelet != "" && g.object.GetKind() != K0s {
 		if !g.outdated(m) && node.Kubelet != text(m, "spec", "version") {
 			upToDate["status"], upToDate["reason"] = "False", "Updating"
 		}
@@ -203,9 +221,15 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 }
 
 func (g *group) reportReplicas() {
-	if ready, _ := where(g.machines, g.ready); !g.paused() {
-		g.env.setStatus(g.cluster.server, g.object, fields{
-			"replicas": int64(len(g.machines)), "readyReplicas": int64(len(ready)), "observedGeneration": g.object.GetGeneration(),
-		})
+	if g.paused() {
+		return
 	}
+	ready, _ := where(g.machines, g.ready)
+	status := fields{"replicas": int64(len(g.machines)), "readyReplicas": int64(len(ready)), "observedGeneration": g.object.GetGeneration()}
+	if g.isMachinePool() {
+		g.machinePoolStatus(status)
+	} else if g.isControlPlane() {
+		g.controlPlaneStatus(status)
+	}
+	g.env.setStatus(g.cluster.server, g.object, status)
 }

@@ -47,17 +47,25 @@ func TestEachMethodKeepsTheContractAtEachWrite(t *testing.T) {
 	for name, m := range map[string]struct {
 		target  fleetv1.Target
 		refresh fleetv1.Refresh
-		class   bool
+		cluster virtual.Cluster
 	}{
 		"in place through k8sd":         {target: inPlace()},
 		"in place through the provider": {target: inPlace(), refresh: fleetv1.RefreshProvider},
-		"replacement":                   {target: replaceWith("good")},
-		"replacement with a class":      {target: replaceWith("good"), class: true},
+		"replacement":                   {target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.Kubeadm}},
+		"replacement with a class":      {target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.Kubeadm, Class: true}},
+		"a hosted control plane and MachinePools": {
+			target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.Kamaji, MachinePools: []int{2, 1}},
+		},
+		"a control plane without kubelets, and MachinePools with Machines in a class": {
+			target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.K0s, MachinePools: []int{2, 1}, PoolMachines: true, Class: true},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f := newFixture(t, virtual.ManagementCluster{Refresh: m.refresh},
-				virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{2, 1}, Class: m.class})
+			if m.cluster.Name, m.cluster.ControlPlane = "eu", 1; m.cluster.MachinePools == nil {
+				m.cluster.Pools = []int{2, 1}
+			}
+			f := newFixture(t, virtual.ManagementCluster{Refresh: m.refresh}, m.cluster)
 			f.apply(m.target)
 			points := f.crashPoints(f.wantUpgradedOnce)
 			if len(points) < 30 {
@@ -119,14 +127,22 @@ func (f *fixture) wantSuccess() {
 	}
 }
 
-// wantWorkersStopped gives the hub and the provider a moment to react. No worker may start after that.
+// wantWorkersStopped gives the hub and the provider a moment to react. No worker may start after that, except in a MachinePool that
+// has started.
 func (f *fixture) wantWorkersStopped() {
 	f.t.Helper()
 	f.Run(time.Second)
-	before := f.started("-md")
+	before := map[string]int{"-md": f.started("-md")}
+	for _, pool := range f.Objects(mgmt, "MachinePool") {
+		if f.started(pool.GetName()+"-") == 0 {
+			before[pool.GetName()+"-"] = 0
+		}
+	}
 	f.Run(time.Hour)
-	if n := f.started("-md") - before; n > 0 {
-		f.t.Errorf("%d workers started after the stop", n)
+	for group, n := range before {
+		if n = f.started(group) - n; n > 0 {
+			f.t.Errorf("%d workers of %s started after the stop", n, group)
+		}
 	}
 }
 

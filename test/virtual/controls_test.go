@@ -28,7 +28,7 @@ func TestTheEngineStartsNothingOnAStaleDecision(t *testing.T) {
 			"cancel": func(f *fixture) { f.request("stop", fleetv1.VerbCancel) },
 		} {
 			t.Run(stuck+" "+name, func(t *testing.T) {
-				f := newFixture(t, virtual.ManagementCluster{}, eu(false))
+				f := newFixture(t, virtual.ManagementCluster{}, canonical)
 				f.apply(inPlace())
 				f.RunUntil(time.Minute, func() bool { return f.refreshes() == 1 })
 				f.Hub.Stuck = []string{stuck}
@@ -63,7 +63,11 @@ func TestAFreezeHoldsOnlyWhenNoMachineCanStart(t *testing.T) {
 		"a control plane that is being replaced": {replaceWith("good"), func(*fixture) {}, func(f *fixture) { f.Run(time.Hour) }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, virtual.ManagementCluster{}, eu(false), single("later"))
+			first, later := canonical, single("later")
+			if c.target.Channel == nil {
+				first.Kind, later.Kind = virtual.Kubeadm, virtual.Kubeadm
+			}
+			f := newFixture(t, virtual.ManagementCluster{}, first, later)
 			f.apply(c.target)
 			f.Run(10 * time.Second)
 			c.before(f)
@@ -174,7 +178,7 @@ func TestARejectionHoldsAlthoughItsAuthorIsInDoubt(t *testing.T) {
 
 func TestAHubThatIsRestoredWithItsPoliciesFinishesTheUpgrade(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t, virtual.ManagementCluster{}, single("canary"), eu(false))
+	f := newFixture(t, virtual.ManagementCluster{}, single("canary"), canonical)
 	f.apply(inPlace())
 	f.RunUntil(time.Hour, func() bool { return f.refreshes() == 3 })
 	f.StopHub()
@@ -205,14 +209,16 @@ func TestAParkedClusterSaysWhatK8sdRefusesMeanwhile(t *testing.T) {
 		"cancelled": {func(f *fixture) { f.request("stop", fleetv1.VerbCancel) }, "^Skipped"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, virtual.ManagementCluster{}, eu(false))
+			f := newFixture(t, virtual.ManagementCluster{}, canonical)
 			f.apply(inPlace())
 			f.Run(10 * time.Second)
 			c.stop(f)
 			f.await(10*time.Minute, "eu", c.state+".*k8sd refuses control plane joins")
 		})
 	}
-	f := newFixture(t, virtual.ManagementCluster{}, eu(false))
+	f := newFixture(t, virtual.ManagementCluster{}, canonical)
 	f.apply(inPlace(), func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.Order = fleetv1.OrderControlPlaneOnly })
 	f.await(time.Hour, "eu", "^Succeeded.*k8sd refuses control plane joins")
 }
+
+var canonical = virtual.Cluster{Name: "eu", ControlPlane: 3, Pools: []int{3}}

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -31,9 +32,11 @@ var (
 	Kinds = func() capi.Kinds {
 		k := fakeapi.Kinds
 		k.MachinePool = k.Cluster.GroupVersion().WithKind("MachinePool")
+		k.OtherControlPlanes = otherControlPlanes()
 		return k
 	}()
 	classKind    = Kinds.Cluster.GroupVersion().WithKind("ClusterClass")
+	configKind   = schema.GroupVersionKind{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta2", Kind: "CK8sConfigTemplate"}
 	templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "DevMachineTemplate"}
 )
 
@@ -119,48 +122,87 @@ type Cluster struct {
 	Pools         []int
 	// Class gives it a ClusterClass.
 	Class bool
-	// MachinePool gives it a MachinePool without Machine objects.
-	MachinePool bool
+	// Kind of its control plane. Default: Canonical.
+	Kind string
+	// MachinePools are the sizes of <name>-mp, <name>-mp2 and so on. They have Machine objects only with PoolMachines.
+	MachinePools []int
+	PoolMachines bool
+}
+
+func initialTemplate() fields {
+	return fields{"apiGroup": templateKind.Group, "kind": templateKind.Kind, "name": InitialImage}
 }
 
 // AddCluster creates a healthy cluster.
 func (e *Env) AddCluster(managementCluster string, c Cluster) {
-	version, labels := cmp.Or(c.Version, InitialVersion), map[string]string{capi.ClusterNameLabel: c.Name}
-	template := func() fields {
-		return fields{"apiGroup": templateKind.Group, "kind": templateKind.Kind, "name": InitialImage}
+	c.Version = cmp.Or(c.Version, InitialVersion)
+	kind := controlPlaneKind(cmp.Or(c.Kind, Canonical))
+	cp := object(kind, c.Name+"-cp", map[string]string{capi.ClusterNameLabel: c.Name}, fields{"version": c.Version})
+	model := providerModels[kind.Kind]
+	if !model.cloud {
+		e.must(unstructured.SetNestedField(cp.Object, int64(c.ControlPlane), "spec", "replicas"))
 	}
-	groups := []*unstructured.Unstructured{object(fakeapi.ControlPlane, c.Name+"-cp", labels, fields{
-		"replicas": int64(c.ControlPlane), "version": version, "machineTemplate": fields{"spec": fields{"infrastructureRef": template()}},
-	})}
-	var entries []any
-	for i, replicas := range c.Pools {
-		pool, labels := []string{"md", "md2", "md3"}[i], maps.Clone(labels)
-		if entries = append(entries, fields{"name": pool}); c.Class {
-			labels[topologyPoolLabel] = pool
+	if model.template != "" {
+		e.must(unstructured.SetNestedField(cp.Object, initialTemplate(), strings.Split("spec."+model.template, ".")...))
+	}
+	e.addGroup(managementCluster, c.Name, cp)
+	workers := fields{}
+	for _, of := range []struct {
+		kind                schema.GroupVersionKind
+		sizes               []int
+		prefix, list, label string
+	}{
+		{Kinds.MachineDeployment, c.Pools, "md", "machineDeployments", topologyPoolLabel},
+		{Kinds.MachinePool, c.MachinePools, "mp", "machinePools", topologyMachinePoolLabel},
+	} {
+		var entries []any
+		for i, replicas := range of.sizes {
+			name := of.prefix + []string{"", "2", "3"}[i]
+			pool := c.pool(of.kind, c.Name+"-"+name, replicas)
+			if entries = append(entries, fields{"name": name}); c.Class {
+				e.must(unstructured.SetNestedField(pool.Object, name, "metadata", "labels", of.label))
+			}
+			workers[of.list] = entries
+			e.addGroup(managementCluster, c.Name, pool)
 		}
-		groups = append(groups, object(Kinds.MachineDeployment, c.Name+"-"+pool, labels, fields{
-			"clusterName": c.Name, "replicas": int64(replicas), "template": fields{"spec": fields{"version": version, "infrastructureRef": template()}},
-		}))
 	}
-	spec := fields{"controlPlaneRef": fields{"apiGroup": fakeapi.ControlPlane.Group, "kind": fakeapi.ControlPlane.Kind, "name": c.Name + "-cp"}}
+	spec := fields{"controlPlaneRef": fields{"apiGroup": kind.Group, "kind": kind.Kind, "name": cp.GetName()}}
 	if c.Class {
-		spec["topology"] = fields{"classRef": fields{"name": InitialImage}, "version": version, "workers": fields{"machineDeployments": entries}}
+		spec["topology"] = fields{"classRef": fields{"name": InitialImage}, "version": c.Version, "workers": workers}
 	}
 	cluster := object(Kinds.Cluster, c.Name, nil, spec)
-	for _, o := range groups {
-		e.create(managementCluster, o)
-		for g := (&group{env: e, cluster: keyOf(managementCluster, cluster), object: o}); len(g.machines) < g.replicas(); {
-			g.addMachine(e.Clock.Now().Add(-24 * time.Hour))
-		}
-	}
-	if c.MachinePool {
-		e.create(managementCluster, object(Kinds.MachinePool, c.Name+"-mp", labels, fields{
-			"clusterName": c.Name, "template": fields{"spec": fields{"version": version}},
-		}))
-	}
+	cluster.Object["status"] = fields{"conditions": []any{connected()}}
 	e.create(managementCluster, cluster)
 	e.SettleModels()
 	e.probe(managementCluster)
+}
+
+func (c Cluster) pool(kind schema.GroupVersionKind, name string, replicas int) *unstructured.Unstructured {
+	spec := fields{
+		"clusterName": c.Name, "replicas": int64(replicas), "template": fields{"spec": fields{"version": c.Version, "infrastructureRef": initialTemplate()}},
+	}
+	if c.PoolMachines && kind == Kinds.MachinePool {
+		spec["hasMachines"] = true
+	}
+	return object(kind, name, map[string]string{capi.ClusterNameLabel: c.Name}, spec)
+}
+
+func (e *Env) addGroup(managementCluster, cluster string, o *unstructured.Unstructured) {
+	e.create(managementCluster, o)
+	for g := (&group{env: e, cluster: key{managementCluster, "Cluster", ClusterNamespace, cluster}, object: o}); len(g.machines) < g.replicas(); {
+		g.addMachine(e.Clock.Now().Add(-24 * time.Hour))
+	}
+}
+
+// AddMachinePool adds a MachinePool of InitialVersion to a cluster without a ClusterClass.
+func (e *Env) AddMachinePool(managementCluster, cluster, name string, replicas int) {
+	e.addGroup(managementCluster, cluster, Cluster{Name: cluster, Version: InitialVersion}.pool(Kinds.MachinePool, name, replicas))
+}
+
+// PinWorkers gives a MachineDeployment a CK8sConfigTemplate of its name that selects a snap.
+func (e *Env) PinWorkers(managementCluster, pool, field, value string) {
+	e.create(managementCluster, object(configKind, pool, nil, fields{"template": fields{"spec": fields{field: value}}}))
+	e.SetField(managementCluster, "MachineDeployment", pool, fields{"kind": configKind.Kind, "name": pool}, "spec", "template", "spec", "bootstrap", "configRef")
 }
 
 // RemoveCluster deletes a cluster with all its objects at once.
@@ -171,7 +213,7 @@ func (e *Env) RemoveCluster(managementCluster, name string) {
 			e.put(keyOf(managementCluster, o), nil)
 		}
 	}
-	for _, gvk := range Kinds.All() {
+	for _, gvk := range append(Kinds.All(), schema.GroupVersionKind{Kind: instanceKind}) {
 		for _, o := range e.objectsOf(key{managementCluster, "Cluster", ClusterNamespace, name}, gvk.Kind) {
 			e.RemoveObject(managementCluster, gvk.Kind, o.GetName())
 		}
@@ -181,7 +223,7 @@ func (e *Env) RemoveCluster(managementCluster, name string) {
 
 // RemoveObject deletes an object of a management cluster at once. A Machine takes its node with it.
 func (e *Env) RemoveObject(managementCluster, kind, name string) {
-	if kind == "Machine" {
+	if kind == "Machine" || kind == instanceKind {
 		delete(e.nodes, name)
 	}
 	e.put(key{managementCluster, kind, ClusterNamespace, name}, nil)

@@ -35,9 +35,6 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 			want(object, what, got, target.Version)
 		}
 	}
-	for _, pool := range e.objectsOf(k, "MachinePool") {
-		atLeast(pool.GetName(), "version", text(pool, "spec", "template", "spec", "version"))
-	}
 	for _, g := range e.groupsOf(k) {
 		want(g.object.GetName(), "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas()))
 		for _, m := range g.machines {
@@ -56,16 +53,18 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 
 func wantedImage(cluster *unstructured.Unstructured, g *group, t *fleetv1.ClusterAPITarget) string {
 	switch {
+	case g.isHosted(), g.isMachinePool(): // the target says nothing about their images
+		return ""
 	case text(cluster, "spec", "topology", "version") != "":
 		return t.ClusterClass
 	case g.isControlPlane():
 		return t.Templates.ControlPlane
 	}
-	return t.Templates.Workers
+	return strings.ReplaceAll(t.Templates.Workers, "${pool}", g.object.GetName())
 }
 
 // Leftovers returns what Windlass has written to a management cluster that still has an effect, each as "<kind> <name>: <what>".
-// Annotations that only record the result of a refresh are not included.
+// Annotations that only record the result of a refresh, or why pools have different templates, are not included.
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request"}
 	effects := []string{"cluster.x-k8s.io/paused", "cluster.x-k8s.io/skip-remediation", "v1beta2.k8sd.io/in-place-upgrade-to"}
@@ -74,7 +73,8 @@ func (e *Env) Leftovers(managementCluster string) []string {
 	for _, gvk := range Kinds.All() {
 		for _, o := range e.Objects(managementCluster, gvk.Kind) {
 			for key := range o.GetAnnotations() {
-				if strings.Contains(key, "windlass.dev/") && !slices.Contains(records, key) || slices.Contains(effects, key) {
+				record := slices.Contains(records, key) || key == "windlass.dev/previous-template" && e.poolsDiffer(managementCluster, o)
+				if strings.Contains(key, "windlass.dev/") && !record || slices.Contains(effects, key) {
 					add(gvk.Kind, o.GetName(), key)
 				}
 			}
@@ -91,4 +91,11 @@ func (e *Env) Leftovers(managementCluster string) []string {
 	}
 	slices.Sort(all)
 	return all
+}
+
+// poolsDiffer reports whether another MachineDeployment of the same cluster has another machine template.
+func (e *Env) poolsDiffer(managementCluster string, pool *unstructured.Unstructured) bool {
+	path := []string{"spec", "template", "spec", "infrastructureRef", "name"}
+	others := e.objectsOf(key{managementCluster, "Cluster", ClusterNamespace, text(pool, "spec", "clusterName")}, pool.GetKind())
+	return slices.ContainsFunc(others, func(o *unstructured.Unstructured) bool { return text(o, path...) != text(pool, path...) })
 }

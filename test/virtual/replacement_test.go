@@ -14,13 +14,12 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 // eu has three control plane machines and three workers.
 func eu(class bool) virtual.Cluster {
-	return virtual.Cluster{Name: "eu", ControlPlane: 3, Pools: []int{3}, Class: class}
+	return virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{3}, Class: class}
 }
 
 func withAndWithoutClass(t *testing.T, mc virtual.ManagementCluster, run func(*fixture)) {
@@ -113,7 +112,7 @@ func TestANormalReplacementIsNeverReportedAsBlocked(t *testing.T) {
 
 func TestAClusterThatFailsInItsControlPlaneReleasesItsSlot(t *testing.T) {
 	t.Parallel()
-	f := newFixture(t, virtual.ManagementCluster{}, eu(true), virtual.Cluster{Name: "us", ControlPlane: 1, Class: true})
+	f := newFixture(t, virtual.ManagementCluster{}, eu(true), virtual.Cluster{Name: "us", Kind: virtual.Kubeadm, ControlPlane: 1, Class: true})
 	f.Annotate(mgmt, "Cluster", "eu", map[string]string{virtual.HookAnnotation: ""})
 	f.apply(replaceWith("good"), noCanaries)
 	f.await(2*time.Hour, "eu", "^Failed")
@@ -177,7 +176,7 @@ func TestARetryDoesNotOverwriteAnImageThatWasCorrectedByHand(t *testing.T) {
 	f := newFixture(t, virtual.ManagementCluster{}, eu(false))
 	f.apply(replaceWith("bad"))
 	f.await(2*time.Hour, "eu", "^Failed")
-	f.SetField(mgmt, fakeapi.ControlPlane.Kind, "eu-cp", "good", "spec", "machineTemplate", "spec", "infrastructureRef", "name")
+	f.SetField(mgmt, virtual.Kubeadm, "eu-cp", "good", "spec", "machineTemplate", "spec", "infrastructureRef", "name")
 	f.Run(time.Minute)
 	f.request("again", fleetv1.VerbRetry, "eu")
 	f.Run(time.Minute)
@@ -252,7 +251,7 @@ func TestARevertedVersionIsNotWrittenAgain(t *testing.T) {
 	f := newFixture(t, virtual.ManagementCluster{}, eu(false))
 	f.apply(replaceWith("good"))
 	f.Run(time.Minute)
-	f.SetField(mgmt, fakeapi.ControlPlane.Kind, "eu-cp", virtual.InitialVersion, "spec", "version")
+	f.SetField(mgmt, virtual.Kubeadm, "eu-cp", virtual.InitialVersion, "spec", "version")
 	f.Run(2 * time.Hour)
 	f.await(0, "eu", "^Failed ChangedByOther .* set spec.version of .*/eu-cp to v1.33.4")
 	for _, name := range f.Nodes() {
@@ -300,7 +299,7 @@ func TestTheRecordShowsAControlPlaneThatWasReplacedAfterTheWindowClosed(t *testi
 		"cancelled": func(f *fixture) { f.request("stop", fleetv1.VerbCancel) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", ControlPlane: 3})
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 3})
 			f.BootTime = 25 * time.Minute
 			now := f.Clock.Now().UTC()
 			f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "daily"}, Spec: fleetv1.MaintenanceCalendarSpec{

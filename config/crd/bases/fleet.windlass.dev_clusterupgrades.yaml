@@ -150,17 +150,23 @@ spec:
                             be the name of a machine template, for example ubuntu-v1.34.2
                             or ''ubuntu-${version}'''
                           rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      mergePools:
+                        description: |-
+                          mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
+                          ineligible.
+                        type: boolean
                       workers:
-                        description: 'workers is the template of the machines of every
-                          MachineDeployment, such as ubuntu-${version}. Default: each
-                          keeps its own.'
+                        description: |-
+                          workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
+                          name of the MachineDeployment. Default: each keeps its own.
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates.workers: must be the
-                            name of a machine template, for example ubuntu-v1.34.2
-                            or ''ubuntu-${version}'''
-                          rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                            name of a machine template, for example ubuntu-v1.34.2,
+                            ''ubuntu-${version}'' or ''${pool}-${version}'''
+                          rule: self.replace('${version}', 'v1').replace('${pool}',
+                            'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     type: object
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI.templates: must name a template
@@ -250,6 +256,11 @@ spec:
                 - ControlPlane
                 - Workers
                 type: string
+              notAfterPool:
+                description: notAfterPool is the MachinePool for which notAfter was
+                  computed, if any. Another one waits until it is recomputed.
+                maxLength: 253
+                type: string
               owners:
                 description: owners lists the node groups in upgrade order, each with
                   its target.
@@ -266,6 +277,11 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                    previousTemplate:
+                      description: previousTemplate is the machine template that the
+                        node group had at planning, if the target changes it.
+                      maxLength: 512
+                      type: string
                     role:
                       description: role of its machines.
                       enum:
@@ -274,13 +290,13 @@ spec:
                       type: string
                     target:
                       description: target as the annotation carries it, such as channel=1.33-classic/stable.
-                      maxLength: 300
+                      maxLength: 330
                       minLength: 1
                       type: string
                     version:
                       description: version is the minimum kubelet version, within
                         the same minor version.
-                      maxLength: 32
+                      maxLength: 64
                       minLength: 1
                       type: string
                   required:
@@ -380,6 +396,10 @@ spec:
                             && duration(self) >= duration('1s') && duration(self)
                             <= duration('24h')
                     type: object
+                  hostedTimeout:
+                    description: hostedTimeout is how long the upgrade of a control
+                      plane without Nodes may take. Default 2h.
+                    type: string
                   machine:
                     description: machine configures timeouts and retries.
                     properties:
@@ -515,8 +535,8 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: a ClusterUpgrade's spec is immutable except for intent, notAfter,
-                notAfterFor, windowEnd, hold, predicted, retries, skip, urgent and
-                action
+                notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip,
+                urgent and action
               rule: self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster
                 && self.managementCluster == oldSelf.managementCluster && self.cluster
                 == oldSelf.cluster && self.wave == oldSelf.wave && self.canary ==
@@ -829,6 +849,12 @@ spec:
                       enum:
                       - ControlPlane
                       - Workers
+                      type: string
+                    runs:
+                      description: runs lists the versions of a MachinePool or a hosted
+                        control plane, separated by spaces. They have no entries in
+                        status.machines.
+                      maxLength: 512
                       type: string
                     total:
                       description: total machines.

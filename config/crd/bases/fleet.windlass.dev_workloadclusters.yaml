@@ -274,6 +274,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  hosted:
+                    description: hosted is true for a control plane without Nodes.
+                      It counts as one machine, with the version that its provider
+                      reports.
+                    type: boolean
                   kind:
                     description: kind of the node group.
                     maxLength: 63
@@ -289,6 +294,10 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  onDelete:
+                    description: onDelete is true if its rollout strategy replaces
+                      only machines that are deleted.
+                    type: boolean
                   outdated:
                     description: outdated counts the machines that Cluster API is
                       going to replace, for example because only the build of their
@@ -296,6 +305,17 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  pinned:
+                    description: pinned is a field that makes its new machines ignore
+                      the version.
+                    maxLength: 128
+                    type: string
+                  previousTemplate:
+                    description: previousTemplate is the template that a MachineDeployment
+                      shared with the others before an unfinished upgrade changed
+                      it.
+                    maxLength: 512
+                    type: string
                   ready:
                     description: ready replicas.
                     format: int32
@@ -438,8 +458,8 @@ spec:
               pools:
                 description: pools lists up to 100 worker node groups.
                 items:
-                  description: OwnerStatus is the observed state of a control plane
-                    or MachineDeployment.
+                  description: OwnerStatus is the observed state of a control plane,
+                    MachineDeployment or MachinePool.
                   properties:
                     byArchitecture:
                       description: byArchitecture counts machines by architecture,
@@ -522,6 +542,11 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                       x-kubernetes-list-type: map
+                    hosted:
+                      description: hosted is true for a control plane without Nodes.
+                        It counts as one machine, with the version that its provider
+                        reports.
+                      type: boolean
                     kind:
                       description: kind of the node group.
                       maxLength: 63
@@ -537,6 +562,10 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                    onDelete:
+                      description: onDelete is true if its rollout strategy replaces
+                        only machines that are deleted.
+                      type: boolean
                     outdated:
                       description: outdated counts the machines that Cluster API is
                         going to replace, for example because only the build of their
@@ -544,6 +573,17 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    pinned:
+                      description: pinned is a field that makes its new machines ignore
+                        the version.
+                      maxLength: 128
+                      type: string
+                    previousTemplate:
+                      description: previousTemplate is the template that a MachineDeployment
+                        shared with the others before an unfinished upgrade changed
+                        it.
+                      maxLength: 512
+                      type: string
                     ready:
                       description: ready replicas.
                       format: int32

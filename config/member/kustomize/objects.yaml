@@ -65,6 +65,15 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - infrastructure.cluster.x-k8s.io
+  resources:
+  - azuremanagedcontrolplanes
+  - azureasomanagedcontrolplanes
+  - gcpmanagedcontrolplanes
+  verbs:
+  - list
+  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -132,6 +141,16 @@ spec:
       - UPDATE
       resources:
       - '*'
+    - apiGroups:
+      - infrastructure.cluster.x-k8s.io
+      apiVersions:
+      - '*'
+      operations:
+      - UPDATE
+      resources:
+      - azuremanagedcontrolplanes
+      - azureasomanagedcontrolplanes
+      - gcpmanagedcontrolplanes
   validations:
   - expression: variables.others.size() == 0
     messageExpression: '"Windlass may change only its own annotations and those of
@@ -165,18 +184,24 @@ spec:
   - expression: '[oldObject, object].map(o, !("spec" in o) ? [] : request.resource.resource
       == "clusters" ? ("topology" in o.spec ? [o.spec, o.spec.topology] : []) : request.resource.resource
       == "machinedeployments" ? [o.spec, o.spec.template, o.spec.template.spec, o.spec.template.spec.infrastructureRef]
-      : request.resource.group == "cluster.x-k8s.io" ? [] : !("machineTemplate" in
-      o.spec) ? [o.spec] : "infrastructureRef" in o.spec.machineTemplate ? [o.spec,
-      o.spec.machineTemplate, o.spec.machineTemplate.infrastructureRef] : "spec" in
-      o.spec.machineTemplate && "infrastructureRef" in o.spec.machineTemplate.spec
+      : request.resource.resource == "machinepools" ? [o.spec, o.spec.template, o.spec.template.spec]
+      : request.resource.group == "cluster.x-k8s.io" ? [] : "infrastructureTemplate"
+      in o.spec ? [o.spec, o.spec.infrastructureTemplate] : !("machineTemplate" in
+      o.spec) ? [o.spec] : "infrastructureTemplate" in o.spec.machineTemplate ? [o.spec,
+      o.spec.machineTemplate, o.spec.machineTemplate.infrastructureTemplate] : "infrastructureRef"
+      in o.spec.machineTemplate ? [o.spec, o.spec.machineTemplate, o.spec.machineTemplate.infrastructureRef]
+      : "spec" in o.spec.machineTemplate && "infrastructureRef" in o.spec.machineTemplate.spec
       ? [o.spec, o.spec.machineTemplate, o.spec.machineTemplate.spec, o.spec.machineTemplate.spec.infrastructureRef]
       : [o.spec])'
     name: levels
   - expression: 'request.resource.resource == "clusters" ? [["topology"], ["version",
       "class", "classRef", "workers", "variables"]] : request.resource.resource ==
       "machinedeployments" ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"],
-      ["name"]] : variables.levels[0].size() == 1 ? [["version"]] : variables.levels[0].size()
-      == 3 ? [["version", "machineTemplate"], ["infrastructureRef"], ["name"]] : [["version",
+      ["name"]] : request.resource.resource == "machinepools" ? [["template"], ["spec"],
+      ["version"]] : variables.levels[0].size() == 1 ? [["version"]] : variables.levels[0].size()
+      == 2 ? [["version", "infrastructureTemplate"], ["name"]] : variables.levels[0].size()
+      == 3 ? [["version", "machineTemplate"], ["infrastructureTemplate" in oldObject.spec.machineTemplate
+      ? "infrastructureTemplate" : "infrastructureRef"], ["name"]] : [["version",
       "machineTemplate"], ["spec"], ["infrastructureRef"], ["name"]]'
     name: changeable
   - expression: '[oldObject, object].map(o, "topology" in o.spec && "workers" in o.spec.topology
@@ -201,6 +226,7 @@ spec:
     name: onlyDefaults
   - expression: variables.replaces && variables.onlyDeferred && variables.onlyDefaults
       && variables.levels[0].size() > 0 && variables.levels[0].size() == variables.levels[1].size()
+      && (variables.levels[0].size() != 3 || variables.changeable[1][0] in variables.levels[1][1])
       && [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k]
       == variables.levels[1 - o][i][k])))

@@ -20,7 +20,7 @@ type ClusterAPITarget struct {
 }
 
 // MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.
-// ${version} in a name is replaced by target.version.
+// ${version} in a name is replaced by target.version. Hosted control planes and MachinePools have no machine template.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; omit it to keep the templates"
 type MachineTemplates struct {
@@ -29,12 +29,25 @@ type MachineTemplates struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.controlPlane: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
 	ControlPlane string `json:"controlPlane,omitempty"`
-	// workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. Default: each keeps its own.
+	// workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
+	// name of the MachineDeployment. Default: each keeps its own.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2, 'ubuntu-${version}' or '${pool}-${version}'"
 	Workers string `json:"workers,omitempty"`
+	// mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
+	// ineligible.
+	// +optional
+	MergePools bool `json:"mergePools,omitempty"`
 }
+
+// ForPool returns the template of a MachineDeployment; empty if it keeps its own.
+func (t MachineTemplates) ForPool(name string) string {
+	return strings.ReplaceAll(t.Workers, "${pool}", name)
+}
+
+// SharedByPools reports whether all MachineDeployments get the same template.
+func (t MachineTemplates) SharedByPools() bool { return t.Workers != "" && t.ForPool("") == t.Workers }
 
 // ForVersion returns a copy with a version filled into the names of templates; nil for nil.
 func (t *ClusterAPITarget) ForVersion(version string) *ClusterAPITarget {

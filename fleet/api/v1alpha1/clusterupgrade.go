@@ -113,10 +113,10 @@ const (
 	UpgradeRemoved UpgradePhase = "Removed"
 )
 
-// ClusterUpgradeSpec is written by the rollout controller. It is immutable, except for intent, notAfter, notAfterFor, windowEnd,
+// ClusterUpgradeSpec is written by the rollout controller. It is immutable, except for intent, notAfter, notAfterFor, notAfterPool, windowEnd,
 // hold, predicted and the effects of actions (retries, skip, urgent, action).
 //
-// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, windowEnd, hold, predicted, retries, skip, urgent and action"
+// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip, urgent and action"
 type ClusterUpgradeSpec struct {
 	// rollout that this belongs to.
 	// +required
@@ -177,6 +177,10 @@ type ClusterUpgradeSpec struct {
 	// notAfterFor is the role for which notAfter was computed. Machines of another role wait until it is recomputed for them.
 	// +optional
 	NotAfterFor OwnerRole `json:"notAfterFor,omitempty"`
+	// notAfterPool is the MachinePool for which notAfter was computed, if any. Another one waits until it is recomputed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	NotAfterPool string `json:"notAfterPool,omitempty"`
 	// windowEnd is when the current or last maintenance window of the cluster ends. It is set while Cluster API may replace machines, which
 	// are reported in the condition OutsideWindow if they are created later.
 	// +optional
@@ -270,13 +274,17 @@ type UpgradeOwner struct {
 	// target as the annotation carries it, such as channel=1.33-classic/stable.
 	// +required
 	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=300
+	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target"`
 	// version is the minimum kubelet version, within the same minor version.
 	// +required
 	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:MaxLength=64
 	Version string `json:"version"`
+	// previousTemplate is the machine template that the node group had at planning, if the target changes it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	PreviousTemplate string `json:"previousTemplate,omitempty"`
 }
 
 // Path returns <management cluster>/<namespace>/<name>.

@@ -175,6 +175,10 @@ type OwnerProgress struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Done int32 `json:"done,omitempty"`
+	// runs lists the versions of a MachinePool or a hosted control plane, separated by spaces. They have no entries in status.machines.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Runs string `json:"runs,omitempty"`
 	// previousRelease is the release annotation that was removed from the node group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

@@ -208,7 +208,7 @@ type Target struct {
 	// version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
 	// with a minor version.
 	// +optional
-	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}([.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?)?$')`,message="target.version: must be a Kubernetes version, for example v1.33.9, v1.33"
 	Version string `json:"version,omitempty"`
 	// refreshedAfter requires each machine to be refreshed after this time, regardless of its version.
@@ -310,7 +310,7 @@ type RolloutPolicyStatus struct {
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// target as the annotations carry it, such as channel=1.33-classic/stable.
 	// +optional
-	// +kubebuilder:validation:MaxLength=300
+	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
 	// rollout is the name of the current Rollout, or of the last one where that was deleted.
 	// +optional

@@ -100,11 +100,11 @@ type RolloutRecordSpec struct {
 	Digest string `json:"digest,omitempty"`
 	// target as the annotations carry it, such as channel=1.33-classic/stable.
 	// +optional
-	// +kubebuilder:validation:MaxLength=300
+	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
 	// version was the minimum kubelet version, such as v1.33.9.
 	// +optional
-	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:MaxLength=64
 	Version string `json:"version,omitempty"`
 	// reference of the change that the policy named.
 	// +optional

@@ -65,6 +65,8 @@ const (
 	DefaultDrainTimeout = 10 * time.Minute
 	// DefaultProgressDeadline is how long a cluster may run without finishing a machine.
 	DefaultProgressDeadline = 4 * time.Hour
+	// DefaultHostedTimeout is how long the upgrade of a hosted control plane may take.
+	DefaultHostedTimeout = 2 * time.Hour
 	// DefaultWorkersWithin is how long workers may wait for the version of their control plane.
 	DefaultWorkersWithin = 24 * time.Hour
 )
@@ -101,6 +103,12 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.workersWithin: must be a duration from 1s to 8760h, for example 24h"
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
+	// hostedTimeout is how long the upgrade of a control plane without Nodes may take, such as that of Kamaji or EKS. Default 2h.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.hostedTimeout: must be a duration from 1s to 8760h, for example 2h"
+	HostedTimeout *metav1.Duration `json:"hostedTimeout,omitempty"`
 	// singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
 	// fleet.windlass.dev/allow-single-control-plane).
 	// +optional
@@ -179,6 +187,9 @@ type UpgradeSettings struct {
 	// workersWithin is how long workers may have to wait for a maintenance window. If it is absent, there is no limit.
 	// +optional
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
+	// hostedTimeout is how long the upgrade of a control plane without Nodes may take. Default 2h.
+	// +optional
+	HostedTimeout *metav1.Duration `json:"hostedTimeout,omitempty"`
 	// beforeStart handles the cluster if it is unreachable at its turn. Default: CatchUp.
 	// +optional
 	BeforeStart BeforeStart `json:"beforeStart,omitempty"`
@@ -221,7 +232,7 @@ func (u *PolicyUpgrade) Settings() UpgradeSettings {
 		SingleControlPlane: SingleControlPlaneRefuse,
 	}
 	u = cmp.Or(u, &PolicyUpgrade{})
-	s.ManagedTopology = cmp.Or(u.ManagedTopology, ManagedTopologyRefuse)
+	s.ManagedTopology, s.HostedTimeout = cmp.Or(u.ManagedTopology, ManagedTopologyRefuse), u.HostedTimeout
 	if u.Order != "" {
 		s.Order = u.Order
 	}
@@ -265,6 +276,11 @@ func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 		settings.WorkersWithin = new(*s.Upgrade.WorkersWithin)
 	}
 	return settings
+}
+
+// TimeoutOfHosted returns hostedTimeout or its default.
+func (s UpgradeSettings) TimeoutOfHosted() time.Duration {
+	return cmp.Or(s.HostedTimeout, &metav1.Duration{Duration: DefaultHostedTimeout}).Duration
 }
 
 // override sets a value where one is given.

@@ -209,7 +209,7 @@ type RoleDuration struct {
 	Recent []int32 `json:"recent,omitempty"`
 }
 
-// OwnerStatus is the observed state of a control plane or MachineDeployment.
+// OwnerStatus is the observed state of a control plane, MachineDeployment or MachinePool.
 type OwnerStatus struct {
 	// kind of the node group.
 	// +required
@@ -241,6 +241,20 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	MachineTemplate string `json:"machineTemplate,omitempty"`
+	// previousTemplate is the template that a MachineDeployment shared with the others before an unfinished upgrade changed it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	PreviousTemplate string `json:"previousTemplate,omitempty"`
+	// hosted is true for a control plane without Nodes. It counts as one machine, with the version that its provider reports.
+	// +optional
+	Hosted bool `json:"hosted,omitempty"`
+	// onDelete is true if its rollout strategy replaces only machines that are deleted.
+	// +optional
+	OnDelete bool `json:"onDelete,omitempty"`
+	// pinned is a field that makes its new machines ignore the version.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Pinned string `json:"pinned,omitempty"`
 	// byRelease counts machines by the target that they were last refreshed to, most first, at most 20.
 	// +optional
 	// +listType=map
@@ -268,3 +282,6 @@ func (w *WorkloadCluster) Path() string { return ClusterPath(w.Spec.ManagementCl
 func ClusterPath(managementCluster string, cluster ObjectRef) string {
 	return managementCluster + "/" + cluster.Namespace + "/" + cluster.Name
 }
+
+// DistributionLabel of a WorkloadCluster is the name of its control plane provider in lower case, such as kubeadm, rke2 or eks.
+const DistributionLabel = "fleet.windlass.dev/distribution"

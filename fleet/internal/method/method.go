@@ -82,7 +82,7 @@ func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, clust
 		}
 	}
 	g, found := u.State.Group(o.ID())
-	if !found || Planned(g, p.Target, p.Version) != p {
+	if !found || Planned(g, p.Target, p.Version).Role != p.Role {
 		return workload.NodeGroup{}, o
 	}
 	o.Present, o.Deleting = true, g.Deleting

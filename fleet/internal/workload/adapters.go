@@ -26,18 +26,20 @@ type adapter struct {
 // Read reads the node groups and machines of a Cluster. The objects that the reader returns are not modified.
 func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.Cluster) (ClusterState, error) {
 	w := ClusterState{Present: true, Cluster: cluster}
+	var cp capi.ControlPlane
 	if gvk, inPlace := kinds.ControlPlane(cluster.ControlPlaneRef); !gvk.Empty() {
 		o, key := capi.Object(gvk), types.NamespacedName{Namespace: cluster.Namespace, Name: cluster.ControlPlaneRef.Name}
 		if err := r.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err == nil {
-			w.addControlPlane(gvk, capi.ParseControlPlane(o), inPlace)
+			cp = capi.ParseControlPlane(o)
+			w.addControlPlane(gvk, cp, inPlace)
 		} else if client.IgnoreNotFound(err) != nil {
 			return ClusterState{}, fmt.Errorf("reading %s %s: %w", gvk.Kind, key, err)
 		}
 	}
 	for _, a := range [...]adapter{
+		{kinds.Machine, (*ClusterState).addMachine},
 		{kinds.MachineDeployment, (*ClusterState).addMachineDeployment},
 		{kinds.MachinePool, (*ClusterState).addMachinePool},
-		{kinds.Machine, (*ClusterState).addMachine},
 	} {
 		if a.kind.Empty() {
 			continue
@@ -56,18 +58,17 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 			a.add(&w, &list.Items[i])
 		}
 	}
+	if cp.Name != "" && w.hasNoNodes(cp) {
+		w.summarizeControlPlane(cp)
+	}
 	return w, nil
 }
 
-// addControlPlane adds a control plane, unless a cloud provider runs it.
 func (w *ClusterState) addControlPlane(gvk schema.GroupVersionKind, cp capi.ControlPlane, inPlace bool) {
-	if !inPlace && cp.Replicas == nil {
-		return
-	}
 	w.Owners = append(w.Owners, NodeGroup{
 		Meta: cp.Meta, GVK: gvk, ControlPlane: true, InPlace: inPlace, Version: cp.Version, Replicas: cp.Replicas,
 		ReadyReplicas: cp.ReadyReplicas, Health: cp.Health(), Template: cp.Template, SpecNotObserved: cp.SpecNotObserved,
-		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(),
+		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(), OnDelete: cp.OnDelete, Pinned: cp.Pinned,
 	})
 }
 
@@ -78,11 +79,6 @@ func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
 		ReadyReplicas: md.ReadyReplicas, Health: capi.Verdict{Status: capi.True}, SpecPaused: md.SpecPaused, Template: md.Template,
 		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager,
 	})
-}
-
-// addMachinePool notes the first MachinePool, which makes the cluster unsupported.
-func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
-	w.MachinePool = cmp.Or(w.MachinePool, o.GetName())
 }
 
 func (w *ClusterState) addMachine(o *unstructured.Unstructured) {

@@ -6,6 +6,7 @@ package workload
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -19,6 +20,9 @@ const (
 	// ReplacingKey holds the name of the upgrade that wrote the version, in the same patch.
 	// +windlass:annotation=Windlass;Cluster, node group
 	ReplacingKey = "windlass.dev/replacing"
+	// PreviousTemplateKey holds the template that all MachineDeployments shared and the one that replaced it, until all have the new one.
+	// +windlass:annotation=Windlass;MachineDeployment
+	PreviousTemplateKey = "windlass.dev/previous-template"
 )
 
 // Hold is what keeps Cluster API from replacing the machines of a node group.
@@ -55,6 +59,9 @@ func (w *ClusterState) Idle(g NodeGroup) bool {
 	if w.Cluster.Class != "" && w.Cluster.Topology.Pending() || !w.HasTopology(g) {
 		return false
 	}
+	if g.Summary != nil {
+		return !g.SpecNotObserved && w.Behind(g) == 0
+	}
 	// The controller does not observe a paused group. Its machines report whether they are up to date all the same.
 	return (!g.SpecNotObserved || g.Paused) && !slices.ContainsFunc(w.MachinesOf(g), g.Outdated)
 }
@@ -77,4 +84,13 @@ func HasHold(o *unstructured.Unstructured) bool {
 // HasDeferredPool reports whether Windlass has deferred a pool in the topology of a Cluster.
 func HasDeferredPool(c capi.Cluster) bool {
 	return slices.ContainsFunc(c.Pools, func(p capi.TopologyPool) bool { return p.Held })
+}
+
+// PreviousTemplate returns the template that a MachineDeployment had before an unfinished upgrade changed it; empty if there is none,
+// or if another client has changed the template since.
+func (o NodeGroup) PreviousTemplate() string {
+	if previous, written, _ := strings.Cut(o.Annotations[PreviousTemplateKey], ","); written == o.Template.Name {
+		return previous
+	}
+	return ""
 }

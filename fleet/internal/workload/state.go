@@ -7,6 +7,7 @@ package workload
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
@@ -19,20 +20,20 @@ import (
 type ClusterState struct {
 	Present bool
 	Cluster capi.Cluster
-	// Owners are the control plane, if its kind is served, and then the MachineDeployments by name.
-	Owners   []NodeGroup
+	// Owners are the control plane, if its kind is served, and then the MachineDeployments and the MachinePools, each by name.
+	Owners []NodeGroup
+	// Machines leaves out those of a control plane without Nodes.
 	Machines []capi.Machine
-	// MachinePool is the name of one of its MachinePools. MachinePoolsUnread means that the hub may not list them.
-	MachinePool        string
+	// MachinePoolsUnread means that the hub may not list MachinePools.
 	MachinePoolsUnread bool
 }
 
-// NodeGroup is a control plane or a MachineDeployment.
+// NodeGroup is a control plane, a MachineDeployment or a MachinePool.
 type NodeGroup struct {
 	capi.Meta
 	// GVK is the kind with which it was read.
 	GVK schema.GroupVersionKind
-	// ControlPlane is false for a MachineDeployment.
+	// ControlPlane is false for workers.
 	ControlPlane bool
 	// InPlace: it is a control plane whose machines can be upgraded in place.
 	InPlace       bool
@@ -52,6 +53,69 @@ type NodeGroup struct {
 	GitOpsManager string
 	// Etcd is the health of a control plane's etcd cluster.
 	Etcd capi.Verdict
+	// Pinned as in capi.ControlPlane.
+	Pinned string
+	// Summary is set for a group that is verified as a whole: a MachinePool, or a control plane without Nodes.
+	Summary *Summary
+}
+
+// Summary is what a provider reports about a node group.
+type Summary struct {
+	// Versions counts the kubelets of a MachinePool. A control plane counts as one.
+	Versions map[string]int32
+	// Busy says what the provider has not finished, apart from those versions; empty if nothing.
+	Busy string
+	// Unverifiable says why no upgrade of the group could be verified; empty if one can.
+	Unverifiable string
+	// Oldest is when the oldest machine of a control plane was created; zero if it has none.
+	Oldest time.Time
+}
+
+// Hosted reports whether it is a control plane without Nodes.
+func (o NodeGroup) Hosted() bool { return o.ControlPlane && o.Summary != nil }
+
+// Provider is that of the cluster's control plane.
+func (w *ClusterState) Provider() capi.Provider {
+	return capi.ProviderOf(w.Cluster.ControlPlaneRef.Kind)
+}
+
+// Kubelets counts the machines of a node group by version. That of a machine without a Node is empty.
+func (w *ClusterState) Kubelets(o NodeGroup) map[string]int32 {
+	if o.Summary != nil {
+		return o.Summary.Versions
+	}
+	count := map[string]int32{}
+	for _, m := range w.Machines {
+		if o.Owns(m) {
+			count[m.KubeletVersion]++
+		}
+	}
+	return count
+}
+
+// Behind counts the replicas of a summarized group that run an older version than its spec has.
+func (w *ClusterState) Behind(o NodeGroup) (n int32) {
+	if o.Summary == nil || o.Version == "" {
+		return 0
+	}
+	want := o.Version
+	if w.Provider().ChoosesPatch {
+		want = version.MinorOf(want)
+	}
+	for runs, count := range o.Summary.Versions {
+		if runs != "" && !o.Runs(runs, want) && !version.LaterMinor(runs, want) {
+			n += count
+		}
+	}
+	return n
+}
+
+// Runs reports whether a version in the summary of the group fulfils a wanted one.
+func (o NodeGroup) Runs(reported, want string) bool {
+	if o.ControlPlane {
+		return version.SpecFits(reported, want)
+	}
+	return version.KubeletFits(reported, want)
 }
 
 // ID is "Kind/Name".
@@ -59,6 +123,9 @@ func (o NodeGroup) ID() string { return o.GVK.Kind + "/" + o.Name }
 
 // Owns reports whether a machine of the same cluster is one of this owner.
 func (o NodeGroup) Owns(m capi.Machine) bool {
+	if o.GVK.Kind == capi.MachinePoolKind {
+		return m.Pool == o.Name
+	}
 	return m.ControlPlane == o.ControlPlane && (o.ControlPlane || m.Deployment == o.Name)
 }
 
@@ -75,49 +142,59 @@ func (w *ClusterState) MachinesOf(o NodeGroup) []capi.Machine {
 
 // NotInPlace says why only Cluster API can upgrade the cluster; empty: it can be upgraded in place.
 func (w *ClusterState) NotInPlace() string {
-	if len(w.Owners) == 0 || !w.Owners[0].ControlPlane || w.Owners[0].InPlace {
-		return ""
-	}
-	return "machines of a " + w.Owners[0].GVK.Kind + " cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
-}
-
-// Unaccounted says which machine has no known owner; empty if there is none. Such a cluster never succeeds.
-func (w *ClusterState) Unaccounted() string {
-	if len(w.Owners) == 0 || !w.Owners[0].ControlPlane {
-		ref := w.Cluster.ControlPlaneRef
-		return fmt.Sprintf("control plane %s %s.%s is absent, or has no machines", ref.Name, ref.Kind, ref.Group)
-	}
-	if cp := w.Owners[0]; !cp.InPlace && cp.Template.Name == "" && !slices.ContainsFunc(w.Machines, cp.Owns) {
-		return fmt.Sprintf("control plane %s has no machines; hosted control planes are not supported", cp.ID())
-	}
-	if why := w.unsupportedPool(); why != "" {
-		return why
-	}
-	known := map[string]bool{}
+	const advice = " cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
 	for _, o := range w.Owners {
-		known[o.Name] = !o.ControlPlane
-	}
-	for _, m := range w.Machines {
-		if !m.ControlPlane && !known[m.Deployment] {
-			return fmt.Sprintf("machine %s belongs to no MachineDeployment", m.Name)
+		if o.ControlPlane && !o.InPlace || o.Summary != nil {
+			return "machines of a " + o.GVK.Kind + advice
 		}
 	}
 	return ""
 }
 
-// unsupportedPool says that the cluster has a MachinePool, which need not have Machine objects; empty if it has none.
-func (w *ClusterState) unsupportedPool() string {
+// Unaccounted says which part of the cluster cannot be verified; empty if there is none. Such a cluster never succeeds.
+func (w *ClusterState) Unaccounted() string {
+	if len(w.Owners) == 0 || !w.Owners[0].ControlPlane {
+		ref := w.Cluster.ControlPlaneRef
+		return fmt.Sprintf("control plane %s %s.%s does not exist, or the hub may not read it", ref.Name, ref.Kind, ref.Group)
+	}
+	if why := w.unreadPools(); why != "" {
+		return why
+	}
+	kinds := map[string]string{}
+	for _, o := range w.Owners[1:] {
+		if kinds[o.Name] != "" {
+			return fmt.Sprintf("a %s and a %s are both named %s, which is not supported", kinds[o.Name], o.GVK.Kind, o.Name)
+		}
+		if kinds[o.Name] = o.GVK.Kind; o.Summary != nil && o.Summary.Unverifiable != "" {
+			return o.Summary.Unverifiable
+		}
+	}
+	for _, m := range w.Machines {
+		if !m.ControlPlane && kinds[m.Deployment] != "MachineDeployment" && kinds[m.Pool] != capi.MachinePoolKind {
+			return fmt.Sprintf("machine %s belongs to no MachineDeployment or MachinePool", m.Name)
+		}
+	}
+	return ""
+}
+
+// unreadPools says that the cluster has MachinePools that were not read; empty if it has none.
+func (w *ClusterState) unreadPools() string {
+	const advice = ", and the hub may not list MachinePools: run windlass register again"
 	others := w.Cluster.DesiredWorkers
 	for _, o := range w.Owners[1:] {
 		others -= ptr.Deref(o.Replicas, 0)
 	}
-	switch {
-	case w.Cluster.MachinePool != "":
-		return fmt.Sprintf("%s in the Cluster's spec.topology is a MachinePool, which is not supported", w.Cluster.MachinePool)
-	case w.MachinePool != "":
-		return fmt.Sprintf("it has MachinePool %s, which is not supported", w.MachinePool)
-	case w.MachinePoolsUnread && others > 0:
-		return fmt.Sprintf("%d of its workers belong to no MachineDeployment; MachinePools are not supported", others)
+	for _, p := range w.Cluster.Pools {
+		switch {
+		case !p.MachinePool || slices.ContainsFunc(w.Owners, func(o NodeGroup) bool { return w.Cluster.Pool(o.Meta) == p }):
+		case w.MachinePoolsUnread:
+			return p.Name + " in the Cluster's spec.topology is a MachinePool" + advice
+		default:
+			return "MachinePool " + p.Name + " of the Cluster's spec.topology does not exist yet"
+		}
+	}
+	if w.MachinePoolsUnread && others > 0 {
+		return fmt.Sprintf("%d of its workers belong to no MachineDeployment%s", others, advice)
 	}
 	return ""
 }

@@ -24,8 +24,8 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var _ = It("gets clusters through a freeze, a bad image, a hook and a broken ClusterClass", func(ctx SpecContext) {
-	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass)
+var _ = It("gets clusters through a freeze, a bad image, a hook and a broken ClusterClass, and upgrades a mixed fleet", func(ctx SpecContext) {
+	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, upgradeAMixedFleet)
 }, SpecTimeout(8*time.Minute))
 
 func freezeDuringADrain(ctx context.Context) {

@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -57,7 +58,7 @@ var _ = It("windlass inventory reads through an exec plugin what the hub records
 		g.Expect(err).NotTo(HaveOccurred())
 
 		list := &fleetv1.WorkloadClusterList{}
-		g.Expect(hub.Hub.List(ctx, list)).To(Succeed())
+		g.Expect(hub.Hub.List(ctx, list, client.MatchingFields{"spec.managementCluster": member})).To(Succeed())
 		var recorded []*fleetv1.WorkloadCluster
 		for i := range list.Items {
 			recorded = append(recorded, &list.Items[i])

@@ -102,7 +102,7 @@ func newTwins(ctx context.Context, name string) twins {
 	spec := all[slices.IndexFunc(all, func(c capistack.ClusterSpec) bool { return c.Name == name })]
 	t := twins{ctx, name, virtual.New(GinkgoT(), fakeapi.Start)}
 	t.model.AddManagementCluster(member, virtual.ManagementCluster{})
-	t.model.AddCluster(member, virtual.Cluster{Name: name, ControlPlane: 1, Pools: []int{int(spec.Workers)}, Class: spec.ClusterClass})
+	t.model.AddCluster(member, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{int(spec.Workers)}, Class: spec.ClusterClass})
 	return t
 }
 
@@ -110,9 +110,6 @@ func newTwins(ctx context.Context, name string) twins {
 func (t twins) patch(kind schema.GroupVersionKind, suffix, merge string) {
 	GinkgoHelper()
 	patch(t.ctx, stack.Client, kind, t.name, t.name+suffix, merge)
-	if kind == controlPlaneKind {
-		kind = fakeapi.ControlPlane
-	}
 	patch(t.ctx, t.model.Client(member), kind, virtual.ClusterNamespace, t.name+suffix, merge)
 }
 

@@ -75,6 +75,8 @@ var _ = BeforeSuite(func() {
 	var made errgroup.Group
 	made.SetLimit(5) // all at once make requests to the API server time out
 	for _, c := range append(modelledClusters(), []capistack.ClusterSpec{
+		{Name: pooled, PoolWorkers: 2},
+		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
 		{Name: frozen, Workers: 3},
 		{Name: badImage},
 		{Name: hooked, ClusterClass: true, Workers: 1},
@@ -92,6 +94,8 @@ var _ = BeforeSuite(func() {
 	Expect(made.Wait()).To(Succeed())
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd}
 	Expect(hub.Register(ctx, stack.Server, spec, nil)).To(Succeed())
+	startScripted(ctx)
+	Expect(hub.Register(ctx, scripted.Server, fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true}, nil)).To(Succeed())
 	Expect(hub.StartHub()).To(Succeed())
 })
 

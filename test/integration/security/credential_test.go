@@ -19,6 +19,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -26,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/policy"
@@ -162,13 +164,15 @@ var _ = Describe("A registration", Ordered, func() {
 			err := world.Hub.List(ctx, &all, client.MatchingLabels{inventory.ManagementClusterLabel: name})
 			return all.Items, err
 		}
-		Eventually(ctx, clusters).Should(ConsistOf(HaveField("Status.Unsupported", "it has MachinePool spot, which is not supported")))
+		Eventually(ctx, clusters).Should(ConsistOf(HaveField("Status.Pools", ContainElement(HaveField("Name", "spot")))))
 
 		By("restoring the role of an earlier release, and connecting again")
 		role := &rbacv1.ClusterRole{}
 		Expect(member.Client.Get(ctx, client.ObjectKey{Name: "windlass-member-read"}, role)).To(Succeed())
 		role.Rules[0].Resources = slices.DeleteFunc(role.Rules[0].Resources, func(r string) bool { return r == "machinepools" })
+		role.Rules = slices.DeleteFunc(role.Rules, func(r rbacv1.PolicyRule) bool { return r.APIGroups[0] == capi.InfrastructureGroup })
 		Expect(member.Client.Update(ctx, role)).To(Succeed())
+		Expect(member.InstallSchemaless(ctx, schema.GroupVersionKind{Group: capi.InfrastructureGroup, Version: "v1beta1", Kind: "GCPManagedControlPlane"})).To(Succeed())
 		_, mc := registrar(ctx, "")
 		Expect(world.Hub.Patch(ctx, mc, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"access":"ReadOnly"}}`)))).To(Succeed())
 		Eventually(ctx, current).Should(And(isReady, HaveField("Status.MachinePoolsUnread", true)))

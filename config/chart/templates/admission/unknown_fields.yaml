@@ -336,14 +336,14 @@ spec:
       + "; known fields: clusterClass, templates"'
   - expression: variables.spec_target_clusterAPI_templates == ""
     messageExpression: '"spec.target.clusterAPI.templates: unknown field " + variables.spec_target_clusterAPI_templates
-      + "; known fields: controlPlane, workers"'
+      + "; known fields: controlPlane, mergePools, workers"'
   - expression: variables.spec_unreachable == ""
     messageExpression: '"spec.unreachable: unknown field " + variables.spec_unreachable
       + "; known fields: beforeStart, grace, maxUnknown"'
   - expression: variables.spec_upgrade == ""
     messageExpression: '"spec.upgrade: unknown field " + variables.spec_upgrade +
-      "; known fields: drain, machine, managedTopology, maxConcurrentMachines, order,
-      progressDeadline, singleControlPlane, workersWithin"'
+      "; known fields: drain, hostedTimeout, machine, managedTopology, maxConcurrentMachines,
+      order, progressDeadline, singleControlPlane, workersWithin"'
   - expression: variables.spec_upgrade_drain == ""
     messageExpression: '"spec.upgrade.drain: unknown field " + variables.spec_upgrade_drain
       + "; known fields: timeout"'
@@ -432,15 +432,17 @@ spec:
     name: spec_target_clusterAPI
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) &&
       has(object.spec.target.clusterAPI.templates) ? dyn(object.spec.target.clusterAPI.templates).map(k,
-      !(k in ["controlPlane", "workers"]), "\"" + k + "\"").join(", ") : ""'
+      !(k in ["controlPlane", "mergePools", "workers"]), "\"" + k + "\"").join(",
+      ") : ""'
     name: spec_target_clusterAPI_templates
   - expression: 'has(object.spec.unreachable) ? dyn(object.spec.unreachable).map(k,
       !(k in ["beforeStart", "grace", "maxUnknown"]), "\"" + k + "\"").join(", ")
       : ""'
     name: spec_unreachable
   - expression: 'has(object.spec.upgrade) ? dyn(object.spec.upgrade).map(k, !(k in
-      ["drain", "machine", "managedTopology", "maxConcurrentMachines", "order", "progressDeadline",
-      "singleControlPlane", "workersWithin"]), "\"" + k + "\"").join(", ") : ""'
+      ["drain", "hostedTimeout", "machine", "managedTopology", "maxConcurrentMachines",
+      "order", "progressDeadline", "singleControlPlane", "workersWithin"]), "\"" +
+      k + "\"").join(", ") : ""'
     name: spec_upgrade
   - expression: 'has(object.spec.upgrade) && has(object.spec.upgrade.drain) ? dyn(object.spec.upgrade.drain).map(k,
       !(k in ["timeout"]), "\"" + k + "\"").join(", ") : ""'

@@ -592,17 +592,23 @@ spec:
                                 must be the name of a machine template, for example
                                 ubuntu-v1.34.2 or ''ubuntu-${version}'''
                               rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          mergePools:
+                            description: |-
+                              mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
+                              ineligible.
+                            type: boolean
                           workers:
-                            description: 'workers is the template of the machines
-                              of every MachineDeployment, such as ubuntu-${version}.
-                              Default: each keeps its own.'
+                            description: |-
+                              workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
+                              name of the MachineDeployment. Default: each keeps its own.
                             maxLength: 253
                             type: string
                             x-kubernetes-validations:
                             - message: 'target.clusterAPI.templates.workers: must
-                                be the name of a machine template, for example ubuntu-v1.34.2
-                                or ''ubuntu-${version}'''
-                              rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                be the name of a machine template, for example ubuntu-v1.34.2,
+                                ''ubuntu-${version}'' or ''${pool}-${version}'''
+                              rule: self.replace('${version}', 'v1').replace('${pool}',
+                                'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
@@ -657,7 +663,7 @@ spec:
                     description: |-
                       version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
                       with a minor version.
-                    maxLength: 32
+                    maxLength: 64
                     type: string
                     x-kubernetes-validations:
                     - message: 'target.version: must be a Kubernetes version, for
@@ -773,6 +779,17 @@ spec:
                             <= duration('24h')
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  hostedTimeout:
+                    description: hostedTimeout is how long the upgrade of a control
+                      plane without Nodes may take, such as that of Kamaji or EKS.
+                      Default 2h.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'upgrade.hostedTimeout: must be a duration from 1s
+                        to 8760h, for example 2h'
+                      rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                        && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                   machine:
                     description: machine configures timeouts and retries.
                     properties:
@@ -1282,7 +1299,7 @@ spec:
                 type: integer
               target:
                 description: target as the annotations carry it, such as channel=1.33-classic/stable.
-                maxLength: 300
+                maxLength: 330
                 type: string
               waves:
                 description: waves are the effective values of each wave, in order.

@@ -506,11 +506,11 @@ spec:
                 type: string
               target:
                 description: target as the annotations carry it, such as channel=1.33-classic/stable.
-                maxLength: 300
+                maxLength: 330
                 type: string
               version:
                 description: version was the minimum kubelet version, such as v1.33.9.
-                maxLength: 32
+                maxLength: 64
                 type: string
               waves:
                 description: waves in order, the canaries first, with their approvers.

@@ -162,17 +162,23 @@ spec:
                                 must be the name of a machine template, for example
                                 ubuntu-v1.34.2 or ''ubuntu-${version}'''
                               rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          mergePools:
+                            description: |-
+                              mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
+                              ineligible.
+                            type: boolean
                           workers:
-                            description: 'workers is the template of the machines
-                              of every MachineDeployment, such as ubuntu-${version}.
-                              Default: each keeps its own.'
+                            description: |-
+                              workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
+                              name of the MachineDeployment. Default: each keeps its own.
                             maxLength: 253
                             type: string
                             x-kubernetes-validations:
                             - message: 'target.clusterAPI.templates.workers: must
-                                be the name of a machine template, for example ubuntu-v1.34.2
-                                or ''ubuntu-${version}'''
-                              rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                be the name of a machine template, for example ubuntu-v1.34.2,
+                                ''ubuntu-${version}'' or ''${pool}-${version}'''
+                              rule: self.replace('${version}', 'v1').replace('${pool}',
+                                'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         type: object
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
@@ -225,7 +231,7 @@ spec:
                     description: |-
                       version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
                       with a minor version.
-                    maxLength: 32
+                    maxLength: 64
                     type: string
                     x-kubernetes-validations:
                     - message: 'target.version: must be a Kubernetes version, for

@@ -270,6 +270,11 @@ spec:
                     x-kubernetes-list-map-keys:
                     - name
                     x-kubernetes-list-type: map
+                  hosted:
+                    description: hosted is true for a control plane without Nodes.
+                      It counts as one machine, with the version that its provider
+                      reports.
+                    type: boolean
                   kind:
                     description: kind of the node group.
                     maxLength: 63
@@ -285,6 +290,10 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  onDelete:
+                    description: onDelete is true if its rollout strategy replaces
+                      only machines that are deleted.
+                    type: boolean
                   outdated:
                     description: outdated counts the machines that Cluster API is
                       going to replace, for example because only the build of their
@@ -292,6 +301,17 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  pinned:
+                    description: pinned is a field that makes its new machines ignore
+                      the version.
+                    maxLength: 128
+                    type: string
+                  previousTemplate:
+                    description: previousTemplate is the template that a MachineDeployment
+                      shared with the others before an unfinished upgrade changed
+                      it.
+                    maxLength: 512
+                    type: string
                   ready:
                     description: ready replicas.
                     format: int32
@@ -434,8 +454,8 @@ spec:
               pools:
                 description: pools lists up to 100 worker node groups.
                 items:
-                  description: OwnerStatus is the observed state of a control plane
-                    or MachineDeployment.
+                  description: OwnerStatus is the observed state of a control plane,
+                    MachineDeployment or MachinePool.
                   properties:
                     byArchitecture:
                       description: byArchitecture counts machines by architecture,
@@ -518,6 +538,11 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                       x-kubernetes-list-type: map
+                    hosted:
+                      description: hosted is true for a control plane without Nodes.
+                        It counts as one machine, with the version that its provider
+                        reports.
+                      type: boolean
                     kind:
                       description: kind of the node group.
                       maxLength: 63
@@ -533,6 +558,10 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                    onDelete:
+                      description: onDelete is true if its rollout strategy replaces
+                        only machines that are deleted.
+                      type: boolean
                     outdated:
                       description: outdated counts the machines that Cluster API is
                         going to replace, for example because only the build of their
@@ -540,6 +569,17 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    pinned:
+                      description: pinned is a field that makes its new machines ignore
+                        the version.
+                      maxLength: 128
+                      type: string
+                    previousTemplate:
+                      description: previousTemplate is the template that a MachineDeployment
+                        shared with the others before an unfinished upgrade changed
+                        it.
+                      maxLength: 512
+                      type: string
                     ready:
                       description: ready replicas.
                       format: int32

@@ -46,6 +46,10 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	if !o.Present {
 		return o, plan
 	}
+	if g.Summary != nil { // added after planning
+		o.Summary = &cluster.Summary{Verdict: cluster.Verdict{Status: cluster.False, Message: u.State.NotInPlace()}}
+		return o, plan
+	}
 	marks := protocol.Own.Read(g.Annotations)
 	o.To, o.HasTo = marks.To, marks.HasTo
 	o.Finished = marks.Status == protocol.StatusDone && marks.Release == p.Target

@@ -4,9 +4,9 @@
 package replace
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -42,14 +42,21 @@ func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
 		}
 	}
 	for _, g := range rolling {
-		if g.ControlPlane && g.Etcd.Status == capi.False {
-			return cluster.Blocker{Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details"}
+		if b := cmp.Or(unhealthyEtcdCluster(g), summaryBlocker(g)); b.Cause != "" {
+			return b
 		}
 	}
 	if c.Topology.Stale {
 		return cluster.Blocker{Cause: "Cluster API has not reconciled the topology", Advice: "Check that its controllers are running", Routine: true}
 	}
 	return cluster.Blocker{}
+}
+
+func unhealthyEtcdCluster(g group) cluster.Blocker {
+	if !g.ControlPlane || g.Etcd.Status != capi.False {
+		return cluster.Blocker{}
+	}
+	return cluster.Blocker{Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details"}
 }
 
 func wrongKubelet(g group, m capi.Machine) cluster.Blocker {
@@ -110,7 +117,6 @@ func pendingDeletion(_ group, m capi.Machine) cluster.Blocker {
 // obstruction returns an outdated control plane machine without a Node. A control plane does not scale while it has one, so it would
 // never get to the corrected spec. Not all providers report which machines are outdated; one from before the last write is, too.
 func (g group) obstruction() string {
-	const clockSkew = time.Minute
 	for _, m := range g.machines {
 		older := m.SpecUpToDate == capi.Unknown && m.Created.Add(clockSkew).Before(g.observed.GrantedAt)
 		if g.ControlPlane && !g.SpecNotObserved && m.NodeName == "" && !m.Deleting && (g.Outdated(m) || older) {

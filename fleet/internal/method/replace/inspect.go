@@ -6,6 +6,7 @@ package replace
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,8 +14,11 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Inspect finds out whether the next write would be accepted, and which client has reverted an earlier one.
@@ -41,8 +45,8 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 		case o.Replacement.Spec == cluster.SpecRollingOut && len(outdated) == 0:
 			return "", nil
 		case o.Replacement.Spec != cluster.SpecOutdated:
-		case g.OnDelete:
-			return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate", nil
+		case g.unable() != "":
+			return g.unable(), nil
 		default:
 			outdated, writes = append(outdated, g), append(writes, g.writable())
 		}
@@ -50,10 +54,59 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 	if len(outdated) == 0 {
 		return "", nil
 	}
+	if why, err := cannotWork(ctx, u, outdated); err != nil || why != "" {
+		return why, err
+	}
 	if missing, err := u.Writer.MissingTemplate(ctx, writes); err != nil || missing != "" {
 		return missing, err
 	}
-	return u.Writer.Refusal(ctx, u.State.Cluster, writes[0], outdated[0].wanted())
+	return dryRun(ctx, u, outdated)
+}
+
+// unable returns why a node group must not get the target; empty if it may.
+func (g group) unable() string {
+	if g.OnDelete {
+		return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate"
+	}
+	for _, runs := range append(slices.Sorted(maps.Keys(g.upgrade.State.Kubelets(g.NodeGroup))), g.Version) {
+		if g.Summary != nil && version.LaterMinor(runs, g.observed.Version) { // no webhook would refuse it
+			return fmt.Sprintf("%s has %s, and would be downgraded to %s: skip the cluster, or choose a newer target", g.ID(), runs, g.observed.Version)
+		}
+	}
+	return ""
+}
+
+// cannotWork repeats the checks of the plan before the first write, since the cluster may have changed. It also reads the bootstrap
+// templates, which the inventory does not have.
+func cannotWork(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
+	if slices.ContainsFunc(u.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() }) {
+		return "", nil
+	}
+	target := observe.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
+	if w := observe.ReplacementRefusal(new(inventory.Status("", u.State)), target); w.Reason != "" {
+		return w.Message, nil
+	}
+	for _, g := range outdated {
+		if !u.State.Owners[0].InPlace || g.ControlPlane {
+			continue
+		}
+		if object, field, err := u.Writer.PinnedSnap(ctx, g.writable()); err != nil {
+			return "", err
+		} else if field != "" {
+			return observe.PinnedMessage(object, field), nil
+		}
+	}
+	return "", nil
+}
+
+// dryRun tries the next write, and that of the first MachinePool, which needs other permissions.
+func dryRun(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
+	why, err := u.Writer.Refusal(ctx, u.State.Cluster, outdated[0].writable(), outdated[0].wanted())
+	i := slices.IndexFunc(outdated, func(g group) bool { return g.GVK.Kind == capi.MachinePoolKind })
+	if err != nil || why != "" || i <= 0 || u.State.Cluster.Class != "" {
+		return why, err
+	}
+	return u.Writer.Refusal(ctx, u.State.Cluster, outdated[i].writable(), outdated[i].wanted())
 }
 
 // checkDeletion leaves an obstruction to the operator if the hub may not delete it.

@@ -6,6 +6,7 @@ package replace
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -33,6 +34,9 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	for _, p := range u.Groups {
 		g := newGroup(u, p)
 		o.Owners = append(o.Owners, g.observed)
+		if g.Hosted() && g.observed.Replacement.Spec != cluster.SpecApplied {
+			o.ProgressDeadline, o.Replacement.Hosted = u.Object.Spec.Upgrade.TimeoutOfHosted(), true
+		}
 		if o.Replacement.Reverted == "" && g.reverted() {
 			o.Replacement.Reverted = g.ID()
 		}
@@ -52,21 +56,29 @@ type group struct {
 	workload.NodeGroup
 
 	upgrade  method.Upgrade
+	planned  fleetv1.UpgradeOwner
 	machines []capi.Machine
 	observed cluster.Owner
 }
 
 func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
-	g := group{upgrade: u}
+	g := group{upgrade: u, planned: p}
 	if g.NodeGroup, g.observed = u.ObserveGroup(p); !g.observed.Present {
 		return g
 	}
-	g.machines = u.State.MachinesOf(g.NodeGroup)
 	o, hold, written := &g.observed, u.State.HoldOn(g.NodeGroup), g.versionWritten() && g.imageWritten()
 	o.Held, o.Released, o.Paused = hold.Paused || hold.Deferred, hold.Released, hold.Foreign
-	o.HasVersion = version.SpecFits(g.Version, p.Version) && u.State.HasTopology(g.NodeGroup)
-	for _, m := range g.machines {
-		o.Machines = append(o.Machines, g.observeMachine(m, written))
+	o.HasVersion = g.specFits() && u.State.HasTopology(g.NodeGroup)
+	if g.Summary == nil {
+		g.machines = u.State.MachinesOf(g.NodeGroup)
+	} else if o.Summary = g.summarize(written); o.Held && o.HasVersion {
+		o.Held, o.Released = false, true // the deferral came too late
+	}
+	for i := range g.machines {
+		if m := &g.machines[i]; m.SpecUpToDate == capi.Unknown && g.predatesTemplate(m.Created) {
+			m.SpecUpToDate = capi.False
+		}
+		o.Machines = append(o.Machines, g.observeMachine(g.machines[i], written))
 	}
 	o.Replacement = g.observeRollout()
 	o.Replacement.Spec, o.Ours = g.specState(written)
@@ -106,7 +118,20 @@ func (g group) versionWritten() bool {
 	if c := g.upgrade.State.Cluster; c.Class != "" {
 		return version.SpecFits(c.TopologyVersion, g.observed.Version)
 	}
-	return version.SpecFits(g.Version, g.observed.Version)
+	return g.specFits()
+}
+
+func (g group) specFits() bool {
+	return version.SpecFits(g.Version, g.observed.Version) || g.upgradedByProvider()
+}
+
+// clockSkew is how far the clock of a management cluster may be behind that of the hub.
+const clockSkew = time.Minute
+
+// predatesTemplate reports whether a control plane machine was created before this upgrade changed its template. Not all providers
+// report which machines are outdated.
+func (g group) predatesTemplate(created time.Time) bool {
+	return g.ControlPlane && g.planned.PreviousTemplate != "" && !created.IsZero() && created.Add(clockSkew).Before(g.observed.GrantedAt)
 }
 
 // imageWritten reports whether the group has the ClusterClass or the machine template of the target.
@@ -119,10 +144,10 @@ func (g group) imageWritten() bool {
 // come from the class.
 func (g group) newTemplate() capi.Template {
 	t, names := g.Template, g.upgrade.Object.Spec.ClusterAPI.Templates
-	if t.Name = names.Workers; g.ControlPlane {
+	if t.Name = names.ForPool(g.Name); g.ControlPlane {
 		t.Name = names.ControlPlane
 	}
-	if t.Name == g.Template.Name || g.upgrade.State.Cluster.Class != "" {
+	if t.Name == g.Template.Name || g.upgrade.State.Cluster.Class != "" || g.Summary != nil && g.Template.Name == "" {
 		return capi.Template{}
 	}
 	return t
@@ -146,6 +171,10 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	state := g.upgrade.State
 	r := cluster.GroupReplacement{
 		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
+	}
+	if g.Summary != nil {
+		r.RollsOut, r.ChangesVersion = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0
+		return r
 	}
 	for _, m := range g.machines {
 		r.RollsOut, r.ChangesVersion = r.RollsOut || g.Outdated(m), r.ChangesVersion || !g.HasVersion(m)
@@ -197,6 +226,9 @@ func verify(m capi.Machine, expected string) capi.Verdict {
 
 // verified reports whether a node group has exactly the desired number of machines, all verified.
 func verified(o cluster.Owner) bool {
+	if o.Summary != nil {
+		return o.Summary.Verdict.Good()
+	}
 	unverified := func(m cluster.Machine) bool { return !m.Proven.Good() }
 	return len(o.Machines) == o.Replicas && o.Health.Status != cluster.False && !slices.ContainsFunc(o.Machines, unverified)
 }

@@ -16,6 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -41,14 +43,18 @@ func (Method) Start(ctx context.Context, u method.Upgrade, of workload.NodeGroup
 	if r := g.observed.Replacement; r.Spec != cluster.SpecOutdated && (r.Marked || g.observed.Ours) && g.observed.Held {
 		return release(ctx, u, of)
 	}
-	return u.Writer.Replace(ctx, u.State.Cluster, g.writable(), g.wanted())
+	wanted := g.wanted()
+	if pools := inventory.Status("", u.State).Pools; len(pools) > 1 && !g.ControlPlane && u.Object.Spec.ClusterAPI.Templates.SharedByPools() {
+		wanted.PreviousTemplate, _ = observe.CommonTemplate(pools)
+	}
+	return u.Writer.Replace(ctx, u.State.Cluster, g.writable(), wanted)
 }
 
 // Stop defers a pool in spec.topology while the version is not there yet. Later, Cluster API may propagate the version at any moment,
-// and only a pause is certain to stop the pool.
+// and only a pause is certain to stop a MachineDeployment. A pause would not stop the provider of a MachinePool.
 func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
 	c := u.State.Cluster
-	if c.Pool(g.Meta).Name != "" && !version.SpecFits(c.TopologyVersion, u.Groups[0].Version) {
+	if g.Summary != nil || c.Pool(g.Meta).Name != "" && !version.SpecFits(c.TopologyVersion, u.Groups[0].Version) {
 		return u.Writer.SetDeferred(ctx, c, writable(g), true)
 	}
 	return u.Writer.SetPaused(ctx, c, writable(g), true)
@@ -70,10 +76,12 @@ func (Method) Finish(ctx context.Context, u method.Upgrade, _ cluster.Step) erro
 func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.Duration, error) {
 	state := u.State
 	for _, g := range state.Owners {
-		hold := state.HoldOn(g)
-		started := marks(u, g.Meta) || marks(u, state.Cluster.Meta)
-		if started && !g.ControlPlane && !hold.Any() && hold.Foreign == "" && !state.Idle(g) && !g.Deleting && !state.Cluster.Deleting {
+		switch {
+		case !marks(u, g.Meta) && !marks(u, state.Cluster.Meta), !mayContinue(state, g):
+		case g.Summary == nil:
 			return method.RetryDelay, u.Writer.SetPaused(ctx, state.Cluster, writable(g), true)
+		case !state.HasTopology(g) && state.Cluster.Pool(g.Meta).Name != "":
+			return method.RetryDelay, u.Writer.SetDeferred(ctx, state.Cluster, writable(g), true)
 		}
 	}
 	if wrote, err := unmark(ctx, u); wrote {
@@ -85,12 +93,21 @@ func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.
 	return 0, nil
 }
 
+// mayContinue reports whether a pool has machines to replace, and no hold.
+func mayContinue(state workload.ClusterState, g workload.NodeGroup) bool {
+	hold := state.HoldOn(g)
+	return !g.ControlPlane && !hold.Any() && hold.Foreign == "" && !state.Idle(g) && !g.Deleting && !state.Cluster.Deleting
+}
+
 func marks(u method.Upgrade, o capi.Meta) bool {
 	return o.Annotations[workload.ReplacingKey] == u.Writer.Holder.String()
 }
 
 // unmark removes the upgrade's annotation from one object, and reports whether there was one.
 func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
+	if g, found := obsoleteTemplateRecord(u.State); found {
+		return true, u.Writer.ForgetTemplate(ctx, u.State.Cluster, writable(g))
+	}
 	objects := []drive.Owner{{Meta: u.State.Cluster.Meta, GVK: u.Writer.Kinds.Cluster}}
 	for _, g := range u.State.Owners {
 		objects = append(objects, writable(g))
@@ -101,6 +118,18 @@ func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 		}
 	}
 	return false, nil
+}
+
+// obsoleteTemplateRecord returns a MachineDeployment that records its previous template although all have the same one again.
+func obsoleteTemplateRecord(state workload.ClusterState) (workload.NodeGroup, bool) {
+	pools := slices.DeleteFunc(slices.Clone(state.Owners), func(g workload.NodeGroup) bool { return g.ControlPlane || g.Summary != nil })
+	for _, g := range pools {
+		differs := func(other workload.NodeGroup) bool { return other.Template.Name != g.Template.Name }
+		if _, has := g.Annotations[workload.PreviousTemplateKey]; has && (g.PreviousTemplate() == "" || !slices.ContainsFunc(pools, differs)) {
+			return g, true
+		}
+	}
+	return workload.NodeGroup{}, false
 }
 
 // release removes one hold from a pool.
@@ -130,7 +159,7 @@ func (g group) writable() drive.Owner {
 // wanted is what to write. A version that is newer than the target stays, since none is ever lowered.
 func (g group) wanted() drive.Version {
 	v := drive.Version{Version: g.observed.Version, Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
-	if g.versionWritten() {
+	if g.versionWritten() { // only the image changes
 		v.Version = cmp.Or(g.upgrade.State.Cluster.TopologyVersion, g.Version)
 	}
 	return v

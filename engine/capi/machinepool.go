@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package capi
+
+import "k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+// MachinePoolKind is the kind of a MachinePool.
+const MachinePoolKind = "MachinePool"
+
+// MachinePool is a group of workers that the infrastructure provider upgrades. It need not have Machines.
+type MachinePool struct {
+	Meta
+	Version  string
+	Replicas *int32
+	// StatusReplicas is the number of its instances, and ReadyNodes that of their Nodes that were ready when the pool last changed.
+	StatusReplicas, ReadyNodes int32
+	// Kubelets counts its Nodes by version. Cluster API reports that from 1.14 on.
+	Kubelets map[string]int32
+	// Running means that all desired Nodes have joined.
+	Running bool
+	// SpecNotObserved and GitOpsManager are as in MachineDeployment.
+	SpecNotObserved bool
+	GitOpsManager   string
+}
+
+// readyNodesField is where v1beta2 counts ready Nodes. Its status.readyReplicas is only a copy of status.replicas.
+var readyNodesField = []string{"status", "deprecated", "v1beta1", "readyReplicas"}
+
+// ParseMachinePool reads a MachinePool.
+func ParseMachinePool(u *unstructured.Unstructured) MachinePool {
+	o := object{u.Object}
+	p := MachinePool{
+		Meta: metaOf(u), Version: o.text("spec", "template", "spec", "version"), Replicas: o.count("spec", "replicas"),
+		StatusReplicas: orZero(o.count("status", "replicas")), ReadyNodes: o.readyNodes(), Kubelets: map[string]int32{},
+		Running: o.text("status", "phase") == "Running", SpecNotObserved: o.specNotObserved(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
+	}
+	versions, _ := sliceAt(u.Object, "status", "versions")
+	for _, entry := range versions {
+		fields, _ := entry.(map[string]any)
+		if n := orZero(object{fields}.count("replicas")); n > 0 {
+			p.Kubelets[object{fields}.text("version")] += n
+		}
+	}
+	return p
+}
+
+func (o object) readyNodes() int32 {
+	if o.has(readyNodesField[:3]...) {
+		return orZero(o.count(readyNodesField...))
+	}
+	return orZero(o.count("status", "readyReplicas"))
+}

@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// replacementRules find what would make the replacement of a cluster's machines fail or do harm. The first reason counts.
+var replacementRules = [...]func(replacement) policy.Waiting{
+	otherDistribution, pinnedVersion, ignoredPatch, unverifiableBuild, mergedTemplates,
+}
+
+type replacement struct {
+	*fleetv1.WorkloadClusterStatus
+
+	provider capi.Provider
+	target   plan.Target
+}
+
+// ReplacementRefusal returns why a target must not be written to a cluster; no reason if it may.
+func ReplacementRefusal(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Waiting {
+	if s.ControlPlane == nil || !t.Traits().CreatesMachines {
+		return policy.Waiting{}
+	}
+	r := replacement{s, capi.ProviderOf(s.ControlPlane.Kind), t}
+	for _, rule := range replacementRules {
+		if w := rule(r); w.Reason != "" {
+			return w
+		}
+	}
+	return policy.Waiting{}
+}
+
+func refusal(reason, format string, args ...any) policy.Waiting {
+	return policy.Waiting{Reason: reason, Message: fmt.Sprintf(format, args...)}
+}
+
+func otherDistribution(r replacement) policy.Waiting {
+	if why := r.provider.WrongForm(r.target.Version); why != "" {
+		return refusal(policy.ReasonOtherDistribution, "%s", why)
+	}
+	return policy.Waiting{}
+}
+
+func pinnedVersion(r replacement) policy.Waiting {
+	if cp := r.ControlPlane; cp.Pinned != "" {
+		return refusal(policy.ReasonVersionPinned, "%s", PinnedMessage(cp.Kind+"/"+cp.Name, cp.Pinned))
+	}
+	return policy.Waiting{}
+}
+
+// PinnedMessage says that a field of an object makes new machines ignore their version.
+func PinnedMessage(object, field string) string {
+	return fmt.Sprintf("%s of %s takes precedence over the version, and could downgrade new machines: remove that field, or upgrade the "+
+		"cluster in place, with target.channel", field, object)
+}
+
+func ignoredPatch(r replacement) policy.Waiting {
+	if !r.provider.ChoosesPatch {
+		return policy.Waiting{}
+	}
+	changes := false
+	for _, o := range append([]fleetv1.OwnerStatus{*r.ControlPlane}, r.Pools...) {
+		changes = changes || !version.SpecFits(o.Version, r.target.Version)
+		for _, runs := range versionsOf(o, r.target) {
+			if !version.Fits(runs, version.MinorOf(r.target.Version)) {
+				return policy.Waiting{}
+			}
+			changes = changes || !version.Fits(runs, r.target.Version)
+		}
+	}
+	if !changes {
+		return policy.Waiting{}
+	}
+	return refusal(policy.ReasonPatchIgnored, "it runs %s already, and the %s provider ignores the patch number of %s: %s",
+		version.MinorOf(r.target.Version), r.provider.Name, r.target.Version, r.provider.PatchAdvice)
+}
+
+// unverifiableBuild finds a MachinePool whose kubelets would look the same before and after its upgrade.
+func unverifiableBuild(r replacement) policy.Waiting {
+	want := r.target.Version
+	for _, o := range r.Pools {
+		hidden := func(kubelet string) bool {
+			return version.Same(kubelet, want) && !version.SameDistribution(kubelet, want)
+		}
+		if o.Kind == capi.MachinePoolKind && version.Fits(o.Version, want) && !version.SpecFits(o.Version, want) &&
+			slices.ContainsFunc(names(o.ByKubelet), hidden) {
+			return refusal(policy.ReasonUnsupported, "%s changes only the build of MachinePool %s, which its kubelets do not report, so "+
+				"that upgrade cannot be verified: choose a newer patch version", want, o.Name)
+		}
+	}
+	return policy.Waiting{}
+}
+
+func mergedTemplates(r replacement) policy.Waiting {
+	t := fleetv1.MachineTemplates{Workers: r.target.WorkerTemplate}
+	if r.ClusterClass != "" || !t.SharedByPools() || r.target.MergePools {
+		return policy.Waiting{}
+	}
+	if _, found := CommonTemplate(r.Pools); found {
+		return policy.Waiting{}
+	}
+	var have []string
+	for _, o := range r.Pools {
+		if o.Kind != capi.MachinePoolKind {
+			have = append(have, fmt.Sprintf("%s (%s)", o.Name, o.MachineTemplate))
+		}
+	}
+	return refusal(policy.ReasonTemplatesDiffer, "MachineDeployments %s have different machine templates, and would all get %s: put ${pool} "+
+		"into target.clusterAPI.templates.workers, or set templates.mergePools: true", policy.JoinNames(have), t.Workers)
+}
+
+// CommonTemplate returns a template that each MachineDeployment has, or had before an unfinished upgrade.
+func CommonTemplate(pools []fleetv1.OwnerStatus) (name string, found bool) {
+	pools = slices.DeleteFunc(slices.Clone(pools), func(o fleetv1.OwnerStatus) bool { return o.Kind == capi.MachinePoolKind })
+	if len(pools) == 0 {
+		return "", true
+	}
+	for i, name := range [...]string{pools[0].MachineTemplate, pools[0].PreviousTemplate} {
+		lacks := func(o fleetv1.OwnerStatus) bool {
+			return o.MachineTemplate != name && (name == "" || o.PreviousTemplate != name)
+		}
+		if (i == 0 || name != "") && !slices.ContainsFunc(pools, lacks) {
+			return name, true
+		}
+	}
+	return "", false
+}
+
+// NewTemplate returns the machine template to which a target moves a node group; empty if the group keeps its own.
+func NewTemplate(s *fleetv1.WorkloadClusterStatus, o fleetv1.OwnerStatus, t plan.Target) string {
+	name := fleetv1.MachineTemplates{Workers: t.WorkerTemplate}.ForPool(o.Name)
+	if cp := s.ControlPlane; cp != nil && cp.Kind == o.Kind && cp.Name == o.Name {
+		name = t.ControlPlaneTemplate
+	}
+	if s.ClusterClass != "" || name == o.MachineTemplate || o.Kind == capi.MachinePoolKind || o.Hosted && o.MachineTemplate == "" {
+		return ""
+	}
+	return name
+}
+
+// ignoreChosenPatches keeps a newer patch from counting as a downgrade where the provider, and not the target, has chosen it.
+func ignoreChosenPatches(c *plan.Candidate, kind string, t plan.Target) {
+	if !t.Traits().CreatesMachines || !capi.ProviderOf(kind).ChoosesPatch {
+		return
+	}
+	for _, versions := range [...][]string{c.ControlPlaneVersions, c.WorkerVersions} {
+		for i, runs := range versions {
+			if version.Fits(runs, t.Version) {
+				versions[i] = t.Version
+			}
+		}
+	}
+}

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+)
+
+// writeProviders writes the support matrix.
+func writeProviders(file string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	var table strings.Builder
+	table.WriteString("| Provider | Kind | Version | Machine template | Verified by | Tested with |\n|---|---|---|---|---|---|\n")
+	for _, p := range append(capi.Providers(), capi.ProviderOf("")) {
+		form, template, proof := "`v1.34.2"+p.Build.First+"`", "none", "`status.version`"
+		switch {
+		case p.ChoosesPatch:
+			form += ", minor upgrades only"
+		case p.Build.Optional:
+			form += ", suffix optional"
+		}
+		if !p.Hosted {
+			template, proof = "`"+strings.Join(p.Templates[0], ".")+"`", "kubelets, or without any `status.version`"
+		}
+		kinds := cmp.Or(strings.Join(p.Kinds, ", "), "any other")
+		fmt.Fprintf(&table, "| %s | %s | %s | %s | %s | %s |\n", cmp.Or(p.Name, "other"), kinds, form, template, proof, cmp.Or(p.Tested, "model only"))
+	}
+	page, err := filled(string(text), "matrix", "providers", table.String())
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	return os.WriteFile(file, []byte(page), 0o644)
+}
