@@ -45,8 +45,14 @@ func TestTheReadmePlansWithoutAHub(t *testing.T) {
 			}
 		}
 	}
-	if !strings.Contains(last, "1 to upgrade (1 patch, 0 minor), 0 at the target, 2 ineligible") || !strings.Contains(last, "Expected end: ") {
-		t.Errorf("the plan is:\n%s", last)
+	for _, want := range []string{
+		"RolloutPolicy fleet/canonical-1-33: upgrade to channel=", "1 to upgrade (1 patch, 0 minor), 0 at the target, 0 ineligible",
+		"RolloutPolicy fleet/kubeadm-1-34: upgrade to clusterAPI=v1.34.0", "1 to upgrade (0 patch, 1 minor), 0 at the target, 1 ineligible",
+		"Expected end: ",
+	} {
+		if !strings.Contains(last, want) {
+			t.Errorf("the plan lacks %q:\n%s", want, last)
+		}
 	}
 }
 

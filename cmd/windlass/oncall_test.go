@@ -43,6 +43,7 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"Cluster API does not finish replacing machines": func(s *situation) {
+		s.useKubeadm()
 		s.addImages()
 		s.apply()
 		s.Run(40 * time.Minute)
@@ -142,13 +143,26 @@ var situations = map[string]func(*situation){
 // examples is a hub with two management clusters of three clusters each, at midnight.
 func examples(t *testing.T) *virtual.Env {
 	t.Helper()
+	return examplesOf(t, virtual.Canonical)
+}
+
+// useKubeadm starts over with clusters whose patch upgrades Cluster API carries out.
+func (s *situation) useKubeadm() {
+	s.Env = examplesOf(s.t, virtual.Kubeadm)
+	s.hub = s.Operator()
+}
+
+func examplesOf(t *testing.T, kind string) *virtual.Env {
+	t.Helper()
 	e := virtual.New(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
 	e.RefreshTime = 9 * time.Minute
 	e.Releases["channel=1.33-classic/stable"], e.Releases["channel=1.34-classic/stable"] = "v1.33.9", "v1.34.9"
 	for _, region := range []string{"eu", "us"} {
 		e.AddManagementCluster("mgmt-"+region, virtual.ManagementCluster{})
 		for _, n := range []string{"-1", "-2", "-3"} {
-			e.AddCluster("mgmt-"+region, exampleCluster(region+n))
+			c := exampleCluster(region + n)
+			c.Kind = kind
+			e.AddCluster("mgmt-"+region, c)
 		}
 	}
 	e.StartHub()
@@ -188,6 +202,7 @@ const replacePolicy = `{metadata: {name: images}, spec: {target: {version: v1.33
 // holdPool cancels a replacement between two workers.
 func (s *situation) holdPool() {
 	s.t.Helper()
+	s.useKubeadm()
 	s.Create(policyOf(s.t, replacePolicy))
 	s.RunUntil(time.Hour, func() bool { return slices.Contains(s.Nodes(), "eu-1-md-3") })
 	s.windlass("cancel", "images", "--reason=test")

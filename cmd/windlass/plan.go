@@ -33,6 +33,7 @@ func planCommand(o *options) *cobra.Command {
 		Short: "Preview the order and times of a rollout",
 		Long: "plan prints which clusters a policy selects, in which wave and order, and when each is expected to be upgraded.\n" +
 			"It reads the inventory from the hub, or from the files if they contain one. Nothing is created.\n" +
+			"If the files contain several policies and none is named, it prints the plan of each.\n" +
 			"Upgrades of other rollouts that are in progress are not counted.",
 		Example: "  windlass plan k8s-1-33\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json",
 		Args:    onePolicy, ValidArgsFunction: o.complete,

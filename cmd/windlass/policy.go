@@ -26,7 +26,8 @@ func policyCommand(o *options) *cobra.Command {
 	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
 		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
-			"the rest. It reads the hub, or the inventory in -f. Nothing is created. Review its plan, then apply it.",
+			"the rest. A mixed fleet gets one policy for each distribution.\n" +
+			"It reads the hub, or the inventory in -f. Nothing is created. Review its plan, then apply it.",
 		Example: "  windlass policy new -f fleet.yaml > policy.yaml\n  windlass policy new > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args:    onePolicy,
 		RunE: func(c *cobra.Command, args []string) error {

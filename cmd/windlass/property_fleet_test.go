@@ -35,6 +35,9 @@ type randomFleet struct {
 	commands int
 }
 
+// replacedKinds have a control plane of each shape.
+var replacedKinds = []string{virtual.Kubeadm, virtual.Kubeadm, virtual.Talos, virtual.K0s, virtual.Kamaji, virtual.GKE}
+
 func newRandomFleet(t *rapid.T) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, replace: rapid.IntRange(0, 2).Draw(t, "method") > 0,
@@ -53,11 +56,17 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		f.AddImage(mgmt, name, image)
 	}
 	for i := range rapid.IntRange(1, 3).Draw(t, "clusters") {
-		f.AddCluster(mgmt, virtual.Cluster{
+		c := virtual.Cluster{
 			Name: fmt.Sprint("eu-", i+1), ControlPlane: rapid.SampledFrom([]int{1, 3}).Draw(t, "control plane"),
 			Pools: rapid.SliceOfN(rapid.IntRange(1, 2), 1, 2).Draw(t, "pools"), Class: f.replace && rapid.Bool().Draw(t, "class"),
-			MachinePool: i == 2 && rapid.Bool().Draw(t, "MachinePool"),
-		})
+		}
+		if f.replace {
+			c.Kind = rapid.SampledFrom(replacedKinds).Draw(t, "provider")
+		}
+		if f.replace || i == 2 {
+			c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(t, "MachinePools"), rapid.Bool().Draw(t, "with Machines")
+		}
+		f.AddCluster(mgmt, c)
 	}
 	f.StartHub()
 	f.createPolicy()
@@ -154,9 +163,8 @@ func (f *randomFleet) disturb() {
 			pick(f, f.names("Cluster"), func(name string) { f.Annotate(mgmt, "Cluster", name, map[string]string{virtual.HookAnnotation: ""}) })
 		}
 		events["revert a version"] = func() {
-			pick(f, f.names(fakeapi.ControlPlane.Kind), func(name string) {
-				f.SetField(mgmt, fakeapi.ControlPlane.Kind, name, virtual.InitialVersion, "spec", "version")
-			})
+			kind := rapid.SampledFrom(replacedKinds).Draw(f.t, "kind")
+			pick(f, f.names(kind), func(name string) { f.SetField(mgmt, kind, name, virtual.InitialVersion, "spec", "version") })
 		}
 		events["start another rollout"] = func() {
 			pick(f, f.names("MachineDeployment"), func(name string) {

@@ -31,7 +31,9 @@ func (d *Diagnosis) members(in report.Input) {
 	ready := 0
 	for _, mc := range in.ManagementClusters {
 		before := len(d.ToDo)
-		d.member(&mc)
+		d.member(&mc, slices.ContainsFunc(in.WorkloadClusters, func(wc fleetv1.WorkloadCluster) bool {
+			return wc.Namespace == mc.Namespace && wc.Spec.ManagementCluster == mc.Name && observe.SupportsInPlace(&wc)
+		}))
 		if len(d.ToDo) == before && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition) {
 			ready++
 		}
@@ -41,11 +43,11 @@ func (d *Diagnosis) members(in report.Input) {
 	}
 }
 
-func (d *Diagnosis) member(mc *fleetv1.ManagementCluster) {
+func (d *Diagnosis) member(mc *fleetv1.ManagementCluster, inPlace bool) {
 	name, again := "management cluster "+mc.Name, register(mc)
 	switch why := report.Problem(*mc); {
 	case why == nil:
-		d.refreshers(mc)
+		d.refreshers(mc, inPlace)
 	case why.Reason != fleetv1.ConnectingReason:
 		d.toDo(cmp.Or(mc.Status.Command, mends(mc, why.Reason)), "%s: %s", name, strings.TrimSuffix(why.Reason+": "+why.Message, ": "))
 	}
@@ -76,15 +78,15 @@ func mends(mc *fleetv1.ManagementCluster, reason string) string {
 	return "kubectl describe mc " + mc.Name + " -n " + mc.Namespace
 }
 
-// refreshers tells if nobody refreshes machines in a management cluster, as it is registered.
-func (d *Diagnosis) refreshers(mc *fleetv1.ManagementCluster) {
+// refreshers reports a missing agent, and missing providers if the management cluster has a cluster that can be upgraded in place.
+func (d *Diagnosis) refreshers(mc *fleetv1.ManagementCluster, inPlace bool) {
 	e := mc.Status.Engine
 	switch {
 	case e == nil || mc.Spec.Access != fleetv1.AccessUpgrade:
 	case mc.Spec.Engine == fleetv1.EngineAgent && !e.AgentPresent:
 		d.toDo(register(mc), "management cluster %s: %s: windlass-engine is not running there",
 			mc.Name, policy.ReasonEngineAbsent)
-	case mc.Spec.Refresher() == fleetv1.RefreshProvider && !e.ProviderPresent:
+	case inPlace && mc.Spec.Refresher() == fleetv1.RefreshProvider && !e.ProviderPresent:
 		d.toDo(register(mc)+" --refresh=K8sd --namespaces=…", "management cluster %s: %s: the Canonical Kubernetes providers are not "+
 			"running; start them, or let the hub call k8sd directly", mc.Name, policy.ReasonProviderAbsent)
 	}

@@ -20,7 +20,10 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -41,15 +44,48 @@ type draft struct {
 	Version string
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
 	Some, Canaries string
+	// Selection selects the clusters of one distribution; empty: all are selected.
+	Selection string
 	// Calendar that exists, or an example.
 	Calendar string
 }
 
-// Policy writes a policy for the clusters of a namespace, which windlass plan accepts as it is. The target is the newest patch of
-// the version that most machines run or, where all clusters have that, the next minor version. Without a name the policy is named
-// after it.
+// Policy writes a policy for each distribution among the clusters of a namespace, which windlass plan accepts as it is. The target is
+// the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
+// policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
-	kubelets := count(objects.Clusters, kubeletsOf)
+	groups := byDistribution(objects.Clusters)
+	if len(groups) <= 1 {
+		return policyFor(objects, append(groups, distribution{})[0].provider, draft{Namespace: namespace, Name: name}, now)
+	}
+	var policies []string
+	var comments string
+	var refused error
+	for _, g := range groups {
+		some, d := *objects, draft{Namespace: namespace, Selection: g.selection()}
+		if some.Clusters = g.clusters; name != "" {
+			d.Name = name + "-" + g.name()
+		}
+		if text, err := policyFor(&some, g.provider, d, now); err == nil {
+			policies = append(policies, text)
+		} else {
+			comments += format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name, err)))
+			refused = cmp.Or(refused, err)
+		}
+	}
+	if len(policies) == 0 {
+		return "", refused
+	}
+	return comments + strings.Join(policies, "---\n"), nil
+}
+
+// policyFor completes the draft for the clusters of one distribution.
+func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time.Time) (string, error) {
+	name, namespace, kubelets := d.Name, d.Namespace, count(objects.Clusters, kubeletsOf)
+	unsupported := func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" }
+	if supported := count(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported), kubeletsOf); len(supported) > 0 {
+		kubelets = supported
+	}
 	if len(kubelets) == 0 {
 		return "", fmt.Errorf("the hub has not read any machine in namespace %s yet; run windlass doctor to find the cause", namespace)
 	}
@@ -58,17 +94,15 @@ func Policy(objects *files.Objects, namespace, name string, now time.Time) (stri
 		return "", fmt.Errorf("the version that most machines run: %w", err)
 	}
 	labels := slices.DeleteFunc(count(objects.Clusters, labelsOf), func(label counted) bool { return label.count == len(objects.Clusters) })
-	d := draft{
-		Namespace: namespace, Members: list(count(objects.Clusters, memberOf)), Labels: list(labels), Kubelets: list(kubelets),
-		Some: byName(objects.Clusters[0]), Calendar: "nights",
-	}
+	d.Members, d.Labels, d.Kubelets = list(count(objects.Clusters, memberOf)), list(labels), list(kubelets)
+	d.Some, d.Calendar = byName(objects.Clusters[0]), "nights"
 	if len(labels) > 0 {
 		d.Some = byLabel(labels[0])
 	}
 	if len(objects.Calendars) > 0 {
 		d.Calendar = objects.Calendars[0].Name
 	}
-	if err := d.aim(objects, runs, labels, now); err != nil {
+	if err := d.aim(objects, provider, runs, labels, now); err != nil {
 		return "", err
 	}
 	d.Name = cmp.Or(name, d.Name)
@@ -82,15 +116,18 @@ func Policy(objects *files.Objects, namespace, name string, now time.Time) (stri
 }
 
 // aim chooses the target, the name after it, and the canary: one of the clusters that the target suits.
-func (d *draft) aim(objects *files.Objects, runs version.Version, labels []counted, now time.Time) error {
+func (d *draft) aim(objects *files.Objects, provider capi.Provider, runs version.Version, labels []counted, now time.Time) error {
 	minor := func(later int) string { return strings.TrimPrefix(runs.Minor(later), "v") }
 	var refused error
-	inPlace := slices.ContainsFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.NotInPlace == "" })
+	inPlace, prefix := slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace), "k8s"
+	if d.Selection != "" {
+		prefix = strings.ToLower(provider.Name)
+	}
 	for later := range 2 {
 		if !inPlace { // which patches there are is not known, but the first of the next minor version is one
-			later, d.Version = 1, runs.Minor(1)+".0"
+			later, d.Version = 1, runs.Minor(1)+".0"+provider.Build.First
 		}
-		d.Name = "k8s-" + strings.ReplaceAll(minor(later), ".", "-")
+		d.Name = prefix + "-" + strings.ReplaceAll(minor(later), ".", "-")
 		d.Channel, d.Next, d.Minor = minor(later)+"-classic/stable", minor(later+1)+"-classic/stable", later > 0
 		d.Canaries = "none: true" // until it is known which clusters the target suits
 		planned, err := d.plan(objects, now)

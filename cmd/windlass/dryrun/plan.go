@@ -28,11 +28,13 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		return err
 	}
 	fromFiles := *objects
+	names := p.policies(objects)
 	if len(objects.Members) == 0 {
 		namespace := ""
-		if len(objects.Policies) == 1 {
-			namespace = objects.Policies[0].Namespace
-			p.Policy = cmp.Or(p.Policy, objects.Policies[0].Name)
+		for _, policy := range objects.Policies {
+			if len(objects.Policies) == 1 || policy.Name == names[0] {
+				namespace, names[0] = policy.Namespace, cmp.Or(names[0], policy.Name)
+			}
 		}
 		inventory, err := hub(namespace)
 		if err != nil {
@@ -43,7 +45,33 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 				"with --namespace")
 		}
 	}
-	r, err := p.forecast(objects, &fromFiles, from)
+	if len(names) > 1 {
+		fromFiles = files.Objects{} // what one policy does not use, another may
+	}
+	var errs []error
+	for i, name := range names {
+		if p.Policy = name; i > 0 {
+			_, _ = io.WriteString(out, "\n")
+		}
+		errs = append(errs, p.print(out, objects, &fromFiles, from, zone))
+	}
+	return errors.Join(errs...)
+}
+
+// policies returns the names of the policies to plan: as text, all of the files unless one is chosen.
+func (p Plan) policies(fromFiles *files.Objects) []string {
+	if p.Policy != "" || len(fromFiles.Policies) < 2 || cmp.Or(p.Output, "text") != "text" {
+		return []string{p.Policy}
+	}
+	var names []string
+	for _, policy := range fromFiles.Policies {
+		names = append(names, policy.Name)
+	}
+	return names
+}
+
+func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) error {
+	r, err := p.forecast(objects, fromFiles, from)
 	if err != nil {
 		return err
 	}

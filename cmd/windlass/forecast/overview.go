@@ -45,7 +45,9 @@ type Overview struct {
 	NotSuited []Cluster `json:"notSuited,omitempty"`
 	// Skewed has a message for each planned cluster whose workers are newer than its control plane.
 	Skewed []string `json:"skewed,omitempty"`
-	// Warnings name planned clusters whose version a GitOps tool owns, and say when clusters may stay half upgraded.
+	// Templates are the changes of machine templates and ClusterClasses.
+	Templates []TemplateChange `json:"templates,omitempty"`
+	// Warnings name planned clusters whose upgrade may be reverted, may stall or may interrupt their API.
 	Warnings []string `json:"warnings,omitempty"`
 	// Missing must be changed before the rollout can run. The times are as if it had been.
 	Missing []Missing `json:"missing,omitempty"`
@@ -109,6 +111,7 @@ func (r *Rollout) Overview() Overview {
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
+		Templates: r.templateChanges(),
 	}
 	for i, w := range r.Plan.Waves {
 		rules := r.Fleet.Waves[i] // the fleet has the waves of the plan, and then catch-up
@@ -168,20 +171,6 @@ func (r *Rollout) calendars() []Calendar {
 		byName[used.Name] = c
 	}
 	return slices.SortedFunc(maps.Values(byName), func(a, b Calendar) int { return cmp.Compare(a.Name, b.Name) })
-}
-
-func (r *Rollout) warnings() []string {
-	planned := map[string]bool{}
-	for _, cu := range r.Hub.Upgrades {
-		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).CreatesMachines
-	}
-	all := r.partialUpgrades()
-	for _, wc := range r.Hub.WorkloadClusters {
-		if planned[wc.Name] && wc.Status.GitOpsManager != "" {
-			all = append(all, observe.GitOpsWarning(wc))
-		}
-	}
-	return all
 }
 
 // partialUpgrades warns if an in-place upgrade may leave clusters between their first and their last node.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // found tells what the hub found in a management cluster that is ready, what is to be done there, and what comes next.
@@ -33,7 +34,8 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 	if n := count(s.Clusters); len(clusters) < n {
 		lines = append(lines, fmt.Sprintf("The hub has read %d of the %d clusters so far.", len(clusters), n))
 	}
-	lines = append(lines, refreshers(r, cmp.Or(s.Engine, &fleetv1.EngineStatus{})))
+	inPlace := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return observe.SupportsInPlace(&wc) })
+	lines = append(lines, refreshers(r, cmp.Or(s.Engine, &fleetv1.EngineStatus{}), inPlace))
 	for _, kind := range []string{fleetv1.ReadyCondition, fleetv1.WriteConfinedCondition} {
 		if c := meta.FindStatusCondition(s.Conditions, kind); c != nil && c.Message != "" {
 			lines = append(lines, "Warning: "+c.Reason+": "+c.Message)
@@ -60,7 +62,7 @@ func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) str
 }
 
 // refreshers says who refreshes machines there, and what is missing for it.
-func refreshers(r Registration, s *fleetv1.EngineStatus) string {
+func refreshers(r Registration, s *fleetv1.EngineStatus, inPlace bool) string {
 	switch {
 	case r.Spec.ClusterAPI && !s.AgentPresent && !s.ProviderPresent:
 		return "Policies with target.clusterAPI may upgrade its clusters by replacing machines."
@@ -77,6 +79,8 @@ func refreshers(r Registration, s *fleetv1.EngineStatus) string {
 		return "The hub calls k8sd on the nodes."
 	case s.ProviderPresent:
 		return "The Canonical Kubernetes providers are running; the hub uses them for in-place upgrades."
+	case !inPlace:
+		return "It has no cluster that can be upgraded in place. To let Cluster API replace machines, register again with --cluster-api."
 	}
 	return "The Canonical Kubernetes providers are not running, and in-place upgrades require them: start them, or register again " +
 		"with --refresh K8sd."

@@ -44,8 +44,12 @@ func newStage(t *testing.T) stage {
 // region adds a management cluster with four clusters, and a policy for them. Its rest wave and its spec get more YAML.
 func (s stage) region(name, target, rest, more string, failing ...string) stage {
 	s.AddManagementCluster("mgmt-"+name, virtual.ManagementCluster{})
+	kind := virtual.Canonical
+	if target == replaced {
+		kind = virtual.Kubeadm
+	}
 	for i := range 4 {
-		s.AddCluster("mgmt-"+name, virtual.Cluster{Name: fmt.Sprint(name, "-", i+1), ControlPlane: 3, Pools: []int{2}})
+		s.AddCluster("mgmt-"+name, virtual.Cluster{Name: fmt.Sprint(name, "-", i+1), Kind: kind, ControlPlane: 3, Pools: []int{2}})
 	}
 	for _, node := range failing {
 		s.EditNode(node, func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })

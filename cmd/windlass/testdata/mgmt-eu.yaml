@@ -124,4 +124,5 @@ items:
     name: eu-3-spot
     namespace: shop
   spec: {clusterName: eu-3, replicas: 4}
+  status: {phase: Running, replicas: 4, readyReplicas: 4}
 kind: List

@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -63,14 +64,17 @@ func table(objects *files.Objects) string {
 
 // upgradeMethod returns how a policy with default settings can upgrade a cluster, or why it cannot.
 func upgradeMethod(wc *fleetv1.WorkloadCluster) (method, why string) {
-	s := &wc.Status
+	s, replacement := &wc.Status, "replacement"
+	if s.ControlPlane != nil && capi.ProviderOf(s.ControlPlane.Kind).ChoosesPatch {
+		replacement += " (minor only)"
+	}
 	switch {
 	case s.Unsupported != "":
 		return "unsupported", s.Unsupported
 	case s.NotInPlace != "" || s.ClusterClass != "":
-		return "replacement", ""
+		return replacement, ""
 	case s.ControlPlane != nil && s.ControlPlane.Replicas < 3:
-		return "replacement", "its control plane has fewer than 3 machines, so an in-place upgrade needs upgrade.singleControlPlane: Allow"
+		return replacement, "its control plane has fewer than 3 machines, so an in-place upgrade needs upgrade.singleControlPlane: Allow"
 	}
 	return "in place, replacement", ""
 }
@@ -96,6 +100,5 @@ func distribution(wc *fleetv1.WorkloadCluster) string {
 	if wc.Status.ControlPlane == nil {
 		return "unknown"
 	}
-	kind := strings.TrimSuffix(wc.Status.ControlPlane.Kind, "ControlPlane")
-	return cmp.Or(map[string]string{"CK8s": "Canonical", "Kubeadm": "kubeadm", "KThrees": "k3s", "K0s": "k0s"}[kind], kind)
+	return format.Line(capi.ProviderOf(wc.Status.ControlPlane.Kind).Name)
 }

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// TemplateChange is the move of node groups to another machine template, or of clusters to another ClusterClass.
+type TemplateChange struct {
+	// Class means that From and To are ClusterClasses.
+	Class bool   `json:"clusterClass,omitempty"`
+	From  string `json:"from"`
+	To    string `json:"to"`
+	// Objects are the paths of the clusters, each followed by the name of the node group if there is one.
+	Objects []string `json:"objects"`
+}
+
+// replaced returns the planned clusters whose machines Cluster API replaces.
+func (r *Rollout) replaced() []*fleetv1.WorkloadCluster {
+	planned := map[string]bool{}
+	for _, cu := range r.Hub.Upgrades {
+		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).CreatesMachines
+	}
+	return slices.DeleteFunc(slices.Clone(r.Hub.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return !planned[wc.Name] })
+}
+
+func (r *Rollout) templateChanges() []TemplateChange {
+	var all []TemplateChange
+	index, target := map[string]int{}, observe.Target(r.Hub.Rollout.Spec.Target)
+	add := func(c TemplateChange, object string) {
+		key := fmt.Sprint(c)
+		if _, found := index[key]; !found {
+			index[key], all = len(all), append(all, c)
+		}
+		all[index[key]].Objects = append(all[index[key]].Objects, object)
+	}
+	for _, wc := range r.replaced() {
+		if changesClass(wc, target) {
+			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
+		}
+		for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+			if to := observe.NewTemplate(&wc.Status, o, target); to != "" {
+				add(TemplateChange{From: o.MachineTemplate, To: to}, wc.Path()+"/"+o.Name)
+			}
+		}
+	}
+	return all
+}
+
+func changesClass(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
+	return wc.Status.ClusterClass != "" && t.ClusterClass != "" && wc.Status.ClusterClass != t.ClusterClass
+}
+
+func (p *printer) templates(changes []TemplateChange) {
+	const shown = 20
+	for _, c := range changes[:min(len(changes), shown)] {
+		kind := "Machine template"
+		if c.Class {
+			kind = "ClusterClass"
+		}
+		p.wrapped("  ", "    ", fmt.Sprintf("%s %s changes to %s in %s.", kind, c.From, c.To, policy.JoinNames(c.Objects)))
+	}
+	if more := len(changes) - shown; more > 0 {
+		p.line("  Use -o json to see %s.", format.Plural(more, "more template change"))
+	}
+}
+
+// replacementWarnings each name all the planned clusters that they apply to.
+var replacementWarnings = [...]struct {
+	applies func(*fleetv1.WorkloadCluster, plan.Target) bool
+	text    string
+}{
+	{
+		func(wc *fleetv1.WorkloadCluster, _ plan.Target) bool {
+			return !wc.Status.ControlPlane.Hosted && wc.Status.ControlPlane.Replicas < 3
+		},
+		"the control plane has fewer than 3 machines, so one failed machine can cost etcd its quorum during the replacement",
+	},
+	{
+		func(wc *fleetv1.WorkloadCluster, _ plan.Target) bool {
+			return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool { return o.OnDelete })
+		},
+		"a node group has the rollout strategy OnDelete, so the upgrade waits until you set it to RollingUpdate",
+	},
+	{
+		func(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
+			pool := func(o fleetv1.OwnerStatus) bool { return o.Kind == capi.MachinePoolKind }
+			return slices.ContainsFunc(wc.Status.Pools, pool) && (changesClass(wc, t) || wc.Status.ClusterClass == "" && t.WorkerTemplate != "")
+		},
+		"templates.workers does not apply to a MachinePool, and only its kubelet versions are verified, not its node image",
+	},
+	{
+		func(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
+			return capi.ProviderOf(wc.Status.ControlPlane.Kind).ChoosesPatch && !version.Fits(version.MinorOf(t.Version)+".0", t.Version)
+		},
+		"the provider chooses the patch version, and the upgrade fails if its kubelets are older than the target; a target that ends in .0 avoids that",
+	},
+}
+
+func (r *Rollout) warnings() []string {
+	all, clusters, target := r.partialUpgrades(), r.replaced(), observe.Target(r.Hub.Rollout.Spec.Target)
+	for _, wc := range clusters {
+		if wc.Status.GitOpsManager != "" {
+			all = append(all, observe.GitOpsWarning(wc))
+		}
+	}
+	for _, w := range replacementWarnings {
+		var paths []string
+		for _, wc := range clusters {
+			if w.applies(wc, target) {
+				paths = append(paths, wc.Path())
+			}
+		}
+		if len(paths) > 0 {
+			all = append(all, policy.JoinNames(paths)+": "+w.text)
+		}
+	}
+	return all
+}
