@@ -15,6 +15,7 @@ func Decide(f Fleet, now time.Time) Decision {
 	if s.current < len(f.Waves) {
 		d.Current = f.Waves[s.current].Name
 	}
+	d.Message += s.finalChecksText(is.phase)
 	d.AwaitsHealthOf = s.awaitedHealth()
 	is = s.forClusters(is)
 	starts, waits := map[int]bool{}, map[int]*Waiting{}
@@ -43,7 +44,9 @@ func Decide(f Fleet, now time.Time) Decision {
 	if d.Current != "" && (d.Phase.continues() || d.Phase == PhasePaused) {
 		d.Missed = s.missed()
 	}
-	d.Ended = is.phase.final() && s.slots.taken == s.slots.silent
+	checking := s.requestChecks(is.phase)
+	d.Ended = is.phase.final() && s.slots.taken == s.slots.silent && !checking
+	d.CheckRuns = s.runs
 	d.Recheck = s.recheck
 	return d
 }

@@ -27,6 +27,8 @@ type Decision struct {
 	Current string
 	// AwaitsHealthOf are the management clusters whose Fleet.HealthAsOf keeps a soak from ending.
 	AwaitsHealthOf []string
+	// CheckRuns names the runs whose results are needed now.
+	CheckRuns []string
 	// Begins: that wave begins now.
 	Begins bool
 	// Waiting says why no further cluster starts; nil: nothing waits.

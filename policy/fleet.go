@@ -66,6 +66,9 @@ type Fleet struct {
 	RequesterOptional bool
 	// RequestedBefore are those who requested an earlier version of it. Their approvals do not count either.
 	RequestedBefore []string
+	// CheckRules are the checks of the policy. WaveChecks are the runs before each wave, by its name.
+	CheckRules []CheckRule
+	WaveChecks map[string][]Check
 	// Limits over all waves, besides those of waves and members.
 	Limits []Limit
 	// ReserveBudget: clusters in flight count against the failure budget as if they would fail (law 6).
@@ -222,6 +225,8 @@ type Cluster struct {
 	// Health of the cluster now, and since when.
 	Health      Health
 	HealthSince time.Time
+	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.
+	Checks []Check
 	// Rival is a rollout of higher priority that will upgrade this cluster first; nil: none.
 	Rival *Rival
 	// LastProgressAt is when a machine of it last ended; zero: none has.
@@ -234,6 +239,8 @@ type Urgent struct {
 	Until time.Time
 	// AnyTime: it waits for no calendar. Unfrozen: it waits for no Freeze.
 	AnyTime, Unfrozen bool
+	// Unchecked means that it does not wait for checks.
+	Unchecked bool
 }
 
 // Work is machines of one role.

@@ -35,7 +35,7 @@ type slotKey struct {
 // NewIncremental continues after a decision whose intents have been applied to the fleet. It returns nil if the state of the
 // rollout requires Decide. The caller modifies nothing but the elements of f.Clusters, and calls Changed for each.
 func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
-	if d.Phase != PhaseProgressing || f.ReserveBudget {
+	if d.Phase != PhaseProgressing || f.ReserveBudget || slices.ContainsFunc(f.Clusters, func(c Cluster) bool { return len(c.Checks) > 0 }) {
 		return nil
 	}
 	s := newSnapshot(f, now)

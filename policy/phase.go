@@ -22,6 +22,7 @@ func (s *snapshot) state() state {
 		canaryLost,       // law 7
 		canaryTimedOut,   // law 7
 		overBudget,       // law 6
+		soakCheckFailed,  // law 8
 		targetMoved,      // law 7
 		deadlineExceeded, // law 13
 		nothingProven,    // law 15

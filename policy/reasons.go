@@ -173,6 +173,10 @@ var (
 		"the previous wave must stay healthy for its `soakDuration`", Idle)
 	ReasonSoakStopped = declare(OfRollout, "SoakStopped", ByEvent,
 		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended)", Idle)
+	ReasonWaitingForCheck = declare(OfRollout, "WaitingForCheck", ByEvent,
+		"a `BeforeWave` check has not passed; after its timeout, action is required", Idle)
+	ReasonSoakCheckFailed = declare(OfRollout, "SoakCheckFailed", ByPerson,
+		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume")
 	ReasonAwaitingApproval = declare(OfRollout, "AwaitingApproval", ByPerson,
 		"the wave needs more approvals: create an Approval with the digest that the Rollout shows")
 	ReasonApprovalRejected = declare(OfRollout, "ApprovalRejected", ByPerson,
@@ -230,6 +234,8 @@ var (
 		"another client reverts the hub's annotations or version; the message names the field manager", ReleasesSlot, ShowsAtWork)
 	ReasonVersionRefused = declare(OfCluster, "VersionRefused", ByPerson,
 		"Cluster API rejects the version, or a machine template does not exist", ReleasesSlot)
+	ReasonCheckBlocked = declare(OfCluster, "CheckBlocked", ByEvent,
+		"a `BeforeCluster` check fails or has no result; the cluster continues when it passes", ReleasesSlot)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot)
 )
@@ -293,7 +299,11 @@ var (
 		"a refreshed machine is not verified yet: it is unhealthy, or has an older kubelet", ReleasesSlot)
 	ReasonConfirming = declare(OfUpgrade, "Confirming", AtInstant,
 		"all machines are verified, and are checked once more")
-	ReasonOnHold = declare(OfUpgrade, "OnHold", ByEvent,
+	ReasonChecking     = declare(OfUpgrade, "Checking", ByEvent, "a check before or after the upgrade has not passed yet")
+	ReasonCheckUnknown = declare(OfUpgrade, "CheckUnknown", ByPerson,
+		"an `AfterCluster` check has no result after its timeout; the cluster keeps its slot, and continues when it passes")
+	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterCluster` check has failed; fix the cause, then retry")
+	ReasonOnHold      = declare(OfUpgrade, "OnHold", ByEvent,
 		"the rollout holds it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`")
 	ReasonWindowEnded = declare(OfUpgrade, "WindowEnded", ByEvent,
 		"the time in which machines may start is over")

@@ -29,6 +29,8 @@ type snapshot struct {
 	incomplete, isolated *Waiting
 	// proven is the version per architecture that the canaries proved.
 	proven map[string]string
+	// runs are the names of the check runs that were asked for.
+	runs []string
 }
 
 // places say in which wave each cluster counts.
@@ -98,7 +100,7 @@ func (s *snapshot) count(i int) {
 	in := c.Wave
 	own := &s.waves[in]
 	own.seen++
-	if own.Soak > 0 {
+	if own.Soak > 0 || len(c.Checks) > 0 {
 		own.health.add(c)
 		own.health.addSource(c, s.HealthAsOf)
 	}

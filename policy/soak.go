@@ -25,6 +25,8 @@ type soak struct {
 	since     time.Time
 	// awaited are the management clusters whose health is older than until, which has passed.
 	awaited []string
+	// awaitsChecks means the same for the results of checks.
+	awaitsChecks bool
 }
 
 // health of the clusters of a wave that succeeded.
@@ -40,6 +42,11 @@ type health struct {
 	brokenSince        time.Time
 	// asOf is Fleet.HealthAsOf for the management clusters of these clusters.
 	asOf map[string]time.Time
+	// checked means that they have soak checks. checkedAt is when the least recent one was evaluated, and check the worst that has not
+	// passed.
+	checked   bool
+	checkedAt time.Time
+	check     Check
 }
 
 func (h *health) addSource(c *Cluster, asOf map[string]time.Time) {
@@ -72,17 +79,19 @@ func (h *health) add(c *Cluster) {
 		h.undated = c
 	}
 	h.last = Later(h.last, c.EndedAt)
-	if c.Health == Healthy {
-		h.allSince = Later(h.allSince, c.HealthSince)
+	h.addChecks(c)
+	is, since := c.soakHealth()
+	if is == Healthy {
+		h.allSince = Later(h.allSince, since)
 		return
 	}
-	if h.unhealthy == nil && h.unknown == nil || c.HealthSince.Before(h.brokenSince) {
-		h.brokenSince = c.HealthSince
+	if h.unhealthy == nil && h.unknown == nil || since.Before(h.brokenSince) {
+		h.brokenSince = since
 	}
 	switch {
-	case c.Health == Unhealthy && h.unhealthy == nil:
+	case is == Unhealthy && h.unhealthy == nil:
 		h.unhealthy = c
-	case c.Health != Unhealthy && h.unknown == nil:
+	case is != Unhealthy && h.unknown == nil:
 		h.unknown = c
 	}
 }
@@ -94,12 +103,12 @@ func (s *snapshot) measureSoaks() {
 	for i := range slices.Backward(s.waves) {
 		w := &s.waves[i]
 		switch {
-		case w.Soak <= 0:
+		case w.Soak <= 0 && !w.health.checked:
 			w.soak.over = true
 		case i == s.catchUp || w.Promoted || laterBegun || w.seen == 0:
 			w.soak = soak{clock: w.SoakClock, over: true}
 		default:
-			w.soak = w.health.soak(s.moment, w.SoakClock, w.Soak)
+			w.soak = w.health.soak(s.moment, w.SoakClock, max(w.Soak, time.Second)) // checks run at least once
 		}
 		if i == s.catchUp { // its clusters in flight may have begun in other waves
 			laterBegun = !w.StartedAt.IsZero() || !w.ClosedAt.IsZero()
@@ -108,6 +117,9 @@ func (s *snapshot) measureSoaks() {
 		}
 	}
 }
+
+// checkPoll is how often a soak that awaits the last results of its checks is decided: an unchanged result causes no event.
+const checkPoll = 2 * time.Second
 
 // soak is how far a soak of this length is, from the clock that was stored.
 func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
@@ -129,6 +141,10 @@ func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
 	if !clock.Since.IsZero() && !m.now.Before(until) {
 		if awaited := h.olderThan(until); len(awaited) > 0 {
 			return soak{clock: clock, until: until, awaited: awaited}
+		}
+		if !h.checkedAt.IsZero() && h.checkedAt.Before(until) {
+			m.recheckAt(m.now.Truncate(checkPoll).Add(checkPoll))
+			return soak{clock: clock, until: until, awaitsChecks: true}
 		}
 	}
 	if clock.Since.IsZero() || !m.now.Before(until) {
@@ -160,7 +176,7 @@ func (h *health) interrupted(clock Clock, length time.Duration, now time.Time) s
 	if !h.brokenSince.After(now) { // else clocks differ
 		counted = clock.At(h.brokenSince)
 	}
-	if h.asOf != nil && clock.Elapsed < length { // its end was not confirmed, and the change may be older than its report
+	if (h.asOf != nil || h.checked) && clock.Elapsed < length { // its end was not confirmed, and the change may be older than its report
 		counted = min(counted, length-time.Second)
 	}
 	switch {
@@ -186,7 +202,12 @@ func (w *wave) soaking() *Waiting {
 	s := &w.soak
 	var why *Waiting
 	switch {
-	case len(s.awaited) > 0:
+	case w.health.check.Name != "":
+		check := w.health.check
+		why = wait(ReasonSoakStopped, "the soak of wave %s waits: %s", w.Name, check.withCluster(check.Explain()))
+		why.Since, why.NeedsPerson = check.Since, check.Stuck()
+		return why
+	case len(s.awaited) > 0 || s.awaitsChecks:
 		why = wait(ReasonSoaking, "the soak of wave %s ends when the health of its clusters is confirmed", w.Name)
 		why.Since = s.clock.Since
 		return why

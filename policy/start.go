@@ -85,7 +85,7 @@ const (
 
 // startChecks are the conditions for the start of one cluster, most important reason first.
 func (s *snapshot) startChecks() []check {
-	return []check{
+	all := []check{
 		{"its wave is approved", s.unapproved, sameLimit},                         // also where it begins out of turn, or in catch-up
 		{"no Freeze stops the cluster", s.hours.frozen, thisCluster},              // law 22
 		{"its wave has a free slot", s.slots.waveFull, wholeWave},                 // maxConcurrency
@@ -100,6 +100,10 @@ func (s *snapshot) startChecks() []check {
 		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},               // over all policies
 		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},             // over all rollouts
 	}
+	if len(s.WaveChecks) > 0 {
+		all = append(all, check{"the checks before its wave have passed", s.uncheckedWave, wholeWave})
+	}
+	return all
 }
 
 func firstWait(checks []check, c *Cluster) (*Waiting, scope) {

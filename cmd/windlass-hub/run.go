@@ -141,6 +141,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		rollouts.Setup(local),
 		(&record.Keeper{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
 		upgrades.Setup(ctx, mgr),
+		(&upgrade.Checks{Hub: hub, Live: live, Members: members, Outbound: o.outbound, Clock: now, Events: messages, MayWrite: mayWrite}).Setup(local),
 		(&upgrade.Orphans{Upgrades: upgrades, Live: live}).Setup(ctx, mgr),
 		mgr.Add(host{
 			hub: hub, members: members, rollouts: rollouts, upgrades: upgrades,
@@ -175,7 +176,7 @@ func managerOptions(o options, lock *lease.Lock, mayWrite func() error) mcmanage
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
 	utilruntime.Must(fleetv1.AddToScheme(scheme))
 	cached := approval.CacheOptions()
-	for _, many := range []client.Object{&fleetv1.WorkloadCluster{}, &fleetv1.ClusterUpgrade{}} {
+	for _, many := range []client.Object{&fleetv1.WorkloadCluster{}, &fleetv1.ClusterUpgrade{}, &fleetv1.CheckRun{}} {
 		cached[many] = cache.ByObject{Transform: cache.TransformStripManagedFields()}
 	}
 	options := mcmanager.Options{

@@ -33,6 +33,9 @@ type randomFleet struct {
 	verified map[string]bool
 	lies     []string
 	commands int
+	// checks are those of the policy. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
+	checks   []fleetv1.PolicyCheck
+	provenAt map[string]time.Time
 }
 
 // replacedKinds have a control plane of each shape.
@@ -68,6 +71,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		}
 		f.AddCluster(mgmt, c)
 	}
+	f.drawChecks()
 	f.StartHub()
 	f.createPolicy()
 	return f
@@ -92,6 +96,7 @@ func (f *randomFleet) createPolicy() {
 	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "k8s"}, Spec: fleetv1.RolloutPolicySpec{
 		Target: f.drawTarget(), Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true), Canaries: fleetv1.Canaries{None: new(true)},
 		Waves:   []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(rapid.IntRange(0, 1).Draw(f.t, "maxFailures")))}},
+		Checks:  f.checks,
 		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: 10 * time.Minute}}},
 	}}
 	if rapid.Bool().Draw(f.t, "canary") {
@@ -175,6 +180,7 @@ func (f *randomFleet) disturb() {
 		events["fail refreshes"] = node(func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
 		events["fail one refresh"] = node(func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails, virtual.Succeeds} })
 	}
+	f.addCheckEvents(events)
 	events[rapid.SampledFrom(slices.Sorted(maps.Keys(events))).Draw(f.t, "event")]()
 }
 
@@ -195,6 +201,9 @@ func (f *randomFleet) repair() {
 	}
 	for _, name := range f.names("Cluster") {
 		f.Annotate(mgmt, "Cluster", name, nil, virtual.HookAnnotation)
+	}
+	for name := range f.provenAt {
+		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
 	for _, freeze := range virtual.List[*fleetv1.Freeze](f.Env) {
 		if err := f.Operator().Delete(context.Background(), freeze); err != nil {

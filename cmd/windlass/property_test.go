@@ -73,7 +73,10 @@ func (f *randomFleet) judge(before, after client.Object) {
 	case *fleetv1.ClusterUpgrade:
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
 			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name, f.targets[o.Spec.Rollout.Name])
+			f.judgeChecks(o)
 		}
+	case *fleetv1.CheckRun:
+		f.judgeRun(before, o)
 	case *fleetv1.RolloutRecord:
 		for _, c := range o.Spec.Clusters {
 			if name := path.Base(c.Name); c.Result == fleetv1.UpgradeSucceeded && !f.verified[o.Spec.Rollout.Name+" "+name] {
@@ -146,7 +149,8 @@ func (f *randomFleet) waysFor(ro *fleetv1.Rollout) []string {
 	var commands []string
 	for _, need := range f.needs() {
 		for _, way := range need.Next {
-			reads := strings.HasPrefix(way.Command, "windlass status") || strings.HasPrefix(way.Command, "windlass plan")
+			reads := strings.HasPrefix(way.Command, "windlass status") || strings.HasPrefix(way.Command, "windlass plan") ||
+				strings.HasPrefix(way.Command, "kubectl get")
 			if strings.Contains(need.What, ro.Name) && !reads {
 				commands = append(commands, way.Command)
 			}

@@ -84,6 +84,7 @@ func ifSet[T any](c *cobra.Command, flag string, value *T) *T {
 
 func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringVar(&given.Access, "access", "", "Access level of the hub: ReadOnly or Upgrade. Default: ReadOnly")
+	flags.StringVar(&given.WorkloadAccess, "workload-access", "", "What Checks may do in workload clusters: None, Read or RunJobs. Default: None")
 	flags.StringVar(&given.Engine, "engine", "", "Where the engine runs: Hub or Agent. Default: Hub")
 	flags.StringVar(&given.Refresh, "refresh", "",
 		"Component that refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")

@@ -32,7 +32,7 @@ const (
 	exitOK = 0
 	// exitError: the command could not be carried out.
 	exitError = 1
-	// exitFinding: it was, and doctor, --fail-on, --until-done or --must-succeed found a problem.
+	// exitFinding: it was, and doctor, a check, --fail-on, --until-done or --must-succeed found a problem.
 	exitFinding = 2
 )
 
@@ -101,7 +101,8 @@ func root(name string, w outside) *cobra.Command {
 	o.flags.AddFlags(flags)
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Read every namespace of the hub")
 	command.SetFlagErrorFunc(explainFlag)
-	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(), policyCommand(o), calendarCommand(o))
+	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(), preflightCommand(o),
+		policyCommand(o), calendarCommand(o), checkCommand(o))
 	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",
 		append(actionCommands(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)

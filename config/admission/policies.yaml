@@ -265,6 +265,90 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: unknown-fields.checks.fleet.windlass.dev
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.operation == "CREATE" || object.spec != oldObject.spec
+    name: changes-spec
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - fleet.windlass.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - checks
+  validations:
+  - expression: variables.spec == ""
+    messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
+      builtin, job, objects, prometheus, timeout, webhook"'
+  - expression: variables.spec_job == ""
+    messageExpression: '"spec.job: unknown field " + variables.spec_job + "; known
+      fields: cronJob, in"'
+  - expression: variables.spec_objects == ""
+    messageExpression: '"spec.objects: unknown field " + variables.spec_objects +
+      "; known fields: apiVersion, expression, in, kind, name, namespace, selector"'
+  - expression: variables.spec_objects_selector == ""
+    messageExpression: '"spec.objects.selector: unknown field " + variables.spec_objects_selector
+      + "; known fields: matchExpressions, matchLabels"'
+  - expression: variables.spec_objects_selector_matchExpressions_each == ""
+    messageExpression: '"spec.objects.selector.matchExpressions[]: unknown field "
+      + variables.spec_objects_selector_matchExpressions_each + "; known fields: key,
+      operator, values"'
+  - expression: variables.spec_prometheus == ""
+    messageExpression: '"spec.prometheus: unknown field " + variables.spec_prometheus
+      + "; known fields: max, min, query, secretRef"'
+  - expression: variables.spec_prometheus_secretRef == ""
+    messageExpression: '"spec.prometheus.secretRef: unknown field " + variables.spec_prometheus_secretRef
+      + "; known fields: name"'
+  - expression: variables.spec_webhook == ""
+    messageExpression: '"spec.webhook: unknown field " + variables.spec_webhook +
+      "; known fields: secretRef"'
+  - expression: variables.spec_webhook_secretRef == ""
+    messageExpression: '"spec.webhook.secretRef: unknown field " + variables.spec_webhook_secretRef
+      + "; known fields: name"'
+  variables:
+  - expression: dyn(object.spec).map(k, !(k in ["builtin", "job", "objects", "prometheus",
+      "timeout", "webhook"]), "\"" + k + "\"").join(", ")
+    name: spec
+  - expression: 'has(object.spec.job) ? dyn(object.spec.job).map(k, !(k in ["cronJob",
+      "in"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_job
+  - expression: 'has(object.spec.objects) ? dyn(object.spec.objects).map(k, !(k in
+      ["apiVersion", "expression", "in", "kind", "name", "namespace", "selector"]),
+      "\"" + k + "\"").join(", ") : ""'
+    name: spec_objects
+  - expression: 'has(object.spec.objects) && has(object.spec.objects.selector) ? dyn(object.spec.objects.selector).map(k,
+      !(k in ["matchExpressions", "matchLabels"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_objects_selector
+  - expression: 'has(object.spec.objects) && has(object.spec.objects.selector) &&
+      has(object.spec.objects.selector.matchExpressions) ? object.spec.objects.selector.matchExpressions.map(e0,
+      dyn(e0).map(k, !(k in ["key", "operator", "values"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : ""'
+    name: spec_objects_selector_matchExpressions_each
+  - expression: 'has(object.spec.prometheus) ? dyn(object.spec.prometheus).map(k,
+      !(k in ["max", "min", "query", "secretRef"]), "\"" + k + "\"").join(", ") :
+      ""'
+    name: spec_prometheus
+  - expression: 'has(object.spec.prometheus) && has(object.spec.prometheus.secretRef)
+      ? dyn(object.spec.prometheus.secretRef).map(k, !(k in ["name"]), "\"" + k +
+      "\"").join(", ") : ""'
+    name: spec_prometheus_secretRef
+  - expression: 'has(object.spec.webhook) ? dyn(object.spec.webhook).map(k, !(k in
+      ["secretRef"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_webhook
+  - expression: 'has(object.spec.webhook) && has(object.spec.webhook.secretRef) ?
+      dyn(object.spec.webhook.secretRef).map(k, !(k in ["name"]), "\"" + k + "\"").join(",
+      ") : ""'
+    name: spec_webhook_secretRef
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: unknown-fields.freezes.fleet.windlass.dev
 spec:
   failurePolicy: Fail
@@ -395,7 +479,7 @@ spec:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
       access, clusterAPI, engine, grant, kubeconfigSecretRef, maxConcurrentClusters,
-      minApprovals, namespaces, policiesFrom, refresh, renewToken"'
+      minApprovals, namespaces, policiesFrom, refresh, renewToken, workloadAccess"'
   - expression: variables.spec_kubeconfigSecretRef == ""
     messageExpression: '"spec.kubeconfigSecretRef: unknown field " + variables.spec_kubeconfigSecretRef
       + "; known fields: name"'
@@ -405,7 +489,8 @@ spec:
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "engine",
       "grant", "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals", "namespaces",
-      "policiesFrom", "refresh", "renewToken"]), "\"" + k + "\"").join(", ")
+      "policiesFrom", "refresh", "renewToken", "workloadAccess"]), "\"" + k + "\"").join(",
+      ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'
@@ -466,7 +551,7 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      anyTime, calendars, canaries, catchUp, change, clusters, deferral, failureBudget,
+      anyTime, calendars, canaries, catchUp, change, checks, clusters, deferral, failureBudget,
       historyLimit, limits, paused, priority, target, unreachable, upgrade, waves"'
   - expression: variables.spec_canaries == ""
     messageExpression: '"spec.canaries: unknown field " + variables.spec_canaries
@@ -487,6 +572,9 @@ spec:
   - expression: variables.spec_change == ""
     messageExpression: '"spec.change: unknown field " + variables.spec_change + ";
       known fields: reference, requestedBy"'
+  - expression: variables.spec_checks_each == ""
+    messageExpression: '"spec.checks[]: unknown field " + variables.spec_checks_each
+      + "; known fields: at, name, waves"'
   - expression: variables.spec_clusters == ""
     messageExpression: '"spec.clusters: unknown field " + variables.spec_clusters
       + "; known fields: all, managementClusterSelector, names, selector"'
@@ -551,7 +639,7 @@ spec:
       key, operator, values"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["anyTime", "calendars", "canaries",
-      "catchUp", "change", "clusters", "deferral", "failureBudget", "historyLimit",
+      "catchUp", "change", "checks", "clusters", "deferral", "failureBudget", "historyLimit",
       "limits", "paused", "priority", "target", "unreachable", "upgrade", "waves"]),
       "\"" + k + "\"").join(", ")
     name: spec
@@ -579,6 +667,10 @@ spec:
   - expression: 'has(object.spec.change) ? dyn(object.spec.change).map(k, !(k in ["reference",
       "requestedBy"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_change
+  - expression: 'has(object.spec.checks) ? object.spec.checks.map(e0, dyn(e0).map(k,
+      !(k in ["at", "name", "waves"]), "\"" + k + "\"").join(", ")).filter(s, s !=
+      "").join(", ") : ""'
+    name: spec_checks_each
   - expression: 'has(object.spec.clusters) ? dyn(object.spec.clusters).map(k, !(k
       in ["all", "managementClusterSelector", "names", "selector"]), "\"" + k + "\"").join(",
       ") : ""'
@@ -697,6 +789,15 @@ metadata:
   name: unknown-fields.approvals.fleet.windlass.dev
 spec:
   policyName: unknown-fields.approvals.fleet.windlass.dev
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: unknown-fields.checks.fleet.windlass.dev
+spec:
+  policyName: unknown-fields.checks.fleet.windlass.dev
   validationActions:
   - Deny
 ---

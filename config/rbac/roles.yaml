@@ -46,6 +46,7 @@ rules:
   - rolloutpolicies
   - maintenancecalendars
   - freezes
+  - checks
   verbs:
   - get
   - list
@@ -58,6 +59,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - approvals
+  - checkruns
   verbs:
   - get
   - list
@@ -156,6 +158,7 @@ rules:
   - admissionregistration.k8s.io
   resourceNames:
   - unknown-fields.approvals.fleet.windlass.dev
+  - unknown-fields.checks.fleet.windlass.dev
   - unknown-fields.freezes.fleet.windlass.dev
   - unknown-fields.maintenancecalendars.fleet.windlass.dev
   - unknown-fields.managementclusters.fleet.windlass.dev
@@ -185,6 +188,8 @@ rules:
   - apiextensions.k8s.io
   resourceNames:
   - approvals.fleet.windlass.dev
+  - checkruns.fleet.windlass.dev
+  - checks.fleet.windlass.dev
   - clusterupgrades.fleet.windlass.dev
   - freezes.fleet.windlass.dev
   - maintenancecalendars.fleet.windlass.dev
@@ -209,6 +214,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - approvals
+  - checks
   - freezes
   - maintenancecalendars
   - managementclusters
@@ -222,6 +228,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - approvals/status
+  - checkruns/status
   - clusterupgrades/status
   - freezes/status
   - maintenancecalendars/status
@@ -235,6 +242,7 @@ rules:
 - apiGroups:
   - fleet.windlass.dev
   resources:
+  - checkruns
   - clusterupgrades
   - rollouts
   - workloadclusters
@@ -276,6 +284,8 @@ rules:
   - rollouts
   - rolloutrecords
   - clusterupgrades
+  - checks
+  - checkruns
   verbs:
   - get
   - list

@@ -7,6 +7,7 @@ package outbound
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"net"
@@ -71,6 +72,14 @@ type addressError struct{ address netip.Addr }
 func (e *addressError) Error() string {
 	return fmt.Sprintf("it resolves to %s, which is a loopback, link-local or metadata address; use another address, or allow this "+
 		"one with the flag --%s=%s", e.address, allowFlag, netip.PrefixFrom(e.address, e.address.BitLen()))
+}
+
+// Refusal returns the part of an error that says that an address is not allowed; nil if it has none.
+func Refusal(err error) error {
+	if refused, is := errors.AsType[*addressError](err); is {
+		return refused
+	}
+	return nil
 }
 
 // Check returns an error for an address that must not be reached.

@@ -108,6 +108,8 @@ func isKubernetes(path string, code int, text []byte) bool {
 		GitVersion string `json:"gitVersion"`
 	}
 	switch err := json.UnmarshalCaseSensitivePreserveInts(text, &o); {
+	case code == http.StatusOK && strings.HasSuffix(path, "/metrics") && bytes.Contains(text, []byte("\napiserver_request_total{")):
+		return true
 	case err != nil:
 		return false
 	case code >= 300:
@@ -153,7 +155,7 @@ func hide(r *http.Request, err error) error {
 }
 
 func publicText(err error) string {
-	if refused, is := errors.AsType[*addressError](err); is {
+	if refused := Refusal(err); refused != nil {
 		return refused.Error()
 	}
 	if _, is := errors.AsType[*tls.CertificateVerificationError](err); is {

@@ -67,12 +67,12 @@ func TestAMemberIsConnectedWhileOthersNeverAnswer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer watch.Stop()
-	ended := make(chan error, 1)
-	go func() { ended <- mgr.Start(t.Context()) }()
-	informer, err := informers.GetInformer(t.Context(), &fleetv1.ManagementCluster{})
+	informer, err := informers.GetInformer(t.Context(), &fleetv1.ManagementCluster{}) // concurrent calls would create one each
 	if err != nil {
 		t.Fatal(err)
 	}
+	ended := make(chan error, 1)
+	go func() { ended <- mgr.Start(t.Context()) }()
 	again := time.NewTicker(100 * time.Millisecond) // an informer of the fake tells only those that listen already
 	defer again.Stop()
 	stuck := time.After(time.Minute) // it takes a part of a second

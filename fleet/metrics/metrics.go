@@ -7,6 +7,7 @@ package metrics
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -16,6 +17,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 var all []*prometheus.Desc
@@ -37,6 +39,7 @@ var (
 	phase    = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
 	person   = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
 	eta      = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout is expected to complete.", "policy", "rollout")
+	checks   = metric("check_results", "Clusters of a running rollout by the latest result of each check.", "policy", "check", "at", "result")
 	ready    = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
 	answer   = metric("member_last_answer_timestamp_seconds", "When a management cluster last responded, to within five minutes.", "member")
 	expiry   = metric("member_credential_expiry_timestamp_seconds", "When the credential for a management cluster expires.", "member")
@@ -91,6 +94,7 @@ type fleet struct {
 	policies  []*fleetv1.RolloutPolicy
 	rollouts  []*fleetv1.Rollout
 	upgrades  []*fleetv1.ClusterUpgrade
+	checkRuns []*fleetv1.CheckRun
 }
 
 func read(ctx context.Context, c client.Reader) (f fleet, err error) {
@@ -104,6 +108,9 @@ func read(ctx context.Context, c client.Reader) (f fleet, err error) {
 		return f, err
 	}
 	if f.rollouts, err = objects.Shared[fleetv1.Rollout](ctx, c, metav1.NamespaceAll); err != nil {
+		return f, err
+	}
+	if f.checkRuns, err = objects.Shared[fleetv1.CheckRun](ctx, c, metav1.NamespaceAll); err != nil {
 		return f, err
 	}
 	f.upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, c, metav1.NamespaceAll)
@@ -139,6 +146,7 @@ func (f fleet) series() []prometheus.Metric {
 	}
 	for _, r := range f.newest() {
 		s.rollout(r)
+		s.checks(r, f.checkRuns)
 	}
 	return s
 }
@@ -230,6 +238,24 @@ func (s *series) rollout(r *run) {
 		}
 	}
 	s.upgrades(r, of)
+}
+
+func (s *series) checks(r *run, all []*fleetv1.CheckRun) {
+	if len(r.Status.Checks) == 0 {
+		return
+	}
+	runs, counts := map[string][]*fleetv1.CheckRun{}, map[[3]string]int{}
+	for _, run := range all {
+		runs[run.Spec.ClusterUpgrade] = append(runs[run.Spec.ClusterUpgrade], run)
+	}
+	for _, cu := range r.upgrades {
+		for _, run := range observe.Latest(r.Status.Checks, slices.Concat(runs[cu.Name], runs[""]), cu) {
+			counts[[3]string{run.Spec.Check, string(run.Spec.At), string(run.Status.Result)}]++
+		}
+	}
+	for labels, n := range counts {
+		s.add(checks, float64(n), r.Namespace, r.Spec.Policy.Name, labels[0], labels[1], labels[2])
+	}
 }
 
 // upgrades adds what only the ClusterUpgrades of a Rollout know.

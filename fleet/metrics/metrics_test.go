@@ -67,7 +67,12 @@ func world() []client.Object {
 		Reason: "MachineUnhealthy", RunningSince: at(-time.Minute),
 		Machines: []fleetv1.MachineProgress{{Name: "cp-0", State: "InProgress", StartedAt: at(-time.Minute)}},
 	}
-	return []client.Object{mc, silent, calendar, p, before, last, failed, running, upgrade("c", "k8s-1")}
+	last.Status.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.AfterCluster}}
+	checked := &fleetv1.CheckRun{
+		ObjectMeta: named("a-1"), Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.AfterCluster, Rollout: &failed.Spec.Rollout, ClusterUpgrade: "a"},
+		Status: fleetv1.CheckRunStatus{Result: fleetv1.CheckFailed, ObservedAt: at(-time.Hour)},
+	}
+	return []client.Object{checked, mc, silent, calendar, p, before, last, failed, running, upgrade("c", "k8s-1")}
 }
 
 func rollout(name string, number int64) *fleetv1.Rollout {

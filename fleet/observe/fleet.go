@@ -39,6 +39,9 @@ type Hub struct {
 	WorkloadClusters []*fleetv1.WorkloadCluster
 	Calendars        []*fleetv1.MaintenanceCalendar
 	Approvals        []*fleetv1.Approval
+	// Checks and CheckRuns of the namespace, if the rollout has checks.
+	Checks    []*fleetv1.Check
+	CheckRuns []*fleetv1.CheckRun
 	// Freezes of the namespace and of the hub's own namespace, which apply to every namespace.
 	Freezes []*fleetv1.Freeze
 	// Actions about the rollout that have no result yet, the oldest first.
@@ -105,6 +108,7 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves)
+	b.addChecks(&f)
 	f.Digest, _ = Terms(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
 	return f
@@ -352,9 +356,10 @@ func urgent(u *fleetv1.Urgent) *policy.Urgent {
 		return nil
 	}
 	return &policy.Urgent{
-		Until:    u.Until.Time,
-		AnyTime:  slices.Contains(u.Bypass, fleetv1.BypassCalendar),
-		Unfrozen: slices.Contains(u.Bypass, fleetv1.BypassFreeze),
+		Until:     u.Until.Time,
+		AnyTime:   slices.Contains(u.Bypass, fleetv1.BypassCalendar),
+		Unfrozen:  slices.Contains(u.Bypass, fleetv1.BypassFreeze),
+		Unchecked: slices.Contains(u.Bypass, fleetv1.BypassChecks),
 	}
 }
 

@@ -41,7 +41,7 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	}
 	spec := &h.Policy.Spec
 	s.AnyTime, s.Priority = value(spec.AnyTime) && len(spec.Calendars) == 0, int(value(spec.Priority))
-	s.Calendars = calendarSettings(h, f)
+	s.Calendars, s.Checks = calendarSettings(h, f), checkSettings(h)
 	frozen := planned(h)
 	s.Order, s.MachinesAtOnce = policy.Order(frozen.Order), int(frozen.MaxConcurrentMachines)
 	s.BeforeStart, s.DeferralMax = string(frozen.BeforeStart), value(frozen.DeferralMax).Duration

@@ -81,9 +81,20 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	slices.SortFunc(mine, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
 	})
+	const maxCheckMessage = 160
+	runs := map[string][]*fleetv1.CheckRun{}
+	for _, run := range h.CheckRuns {
+		runs[run.Spec.ClusterUpgrade] = append(runs[run.Spec.ClusterUpgrade], run)
+	}
 	list := make([]fleetv1.RecordedCluster, 0, len(mine))
 	for _, cu := range mine {
-		list = append(list, cluster(cu))
+		c := cluster(cu)
+		for _, run := range observe.Latest(h.Rollout.Status.Checks, slices.Concat(runs[cu.Name], runs[""]), cu) {
+			c.Checks = append(c.Checks, fleetv1.RecordedCheck{
+				Name: run.Spec.Check, At: run.Spec.At, Result: run.Status.Result, Message: fleetv1.BoundTo(maxCheckMessage, run.Status.Message),
+			})
+		}
+		list = append(list, c)
 	}
 	return list
 }
@@ -99,7 +110,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
 		return c
 	}
-	if s.StartedAt != nil {
+	if s.StartedAt != nil || s.Starts > 0 { // a retry may only have repeated its checks
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)

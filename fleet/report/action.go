@@ -42,6 +42,7 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 			}
 		}
 	case o.Retrying:
+		s.Waiting, s.Until = waiting(&policy.Waiting{Reason: policy.ReasonRetrying, Message: o.Message}, nil, at)
 		setConditions(&s.Conditions, reason(policy.ReasonRetrying, o.Message), false, false, true)
 	}
 	for i := range s.Waves {

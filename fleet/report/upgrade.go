@@ -27,6 +27,8 @@ type Input struct {
 	// Orders are the instructions for a provider's controllers on all owners of the cluster.
 	Orders []cluster.ProviderOrders
 	Step   cluster.Step
+	// Checked means that the rollout has checks.
+	Checked bool
 	// Claimed means that this upgrade holds the claim on the cluster.
 	Claimed bool
 	// States are the protocol states of the machines, by name.
@@ -56,6 +58,9 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	switch {
 	case step.Starts:
 		s.Rewrites = 0
+		if in.Checked {
+			s.Starts++
+		}
 	case step.Rewrites:
 		s.Rewrites++
 	}

@@ -24,7 +24,7 @@ func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 	}
 	s := fleetv1.ClusterUpgradeStatus{
 		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "retried: " + cu.Spec.Action,
-		Retries: cu.Spec.Retries, Owners: was.Owners, Windows: was.Windows,
+		Retries: cu.Spec.Retries, Starts: was.Starts, Owners: was.Owners, Windows: was.Windows,
 		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions,
 	}
 	return decidedByPerson(cu, s, now)

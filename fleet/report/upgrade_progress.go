@@ -23,7 +23,8 @@ func OnlyProgress(before, after fleetv1.ClusterUpgradeStatus) bool {
 
 // goesWell reports whether a status is one that every upgrade passes through.
 func goesWell(s fleetv1.ClusterUpgradeStatus) bool {
-	return s.Phase == fleetv1.UpgradeVerifying || s.Phase == fleetv1.UpgradeProgressing && slices.Contains([]string{
+	checking := s.Reason == policy.ReasonChecking || s.Reason == policy.ReasonCheckUnknown // the names of the runs depend on the status
+	return s.Phase == fleetv1.UpgradeVerifying && !checking || s.Phase == fleetv1.UpgradeProgressing && slices.Contains([]string{
 		policy.ReasonStarting, policy.ReasonUpgrading, policy.ReasonWaitingForOwner, policy.ReasonMachineNotProven, policy.ReasonEngineWaits,
 	}, s.Reason)
 }

@@ -93,10 +93,7 @@ const lateAfter = time.Minute
 // reportLateMachines reports machines that Cluster API has created after the maintenance window. It continues while the hub is down, and
 // always in a control plane. The condition is Unknown while a control plane may continue after its upgrade has stopped.
 func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, in Input, at metav1.Time) {
-	end := fleetv1.Instant(cu.Spec.WindowEnd)
-	if end.IsZero() && cu.Spec.NotAfter != nil && !mayStart(cu, at.Time) { // as earlier releases have stored it
-		end = cu.Spec.NotAfter.Add(lateAfter)
-	}
+	end := windowEnd(cu, at.Time)
 	before := meta.FindStatusCondition(s.Conditions, fleetv1.OutsideWindowCondition)
 	if end.IsZero() || !in.Seen || cu.Spec.Intent == fleetv1.IntentWait || before != nil && before.Status == metav1.ConditionTrue {
 		return
@@ -116,6 +113,13 @@ func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeSta
 	case before != nil && before.Reason == fleetv1.ControlPlaneUnfinishedReason:
 		meta.RemoveStatusCondition(&s.Conditions, fleetv1.OutsideWindowCondition)
 	}
+}
+
+func windowEnd(cu *fleetv1.ClusterUpgrade, now time.Time) time.Time {
+	if cu.Spec.WindowEnd == nil && cu.Spec.NotAfter != nil && !mayStart(cu, now) { // as earlier releases have stored it
+		return cu.Spec.NotAfter.Add(lateAfter)
+	}
+	return fleetv1.Instant(cu.Spec.WindowEnd)
 }
 
 // lateMachines returns the new machines that were created after an instant, and a group that is still being replaced and cannot be stopped.

@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -26,7 +27,7 @@ func (r *Reconciler) gather(ctx context.Context, ro *fleetv1.Rollout) (h observe
 	if err := r.readPolicies(ctx, &h); err != nil {
 		return h, inv, false, err
 	}
-	if err := r.readStops(ctx, &h); err != nil {
+	if err := cmp.Or(r.readStops(ctx, &h), r.readChecks(ctx, &h)); err != nil {
 		return h, inv, false, err
 	}
 	if h.Actions, err = r.openActions(ctx, client.ObjectKeyFromObject(h.Rollout)); err != nil {

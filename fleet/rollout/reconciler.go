@@ -109,6 +109,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if ro.Status.EndedAt != nil {
 		return r.afterEnd(ctx, h)
 	}
+	if changed, err := r.storeChecks(ctx, h); changed {
+		return r.again(reconcile.Result{}, err)
+	}
 	if isPlanning(ro) && h.Policy != nil && !h.Superseded {
 		return r.again(r.planAndReport(ctx, h, inv))
 	}
@@ -185,7 +188,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 			return reconcile.Result{}, err
 		}
 	}
-	if err := r.writeSpecs(ctx, piece(others)); err != nil {
+	if err := cmp.Or(r.writeSpecs(ctx, piece(others)), r.requestChecks(ctx, h, d)); err != nil {
 		return reconcile.Result{}, err
 	}
 	onlyDetails := status.Phase == ro.Status.Phase && status.Wave == ro.Status.Wave && status.EndedAt == nil &&

@@ -15,9 +15,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -44,6 +46,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 			return r.openRollouts(ctx, mc)
 		})).
 		Watches(&fleetv1.MaintenanceCalendar{}, open, edited).
+		Watches(&fleetv1.Check{}, open, edited).
+		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(rolloutOfRun), runs.Changed())).
 		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.rolloutsOfFreeze), edited).
 		Watches(&fleetv1.Approval{}, handler.EnqueueRequestsFromMapFunc(r.rolloutOfApproval)).
 		Watches(&fleetv1.RolloutAction{}, handler.EnqueueRequestsFromMapFunc(rolloutOfAction)).

@@ -48,6 +48,8 @@ type snapshot struct {
 
 	reach  Reach
 	method method.Method
+	checks hubobserve.Checks
+	runs   []*fleetv1.CheckRun
 }
 
 // holdOf converts the reason why the rollout holds a cluster.

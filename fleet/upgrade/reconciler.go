@@ -128,6 +128,9 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		if err := r.writeStatus(ctx, stored, status, known); err != nil {
 			return reconcile.Result{}, err
 		}
+		if err := r.requestChecks(ctx, s, stored, l.Step, now); err != nil {
+			return reconcile.Result{}, err
+		}
 	}
 	result, refused, err := r.apply(ctx, l.Step, s)
 	if refused {
@@ -219,8 +222,8 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		}
 	}
 	s := observe(cu, reach, d.View(w), d)
-	var err error
-	if w.Present {
+	err := r.readChecks(ctx, s, ro, r.Clock.Now())
+	if w.Present && err == nil {
 		s.Observation, err = s.method.Inspect(ctx, s.Upgrade)
 	}
 	return s, err
@@ -230,7 +233,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 func (s *snapshot) decide(now time.Time) report.Input {
 	l := report.Input{
 		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
-		Seen: s.reach.Ready && s.State.Present, States: map[string]string{},
+		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0,
 		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
 	for _, machine := range s.State.Machines {

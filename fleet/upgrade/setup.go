@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
@@ -49,23 +50,34 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 			return err
 		}
 	}
+	if err := runs.Index(ctx, local.GetFieldIndexer()); err != nil {
+		return err
+	}
 	c, err := member.NewController(mgr, "clusterupgrade", "upgrade", r, 4, 200*time.Millisecond, time.Minute)
 	if err != nil {
 		return err
 	}
 	c.WatchMembers(r.Members, capi.Kinds.All, r.atCluster)
-	if err := c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)); err != nil {
-		return err
-	}
-	if err := c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)); err != nil {
-		return err
-	}
-	return c.Watch(member.Changes(local.GetCache(), r.upgradesOfMember))
+	return objects.Join(
+		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
+		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
+		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, runs.Changed())),
+		c.Watch(member.Changes(local.GetCache(), r.upgradesOfMember)),
+	)
 }
 
-// rolloutToWatch is the Rollout of an upgrade whose waiting time starts when its wave opens; empty for any other.
+// upgradeOfRun returns the request of the upgrade that waits for a run.
+func (r *Reconciler) upgradeOfRun(ctx context.Context, run *fleetv1.CheckRun) []mcreconcile.Request {
+	cu := &fleetv1.ClusterUpgrade{}
+	if !runs.IsOfUpgrade(run) || r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.ClusterUpgrade}, cu) != nil {
+		return nil
+	}
+	return requestFor(ctx, cu)
+}
+
+// rolloutToWatch is the Rollout of an upgrade whose waiting time starts when its wave opens, or that waits for a check; empty for any other.
 func rolloutToWatch(cu *fleetv1.ClusterUpgrade) string {
-	if policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot) {
+	if reason := cu.Status.Reason; policy.ReasonIs(reason, policy.ReleasesSlot) || reason == policy.ReasonChecking || reason == policy.ReasonCheckUnknown {
 		return cu.Spec.Rollout.Name
 	}
 	return ""

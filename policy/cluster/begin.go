@@ -24,6 +24,7 @@ func (s snapshot) obstacle() policy.Waiting {
 		s.rules().unable(s),
 		s.notHealthy(),
 		s.triedLately(),
+		s.stillBlockedByCheck(),
 	)
 }
 

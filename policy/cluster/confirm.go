@@ -18,6 +18,7 @@ const ConfirmAfter = 10 * time.Second
 var confirmRules = [...]func(snapshot) (Step, bool){
 	awaitTopology,
 	awaitSecondRead,
+	awaitChecks,
 }
 
 // awaitTopology waits until Cluster API has applied the topology. Before that, node groups look done with their old ClusterClass.

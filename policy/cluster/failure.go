@@ -11,6 +11,9 @@ import (
 
 // failure returns the step for a cluster that has failed.
 func (s snapshot) failure() (Step, bool) {
+	if step, failed := s.failedCheck(); failed {
+		return step, true
+	}
 	_, unfinished := s.turn.next() // otherwise it is being confirmed
 	timedOut := s.ProgressDeadline > 0 && s.Worked.At(s.now) >= s.ProgressDeadline && s.workAllowed()
 	return s.rules().failure(s, timedOut && (unfinished || s.Replacement.TopologyPending))
@@ -21,15 +24,18 @@ func (s snapshot) failure() (Step, bool) {
 func (s snapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honoured(s.now)
+	if _, checking := policy.Unpassed(s.Checks, policy.BeforeCluster); checking && !slices.ContainsFunc(s.all, Owner.InProgress) {
+		return false // checks have their own timeouts
+	}
 	return s.Intent == policy.Run && s.begun && !Final(s.Phase) && seen && !stopped
 }
 
 // recovered is a cluster that failed and is at the target now, whoever brought it there: it has succeeded. As always that is
-// proven in two reads (law 3).
+// proven in two reads (law 3). One with checks needs a retry, which runs them.
 func (s snapshot) recovered() Step {
 	step := s.stored(true)
 	unfinished := slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.done() })
-	if !s.Reachable || !s.Present || len(s.turn) == 0 || unfinished || !s.Health.Good() {
+	if !s.Reachable || !s.Present || len(s.turn) == 0 || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {
 		return step
 	}
 	if wait, found := s.unconfirmed(); found {

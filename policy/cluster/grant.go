@@ -31,6 +31,9 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 			return s.wait(policy.Waiting{Reason: step.Reason, Message: step.Message})
 		}
 	default:
+		if step, waits := s.checkBefore(); waits {
+			return step
+		}
 		return s.rules().start(s, o)
 	}
 	step.CurrentMachine = s.all.inFlight()
@@ -70,7 +73,7 @@ func (o Owner) atWork() bool { return o.Ours && o.HasTo || o.has(Machine.inFligh
 func (s snapshot) prepare(step Step) Step {
 	claimed := s.Claim.State == ClaimOurs
 	switch {
-	case step.Action == "" && (step.Phase != policy.Progressing || !claimed):
+	case step.Checks != "", step.Reason == policy.ReasonCleaningUp, step.Action == "" && (step.Phase != policy.Progressing || !claimed):
 		return step
 	case !claimed:
 		step.Action, step.Owner = TakeClaim, ""

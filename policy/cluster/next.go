@@ -17,6 +17,7 @@
 //	progress.go     its machines are at work, or not proven yet
 //	rewrite.go      somebody else keeps taking off what was written
 //	provider.go     the existing controllers would take machines back to an old release
+//	checks.go       a check has not passed
 //	confirm.go      all is done, and is read once more
 //	failure.go      a machine used up its attempts, or none ended in time
 //	cleanup.go      what we have written is being removed
@@ -45,6 +46,9 @@ func Next(o Observation, now time.Time) Step {
 	}
 	if !step.Settled {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
+	}
+	if step.Reason == policy.ReasonCheckBlocked {
+		step.Checks = policy.BeforeCluster // also while it is deferred, so that it comes back
 	}
 	step.Stopped = s.stopped()
 	if step.Action != None {
@@ -188,6 +192,9 @@ func (s snapshot) recheck(first time.Time) time.Time {
 	times := []time.Time{s.Deferral.end(), s.Deferral.DeferUntil}
 	if s.Intent == policy.Run {
 		times = append(times, s.NotAfter)
+	}
+	if s.Reason == policy.ReasonCheckBlocked {
+		times = append(times, s.Since.Add(tryAgainAfter))
 	}
 	if !s.Access {
 		times = append(times, s.StartBefore) // see blocks

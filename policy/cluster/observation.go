@@ -98,6 +98,8 @@ type Observation struct {
 	RefusedClass string
 	// Claim on it.
 	Claim Claim
+	// Checks are the runs before and after this attempt to upgrade it.
+	Checks []policy.Check
 	// Deferral is what the cluster's owner asks for.
 	Deferral Deferral
 	// Health of the cluster as a whole.

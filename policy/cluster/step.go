@@ -51,6 +51,9 @@ type Step struct {
 	// Until is the instant that SetPermission writes, in whole seconds.
 	Until time.Time
 
+	// Checks is the point whose checks are to be evaluated now, if any.
+	Checks policy.CheckPoint
+
 	// Phase, Reason and Message of the cluster.
 	Phase           policy.ClusterPhase
 	Reason, Message string

@@ -53,6 +53,8 @@ type Settings struct {
 	Priority int `json:"priority,omitempty"`
 	// RequestedBy is who requested the change, whose own approval does not count. Empty: the policy does not say.
 	RequestedBy string `json:"requestedBy,omitempty"`
+	// Checks of the policy, in any order.
+	Checks []CheckSettings `json:"checks,omitempty"`
 }
 
 // WaveSettings are the settings of one wave.
@@ -191,7 +193,7 @@ func (s Settings) canonical() canonical {
 	c.BeforeStart = cmp.Or(s.BeforeStart, beforeStartCatchUp)
 	c.Order = cmp.Or(s.Order, policy.ControlPlaneFirst)
 	c.MachinesAtOnce, c.SingleControlPlane = max(1, s.MachinesAtOnce), cmp.Or(s.SingleControlPlane, singleRefuse)
-	c.MaxUnknown = 0
+	c.MaxUnknown, c.Checks = 0, sortedChecks(s.Checks)
 	return c
 }
 

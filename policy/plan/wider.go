@@ -28,6 +28,7 @@ func Wider(covered, now Settings) []string {
 	d.calendars()
 	d.stops()
 	d.clusters()
+	d.checks()
 	return d.wider
 }
 

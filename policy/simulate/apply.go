@@ -56,6 +56,8 @@ func effects() map[EventKind]effect {
 			}),
 		},
 		ClusterLeaves: {"{cluster} is deleted", onCluster(func(c *sharedCluster, _ Event) { c.gone = true })},
+		CheckFails:    {"check {name} fails in {cluster}", setCheck(true)},
+		CheckPasses:   {"check {name} passes in {cluster}", setCheck(false)},
 		LabelFlaps:    {"{cluster} loses its label and gets it back", func(*world, Event) {}},
 		MemberSilent:  {"{member} becomes unreachable", setReady(false)},
 		MemberBack:    {"{member} is reachable again", setReady(true)},

@@ -40,7 +40,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, deferralMax
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
-	o.StartBefore, o.Owners = rc.startBefore, rc.owners()
+	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.ownChecks()
 	return o
 }
 

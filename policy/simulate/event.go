@@ -14,7 +14,7 @@ type Event struct {
 	Cluster string `json:"cluster,omitempty"`
 	Member  string `json:"member,omitempty"`
 	Wave    string `json:"wave,omitempty"`
-	// Name of the freeze or approval, and By, its author.
+	// Name of the freeze, approval or check, and By, its author.
 	Name string `json:"name,omitempty"`
 	By   string `json:"by,omitempty"`
 	// Text is the reason, for people.
@@ -54,6 +54,9 @@ const (
 	OwnerDefers EventKind = "OwnerDefers"
 	// ClusterLeaves: Cluster is deleted.
 	ClusterLeaves EventKind = "ClusterLeaves"
+	// CheckFails: the check Name fails in Cluster from now on. CheckPasses: it passes again.
+	CheckFails  EventKind = "CheckFails"
+	CheckPasses EventKind = "CheckPasses"
 	// LabelFlaps: Cluster is not selected for a short time. This changes nothing (law 15).
 	LabelFlaps EventKind = "LabelFlaps"
 	// MemberSilent: Member does not answer. MemberBack: it answers again.

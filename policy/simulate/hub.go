@@ -36,6 +36,7 @@ func (r *rollout) decide() {
 		return
 	}
 	r.incremental, r.outdated = nil, false
+	r.updateChecks()
 	r.countActiveElsewhere()
 	before := r.snapshot()
 	d := policy.Decide(r.fleet, r.now)

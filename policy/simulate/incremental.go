@@ -14,7 +14,7 @@ func (r *rollout) startIncremental() {
 	d := &r.lastDecision
 	unusual := func(w policy.ClusterWait) bool { return !policy.ReasonIs(w.Waiting.Reason, policy.Routine) }
 	switch {
-	case !r.in.Brief && !r.in.Quiet, len(r.rollouts) > 1, r.lag > 0:
+	case !r.in.Brief && !r.in.Quiet, len(r.rollouts) > 1, r.lag > 0, r.checksChanged:
 	case slices.ContainsFunc(r.in.Events, func(e Event) bool { return e.Kind == HubDown }): // the result may show the decision before it
 	case !r.in.Quiet && (d.Waiting != nil && unusual(policy.ClusterWait{Waiting: *d.Waiting}) || slices.ContainsFunc(d.ClusterWaits, unusual)):
 	default:

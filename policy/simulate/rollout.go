@@ -94,7 +94,7 @@ func (r *rollout) addCluster(i int) {
 		shared = newSharedCluster(*c, r.now)
 		r.sharedClusters[c.Path] = shared
 	}
-	c.Health, c.HealthSince = shared.health, shared.healthSince
+	c.Health, c.HealthSince, c.Checks = shared.health, shared.healthSince, nil
 	rc := newRolloutCluster(r, i, shared)
 	r.clusters = append(r.clusters, rc)
 	r.byID[c.ID], r.byPath[c.Path] = rc, rc
@@ -108,7 +108,7 @@ func clone(f policy.Fleet) policy.Fleet {
 	f.Members = maps.Clone(f.Members)
 	f.Freezes = slices.Clone(f.Freezes)
 	f.Approvals = slices.Clone(f.Approvals)
-	f.Limits = slices.Clone(f.Limits)
+	f.Limits, f.WaveChecks = slices.Clone(f.Limits), nil // checks pass unless an event says otherwise
 	return f
 }
 

@@ -27,6 +27,8 @@ type rolloutCluster struct {
 	stored cluster.Observation
 	// checkAt is when the controller looks again without an event. Zero means never.
 	checkAt time.Time
+	// checkDeadlines are the timeouts of checks for which it is woken.
+	checkDeadlines []time.Time
 
 	// planned is all the work, by owner: the control plane before the workers.
 	planned []policy.Work

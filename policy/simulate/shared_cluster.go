@@ -12,6 +12,8 @@ import (
 
 // sharedCluster is the state of a cluster that does not depend on the rollout.
 type sharedCluster struct {
+	// checks are those that events have changed, by name.
+	checks       map[string]checkState
 	path, member string
 	health       policy.Health
 	healthSince  time.Time

@@ -15,9 +15,11 @@ import (
 
 // world is what all rollouts share: the time, the members and the clusters.
 type world struct {
-	now, until time.Time
-	queue      queue
-	rollouts   []*rollout
+	// checksChanged means that an event has changed the result of a check.
+	checksChanged bool
+	now, until    time.Time
+	queue         queue
+	rollouts      []*rollout
 	// sharedClusters are stored by path.
 	sharedClusters map[string]*sharedCluster
 	// hubDownSince is when the hub stopped. It is zero while the hub runs.

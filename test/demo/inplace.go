@@ -15,6 +15,7 @@ import (
 	coordinationclient "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/live"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -43,6 +44,11 @@ const (
 
 // policyText is the policy. Its waves' limits are those of limits.
 const policyText = `apiVersion: fleet.windlass.dev/v1alpha1
+kind: Check
+metadata: {name: workloads, namespace: fleet}
+spec: {builtin: Workloads, timeout: 5s}
+---
+apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
 metadata: {name: k8s-1-33, namespace: fleet}
 spec:
@@ -53,6 +59,7 @@ spec:
   - {name: early, percent: 40, maxConcurrency: 2}
   - {name: rest, rest: true, maxConcurrency: 2}
   anyTime: true
+  checks: [{name: workloads, at: AfterCluster}]
   upgrade:
     maxConcurrentMachines: 2
     machine: {timeout: 1m, maxAttempts: 3, backoff: 1s}
@@ -85,7 +92,7 @@ func inPlace(ctx context.Context, out io.Writer) error {
 	if err := f.StartHub(); err != nil {
 		return err
 	}
-	if err := upgrade(ctx, out, f, clusterCount, policyText); err != nil {
+	if err := haltAndRepair(ctx, out, f); err != nil {
 		return err
 	}
 	r, err := status(ctx, f, policyName)
@@ -104,6 +111,30 @@ func inPlace(ctx context.Context, out io.Writer) error {
 	return nil
 }
 
+// haltAndRepair runs the rollout, in which the application of the canary breaks.
+func haltAndRepair(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
+	app, err := deployApplication(ctx, f)
+	if err != nil {
+		return err
+	}
+	if err := apply(ctx, out, f, clusterCount, policyText); err != nil {
+		return err
+	}
+	broken := make(chan error, 1)
+	go func() { broken <- app.breakUntilHalt(ctx, f) }()
+	ended := watch(ctx, out, f)
+	if _, halted := errors.AsType[*live.EndedError](ended); !halted {
+		return errors.Join(errors.New("the rollout was expected to halt"), ended, logs(out, f))
+	}
+	if err := <-broken; err != nil {
+		return errors.Join(err, logs(out, f))
+	}
+	if err := app.repair(ctx, out, f); err != nil {
+		return err
+	}
+	return finish(ctx, out, f)
+}
+
 func members() []fleet.Member {
 	cluster := func(name string) build.ClusterSpec {
 		return build.Cluster("shop", name).Label("tier", "prod").
@@ -112,11 +143,11 @@ func members() []fleet.Member {
 	}
 	return []fleet.Member{
 		{
-			Name: provided, Refresh: fleetv1.RefreshProvider,
-			Clusters: []build.ClusterSpec{cluster("a-1"), cluster("a-2"), cluster("a-3")},
+			Name: provided, Refresh: fleetv1.RefreshProvider, WorkloadAccess: fleetv1.WorkloadAccessRead,
+			Clusters: []build.ClusterSpec{cluster("a-1").Own(), cluster("a-2"), cluster("a-3")},
 		},
 		{
-			Name: "mgmt-b", Refresh: fleetv1.RefreshK8sd,
+			Name: "mgmt-b", Refresh: fleetv1.RefreshK8sd, WorkloadAccess: fleetv1.WorkloadAccessRead,
 			Clusters: []build.ClusterSpec{cluster("b-1"), cluster("b-2"), cluster("b-3")},
 		},
 	}

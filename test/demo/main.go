@@ -13,11 +13,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
 	"golang.org/x/term"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/wait"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,7 +28,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 )
@@ -49,8 +50,8 @@ func main() {
 
 func say(out io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 
-// upgrade waits until the hub knows its clusters, applies a policy for them, and shows what the hub does until all is done.
-func upgrade(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, text string) error {
+// apply waits until the hub knows its clusters, and applies a policy for them with the objects that it needs.
+func apply(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, text string) error {
 	known := func(ctx context.Context) (bool, error) {
 		r, err := status(ctx, f, "")
 		return r.Fleet.Healthy == clusters, err
@@ -62,20 +63,29 @@ func upgrade(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, t
 		return err
 	}
 	say(out, "The policy, as you would `kubectl apply` it:\n\n%s", text)
-	p := &fleetv1.RolloutPolicy{}
-	if err := yaml.UnmarshalStrict([]byte(text), p); err != nil {
-		return err
+	for document := range strings.SplitSeq(text, "---\n") {
+		o := &unstructured.Unstructured{}
+		if err := yaml.Unmarshal([]byte(document), &o.Object); err != nil {
+			return err
+		}
+		if err := client.WithFieldValidation(f.Hub, metav1.FieldValidationStrict).Create(ctx, o); err != nil {
+			return err
+		}
 	}
-	if err := client.WithFieldValidation(f.Hub, metav1.FieldValidationStrict).Create(ctx, p); err != nil {
-		return err
-	}
-	say(out, "`windlass watch --until-done %s`, which ends with the report of `windlass status`:\n", p.Name)
+	return nil
+}
+
+// watch shows what the hub does until all is done or the rollout halts.
+func watch(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
+	say(out, "\n$ windlass watch --until-done")
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
-	err := live.Watch(ctx, f.Hub, live.Options{
-		Out: out, Namespace: env.HubNamespace, Policy: p.Name, UntilDone: true, Terminal: isTerminal(),
-	})
-	if err != nil {
+	return live.Watch(ctx, f.Hub, live.Options{Out: out, Namespace: env.HubNamespace, UntilDone: true, Terminal: isTerminal()})
+}
+
+// finish watches until all is done, and shows the hub's log if that fails.
+func finish(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
+	if err := watch(ctx, out, f); err != nil {
 		return errors.Join(err, logs(out, f))
 	}
 	return nil

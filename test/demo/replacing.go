@@ -76,7 +76,10 @@ func replacing(ctx context.Context, out io.Writer) error {
 	if err := f.StartHub(); err != nil {
 		return err
 	}
-	if err := upgrade(ctx, out, f, len(withClass()), replacingText); err != nil {
+	if err := apply(ctx, out, f, len(withClass()), replacingText); err != nil {
+		return err
+	}
+	if err := finish(ctx, out, f); err != nil {
 		return err
 	}
 	after, err := stack.Kubelets(ctx, namespace)

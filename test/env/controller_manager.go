@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
 const controllerManager = "kube-controller-manager"
@@ -28,8 +29,11 @@ func ControllerManager(ctx context.Context, dir string, log io.Writer) (string, 
 }
 
 // RunControllerManager starts the controllers of Kubernetes that delete namespaces, collect garbage and type-check admission
-// policies. Each uses its own ServiceAccount, as in a cluster of kubeadm.
-func (w *World) RunControllerManager(ctx context.Context, s *Server) error {
+// policies, or else the given ones. Each uses its own ServiceAccount, as in a cluster of kubeadm.
+func (w *World) RunControllerManager(ctx context.Context, s *Server, controllers ...string) error {
+	if len(controllers) == 0 {
+		controllers = []string{"namespace-controller", "garbage-collector-controller", "validatingadmissionpolicy-status-controller"}
+	}
 	path, err := ControllerManager(ctx, w.binaries, w.opts.Log)
 	if err != nil {
 		return fmt.Errorf("finding %s: %w", controllerManager, err)
@@ -40,6 +44,6 @@ func (w *World) RunControllerManager(ctx context.Context, s *Server) error {
 	}
 	_, err = w.Run(s.Name+"-controller-manager", path, "--kubeconfig="+kubeconfig, "--leader-elect=false", "--secure-port=0",
 		"--use-service-account-credentials", "--kube-api-qps=200", "--kube-api-burst=200",
-		"--controllers=namespace-controller,garbage-collector-controller,validatingadmissionpolicy-status-controller")
+		"--controllers="+strings.Join(controllers, ","))
 	return err
 }

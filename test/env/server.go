@@ -11,6 +11,8 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"sync"
 	"syscall"
 
@@ -89,6 +91,8 @@ func (w *World) apiServerCommand(name, dir, tokens string, port int) []string {
 		"--audit-policy-file=" + filepath.Join(w.root, "test", "env", "testdata", "audit.yaml"),
 		// Pods are objects to be read here; nobody makes service accounts.
 		"--disable-admission-plugins=ServiceAccount",
+		// The check for removed APIs needs one in a workload cluster with its own API server, whose name has dots.
+		"--runtime-config=storage.k8s.io/v1beta1=" + strconv.FormatBool(strings.Contains(name, ".")),
 		// A world is one client's: nothing is to be queued for fairness.
 		"--enable-priority-and-fairness=false",
 	}

@@ -43,6 +43,15 @@ func (f *Fleet) Node(path, machine string) (string, error) {
 	return c.Node(machine), nil
 }
 
+// Workload returns the API server of a cluster.
+func (f *Fleet) Workload(path string) (*env.Server, error) {
+	c, err := f.cluster(path)
+	if err != nil {
+		return nil, err
+	}
+	return c.Server, nil
+}
+
 func (f *Fleet) cluster(path string) (*env.Cluster, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

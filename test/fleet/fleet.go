@@ -36,6 +36,8 @@ type Member struct {
 	// Engine and Refresh of its ManagementCluster; empty: the default.
 	Engine  fleetv1.Engine
 	Refresh fleetv1.Refresh
+	// WorkloadAccess of its ManagementCluster.
+	WorkloadAccess fleetv1.WorkloadAccess
 	// Labels of its ManagementCluster.
 	Labels   map[string]string
 	Clusters []build.ClusterSpec
@@ -150,7 +152,7 @@ func (f *Fleet) populate(ctx context.Context, m Member) error {
 // register does what `windlass register` does.
 func (f *Fleet) register(ctx context.Context, m Member) error {
 	spec := fleetv1.ManagementClusterSpec{
-		Engine: m.Engine, Refresh: m.Refresh, Access: fleetv1.AccessUpgrade, Namespaces: m.Namespaces,
+		Engine: m.Engine, Refresh: m.Refresh, Access: fleetv1.AccessUpgrade, Namespaces: m.Namespaces, WorkloadAccess: m.WorkloadAccess,
 	}
 	if m.MaxConcurrentClusters > 0 {
 		spec.MaxConcurrentClusters = &m.MaxConcurrentClusters

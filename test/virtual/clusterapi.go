@@ -25,10 +25,13 @@ const HookAnnotation = "before-upgrade.hook.cluster.cluster.x-k8s.io/backup"
 
 const topologyPoolLabel, topologyMachinePoolLabel = "topology.cluster.x-k8s.io/deployment-name", "topology.cluster.x-k8s.io/pool-name"
 
-func isModel(controller string) bool { return controller == "Cluster API" || controller == "provider" }
+func isModel(controller string) bool {
+	return controller == "Cluster API" || controller == "provider" || controller == "Jobs"
+}
 
 // triggerModels enqueues the models for an object that has changed.
 func (e *Env) triggerModels(k key, o client.Object) {
+	e.triggerJobs(k, o)
 	add := func(controller string, k key, run func(key) time.Duration) {
 		e.tasks.add(taskID{controller, k}, func() (reconcile.Result, error) { return reconcile.Result{RequeueAfter: run(k)}, nil })
 	}

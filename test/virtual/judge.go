@@ -63,12 +63,12 @@ func wantedImage(cluster *unstructured.Unstructured, g *group, t *fleetv1.Cluste
 	return strings.ReplaceAll(t.Templates.Workers, "${pool}", g.object.GetName())
 }
 
-// Leftovers returns what Windlass has written to a management cluster that still has an effect, each as "<kind> <name>: <what>".
+// Leftovers returns what Windlass has written to a management cluster or for checks that still has an effect, each as "<kind> <name>: <what>".
 // Annotations that only record the result of a refresh, or why pools have different templates, are not included.
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request"}
 	effects := []string{"cluster.x-k8s.io/paused", "cluster.x-k8s.io/skip-remediation", "v1beta2.k8sd.io/in-place-upgrade-to"}
-	var all []string
+	all := e.checkLeftovers()
 	add := func(kind, name, what string) { all = append(all, kind+" "+name+": "+what) }
 	for _, gvk := range Kinds.All() {
 		for _, o := range e.Objects(managementCluster, gvk.Kind) {

@@ -45,6 +45,8 @@ func indexed(o client.Object) []string {
 		return []string{o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()}
 	case *fleetv1.ClusterUpgrade:
 		return []string{string(o.UID), string(o.Spec.Cluster.UID), o.Spec.ManagementCluster, member.RequestFor(o).String()}
+	case *fleetv1.CheckRun:
+		return []string{o.Spec.ClusterUpgrade}
 	case *corev1.Event:
 		return []string{string(o.InvolvedObject.UID), o.Reason}
 	}

@@ -24,7 +24,7 @@ type Action struct {
 	Failed   bool
 	// Until is when UpgradeNow ends; zero: after a day.
 	Until time.Time
-	// Bypass is what UpgradeNow does not wait for: calendar, freeze or deferral.
+	// Bypass is what UpgradeNow does not wait for: calendar, freeze, deferral or checks.
 	Bypass []string
 }
 
@@ -147,13 +147,13 @@ func AboutClusters(v fleetv1.Verb) bool {
 
 func (a Action) bypass() ([]fleetv1.Bypass, error) {
 	known := map[string]fleetv1.Bypass{
-		"calendar": fleetv1.BypassCalendar, "freeze": fleetv1.BypassFreeze, "deferral": fleetv1.BypassDeferral,
+		"calendar": fleetv1.BypassCalendar, "freeze": fleetv1.BypassFreeze, "deferral": fleetv1.BypassDeferral, "checks": fleetv1.BypassChecks,
 	}
 	var all []fleetv1.Bypass
 	for _, name := range a.Bypass {
 		b, found := known[strings.ToLower(name)]
 		if !found {
-			return nil, fmt.Errorf("unknown value %q for --bypass; use calendar, freeze or deferral", name)
+			return nil, fmt.Errorf("unknown value %q for --bypass; use calendar, freeze, deferral or checks", name)
 		}
 		all = append(all, b)
 	}

@@ -185,10 +185,16 @@ func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
 	for _, c := range covered.Calendars {
 		calendars = append(calendars, c.Name)
 	}
-	if len(calendars) == 0 {
-		return terms.String() + "; at any time"
+	text := terms.String()
+	for _, c := range covered.Checks {
+		if (fleetv1.PolicyCheck{Waves: c.Waves}).AppliesTo(wave.Name) {
+			text += fmt.Sprintf("; check %s at %s", c.Name, c.At)
+		}
 	}
-	return terms.String() + "; calendars: " + strings.Join(calendars, ", ")
+	if len(calendars) == 0 {
+		return text + "; at any time"
+	}
+	return text + "; calendars: " + strings.Join(calendars, ", ")
 }
 
 // showChanges prints what allows more than the plan that somebody approved before, as the hub has found it.

@@ -58,6 +58,9 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	if len(c.Bypass) > 0 {
 		notes = append(notes, "bypassed: "+list(c.Bypass))
 	}
+	for _, check := range c.Checks {
+		notes = append(notes, strings.TrimSuffix(fmt.Sprintf("check %s at %s %s: %s", check.Name, check.At, check.Result, check.Message), ": "))
+	}
 	if c.Action != "" {
 		notes = append(notes, "see action "+c.Action)
 	}

@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -19,6 +20,8 @@ import (
 func (s *Seen) findUnreadable(ctx context.Context, hub client.Reader, namespace string) {
 	for _, find := range []func(context.Context, client.Reader, string) ([]Finding, error){
 		unreadable(func(o *fleetv1.Approval) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
+		unreadable(func(o *fleetv1.Check) string { return undecoded(o.Spec.Unknown) }),
+		unreadable(func(o *fleetv1.CheckRun) string { return o.Spec.Unreadable + o.Status.Unreadable }),
 		unreadable(func(o *fleetv1.ClusterUpgrade) string { return o.Spec.Unreadable + o.Status.Unreadable }),
 		unreadable(func(o *fleetv1.Freeze) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		unreadable(func(o *fleetv1.MaintenanceCalendar) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
@@ -30,7 +33,7 @@ func (s *Seen) findUnreadable(ctx context.Context, hub client.Reader, namespace 
 		unreadable(func(o *fleetv1.WorkloadCluster) string { return o.Spec.Unreadable + o.Status.Unreadable }),
 	} {
 		found, err := find(ctx, hub, namespace)
-		if s.Unreadable = append(s.Unreadable, found...); err != nil {
+		if s.Unreadable = append(s.Unreadable, found...); err != nil && !meta.IsNoMatchError(err) { // an older hub lacks kinds
 			s.Unseen = append(s.Unseen, err.Error())
 		}
 	}

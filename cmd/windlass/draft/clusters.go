@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/yaml"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -33,6 +34,14 @@ func canary(planned []*fleetv1.WorkloadCluster, labels []counted) string {
 		return meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	})
 	return byName(planned[max(0, healthy)])
+}
+
+// mayReadWorkloads reports whether checks may read all clusters.
+func mayReadWorkloads(objects *files.Objects) bool {
+	members := count(objects.Clusters, memberOf)
+	return !slices.ContainsFunc(objects.Members, func(mc *fleetv1.ManagementCluster) bool {
+		return !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) && slices.ContainsFunc(members, func(m counted) bool { return m.name == mc.Name })
+	})
 }
 
 func byLabel(label counted) string { return "selector: {matchLabels: {" + label.name + "}}" }

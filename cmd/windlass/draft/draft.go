@@ -48,18 +48,41 @@ type draft struct {
 	Selection string
 	// Calendar that exists, or an example.
 	Calendar string
+	// Check is the name of a Check with builtin Workloads; empty if the hub may not read all clusters.
+	Check string
 }
 
 // Policy writes a policy for each distribution among the clusters of a namespace, which windlass plan accepts as it is. The target is
 // the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
 // policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
+	text, err := policies(objects, namespace, name, now)
+	if check, exists := workloadsCheck(objects); err == nil && !exists && strings.Contains(text, "- {name: "+check+", at: ") {
+		var b strings.Builder
+		err = form.ExecuteTemplate(&b, "check", draft{Namespace: namespace, Check: check})
+		text += b.String()
+	}
+	return text, err
+}
+
+// workloadsCheck returns the name of a Check with builtin Workloads, or a free name for one.
+func workloadsCheck(objects *files.Objects) (name string, exists bool) {
+	if i := slices.IndexFunc(objects.Checks, func(c *fleetv1.Check) bool { return c.Spec.Builtin == fleetv1.BuiltinWorkloads }); i >= 0 {
+		return objects.Checks[i].Name, true
+	}
+	for name = "workloads"; slices.ContainsFunc(objects.Checks, func(c *fleetv1.Check) bool { return c.Name == name }); {
+		name += "-available"
+	}
+	return name, false
+}
+
+func policies(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
 	groups := byDistribution(objects.Clusters)
 	if len(groups) <= 1 {
 		return policyFor(objects, append(groups, distribution{})[0].provider, draft{Namespace: namespace, Name: name}, now)
 	}
-	var policies []string
-	var comments string
+	var texts []string
+	var comments strings.Builder
 	var refused error
 	for _, g := range groups {
 		some, d := *objects, draft{Namespace: namespace, Selection: g.selection()}
@@ -67,16 +90,16 @@ func Policy(objects *files.Objects, namespace, name string, now time.Time) (stri
 			d.Name = name + "-" + g.name()
 		}
 		if text, err := policyFor(&some, g.provider, d, now); err == nil {
-			policies = append(policies, text)
+			texts = append(texts, text)
 		} else {
-			comments += format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name, err)))
+			comments.WriteString(format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name, err))))
 			refused = cmp.Or(refused, err)
 		}
 	}
-	if len(policies) == 0 {
+	if len(texts) == 0 {
 		return "", refused
 	}
-	return comments + strings.Join(policies, "---\n"), nil
+	return comments.String() + strings.Join(texts, "---\n"), nil
 }
 
 // policyFor completes the draft for the clusters of one distribution.
@@ -101,6 +124,9 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	}
 	if len(objects.Calendars) > 0 {
 		d.Calendar = objects.Calendars[0].Name
+	}
+	if mayReadWorkloads(objects) {
+		d.Check, _ = workloadsCheck(objects)
 	}
 	if err := d.aim(objects, provider, runs, labels, now); err != nil {
 		return "", err

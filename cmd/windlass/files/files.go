@@ -28,6 +28,7 @@ type Objects struct {
 	Clusters  []*fleetv1.WorkloadCluster
 	Calendars []*fleetv1.MaintenanceCalendar
 	Freezes   []*fleetv1.Freeze
+	Checks    []*fleetv1.Check
 	Approvals []*fleetv1.Approval
 	// Notes name the files and objects that were skipped.
 	Notes []string
@@ -69,6 +70,7 @@ func (o *Objects) Merge(other *Objects) {
 	o.Clusters = merge(o.Clusters, other.Clusters)
 	o.Calendars = merge(o.Calendars, other.Calendars)
 	o.Freezes = merge(o.Freezes, other.Freezes)
+	o.Checks = merge(o.Checks, other.Checks)
 	o.Approvals = merge(o.Approvals, other.Approvals)
 }
 

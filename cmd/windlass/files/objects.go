@@ -22,7 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, and lists of them"
+const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, Check, and lists of them"
 
 // add reads one object.
 func (r *reading) add(d manifest.Document) error {
@@ -57,7 +57,7 @@ func (r *reading) add(d manifest.Document) error {
 // isForeign reports whether an object belongs to another API, rather than being one of the hub with a misspelled apiVersion.
 func isForeign(o unstructured.Unstructured) bool {
 	return o.GetAPIVersion() != "" && !strings.Contains(o.GetAPIVersion(), "windlass") &&
-		!slices.Contains(strings.Split(kinds, ", "), o.GetKind())
+		(o.GetKind() == "Check" || !slices.Contains(strings.Split(kinds, ", "), o.GetKind())) // other APIs have a Check, too
 }
 
 // checkTimeZone rejects a zone that has a valid form but does not exist.
@@ -82,9 +82,11 @@ func (r *reading) addKind(kind string, d manifest.Document, values map[string]an
 		return readChecked(&r.Freezes, func(o *fleetv1.Freeze) []string { return o.Spec.Unknown }, d, values)
 	case "Approval":
 		return readChecked(&r.Approvals, func(o *fleetv1.Approval) []string { return o.Spec.Unknown }, d, values)
+	case "Check":
+		return readChecked(&r.Checks, func(o *fleetv1.Check) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
 		return readAsIs(&r.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
-	case "Rollout", "ClusterUpgrade", "RolloutAction", "RolloutRecord":
+	case "Rollout", "ClusterUpgrade", "RolloutAction", "RolloutRecord", "CheckRun":
 		return nil // a simulation starts a new rollout; those of the hub are not needed
 	}
 	return fmt.Errorf("%s: kind %q is not known; use one of %s", d.Place, kind, kinds)

@@ -18,6 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -155,7 +156,8 @@ func kinds() map[simulate.EventKind][]string {
 		simulate.MemberBack: {member}, simulate.Approved: {wave, "by"}, simulate.Rejected: {wave, "by"},
 		simulate.Promoted: {wave, "by"}, simulate.HubDown: nil, simulate.HubBack: nil, simulate.Frozen: {"name"},
 		simulate.Thawed: {"name"}, simulate.PolicyPaused: nil, simulate.PolicyResumed: nil, simulate.TargetMoves: {"version"},
-		simulate.RolloutCancelled: nil, simulate.TargetChanges: nil,
+		simulate.RolloutCancelled: nil, simulate.TargetChanges: nil, simulate.CheckFails: {cluster, "name"},
+		simulate.CheckPasses: {cluster, "name"},
 	}
 }
 
@@ -212,6 +214,10 @@ func (r *Rollout) checkNames(h eventFields) error {
 	}
 	if h.Wave != "" && !slices.ContainsFunc(r.Fleet.Waves, func(w policy.Wave) bool { return w.Name == h.Wave }) {
 		return fmt.Errorf("wave: %q is not in the plan", h.Wave)
+	}
+	named := func(c fleetv1.PolicyCheck) bool { return c.Name == h.Name }
+	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.Checks, named) {
+		return fmt.Errorf("name: %q is not in spec.checks of the policy", h.Name)
 	}
 	return nil
 }

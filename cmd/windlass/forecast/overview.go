@@ -41,6 +41,8 @@ type Overview struct {
 	// Calendars and Freezes that apply to clusters of the plan.
 	Calendars []Calendar `json:"calendars,omitempty"`
 	Freezes   []Freeze   `json:"freezes,omitempty"`
+	// Checks of the policy.
+	Checks []fleetv1.PolicyCheck `json:"checks,omitempty"`
 	// NotSuited are the ineligible clusters, which cannot be upgraded to the target.
 	NotSuited []Cluster `json:"notSuited,omitempty"`
 	// Skewed has a message for each planned cluster whose workers are newer than its control plane.
@@ -110,7 +112,7 @@ func (r *Rollout) Overview() Overview {
 		Policy: r.Policy.Name, Namespace: r.Policy.Namespace, Target: observe.Text(target), Version: target.Version,
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
-		Calendars: r.calendars(), ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
+		Calendars: r.calendars(), Checks: r.Policy.Spec.Checks, ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
 		Templates: r.templateChanges(),
 	}
 	for i, w := range r.Plan.Waves {

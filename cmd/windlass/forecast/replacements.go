@@ -109,7 +109,7 @@ var replacementWarnings = [...]struct {
 }
 
 func (r *Rollout) warnings() []string {
-	all, clusters, target := r.partialUpgrades(), r.replaced(), observe.Target(r.Hub.Rollout.Spec.Target)
+	all, clusters, target := append(r.checkWarnings(), r.partialUpgrades()...), r.replaced(), observe.Target(r.Hub.Rollout.Spec.Target)
 	for _, wc := range clusters {
 		if wc.Status.GitOpsManager != "" {
 			all = append(all, observe.GitOpsWarning(wc))

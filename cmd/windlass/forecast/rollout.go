@@ -114,7 +114,7 @@ func hubOf(objects *files.Objects, p *fleetv1.RolloutPolicy, target fleetv1.Targ
 			},
 		},
 		Policy: p, Calendars: within(objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
-		Freezes: within(objects.Freezes, p.Namespace, hubNamespace),
+		Freezes: within(objects.Freezes, p.Namespace, hubNamespace), Checks: within(objects.Checks, p.Namespace),
 	}
 }
 

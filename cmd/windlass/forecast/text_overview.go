@@ -37,6 +37,7 @@ func (p *printer) head(h Overview) {
 	for _, f := range h.Freezes {
 		p.freeze(f)
 	}
+	p.checks(h.Checks)
 	p.templates(h.Templates)
 	for _, text := range h.Warnings {
 		p.wrapped("  ", "    ", "Warning: "+text)

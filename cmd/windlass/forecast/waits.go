@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -129,7 +130,7 @@ func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, wave string) {
 		l.add(at, waitKey{reason: c.Reason, wave: wave, detail: string(policy.Holding)}, "partially upgraded; no further machine starts "+
 			"for now", c.Path, false)
 	case policy.Failed:
-		l.add(at, waitKey{reason: string(policy.Failed), wave: wave, detail: c.Path}, c.LastError, c.Path, false)
+		l.add(at, waitKey{reason: string(policy.Failed), wave: wave, detail: c.Path}, cmp.Or(c.LastError, c.Message), c.Path, false)
 	case policy.Pending, policy.Progressing, policy.Verifying, policy.Succeeded, policy.Skipped, policy.Removed,
 		policy.Ineligible:
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // collectEvents is how long events are collected before the screen is redrawn.
@@ -125,7 +126,7 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 }
 
 // done reports whether the hub has seen every policy as it is now, and the current rollouts have ended or are Halted
-// with no cluster in progress.
+// with no cluster in progress or being retried.
 func done(r report.Report) bool {
 	for _, p := range r.Policies {
 		if !p.Settled || p.Rollout == "" {
@@ -133,7 +134,8 @@ func done(r report.Report) bool {
 		}
 	}
 	for _, ro := range r.Rollouts {
-		if ro.Current && (!report.Over(ro.Phase) || ro.Upgrades.Active > 0) {
+		retrying := ro.Why != nil && ro.Why.Reason == policy.ReasonRetrying && ro.Why.Until != fleetv1.UntilAct
+		if ro.Current && (!report.Over(ro.Phase) || ro.Upgrades.Active > 0 || retrying) {
 			return false
 		}
 	}

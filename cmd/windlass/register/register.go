@@ -185,6 +185,7 @@ func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Re
 		return nil
 	}
 	same, err := Settings{RenewToken: o.RenewToken}.Registration(old)
+	same.Spec.WorkloadAccess = r.Spec.WorkloadAccess // an upgrade may be waiting for it
 	if old.UID != "" && (err != nil || same.Drain != r.Drain || !reflect.DeepEqual(same.Spec, r.Spec)) {
 		if err := p.refuse(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {
 			return err

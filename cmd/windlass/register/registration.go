@@ -53,7 +53,9 @@ func (r Registration) hosted() bool {
 func (r Registration) asksNodes() bool { return r.hosted() && r.Spec.Refresh == fleetv1.RefreshK8sd }
 
 // readsSecrets reports whether the hub may read Secrets in the management cluster.
-func (r Registration) readsSecrets() bool { return r.asksNodes() || r.hosted() && r.Drain }
+func (r Registration) readsSecrets() bool {
+	return r.asksNodes() || r.hosted() && r.Drain || r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+}
 
 // roles are those that the hub needs in the namespaces with clusters. config/member/roles.yaml has their rules.
 func (r Registration) roles() []string {

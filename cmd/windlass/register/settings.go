@@ -17,6 +17,8 @@ import (
 // Settings are what a person asks for. What is empty stays as it is, or gets its default in a new registration.
 type Settings struct {
 	Access, Engine, Refresh string
+	// WorkloadAccess is what checks may do in workload clusters.
+	WorkloadAccess string
 	// Namespaces with clusters. "*" is all of them.
 	Namespaces []string
 	Drain      *bool
@@ -60,15 +62,18 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 		r.Spec.Namespaces = s.Namespaces
 	}
 	r.Spec.ClusterAPI = ptr.Deref(s.ClusterAPI, r.Spec.ClusterAPI)
-	if s.Drain != nil {
-		r.Drain = *s.Drain
-	} else { // a change of who refreshes machines is not to leave a right behind
-		r.Drain = drains && old.Spec.Refresh == r.Spec.Refresh && old.Spec.Engine == r.Spec.Engine
-	}
+	r.Spec.WorkloadAccess = fleetv1.WorkloadAccess(cmp.Or(s.WorkloadAccess, string(old.Spec.WorkloadAccess)))
+	r.Drain = ptr.Deref(s.Drain, drains && keepsSecrets(old.Spec, r.Spec))
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
-	return r, cmp.Or(s.suit(r, drains), s.checkAgent(r))
+	return r, cmp.Or(s.suit(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r))
+}
+
+// keepsSecrets reports whether the hub keeps reading Secrets after a change: not if they may have been allowed for what is withdrawn.
+func keepsSecrets(was, is fleetv1.ManagementClusterSpec) bool {
+	const read = fleetv1.WorkloadAccessRead
+	return was.Refresh == is.Refresh && was.Engine == is.Engine && (is.WorkloadAccess.Allows(read) || !was.WorkloadAccess.Allows(read))
 }
 
 // agent returns the settings of the agent with those that are given.
@@ -100,8 +105,8 @@ func (s Settings) suit(r Registration, drains bool) error {
 	case s.Drain != nil && r.Drain && r.Spec.Engine == fleetv1.EngineAgent:
 		return errors.New("--drain does not work with --engine Agent, which drains nodes without the hub; omit it")
 	case r.readsSecrets() && !drains && len(r.Spec.Namespaces) == 0 && len(s.Namespaces) == 0:
-		return errors.New("with --refresh K8sd or --drain the hub may read Secrets: specify the namespaces of the clusters, for example " +
-			"--namespaces shop, or --namespaces '*' for all")
+		return errors.New("with --refresh K8sd, --drain or --workload-access the hub may read Secrets: specify the namespaces of the clusters, " +
+			"for example --namespaces shop, or --namespaces '*' for all")
 	}
 	return nil
 }
@@ -119,6 +124,9 @@ func (s Settings) check() error {
 		if flag.value != "" && !slices.Contains(flag.known[:], flag.value) {
 			return fmt.Errorf("--%s %q is unknown; use %s or %s", flag.name, flag.value, flag.known[0], flag.known[1])
 		}
+	}
+	if a := fleetv1.WorkloadAccess(s.WorkloadAccess); a != "" && a != fleetv1.WorkloadAccessNone && !a.Allows(fleetv1.WorkloadAccessRead) {
+		return fmt.Errorf("--workload-access %q is unknown; use None, Read or RunJobs", a)
 	}
 	return nil
 }

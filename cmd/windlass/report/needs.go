@@ -209,6 +209,8 @@ func WaysOn(ro Rollout) []Way {
 		return ro.waysAfterHalt("Restart the deadline and continue:")
 	case policy.ReasonCanaryRemoved:
 		return ro.waysAfterHalt("Continue with the other canaries:")
+	case policy.ReasonSoakCheckFailed:
+		return ro.waysAfterHalt("Fix the cause, then repeat the soak:")
 	case policy.ReasonPlanIncomplete:
 		return []Way{{"Cancel it, then start it again with windlass restart:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:
@@ -223,6 +225,9 @@ func WaysOn(ro Rollout) []Way {
 	}
 	if ro.Phase == string(fleetv1.RolloutPlanning) {
 		return []Way{planAgain(ro.Namespace, ro.Policy), end}
+	}
+	if ways := ro.waysAroundCheck(); len(ways) > 0 {
+		return append(ways, end)
 	}
 	return []Way{{"See each of its clusters:", "windlass status " + ro.Policy + " -n " + ro.Namespace}, end}
 }
@@ -295,6 +300,9 @@ func (ro Rollout) waysAround(of Cause) []Way {
 				return approval(ro, w.Name)
 			}
 		}
+	}
+	if of.Why.Reason == policy.ReasonCheckUnknown || of.Why.Reason == policy.ReasonCheckBlocked {
+		return []Way{ro.listCheckRuns(), ro.bypassChecks(of.Cluster)}
 	}
 	return []Way{ro.skip("Fix the cause, or skip one:", of.Cluster)}
 }

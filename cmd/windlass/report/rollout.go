@@ -162,10 +162,18 @@ func (x *index) waves(ro fleetv1.Rollout, stopped *Why) []Wave {
 			})
 		}
 		c := x.upgraded(cu, waves[i].Why)
-		c.AtTarget = ro.Spec.Target.RefreshedAfter == nil && x.atTarget(cu, c) // the inventory does not say when
+		c.AtTarget = inventoryDecides(&ro, cu) && x.atTarget(cu, c)
 		waves[i].Clusters = append(waves[i].Clusters, c)
 	}
 	return waves
+}
+
+// inventoryDecides reports whether the versions in the inventory can show that nothing is left to do for a cluster. They show neither the
+// time of a refresh, nor the result of a check, nor a new machine template with the same version.
+func inventoryDecides(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	checked := slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster && c.AppliesTo(cu.Spec.Wave) })
+	sameVersion := observe.Traits(cu).CreatesMachines && slices.Contains(cu.Spec.From, ro.Spec.Target.Version)
+	return ro.Spec.Target.RefreshedAfter == nil && (cu.Status.StartedAt == nil && cu.Status.Starts == 0 || !checked && !sameVersion)
 }
 
 func waveOf(w fleetv1.WaveStatus, stopped *Why) Wave {

@@ -116,8 +116,22 @@ func read(ctx context.Context, hub client.Reader, where In) (h observe.Hub, err 
 	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, hub, in); err != nil {
 		return h, err
 	}
-	h.Freezes, err = objects.List[fleetv1.Freeze](ctx, hub, in)
-	return h, err
+	if h.Freezes, err = objects.List[fleetv1.Freeze](ctx, hub, in); err != nil {
+		return h, err
+	}
+	return h, readChecks(ctx, hub, in, &h)
+}
+
+// readChecks reads Checks and CheckRuns if a rollout has checks.
+func readChecks(ctx context.Context, hub client.Reader, in client.ListOption, h *observe.Hub) (err error) {
+	if !slices.ContainsFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
+		return nil
+	}
+	if h.Checks, err = objects.List[fleetv1.Check](ctx, hub, in); err != nil {
+		return err
+	}
+	h.CheckRuns, err = objects.List[fleetv1.CheckRun](ctx, hub, in)
+	return err
 }
 
 // addHubFreezes adds the Freezes of the hub's own namespace, or says that the user may not read them.

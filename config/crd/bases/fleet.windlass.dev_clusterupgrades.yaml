@@ -482,8 +482,9 @@ spec:
                       - Calendar
                       - Freeze
                       - Deferral
+                      - Checks
                       type: string
-                    maxItems: 3
+                    maxItems: 4
                     type: array
                     x-kubernetes-list-type: set
                   until:
@@ -930,6 +931,12 @@ spec:
                   cluster.
                 format: date-time
                 type: string
+              starts:
+                description: starts counts how often an upgrade with checks has started.
+                  They run again each time.
+                format: int32
+                minimum: 0
+                type: integer
               stopped:
                 description: stopped means that the intent is not Run, and the hub
                   has seen that no further machine can start.

@@ -180,6 +180,14 @@ spec:
                   renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
                   permission to create its own tokens, so a stolen token can be renewed too. Default: false.
                 type: boolean
+              workloadAccess:
+                description: 'workloadAccess is what Checks may do in its clusters:
+                  None (default), Read or RunJobs.'
+                enum:
+                - None
+                - Read
+                - RunJobs
+                type: string
             required:
             - kubeconfigSecretRef
             type: object

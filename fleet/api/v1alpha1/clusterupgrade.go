@@ -224,7 +224,7 @@ type Urgent struct {
 	// bypass lists the restrictions that the cluster ignores.
 	// +optional
 	// +listType=set
-	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:validation:MaxItems=4
 	Bypass []Bypass `json:"bypass,omitempty"`
 }
 

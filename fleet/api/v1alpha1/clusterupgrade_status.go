@@ -61,6 +61,10 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Retries int32 `json:"retries,omitempty"`
+	// starts counts how often an upgrade with checks has started. They run again each time.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Starts int32 `json:"starts,omitempty"`
 	// startedAt is the time of the first write to the management cluster.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`

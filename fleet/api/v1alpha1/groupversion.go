@@ -29,6 +29,8 @@ func addKnownTypes(scheme *runtime.Scheme) error {
 		&Approval{}, &ApprovalList{},
 		&RolloutAction{}, &RolloutActionList{},
 		&RolloutRecord{}, &RolloutRecordList{},
+		&Check{}, &CheckList{},
+		&CheckRun{}, &CheckRunList{},
 	)
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil

@@ -153,6 +153,9 @@ type ManagementClusterSpec struct {
 	// clusterAPI allows policies with target.clusterAPI to have Cluster API replace machines there. Default: false.
 	// +optional
 	ClusterAPI bool `json:"clusterAPI,omitempty"`
+	// workloadAccess is what Checks may do in its clusters: None (default), Read or RunJobs.
+	// +optional
+	WorkloadAccess WorkloadAccess `json:"workloadAccess,omitempty"`
 	// namespaces limits the hub to these namespaces of the management cluster. Default: all.
 	// +optional
 	// +listType=set

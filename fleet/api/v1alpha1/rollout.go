@@ -262,6 +262,11 @@ type RolloutStatus struct {
 	// endedAt is when the rollout reached its end.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
+	// checks are those of the policy. They stay when it is deleted or gets another target.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Checks []PolicyCheck `json:"checks,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

@@ -324,6 +324,11 @@ type RecordedCluster struct {
 	// bypass lists the restrictions that an UpgradeNow action lifted.
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:validation:MaxItems=4
 	Bypass []Bypass `json:"bypass,omitempty"`
+	// checks are the last results of its checks, including those before its wave.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Checks []RecordedCheck `json:"checks,omitempty"`
 }

@@ -59,6 +59,16 @@ func (s *RolloutActionSpec) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
+// UnmarshalJSON reads a spec and keeps the paths of the fields that it does not know in Unknown.
+func (s *CheckSpec) UnmarshalJSON(data []byte) error {
+	type plain CheckSpec
+	s.Unknown = decode(data, (*plain)(s))
+	return nil
+}
+
+// WhyUnknown reports which fields of the Check are unknown, and where the known ones are listed; "" when none is.
+func (s *CheckSpec) WhyUnknown() string { return why("check", s.Unknown) }
+
 // WhyUnknown reports which fields of the policy are unknown, and where the known ones are listed; "" when none is.
 func (s *RolloutPolicySpec) WhyUnknown() string { return why("rolloutpolicy", s.Unknown) }
 

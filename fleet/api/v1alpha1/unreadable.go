@@ -150,3 +150,17 @@ func (s *WorkloadClusterSpec) UnmarshalJSON(data []byte) error {
 	s.Unreadable = salvage("spec", data, (*plain)(s))
 	return nil
 }
+
+// UnmarshalJSON implements json.Unmarshaler, and never fails.
+func (s *CheckRunStatus) UnmarshalJSON(data []byte) error {
+	type plain CheckRunStatus
+	s.Unreadable = salvage("status", data, (*plain)(s))
+	return nil
+}
+
+// UnmarshalJSON implements json.Unmarshaler, and never fails.
+func (s *CheckRunSpec) UnmarshalJSON(data []byte) error {
+	type plain CheckRunSpec
+	s.Unreadable = salvage("spec", data, (*plain)(s))
+	return nil
+}

@@ -6,6 +6,7 @@ package hub_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -25,12 +26,22 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-func freeAddress() string {
-	GinkgoHelper()
+// runPrometheus starts Prometheus with a configuration, and returns its address.
+func runPrometheus(name, config string) (string, *env.Program, error) {
+	program, err := exec.LookPath("prometheus")
+	if err != nil {
+		return "", nil, fmt.Errorf("install Prometheus, for example Debian's package prometheus: %w", err)
+	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	Expect(err).NotTo(HaveOccurred())
-	Expect(l.Close()).To(Succeed())
-	return l.Addr().String()
+	if err != nil {
+		return "", nil, err
+	}
+	file, address := filepath.Join(world.World.Dir(), name+".yaml"), l.Addr().String()
+	if err := errors.Join(l.Close(), os.WriteFile(file, []byte(config), 0o600)); err != nil {
+		return "", nil, err
+	}
+	running, err := world.World.Run(name, program, "--config.file="+file, "--storage.tsdb.path="+file+".data", "--web.listen-address="+address)
+	return address, running, err
 }
 
 func chartFile(path string) string { return filepath.Join(world.World.Root(), "config", "chart", path) }
@@ -38,18 +49,13 @@ func chartFile(path string) string { return filepath.Join(world.World.Root(), "c
 // startPrometheus scrapes the hub as the Prometheus operator does for the chart's ServiceMonitor.
 func startPrometheus(target string) promv1.API {
 	GinkgoHelper()
-	program, err := exec.LookPath("prometheus")
-	Expect(err).NotTo(HaveOccurred(), "install Prometheus, for example Debian's package prometheus")
 	monitor, err := os.ReadFile(chartFile("templates/hub/monitoring.yaml"))
 	Expect(err).NotTo(HaveOccurred())
-	dir, address := GinkgoT().TempDir(), freeAddress()
 	config := fmt.Sprintf(`{global: {scrape_interval: 1s, evaluation_interval: 1s}, rule_files: [%q], scrape_configs: [{job_name: hub, scheme: https,
   honor_labels: %t, authorization: {credentials: %q}, tls_config: {insecure_skip_verify: true},
   static_configs: [{targets: [%q], labels: {namespace: windlass-system}}]}]}`,
 		chartFile("files/alerts.yaml"), strings.Contains(string(monitor), "honorLabels: true"), world.Server.Config.BearerToken, target)
-	Expect(os.WriteFile(filepath.Join(dir, "config.yaml"), []byte(config), 0o600)).To(Succeed())
-	running, err := world.World.Run("prometheus", program, "--config.file="+filepath.Join(dir, "config.yaml"), "--storage.tsdb.path="+dir,
-		"--web.listen-address="+address)
+	address, running, err := runPrometheus("prometheus", config)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(running.Kill)
 	c, err := api.NewClient(api.Config{Address: "http://" + address})

@@ -59,6 +59,7 @@ func patient(g Gomega) {
 
 var _ = Describe("a hub with many policies at once", Ordered, ContinueOnFailure, func() {
 	stories := []story{
+		{"runs checks with Prometheus and the controllers of Kubernetes, and finds what would obstruct an upgrade", checks},
 		{"upgrades the canary alone, then wave after wave, each machine once, and leaves nothing behind", waves},
 		{"lets one of two policies that match one cluster have it, and says on both sides whom", oneHolder},
 		{"tries a machine again that failed once, and succeeds", retry},

@@ -5,6 +5,7 @@ package hub_test
 
 import (
 	"context"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -179,4 +180,12 @@ func lateCluster(ctx context.Context) (fleetv1.WorkloadClusterStatus, error) {
 		}
 	}
 	return fleetv1.WorkloadClusterStatus{}, err
+}
+
+func freeAddress() string {
+	GinkgoHelper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(l.Close()).To(Succeed())
+	return l.Addr().String()
 }

@@ -55,7 +55,7 @@ var _ = BeforeSuite(func() {
 	defer cancel()
 	var err error
 	world, err = fleet.Start(ctx, GinkgoWriter,
-		fleet.Member{Name: north, Refresh: fleetv1.RefreshK8sd},
+		fleet.Member{Name: north, Refresh: fleetv1.RefreshK8sd, WorkloadAccess: fleetv1.WorkloadAccessRunJobs},
 		fleet.Member{Name: south, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd},
 		fleet.Member{Name: east, Refresh: fleetv1.RefreshK8sd},
 	)

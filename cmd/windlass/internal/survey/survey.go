@@ -33,11 +33,9 @@ type Source struct {
 // Collect reads all sources concurrently. The result has those that could be read, and the error names the others.
 func Collect(ctx context.Context, sources []Source, namespace string, now time.Time) (*files.Objects, error) {
 	found, errs := make([]files.Objects, len(sources)), make([]error, len(sources))
-	var names []string
 	var group sync.WaitGroup
-	for i, source := range sources {
-		name := uniqueName(source.Name, names)
-		names = append(names, name)
+	for i, name := range Names(sources) {
+		source := sources[i]
 		group.Go(func() {
 			if err := source.collect(ctx, managementCluster(name, namespace, now), now, &found[i]); err != nil {
 				errs[i] = fmt.Errorf("%s: %w", source.Label, err)
@@ -51,6 +49,14 @@ func Collect(ctx context.Context, sources []Source, namespace string, now time.T
 		all.Notes = append(all.Notes, found[i].Notes...)
 	}
 	return all, errors.Join(errs...)
+}
+
+// Names returns the name of the ManagementCluster of each source.
+func Names(sources []Source) (names []string) {
+	for _, source := range sources {
+		names = append(names, uniqueName(source.Name, names))
+	}
+	return names
 }
 
 func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now time.Time, into *files.Objects) error {

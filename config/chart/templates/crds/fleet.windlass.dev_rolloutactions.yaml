@@ -77,16 +77,18 @@ spec:
                     prints it'
                   rule: self.trim() != ''
               bypass:
-                description: 'bypass lists the restrictions that UpgradeNow ignores:
-                  Calendar, Freeze or Deferral (the cluster owner''s request to wait).'
+                description: |-
+                  bypass lists the restrictions that UpgradeNow ignores: Calendar, Freeze, Deferral (the cluster owner's request to wait) or
+                  Checks.
                 items:
                   description: Bypass is a restriction that UpgradeNow can ignore.
                   enum:
                   - Calendar
                   - Freeze
                   - Deferral
+                  - Checks
                   type: string
-                maxItems: 3
+                maxItems: 4
                 type: array
                 x-kubernetes-list-type: set
                 x-kubernetes-validations:

@@ -291,6 +291,51 @@ spec:
                       rule: self.trim() != ''
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              checks:
+                description: checks names the Checks to run, and when.
+                items:
+                  description: PolicyCheck runs a Check at one point of a rollout.
+                  properties:
+                    at:
+                      description: at is BeforeWave, BeforeCluster, AfterCluster,
+                        Soak or Finally.
+                      enum:
+                      - BeforeWave
+                      - BeforeCluster
+                      - AfterCluster
+                      - Soak
+                      - Finally
+                      type: string
+                    name:
+                      description: name of a Check in this namespace. A missing one
+                        is Unknown.
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'checks[].name: must be the name of a Check, for
+                          example workloads'
+                        rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                    waves:
+                      description: 'waves limits the check to these waves, which may
+                        include canaries. Default: all.'
+                      items:
+                        maxLength: 63
+                        type: string
+                      maxItems: 21
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                  required:
+                  - at
+                  - name
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 10
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                - at
+                x-kubernetes-list-type: map
               clusters:
                 description: clusters selects the workload clusters.
                 properties:
@@ -1185,6 +1230,12 @@ spec:
                 || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline)
                 || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts)
                 || has(self.upgrade.machine.backoff)))'
+            - fieldPath: .checks
+              message: 'spec.checks: each of waves must be canaries or the name of
+                a wave, for example waves: [canaries]'
+              rule: '!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves)
+                || c.waves.all(name, name == ''canaries'' || self.waves.exists(w,
+                w.name == name)))'
           status:
             description: status is the observed state.
             properties:

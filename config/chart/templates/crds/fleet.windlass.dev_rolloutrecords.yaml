@@ -218,8 +218,42 @@ spec:
                         - Calendar
                         - Freeze
                         - Deferral
+                        - Checks
                         type: string
-                      maxItems: 3
+                      maxItems: 4
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    checks:
+                      description: checks are the last results of its checks, including
+                        those before its wave.
+                      items:
+                        description: RecordedCheck is the last result of a check.
+                        properties:
+                          at:
+                            description: at is its point.
+                            maxLength: 16
+                            type: string
+                          message:
+                            description: message has the value or the cause.
+                            maxLength: 160
+                            type: string
+                          name:
+                            description: name of the Check.
+                            maxLength: 63
+                            type: string
+                          result:
+                            description: result is Passed, Failed or Unknown.
+                            enum:
+                            - Passed
+                            - Failed
+                            - Unknown
+                            type: string
+                        required:
+                        - at
+                        - name
+                        - result
+                        type: object
+                      maxItems: 10
                       type: array
                       x-kubernetes-list-type: atomic
                     endedAt:

@@ -376,6 +376,48 @@ spec:
                 maxItems: 20
                 type: array
                 x-kubernetes-list-type: atomic
+              checks:
+                description: checks are those of the policy. They stay when it is
+                  deleted or gets another target.
+                items:
+                  description: PolicyCheck runs a Check at one point of a rollout.
+                  properties:
+                    at:
+                      description: at is BeforeWave, BeforeCluster, AfterCluster,
+                        Soak or Finally.
+                      enum:
+                      - BeforeWave
+                      - BeforeCluster
+                      - AfterCluster
+                      - Soak
+                      - Finally
+                      type: string
+                    name:
+                      description: name of a Check in this namespace. A missing one
+                        is Unknown.
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'checks[].name: must be the name of a Check, for
+                          example workloads'
+                        rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                    waves:
+                      description: 'waves limits the check to these waves, which may
+                        include canaries. Default: all.'
+                      items:
+                        maxLength: 63
+                        type: string
+                      maxItems: 21
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
+                  required:
+                  - at
+                  - name
+                  type: object
+                maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
               conditions:
                 description: 'conditions: Ready (Succeeded), Reconciling (Progressing),
                   Stalled (Halted), as kstatus reads them.'

@@ -10,10 +10,10 @@ metadata:
   name: windlass-editor
 rules:
 - apiGroups: [fleet.windlass.dev]
-  resources: [rolloutpolicies, maintenancecalendars, freezes]
+  resources: [rolloutpolicies, maintenancecalendars, freezes, checks]
   verbs: [get, list, watch, create, update, patch, delete]
 - apiGroups: [fleet.windlass.dev]
-  resources: [approvals]
+  resources: [approvals, checkruns]
   verbs: [get, list, watch, create, delete]
 - apiGroups: [fleet.windlass.dev]
   resources: [rolloutactions]

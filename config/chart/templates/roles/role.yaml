@@ -8,6 +8,7 @@ rules:
   - admissionregistration.k8s.io
   resourceNames:
   - unknown-fields.approvals.fleet.windlass.dev
+  - unknown-fields.checks.fleet.windlass.dev
   - unknown-fields.freezes.fleet.windlass.dev
   - unknown-fields.maintenancecalendars.fleet.windlass.dev
   - unknown-fields.managementclusters.fleet.windlass.dev
@@ -37,6 +38,8 @@ rules:
   - apiextensions.k8s.io
   resourceNames:
   - approvals.fleet.windlass.dev
+  - checkruns.fleet.windlass.dev
+  - checks.fleet.windlass.dev
   - clusterupgrades.fleet.windlass.dev
   - freezes.fleet.windlass.dev
   - maintenancecalendars.fleet.windlass.dev
@@ -61,6 +64,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - approvals
+  - checks
   - freezes
   - maintenancecalendars
   - managementclusters
@@ -74,6 +78,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - approvals/status
+  - checkruns/status
   - clusterupgrades/status
   - freezes/status
   - maintenancecalendars/status
@@ -87,6 +92,7 @@ rules:
 - apiGroups:
   - fleet.windlass.dev
   resources:
+  - checkruns
   - clusterupgrades
   - rollouts
   - workloadclusters

@@ -21,4 +21,6 @@ rules:
   - rollouts
   - rolloutrecords
   - clusterupgrades
+  - checks
+  - checkruns
   verbs: [get, list, watch]

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	k8sversion "github.com/windlass-dev/windlass/policy/version"
+)
+
+// trialFlags are those of the commands that run checks.
+type trialFlags struct {
+	cluster, to, output string
+	timeout             time.Duration
+}
+
+func (t *trialFlags) add(flags *pflag.FlagSet) {
+	flags.StringVar(&t.cluster, "cluster", "", "The cluster: its name, or <management cluster>/<namespace>/<name>")
+	flags.StringVarP(&t.output, "output", "o", "text", "Output format: text, json or yaml")
+	flags.DurationVar(&t.timeout, "timeout", 15*time.Minute, "How long to wait for the hub's results")
+}
+
+func (t *trialFlags) validate() error {
+	if _, err := k8sversion.Parse(t.to); t.to != "" && err != nil {
+		return fmt.Errorf("--to %q must be a Kubernetes version, for example v1.34 or v1.34.2", t.to)
+	}
+	return format.Check(t.output, "text")
+}
+
+// selected returns the cluster that --cluster names; without the flag, all.
+func (t *trialFlags) selected(clusters []*fleetv1.WorkloadCluster, where string) ([]*fleetv1.WorkloadCluster, error) {
+	if len(clusters) == 0 {
+		return nil, fmt.Errorf("%s has no cluster to check", where)
+	}
+	if t.cluster == "" {
+		return clusters, nil
+	}
+	var paths []string
+	for _, wc := range clusters {
+		paths = append(paths, wc.Path())
+	}
+	path, err := act.Cluster(t.cluster, where, paths)
+	if err != nil {
+		return nil, err
+	}
+	return []*fleetv1.WorkloadCluster{clusters[slices.Index(paths, path)]}, nil
+}
+
+// onHub has the hub evaluate runs, and prints their results.
+func (t *trialFlags) onHub(c *cobra.Command, hub client.Client, namespace, id string, runs []*trial.Run) error {
+	progress := progressOn(c.ErrOrStderr())
+	progress("Waiting for " + format.Plural(len(runs), "result"))
+	err := trial.OnHub(c.Context(), hub, namespace, id, t.timeout, runs)
+	if progress(""); apierrors.IsForbidden(err) {
+		return fmt.Errorf("%w; you need to create CheckRuns, as the ClusterRole windlass-editor allows", err)
+	}
+	if err != nil {
+		return explain(err)
+	}
+	return t.print(c, runs)
+}
+
+func (t *trialFlags) print(c *cobra.Command, runs []*trial.Run) error {
+	r := trial.NewReport(t.to, runs)
+	switch err := format.Print(c.OutOrStdout(), t.output, r, r.Text); {
+	case err != nil:
+		return err
+	case r.Failed > 0:
+		return &findingError{format.Plural(r.Failed, "check") + " failed"}
+	case r.Unknown > 0:
+		return fmt.Errorf("the result of %s is unknown", format.Plural(r.Unknown, "check"))
+	}
+	return nil
+}
+
+// checkCommand has the commands for Checks.
+func checkCommand(o *options) *cobra.Command {
+	var t trialFlags
+	var wave string
+	run := &cobra.Command{
+		Use: "run <check> --cluster <cluster>", Short: "Run a Check once, before a policy depends on it",
+		Long: "run has the hub evaluate a Check for one cluster, as it would in a rollout. A Job really runs, and a webhook is called\n" +
+			"with the point Manual. The exit code is 2 if the check fails, and 1 if its result is unknown.",
+		Example: "  windlass check run error-rate --cluster eu-1",
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) != 1 || t.cluster == "" {
+				return errors.New("specify one Check and its cluster: " + c.UseLine())
+			}
+			if err := t.validate(); err != nil {
+				return err
+			}
+			hub, namespace, err := o.oneNamespace(c)
+			if err != nil {
+				return err
+			}
+			var clusters []*fleetv1.WorkloadCluster
+			if err := list(c.Context(), hub, namespace, &fleetv1.WorkloadClusterList{}, &clusters); err != nil {
+				return err
+			}
+			if clusters, err = t.selected(clusters, "namespace "+namespace); err != nil {
+				return err
+			}
+			return t.onHub(c, hub, namespace, o.suffix(), []*trial.Run{trial.NewRun(clusters[0], fleetv1.CheckRunSpec{Check: args[0], To: t.to, Wave: wave})})
+		},
+	}
+	t.add(run.Flags())
+	run.Flags().StringVar(&t.to, "to", "", "The target version, for ${version}, webhooks and RemovedAPIs")
+	run.Flags().StringVar(&wave, "wave", "", "The wave, for ${wave} and webhooks")
+	command := &cobra.Command{Use: "check", Short: "Try a Check"}
+	command.AddCommand(run)
+	return command
+}

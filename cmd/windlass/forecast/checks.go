@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// checkWarnings names the checks of the policy whose result would be unknown.
+func (r *Rollout) checkWarnings() (warnings []string) {
+	specs := r.Hub.RolloutChecks().Specs
+	for _, rule := range r.Policy.Spec.Checks {
+		spec, lacking := specs[rule.Name], map[string]bool{}
+		if spec == nil {
+			warnings = append(warnings, fmt.Sprintf("Check %s does not exist, so the rollout would wait for it", rule.Name))
+			continue
+		}
+		needs := spec.NeedsAccess()
+		for _, cu := range r.Hub.Upgrades {
+			if name := cu.Spec.ManagementCluster; cu.Spec.Ineligible == nil && rule.AppliesTo(cu.Spec.Wave) && !r.Hub.Members[name].Spec.WorkloadAccess.Allows(needs) {
+				lacking[name] = true
+			}
+		}
+		if len(lacking) > 0 {
+			warnings = append(warnings, fmt.Sprintf("Check %s needs windlass register --workload-access %s for %s",
+				rule.Name, needs, policy.JoinNames(slices.Sorted(maps.Keys(lacking)))))
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(warnings)))
+}
+
+func (p *printer) checks(rules []fleetv1.PolicyCheck) {
+	var all []string
+	for _, rule := range rules {
+		text := rule.Name + " at " + string(rule.At)
+		if len(rule.Waves) > 0 {
+			text += " (" + strings.Join(rule.Waves, ", ") + ")"
+		}
+		all = append(all, text)
+	}
+	if len(all) > 0 {
+		p.wrapped("  ", "    ", "Checks: "+strings.Join(all, "; ")+". The times assume that they pass at once.")
+	}
+}

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package trial
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Report is the results of one command.
+type Report struct {
+	// To is the target version, if one was given.
+	To      string `json:"to,omitempty"`
+	Passed  int    `json:"passed"`
+	Failed  int    `json:"failed"`
+	Unknown int    `json:"unknown"`
+	Runs    []*Run `json:"results"`
+}
+
+// NewReport counts the results.
+func NewReport(to string, runs []*Run) Report {
+	counts := map[fleetv1.CheckResult]int{}
+	for _, r := range runs {
+		counts[r.Result]++
+	}
+	slices.SortStableFunc(runs, func(a, b *Run) int { return strings.Compare(a.Cluster, b.Cluster) })
+	return Report{to, counts[fleetv1.CheckPassed], counts[fleetv1.CheckFailed], counts[fleetv1.CheckUnknown], runs}
+}
+
+// Text writes the results by cluster, with the fix for each finding.
+func (r Report) Text(out io.Writer) error {
+	var b strings.Builder
+	line := func(indent, text string) {
+		b.WriteString(format.Wrap(format.Width, indent, indent+"  ", format.Line(text)))
+	}
+	for i, run := range r.Runs {
+		if i == 0 || r.Runs[i-1].Cluster != run.Cluster {
+			line("", run.Cluster)
+		}
+		summary := fmt.Sprintf("%s: %s", run.Check, run.Result)
+		if run.Message != "" && (run.Result != fleetv1.CheckFailed || len(run.Findings) == 0) {
+			summary += ": " + run.Message
+		}
+		line("  ", summary)
+		for _, f := range run.Findings {
+			line("    ", map[bool]string{true: "Warning: "}[f.Warning]+f.Object+" "+f.Problem)
+			if f.Fix != "" {
+				line("      ", "Fix: "+f.Fix)
+			}
+		}
+		if len(run.Findings) == fleetv1.MaxFindings {
+			line("    ", fmt.Sprintf("Only the first %d findings are listed.", fleetv1.MaxFindings))
+		}
+	}
+	if len(r.Runs) > 1 {
+		fmt.Fprintf(&b, "\n%d passed, %d failed, %d unknown.\n", r.Passed, r.Failed, r.Unknown)
+	}
+	_, err := io.WriteString(out, b.String())
+	return err
+}

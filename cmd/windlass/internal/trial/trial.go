@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package trial runs checks for a user who waits, through the hub or directly, and prints their results.
+package trial
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/objects"
+)
+
+// Run is one check in one cluster, and its result.
+type Run struct {
+	Cluster  string              `json:"cluster"`
+	Check    string              `json:"check"`
+	Result   fleetv1.CheckResult `json:"result"`
+	Message  string              `json:"message,omitempty"`
+	Findings []fleetv1.Finding   `json:"findings,omitempty"`
+
+	spec              fleetv1.CheckRunSpec
+	managementCluster string
+}
+
+// NewRun returns a run without a result. spec names the check and its parameters.
+func NewRun(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) *Run {
+	spec.At, spec.WorkloadCluster, spec.Cluster = fleetv1.Manual, wc.Name, new(wc.Spec.Cluster)
+	return &Run{
+		Cluster: wc.Path(), Check: spec.Check + string(spec.Builtin), Result: fleetv1.CheckUnknown, spec: spec, managementCluster: wc.Spec.ManagementCluster,
+		Message: "the hub has not evaluated it in time; increase --timeout, or run windlass doctor",
+	}
+}
+
+// Readiness returns the runs that tell whether a cluster is ready for an upgrade.
+func Readiness(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) (runs []*Run) {
+	for _, spec.Builtin = range []fleetv1.Builtin{fleetv1.BuiltinDisruptionBudgets, fleetv1.BuiltinWebhooks, fleetv1.BuiltinRemovedAPIs} {
+		runs = append(runs, NewRun(wc, spec))
+	}
+	return runs
+}
+
+func (r *Run) set(s fleetv1.CheckRunStatus) {
+	r.Result, r.Message, r.Findings = s.Result, s.Message, s.Findings
+}
+
+// Direct evaluates built-in checks from this process. management has the clients by the name of the management cluster.
+func Direct(ctx context.Context, management map[string]client.Reader, runs []*Run) {
+	const atOnce = 12
+	var group errgroup.Group
+	group.SetLimit(atOnce)
+	for _, r := range runs {
+		group.Go(func() error {
+			r.set(inventory.Preflight(ctx, management[r.managementCluster], r.spec))
+			return nil
+		})
+	}
+	_ = group.Wait() // errors are results
+}
+
+// trialLabel has the same value on the CheckRuns of one command.
+const trialLabel = "fleet.windlass.dev/trial"
+
+// OnHub asks the hub to evaluate runs, and waits for their results until the timeout. id is unique. The hub deletes the CheckRuns.
+func OnHub(ctx context.Context, hub client.Client, namespace, id string, timeout time.Duration, runs []*Run) error {
+	byName, labels := map[string]*Run{}, map[string]string{trialLabel: id}
+	var requests []*fleetv1.CheckRun
+	for i, r := range runs {
+		name := fmt.Sprintf("manual-%s-%d", id, i+1)
+		byName[name] = r
+		requests = append(requests, &fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: labels}, Spec: r.spec})
+	}
+	for _, some := range [][]*fleetv1.CheckRun{requests[:1], requests[1:]} { // a refusal is reported once
+		if err := objects.Create(ctx, hub, some...); err != nil {
+			return err
+		}
+	}
+	interval := 250*time.Millisecond + time.Duration(len(runs))*time.Millisecond
+	err := wait.PollUntilContextTimeout(ctx, interval, timeout, false, func(context.Context) (bool, error) {
+		stored, err := objects.List[fleetv1.CheckRun](ctx, hub, client.InNamespace(namespace), client.MatchingLabels(labels))
+		for _, run := range stored {
+			if r := byName[run.Name]; r != nil && run.Status.Result != "" {
+				r.set(run.Status)
+			}
+			if run.Status.Done {
+				delete(byName, run.Name)
+			}
+		}
+		return len(byName) == 0, err
+	})
+	if wait.Interrupted(err) {
+		return ctx.Err()
+	}
+	return err
+}

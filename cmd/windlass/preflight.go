@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"sync"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/survey"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// preflight reports what would obstruct an upgrade.
+type preflight struct {
+	*options
+	trialFlags
+
+	contexts, namespaces []string
+	kubeconfig           string
+}
+
+func preflightCommand(o *options) *cobra.Command {
+	p := &preflight{options: o}
+	command := &cobra.Command{
+		Use: "preflight [policy]", Short: "Find what would obstruct an upgrade",
+		Long: "preflight finds PodDisruptionBudgets that would block a drain, admission webhooks that are down, and APIs in use\n" +
+			"that the target version removes. It checks the fleet, the clusters that a policy would upgrade, or one cluster, and\n" +
+			"changes nothing in them. The hub needs register --workload-access Read. With --member-context no hub is used, and you\n" +
+			"need to read the kubeconfig Secrets of the clusters.\n" +
+			"The exit code is 2 if a check fails, and otherwise 1 if a result is unknown.",
+		Example: "  windlass preflight k8s-1-34\n  windlass preflight --cluster eu-1 --to v1.34\n  windlass preflight --member-context mgmt-eu -o json",
+		Args:    onePolicy, ValidArgsFunction: o.complete,
+		RunE: func(c *cobra.Command, args []string) error {
+			switch err := p.validate(); {
+			case err != nil:
+				return err
+			case len(p.contexts) == 0 && (len(p.namespaces) > 0 || p.kubeconfig != ""):
+				return errors.New("--namespaces and --member-kubeconfig require --member-context")
+			case len(p.contexts) == 0:
+				return p.throughHub(c, args)
+			case len(args) > 0:
+				return errors.New("--member-context reads no policy; omit the policy, and specify its version with --to")
+			}
+			return p.direct(c)
+		},
+	}
+	flags := command.Flags()
+	p.add(flags)
+	flags.StringVar(&p.to, "to", "", "The target version. Default: that of the policy, or the next minor version of each cluster")
+	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
+	flags.StringVar(&p.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
+	flags.StringSliceVar(&p.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	return command
+}
+
+func (p *preflight) runs(clusters []*fleetv1.WorkloadCluster, where string, noDrain bool) (runs []*trial.Run, err error) {
+	clusters, err = p.selected(clusters, where)
+	for _, wc := range clusters {
+		runs = append(runs, trial.Readiness(wc, fleetv1.CheckRunSpec{To: p.to, NoDrain: noDrain})...)
+	}
+	return runs, err
+}
+
+func (p *preflight) throughHub(c *cobra.Command, policy []string) error {
+	hub, namespace, err := p.oneNamespace(c)
+	if err != nil {
+		return err
+	}
+	objects, err := p.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
+	if err != nil {
+		return err
+	}
+	where, noDrain := "namespace "+namespace, false
+	if len(policy) > 0 {
+		where = "the plan of policy " + policy[0]
+		if noDrain, err = p.narrow(objects, policy[0], namespace); err != nil {
+			return err
+		}
+	}
+	runs, err := p.runs(objects.Clusters, where, noDrain)
+	if err != nil {
+		return err
+	}
+	return p.onHub(c, hub, namespace, p.suffix(), runs)
+}
+
+// narrow keeps the clusters that a policy would upgrade, and takes its version.
+func (p *preflight) narrow(objects *files.Objects, policy, namespace string) (noDrain bool, err error) {
+	r, err := forecast.New(objects, policy, namespace, p.now())
+	if err != nil {
+		return false, err
+	}
+	planned := map[string]bool{}
+	for _, cu := range r.Hub.Upgrades {
+		if cu.Spec.Ineligible == nil {
+			planned[cu.Spec.WorkloadCluster.Name], noDrain = true, observe.NoDrain(cu)
+		}
+	}
+	p.to = cmp.Or(p.to, r.Hub.Rollout.Spec.Target.Version)
+	objects.Clusters = slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return !planned[wc.Name] })
+	return noDrain, nil
+}
+
+func (p *preflight) direct(c *cobra.Command) error {
+	var sources []survey.Source
+	var connections []func() (client.Client, error)
+	for i, name := range p.contexts {
+		if !slices.Contains(p.contexts[:i], name) {
+			connect := sync.OnceValues(p.connectTo(member{context: name, kubeconfig: p.kubeconfig}))
+			sources, connections = append(sources, survey.Context(name, p.namespaces, connect)), append(connections, connect)
+		}
+	}
+	progress := progressOn(c.ErrOrStderr())
+	progress("Checking clusters")
+	objects, unread := survey.Collect(c.Context(), sources, config.FleetNamespace, p.now())
+	management := map[string]client.Reader{}
+	for i, name := range survey.Names(sources) {
+		management[name], _ = connections[i]() // one that has failed has no clusters
+	}
+	runs, err := p.runs(objects.Clusters, "the inventory", false)
+	trial.Direct(c.Context(), management, runs)
+	if progress(""); err != nil {
+		return cmp.Or(unread, err)
+	}
+	return errors.Join(p.print(c, runs), unread)
+}

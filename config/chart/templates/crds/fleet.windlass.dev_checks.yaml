@@ -1,0 +1,279 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+    fleet.windlass.dev/revision: "3"
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/part-of: windlass
+  name: checks.fleet.windlass.dev
+spec:
+  group: fleet.windlass.dev
+  names:
+    categories:
+    - windlass
+    kind: Check
+    listKind: CheckList
+    plural: checks
+    singular: check
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.builtin
+      name: Builtin
+      type: string
+    - jsonPath: .spec.timeout
+      name: Timeout
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: Check is a test that RolloutPolicies of its namespace run before
+          and after upgrades. Its result is Passed, Failed or Unknown.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec defines the test.
+            properties:
+              builtin:
+                description: builtin is Workloads, DisruptionBudgets, Webhooks or
+                  RemovedAPIs.
+                enum:
+                - Workloads
+                - DisruptionBudgets
+                - Webhooks
+                - RemovedAPIs
+                type: string
+              job:
+                description: job requires a Job to complete.
+                properties:
+                  cronJob:
+                    description: 'cronJob is the template of the Job, as <namespace>/<name>.
+                      It must have the label fleet.windlass.dev/check: "true".'
+                    maxLength: 128
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'job.cronJob: must be <namespace>/<name>, for example
+                        ops/smoke'
+                      rule: self.matches('^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$')
+                  in:
+                    description: in is Workload (default) or Management.
+                    enum:
+                    - Workload
+                    - Management
+                    type: string
+                required:
+                - cronJob
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              objects:
+                description: objects requires an expression to hold for Kubernetes
+                  objects.
+                properties:
+                  apiVersion:
+                    description: apiVersion of the objects, such as apps/v1.
+                    maxLength: 317
+                    minLength: 1
+                    type: string
+                  expression:
+                    description: expression is CEL with the variable object, such
+                      as object.status.?readyReplicas.orValue(0) >= 2.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  in:
+                    description: in is Workload (default) or Management. In the management
+                      cluster, only the namespace of the Cluster is read.
+                    enum:
+                    - Workload
+                    - Management
+                    type: string
+                  kind:
+                    description: kind of the objects, such as Deployment.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  name:
+                    description: name selects one object.
+                    maxLength: 253
+                    type: string
+                  namespace:
+                    description: 'namespace of the objects. Default: all.'
+                    maxLength: 63
+                    type: string
+                  selector:
+                    description: selector selects objects by their labels.
+                    properties:
+                      matchExpressions:
+                        description: matchExpressions is a list of label selector
+                          requirements. The requirements are ANDed.
+                        items:
+                          description: |-
+                            A label selector requirement is a selector that contains values, a key, and an operator that
+                            relates the key and values.
+                          properties:
+                            key:
+                              description: key is the label key that the selector
+                                applies to.
+                              type: string
+                            operator:
+                              description: |-
+                                operator represents a key's relationship to a set of values.
+                                Valid operators are In, NotIn, Exists and DoesNotExist.
+                              type: string
+                            values:
+                              description: |-
+                                values is an array of string values. If the operator is In or NotIn,
+                                the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                the values array must be empty. This array is replaced during a strategic
+                                merge patch.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      matchLabels:
+                        additionalProperties:
+                          type: string
+                        description: |-
+                          matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                          map is equivalent to an element of matchExpressions, whose key field is "key", the
+                          operator is "In", and the values array contains only "value". The requirements are ANDed.
+                        type: object
+                    type: object
+                    x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
+                required:
+                - apiVersion
+                - expression
+                - kind
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-validations:
+                - fieldPath: .kind
+                  message: 'objects.kind: must not be Secret, since the results would
+                    disclose its contents'
+                  rule: '!(self.kind.lowerAscii() in [''secret'', ''secrets'', ''secretlist''])
+                    || self.apiVersion.matches(''.+/'')'
+              prometheus:
+                description: prometheus requires every series of a query to be within
+                  bounds.
+                properties:
+                  max:
+                    description: max is the highest value that passes.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'prometheus.max: must be a number in quotes, for example
+                        ''0.01'''
+                      rule: self.matches('^-?[0-9]+([.][0-9]+)?([eE][-+]?[0-9]{1,2})?$')
+                  min:
+                    description: min is the lowest value that passes.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'prometheus.min: must be a number in quotes, for example
+                        ''0.99'''
+                      rule: self.matches('^-?[0-9]+([.][0-9]+)?([eE][-+]?[0-9]{1,2})?$')
+                  query:
+                    description: |-
+                      query is PromQL. Inside its strings, ${cluster.name}, ${cluster.namespace}, ${cluster.labels.KEY}, ${managementCluster}, ${wave} and
+                      ${version} are replaced.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  secretRef:
+                    description: secretRef names a Secret with the key url, and optionally
+                      token and ca.crt.
+                    properties:
+                      name:
+                        description: name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                required:
+                - query
+                - secretRef
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-validations:
+                - message: 'prometheus: min or max is required, for example max: ''0.01'''
+                  rule: has(self.min) || has(self.max)
+              timeout:
+                description: timeout is how long the check may take to pass. Default
+                  10m.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.timeout: must be a duration from 1s to 24h, for example
+                    10m'
+                  rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                    && duration(self) >= duration('1s') && duration(self) <= duration('24h')
+              webhook:
+                description: webhook asks an HTTP endpoint for the result.
+                properties:
+                  secretRef:
+                    description: secretRef names a Secret with the key url, and optionally
+                      token and ca.crt.
+                    properties:
+                      name:
+                        description: name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                required:
+                - secretRef
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - message: 'spec: exactly one of builtin, objects, prometheus, job and
+                webhook is required, for example builtin: Workloads'
+              rule: '[has(self.builtin), has(self.objects), has(self.prometheus),
+                has(self.job), has(self.webhook)].filter(given, given).size() == 1'
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - fieldPath: .metadata
+          message: 'metadata.name: must be at most 63 characters, for example error-rate'
+          rule: size(self.metadata.name) <= 63
+    served: true
+    storage: true
+    subresources: {}

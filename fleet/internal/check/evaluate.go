@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package check
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/fleet/member"
+)
+
+// evaluate evaluates a run once. An error means that its result is unknown.
+func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (result builtin.Result, err error) {
+	ctx, cancel := context.WithTimeout(ctx, builtin.Timeout)
+	defer cancel()
+	keep := func(got builtin.Result, err error) error {
+		result = got
+		return err
+	}
+	job := func(c *builtin.Cluster) error { return keep(checkJob(ctx, c, s)) }
+	switch spec := s.spec; {
+	case s.run.Status.Job != nil:
+		err = r.inCluster(ctx, s, s.run.Status.Job.In, fleetv1.WorkloadAccessRunJobs, job)
+	case spec.Job != nil:
+		err = r.inCluster(ctx, s, spec.Job.In, fleetv1.WorkloadAccessRunJobs, job)
+	case spec.Objects != nil:
+		confinedTo := map[fleetv1.CheckLocation]string{fleetv1.InManagement: s.cluster.Spec.Cluster.Namespace}[spec.Objects.In]
+		err = r.inCluster(ctx, s, spec.Objects.In, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
+			return keep(checkObjects(ctx, c, spec.Objects, confinedTo))
+		})
+	case spec.Prometheus != nil:
+		err = r.atEndpoint(ctx, s, spec.Prometheus.SecretRef, func(e endpoint) error { return keep(checkPrometheus(ctx, e, spec.Prometheus, s)) })
+	case spec.Webhook != nil:
+		err = r.atEndpoint(ctx, s, spec.Webhook.SecretRef, func(e endpoint) error { return keep(checkWebhook(ctx, e, s)) })
+	default:
+		request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, Now: now}
+		request.Spec.Builtin = spec.Builtin
+		if request.Baseline, err = s.baseline(ctx, r.Hub); err == nil {
+			err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
+				return keep(builtin.Evaluate(ctx, c, request))
+			})
+		}
+	}
+	return result, err
+}
+
+func (r *Reconciler) atEndpoint(ctx context.Context, s subject, ref fleetv1.SecretRef, do func(endpoint) error) error {
+	secret := &corev1.Secret{}
+	if err := get(ctx, r.Live, s.run.Namespace, "Secret", ref.Name, secret); err != nil {
+		return err
+	}
+	e, err := newEndpoint(secret, r.Outbound)
+	if err != nil {
+		return fmt.Errorf("in Secret %s: %w", ref.Name, err)
+	}
+	return r.limits.within(e.url.String(), func() error { return do(e) })
+}
+
+// inCluster connects to the workload cluster or to its management cluster for one call, if the registration allows that.
+func (r *Reconciler) inCluster(ctx context.Context, s subject, in fleetv1.CheckLocation, needs fleetv1.WorkloadAccess, do func(*builtin.Cluster) error) error {
+	if s.cluster == nil {
+		return errors.New("the check needs a cluster, and the run has none")
+	}
+	mc := &fleetv1.ManagementCluster{}
+	if err := get(ctx, r.Hub, s.run.Namespace, "ManagementCluster", s.cluster.Spec.ManagementCluster, mc); err != nil {
+		return err
+	}
+	if !mc.Spec.WorkloadAccess.Allows(needs) {
+		return fmt.Errorf("management cluster %s does not allow it; register it again with --workload-access %s", mc.Name, needs)
+	}
+	name := member.Name(mc.Namespace, mc.Name)
+	m, connected := r.Members.Member(name)
+	switch state := r.Members.Health(name).State; {
+	case member.Accepted(mc) && (!connected || state == member.Connecting): // the hub has just started
+		return errBusy
+	case !member.Accepted(mc) || state != member.Ready:
+		return fmt.Errorf("management cluster %s is not ready", mc.Name)
+	}
+	return r.limits.within(string(name), func() error {
+		c, err := r.connect(ctx, m, s, in)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		return do(&builtin.Cluster{Client: leaderClient{c.Client, r.MayWrite}, Metrics: c.Metrics})
+	})
+}
+
+func (r *Reconciler) connect(ctx context.Context, m member.Member, s subject, in fleetv1.CheckLocation) (*builtin.Cluster, error) {
+	switch {
+	case r.Connect != nil:
+		return r.Connect(s.cluster, in)
+	case in == fleetv1.InManagement:
+		return builtin.Connect(m.Cluster.GetConfig())
+	}
+	cfg, err := builtin.Kubeconfig(ctx, m.Cluster.GetAPIReader(), s.cluster.Spec.Cluster.Key(), r.Outbound)
+	if err != nil {
+		return nil, err
+	}
+	return builtin.Connect(cfg)
+}
+
+// leaderClient creates objects only while this hub is the leader.
+type leaderClient struct {
+	client.Client
+
+	mayWrite func() error
+}
+
+// Create creates an object.
+func (c leaderClient) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
+	if err := c.mayWrite(); err != nil {
+		return err
+	}
+	return c.Client.Create(ctx, o, opts...)
+}
+
+// perTarget limits the evaluations at a time for each management cluster and each URL.
+const perTarget = 8
+
+// errBusy means that an evaluation cannot start yet. It is not a result.
+var errBusy = errors.New("the evaluation must wait")
+
+// limits never blocks, so a target that hangs occupies no more workers than its limit.
+type limits struct {
+	mu      sync.Mutex
+	running map[string]int
+}
+
+func (l *limits) within(target string, do func() error) error {
+	defer l.add(target, -1)
+	if l.add(target, 1) > perTarget {
+		return errBusy
+	}
+	return do()
+}
+
+func (l *limits) add(target string, n int) int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.running == nil {
+		l.running = map[string]int{}
+	}
+	if l.running[target] += n; l.running[target] == 0 {
+		delete(l.running, target)
+	}
+	return l.running[target]
+}

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package check
+
+import (
+	"cmp"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+const (
+	// A run is evaluated less often the longer its result has been the same.
+	minInterval, maxInterval = 2 * time.Second, 30 * time.Second
+	// maxGap is the longest time between two evaluations in which the result is assumed to have held.
+	maxGap = 5 * time.Minute
+)
+
+// dueAt is when a run is evaluated next.
+func dueAt(s *fleetv1.CheckRunStatus) time.Time {
+	if s.ObservedAt == nil || s.Running && s.Job != nil && !s.Job.Created {
+		return time.Time{}
+	}
+	return s.ObservedAt.Add(min(max(s.ObservedAt.Sub(fleetv1.Instant(s.Since))/4, minInterval), maxInterval).Truncate(time.Second))
+}
+
+// advance returns the status of a run after an evaluation that started at now.
+func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, now time.Time) fleetv1.CheckRunStatus {
+	was, at := &run.Status, run.Spec.At
+	now = now.Truncate(time.Second)
+	started, since := cmp.Or(fleetv1.Instant(was.StartedAt), now), now
+	switch gap := now.Sub(cmp.Or(fleetv1.Instant(was.ObservedAt), now)); {
+	case gap > maxGap:
+		started = started.Add(gap)
+	case was.Result == next.Result:
+		since = cmp.Or(fleetv1.Instant(was.Since), now)
+	}
+	if was.Job == nil && next.Job != nil || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
+		started = now
+	}
+	if next.Job = cmp.Or(next.Job, was.Job); next.APIServers == nil {
+		next.APIServers = was.APIServers
+	}
+	next.StartedAt, next.Since, next.ObservedAt = fleetv1.WholeSeconds(started), fleetv1.WholeSeconds(since), fleetv1.WholeSeconds(now)
+	next.Overdue = next.Result != fleetv1.CheckPassed && now.Sub(started) >= timeout
+	next.Done = next.Done || isFinal(at, &next, now.Sub(policy.Later(since, started)) >= timeout)
+	if next.Running && next.Overdue && next.Job != nil {
+		next.Message = "Job " + jobKey(run, next.Job.CronJob).String() + " did not finish within the timeout"
+	}
+	next.Running = next.Running && !next.Done
+	return next
+}
+
+// isFinal reports whether a run is not evaluated again. throughout means that it has had its result for its whole timeout.
+func isFinal(at fleetv1.CheckPoint, s *fleetv1.CheckRunStatus, throughout bool) bool {
+	passed, failed := s.Result == fleetv1.CheckPassed, s.Result == fleetv1.CheckFailed
+	switch at {
+	case fleetv1.Soak:
+		return failed && throughout
+	case fleetv1.AfterCluster:
+		return passed || failed && s.Overdue
+	case fleetv1.Finally:
+		return passed || s.Overdue
+	case fleetv1.Manual:
+		return s.Overdue || !s.Running && (s.Job == nil || !s.Job.Created)
+	case fleetv1.BeforeWave, fleetv1.BeforeCluster:
+	}
+	return passed
+}

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package check
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"github.com/prometheus/common/model"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+)
+
+type queryResponse struct {
+	Status    string   `json:"status"`
+	ErrorType string   `json:"errorType"`
+	Warnings  []string `json:"warnings"`
+	Data      struct {
+		ResultType string          `json:"resultType"`
+		Result     json.RawMessage `json:"result"`
+	} `json:"data"`
+}
+
+var errNotPrometheus = errors.New("the response is not that of a Prometheus query")
+
+func checkPrometheus(ctx context.Context, e endpoint, spec *fleetv1.PrometheusCheck, s subject) (builtin.Result, error) {
+	query, err := substitute(spec.Query, s.variable)
+	if err != nil {
+		return builtin.Result{}, fmt.Errorf("prometheus.query: %w", err)
+	}
+	status, data, err := e.post(ctx, e.url.JoinPath("api/v1/query"), "application/x-www-form-urlencoded", url.Values{"query": {query}}.Encode())
+	if err != nil {
+		return builtin.Result{}, err
+	}
+	series, err := readSeries(status, data)
+	if err != nil {
+		return builtin.Result{}, err
+	}
+	return judgeSeries(series, spec)
+}
+
+func readSeries(status int, data []byte) (series model.Vector, err error) {
+	var r queryResponse
+	var scalar model.Scalar
+	malformed := json.Unmarshal(data, &r) != nil
+	switch kind := r.Data.ResultType; {
+	case slices.Contains([]string{"bad_data", "execution", "timeout", "canceled", "unavailable", "internal"}, r.ErrorType):
+		return nil, fmt.Errorf("the query was rejected with the error type %s; try it in Prometheus", r.ErrorType)
+	case status != http.StatusOK:
+		return nil, fmt.Errorf("the server returned status %d", status)
+	case malformed || r.Status != "success":
+		return nil, errNotPrometheus
+	case len(r.Warnings) > 0:
+		return nil, errors.New("the response has warnings, so it may be incomplete")
+	case kind == "matrix":
+		return nil, errors.New("the query returns a range; use an instant query, for example max_over_time(errors[5m])")
+	case kind == "scalar" && json.Unmarshal(r.Data.Result, &scalar) == nil:
+		return model.Vector{{Value: scalar.Value}}, nil
+	case kind == "vector" && json.Unmarshal(r.Data.Result, &series) == nil && !slices.ContainsFunc(series, isEmpty):
+		return series, nil
+	}
+	return nil, errNotPrometheus
+}
+
+func isEmpty(s *model.Sample) bool { return s == nil || s.Timestamp == 0 }
+
+// judgeSeries judges every series. One that is out of bounds counts before one that has no number.
+func judgeSeries(series model.Vector, spec *fleetv1.PrometheusCheck) (builtin.Result, error) {
+	const maxLabels = 120
+	lowest, errMin := strconv.ParseFloat(cmp.Or(spec.Min, "-Inf"), 64)
+	highest, errMax := strconv.ParseFloat(cmp.Or(spec.Max, "+Inf"), 64)
+	if errMin != nil || errMax != nil || spec.Min+spec.Max == "" {
+		return builtin.Result{}, fmt.Errorf("prometheus: min %q and max %q must include a number, for example max: '0.01'", spec.Min, spec.Max)
+	}
+	var findings []fleetv1.Finding
+	var values []float64
+	for _, s := range series {
+		f, value := fleetv1.Finding{Object: "the value"}, float64(s.Value)
+		if len(s.Metric) > 0 {
+			f.Object = fleetv1.BoundTo(maxLabels, s.Metric.String())
+		}
+		switch {
+		case math.IsNaN(value) || s.Histogram != nil:
+		case value < lowest:
+			f.Problem = fmt.Sprintf("is %.6g, below the minimum of %s", value, spec.Min)
+			findings = append(findings, f)
+		case value > highest:
+			f.Problem = fmt.Sprintf("is %.6g, above the maximum of %s", value, spec.Max)
+			findings = append(findings, f)
+		default:
+			values = append(values, value)
+		}
+	}
+	switch {
+	case len(findings) > 0:
+		return builtin.Judge(findings, ""), nil
+	case len(series) == 0:
+		return builtin.Result{}, errors.New("the query returns no series")
+	case len(values) < len(series):
+		return builtin.Result{}, errors.New("the query returns a value that is not a number")
+	case len(values) == 1:
+		return builtin.NewResult(fleetv1.CheckPassed, "the value is %.6g", values[0]), nil
+	}
+	return builtin.NewResult(fleetv1.CheckPassed, "%d series are from %.6g to %.6g", len(values), slices.Min(values), slices.Max(values)), nil
+}

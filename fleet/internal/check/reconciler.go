@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package check evaluates CheckRuns and is the only writer of their status. Other controllers ask for runs and read their results, so
+// no decision waits for a check.
+package check
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/clock"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
+	"github.com/windlass-dev/windlass/engine/watchdog"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
+	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// +kubebuilder:rbac:groups=fleet.windlass.dev,resources=checkruns/status,verbs=patch
+
+const (
+	workers = 16 * perTarget
+	// retryDelay is how soon a run is tried again that is over a limit, or that has changed since it was read.
+	retryDelay = time.Second
+	// keepManual is how long a manual run is kept after its result.
+	keepManual = 10 * time.Minute
+	// deleteJobWithin is how long after its result the deletion of a Job is tried.
+	deleteJobWithin = time.Hour
+	// notifyEvery limits the notifications about one check of one rollout.
+	notifyEvery = 10 * time.Minute
+)
+
+// Reconciler evaluates CheckRuns.
+type Reconciler struct {
+	// Hub is the hub's cached client; Live reads without the cache.
+	Hub      client.Client
+	Live     client.Reader
+	Members  member.Members
+	Outbound outbound.Rules
+	Clock    clock.PassiveClock
+	Events   events.EventRecorder
+	// MayWrite returns an error when this hub may no longer be the leader.
+	MayWrite func() error
+	// Connect replaces the connections to clusters in simulations. It is nil in the hub.
+	Connect func(*fleetv1.WorkloadCluster, fleetv1.CheckLocation) (*builtin.Cluster, error)
+
+	limits limits
+	// notified has the time of the last notification by rollout and check.
+	notified sync.Map
+}
+
+// Setup adds the controller to the hub's manager.
+func (r *Reconciler) Setup(mgr ctrl.Manager) error {
+	changed := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		was, is := &e.ObjectOld.(*fleetv1.Rollout).Status, &e.ObjectNew.(*fleetv1.Rollout).Status
+		return !was.EndedAt.Equal(is.EndedAt) || !slices.EqualFunc(was.Checks, is.Checks, func(a, b fleetv1.PolicyCheck) bool { return a.Name == b.Name })
+	}}
+	ofRollout := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, ro client.Object) []reconcile.Request {
+		return objects.Requests(ctx, r.Hub, ro.GetNamespace(), func(run *fleetv1.CheckRun) bool {
+			return run.Spec.Rollout != nil && run.Spec.Rollout.Name == ro.GetName()
+		})
+	})
+	return objects.NewController(mgr, "checkrun", "checkRun", workers).
+		For(&fleetv1.CheckRun{}).
+		Watches(&fleetv1.Rollout{}, ofRollout, builder.WithPredicates(changed)).
+		Complete(watchdog.Track("checkrun", r))
+}
+
+// Reconcile evaluates a run if that is due, and deletes it once nothing needs it.
+func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	run := &fleetv1.CheckRun{}
+	if err := r.Hub.Get(ctx, req.NamespacedName, run); err != nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	wait, err := r.step(ctx, run)
+	if errors.Is(err, errBusy) || apierrors.IsConflict(err) {
+		return reconcile.Result{RequeueAfter: retryDelay}, nil
+	}
+	return reconcile.Result{RequeueAfter: wait}, client.IgnoreNotFound(err)
+}
+
+func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Duration, error) {
+	s, now := &run.Status, r.Clock.Now()
+	if s.Done && s.Job != nil {
+		return r.removeJob(ctx, run, now)
+	}
+	ro, needed, err := r.isNeeded(ctx, run)
+	switch {
+	case err != nil:
+		return 0, err
+	case !s.Done && (needed || s.Job != nil && !s.Overdue):
+		if wait := dueAt(s).Sub(now); wait > 0 {
+			return wait, nil
+		}
+		return 0, r.evaluateAndReport(ctx, run, ro, now) // the event of the write triggers the next reconcile
+	case ro != nil:
+		return 0, nil
+	case s.Job != nil:
+		return r.removeJob(ctx, run, now)
+	case run.Spec.Rollout == nil && now.Before(fleetv1.Instant(s.ObservedAt).Add(keepManual)):
+		return s.ObservedAt.Add(keepManual).Sub(now), nil
+	}
+	return 0, objects.Delete(ctx, r.Hub, run)
+}
+
+// isNeeded reports whether something waits for the result of a run. The Rollout is nil if the run has none that continues.
+func (r *Reconciler) isNeeded(ctx context.Context, run *fleetv1.CheckRun) (*fleetv1.Rollout, bool, error) {
+	spec, ro, cu := &run.Spec, &fleetv1.Rollout{}, &fleetv1.ClusterUpgrade{}
+	if spec.Rollout == nil {
+		return nil, true, nil
+	}
+	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: spec.Rollout.Name}, ro); client.IgnoreNotFound(err) != nil {
+		return nil, false, err
+	}
+	if ro.UID != spec.Rollout.UID || ro.Status.EndedAt != nil {
+		r.notified.Delete(string(spec.Rollout.UID) + spec.Check)
+		return nil, spec.At == fleetv1.Finally && !spec.Stopped, nil
+	}
+	if spec.Stopped || !slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.Name == spec.Check }) {
+		return ro, false, nil
+	}
+	if !runs.IsOfUpgrade(run) {
+		return ro, true, nil
+	}
+	err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: spec.ClusterUpgrade}, cu)
+	return ro, err == nil && !cluster.Final(policy.ClusterPhase(cu.Status.Phase)), client.IgnoreNotFound(err)
+}
+
+func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRun, ro *fleetv1.Rollout, now time.Time) error {
+	if job := run.Status.Job; job != nil && !job.Created { // with a stale cache, a Job that was deleted after its result would run again
+		live := &fleetv1.CheckRun{}
+		if err := r.Live.Get(ctx, client.ObjectKeyFromObject(run), live); err != nil || live.ResourceVersion != run.ResourceVersion {
+			return err
+		}
+	}
+	var result builtin.Result
+	s, err := readSubject(ctx, r.Hub, run)
+	if err == nil {
+		result, err = r.evaluate(ctx, s, now)
+	}
+	switch {
+	case errors.Is(err, errBusy), ctx.Err() != nil:
+		return errBusy
+	case err != nil:
+		result = builtin.Unknown(err)
+	}
+	was := observe.RunState(run, s.path())
+	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, advance(run, result, s.spec.TimeoutOrDefault(), now), client.MergeFromWithOptimisticLock{})
+	if is := observe.RunState(run, s.path()); err == nil && ro != nil && is.Stuck() && !was.Stuck() {
+		r.notify(ro, is, now)
+	}
+	return err
+}
+
+func (r *Reconciler) notify(ro *fleetv1.Rollout, c policy.Check, now time.Time) {
+	key, about := string(ro.UID)+c.Name, c.Cluster
+	if last, found := r.notified.Load(key); found && now.Sub(last.(time.Time)) < notifyEvery {
+		return
+	}
+	if r.notified.Store(key, now); about == "" {
+		about = "the next wave"
+	}
+	r.Events.Eventf(ro, nil, corev1.EventTypeWarning, "Check"+string(c.Result), "Checking", "%s (%s): %s. For the next step, run windlass status %s -n %s",
+		about, c.At, c, ro.Name, ro.Namespace)
+}
+
+// removeJob deletes the Job of a run that has ended, and then forgets it.
+func (r *Reconciler) removeJob(ctx context.Context, run *fleetv1.CheckRun, now time.Time) (time.Duration, error) {
+	limited, cancel := context.WithTimeout(ctx, builtin.Timeout)
+	defer cancel()
+	s, err := readSubject(ctx, r.Hub, run)
+	if err == nil {
+		err = r.inCluster(limited, s, run.Status.Job.In, fleetv1.WorkloadAccessRunJobs, func(c *builtin.Cluster) error { return deleteJob(limited, c, run) })
+	}
+	switch {
+	case errors.Is(err, errBusy):
+		return 0, err
+	case err != nil && now.Sub(fleetv1.Instant(run.Status.ObservedAt)) < deleteJobWithin:
+		return maxInterval, nil
+	case err != nil:
+		log.FromContext(ctx).Error(err, "the Job of a check could not be deleted", "job", jobKey(run, run.Status.Job.CronJob), "cluster", s.path())
+	}
+	next := *run.Status.DeepCopy()
+	next.Job, next.Done, next.Running = nil, true, false
+	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, next, client.MergeFromWithOptimisticLock{})
+	return 0, err
+}

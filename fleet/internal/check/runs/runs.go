@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package runs creates and stops the CheckRuns that decisions ask for.
+package runs
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+)
+
+// +kubebuilder:rbac:groups=fleet.windlass.dev,resources=checks,verbs=get;list;watch
+// +kubebuilder:rbac:groups=fleet.windlass.dev,resources=checkruns,verbs=get;list;watch;create;patch;delete
+
+// upgradeField indexes CheckRuns by their ClusterUpgrade.
+const upgradeField = "clusterUpgrade"
+
+// Index adds the index that OfUpgrade needs.
+func Index(ctx context.Context, i client.FieldIndexer) error {
+	return objects.Index(ctx, i, upgradeField, func(run *fleetv1.CheckRun) string { return run.Spec.ClusterUpgrade })
+}
+
+// OfUpgrade returns the runs of a ClusterUpgrade. They must not be modified.
+func OfUpgrade(ctx context.Context, hub client.Reader, namespace, name string) ([]*fleetv1.CheckRun, error) {
+	return objects.List[fleetv1.CheckRun](ctx, hub, client.InNamespace(namespace), client.MatchingFields{upgradeField: name}, client.UnsafeDisableDeepCopy)
+}
+
+// IsOfUpgrade reports whether the controller of ClusterUpgrades asks for a run, rather than that of Rollouts.
+func IsOfUpgrade(run *fleetv1.CheckRun) bool {
+	return run.Spec.At == fleetv1.BeforeCluster || run.Spec.At == fleetv1.AfterCluster
+}
+
+// maxWrites limits the writes of one call of Sync. Their events lead to the next call.
+const maxWrites = 25
+
+// Sync creates or resumes the wanted runs, and stops the other existing ones. It is safe to repeat with a stale cache.
+func Sync(ctx context.Context, hub client.Writer, wanted, existing []*fleetv1.CheckRun) error {
+	missing := make(map[string]bool, len(wanted))
+	for _, run := range wanted {
+		missing[run.Name] = true
+	}
+	var errs []error
+	for _, run := range existing {
+		stop := !missing[run.Name]
+		if delete(missing, run.Name); stop == run.Spec.Stopped || run.Status.Done || len(errs) == maxWrites {
+			continue
+		}
+		next := run.DeepCopy()
+		next.Spec.Stopped = stop
+		errs = append(errs, client.IgnoreNotFound(hub.Patch(ctx, next, client.MergeFrom(run))))
+	}
+	create := slices.DeleteFunc(slices.Clone(wanted), func(run *fleetv1.CheckRun) bool { return !missing[run.Name] })
+	if err := objects.Create(ctx, hub, create[:min(len(create), maxWrites)]...); !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
+		errs = append(errs, err)
+	}
+	if err := objects.Join(errs...); err != nil {
+		return fmt.Errorf("requesting checks: %w", err)
+	}
+	return nil
+}
+
+// Changed filters out evaluations that change no decision and no message.
+func Changed() predicate.TypedPredicate[*fleetv1.CheckRun] {
+	return predicate.TypedFuncs[*fleetv1.CheckRun]{UpdateFunc: func(e event.TypedUpdateEvent[*fleetv1.CheckRun]) bool {
+		was, is := &e.ObjectOld.Status, &e.ObjectNew.Status
+		return e.ObjectOld.Spec.Stopped != e.ObjectNew.Spec.Stopped || was.Result != is.Result || !was.Since.Equal(is.Since) ||
+			was.Running != is.Running || was.Overdue != is.Overdue || was.Done != is.Done || is.Result != fleetv1.CheckPassed && was.Message != is.Message
+	}}
+}

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inventory
+
+import (
+	"context"
+	"net/netip"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+)
+
+// Preflight evaluates a built-in check without a hub. It reads the kubeconfig of spec.Cluster from its management cluster. That may
+// point to the loopback interface, as those of local test clusters do.
+func Preflight(ctx context.Context, management client.Reader, spec fleetv1.CheckRunSpec) fleetv1.CheckRunStatus {
+	rules := outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}
+	cfg, err := builtin.Kubeconfig(ctx, management, spec.Cluster.Key(), rules)
+	if err != nil {
+		return builtin.Unknown(err)
+	}
+	var result builtin.Result
+	err = wait.PollUntilContextTimeout(ctx, time.Second, 3*builtin.Timeout, true, func(ctx context.Context) (bool, error) {
+		c, err := builtin.Connect(cfg) // a new connection may reach another API server
+		if err != nil {
+			return false, err
+		}
+		defer c.Close()
+		result, err = builtin.Evaluate(ctx, c, builtin.Request{Spec: spec, APIServers: result.APIServers, Now: time.Now()})
+		return !result.Running, err
+	})
+	if err != nil {
+		return builtin.Unknown(err)
+	}
+	return result
+}

@@ -1,0 +1,249 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// Checks is what the checks of a rollout depend on.
+type Checks struct {
+	Rollout *fleetv1.Rollout
+	Rules   []fleetv1.PolicyCheck
+	// Specs are the Checks, and Runs the CheckRuns that exist, by name.
+	Specs map[string]*fleetv1.CheckSpec
+	Runs  map[string]*fleetv1.CheckRun
+}
+
+// NewChecks indexes Checks and CheckRuns.
+func NewChecks(ro *fleetv1.Rollout, rules []fleetv1.PolicyCheck, checks []*fleetv1.Check, runs []*fleetv1.CheckRun) Checks {
+	if len(rules) == 0 {
+		return Checks{Rollout: ro}
+	}
+	c := Checks{ro, rules, make(map[string]*fleetv1.CheckSpec, len(checks)), make(map[string]*fleetv1.CheckRun, len(runs))}
+	for _, check := range checks {
+		c.Specs[check.Name] = &check.Spec
+	}
+	for _, run := range runs {
+		c.Runs[run.Name] = run
+	}
+	return c
+}
+
+// CheckRules returns the checks of the policy. A rollout that it has superseded or that has outlived it keeps those that it last had.
+func (h Hub) CheckRules() []fleetv1.PolicyCheck {
+	if h.Policy == nil || h.Superseded {
+		return h.Rollout.Status.Checks
+	}
+	return h.Policy.Spec.Checks
+}
+
+// RolloutChecks returns the checks of the rollout.
+func (h Hub) RolloutChecks() Checks {
+	return NewChecks(h.Rollout, h.CheckRules(), h.Checks, h.CheckRuns)
+}
+
+// newRun returns a run whose name is the same for the same attempt, and different for every other one. cu is nil for a whole wave.
+func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.ClusterUpgrade, attempt string) *fleetv1.CheckRun {
+	ro := c.Rollout
+	run := &fleetv1.CheckRun{
+		ObjectMeta: metav1.ObjectMeta{Namespace: ro.Namespace, Name: ro.Name, Labels: map[string]string{RolloutLabel: ro.Name}, Annotations: fleetv1.NotPruned()},
+		Spec: fleetv1.CheckRunSpec{
+			Check: rule.Name, At: rule.At, Rollout: &fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}, Wave: wave, To: ro.Spec.Target.Version,
+		},
+	}
+	owner := ro.UID
+	if cu != nil {
+		owner, run.Name = cu.UID, cu.Name
+		s := &run.Spec
+		s.ClusterUpgrade, s.WorkloadCluster, s.Cluster, s.From = cu.Name, cu.Spec.WorkloadCluster.Name, new(cu.Spec.Cluster), cu.Spec.From
+		s.NoDrain = NoDrain(cu)
+	}
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %s", owner, wave, rule.At, rule.Name, attempt))
+	run.Name += fmt.Sprintf("-%x", sum[:5])
+	return run
+}
+
+// NoDrain reports whether an upgrade drains no node.
+func NoDrain(cu *fleetv1.ClusterUpgrade) bool {
+	return Traits(cu).UsesEngine && cu.Spec.Upgrade.Drain == nil
+}
+
+// at returns the runs of a cluster at one point.
+func (c Checks) at(point fleetv1.CheckPoint, cu *fleetv1.ClusterUpgrade, attempt string) (runs []*fleetv1.CheckRun) {
+	for _, rule := range c.Rules {
+		if rule.At == point && rule.AppliesTo(cu.Spec.Wave) {
+			runs = append(runs, c.newRun(rule, cu.Spec.Wave, cu, attempt))
+		}
+	}
+	return runs
+}
+
+// attemptOf changes with each start and each retry of a cluster.
+func attemptOf(cu *fleetv1.ClusterUpgrade) string {
+	return fmt.Sprint(cu.Status.Retries, " ", cu.Status.Starts)
+}
+
+// OfUpgrade returns the runs that a cluster needs before and after its upgrade. The latter have another name after each node group that
+// starts, so that no earlier result counts.
+func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.CheckRun {
+	u := cu.Spec.Urgent
+	bypassed := u != nil && slices.Contains(u.Bypass, fleetv1.BypassChecks) && cmp.Or(fleetv1.Instant(cu.Status.StartedAt), now).Before(u.Until.Time)
+	if len(c.Rules) == 0 || bypassed {
+		return nil
+	}
+	var granted time.Time
+	for _, o := range cu.Status.Owners {
+		granted = policy.Later(granted, fleetv1.Instant(o.GrantedAt))
+	}
+	runs := c.at(fleetv1.BeforeCluster, cu, attemptOf(cu))
+	i := slices.IndexFunc(c.Rules, func(rule fleetv1.PolicyCheck) bool {
+		spec := c.Specs[rule.Name]
+		return spec != nil && spec.Builtin == fleetv1.BuiltinWorkloads && rule.AppliesTo(cu.Spec.Wave) &&
+			rule.At != fleetv1.BeforeWave && rule.At != fleetv1.BeforeCluster
+	})
+	if i >= 0 && granted.IsZero() { // later, the damage of the upgrade would become the baseline
+		run := c.newRun(fleetv1.PolicyCheck{Name: c.Rules[i].Name, At: fleetv1.BeforeCluster}, cu.Spec.Wave, cu, "baseline "+attemptOf(cu))
+		run.Spec.RecordsBaseline, runs = true, append(runs, run)
+	}
+	return append(runs, c.at(fleetv1.AfterCluster, cu, fmt.Sprint(attemptOf(cu), " ", granted.Unix()))...)
+}
+
+// afterEnd returns the runs of a cluster during its soak, which start anew when a halted rollout is resumed, and its Finally runs.
+func (c Checks) afterEnd(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
+	if cu.Status.Phase == fleetv1.UpgradeSucceeded {
+		runs = c.at(fleetv1.Soak, cu, fmt.Sprint(fleetv1.Instant(c.Rollout.Status.ResumedAt).Unix()))
+	}
+	if (cu.Status.Starts > 0 || cu.Status.StartedAt != nil) && !cu.TriedAgain() {
+		runs = append(runs, c.at(fleetv1.Finally, cu, attemptOf(cu))...)
+	}
+	return runs
+}
+
+// beforeWaves returns the runs before the waves that are not closed: one for the wave, or one for each of its clusters.
+func (c Checks) beforeWaves(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
+	for _, rule := range c.Rules {
+		for i := range c.Rollout.Status.Waves {
+			w := &c.Rollout.Status.Waves[i]
+			if rule.At != fleetv1.BeforeWave || !rule.AppliesTo(w.Name) || w.ClosedAt != nil || w.Name == fleetv1.WaveCatchUp {
+				continue
+			}
+			if spec := c.Specs[rule.Name]; spec == nil || !spec.NeedsCluster() {
+				runs = append(runs, c.newRun(rule, w.Name, nil, ""))
+				continue
+			}
+			for _, cu := range upgrades {
+				if cu.Spec.Wave == w.Name && !cu.Spec.Skip && cu.Status.Phase != fleetv1.UpgradeRemoved {
+					runs = append(runs, c.newRun(rule, w.Name, cu, ""))
+				}
+			}
+		}
+	}
+	return runs
+}
+
+// State returns the state of a run, which need not exist. Users may create runs, so one with another spec does not count.
+func (c Checks) State(run *fleetv1.CheckRun, path string) policy.Check {
+	state, stored := RunState(run, path), c.Runs[run.Name]
+	if stored == nil {
+		return state
+	}
+	spec := stored.Spec
+	spec.Stopped, spec.From = false, run.Spec.From
+	if !equality.Semantic.DeepEqual(spec, run.Spec) {
+		state.Result, state.Message, state.Done = policy.CheckUnknown, "its CheckRun is not the one that the hub asked for", true
+		return state
+	}
+	return RunState(stored, path)
+}
+
+// RunState returns the state of a stored run.
+func RunState(run *fleetv1.CheckRun, path string) policy.Check {
+	s := &run.Status
+	return policy.Check{
+		Name: cmp.Or(run.Spec.Check, string(run.Spec.Builtin)), Run: run.Name, At: policy.CheckPoint(run.Spec.At), Cluster: path,
+		Result: policy.CheckResult(s.Result), Message: s.Message, Running: s.Running, Overdue: s.Overdue, Done: s.Done,
+		Since: fleetv1.Instant(s.Since), ObservedAt: fleetv1.Instant(s.ObservedAt),
+	}
+}
+
+// Latest returns the last run with a result of each check of a cluster, including those for its whole wave, in the order of the policy.
+// runs are those of the cluster and of waves.
+func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.ClusterUpgrade) (latest []*fleetv1.CheckRun) {
+	for _, rule := range rules {
+		var last *fleetv1.CheckRun
+		for _, run := range runs {
+			s := &run.Spec
+			its := s.Rollout != nil && s.Rollout.UID == cu.Spec.Rollout.UID && s.Wave == cu.Spec.Wave && cmp.Or(s.ClusterUpgrade, cu.Name) == cu.Name
+			if its && s.Check == rule.Name && s.At == rule.At && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
+				(last == nil || last.Status.ObservedAt.Before(run.Status.ObservedAt)) {
+				last = run
+			}
+		}
+		if last != nil {
+			latest = append(latest, last)
+		}
+	}
+	return latest
+}
+
+// addChecks adds the checks that the decisions about a rollout depend on.
+func (b *builder) addChecks(f *policy.Fleet) {
+	c := b.hub.RolloutChecks()
+	if len(c.Rules) == 0 {
+		return
+	}
+	for _, rule := range c.Rules {
+		timeout := cmp.Or(c.Specs[rule.Name], &fleetv1.CheckSpec{}).TimeoutOrDefault()
+		f.CheckRules = append(f.CheckRules, policy.CheckRule{Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves, Timeout: timeout})
+	}
+	paths := map[string]string{}
+	for i, cu := range b.mine {
+		paths[cu.Name] = f.Clusters[i].Path
+		for _, run := range c.afterEnd(cu) {
+			f.Clusters[i].Checks = append(f.Clusters[i].Checks, c.State(run, paths[cu.Name]))
+		}
+	}
+	f.WaveChecks = map[string][]policy.Check{}
+	for _, run := range c.beforeWaves(b.mine) {
+		f.WaveChecks[run.Spec.Wave] = append(f.WaveChecks[run.Spec.Wave], c.State(run, paths[run.Spec.ClusterUpgrade]))
+	}
+}
+
+// RequestedRuns returns the runs that a decision has asked for.
+func RequestedRuns(h Hub, d policy.Decision) []*fleetv1.CheckRun {
+	if len(d.CheckRuns) == 0 {
+		return nil
+	}
+	c, mine := h.RolloutChecks(), newBuilder(&h).mine
+	runs, wanted := c.beforeWaves(mine), set(d.CheckRuns)
+	for _, cu := range mine {
+		runs = append(runs, c.afterEnd(cu)...)
+	}
+	return slices.DeleteFunc(runs, func(run *fleetv1.CheckRun) bool { return !wanted[run.Name] })
+}
+
+// checkSettings are the checks as an approval covers them.
+func checkSettings(h Hub) (all []plan.CheckSettings) {
+	c := NewChecks(h.Rollout, h.CheckRules(), h.Checks, nil)
+	for _, rule := range c.Rules {
+		s := plan.CheckSettings{Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves}
+		if spec := c.Specs[rule.Name]; spec != nil {
+			s.Hash = plan.ContentHash(spec)
+		}
+		all = append(all, s)
+	}
+	return all
+}

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// Checks is the controller that evaluates CheckRuns.
+type Checks = check.Reconciler
+
+// CheckedCluster is a connection of Checks to a cluster.
+type CheckedCluster = builtin.Cluster
+
+// readChecks adds the checks of a rollout to a snapshot.
+func (r *Reconciler) readChecks(ctx context.Context, s *snapshot, ro *fleetv1.Rollout, now time.Time) error {
+	cu := s.Object
+	if len(ro.Status.Checks) == 0 || ro.UID != cu.Spec.Rollout.UID {
+		return nil
+	}
+	specs, err := objects.Shared[fleetv1.Check](ctx, r.Hub, cu.Namespace)
+	if err != nil {
+		return err
+	}
+	if s.runs, err = runs.OfUpgrade(ctx, r.Hub, cu.Namespace, cu.Name); err != nil {
+		return err
+	}
+	s.checks = hubobserve.NewChecks(ro, ro.Status.Checks, specs, s.runs)
+	for _, run := range s.checks.OfUpgrade(cu, now) {
+		s.Observation.Checks = append(s.Observation.Checks, s.checks.State(run, cu.Path()))
+	}
+	return nil
+}
+
+// requestChecks asks for the runs that a step waits for, and stops the others. Their names follow from the stored status of cu.
+func (r *Reconciler) requestChecks(ctx context.Context, s *snapshot, cu *fleetv1.ClusterUpgrade, step cluster.Step, now time.Time) error {
+	wanted := slices.DeleteFunc(s.checks.OfUpgrade(cu, now), func(run *fleetv1.CheckRun) bool {
+		unclaimed := step.Phase == policy.Deferred && s.checks.Runs[run.Name] == nil
+		return policy.CheckPoint(run.Spec.At) != step.Checks || unclaimed
+	})
+	return runs.Sync(ctx, r.Hub, wanted, slices.DeleteFunc(s.runs, func(run *fleetv1.CheckRun) bool { return !runs.IsOfUpgrade(run) }))
+}

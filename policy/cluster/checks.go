@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// checksValidFor is how long the checks before a cluster count if it does not start, for example because its window has closed.
+const checksValidFor = time.Hour
+
+// checkBefore returns the step of a cluster that must pass its checks before a node group starts. They run under the claim.
+func (s snapshot) checkBefore() (Step, bool) {
+	check, unpassed := policy.Unpassed(s.Checks, policy.BeforeCluster)
+	if !unpassed {
+		restart := Step{Phase: policy.Pending, Reason: policy.ReasonWaiting, Message: "its checks have expired, and run again"}
+		if !s.checksExpired() {
+			return Step{}, false
+		}
+		return s.cleanUp(Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: restart.Message}, restart), true
+	}
+	step := progressing(policy.ReasonChecking, "before the upgrade: %s", check)
+	switch {
+	case s.Claim.State != ClaimOurs:
+		step.Action, step.Message = TakeClaim, "claiming the cluster to run its checks"
+		return step, true
+	case !check.Pending():
+		step = Step{Phase: policy.Holding, Reason: policy.ReasonCheckBlocked, Message: check.Explain(), NeedsPerson: check.Stuck()}
+	}
+	step.Checks = policy.BeforeCluster
+	return step, true
+}
+
+func (s snapshot) checksExpired() bool {
+	started := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours || !o.GrantedAt.Before(s.StartedAt) })
+	return s.Claim.State == ClaimOurs && !started && s.isChecked(policy.BeforeCluster) && s.now.Sub(s.lastCheckedAt()) > checksValidFor
+}
+
+func (s snapshot) lastCheckedAt() (last time.Time) {
+	for _, c := range s.Checks {
+		last = policy.Later(last, c.ObservedAt)
+	}
+	return last
+}
+
+// stillBlockedByCheck is the wait of a cluster that was deferred by a check, until that passes. A Job gets a new run after a while.
+func (s snapshot) stillBlockedByCheck() policy.Waiting {
+	if s.Phase != policy.Deferred || s.Reason != policy.ReasonCheckBlocked {
+		return policy.Waiting{}
+	}
+	check, unpassed := policy.Unpassed(s.Checks, policy.BeforeCluster)
+	if !unpassed || check.Result == "" || check.Done && !s.now.Before(s.Since.Add(tryAgainAfter)) {
+		return policy.Waiting{}
+	}
+	return policy.Waiting{Reason: policy.ReasonCheckBlocked, Message: check.Explain(), NeedsPerson: true}
+}
+
+// awaitChecks keeps a verified cluster from succeeding until its checks have passed. The caller ends the wait if one has failed.
+func awaitChecks(s snapshot) (Step, bool) {
+	check, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster)
+	step := Step{
+		Phase: policy.Verifying, Reason: policy.ReasonChecking, Message: "after the upgrade: " + check.Explain(), AllProven: true,
+		Checks: policy.AfterCluster,
+	}
+	if check.Stuck() {
+		step.Reason, step.NeedsPerson = policy.ReasonCheckUnknown, true
+	}
+	return step, unpassed
+}
+
+// failedCheck returns the end of a cluster whose check has failed for good.
+func (s snapshot) failedCheck() (Step, bool) {
+	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
+	failed := check.Result == policy.CheckFailed && check.Done
+	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, failed
+}
+
+// isChecked reports whether the cluster has a check at a point.
+func (s snapshot) isChecked(at policy.CheckPoint) bool {
+	return slices.ContainsFunc(s.Checks, func(c policy.Check) bool { return c.At == at })
+}

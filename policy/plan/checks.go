@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package plan
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// CheckSettings are one check of a policy.
+type CheckSettings struct {
+	Name string            `json:"name"`
+	At   policy.CheckPoint `json:"at"`
+	// Waves in which it runs; none means all.
+	Waves []string `json:"waves,omitempty"`
+	// Hash of the Check's spec. Empty: it does not exist, so it never passes.
+	Hash string `json:"hash,omitempty"`
+}
+
+func sortedChecks(checks []CheckSettings) (sorted []CheckSettings) {
+	for _, c := range checks {
+		c.Waves = slices.Sorted(slices.Values(c.Waves))
+		sorted = append(sorted, c)
+	}
+	slices.SortFunc(sorted, func(a, b CheckSettings) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.At, b.At)) })
+	return sorted
+}
+
+// checks reports each covered check that was removed, narrowed or edited. A new one only adds a condition.
+func (d *difference) checks() {
+	for _, was := range d.was.Checks {
+		i := slices.IndexFunc(d.is.Checks, func(c CheckSettings) bool { return c.Name == was.Name && c.At == was.At })
+		if i < 0 {
+			d.say(true, "check %s no longer runs at %s", was.Name, was.At)
+			continue
+		}
+		is := d.is.Checks[i]
+		lost := func(wave string) bool { return !slices.Contains(is.Waves, wave) }
+		d.say(len(is.Waves) > 0 && (len(was.Waves) == 0 || slices.ContainsFunc(was.Waves, lost)), "check %s runs in fewer waves", is.Name)
+		d.say(is.Hash != "" && is.Hash != was.Hash, "check %s was edited", is.Name)
+	}
+}

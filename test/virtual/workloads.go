@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"errors"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+)
+
+// Workloads is the state inside a workload cluster, which has Deployment shop/web and CronJob ops/smoke.
+type Workloads string
+
+// The states.
+const (
+	WorkloadsAvailable Workloads = "Available"
+	// WorkloadsBroken means that the Deployment is unavailable and that Jobs fail.
+	WorkloadsBroken      Workloads = "Broken"
+	WorkloadsUnreachable Workloads = "Unreachable"
+)
+
+const (
+	// CronJob is the template of Jobs in each workload cluster.
+	CronJob = "ops/smoke"
+	jobTime = time.Minute
+)
+
+func webKey(server string) key { return key{server, "Deployment", "shop", "web"} }
+
+// SetWorkloads sets the state inside a workload cluster, and allows checks there.
+func (e *Env) SetWorkloads(managementCluster, cluster string, state Workloads) {
+	k := webKey(managementCluster + "/" + cluster)
+	if e.objects.get(k) == nil {
+		e.create(k.server, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}})
+		e.create(k.server, &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "smoke", Labels: map[string]string{fleetv1.CheckLabel: "true"}}})
+		Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { mc.Spec.WorkloadAccess = fleetv1.WorkloadAccessRunJobs })
+		e.probe(managementCluster)
+	}
+	web := e.objects.get(k).DeepCopyObject().(*appsv1.Deployment)
+	web.Labels, web.Status.AvailableReplicas = map[string]string{"state": string(state)}, map[bool]int32{true: 1}[state != WorkloadsBroken]
+	e.put(k, web)
+}
+
+// Workloads returns the state inside a workload cluster.
+func (e *Env) Workloads(managementCluster, cluster string) Workloads {
+	return e.workloadsOn(managementCluster + "/" + cluster)
+}
+
+func (e *Env) workloadsOn(server string) Workloads {
+	if web := e.objects.get(webKey(server)); web != nil {
+		return Workloads(web.GetLabels()["state"])
+	}
+	return WorkloadsUnreachable
+}
+
+// connectWorkloads implements upgrade.Checks.Connect.
+func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, _ fleetv1.CheckLocation) (*upgrade.CheckedCluster, error) {
+	server := wc.Spec.ManagementCluster + "/" + wc.Spec.Cluster.Name
+	if h.env.workloadsOn(server) == WorkloadsUnreachable {
+		return nil, errors.New("the workload cluster is unreachable")
+	}
+	return &upgrade.CheckedCluster{Client: &apiClient{env: h.env, server: server, process: h.Process}, Close: func() {}}, nil
+}
+
+// triggerJobs is the model of the Job controller, the garbage collector and a kubelet.
+func (e *Env) triggerJobs(k key, _ client.Object) {
+	if k.kind != "Job" {
+		return
+	}
+	pod := key{k.server, "Pod", k.namespace, k.name}
+	e.tasks.add(taskID{"Jobs", k}, func() (reconcile.Result, error) {
+		job, exists := e.objects.get(k).(*batchv1.Job)
+		if !exists && e.objects.get(pod) != nil {
+			e.put(pod, nil)
+		}
+		if !exists || len(job.Status.Conditions) > 0 {
+			return reconcile.Result{}, nil
+		}
+		if left := job.CreationTimestamp.Add(jobTime).Sub(e.Clock.Now()); left > 0 {
+			return reconcile.Result{RequeueAfter: left}, nil
+		}
+		phase, end := corev1.PodSucceeded, batchv1.JobComplete
+		if e.workloadsOn(k.server) == WorkloadsBroken {
+			phase, end = corev1.PodFailed, batchv1.JobFailed
+		}
+		e.create(k.server, &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name, Labels: job.Spec.Template.Labels}, Status: corev1.PodStatus{Phase: phase},
+		})
+		job = job.DeepCopy()
+		job.Status.Conditions = []batchv1.JobCondition{{Type: end, Status: corev1.ConditionTrue}}
+		e.put(k, job)
+		return reconcile.Result{}, nil
+	})
+}
+
+// checkLeftovers returns the CheckRuns and the Jobs that exist.
+func (e *Env) checkLeftovers() (all []string) {
+	e.objects.each(func(k key, _ client.Object) {
+		if k.kind == "Job" || k.kind == "CheckRun" {
+			all = append(all, k.kind+" "+k.name+": exists")
+		}
+	})
+	return all
+}
