@@ -44,6 +44,12 @@ func Check(ctx context.Context, s *env.Server, user, namespace string) (Differen
 	return Compare(may.Status.ResourceRules, did), err
 }
 
+// ServeManagedControlPlanes installs the kinds of AKS and GKE, without which the hub cannot use its rights to them.
+func ServeManagedControlPlanes(ctx context.Context, s *env.Server) error {
+	v := schema.GroupVersion{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta1"}
+	return s.InstallSchemaless(ctx, v.WithKind("AzureManagedControlPlane"), v.WithKind("AzureASOManagedControlPlane"), v.WithKind("GCPManagedControlPlane"))
+}
+
 // Compare compares rights with requests.
 func Compare(rules []authorizationv1.ResourceRule, requests []auditv1.Event) Difference {
 	var d Difference

@@ -65,7 +65,7 @@ var _ = Describe("what is frozen", func() {
 		edit(&cu.Spec)
 		err := strict.Update(ctx, cu)
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("is immutable except for intent, notAfter, notAfterFor, windowEnd, hold, predicted")))
+		Expect(err).To(MatchError(ContainSubstring("is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted")))
 	},
 		Entry("the rollout", func(s *fleetv1.ClusterUpgradeSpec) { s.Rollout.UID = "other" }),
 		Entry("the workload cluster", func(s *fleetv1.ClusterUpgradeSpec) { s.WorkloadCluster.UID = "other" }),
@@ -300,7 +300,7 @@ var _ = It("takes short names", func() {
 	}
 	Expect(short).To(Equal(map[string][]string{
 		"managementclusters": {"mc"}, "workloadclusters": {"wc"}, "rolloutpolicies": {"rp"}, "rollouts": {"ro"},
-		"clusterupgrades": {"cu"}, "maintenancecalendars": {"cal"}, "freezes": {"fz"}, "approvals": {"apv"},
+		"clusterupgrades": {"cu"}, "maintenancecalendars": {"cal"}, "freezes": {"fz"}, "approvals": {"apv"}, "checks": nil, "checkruns": nil, "versioncatalogs": {"vc"},
 		"rolloutactions": {"ra"}, "rolloutrecords": {"rr"},
 	}))
 })

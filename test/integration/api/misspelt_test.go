@@ -189,7 +189,7 @@ var _ = Describe("law 21: a misspelt field", func() {
 			`spec.clusters.selector: unknown field "matchExpresions"; known fields: matchExpressions, matchLabels`),
 		Entry(nil, `waves: [{name: a, percent: 10}, {name: b, percent: 20, maxConcurency: 1}]`,
 			`spec.waves[]: unknown field "maxConcurency"; known fields: approval, deadline, maxConcurrency, maxFailures, `),
-		Entry(nil, `upgrade: {oder: WorkersOnly}`, `spec.upgrade: unknown field "oder"; known fields: drain, machine, `),
+		Entry(nil, `upgrade: {oder: WorkersOnly}`, `spec.upgrade: unknown field "oder"; known fields: drain, hostedTimeout, machine, `),
 		Entry("every wave's", `waves: [{name: a, percent: 10, max: 1}, {name: b, rest: true, soak: 1h}]`,
 			`spec.waves[]: unknown field "max", "soak"; known fields: `),
 		Entry("a name of another case", `Paused: true`, `spec: unknown field "Paused"; known fields: `),
@@ -242,7 +242,7 @@ var _ = Describe("law 21: an object with a misspelt field from before the polici
 	BeforeAll(func(ctx SpecContext) {
 		var bindings admissionv1.ValidatingAdmissionPolicyBindingList
 		Expect(hub.List(ctx, &bindings)).To(Succeed())
-		Expect(bindings.Items).To(HaveLen(10))
+		Expect(bindings.Items).To(HaveLen(12))
 		for i := range bindings.Items {
 			Expect(hub.Delete(ctx, &bindings.Items[i])).To(Succeed())
 		}

@@ -275,7 +275,7 @@ func path(name string) string { return member + "/" + name + "/" + name }
 func recorded(ctx context.Context) ([]fleetv1.WorkloadCluster, error) {
 	list := &fleetv1.WorkloadClusterList{}
 	err := hub.Hub.List(ctx, list)
-	return list.Items, err
+	return slices.DeleteFunc(list.Items, func(wc fleetv1.WorkloadCluster) bool { return wc.Spec.ManagementCluster != member }), err
 }
 
 var _ = It("may set versions and name machine templates in the management cluster, and nothing else of a spec", func(ctx SpecContext) {

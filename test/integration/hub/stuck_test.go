@@ -161,7 +161,7 @@ func addControlPlaneProvider(ctx context.Context) {
 	member := world.Members[east].Client
 	createJSON(ctx, member, `{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"namespace":"default","name":"late"},
 		"spec":{"controlPlaneRef":{"apiGroup":"controlplane.cluster.x-k8s.io","kind":"LateControlPlane","name":"late"}}}`)
-	Eventually(ctx, lateCluster).WithTimeout(time.Minute).Should(HaveField("Unsupported", ContainSubstring("absent")))
+	Eventually(ctx, lateCluster).WithTimeout(time.Minute).Should(HaveField("Unsupported", ContainSubstring("does not exist")))
 	createJSON(ctx, member, `{"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
 		"metadata":{"name":"latecontrolplanes.controlplane.cluster.x-k8s.io"},
 		"spec":{"group":"controlplane.cluster.x-k8s.io","scope":"Namespaced","names":{"kind":"LateControlPlane","plural":"latecontrolplanes"},

@@ -22,6 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/rights"
 )
 
 // The members. The hub hosts the engine of north and east; south has one of its own. The story silence freezes east,
@@ -61,6 +62,9 @@ var _ = BeforeSuite(func() {
 	)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return world.Close() })
+	for _, member := range []string{north, south} {
+		Expect(rights.ServeManagedControlPlanes(ctx, world.Members[member].Server)).To(Succeed())
+	}
 	world.World.Sim().Default(k8sd.Done(300 * time.Millisecond))
 	world.World.Sim().Release(nextTarget, nextVersion)
 	world.World.Sim().Release(laterTarget, laterVersion)

@@ -25,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
 	"github.com/windlass-dev/windlass/test/provider"
+	"github.com/windlass-dev/windlass/test/rights"
 )
 
 // The members: the controllers run in both. The hub grants machines to those of through, and hosts an engine of its own
@@ -64,6 +65,7 @@ var _ = BeforeSuite(func() {
 	)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return world.Close() })
+	Expect(rights.ServeManagedControlPlanes(ctx, world.Members[through].Server)).To(Succeed())
 	for _, member := range []string{through, beside} {
 		run(member)
 		leads(ctx, member)

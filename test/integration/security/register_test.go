@@ -30,6 +30,7 @@ var _ = It("registers a management cluster, takes rights back, and leaves nothin
 	const name = "office"
 	member, err := world.World.Management(ctx, name)
 	Expect(err).NotTo(HaveOccurred())
+	Expect(rights.ServeManagedControlPlanes(ctx, member.Server)).To(Succeed())
 	for _, spec := range []build.ClusterSpec{build.Cluster("shop", "de-1"), build.Cluster("shop", "gone").ControlPlane(0)} {
 		_, err = member.Cluster(ctx, spec)
 		Expect(err).NotTo(HaveOccurred())
