@@ -207,6 +207,8 @@ func (a *action) resume() Outcome {
 		return a.ended()
 	case a.is.phase != PhaseHalted:
 		return refuse("the rollout is not halted: it is %s", a.is.phase)
+	case a.Blocked != "":
+		return refuse("%s: cancel the rollout, or unblock the version", a.Blocked)
 	}
 	w := a.wave()
 	switch {

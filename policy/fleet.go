@@ -43,6 +43,8 @@ type Fleet struct {
 	Members map[string]Member
 	// OtherActive counts clusters in flight in older Rollouts of the same policy.
 	OtherActive int
+	// BesideActive counts those in its Rollouts for other minor versions. They use the slots of waves, but not those of canaries.
+	BesideActive int
 	// Proven is the version per architecture that the canaries proved, as stored.
 	Proven map[string]string
 	// HasCanaries: the policy has canaries, some of which may have needed no upgrade.
@@ -66,6 +68,8 @@ type Fleet struct {
 	RequesterOptional bool
 	// RequestedBefore are those who requested an earlier version of it. Their approvals do not count either.
 	RequestedBefore []string
+	// Blocked says why its version must not be installed; empty if it may.
+	Blocked string
 	// CheckRules are the checks of the policy. WaveChecks are the runs before each wave, by its name.
 	CheckRules []CheckRule
 	WaveChecks map[string][]Check

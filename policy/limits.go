@@ -80,10 +80,16 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 	if taken > 0 && (s.untried || w.FirstAlone && w.proven == 0) {
 		return wait(ReasonMaxConcurrency, "wave %s continues when its first cluster has been upgraded", w.Name)
 	}
+	if !w.Canary {
+		taken += s.fleet.BesideActive
+	}
 	if taken < most {
 		return nil
 	}
 	why := wait(ReasonMaxConcurrency, "%d of %d slots of wave %s are taken", taken, most, w.Name)
+	if s.fleet.BesideActive > 0 && !w.Canary {
+		why.Message += fmt.Sprintf(", %d of them by rollouts of other versions", s.fleet.BesideActive)
+	}
 	if s.fleet.OtherActive > 0 {
 		why.Message += fmt.Sprintf(", %d of them by older rollouts", s.fleet.OtherActive)
 	}

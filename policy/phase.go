@@ -19,6 +19,7 @@ type state struct {
 func (s *snapshot) state() state {
 	for _, rule := range []func(*snapshot) *state{
 		stopped,          // not planned yet, or cancelled, superseded or halted before
+		versionBlocked,   // by the catalog
 		canaryLost,       // law 7
 		canaryTimedOut,   // law 7
 		overBudget,       // law 6
@@ -53,12 +54,27 @@ func stopped(s *snapshot) *state {
 		return &state{PhasePlanning, s.PlanReason, s.PlanMessage}
 	case !s.Committed:
 		return &state{PhasePlanning, ReasonPlanning, "the plan is not committed yet"}
-	case s.Stopped == PhaseHalted && s.StoppedReason == ReasonRetrying:
-		return s.retrying()
 	case s.Stopped == PhaseHalted:
-		return &state{PhaseHalted, s.StoppedReason, s.StoppedMessage}
+		return s.stillHalted()
 	}
 	return nil
+}
+
+func (s *snapshot) stillHalted() *state {
+	switch {
+	case s.Blocked != "" && s.StoppedReason != ReasonVersionBlocked:
+		return versionBlocked(s)
+	case s.StoppedReason == ReasonRetrying:
+		return s.retrying()
+	}
+	return &state{PhaseHalted, s.StoppedReason, s.StoppedMessage}
+}
+
+func versionBlocked(s *snapshot) *state {
+	if s.Blocked == "" {
+		return nil
+	}
+	return s.halt(ReasonVersionBlocked, "%s", s.Blocked)
 }
 
 func finished(s *snapshot) *state {

@@ -32,6 +32,7 @@ const (
 	OfPlanning   Subject = "planning"
 	OfRollout    Subject = "rollout"
 	OfCluster    Subject = "cluster"
+	OfStep       Subject = "step"
 	OfIneligible Subject = "ineligible"
 	OfUpgrade    Subject = "upgrade"
 )
@@ -173,6 +174,8 @@ var (
 		"the previous wave must stay healthy for its `soakDuration`", Idle)
 	ReasonSoakStopped = declare(OfRollout, "SoakStopped", ByEvent,
 		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended)", Idle)
+	ReasonVersionBlocked = declare(OfRollout, "VersionBlocked", ByPerson,
+		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonWaitingForCheck = declare(OfRollout, "WaitingForCheck", ByEvent,
 		"a `BeforeWave` check has not passed; after its timeout, action is required", Idle)
 	ReasonSoakCheckFailed = declare(OfRollout, "SoakCheckFailed", ByPerson,
@@ -240,6 +243,17 @@ var (
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot)
 )
 
+// Why the next version of a policy with several versions has not started.
+var (
+	ReasonVersionTooNew      = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
+	ReasonVersionNotVerified = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it")
+	ReasonWaitingForStep     = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first")
+	ReasonStepCancelled      = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
+	ReasonNoNewerVersion     = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
+	ReasonCatalogNotReady    = declare(OfStep, "CatalogNotReady", ByPerson,
+		"on the policy: its VersionCatalog has failed for a day, or has no version; known versions are still used")
+)
+
 // Why a cluster is ineligible. Decided at planning; never a failure.
 var (
 	ReasonUnsupported = declare(OfIneligible, "Unsupported", NoWait,
@@ -253,6 +267,9 @@ var (
 			"`upgrade.managedTopology: Allow`", ReleasesSlot)
 	ReasonDrainNotPermitted = declare(OfIneligible, "DrainNotPermitted", ByPerson,
 		"the policy requires drains, and the hub may not read kubeconfig Secrets: run `windlass register --drain`, or remove `upgrade.drain`")
+	ReasonEarlierStepUnfinished = declare(OfIneligible, "EarlierStepUnfinished", NoWait,
+		"it failed, was skipped or was left behind in the step to its current minor version")
+	ReasonNoVersion    = declare(OfIneligible, "NoVersion", NoWait, "the policy or its VersionCatalog has no release of the minor version")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
 		"it failed or was skipped in an earlier rollout of this target; `windlass restart` includes it")
 	ReasonOtherDistribution = declare(OfIneligible, "OtherDistribution", NoWait,

@@ -138,6 +138,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 			Hub: hub, Clock: now, Authors: authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 		}).Setup(local),
 		(&rollout.PolicyReconciler{Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders}).Setup(local),
+		(&rollout.Catalogs{Hub: hub, Outbound: o.outbound, Clock: now}).Setup(local),
 		rollouts.Setup(local),
 		(&record.Keeper{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
 		upgrades.Setup(ctx, mgr),

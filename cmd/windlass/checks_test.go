@@ -25,10 +25,39 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// session records the commands of an operator with their output.
+type session struct {
+	t          *testing.T
+	env        *virtual.Env
+	dir        string
+	transcript strings.Builder
+}
+
+func newSession(t *testing.T, e *virtual.Env) *session {
+	t.Helper()
+	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
+	return &session{t: t, env: e, dir: t.TempDir()}
+}
+
+func (s *session) windlass(line string) string {
+	var out bytes.Buffer
+	code := outside{
+		connect: func(*rest.Config) (client.WithWatch, error) { return s.env.Operator(), nil },
+		now:     s.env.Clock.Now, suffix: func() string { return fmt.Sprint(strings.Count(s.transcript.String(), "$ windlass")) },
+	}.run(s.t.Context(), strings.Fields("windlass "+strings.ReplaceAll(line, "./", s.dir+"/")), &out, &out)
+	fmt.Fprintf(&s.transcript, "$ windlass %s\n%s[exit code %d]\n\n", line, out.String(), code)
+	return out.String()
+}
+
+func (s *session) write(name, text string) {
+	if err := os.WriteFile(filepath.Join(s.dir, name), []byte(text), 0o600); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
 // TestChecksAsAnOperatorSeesThem drafts a policy with a check, simulates its failure, and follows a canary that breaks.
 func TestChecksAsAnOperatorSeesThem(t *testing.T) {
-	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
-	e, dir := virtual.New(t, fakeapi.Start), t.TempDir()
+	e := virtual.New(t, fakeapi.Start)
 	e.Releases["channel=1.33-classic/stable"] = "v1.33.9"
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
 	for _, name := range []string{"eu-1", "eu-2"} {
@@ -37,24 +66,10 @@ func TestChecksAsAnOperatorSeesThem(t *testing.T) {
 	}
 	e.StartHub()
 	e.Settle()
-	var transcript strings.Builder
-	windlass := func(line string) string {
-		var out bytes.Buffer
-		code := outside{
-			connect: func(*rest.Config) (client.WithWatch, error) { return e.Operator(), nil },
-			now:     e.Clock.Now, suffix: func() string { return fmt.Sprint(transcript.Len()) },
-		}.run(t.Context(), strings.Fields("windlass "+strings.ReplaceAll(line, "./", dir+"/")), &out, &out)
-		fmt.Fprintf(&transcript, "$ windlass %s\n%s[exit code %d]\n\n", line, out.String(), code)
-		return out.String()
-	}
-	for name, text := range map[string]string{
-		"policy.yaml": windlass("policy new"),
-		"events.yaml": "- {at: 2026-09-01T12:01:00Z, kind: CheckFails, cluster: mgmt/shop/eu-1, name: workloads}",
-	} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
+	s := newSession(t, e)
+	windlass, dir := s.windlass, s.dir
+	s.write("policy.yaml", windlass("policy new"))
+	s.write("events.yaml", "- {at: 2026-09-01T12:01:00Z, kind: CheckFails, cluster: mgmt/shop/eu-1, name: workloads}")
 	windlass("plan -f ./policy.yaml")
 	drafted, err := files.Read(nil, filepath.Join(dir, "policy.yaml"))
 	if err != nil {
@@ -84,7 +99,7 @@ func TestChecksAsAnOperatorSeesThem(t *testing.T) {
 	for _, line := range []string{"check run workloads", "check run workloads --cluster eu-3", "preflight --to next", "preflight k8s-1-33 --member-context mgmt"} {
 		windlass(line)
 	}
-	golden.Equal(t, "testdata/checks.txt", transcript.String())
+	golden.Equal(t, "testdata/checks.txt", s.transcript.String())
 }
 
 func writeInventory(t *testing.T, e *virtual.Env, path string) {

@@ -74,8 +74,12 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 	if err = list(ctx, hub, namespace, &fleetv1.MaintenanceCalendarList{}, &objects.Calendars); err != nil {
 		return nil, err
 	}
-	if err = list(ctx, hub, namespace, &fleetv1.CheckList{}, &objects.Checks); err != nil && !meta.IsNoMatchError(err) && !apierrors.IsForbidden(err) {
-		return nil, err // the hub and the user's role may be older than Checks
+	for _, err := range []error{
+		list(ctx, hub, namespace, &fleetv1.CheckList{}, &objects.Checks), list(ctx, hub, namespace, &fleetv1.VersionCatalogList{}, &objects.Catalogs),
+	} {
+		if err != nil && !meta.IsNoMatchError(err) && !apierrors.IsForbidden(err) { // the hub and the user's role may be older than these kinds
+			return nil, err
+		}
 	}
 	for _, from := range slices.Compact([]string{namespace, hubNamespace}) {
 		found := &files.Objects{}

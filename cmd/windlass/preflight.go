@@ -64,10 +64,10 @@ func preflightCommand(o *options) *cobra.Command {
 	return command
 }
 
-func (p *preflight) runs(clusters []*fleetv1.WorkloadCluster, where string, noDrain bool) (runs []*trial.Run, err error) {
+func (p *preflight) runs(clusters []*fleetv1.WorkloadCluster, where string) (runs []*trial.Run, err error) {
 	clusters, err = p.selected(clusters, where)
 	for _, wc := range clusters {
-		runs = append(runs, trial.Readiness(wc, fleetv1.CheckRunSpec{To: p.to, NoDrain: noDrain})...)
+		runs = append(runs, trial.Readiness(wc, fleetv1.CheckRunSpec{To: p.to})...)
 	}
 	return runs, err
 }
@@ -81,35 +81,36 @@ func (p *preflight) throughHub(c *cobra.Command, policy []string) error {
 	if err != nil {
 		return err
 	}
-	where, noDrain := "namespace "+namespace, false
+	runs, err := p.runs(objects.Clusters, "namespace "+namespace)
 	if len(policy) > 0 {
-		where = "the plan of policy " + policy[0]
-		if noDrain, err = p.narrow(objects, policy[0], namespace); err != nil {
-			return err
-		}
+		runs, err = p.runsOfPolicy(objects, policy[0], namespace)
 	}
-	runs, err := p.runs(objects.Clusters, where, noDrain)
 	if err != nil {
 		return err
 	}
 	return p.onHub(c, hub, namespace, p.suffix(), runs)
 }
 
-// narrow keeps the clusters that a policy would upgrade, and takes its version.
-func (p *preflight) narrow(objects *files.Objects, policy, namespace string) (noDrain bool, err error) {
-	r, err := forecast.New(objects, policy, namespace, p.now())
+// runsOfPolicy checks each cluster that a policy would upgrade for the last version that it would get.
+func (p *preflight) runsOfPolicy(objects *files.Objects, policy, namespace string) (runs []*trial.Run, err error) {
+	rollouts, err := forecast.Rollouts(objects, policy, namespace, p.now())
 	if err != nil {
-		return false, err
+		return nil, err
 	}
-	planned := map[string]bool{}
-	for _, cu := range r.Hub.Upgrades {
-		if cu.Spec.Ineligible == nil {
-			planned[cu.Spec.WorkloadCluster.Name], noDrain = true, observe.NoDrain(cu)
+	specs := map[string]fleetv1.CheckRunSpec{}
+	for _, r := range rollouts {
+		for _, cu := range r.Hub.Upgrades {
+			if cu.Spec.Ineligible == nil {
+				specs[cu.Spec.WorkloadCluster.Name] = fleetv1.CheckRunSpec{To: cmp.Or(p.to, r.Hub.Rollout.Spec.Target.Version), NoDrain: observe.NoDrain(cu)}
+			}
 		}
 	}
-	p.to = cmp.Or(p.to, r.Hub.Rollout.Spec.Target.Version)
-	objects.Clusters = slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return !planned[wc.Name] })
-	return noDrain, nil
+	planned := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return specs[wc.Name].To == "" })
+	planned, err = p.selected(planned, "the plan of policy "+policy)
+	for _, wc := range planned {
+		runs = append(runs, trial.Readiness(wc, specs[wc.Name])...)
+	}
+	return runs, err
 }
 
 func (p *preflight) direct(c *cobra.Command) error {
@@ -128,8 +129,8 @@ func (p *preflight) direct(c *cobra.Command) error {
 	for i, name := range survey.Names(sources) {
 		management[name], _ = connections[i]() // one that has failed has no clusters
 	}
-	runs, err := p.runs(objects.Clusters, "the inventory", false)
-	trial.Direct(c.Context(), management, runs)
+	runs, err := p.runs(objects.Clusters, "the inventory")
+	trial.Direct(c.Context(), management, runs, p.now)
 	if progress(""); err != nil {
 		return cmp.Or(unread, err)
 	}

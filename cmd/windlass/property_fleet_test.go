@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -48,6 +49,9 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	}
 	f.OnChange, f.RefreshTime, f.RestartTime = f.judge, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
+	for _, risk := range []string{"stable", "candidate", "edge"} {
+		f.Releases["channel=1.34/"+risk] = "v1.34.2"
+	}
 	mc := virtual.ManagementCluster{OldPermissions: f.replace && rapid.IntRange(0, 3).Draw(t, "registration") == 3}
 	if !f.replace && rapid.Bool().Draw(t, "provider") {
 		mc.Refresh, mc.ProviderWinsRace = fleetv1.RefreshProvider, rapid.Bool().Draw(t, "provider wins race")
@@ -63,6 +67,9 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 			Name: fmt.Sprint("eu-", i+1), ControlPlane: rapid.SampledFrom([]int{1, 3}).Draw(t, "control plane"),
 			Pools: rapid.SliceOfN(rapid.IntRange(1, 2), 1, 2).Draw(t, "pools"), Class: f.replace && rapid.Bool().Draw(t, "class"),
 		}
+		if i == 1 && rapid.Bool().Draw(t, "newer") {
+			c.Version = "v1.34.0"
+		}
 		if f.replace {
 			c.Kind = rapid.SampledFrom(replacedKinds).Draw(t, "provider")
 		}
@@ -77,7 +84,19 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	return f
 }
 
+// drawTarget draws a target with one version, or sometimes with two.
 func (f *randomFleet) drawTarget() fleetv1.Target {
+	t := f.drawVersion()
+	if rapid.IntRange(0, 3).Draw(f.t, "several versions") == 3 {
+		t.Versions, t.Version, t.MinorUpgrade = []string{t.Version, "v1.34.2"}, "", rapid.SampledFrom([]fleetv1.MinorUpgrade{"Allow", "Refuse"}).Draw(f.t, "minor")
+		if t.Channel != nil {
+			t.Channel = new(strings.Replace(*t.Channel, "1.33", "${minor}", 1))
+		}
+	}
+	return t
+}
+
+func (f *randomFleet) drawVersion() fleetv1.Target {
 	if !f.replace {
 		channel := rapid.SampledFrom([]string{"1.33/stable", "1.33/candidate", "1.33/edge"}).Draw(f.t, "channel")
 		return fleetv1.Target{Channel: &channel, Version: f.Releases["channel="+channel]}

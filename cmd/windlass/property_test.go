@@ -60,7 +60,7 @@ func (f *randomFleet) judge(before, after client.Object) {
 	switch o := after.(type) {
 	case *fleetv1.Rollout:
 		f.targets[o.Name] = o.Spec.Target
-		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil {
+		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step { // a step has only some clusters
 			for _, c := range f.Objects(mgmt, "Cluster") {
 				planned := func(cu *fleetv1.ClusterUpgrade) bool {
 					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()

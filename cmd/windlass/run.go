@@ -103,7 +103,8 @@ func root(name string, w outside) *cobra.Command {
 	command.SetFlagErrorFunc(explainFlag)
 	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(), preflightCommand(o),
 		policyCommand(o), calendarCommand(o), checkCommand(o))
-	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o))
+	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o),
+		versionsCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",
 		append(actionCommands(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
 	addGroup(command, "setup", "Setup Commands:",

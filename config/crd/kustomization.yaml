@@ -14,4 +14,5 @@ resources:
 - bases/fleet.windlass.dev_rolloutpolicies.yaml
 - bases/fleet.windlass.dev_rolloutrecords.yaml
 - bases/fleet.windlass.dev_rollouts.yaml
+- bases/fleet.windlass.dev_versioncatalogs.yaml
 - bases/fleet.windlass.dev_workloadclusters.yaml

@@ -47,6 +47,7 @@ rules:
   - maintenancecalendars
   - freezes
   - checks
+  - versioncatalogs
   verbs:
   - get
   - list
@@ -164,6 +165,7 @@ rules:
   - unknown-fields.managementclusters.fleet.windlass.dev
   - unknown-fields.rolloutactions.fleet.windlass.dev
   - unknown-fields.rolloutpolicies.fleet.windlass.dev
+  - unknown-fields.versioncatalogs.fleet.windlass.dev
   - windlass-acts
   - windlass-freezes
   - windlass-hub-secrets
@@ -198,6 +200,7 @@ rules:
   - rolloutpolicies.fleet.windlass.dev
   - rolloutrecords.fleet.windlass.dev
   - rollouts.fleet.windlass.dev
+  - versioncatalogs.fleet.windlass.dev
   - workloadclusters.fleet.windlass.dev
   resources:
   - customresourcedefinitions
@@ -220,6 +223,7 @@ rules:
   - managementclusters
   - rolloutactions
   - rolloutpolicies
+  - versioncatalogs
   verbs:
   - get
   - list
@@ -236,6 +240,7 @@ rules:
   - rolloutactions/status
   - rolloutpolicies/status
   - rollouts/status
+  - versioncatalogs/status
   - workloadclusters/status
   verbs:
   - patch
@@ -285,6 +290,7 @@ rules:
   - rolloutrecords
   - clusterupgrades
   - checks
+  - versioncatalogs
   - checkruns
   verbs:
   - get

@@ -7,6 +7,7 @@ package outbound
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"flag"
 	"fmt"
@@ -74,12 +75,18 @@ func (e *addressError) Error() string {
 		"one with the flag --%s=%s", e.address, allowFlag, netip.PrefixFrom(e.address, e.address.BitLen()))
 }
 
-// Refusal returns the part of an error that says that an address is not allowed; nil if it has none.
-func Refusal(err error) error {
-	if refused, is := errors.AsType[*addressError](err); is {
-		return refused
+// Describe returns the error of an HTTP request without its URL, and without what would tell its author what listens in this network.
+func Describe(err error) error {
+	if _, is := errors.AsType[*tls.CertificateVerificationError](err); is {
+		return errors.New("the certificate of the server is not trusted")
 	}
-	return nil
+	if refused, is := errors.AsType[*addressError](err); is {
+		return fmt.Errorf("the URL is not allowed: %w", refused)
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return errors.New("the request timed out")
+	}
+	return errors.New("the server is unreachable")
 }
 
 // Check returns an error for an address that must not be reached.

@@ -155,7 +155,7 @@ func hide(r *http.Request, err error) error {
 }
 
 func publicText(err error) string {
-	if refused := Refusal(err); refused != nil {
+	if refused, is := errors.AsType[*addressError](err); is {
 		return refused.Error()
 	}
 	if _, is := errors.AsType[*tls.CertificateVerificationError](err); is {

@@ -18,7 +18,7 @@ import (
 
 // Preflight evaluates a built-in check without a hub. It reads the kubeconfig of spec.Cluster from its management cluster. That may
 // point to the loopback interface, as those of local test clusters do.
-func Preflight(ctx context.Context, management client.Reader, spec fleetv1.CheckRunSpec) fleetv1.CheckRunStatus {
+func Preflight(ctx context.Context, management client.Reader, spec fleetv1.CheckRunSpec, now func() time.Time) fleetv1.CheckRunStatus {
 	rules := outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}
 	cfg, err := builtin.Kubeconfig(ctx, management, spec.Cluster.Key(), rules)
 	if err != nil {
@@ -31,7 +31,7 @@ func Preflight(ctx context.Context, management client.Reader, spec fleetv1.Check
 			return false, err
 		}
 		defer c.Close()
-		result, err = builtin.Evaluate(ctx, c, builtin.Request{Spec: spec, APIServers: result.APIServers, Now: time.Now()})
+		result, err = builtin.Evaluate(ctx, c, builtin.Request{Spec: spec, APIServers: result.APIServers, Now: now()})
 		return !result.Running, err
 	})
 	if err != nil {

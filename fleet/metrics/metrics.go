@@ -29,7 +29,7 @@ func metric(name, help string, labels ...string) *prometheus.Desc {
 	return d
 }
 
-// The metrics. Of each policy they tell about its newest Rollout.
+// The metrics. Of each policy they tell about its newest Rollout, or the newest of each step.
 var (
 	clusters = metric("clusters", "Clusters of a rollout's wave by their state.", "policy", "wave", "state")
 	waiting  = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
@@ -47,7 +47,13 @@ var (
 	open     = metric("calendar_open", "1 if maintenance is allowed in all time zones of a calendar, 0.5 if in some.", "calendar")
 	opening  = metric("calendar_next_opening_timestamp_seconds", "When a calendar opens next in any time zone.", "calendar")
 	duration = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt until they were verified.", "policy")
-	leader   = prometheus.NewDesc("windlass_leader", "1 if this replica is the leader. Other replicas export no other Windlass metrics.", nil, nil)
+
+	versionClusters = metric("version_clusters", "Clusters whose oldest kubelet has a version.", "catalog", "version")
+	patchesBehind   = metric("version_patches_behind", "Patches between a version in use and the newest one that is not blocked.", "catalog", "version")
+	endOfLife       = metric("version_end_of_life_timestamp_seconds", "When the minor version of a version in use reaches its end of life.", "catalog", "version")
+	catalogReady    = metric("catalog_ready", "1 if the last read of the sources of a VersionCatalog has succeeded.", "catalog")
+
+	leader = prometheus.NewDesc("windlass_leader", "1 if this replica is the leader. Other replicas export no other Windlass metrics.", nil, nil)
 )
 
 // buckets of the durations of machines, in seconds.
@@ -95,6 +101,8 @@ type fleet struct {
 	rollouts  []*fleetv1.Rollout
 	upgrades  []*fleetv1.ClusterUpgrade
 	checkRuns []*fleetv1.CheckRun
+	catalogs  []*fleetv1.VersionCatalog
+	clusters  []*fleetv1.WorkloadCluster
 }
 
 func read(ctx context.Context, c client.Reader) (f fleet, err error) {
@@ -111,6 +119,12 @@ func read(ctx context.Context, c client.Reader) (f fleet, err error) {
 		return f, err
 	}
 	if f.checkRuns, err = objects.Shared[fleetv1.CheckRun](ctx, c, metav1.NamespaceAll); err != nil {
+		return f, err
+	}
+	if f.catalogs, err = objects.Shared[fleetv1.VersionCatalog](ctx, c, metav1.NamespaceAll); err != nil {
+		return f, err
+	}
+	if f.clusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, c, metav1.NamespaceAll); err != nil {
 		return f, err
 	}
 	f.upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, c, metav1.NamespaceAll)
@@ -144,6 +158,7 @@ func (f fleet) series() []prometheus.Metric {
 			s.add(behind, float64(p.Status.Behind.Count), p.Namespace, p.Name)
 		}
 	}
+	s.versions(f.clusters, f.catalogs)
 	for _, r := range f.newest() {
 		s.rollout(r)
 		s.checks(r, f.checkRuns)
@@ -183,10 +198,11 @@ func (s *series) calendar(c *fleetv1.MaintenanceCalendar) {
 	s.at(opening, first, c.Namespace, c.Name)
 }
 
-// run is a Rollout with its ClusterUpgrades.
+// run is the newest Rollout of a policy, with those of all its steps and their ClusterUpgrades.
 type run struct {
 	*fleetv1.Rollout
 
+	current  []*fleetv1.Rollout
 	upgrades []*fleetv1.ClusterUpgrade
 }
 
@@ -207,7 +223,15 @@ func (f fleet) newest() []*run {
 	for _, p := range f.policies {
 		if r := byPolicy[key{p.Namespace, p.Name}]; r.Rollout != nil {
 			byName[key{r.Namespace, r.Name}] = r
+			for _, step := range p.Status.Steps {
+				byName[key{r.Namespace, step.Rollout}] = r
+			}
 			all = append(all, r)
+		}
+	}
+	for _, ro := range f.rollouts {
+		if r := byName[key{ro.Namespace, ro.Name}]; r != nil {
+			r.current = append(r.current, ro)
 		}
 	}
 	for _, cu := range f.upgrades {
@@ -219,23 +243,28 @@ func (f fleet) newest() []*run {
 }
 
 func (s *series) rollout(r *run) {
-	of := r.Spec.Policy.Name
-	s.add(phase, 1, r.Namespace, of, r.Name, string(r.Status.Phase))
-	if r.Status.Until == fleetv1.UntilAct && r.Status.EndedAt == nil {
-		reason := string(r.Status.Phase)
-		if r.Status.Waiting != nil {
-			reason = r.Status.Waiting.Reason
+	of, counts := r.Spec.Policy.Name, map[[2]string]int32{}
+	for _, ro := range r.current {
+		s.add(phase, 1, ro.Namespace, of, ro.Name, string(ro.Status.Phase))
+		if ro.Status.Until == fleetv1.UntilAct && ro.Status.EndedAt == nil {
+			reason := string(ro.Status.Phase)
+			if ro.Status.Waiting != nil {
+				reason = ro.Status.Waiting.Reason
+			}
+			s.add(person, 1, ro.Namespace, of, ro.Name, reason)
 		}
-		s.add(person, 1, r.Namespace, of, r.Name, reason)
+		s.at(eta, ro.Status.ETA, ro.Namespace, of, ro.Name)
+		for _, w := range ro.Status.Waves {
+			for state, n := range map[string]int32{
+				"succeeded": w.Succeeded, "failed": w.Failed, "active": w.Active, "pending": w.Pending, "skipped": w.Skipped,
+				"deferred": w.Deferred,
+			} {
+				counts[[2]string{w.Name, state}] += n
+			}
+		}
 	}
-	s.at(eta, r.Status.ETA, r.Namespace, of, r.Name)
-	for _, w := range r.Status.Waves {
-		for state, n := range map[string]int32{
-			"succeeded": w.Succeeded, "failed": w.Failed, "active": w.Active, "pending": w.Pending, "skipped": w.Skipped,
-			"deferred": w.Deferred,
-		} {
-			s.add(clusters, float64(n), r.Namespace, of, w.Name, state)
-		}
+	for labels, n := range counts {
+		s.add(clusters, float64(n), r.Namespace, of, labels[0], labels[1])
 	}
 	s.upgrades(r, of)
 }

@@ -72,7 +72,11 @@ func world() []client.Object {
 		ObjectMeta: named("a-1"), Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.AfterCluster, Rollout: &failed.Spec.Rollout, ClusterUpgrade: "a"},
 		Status: fleetv1.CheckRunStatus{Result: fleetv1.CheckFailed, ObservedAt: at(-time.Hour)},
 	}
-	return []client.Object{checked, mc, silent, calendar, p, before, last, failed, running, upgrade("c", "k8s-1")}
+	catalog := &fleetv1.VersionCatalog{ObjectMeta: named("upstream"), Spec: fleetv1.VersionCatalogSpec{Minors: []fleetv1.CatalogMinor{{Minor: "v1.33", EndOfLife: "2026-06-28"}}}}
+	catalog.Status.Versions = []fleetv1.SeenVersion{{Version: "v1.33.9", FirstSeen: *at(0)}}
+	old := &fleetv1.WorkloadCluster{ObjectMeta: named("old")}
+	old.Status.ControlPlane = &fleetv1.OwnerStatus{ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.9", Count: 2}, {Name: "v1.33.4", Count: 1}}}
+	return []client.Object{catalog, old, checked, mc, silent, calendar, p, before, last, failed, running, upgrade("c", "k8s-1")}
 }
 
 func rollout(name string, number int64) *fleetv1.Rollout {

@@ -34,7 +34,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 			left.Clusters = append(left.Clusters, wc)
 		}
 	}
-	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, left)
+	in, err := h.PlanInput(left)
 	if err != nil {
 		return nil, err
 	}
@@ -54,12 +54,21 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	return paths, err
 }
 
+// Input is what the plan of the Rollout depends on.
+func (h Hub) Input(inv Inventory) (plan.Input, error) {
+	if h.Rollout.Spec.Behind {
+		inv.Upgrades = nil
+		return BehindInput(h, inv)
+	}
+	inv.Upgrades = h.Upgrades
+	return h.PlanInput(inv)
+}
+
 // BehindInput is what the plan of a rollout for clusters that are behind depends on: all selected clusters are in one wave,
 // the last one of the policy. Clusters that the last rollout of this target failed with, or that were left out, are not
 // taken again.
 func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
-	target := h.Rollout.Spec.Target
-	in, err := PlanInput(&h.Policy.Spec, target, inv)
+	in, err := h.PlanInput(inv)
 	if err != nil {
 		return in, err
 	}
@@ -79,7 +88,7 @@ func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
 func (h Hub) failedBefore() map[string]bool {
 	var last *fleetv1.Rollout
 	for _, ro := range h.Rollouts {
-		before := ro.Spec.Policy.UID == h.Rollout.Spec.Policy.UID && ro.Spec.Number < h.Rollout.Spec.Number
+		before := ro.Spec.Policy.UID == h.Rollout.Spec.Policy.UID && Supersedes(h.Rollout, ro)
 		if before && (last == nil || ro.Spec.Number > last.Spec.Number) {
 			last = ro
 		}

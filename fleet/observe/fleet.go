@@ -25,7 +25,9 @@ type Hub struct {
 	Rollout *fleetv1.Rollout
 	// Policy of the rollout; nil if it was deleted, even if another policy has its name now.
 	Policy *fleetv1.RolloutPolicy
-	// Superseded means that the policy has a newer Rollout.
+	// Catalog is the one that the policy follows, if that exists.
+	Catalog *fleetv1.VersionCatalog
+	// Superseded means that the policy has a newer Rollout, or no longer has the version of this step.
 	Superseded bool
 	Members    map[string]*fleetv1.ManagementCluster
 	// Upgrades are all ClusterUpgrades of the namespace, because limits count those of every rollout (law 4).
@@ -70,8 +72,11 @@ func (h *Hub) Relate() {
 	for _, other := range h.Rollouts {
 		if other.UID != h.Rollout.UID && other.Spec.Policy.UID == own.UID {
 			h.Siblings[other.UID] = true
-			h.Superseded = h.Superseded || other.Spec.Number > h.Rollout.Spec.Number
+			h.Superseded = h.Superseded || Supersedes(other, h.Rollout)
 		}
+	}
+	if p := h.Policy; p != nil && (h.Rollout.Spec.Step || p.Spec.Target.HasSteps()) && p.Spec.WhyUnknown() == "" {
+		h.Superseded = h.Superseded || !Wants(p, h.Rollout.Spec)
 	}
 }
 
@@ -87,9 +92,11 @@ func Fleet(h Hub) policy.Fleet {
 		Paused:          h.Policy != nil && h.Policy.Spec.Paused,
 		Cancelled:       !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
 		Superseded:      h.Superseded,
+		Blocked:         h.blocked(),
 		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
 		Members:         b.members(),
 		OtherActive:     b.otherActive,
+		BesideActive:    b.besideActive,
 		Proven:          Proven(ro.Status.Proven),
 		OnMovedHalt:     ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
 		Waves:           b.waves(),
@@ -170,8 +177,8 @@ type builder struct {
 	byName map[string]*fleetv1.WorkloadCluster
 	// active counts the clusters in flight by management cluster; otherActive counts those of other Rollouts of the
 	// policy.
-	active      map[string]int
-	otherActive int
+	active                    map[string]int
+	otherActive, besideActive int
 	// elsewhere are the upgrades in flight of all other Rollouts.
 	elsewhere []*fleetv1.ClusterUpgrade
 }
@@ -201,9 +208,7 @@ func newBuilder(h *Hub) *builder {
 			continue
 		}
 		b.active[cu.Spec.ManagementCluster]++
-		if h.Siblings[cu.Spec.Rollout.UID] {
-			b.otherActive++
-		}
+		b.countSibling(cu)
 		if !mine {
 			b.elsewhere = append(b.elsewhere, cu)
 		}

@@ -87,7 +87,7 @@ func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *
 			Rollout:           fleetv1.LocalRef{Name: ro.Name, UID: ro.UID},
 			WorkloadCluster:   fleetv1.LocalRef{Name: wc.Name, UID: wc.UID},
 			ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster,
-			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: ro.Spec.Target.ClusterAPI,
+			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: ro.Spec.Target.ClusterAPI, LaterSteps: laterSteps(h),
 		},
 	}
 	if zone := Zone(wc, inv.Members[wc.Spec.ManagementCluster]); len(zone) <= maxZoneLength {

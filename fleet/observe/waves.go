@@ -31,6 +31,10 @@ func (b *builder) waves() []policy.Wave {
 	if b.hub.Rollout.Spec.Behind && len(list) > 0 {
 		list[0].FirstAlone = true
 	}
+	first := slices.IndexFunc(list, func(w policy.Wave) bool { return w.Planned > 0 })
+	if p := b.hub.Policy; b.hub.Rollout.Spec.Step && first >= 0 && !list[0].Canary && p != nil && !value(p.Spec.Canaries.None) {
+		list[first].FirstAlone = true // none of the canaries has this minor version
+	}
 	if b.hub.Rollout.Status.Plan != nil {
 		list = append(list, b.catchUp(list))
 	}

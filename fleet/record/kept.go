@@ -15,7 +15,7 @@ import (
 )
 
 // Surplus returns the Rollouts of a policy that are no longer kept: those that have ended, beyond the newest ones. The
-// newest Rollout is always kept, and so is one without a record. While the newest is being planned all are kept: its plan
+// newest Rollout, or the newest of each step, is always kept, and so is one without a record. While the newest is being planned all are kept: its plan
 // may leave out clusters that failed in the one before.
 func Surplus(rollouts []*fleetv1.Rollout, records []metav1.PartialObjectMetadata, limit int) []*fleetv1.Rollout {
 	recorded := map[string]bool{}
@@ -34,7 +34,10 @@ func Surplus(rollouts []*fleetv1.Rollout, records []metav1.PartialObjectMetadata
 		if ro.Status.EndedAt == nil {
 			continue
 		}
-		if ended++; ended > limit && i > 0 && recorded[Name(ro.Name, 1)] && ro.DeletionTimestamp.IsZero() {
+		newest := i == 0 || ro.Spec.Step && !slices.ContainsFunc(rollouts, func(other *fleetv1.Rollout) bool {
+			return other.Spec.Policy.UID != ro.Spec.Policy.UID && other.CreationTimestamp.After(ro.CreationTimestamp.Time) || observe.Supersedes(other, ro)
+		})
+		if ended++; ended > limit && !newest && recorded[Name(ro.Name, 1)] && ro.DeletionTimestamp.IsZero() {
 			surplus = append(surplus, ro)
 		}
 	}

@@ -83,7 +83,7 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	log.FromContext(ctx).Info("applying an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
 		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
-		o.Message, err = r.createRestarted(ctx, policyOfName(h), h.Rollout.Spec.Target, h.Rollout.Spec.Number+1, a)
+		o.Message, err = r.createRestarted(ctx, policyOfName(h), h.Rollout.Spec.Target, restartNumber(h, a), a)
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
 		err = r.writeStatus(ctx, h.Rollout, report.Acted(h.Rollout, a, o, now))
 	}
@@ -217,14 +217,16 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 		return fmt.Sprintf("RolloutPolicy %s no longer exists: apply it again", h.Rollout.Spec.Policy.Name)
 	}
 	for _, other := range h.Rollouts {
-		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID || other.Spec.Number > h.Rollout.Spec.Number
+		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID && !other.Spec.Step || observe.Supersedes(other, h.Rollout)
 		if other.Spec.Policy.UID == p.UID && newer && !createdFor(other, a) {
 			return fmt.Sprintf("RolloutPolicy %s has a newer rollout: %s", p.Name, other.Name)
 		}
 	}
-	target, err := observe.Resolve(p.Spec.Target)
-	if err != nil || !sameTarget(target, h.Rollout.Spec.Target) {
+	if !observe.Wants(p, h.Rollout.Spec) {
 		return fmt.Sprintf("RolloutPolicy %s has a new target: its rollout starts automatically", p.Name)
+	}
+	if c := h.Catalog; c != nil && c.Blocks(h.Rollout.Spec.Target.Version) {
+		return fmt.Sprintf("VersionCatalog %s blocks %s: the policy continues with the next release", c.Name, h.Rollout.Spec.Target.Version)
 	}
 	return ""
 }

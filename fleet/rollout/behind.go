@@ -38,9 +38,6 @@ func (r *PolicyReconciler) behind(ctx context.Context, p *fleetv1.RolloutPolicy,
 	return &fleetv1.ClustersBehind{Count: int32(len(paths)), Clusters: paths[:min(len(paths), 10)]}, err
 }
 
-// behindPause is how long after the end of a Rollout the next one may begin for clusters that are behind.
-const behindPause = time.Hour
-
 // upgradeBehind creates the next Rollout for clusters that are behind, if the policy asks for that and its newest Rollout
 // has succeeded. It returns the newest Rollout.
 func (r *PolicyReconciler) upgradeBehind(
@@ -68,7 +65,7 @@ func (r *PolicyReconciler) mayUpgradeBehind(p *fleetv1.RolloutPolicy, last *flee
 	asked := p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade && !p.Spec.Paused
 	phase, ended := last.Status.Phase, last.Status.EndedAt
 	succeeded := phase == fleetv1.RolloutSucceeded || phase == fleetv1.RolloutCompletedWithFailures
-	return asked && succeeded && ended != nil && r.Clock.Now().Sub(ended.Time) >= behindPause
+	return asked && succeeded && ended != nil && r.Clock.Now().Sub(ended.Time) >= observe.BehindPause
 }
 
 // hasClustersBehind reports whether a Rollout for clusters that are behind would upgrade one.

@@ -82,7 +82,7 @@ func versioned[T any, P interface {
 func (r *Reconciler) readPolicies(ctx context.Context, h *observe.Hub) (err error) {
 	h.Policies, err = objects.List[fleetv1.RolloutPolicy](ctx, r.Hub, client.InNamespace(h.Rollout.Namespace))
 	h.Relate()
-	return err
+	return cmp.Or(err, r.readCatalog(ctx, h))
 }
 
 // readHours reads calendars and Freezes.

@@ -42,7 +42,7 @@ func (r *Reconciler) plan(ctx context.Context, h *observe.Hub, inv observe.Inven
 		h.PlanReason, h.PlanMessage = policy.ReasonInventoryIncomplete, why
 		return false, nil
 	}
-	in, err := planInput(*h, inv)
+	in, err := h.Input(inv)
 	if err != nil {
 		h.PlanReason, h.PlanMessage = policy.ReasonInvalid, err.Error()
 		return false, nil //nolint:nilerr // an invalid policy is reported in its status
@@ -65,14 +65,6 @@ func (r *Reconciler) plan(ctx context.Context, h *observe.Hub, inv observe.Inven
 	}
 	r.remembered(ro).prediction = prediction{}
 	return true, r.writeStatus(ctx, ro, status)
-}
-
-func planInput(h observe.Hub, inv observe.Inventory) (plan.Input, error) {
-	if h.Rollout.Spec.Behind {
-		return observe.BehindInput(h, inv)
-	}
-	inv.Upgrades = h.Upgrades
-	return observe.PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
 }
 
 // missingInventory says which management clusters have clusters that are not recorded yet.

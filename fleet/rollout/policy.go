@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -45,7 +46,7 @@ type PolicyReconciler struct {
 	compiled observe.Calendars
 }
 
-// Reconcile compares the policy's target with that of its newest Rollout.
+// Reconcile creates the next Rollout of a policy, and reports on the policy.
 func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	p := &fleetv1.RolloutPolicy{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, p); err != nil || !p.DeletionTimestamp.IsZero() {
@@ -54,6 +55,14 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 	if why := p.Spec.WhyUnknown(); why != "" {
 		return reconcile.Result{}, r.report(ctx, p, nil, &notReady{fleetv1.UnknownFieldReason, why}, nil)
 	}
+	if p.Spec.Target.HasSteps() {
+		return r.reconcileSteps(ctx, p)
+	}
+	return r.reconcileVersion(ctx, p)
+}
+
+// reconcileVersion compares the one version of a policy with that of its newest Rollout.
+func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	target, err := observe.Resolve(p.Spec.Target)
 	if err == nil {
 		err = r.mayInstall(target)
@@ -149,7 +158,7 @@ func (r *PolicyReconciler) readLive(ctx context.Context, p *fleetv1.RolloutPolic
 
 // current reports whether the newest Rollout has this target and no later one was created.
 func current(p *fleetv1.RolloutPolicy, newest *fleetv1.Rollout, target fleetv1.Target) bool {
-	return newest != nil && newest.Spec.Number >= p.Status.Number &&
+	return newest != nil && !newest.Spec.Step && newest.Spec.Number >= p.Status.Number &&
 		sameTarget(newest.Spec.Target, target)
 }
 
@@ -187,7 +196,7 @@ func newRollout(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) *
 			Finalizers:  []string{fleetv1.RolloutFinalizer},
 		},
 		Spec: fleetv1.RolloutSpec{
-			Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: number,
+			Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: number, Step: p.Spec.Target.HasSteps(),
 		},
 	}
 }
@@ -206,20 +215,21 @@ func Name(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) string 
 	return p.Name + "-" + hex.EncodeToString(sum[:])[:5]
 }
 
-// newestOf is the newest Rollout of a policy, or nil. A policy with another UID is another policy.
-func newestOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) (*fleetv1.Rollout, error) {
-	all, err := objects.List[fleetv1.Rollout](ctx, c, client.InNamespace(p.Namespace),
-		client.MatchingLabels{observe.PolicyLabel: p.Name})
-	if err != nil {
-		return nil, err
-	}
-	var newest *fleetv1.Rollout
+// rolloutsOf returns the Rollouts of a policy. A policy with another UID is another policy.
+func rolloutsOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) ([]*fleetv1.Rollout, error) {
+	all, err := objects.List[fleetv1.Rollout](ctx, c, client.InNamespace(p.Namespace), client.MatchingLabels{observe.PolicyLabel: p.Name})
+	return slices.DeleteFunc(all, func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }), err
+}
+
+// newestOf is the newest Rollout of a policy, or nil.
+func newestOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) (newest *fleetv1.Rollout, err error) {
+	all, err := rolloutsOf(ctx, c, p)
 	for _, ro := range all {
-		if ro.Spec.Policy.UID == p.UID && ro.Spec.Number > numberOf(newest) {
+		if ro.Spec.Number > numberOf(newest) {
 			newest = ro
 		}
 	}
-	return newest, nil
+	return newest, err
 }
 
 // report writes on the policy whether it is accepted and planned. The progress is on the Rollout.
@@ -259,7 +269,7 @@ func (r *PolicyReconciler) report(
 	meta.SetStatusCondition(&s.Conditions, c)
 	if ro != nil {
 		setEffectiveValues(&s, ro)
-		s.Behind = behind
+		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, observe.Verified(p, []*fleetv1.Rollout{ro})
 	}
 	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, s)
 	return client.IgnoreNotFound(err)

@@ -34,6 +34,17 @@ func (r *Reconciler) createRestarted(
 	return restarted(ro), nil
 }
 
+// restartNumber is the number of the Rollout for a Restart. It is the same in a second attempt.
+func restartNumber(h observe.Hub, a *fleetv1.RolloutAction) int64 {
+	if !h.Rollout.Spec.Step {
+		return h.Rollout.Spec.Number + 1
+	}
+	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
+		return h.Rollouts[i].Spec.Number
+	}
+	return max(observe.NextNumber(policyOfName(h), h.Rollouts), h.Rollout.Spec.Number+1)
+}
+
 func restarted(ro *fleetv1.Rollout) string {
 	return fmt.Sprintf("Rollout %s of the same target is being planned", ro.Name)
 }
@@ -60,14 +71,30 @@ func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAc
 		return "", "", err
 	}
 	for _, p := range policies {
+		if target, found := restartableStep(p, a.Spec.Rollout); found && p.Spec.Target.HasSteps() {
+			return r.restartStep(ctx, p, target, rollouts, a)
+		}
 		target, invalid := observe.Resolve(p.Spec.Target)
 		newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID && ro.Spec.Number > p.Status.Number }
-		if invalid == nil && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
+		if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
 			message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)
 			return fleetv1.ActionDone, message, err
 		}
 	}
 	return fleetv1.ActionRefused, missing, nil
+}
+
+// restartStep restarts a step without a Rollout, unless it has got one since the status of its policy was written.
+func (r *Reconciler) restartStep(
+	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
+) (fleetv1.ActionResult, string, error) {
+	for _, ro := range rollouts {
+		if ro.Spec.Policy.UID == p.UID && observe.Supersedes(ro, newRollout(p, target, p.Status.Number)) && ro.Spec.Number > p.Status.Number {
+			return fleetv1.ActionRefused, (&restartedError{ro}).Error(), nil
+		}
+	}
+	message, err := r.createRestarted(ctx, p, target, observe.NextNumber(p, rollouts), a)
+	return fleetv1.ActionDone, message, err
 }
 
 // restartable reports whether a name stands for a policy that has no Rollout for its target.

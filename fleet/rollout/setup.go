@@ -32,6 +32,8 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.RolloutPolicy{}, edited).
 		Watches(&fleetv1.Rollout{}, handler.EnqueueRequestsFromMapFunc(policyOf), builder.WithPredicates(shownOnPolicy())).
 		Watches(&fleetv1.MaintenanceCalendar{}, handler.EnqueueRequestsFromMapFunc(r.policiesOfCalendar), edited).
+		Watches(&fleetv1.VersionCatalog{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
+		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		Complete(watchdog.Track("rolloutpolicy", r))
 }
 
@@ -46,6 +48,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 			return r.openRollouts(ctx, mc)
 		})).
 		Watches(&fleetv1.MaintenanceCalendar{}, open, edited).
+		Watches(&fleetv1.VersionCatalog{}, open).
 		Watches(&fleetv1.Check{}, open, edited).
 		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(rolloutOfRun), runs.Changed())).
 		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.rolloutsOfFreeze), edited).

@@ -70,6 +70,9 @@ func controlsOf(h observe.Hub) string {
 	if h.Policy != nil {
 		add(h.Policy)
 	}
+	if h.Catalog != nil {
+		add(h.Catalog)
+	}
 	for _, o := range h.Freezes {
 		add(o)
 	}

@@ -125,10 +125,7 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		if wait := r.RateLimit.Wait(cu.UID); wait > 0 && canWait(stored, l, now) {
 			return reconcile.Result{RequeueAfter: ratelimit.Soonest(wait, l.Step.Wait(now))}, nil
 		}
-		if err := r.writeStatus(ctx, stored, status, known); err != nil {
-			return reconcile.Result{}, err
-		}
-		if err := r.requestChecks(ctx, s, stored, l.Step, now); err != nil {
+		if err := r.report(ctx, s, stored, status, known, l.Step); err != nil {
 			return reconcile.Result{}, err
 		}
 	}
@@ -140,6 +137,16 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		result.RequeueAfter = ratelimit.Soonest(result.RequeueAfter, later)
 	}
 	return result, err
+}
+
+// report writes the status, and then asks for the checks that belong to it.
+func (r *Reconciler) report(
+	ctx context.Context, s *snapshot, stored *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached, step cluster.Step,
+) error {
+	if err := r.writeStatus(ctx, stored, status, known); err != nil {
+		return err
+	}
+	return r.requestChecks(ctx, s, stored, step, r.Clock.Now())
 }
 
 // stopsMachines reports whether a step only keeps further machines of a running upgrade from starting.

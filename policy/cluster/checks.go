@@ -83,3 +83,11 @@ func (s snapshot) failedCheck() (Step, bool) {
 func (s snapshot) isChecked(at policy.CheckPoint) bool {
 	return slices.ContainsFunc(s.Checks, func(c policy.Check) bool { return c.At == at })
 }
+
+// checksToRun keeps the checks running that block a cluster, also while it is deferred, so that it comes back.
+func (s Step) checksToRun() policy.CheckPoint {
+	if s.Reason == policy.ReasonCheckBlocked {
+		return policy.BeforeCluster
+	}
+	return s.Checks
+}

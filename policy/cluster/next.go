@@ -47,10 +47,7 @@ func Next(o Observation, now time.Time) Step {
 	if !step.Settled {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
 	}
-	if step.Reason == policy.ReasonCheckBlocked {
-		step.Checks = policy.BeforeCluster // also while it is deferred, so that it comes back
-	}
-	step.Stopped = s.stopped()
+	step.Stopped, step.Checks = s.stopped(), step.checksToRun()
 	if step.Action != None {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()
 	}

@@ -74,6 +74,7 @@ func effects() map[EventKind]effect {
 			"the policy is edited: its digest is {name} now",
 			onFleet(func(f *policy.Fleet, e Event) { f.Digest = e.Name }),
 		},
+		ReleaseBlocked:   {"{version} is blocked", onFleet(func(f *policy.Fleet, e Event) { f.Blocked = "its VersionCatalog blocks " + e.Version })},
 		TargetMoves:      {"the channel now has {version}", (*world).moveTarget},
 		RolloutCancelled: {"the rollout is cancelled", onFleet(func(f *policy.Fleet, _ Event) { f.Cancelled = true })},
 		TargetChanges:    {"a newer target supersedes the rollout", onFleet(func(f *policy.Fleet, _ Event) { f.Superseded = true })},
@@ -141,7 +142,10 @@ func (rc *rolloutCluster) isNamed(name string) bool { return rc.path == name || 
 func onFleet(apply func(*policy.Fleet, Event)) func(*world, Event) {
 	return func(w *world, e Event) {
 		for _, r := range w.rollouts {
-			apply(&r.fleet, e)
+			later := r.in.Step != "" && !e.Lasts() && e.At.Before(r.in.From)
+			if !later && (e.Version == "" || e.Version == r.in.Step || strings.HasPrefix(r.in.Step, e.Version+"+")) {
+				apply(&r.fleet, e)
+			}
 		}
 	}
 }

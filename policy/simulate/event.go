@@ -3,7 +3,10 @@
 
 package simulate
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Event is one thing that happens during the simulation.
 type Event struct {
@@ -57,6 +60,9 @@ const (
 	// CheckFails: the check Name fails in Cluster from now on. CheckPasses: it passes again.
 	CheckFails  EventKind = "CheckFails"
 	CheckPasses EventKind = "CheckPasses"
+	// ReleasePublished: the catalog Name, or each, gets Version. ReleaseBlocked: it blocks Version, which halts its steps.
+	ReleasePublished EventKind = "ReleasePublished"
+	ReleaseBlocked   EventKind = "ReleaseBlocked"
 	// LabelFlaps: Cluster is not selected for a short time. This changes nothing (law 15).
 	LabelFlaps EventKind = "LabelFlaps"
 	// MemberSilent: Member does not answer. MemberBack: it answers again.
@@ -84,3 +90,8 @@ const (
 	RolloutCancelled EventKind = "RolloutCancelled"
 	TargetChanges    EventKind = "TargetChanges"
 )
+
+// Lasts reports whether an event also affects rollouts that start after it.
+func (e Event) Lasts() bool {
+	return !slices.Contains([]EventKind{MachineFails, Approved, Rejected, Promoted, RolloutCancelled, TargetChanges, TargetMoves}, e.Kind)
+}

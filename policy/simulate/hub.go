@@ -192,6 +192,13 @@ func (r *rollout) countActiveElsewhere() {
 
 // countOtherRollouts updates limits and rivals. It is needed only when several rollouts run.
 func (r *rollout) countOtherRollouts() {
+	beside := 0
+	for _, other := range r.rollouts {
+		if other != r && r.in.Step != "" && other.in.Name == r.in.Name {
+			beside += inFlight(other.fleet)
+		}
+	}
+	r.needsDecision, r.fleet.BesideActive = r.needsDecision || beside != r.fleet.BesideActive, beside
 	for i := range r.fleet.Limits {
 		limit := &r.fleet.Limits[i]
 		others := r.activeInOtherRollouts(i, limit.Label)
@@ -215,7 +222,7 @@ func (r *rollout) activeInOtherRollouts(limit int, label string) map[string]int 
 	}
 	for _, other := range r.rollouts {
 		i := slices.IndexFunc(other.fleet.Limits, func(l policy.Limit) bool { return l.Label == label })
-		if other == r || i < 0 {
+		if other == r || i < 0 || r.in.Step != "" && other.in.Name != r.in.Name {
 			continue
 		}
 		for _, c := range other.fleet.Clusters {

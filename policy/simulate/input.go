@@ -16,6 +16,8 @@ type Input struct {
 	// first, then the earlier one in the list.
 	Name     string
 	Priority int
+	// Step is the version of the rollout if it is one of several of its policy, which share their Name.
+	Step string
 	// Fleet at the time From: committed, and its clusters have calendars, work and groups. A cluster with unknown
 	// health counts as healthy. A cluster without work counts as one machine that takes no time. Run does not change
 	// the fleet.

@@ -174,3 +174,15 @@ func OnlyMinor(text string) bool {
 	v, err := Parse(text)
 	return err == nil && v.minorOnly
 }
+
+// CompareReleases orders versions by their numbers, and then by the builds of one distribution.
+func CompareReleases(a, b string) int {
+	later := func(a, b string) bool { return Newer(a, b) || SpecFits(a, b) && !SpecFits(b, a) }
+	switch {
+	case later(a, b):
+		return 1
+	case later(b, a):
+		return -1
+	}
+	return 0
+}

@@ -25,7 +25,7 @@ const header = `# SPDX-FileCopyrightText: The Windlass Authors
 
 // written are the kinds that people write, by plural name.
 func written() []string {
-	return []string{"approvals", "checks", "freezes", "maintenancecalendars", "managementclusters", "rolloutactions", "rolloutpolicies"}
+	return []string{"approvals", "checks", "freezes", "maintenancecalendars", "managementclusters", "rolloutactions", "rolloutpolicies", "versioncatalogs"}
 }
 
 func main() {

@@ -66,6 +66,11 @@ func runTour(out io.Writer) error {
 			return fmt.Errorf("%s: %w", w.question, err)
 		}
 	}
+	printf("\nTwo policies can follow releases for months without an edit. Here one of six releases is bad, and is blocked during its soak.")
+	if text, err = runSimulation(printf, following(inventoryFile)); err != nil {
+		return err
+	}
+	printf("%s", text)
 	printf("\nThe timeline is in %s. The input files are in %s and %s: edit them and run it again.",
 		svgFile, outputDir, sampleDir)
 	printf("  go run ./cmd/windlass simulate %s", arguments(full))
@@ -109,6 +114,14 @@ func simulation(policies ...string) dryrun.Simulation {
 	}
 }
 
+// following returns the simulation of a staging and a production policy that follow releases.
+func following(inventory string) dryrun.Simulation {
+	return dryrun.Simulation{
+		Common: dryrun.Common{Files: []string{"config/samples/follow", inventory}, Policy: "production", From: from, Zone: "UTC"},
+		Events: "config/samples/events/follow.yaml",
+	}
+}
+
 // arguments returns the arguments of windlass simulate, with line breaks.
 func arguments(s dryrun.Simulation) string {
 	var words []string
@@ -116,6 +129,9 @@ func arguments(s dryrun.Simulation) string {
 		words = append(words, "-f "+file)
 	}
 	words = append(words, "--from "+s.From, "--events "+s.Events)
+	if s.Policy != "" {
+		words = append(words, "--policy "+s.Policy)
+	}
 	if s.SVG != "" {
 		words = append(words, "--svg "+s.SVG)
 	}

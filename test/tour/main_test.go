@@ -45,6 +45,13 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 			t.Errorf("%s: %q is missing in:\n%s", rule, want, out.String())
 		}
 	}
+	if err := following(path).Run(&out, time.Time{}); err != nil {
+		t.Fatal(err)
+	}
+	text = strings.Join(strings.Fields(out.String()), " ")
+	if !strings.Contains(text, "staging v1.33.12 1 of 2") || strings.Contains(text, "production v1.33.12") || !strings.Contains(text, "production v1.33.15") {
+		t.Errorf("production must get the last release, and not the bad one:\n%s", out.String())
+	}
 	for line := range strings.Lines(out.String()) {
 		if len([]rune(line)) > 121 {
 			t.Errorf("wider than 120 columns: %s", line)

@@ -61,7 +61,7 @@ func (f *fixture) wantState(when, want string) {
 	}
 }
 
-const allSucceeded = "Succeeded, Succeeded, Succeeded"
+const allSucceeded = "Succeeded, Succeeded, Succeeded" //nolint:dupword // the rollout and two clusters
 
 func (f *fixture) wantCleanEnd() {
 	f.t.Helper()

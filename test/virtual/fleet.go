@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -208,6 +209,7 @@ func (e *Env) PinWorkers(managementCluster, pool, field, value string) {
 // RemoveCluster deletes a cluster with all its objects at once.
 func (e *Env) RemoveCluster(managementCluster, name string) {
 	e.put(key{managementCluster, "Cluster", ClusterNamespace, name}, nil)
+	maps.DeleteFunc(e.objects, func(k key, _ []client.Object) bool { return k.server == managementCluster+"/"+name })
 	for _, o := range e.objects[key{server: managementCluster, kind: "ConfigMap"}] {
 		if slices.ContainsFunc(o.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.Name == name }) {
 			e.put(keyOf(managementCluster, o), nil)

@@ -63,6 +63,7 @@ func (e *Env) StartHub() *Hub {
 	h.local = map[string]reconcile.Reconciler{
 		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
 		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock},
+		"VersionCatalog":      &rollout.Catalogs{Hub: c, Clock: clock},
 		"Rollout":             h.rollouts,
 		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},
 		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own, Current: h.rollouts.Current},

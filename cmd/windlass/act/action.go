@@ -91,7 +91,7 @@ func (p *Person) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, err
 	if a.Verb == fleetv1.VerbRestart {
 		return p.rolloutToRestart(ctx, a.Rollout)
 	}
-	return p.rollout(ctx, a.Rollout)
+	return p.rollout(ctx, a.Rollout, a.Clusters...)
 }
 
 // result is what came of an action.

@@ -185,12 +185,13 @@ func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
 	for _, c := range covered.Calendars {
 		calendars = append(calendars, c.Name)
 	}
-	text := terms.String()
+	parts := []string{terms.String()}
 	for _, c := range covered.Checks {
 		if (fleetv1.PolicyCheck{Waves: c.Waves}).AppliesTo(wave.Name) {
-			text += fmt.Sprintf("; check %s at %s", c.Name, c.At)
+			parts = append(parts, fmt.Sprintf("check %s at %s", c.Name, c.At))
 		}
 	}
+	text := strings.Join(parts, "; ")
 	if len(calendars) == 0 {
 		return text + "; at any time"
 	}

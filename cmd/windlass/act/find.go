@@ -20,7 +20,7 @@ import (
 )
 
 // rollout finds a Rollout by its own name, or by that of the policy whose current one it is.
-func (p *Person) rollout(ctx context.Context, name string) (*fleetv1.Rollout, error) {
+func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (*fleetv1.Rollout, error) {
 	ro := &fleetv1.Rollout{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, ro)
 	if !apierrors.IsNotFound(err) {
@@ -36,10 +36,14 @@ func (p *Person) rollout(ctx context.Context, name string) (*fleetv1.Rollout, er
 	case of.Status.Rollout == "":
 		return nil, fmt.Errorf("policy %s has no rollout yet; windlass status %[1]s shows the reason", name)
 	}
-	err = p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: of.Status.Rollout}, ro)
+	current, err := p.currentOf(ctx, of, clusters)
+	if err != nil {
+		return nil, err
+	}
+	err = p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: current}, ro)
 	if apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("rollout %s of policy %s was deleted, which cancels it; %s restart %[2]s starts a new one",
-			of.Status.Rollout, name, p.Program)
+			current, name, p.Program)
 	}
 	return ro, err
 }
@@ -53,9 +57,13 @@ func (p *Person) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Ro
 	}
 	policies, _ := objects.List[fleetv1.RolloutPolicy](ctx, p.Hub, client.InNamespace(p.Namespace)) // the first error says more
 	for _, of := range policies {
-		if (of.Name == name || of.Status.Rollout == name) && (of.Status.Rollout != "" || of.WaitsForRestart()) {
+		current := name
+		if of.Name == name {
+			current, _ = p.currentOf(ctx, of, nil)
+		}
+		if slices.Contains(of.Status.CurrentRollouts(), current) || of.Name == name && of.WaitsForRestart() {
 			ro = &fleetv1.Rollout{}
-			ro.Name, ro.Spec.Policy.Name = cmp.Or(of.Status.Rollout, of.Name), of.Name
+			ro.Name, ro.Spec.Policy.Name = cmp.Or(current, of.Name), of.Name
 			return ro, nil
 		}
 	}

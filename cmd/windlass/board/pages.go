@@ -39,6 +39,7 @@ type needs struct {
 	Needs           few[report.Need]
 	Fleet           report.Fleet
 	Rollouts, Ended few[report.Rollout]
+	Next            []report.NextVersion
 }
 
 func (b *board) needsPage(_ *http.Request, now seen) (string, any, error) {
@@ -59,7 +60,7 @@ func (b *board) needsPage(_ *http.Request, now seen) (string, any, error) {
 	if len(list) > 0 {
 		title = "Action required"
 	}
-	return title, needs{first(list, shown), now.report.Fleet, first(running, shown), first(ended, shown)}, nil
+	return title, needs{first(list, shown), now.report.Fleet, first(running, shown), first(ended, shown), now.report.NextVersions()}, nil
 }
 
 // fleet is the page of all clusters: versions, health and the next two weeks.

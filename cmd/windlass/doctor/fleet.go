@@ -193,7 +193,9 @@ func fleetOf(in report.Input) fleet {
 	}
 	current := map[key]bool{}
 	for _, p := range in.Policies {
-		current[key{p.Namespace, p.Status.Rollout}] = true
+		for _, name := range p.Status.CurrentRollouts() {
+			current[key{p.Namespace, name}] = true
+		}
 		plan, err := observe.PlanInput(&p.Spec, p.Spec.Target, inventories[p.Namespace])
 		if err != nil {
 			continue // the policy cannot be used, and windlass status says so

@@ -30,6 +30,7 @@ func (s *Seen) findUnreadable(ctx context.Context, hub client.Reader, namespace 
 		unreadable(func(o *fleetv1.RolloutAction) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		unreadable(func(o *fleetv1.RolloutPolicy) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		unreadable(func(o *fleetv1.RolloutRecord) string { return o.Spec.Unreadable }),
+		unreadable(func(o *fleetv1.VersionCatalog) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		unreadable(func(o *fleetv1.WorkloadCluster) string { return o.Spec.Unreadable + o.Status.Unreadable }),
 	} {
 		found, err := find(ctx, hub, namespace)

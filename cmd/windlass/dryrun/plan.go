@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // Plan plans a policy over an inventory.
@@ -71,6 +73,13 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 }
 
 func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) error {
+	if forecast.HasSteps(objects, p.Policy) {
+		o, err := p.series(objects, simulate.Input{From: from, Approved: true, Quiet: true}, "", zone)
+		if err != nil {
+			return err
+		}
+		return p.printSeries(out, o, zone)
+	}
 	r, err := p.forecast(objects, fromFiles, from)
 	if err != nil {
 		return err

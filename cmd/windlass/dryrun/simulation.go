@@ -62,11 +62,14 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if err != nil {
 		return err
 	}
+	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: !s.Log}
+	if forecast.HasSteps(objects, s.Policy) {
+		return s.runSeries(out, objects, in, zone)
+	}
 	r, err := s.forecast(objects, objects, from)
 	if err != nil {
 		return err
 	}
-	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: !s.Log}
 	if s.Events != "" {
 		if in.Events, err = r.ReadEvents(s.Events); err != nil {
 			return err
@@ -83,14 +86,8 @@ func (s Simulation) report(out io.Writer, r *forecast.Rollout, t *forecast.Simul
 		}
 	}
 	if s.Log {
-		for _, e := range t.Log {
-			line := e.Text
-			if e.Cluster != "" {
-				line = e.Cluster + " " + line
-			}
-			if _, err := fmt.Fprintf(out, "%s  %s\n", e.At.In(zone).Format("2006-01-02 15:04"), format.Line(line)); err != nil {
-				return err
-			}
+		if err := printLog(out, "", t, zone); err != nil {
+			return err
 		}
 	}
 	o := r.Summary(t)
@@ -104,6 +101,19 @@ func (s Simulation) report(out io.Writer, r *forecast.Rollout, t *forecast.Simul
 		return &UnsuccessfulError{"unfinished", cmp.Or(o.Stopped, o.Message)}
 	}
 	return &UnsuccessfulError{o.Phase, o.Message}
+}
+
+func printLog(out io.Writer, prefix string, t *forecast.Simulation, zone *time.Location) error {
+	for _, e := range t.Log {
+		line := e.Text
+		if e.Cluster != "" {
+			line = e.Cluster + " " + line
+		}
+		if _, err := fmt.Fprintf(out, "%s  %s\n", e.At.In(zone).Format("2006-01-02 15:04"), format.Line(prefix+line)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func draw(name string, r *forecast.Rollout, t *forecast.Simulation) error {

@@ -29,6 +29,7 @@ type Objects struct {
 	Calendars []*fleetv1.MaintenanceCalendar
 	Freezes   []*fleetv1.Freeze
 	Checks    []*fleetv1.Check
+	Catalogs  []*fleetv1.VersionCatalog
 	Approvals []*fleetv1.Approval
 	// Notes name the files and objects that were skipped.
 	Notes []string
@@ -71,6 +72,7 @@ func (o *Objects) Merge(other *Objects) {
 	o.Calendars = merge(o.Calendars, other.Calendars)
 	o.Freezes = merge(o.Freezes, other.Freezes)
 	o.Checks = merge(o.Checks, other.Checks)
+	o.Catalogs = merge(o.Catalogs, other.Catalogs)
 	o.Approvals = merge(o.Approvals, other.Approvals)
 }
 

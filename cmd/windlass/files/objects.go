@@ -22,7 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, Check, and lists of them"
+const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, Check, VersionCatalog, and lists of them"
 
 // add reads one object.
 func (r *reading) add(d manifest.Document) error {
@@ -84,6 +84,8 @@ func (r *reading) addKind(kind string, d manifest.Document, values map[string]an
 		return readChecked(&r.Approvals, func(o *fleetv1.Approval) []string { return o.Spec.Unknown }, d, values)
 	case "Check":
 		return readChecked(&r.Checks, func(o *fleetv1.Check) []string { return o.Spec.Unknown }, d, values)
+	case "VersionCatalog":
+		return readChecked(&r.Catalogs, func(o *fleetv1.VersionCatalog) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
 		return readAsIs(&r.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
 	case "Rollout", "ClusterUpgrade", "RolloutAction", "RolloutRecord", "CheckRun":

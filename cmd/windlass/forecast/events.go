@@ -21,6 +21,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // eventFields are the fields of an event in a file.
@@ -157,7 +158,7 @@ func kinds() map[simulate.EventKind][]string {
 		simulate.Promoted: {wave, "by"}, simulate.HubDown: nil, simulate.HubBack: nil, simulate.Frozen: {"name"},
 		simulate.Thawed: {"name"}, simulate.PolicyPaused: nil, simulate.PolicyResumed: nil, simulate.TargetMoves: {"version"},
 		simulate.RolloutCancelled: nil, simulate.TargetChanges: nil, simulate.CheckFails: {cluster, "name"},
-		simulate.CheckPasses: {cluster, "name"},
+		simulate.CheckPasses: {cluster, "name"}, simulate.ReleasePublished: {"version"}, simulate.ReleaseBlocked: {"version"},
 	}
 }
 
@@ -165,7 +166,8 @@ func kinds() map[simulate.EventKind][]string {
 func optionalFields(kind simulate.EventKind) []string {
 	return map[simulate.EventKind][]string{
 		simulate.Frozen: {"by", "cluster", "from", "until", "newClustersOnly"}, simulate.TargetMoves: {"architecture"},
-		simulate.Approved: {"name", "until"}, simulate.Rejected: {"name", "until"},
+		simulate.Approved: {"name", "until"}, simulate.Rejected: {"name", "until"}, simulate.ReleasePublished: {"name"},
+		simulate.RolloutCancelled: {"version"},
 	}[kind]
 }
 
@@ -201,7 +203,23 @@ func (r *Rollout) check(h eventFields) error {
 	case unused >= 0:
 		return fmt.Errorf("%s has no effect on %s, whose fields are %s", set[unused], h.Kind, strings.Join(used, ", "))
 	}
-	return r.checkNames(h)
+	return cmp.Or(r.checkNames(h), r.checkRelease(h))
+}
+
+// checkRelease rejects an event about a release that cannot have an effect.
+func (r *Rollout) checkRelease(h eventFields) error {
+	ofCatalog := h.Kind == simulate.ReleasePublished || h.Kind == simulate.ReleaseBlocked
+	_, invalid := version.Parse(h.Version)
+	switch {
+	case !ofCatalog && (h.Kind != simulate.RolloutCancelled || h.Version == ""):
+	case invalid != nil || version.OnlyMinor(h.Version) || !strings.HasPrefix(h.Version, "v"):
+		return fmt.Errorf("version: %q must be a full version, for example v1.34.2", h.Version)
+	case ofCatalog && len(r.catalogs) == 0, r.Hub.Rollout != nil:
+		return fmt.Errorf("%s with a version needs a policy with target.follow, and its VersionCatalog", h.Kind)
+	case h.Name != "" && named(r.catalogs, h.Name) == nil:
+		return fmt.Errorf("name: VersionCatalog %q is not in the files", h.Name)
+	}
+	return nil
 }
 
 // checkNames rejects a name that is not in this fleet.
@@ -215,8 +233,8 @@ func (r *Rollout) checkNames(h eventFields) error {
 	if h.Wave != "" && !slices.ContainsFunc(r.Fleet.Waves, func(w policy.Wave) bool { return w.Name == h.Wave }) {
 		return fmt.Errorf("wave: %q is not in the plan", h.Wave)
 	}
-	named := func(c fleetv1.PolicyCheck) bool { return c.Name == h.Name }
-	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.Checks, named) {
+	isNamed := func(c fleetv1.PolicyCheck) bool { return c.Name == h.Name }
+	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.Checks, isNamed) {
 		return fmt.Errorf("name: %q is not in spec.checks of the policy", h.Name)
 	}
 	return nil

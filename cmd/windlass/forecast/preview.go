@@ -68,7 +68,10 @@ type Owner struct {
 
 // Preview simulates the rollout without events, with every approval given at once.
 func (r *Rollout) Preview() Preview {
-	t := r.Simulate(simulate.Input{From: r.At, Approved: true, Quiet: true}, time.UTC)
+	return r.previewOf(r.Simulate(simulate.Input{From: r.At, Approved: true, Quiet: true}, time.UTC))
+}
+
+func (r *Rollout) previewOf(t *Simulation) Preview {
 	p := Preview{Overview: r.Overview(), From: r.At, Stopped: t.Stopped, AtTarget: r.Plan.AtTarget}
 	recorded := map[string]*fleetv1.WorkloadCluster{}
 	for _, wc := range r.Hub.WorkloadClusters {

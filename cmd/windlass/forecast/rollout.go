@@ -39,6 +39,9 @@ type Rollout struct {
 	At time.Time
 	// Progress, if set, receives the number of clusters that a simulation or preview has finished.
 	Progress func(done, total int)
+
+	// catalogs are those that events may name.
+	catalogs []*fleetv1.VersionCatalog
 }
 
 // Missing is what must be changed before the hub may upgrade the clusters of a management cluster.
@@ -57,6 +60,9 @@ func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Roll
 	if p, err = withNamespace(p, objects); err != nil {
 		return nil, err
 	}
+	if p.Spec.Target.HasSteps() {
+		return nil, fmt.Errorf("RolloutPolicy %s has several versions, and so several rollouts", p.Name)
+	}
 	target, err := observe.Resolve(p.Spec.Target)
 	if err != nil {
 		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
@@ -65,7 +71,13 @@ func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Roll
 	if err := checkInventory(inv); err != nil {
 		return nil, err
 	}
-	in, err := observe.PlanInput(&p.Spec, target, inv)
+	return planned(hubOf(objects, p, target, hubNamespace), inv, at)
+}
+
+// planned makes and commits the plan of the Rollout of a hub.
+func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, error) {
+	p := hub.Policy
+	in, err := hub.Input(inv)
 	if err != nil {
 		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
@@ -79,7 +91,7 @@ func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Roll
 	if err != nil {
 		return nil, err
 	}
-	hub := hubOf(objects, p, target, hubNamespace)
+	hub.Upgrades = nil
 	hub = observe.Committed(hub, inv, made, report.Committed(hub.Rollout.Status, made, at))
 	fleet := observe.Fleet(hub)
 	return &Rollout{Policy: p, Plan: made, Hub: hub, Missing: permit(fleet.Members, hub), Fleet: fleet, At: at}, nil
@@ -152,6 +164,16 @@ type Simulation struct {
 // Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, Brief and Quiet of the input are used; the rollout
 // gives the rest. Times in the texts of the result are in the time zone.
 func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
+	t, in := r.prepare(in, zone)
+	t.finish(simulate.Run(in))
+	return t
+}
+
+// prepare completes the input of a simulation.
+func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, simulate.Input) {
+	if spec := r.Hub.Rollout.Spec; spec.Step {
+		in.Step = spec.Target.Version
+	}
 	t := &Simulation{from: in.From, zone: zone, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
 	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
 	if !in.Quiet {
@@ -161,15 +183,18 @@ func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
 	if u := r.Policy.Spec.Unreachable; u != nil {
 		in.BeforeStart = cluster.BeforeStart(u.BeforeStart)
 	}
-	t.Result = simulate.Run(in)
-	t.Stopped = localTimes(t.Stopped, in.From, zone)
+	return t, in
+}
+
+func (t *Simulation) finish(result simulate.Result) {
+	t.Result = result
+	t.Stopped = localTimes(t.Stopped, t.from, t.zone)
 	for i, e := range t.Log {
-		t.Log[i].Text = localTimes(e.Text, e.At, zone)
+		t.Log[i].Text = localTimes(e.Text, e.At, t.zone)
 	}
 	for i, c := range t.Clusters {
 		t.Clusters[i].Wave = t.waveOf(c)
 	}
-	return t
 }
 
 // waveOf is the wave in which a cluster was upgraded: the last one, catch-up, if its own wave was complete without it.

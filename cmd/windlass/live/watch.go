@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -129,7 +130,8 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 // with no cluster in progress or being retried.
 func done(r report.Report) bool {
 	for _, p := range r.Policies {
-		if !p.Settled || p.Rollout == "" {
+		halted := slices.ContainsFunc(p.Steps, func(s fleetv1.PolicyStep) bool { return s.Phase == fleetv1.RolloutHalted })
+		if !p.Settled || p.Rollout == "" && (len(p.Steps) == 0 || p.Why != nil) || p.HasPendingStep() && !halted {
 			return false
 		}
 	}

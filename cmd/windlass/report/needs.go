@@ -87,7 +87,12 @@ func (r Report) needsOfPolicies() []Need {
 		told := slices.ContainsFunc(r.Rollouts, func(ro Rollout) bool {
 			return ro.Namespace == p.Namespace && ro.Name == p.Rollout && p.Why.same(ro.Why)
 		})
-		if p.Why.needsPerson() && !told {
+		if p.Why.needsPerson() && p.Why.Reason == policy.ReasonCatalogNotReady {
+			needs = append(needs, Need{
+				What: "policy " + r.name(p.Namespace, p.Name) + " gets no new releases", Causes: []Cause{{Why: p.Why}},
+				Next: []Way{{"Correct its catalog:", "kubectl describe versioncatalogs -n " + p.Namespace}},
+			})
+		} else if p.Why.needsPerson() && !told {
 			needs = append(needs, Need{
 				What: "policy " + r.name(p.Namespace, p.Name) + " is not reconciled", Causes: []Cause{{Why: p.Why}},
 				Next: []Way{planAgain(p.Namespace, p.Name)},
@@ -180,6 +185,14 @@ func (r Report) behind(ro Rollout) behind {
 		return behind{}
 	}
 	p := r.Policies[i]
+	if len(p.Steps) > 0 {
+		p.Behind, p.BehindClusters = 0, nil
+	}
+	for _, step := range p.Steps {
+		if step.Rollout == ro.Name && step.Behind != nil {
+			p.Behind, p.BehindClusters = int(step.Behind.Count), step.Behind.Clusters
+		}
+	}
 	b, clusters := behind{more: p.Behind - len(p.BehindClusters), upgraded: p.UpgradesBehind}, ro.clusters()
 	for _, path := range p.BehindClusters {
 		of := Cause{Cluster: path}
@@ -211,6 +224,8 @@ func WaysOn(ro Rollout) []Way {
 		return ro.waysAfterHalt("Continue with the other canaries:")
 	case policy.ReasonSoakCheckFailed:
 		return ro.waysAfterHalt("Fix the cause, then repeat the soak:")
+	case policy.ReasonVersionBlocked:
+		return []Way{{"Cancel it, and the policy continues with the next release:", act(ro, "cancel")}, {"Or, if it is no longer blocked:", act(ro, "resume")}}
 	case policy.ReasonPlanIncomplete:
 		return []Way{{"Cancel it, then start it again with windlass restart:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:

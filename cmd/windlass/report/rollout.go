@@ -33,7 +33,7 @@ func (x *index) rollouts() []Rollout {
 func (x *index) isCurrent(ro fleetv1.Rollout) bool {
 	of := key{ro.Namespace, ro.Spec.Policy.Name}
 	if name, exists := x.current[of]; exists {
-		return name == ro.Name
+		return name == ro.Name && !ro.Spec.Step || ro.Spec.Step && x.isCurrentStep(ro)
 	}
 	return !slices.ContainsFunc(x.Rollouts, func(other fleetv1.Rollout) bool {
 		same := other.Namespace == ro.Namespace && other.Spec.Policy.Name == ro.Spec.Policy.Name

@@ -41,12 +41,15 @@ func (r Report) Text(w io.Writer, all bool) error {
 		p.everything()
 	case len(r.Rollouts) == 0 && r.Policy != "":
 		p.wrap("\n", "", "Policy "+r.Policy+" has no rollout.")
+		p.nextVersions()
 	case r.Policy != "":
 		for _, ro := range r.Rollouts {
 			p.rollout(ro)
 		}
+		p.nextVersions()
 	default:
 		waiting := p.overview()
+		p.nextVersions()
 		if all {
 			p.everything()
 		} else {
@@ -197,7 +200,7 @@ func (p *page) overview() (waits bool) {
 		}
 		done := Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
 		rollouts = append(rollouts, format.Row{Cells: []string{
-			p.name(ro.Namespace, ro.Name), done.String(), p.since(ro.Why), p.until(ro.Why), why,
+			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(ro.Why), p.until(ro.Why), why,
 		}})
 		running = append(running, p.rows(ro, Cluster.running, func(c Cluster) []string {
 			return []string{c.Done().String(), p.since(c.Why)}

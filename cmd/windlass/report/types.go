@@ -3,7 +3,11 @@
 
 package report
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
 
 // APIVersion and Kind head the JSON form of a Report. Within one version fields are added, never renamed or removed.
 const (
@@ -144,6 +148,9 @@ type Policy struct {
 	BehindClusters []string `json:"behindClusters,omitempty"`
 	// UpgradesBehind: the hub upgrades them by itself, in a rollout of their own.
 	UpgradesBehind bool `json:"upgradesBehind,omitempty"`
+	// Steps and Ineligible are those of a policy with several versions.
+	Steps      []fleetv1.PolicyStep        `json:"steps,omitempty"`
+	Ineligible *fleetv1.IneligibleClusters `json:"ineligible,omitempty"`
 }
 
 // Rollout is one execution of a policy.

@@ -60,3 +60,18 @@ groups:
       summary: The hub has no leader
       description: "No cluster is upgraded or monitored. Run: kubectl get pods,lease -n windlass-system"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#the-hub-has-no-leader
+  - alert: WindlassPatchesBehind
+    expr: windlass_version_patches_behind >= 2
+    for: 7d
+    labels: {severity: warning}
+    annotations:
+      summary: Clusters with {{ $labels.version }} in namespace {{ $labels.namespace }} are {{ $value }} patches behind
+      description: "To list them, run: windlass versions -n {{ $labels.namespace }} -o yaml"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#clusters-run-an-outdated-version
+  - alert: WindlassEndOfLife
+    expr: windlass_version_end_of_life_timestamp_seconds - time() < 30 * 86400
+    labels: {severity: warning}
+    annotations:
+      summary: Clusters with {{ $labels.version }} in namespace {{ $labels.namespace }} are near or past their end of life
+      description: "To list them, run: windlass versions -n {{ $labels.namespace }} -o yaml"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#clusters-run-an-outdated-version

@@ -112,6 +112,11 @@ spec:
                 - name
                 - uid
                 type: object
+              step:
+                description: step is true if it is one of several versions of its
+                  policy, and has only the clusters of its minor version and those
+                  that climb to it.
+                type: boolean
               target:
                 description: target of the policy when the Rollout was made, with
                   its version resolved.
@@ -126,7 +131,8 @@ spec:
                         the status of a Node, for example amd64 or arm64'
                       rule: self.matches('^[a-z0-9]+$')
                   channel:
-                    description: channel of the snap, such as 1.33-classic/stable.
+                    description: channel of the snap, such as 1.33-classic/stable,
+                      or ${minor}-classic/stable with versions or follow.
                     maxLength: 128
                     type: string
                     x-kubernetes-validations:
@@ -134,7 +140,8 @@ spec:
                       rule: size(self) > 0
                     - message: 'target.channel: must be a snap channel, for example
                         1.33-classic/stable'
-                      rule: size(self) == 0 || self.matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
+                      rule: size(self) == 0 || self.replace('${minor}', '1').replace('${version}',
+                        'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
                   clusterAPI:
                     description: |-
                       clusterAPI has Cluster API replace the machines by ones of version, in its own way. It suits every control plane and every
@@ -149,7 +156,8 @@ spec:
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.clusterClass: must be the name
                             of a ClusterClass, for example quick-start-v2'
-                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          rule: self.replace('${version}', 'v1').replace('${minor}',
+                            '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       templates:
                         description: |-
                           templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
@@ -165,7 +173,8 @@ spec:
                             - message: 'target.clusterAPI.templates.controlPlane:
                                 must be the name of a machine template, for example
                                 ubuntu-v1.34.2 or ''ubuntu-${version}'''
-                              rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              rule: self.replace('${version}', 'v1').replace('${minor}',
+                                '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                           mergePools:
                             description: |-
                               mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
@@ -181,14 +190,60 @@ spec:
                             - message: 'target.clusterAPI.templates.workers: must
                                 be the name of a machine template, for example ubuntu-v1.34.2,
                                 ''ubuntu-${version}'' or ''${pool}-${version}'''
-                              rule: self.replace('${version}', 'v1').replace('${pool}',
-                                'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              rule: self.replace('${version}', 'v1').replace('${minor}',
+                                '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         type: object
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
                             ''ubuntu-${version}''}; omit it to keep the templates'
                           rule: has(self.controlPlane) || has(self.workers)
+                    type: object
+                  follow:
+                    description: follow takes the versions from a VersionCatalog,
+                      instead of version.
+                    properties:
+                      after:
+                        description: after names a policy of this namespace that must
+                          have verified a version first.
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.after: must be the name of a RolloutPolicy,
+                            for example staging'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      catalog:
+                        description: catalog is the name of a VersionCatalog in this
+                          namespace.
+                        maxLength: 253
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.catalog: must be the name of a VersionCatalog,
+                            for example upstream'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      minAge:
+                        description: 'minAge is how long ago the hub must have first
+                          seen a version, or after must have verified it. Default:
+                          none.'
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.minAge: must be a duration of up
+                            to 8760h, for example 72h'
+                          rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                            && duration(self) <= duration('8760h')
+                      upTo:
+                        description: 'upTo is the highest minor version to which clusters
+                          climb, such as v1.35. It is required with minorUpgrade:
+                          Allow.'
+                        maxLength: 8
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.upTo: must be a minor version, for
+                            example v1.35'
+                          rule: self.matches('^v1[.][0-9]{1,3}$')
+                    required:
+                    - catalog
                     type: object
                   localPath:
                     description: |-
@@ -241,6 +296,25 @@ spec:
                     - message: 'target.version: must be a Kubernetes version, for
                         example v1.33.9, v1.33'
                       rule: self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}([.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?)?$')
+                  versions:
+                    description: versions has at most one version for each minor version,
+                      instead of version. Each gets its own Rollout.
+                    items:
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'target.versions: each must be a full Kubernetes
+                          version, for example v1.33.9'
+                        rule: self.matches('^v1[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: 'target.versions: must have at most one version for
+                        each minor version, for example [v1.33.9, v1.34.2]'
+                      rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
+                        == a.find('^v1[.][0-9]+')))
                 type: object
                 x-kubernetes-validations:
                 - message: 'target: exactly one of channel, revision, localPath and
@@ -251,7 +325,8 @@ spec:
                   message: 'target.version: must be a full version with clusterAPI,
                     for example v1.34.2'
                   reason: FieldValueRequired
-                  rule: '!has(self.clusterAPI) || (has(self.version) && self.version.matches(''^v[0-9]+[.][0-9]+[.]''))'
+                  rule: '!has(self.clusterAPI) || has(self.versions) || has(self.follow)
+                    || (has(self.version) && self.version.matches(''^v[0-9]+[.][0-9]+[.]''))'
                 - fieldPath: .refreshedAfter
                   message: 'target.refreshedAfter: cannot be combined with clusterAPI,
                     which refreshes no machine'
@@ -276,8 +351,8 @@ spec:
                   message: 'target.version: is required with a channel whose track
                     does not start with a minor version, for example v1.33.9'
                   reason: FieldValueRequired
-                  rule: has(self.version) || !has(self.channel) || size(self.channel)
-                    == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')
+                  rule: has(self.version) || has(self.versions) || has(self.follow)
+                    || !has(self.channel) || size(self.channel) == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')
                 - fieldPath: .version
                   message: 'target.version: must have the minor version of the channel''s
                     track, for example v1.33.9 with channel 1.33-classic/stable'
@@ -294,6 +369,32 @@ spec:
                     it, and select clusters by their labels'
                   reason: FieldValueForbidden
                   rule: '!has(self.architecture) || has(self.revision)'
+                - message: 'target: only one of version, versions and follow can be
+                    set, for example versions: [v1.33.9, v1.34.2]'
+                  rule: '[has(self.version), has(self.versions), has(self.follow)].filter(given,
+                    given).size() <= 1'
+                - message: 'target: versions and follow require clusterAPI or a channel
+                    with ${minor}, for example channel: ''${minor}-classic/stable'',
+                    and cannot be combined with refreshedAfter'
+                  rule: '!(has(self.versions) || has(self.follow)) || !has(self.refreshedAfter)
+                    && (has(self.clusterAPI) || has(self.channel) && self.channel.contains(''${''))'
+                - fieldPath: .channel
+                  message: 'target.channel: ${minor} and ${version} require versions
+                    or follow; otherwise write the channel, for example 1.33-classic/stable'
+                  rule: has(self.versions) || has(self.follow) || !has(self.channel)
+                    || !self.channel.contains('${')
+                - fieldPath: .follow
+                  message: 'target.follow.upTo: must be set together with minorUpgrade:
+                    Allow, for example upTo: v1.35'
+                  rule: '!has(self.follow) || has(self.follow.upTo) == (has(self.minorUpgrade)
+                    && self.minorUpgrade == ''Allow'')'
+                - fieldPath: .versions
+                  message: 'target.versions: must not skip a minor version with minorUpgrade:
+                    Allow, for example [v1.32.11, v1.33.7, v1.34.2]'
+                  rule: '!has(self.versions) || !has(self.minorUpgrade) || self.minorUpgrade
+                    != ''Allow'' || self.versions.exists(v, !v.matches(''^v1[.][0-9]{1,3}[.]''))
+                    || self.versions.map(v, int(v.split(''.'')[1])).max() - self.versions.map(v,
+                    int(v.split(''.'')[1])).min() < size(self.versions)'
             required:
             - number
             - policy

@@ -11,7 +11,7 @@ type ClusterAPITarget struct {
 	// a class. For clusters without a ClusterClass there are templates. Default: the class stays.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.clusterClass: must be the name of a ClusterClass, for example quick-start-v2"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.clusterClass: must be the name of a ClusterClass, for example quick-start-v2"
 	ClusterClass string `json:"clusterClass,omitempty"`
 	// templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
 	// them. Default: the templates stay.
@@ -20,20 +20,20 @@ type ClusterAPITarget struct {
 }
 
 // MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.
-// ${version} in a name is replaced by target.version. Hosted control planes and MachinePools have no machine template.
+// ${version} in a name is replaced by the version, and ${minor} by its minor version, such as 1.34; likewise in clusterClass. Hosted control planes and MachinePools have no machine template.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; omit it to keep the templates"
 type MachineTemplates struct {
 	// controlPlane is the template of control plane machines, such as ubuntu-${version}. Default: it stays.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.controlPlane: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.controlPlane: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
 	ControlPlane string `json:"controlPlane,omitempty"`
 	// workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
 	// name of the MachineDeployment. Default: each keeps its own.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2, 'ubuntu-${version}' or '${pool}-${version}'"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2, 'ubuntu-${version}' or '${pool}-${version}'"
 	Workers string `json:"workers,omitempty"`
 	// mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
 	// ineligible.
@@ -49,14 +49,14 @@ func (t MachineTemplates) ForPool(name string) string {
 // SharedByPools reports whether all MachineDeployments get the same template.
 func (t MachineTemplates) SharedByPools() bool { return t.Workers != "" && t.ForPool("") == t.Workers }
 
-// ForVersion returns a copy with a version filled into the names of templates; nil for nil.
+// ForVersion returns a copy with a version filled into the names of the ClusterClass and the templates; nil for nil.
 func (t *ClusterAPITarget) ForVersion(version string) *ClusterAPITarget {
 	if t == nil {
 		return nil
 	}
 	t = t.DeepCopy()
-	for _, name := range [...]*string{&t.Templates.ControlPlane, &t.Templates.Workers} {
-		*name = strings.ReplaceAll(*name, "${version}", strings.ReplaceAll(version, "+", "-")) // no name has a +
+	for _, name := range [...]*string{&t.ClusterClass, &t.Templates.ControlPlane, &t.Templates.Workers} {
+		*name = withVersion(*name, version)
 	}
 	return t
 }

@@ -116,7 +116,7 @@ const (
 // ClusterUpgradeSpec is written by the rollout controller. It is immutable, except for intent, notAfter, notAfterFor, notAfterPool, windowEnd,
 // hold, predicted and the effects of actions (retries, skip, urgent, action).
 //
-// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip, urgent and action"
+// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.laterSteps) == has(oldSelf.laterSteps) && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip, urgent and action"
 type ClusterUpgradeSpec struct {
 	// rollout that this belongs to.
 	// +required
@@ -155,6 +155,11 @@ type ClusterUpgradeSpec struct {
 	// clusterAPI: Cluster API replaces the machines; absent: they are upgraded in place.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`
+	// laterSteps are the ClusterClasses and templates of later versions, which must exist before this upgrade starts.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=7
+	LaterSteps []ClusterAPITarget `json:"laterSteps,omitempty"`
 	// upgrade settings of the policy, with every default filled in.
 	// +required
 	Upgrade UpgradeSettings `json:"upgrade"`

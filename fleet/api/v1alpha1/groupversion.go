@@ -29,6 +29,7 @@ func addKnownTypes(scheme *runtime.Scheme) error {
 		&Approval{}, &ApprovalList{},
 		&RolloutAction{}, &RolloutActionList{},
 		&RolloutRecord{}, &RolloutRecordList{},
+		&VersionCatalog{}, &VersionCatalogList{},
 		&Check{}, &CheckList{},
 		&CheckRun{}, &CheckRunList{},
 	)

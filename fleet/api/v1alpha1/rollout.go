@@ -132,6 +132,9 @@ type RolloutSpec struct {
 	// behind: it upgrades only clusters that the rollouts before it have left behind; see catchUp.behind of the policy.
 	// +optional
 	Behind bool `json:"behind,omitempty"`
+	// step is true if it is one of several versions of its policy, and has only the clusters of its minor version and those that climb to it.
+	// +optional
+	Step bool `json:"step,omitempty"`
 	// action is the name of the RolloutAction (Restart) that it was made for; absent: it was made for the policy's target.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

@@ -27,6 +27,7 @@ import (
 // +kubebuilder:printcolumn:name="Paused",type=boolean,JSONPath=`.spec.paused`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule=`size(self.metadata.name) <= 40`,message="metadata.name: must be at most 40 characters, for example k8s-1-33",fieldPath=".metadata"
+// +kubebuilder:validation:XValidation:rule=`!has(self.spec.target) || !has(self.spec.target.follow) || !has(self.spec.target.follow.after) || self.spec.target.follow.after != self.metadata.name`,message="spec.target.follow.after: must name another policy, for example staging",fieldPath=".spec.target.follow.after"
 type RolloutPolicy struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata of the object.
@@ -182,21 +183,26 @@ const (
 // Target is the version to upgrade to. Exactly one of channel, revision, localPath and clusterAPI must be set.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.channel), has(self.revision), has(self.localPath), has(self.clusterAPI)].filter(given, given).size() == 1`,message="target: exactly one of channel, revision, localPath and clusterAPI is required, for example channel: 1.33-classic/stable"
-// +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+[.]'))`,message="target.version: must be a full version with clusterAPI, for example v1.34.2",fieldPath=".version",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || has(self.versions) || has(self.follow) || (has(self.version) && self.version.matches('^v[0-9]+[.][0-9]+[.]'))`,message="target.version: must be a full version with clusterAPI, for example v1.34.2",fieldPath=".version",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || !has(self.refreshedAfter)`,message="target.refreshedAfter: cannot be combined with clusterAPI, which refreshes no machine",fieldPath=".refreshedAfter",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.clusterAPI) || !has(self.onMoved)`,message="target.onMoved: cannot be combined with clusterAPI, whose version does not move",fieldPath=".onMoved",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.revision)`,message="target.version: is required with revision, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.localPath)`,message="target.version: is required with localPath, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.version) || !has(self.channel) || size(self.channel) == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')`,message="target.version: is required with a channel whose track does not start with a minor version, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.version) || has(self.versions) || has(self.follow) || !has(self.channel) || size(self.channel) == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')`,message="target.version: is required with a channel whose track does not start with a minor version, for example v1.33.9",fieldPath=".version",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.version) || !has(self.channel) || !self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$') || (self.version + '.').startsWith('v' + self.channel.find('^[0-9]+[.][0-9]+') + '.')`,message="target.version: must have the minor version of the channel's track, for example v1.33.9 with channel 1.33-classic/stable",fieldPath=".version"
 // +kubebuilder:validation:XValidation:rule=`has(self.architecture) || !has(self.revision)`,message="target.architecture: is required with revision, which is built for one architecture, for example amd64 or arm64",fieldPath=".architecture",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.architecture) || has(self.revision)`,message="target.architecture: can only be set with revision; omit it, and select clusters by their labels",fieldPath=".architecture",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`[has(self.version), has(self.versions), has(self.follow)].filter(given, given).size() <= 1`,message="target: only one of version, versions and follow can be set, for example versions: [v1.33.9, v1.34.2]"
+// +kubebuilder:validation:XValidation:rule=`!(has(self.versions) || has(self.follow)) || !has(self.refreshedAfter) && (has(self.clusterAPI) || has(self.channel) && self.channel.contains('${'))`,message="target: versions and follow require clusterAPI or a channel with ${minor}, for example channel: '${minor}-classic/stable', and cannot be combined with refreshedAfter"
+// +kubebuilder:validation:XValidation:rule=`has(self.versions) || has(self.follow) || !has(self.channel) || !self.channel.contains('${')`,message="target.channel: ${minor} and ${version} require versions or follow; otherwise write the channel, for example 1.33-classic/stable",fieldPath=".channel"
+// +kubebuilder:validation:XValidation:rule=`!has(self.follow) || has(self.follow.upTo) == (has(self.minorUpgrade) && self.minorUpgrade == 'Allow')`,message="target.follow.upTo: must be set together with minorUpgrade: Allow, for example upTo: v1.35",fieldPath=".follow"
+// +kubebuilder:validation:XValidation:rule=`!has(self.versions) || !has(self.minorUpgrade) || self.minorUpgrade != 'Allow' || self.versions.exists(v, !v.matches('^v1[.][0-9]{1,3}[.]')) || self.versions.map(v, int(v.split('.')[1])).max() - self.versions.map(v, int(v.split('.')[1])).min() < size(self.versions)`,message="target.versions: must not skip a minor version with minorUpgrade: Allow, for example [v1.32.11, v1.33.7, v1.34.2]",fieldPath=".versions"
 type Target struct {
-	// channel of the snap, such as 1.33-classic/stable.
+	// channel of the snap, such as 1.33-classic/stable, or ${minor}-classic/stable with versions or follow.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="target.channel: must not be empty, for example 1.33-classic/stable"
-	// +kubebuilder:validation:XValidation:rule=`size(self) == 0 || self.matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')`,message="target.channel: must be a snap channel, for example 1.33-classic/stable"
+	// +kubebuilder:validation:XValidation:rule=`size(self) == 0 || self.replace('${minor}', '1').replace('${version}', 'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')`,message="target.channel: must be a snap channel, for example 1.33-classic/stable"
 	Channel *string `json:"channel,omitempty"`
 	// revision of the snap, such as "640". It is of one architecture, which is given beside it, and of a version likewise.
 	// +optional
@@ -219,6 +225,18 @@ type Target struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}([.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?)?$')`,message="target.version: must be a Kubernetes version, for example v1.33.9, v1.33"
 	Version string `json:"version,omitempty"`
+	// versions has at most one version for each minor version, instead of version. Each gets its own Rollout.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=64
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^v1[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')`,message="target.versions: each must be a full Kubernetes version, for example v1.33.9"
+	// +kubebuilder:validation:XValidation:rule=`self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+') == a.find('^v1[.][0-9]+')))`,message="target.versions: must have at most one version for each minor version, for example [v1.33.9, v1.34.2]"
+	Versions []string `json:"versions,omitempty"`
+	// follow takes the versions from a VersionCatalog, instead of version.
+	// +optional
+	Follow *Follow `json:"follow,omitempty"`
 	// refreshedAfter requires each machine to be refreshed after this time, regardless of its version.
 	// +optional
 	// +kubebuilder:validation:Schemaless
@@ -346,6 +364,19 @@ type RolloutPolicyStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=22
 	Waves []EffectiveWave `json:"waves,omitempty"`
+	// steps has the last Rollout and the next version of each minor version, with target.versions or target.follow.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	Steps []PolicyStep `json:"steps,omitempty"`
+	// ineligible are the selected clusters that no step includes.
+	// +optional
+	Ineligible *IneligibleClusters `json:"ineligible,omitempty"`
+	// verified are the last versions that its Rollouts have verified, for policies that follow this one.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=60
+	Verified []VerifiedVersion `json:"verified,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

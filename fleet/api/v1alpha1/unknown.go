@@ -66,6 +66,16 @@ func (s *CheckSpec) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
+// UnmarshalJSON reads a spec and keeps the paths of the fields that it does not know in Unknown.
+func (s *VersionCatalogSpec) UnmarshalJSON(data []byte) error {
+	type plain VersionCatalogSpec
+	s.Unknown = decode(data, (*plain)(s))
+	return nil
+}
+
+// WhyUnknown reports which fields of the catalog are unknown, and where the known ones are listed; "" when none is.
+func (s *VersionCatalogSpec) WhyUnknown() string { return why("versioncatalog", s.Unknown) }
+
 // WhyUnknown reports which fields of the Check are unknown, and where the known ones are listed; "" when none is.
 func (s *CheckSpec) WhyUnknown() string { return why("check", s.Unknown) }
 

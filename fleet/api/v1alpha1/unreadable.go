@@ -164,3 +164,10 @@ func (s *CheckRunSpec) UnmarshalJSON(data []byte) error {
 	s.Unreadable = salvage("spec", data, (*plain)(s))
 	return nil
 }
+
+// UnmarshalJSON implements json.Unmarshaler, and never fails.
+func (s *VersionCatalogStatus) UnmarshalJSON(data []byte) error {
+	type plain VersionCatalogStatus
+	s.Unreadable = salvage("status", data, (*plain)(s))
+	return nil
+}

@@ -71,28 +71,15 @@ func (e endpoint) post(ctx context.Context, to *url.URL, contentType, body strin
 	}
 	res, err := c.Do(req)
 	if err != nil {
-		return 0, nil, unreachable(err)
+		return 0, nil, outbound.Describe(err)
 	}
 	defer func() { _ = res.Body.Close() }()
 	data, err := io.ReadAll(io.LimitReader(res.Body, maxResponse+1))
 	switch {
 	case err != nil:
-		return 0, nil, unreachable(err)
+		return 0, nil, outbound.Describe(err)
 	case len(data) > maxResponse:
 		return 0, nil, fmt.Errorf("the response exceeds %d MiB", maxResponse>>20)
 	}
 	return res.StatusCode, data, nil
-}
-
-func unreachable(err error) error {
-	if _, is := errors.AsType[*tls.CertificateVerificationError](err); is {
-		return errors.New("the certificate of the server is not accepted; put its CA into the key ca.crt of the Secret")
-	}
-	if refused := outbound.Refusal(err); refused != nil {
-		return fmt.Errorf("the URL is not allowed: %w", refused)
-	}
-	if errors.Is(err, context.DeadlineExceeded) {
-		return context.DeadlineExceeded
-	}
-	return errors.New("the server is unreachable")
 }

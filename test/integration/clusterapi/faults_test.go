@@ -24,9 +24,9 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var _ = It("gets clusters through a freeze, a bad image, a hook and a broken ClusterClass, and upgrades a mixed fleet", func(ctx SpecContext) {
-	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, upgradeAMixedFleet)
-}, SpecTimeout(8*time.Minute))
+var _ = It("gets clusters through a freeze, a bad image, a hook and a broken ClusterClass, upgrades a mixed fleet, and climbs two minor versions", func(ctx SpecContext) {
+	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, upgradeAMixedFleet, climbTwoMinors)
+}, SpecTimeout(12*time.Minute))
 
 func freezeDuringADrain(ctx context.Context) {
 	release := blockSecondDrain(ctx, frozen)
@@ -159,4 +159,25 @@ func blockSecondDrain(ctx context.Context, name string) (release func()) {
 			annotate(m, hook, "null")
 		}
 	}
+}
+
+func climbTwoMinors(ctx context.Context) {
+	makeTemplate(ctx, climbing, "image-1.33", "0s")
+	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: climbing},
+		Spec: fleetv1.RolloutPolicySpec{
+			Target: fleetv1.Target{
+				Versions: []string{before, after}, MinorUpgrade: fleetv1.MinorUpgradeAllow,
+				ClusterAPI: &fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "image-${minor}", Workers: "image-${minor}"}},
+			},
+			Clusters: fleetv1.ClusterSelection{Names: []string{path(climbing)}}, Canaries: fleetv1.Canaries{None: new(true)},
+			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+		},
+	})).To(Succeed())
+	await(ctx, climbing, ".*a later step cannot start: .*image-1.34")
+	Expect(machines(ctx, climbing)).To(HaveEach("v1.32.3"))
+	makeTemplate(ctx, climbing, "image-1.34", "0s")
+	patch(ctx, stack.Client, clusterKind, climbing, climbing, `{"metadata": {"labels": {"retry": "now"}}}`) // instead of waiting a minute
+	Eventually(upgrades).WithContext(ctx).WithArguments(climbing).WithTimeout(6 * time.Minute).Should(ConsistOf(ContainSubstring("Succeeded"), ContainSubstring("Succeeded")))
+	Expect(stack.Kubelets(ctx, climbing)).To(HaveEach(after))
 }

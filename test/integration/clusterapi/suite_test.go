@@ -6,6 +6,7 @@
 package clusterapi_test
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"testing"
@@ -32,12 +33,13 @@ const (
 	member        = "mgmt"
 	before, after = "v1.33.4", "v1.34.3"
 	// The clusters, each in a namespace of its name.
-	classy = "classy" // has a ClusterClass
-	second = "second" // has one, and two pools
-	listed = "listed" // has one that allows before and after only
-	plain  = "plain"  // has none
-	synced = "synced" // has none either, and Git writes its version
-	edge   = "edge"   // has none, and is upgraded in place
+	classy   = "classy"   // has a ClusterClass
+	second   = "second"   // has one, and two pools
+	listed   = "listed"   // has one that allows before and after only
+	plain    = "plain"    // has none
+	synced   = "synced"   // has none either, and Git writes its version
+	edge     = "edge"     // has none, and is upgraded in place
+	climbing = "climbing" // is two minor versions behind
 	// These get a fault each.
 	frozen    = "frozen"
 	badImage  = "bad-image"
@@ -77,6 +79,7 @@ var _ = BeforeSuite(func() {
 	for _, c := range append(modelledClusters(), []capistack.ClusterSpec{
 		{Name: pooled, PoolWorkers: 2},
 		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
+		{Name: climbing, Workers: 1, Version: "v1.32.3"},
 		{Name: frozen, Workers: 3},
 		{Name: badImage},
 		{Name: hooked, ClusterClass: true, Workers: 1},
@@ -88,7 +91,7 @@ var _ = BeforeSuite(func() {
 		{Name: edge},
 		{Name: second, ClusterClass: true, Workers: 1, MoreWorkers: 1},
 	}...) {
-		c.Namespace, c.Version, c.ControlPlane = c.Name, before, 1
+		c.Namespace, c.Version, c.ControlPlane = c.Name, cmp.Or(c.Version, before), 1
 		made.Go(func() error { return stack.Cluster(ctx, c) })
 	}
 	Expect(made.Wait()).To(Succeed())

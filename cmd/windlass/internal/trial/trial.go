@@ -53,13 +53,13 @@ func (r *Run) set(s fleetv1.CheckRunStatus) {
 }
 
 // Direct evaluates built-in checks from this process. management has the clients by the name of the management cluster.
-func Direct(ctx context.Context, management map[string]client.Reader, runs []*Run) {
+func Direct(ctx context.Context, management map[string]client.Reader, runs []*Run, now func() time.Time) {
 	const atOnce = 12
 	var group errgroup.Group
 	group.SetLimit(atOnce)
 	for _, r := range runs {
 		group.Go(func() error {
-			r.set(inventory.Preflight(ctx, management[r.managementCluster], r.spec))
+			r.set(inventory.Preflight(ctx, management[r.managementCluster], r.spec, now))
 			return nil
 		})
 	}

@@ -426,14 +426,17 @@ spec:
       + "; known fields: max, per, perLabel"'
   - expression: variables.spec_target == ""
     messageExpression: '"spec.target: unknown field " + variables.spec_target + ";
-      known fields: architecture, channel, clusterAPI, localPath, minorUpgrade, onMoved,
-      refreshedAfter, revision, version"'
+      known fields: architecture, channel, clusterAPI, follow, localPath, minorUpgrade,
+      onMoved, refreshedAfter, revision, version, versions"'
   - expression: variables.spec_target_clusterAPI == ""
     messageExpression: '"spec.target.clusterAPI: unknown field " + variables.spec_target_clusterAPI
       + "; known fields: clusterClass, templates"'
   - expression: variables.spec_target_clusterAPI_templates == ""
     messageExpression: '"spec.target.clusterAPI.templates: unknown field " + variables.spec_target_clusterAPI_templates
       + "; known fields: controlPlane, mergePools, workers"'
+  - expression: variables.spec_target_follow == ""
+    messageExpression: '"spec.target.follow: unknown field " + variables.spec_target_follow
+      + "; known fields: after, catalog, minAge, upTo"'
   - expression: variables.spec_unreachable == ""
     messageExpression: '"spec.unreachable: unknown field " + variables.spec_unreachable
       + "; known fields: beforeStart, grace, maxUnknown"'
@@ -525,8 +528,8 @@ spec:
       != "").join(", ") : ""'
     name: spec_limits_each
   - expression: 'has(object.spec.target) ? dyn(object.spec.target).map(k, !(k in ["architecture",
-      "channel", "clusterAPI", "localPath", "minorUpgrade", "onMoved", "refreshedAfter",
-      "revision", "version"]), "\"" + k + "\"").join(", ") : ""'
+      "channel", "clusterAPI", "follow", "localPath", "minorUpgrade", "onMoved", "refreshedAfter",
+      "revision", "version", "versions"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_target
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) ? dyn(object.spec.target.clusterAPI).map(k,
       !(k in ["clusterClass", "templates"]), "\"" + k + "\"").join(", ") : ""'
@@ -536,6 +539,10 @@ spec:
       !(k in ["controlPlane", "mergePools", "workers"]), "\"" + k + "\"").join(",
       ") : ""'
     name: spec_target_clusterAPI_templates
+  - expression: 'has(object.spec.target) && has(object.spec.target.follow) ? dyn(object.spec.target.follow).map(k,
+      !(k in ["after", "catalog", "minAge", "upTo"]), "\"" + k + "\"").join(", ")
+      : ""'
+    name: spec_target_follow
   - expression: 'has(object.spec.unreachable) ? dyn(object.spec.unreachable).map(k,
       !(k in ["beforeStart", "grace", "maxUnknown"]), "\"" + k + "\"").join(", ")
       : ""'
@@ -577,5 +584,57 @@ metadata:
   name: unknown-fields.rolloutpolicies.fleet.windlass.dev
 spec:
   policyName: unknown-fields.rolloutpolicies.fleet.windlass.dev
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: unknown-fields.versioncatalogs.fleet.windlass.dev
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.operation == "CREATE" || object.spec != oldObject.spec
+    name: changes-spec
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - fleet.windlass.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - versioncatalogs
+  validations:
+  - expression: variables.spec == ""
+    messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
+      endOfLifeURL, minors, source, url, versions"'
+  - expression: variables.spec_minors_each == ""
+    messageExpression: '"spec.minors[]: unknown field " + variables.spec_minors_each
+      + "; known fields: endOfLife, minor"'
+  - expression: variables.spec_versions_each == ""
+    messageExpression: '"spec.versions[]: unknown field " + variables.spec_versions_each
+      + "; known fields: blocked, version"'
+  variables:
+  - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "minors", "source",
+      "url", "versions"]), "\"" + k + "\"").join(", ")
+    name: spec
+  - expression: 'has(object.spec.minors) ? object.spec.minors.map(e0, dyn(e0).map(k,
+      !(k in ["endOfLife", "minor"]), "\"" + k + "\"").join(", ")).filter(s, s !=
+      "").join(", ") : ""'
+    name: spec_minors_each
+  - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, dyn(e0).map(k,
+      !(k in ["blocked", "version"]), "\"" + k + "\"").join(", ")).filter(s, s !=
+      "").join(", ") : ""'
+    name: spec_versions_each
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: unknown-fields.versioncatalogs.fleet.windlass.dev
+spec:
+  policyName: unknown-fields.versioncatalogs.fleet.windlass.dev
   validationActions:
   - Deny

@@ -130,7 +130,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI.clusterClass: must be the name of
                         a ClusterClass, for example quick-start-v2'
-                      rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      rule: self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                   templates:
                     description: |-
                       templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
@@ -145,7 +145,8 @@ spec:
                         - message: 'target.clusterAPI.templates.controlPlane: must
                             be the name of a machine template, for example ubuntu-v1.34.2
                             or ''ubuntu-${version}'''
-                          rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          rule: self.replace('${version}', 'v1').replace('${minor}',
+                            '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       mergePools:
                         description: |-
                           mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
@@ -161,8 +162,8 @@ spec:
                         - message: 'target.clusterAPI.templates.workers: must be the
                             name of a machine template, for example ubuntu-v1.34.2,
                             ''ubuntu-${version}'' or ''${pool}-${version}'''
-                          rule: self.replace('${version}', 'v1').replace('${pool}',
-                            'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          rule: self.replace('${version}', 'v1').replace('${minor}',
+                            '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     type: object
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI.templates: must name a template
@@ -235,6 +236,67 @@ spec:
                 - Hold
                 - Withdraw
                 type: string
+              laterSteps:
+                description: laterSteps are the ClusterClasses and templates of later
+                  versions, which must exist before this upgrade starts.
+                items:
+                  description: ClusterAPITarget describes an upgrade in which Cluster
+                    API replaces the machines.
+                  properties:
+                    clusterClass:
+                      description: |-
+                        clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
+                        a class. For clusters without a ClusterClass there are templates. Default: the class stays.
+                      maxLength: 253
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'target.clusterAPI.clusterClass: must be the name
+                          of a ClusterClass, for example quick-start-v2'
+                        rule: self.replace('${version}', 'v1').replace('${minor}',
+                          '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                    templates:
+                      description: |-
+                        templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
+                        them. Default: the templates stay.
+                      properties:
+                        controlPlane:
+                          description: 'controlPlane is the template of control plane
+                            machines, such as ubuntu-${version}. Default: it stays.'
+                          maxLength: 253
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'target.clusterAPI.templates.controlPlane: must
+                              be the name of a machine template, for example ubuntu-v1.34.2
+                              or ''ubuntu-${version}'''
+                            rule: self.replace('${version}', 'v1').replace('${minor}',
+                              '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                        mergePools:
+                          description: |-
+                            mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
+                            ineligible.
+                          type: boolean
+                        workers:
+                          description: |-
+                            workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
+                            name of the MachineDeployment. Default: each keeps its own.
+                          maxLength: 253
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'target.clusterAPI.templates.workers: must be
+                              the name of a machine template, for example ubuntu-v1.34.2,
+                              ''ubuntu-${version}'' or ''${pool}-${version}'''
+                            rule: self.replace('${version}', 'v1').replace('${minor}',
+                              '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'target.clusterAPI.templates: must name a template
+                          for controlPlane, workers or both, for example {workers:
+                          ''ubuntu-${version}''}; omit it to keep the templates'
+                        rule: has(self.controlPlane) || has(self.workers)
+                  type: object
+                maxItems: 7
+                type: array
+                x-kubernetes-list-type: atomic
               managementCluster:
                 description: managementCluster is the name of its ManagementCluster.
                 maxLength: 40
@@ -538,14 +600,14 @@ spec:
                 && self.managementCluster == oldSelf.managementCluster && self.cluster
                 == oldSelf.cluster && self.wave == oldSelf.wave && self.canary ==
                 oldSelf.canary && self.position == oldSelf.position && self.upgrade
-                == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible)
-                && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible)
-                && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) ||
-                self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone)
-                && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from)
-                == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from)
-                && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI)
-                || self.clusterAPI == oldSelf.clusterAPI)
+                == oldSelf.upgrade && has(self.laterSteps) == has(oldSelf.laterSteps)
+                && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible)
+                || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners)
+                && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone)
+                == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone
+                == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from)
+                || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI)
+                && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)
           status:
             description: status is how far the cluster is.
             properties:

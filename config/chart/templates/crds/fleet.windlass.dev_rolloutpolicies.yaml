@@ -597,7 +597,8 @@ spec:
                         the status of a Node, for example amd64 or arm64'
                       rule: self.matches('^[a-z0-9]+$')
                   channel:
-                    description: channel of the snap, such as 1.33-classic/stable.
+                    description: channel of the snap, such as 1.33-classic/stable,
+                      or ${minor}-classic/stable with versions or follow.
                     maxLength: 128
                     type: string
                     x-kubernetes-validations:
@@ -605,7 +606,8 @@ spec:
                       rule: size(self) > 0
                     - message: 'target.channel: must be a snap channel, for example
                         1.33-classic/stable'
-                      rule: size(self) == 0 || self.matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
+                      rule: size(self) == 0 || self.replace('${minor}', '1').replace('${version}',
+                        'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
                   clusterAPI:
                     description: |-
                       clusterAPI has Cluster API replace the machines by ones of version, in its own way. It suits every control plane and every
@@ -620,7 +622,8 @@ spec:
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.clusterClass: must be the name
                             of a ClusterClass, for example quick-start-v2'
-                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          rule: self.replace('${version}', 'v1').replace('${minor}',
+                            '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       templates:
                         description: |-
                           templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
@@ -636,7 +639,8 @@ spec:
                             - message: 'target.clusterAPI.templates.controlPlane:
                                 must be the name of a machine template, for example
                                 ubuntu-v1.34.2 or ''ubuntu-${version}'''
-                              rule: self.replace('${version}', 'v1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              rule: self.replace('${version}', 'v1').replace('${minor}',
+                                '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                           mergePools:
                             description: |-
                               mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
@@ -652,8 +656,8 @@ spec:
                             - message: 'target.clusterAPI.templates.workers: must
                                 be the name of a machine template, for example ubuntu-v1.34.2,
                                 ''ubuntu-${version}'' or ''${pool}-${version}'''
-                              rule: self.replace('${version}', 'v1').replace('${pool}',
-                                'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              rule: self.replace('${version}', 'v1').replace('${minor}',
+                                '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
@@ -661,6 +665,53 @@ spec:
                             for controlPlane, workers or both, for example {workers:
                             ''ubuntu-${version}''}; omit it to keep the templates'
                           rule: has(self.controlPlane) || has(self.workers)
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  follow:
+                    description: follow takes the versions from a VersionCatalog,
+                      instead of version.
+                    properties:
+                      after:
+                        description: after names a policy of this namespace that must
+                          have verified a version first.
+                        maxLength: 40
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.after: must be the name of a RolloutPolicy,
+                            for example staging'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      catalog:
+                        description: catalog is the name of a VersionCatalog in this
+                          namespace.
+                        maxLength: 253
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.catalog: must be the name of a VersionCatalog,
+                            for example upstream'
+                          rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      minAge:
+                        description: 'minAge is how long ago the hub must have first
+                          seen a version, or after must have verified it. Default:
+                          none.'
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.minAge: must be a duration of up
+                            to 8760h, for example 72h'
+                          rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                            && duration(self) <= duration('8760h')
+                      upTo:
+                        description: 'upTo is the highest minor version to which clusters
+                          climb, such as v1.35. It is required with minorUpgrade:
+                          Allow.'
+                        maxLength: 8
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.upTo: must be a minor version, for
+                            example v1.35'
+                          rule: self.matches('^v1[.][0-9]{1,3}$')
+                    required:
+                    - catalog
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   localPath:
@@ -714,6 +765,25 @@ spec:
                     - message: 'target.version: must be a Kubernetes version, for
                         example v1.33.9, v1.33'
                       rule: self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}([.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?)?$')
+                  versions:
+                    description: versions has at most one version for each minor version,
+                      instead of version. Each gets its own Rollout.
+                    items:
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'target.versions: each must be a full Kubernetes
+                          version, for example v1.33.9'
+                        rule: self.matches('^v1[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')
+                    maxItems: 8
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: 'target.versions: must have at most one version for
+                        each minor version, for example [v1.33.9, v1.34.2]'
+                      rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
+                        == a.find('^v1[.][0-9]+')))
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
@@ -725,7 +795,8 @@ spec:
                   message: 'target.version: must be a full version with clusterAPI,
                     for example v1.34.2'
                   reason: FieldValueRequired
-                  rule: '!has(self.clusterAPI) || (has(self.version) && self.version.matches(''^v[0-9]+[.][0-9]+[.]''))'
+                  rule: '!has(self.clusterAPI) || has(self.versions) || has(self.follow)
+                    || (has(self.version) && self.version.matches(''^v[0-9]+[.][0-9]+[.]''))'
                 - fieldPath: .refreshedAfter
                   message: 'target.refreshedAfter: cannot be combined with clusterAPI,
                     which refreshes no machine'
@@ -750,8 +821,8 @@ spec:
                   message: 'target.version: is required with a channel whose track
                     does not start with a minor version, for example v1.33.9'
                   reason: FieldValueRequired
-                  rule: has(self.version) || !has(self.channel) || size(self.channel)
-                    == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')
+                  rule: has(self.version) || has(self.versions) || has(self.follow)
+                    || !has(self.channel) || size(self.channel) == 0 || self.channel.matches('^[1-9][0-9]{0,2}[.][0-9]{1,3}([-/].*)?$')
                 - fieldPath: .version
                   message: 'target.version: must have the minor version of the channel''s
                     track, for example v1.33.9 with channel 1.33-classic/stable'
@@ -768,6 +839,32 @@ spec:
                     it, and select clusters by their labels'
                   reason: FieldValueForbidden
                   rule: '!has(self.architecture) || has(self.revision)'
+                - message: 'target: only one of version, versions and follow can be
+                    set, for example versions: [v1.33.9, v1.34.2]'
+                  rule: '[has(self.version), has(self.versions), has(self.follow)].filter(given,
+                    given).size() <= 1'
+                - message: 'target: versions and follow require clusterAPI or a channel
+                    with ${minor}, for example channel: ''${minor}-classic/stable'',
+                    and cannot be combined with refreshedAfter'
+                  rule: '!(has(self.versions) || has(self.follow)) || !has(self.refreshedAfter)
+                    && (has(self.clusterAPI) || has(self.channel) && self.channel.contains(''${''))'
+                - fieldPath: .channel
+                  message: 'target.channel: ${minor} and ${version} require versions
+                    or follow; otherwise write the channel, for example 1.33-classic/stable'
+                  rule: has(self.versions) || has(self.follow) || !has(self.channel)
+                    || !self.channel.contains('${')
+                - fieldPath: .follow
+                  message: 'target.follow.upTo: must be set together with minorUpgrade:
+                    Allow, for example upTo: v1.35'
+                  rule: '!has(self.follow) || has(self.follow.upTo) == (has(self.minorUpgrade)
+                    && self.minorUpgrade == ''Allow'')'
+                - fieldPath: .versions
+                  message: 'target.versions: must not skip a minor version with minorUpgrade:
+                    Allow, for example [v1.32.11, v1.33.7, v1.34.2]'
+                  rule: '!has(self.versions) || !has(self.minorUpgrade) || self.minorUpgrade
+                    != ''Allow'' || self.versions.exists(v, !v.matches(''^v1[.][0-9]{1,3}[.]''))
+                    || self.versions.map(v, int(v.split(''.'')[1])).max() - self.versions.map(v,
+                    int(v.split(''.'')[1])).min() < size(self.versions)'
               unreachable:
                 description: unreachable configures the handling of unreachable management
                   clusters.
@@ -1326,6 +1423,25 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              ineligible:
+                description: ineligible are the selected clusters that no step includes.
+                properties:
+                  count:
+                    description: count of all of them.
+                    format: int32
+                    minimum: 0
+                    type: integer
+                  messages:
+                    description: messages name the first ten, each with its reason.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - count
+                type: object
               number:
                 description: 'number of that Rollout: none of this policy had a higher
                   one.'
@@ -1348,10 +1464,111 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              steps:
+                description: steps has the last Rollout and the next version of each
+                  minor version, with target.versions or target.follow.
+                items:
+                  description: PolicyStep is the state of one minor version in a policy
+                    with several versions.
+                  properties:
+                    behind:
+                      description: behind are the clusters that this Rollout leaves
+                        behind.
+                      properties:
+                        clusters:
+                          description: clusters are the first ten, as <management
+                            cluster>/<namespace>/<name>.
+                          items:
+                            maxLength: 360
+                            type: string
+                          maxItems: 10
+                          type: array
+                          x-kubernetes-list-type: set
+                        count:
+                          description: count of all of them.
+                          format: int32
+                          minimum: 0
+                          type: integer
+                      required:
+                      - count
+                      type: object
+                    message:
+                      description: message describes the reason.
+                      maxLength: 1024
+                      type: string
+                    minor:
+                      description: minor version, such as v1.34.
+                      maxLength: 8
+                      type: string
+                    next:
+                      description: next is the version that comes next.
+                      maxLength: 64
+                      type: string
+                    notBefore:
+                      description: notBefore is the earliest start of next, if that
+                        is known.
+                      format: date-time
+                      type: string
+                    phase:
+                      description: phase of that Rollout.
+                      enum:
+                      - Planning
+                      - AwaitingApproval
+                      - Progressing
+                      - Paused
+                      - Halted
+                      - CatchingUp
+                      - Succeeded
+                      - CompletedWithFailures
+                      - Cancelled
+                      - Superseded
+                      type: string
+                    reason:
+                      description: reason is what next waits for, or why there is
+                        none.
+                      maxLength: 64
+                      type: string
+                    rollout:
+                      description: rollout is the name of its last Rollout, which
+                        may have been deleted.
+                      maxLength: 63
+                      type: string
+                    version:
+                      description: version of that Rollout.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - minor
+                  type: object
+                maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
               target:
                 description: target as the annotations carry it, such as channel=1.33-classic/stable.
                 maxLength: 330
                 type: string
+              verified:
+                description: verified are the last versions that its Rollouts have
+                  verified, for policies that follow this one.
+                items:
+                  description: VerifiedVersion is a version whose Rollout has succeeded
+                    and has upgraded a cluster.
+                  properties:
+                    at:
+                      description: at is when the Rollout ended.
+                      format: date-time
+                      type: string
+                    version:
+                      description: version, such as v1.34.2.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - at
+                  - version
+                  type: object
+                maxItems: 60
+                type: array
+                x-kubernetes-list-type: atomic
               waves:
                 description: waves are the effective values of each wave, in order.
                 items:
@@ -1394,6 +1611,11 @@ spec:
         - fieldPath: .metadata
           message: 'metadata.name: must be at most 40 characters, for example k8s-1-33'
           rule: size(self.metadata.name) <= 40
+        - fieldPath: .spec.target.follow.after
+          message: 'spec.target.follow.after: must name another policy, for example
+            staging'
+          rule: '!has(self.spec.target) || !has(self.spec.target.follow) || !has(self.spec.target.follow.after)
+            || self.spec.target.follow.after != self.metadata.name'
     served: true
     storage: true
     subresources:

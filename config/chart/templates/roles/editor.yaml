@@ -10,7 +10,7 @@ metadata:
   name: windlass-editor
 rules:
 - apiGroups: [fleet.windlass.dev]
-  resources: [rolloutpolicies, maintenancecalendars, freezes, checks]
+  resources: [rolloutpolicies, maintenancecalendars, freezes, checks, versioncatalogs]
   verbs: [get, list, watch, create, update, patch, delete]
 - apiGroups: [fleet.windlass.dev]
   resources: [approvals, checkruns]

@@ -14,6 +14,7 @@ rules:
   - unknown-fields.managementclusters.fleet.windlass.dev
   - unknown-fields.rolloutactions.fleet.windlass.dev
   - unknown-fields.rolloutpolicies.fleet.windlass.dev
+  - unknown-fields.versioncatalogs.fleet.windlass.dev
   - windlass-acts
   - windlass-freezes
   - windlass-hub-secrets
@@ -48,6 +49,7 @@ rules:
   - rolloutpolicies.fleet.windlass.dev
   - rolloutrecords.fleet.windlass.dev
   - rollouts.fleet.windlass.dev
+  - versioncatalogs.fleet.windlass.dev
   - workloadclusters.fleet.windlass.dev
   resources:
   - customresourcedefinitions
@@ -70,6 +72,7 @@ rules:
   - managementclusters
   - rolloutactions
   - rolloutpolicies
+  - versioncatalogs
   verbs:
   - get
   - list
@@ -86,6 +89,7 @@ rules:
   - rolloutactions/status
   - rolloutpolicies/status
   - rollouts/status
+  - versioncatalogs/status
   - workloadclusters/status
   verbs:
   - patch

@@ -22,5 +22,6 @@ rules:
   - rolloutrecords
   - clusterupgrades
   - checks
+  - versioncatalogs
   - checkruns
   verbs: [get, list, watch]

@@ -109,17 +109,17 @@ func TestRemovedAPIs(t *testing.T) {
 		"only reads":               {"1.37", "v1.37.1", 1, []read{{0, 1, 0}}, "Passed+warning"},
 		"no removal is planned":    {"", "v1.37.1", 1, []read{{0, 1, 5}}, "Passed"},
 		"versions are not texts":   {"1.100", "v1.37", 1, []read{{0, 1, 5}}, "Passed"},
-		"the next minor version":   {"1.37", "", 1, []read{{0, 1, 5}, {1, 1, 6}}, "Unknown Failed"},
-		"writes that have stopped": {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 1, 6}, {5, 1, 6}, {11, 1, 6}}, "Unknown Failed Failed Passed+warning"},
-		"a restart":                {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 2, 9}, {2, 2, 9}}, "Unknown Unknown Passed+warning"},
-		"behind a load balancer":   {"1.37", "v1.37", 3, []read{{0, 1, 0}, {0, 2, 5}, {0, 2, 6}, {0, 3, 0}}, "Unknown Unknown Failed Failed"},
-		"a server is never seen":   {"1.37", "v1.37", 3, []read{{0, 1, 0}, {1, 1, 0}}, "Unknown Passed+warning"},
+		"the next minor version":   {"1.37", "", 1, []read{{0, 1, 5}, {1, 1, 6}}, "Unknown>Failed"},
+		"writes that have stopped": {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 1, 6}, {5, 1, 6}, {11, 1, 6}}, "Unknown>Failed>Failed>Passed+warning"},
+		"a restart":                {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 2, 9}, {2, 2, 9}}, "Unknown>Unknown>Passed+warning"},
+		"behind a load balancer":   {"1.37", "v1.37", 3, []read{{0, 1, 0}, {0, 2, 5}, {0, 2, 6}, {0, 3, 0}}, "Unknown>Unknown>Failed>Failed"},
+		"a server is never seen":   {"1.37", "v1.37", 3, []read{{0, 1, 0}, {1, 1, 0}}, "Unknown>Passed+warning"},
 	} {
 		var last Result
 		var got []string
 		for _, r := range c.reads {
 			const api = `group="a.io",version="v1beta1",resource="things"`
-			u, err := readUsage(fmt.Appendf(nil, "# HELP other\nother 1\n%s{%s,removed_release=%q} 1\n%s{%[2]s,verb=\"LIST\"} %[5]d\n%[4]s{%[2]s,verb=\"PUT\"} %[6]d\n%s %d\n%s{git_version=\"v1.36.2\"} 1\n",
+			u, err := readUsage(fmt.Appendf(nil, "# TYPE other gauge\nother 1\n%s{%s,removed_release=%q} 1\n%s{%[2]s,verb=\"LIST\"} %[5]d\n%[4]s{%[2]s,verb=\"PUT\"} %[6]d\n%s %d\n%s{git_version=\"v1.36.2\"} 1\n",
 				deprecatedMetric, api, c.removed, requestsMetric, 1+r.minute, r.writes, startMetric, r.process, buildMetric), c.to)
 			if err != nil {
 				t.Fatal(name, err)
@@ -127,7 +127,7 @@ func TestRemovedAPIs(t *testing.T) {
 			last = u.judge(Request{APIServers: last.APIServers, Now: start.Add(time.Duration(r.minute) * time.Minute)}, c.servers)
 			got = append(got, string(last.Result)+map[bool]string{true: "+warning"}[len(last.Findings) > 0 && last.Findings[0].Warning])
 		}
-		if diff := cmp.Diff(c.want, strings.Join(got, " ")); diff != "" {
+		if diff := cmp.Diff(c.want, strings.Join(got, ">")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

@@ -60,6 +60,9 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 	if missing, err := u.Writer.MissingTemplate(ctx, writes); err != nil || missing != "" {
 		return missing, err
 	}
+	if missing, err := missingLater(ctx, u, outdated); err != nil || missing != "" {
+		return missing, err
+	}
 	return dryRun(ctx, u, outdated)
 }
 

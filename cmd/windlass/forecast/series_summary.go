@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// SeriesSummary is the result of a Series.
+type SeriesSummary struct {
+	Policy string    `json:"policy"`
+	From   time.Time `json:"from"`
+	// Steps are the rollouts in the order of their start.
+	Steps []StepSummary `json:"steps"`
+	// Waiting says what is still to come at the end, and Ineligible names the clusters that no step includes.
+	Waiting    []string `json:"waiting,omitempty"`
+	Ineligible []string `json:"ineligible,omitempty"`
+	// Versions counts the clusters of the inventory at the end.
+	Versions map[string]int `json:"versions"`
+}
+
+// StepSummary is one rollout of a Series. plan sets Plan, and simulate Simulation.
+type StepSummary struct {
+	Policy     string    `json:"policy"`
+	Version    string    `json:"version"`
+	Planned    int       `json:"planned"`
+	Succeeded  int       `json:"succeeded"`
+	StartedAt  time.Time `json:"startedAt"`
+	EndedAt    time.Time `json:"endedAt,omitzero"`
+	Phase      string    `json:"phase"`
+	Message    string    `json:"message,omitempty"`
+	Plan       *Preview  `json:"plan,omitempty"`
+	Simulation *Summary  `json:"simulation,omitempty"`
+
+	// Rollout and Result are its input and its whole result.
+	Rollout *Rollout    `json:"-"`
+	Result  *Simulation `json:"-"`
+}
+
+func (s *Series) summary() SeriesSummary {
+	o := SeriesSummary{Policy: s.policies[len(s.policies)-1].Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
+	for _, step := range s.steps {
+		t := step.simulation
+		one := StepSummary{
+			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
+			EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
+		}
+		for _, c := range t.Clusters {
+			if c.Phase == policy.Succeeded {
+				one.Succeeded++
+			}
+		}
+		if s.in.Quiet {
+			one.Plan = new(step.previewOf(t))
+		} else {
+			one.Simulation = new(step.Summary(t))
+		}
+		o.Steps = append(o.Steps, one)
+	}
+	for _, p := range s.policies {
+		o.addStatus(p)
+	}
+	for _, wc := range s.inv.Clusters {
+		o.Versions[cmp.Or(observe.OldestKubelet(wc), "unknown")]++
+	}
+	return o
+}
+
+func (o *SeriesSummary) addStatus(p *fleetv1.RolloutPolicy) {
+	if !p.Spec.Target.HasSteps() {
+		o.Waiting = append(o.Waiting, fmt.Sprintf("%s has one version and is not simulated; only what it has already verified counts", p.Name))
+	}
+	for _, step := range p.Status.Steps {
+		if step.Next != "" || step.Reason == policy.ReasonStepCancelled {
+			o.Waiting = append(o.Waiting, fmt.Sprintf("%s, %s: %s: %s", p.Name, cmp.Or(step.Next, step.Minor), step.Reason, step.Message))
+		}
+	}
+	if all := p.Status.Ineligible; all != nil {
+		o.Ineligible = append(o.Ineligible, all.Messages...)
+		if more := int(all.Count) - len(all.Messages); more > 0 {
+			o.Ineligible = append(o.Ineligible, fmt.Sprintf("and %d more of policy %s", more, p.Name))
+		}
+	}
+}
+
+// Unsuccessful returns the first step that has not succeeded.
+func (o SeriesSummary) Unsuccessful() (StepSummary, bool) {
+	i := slices.IndexFunc(o.Steps, func(s StepSummary) bool { return s.Phase != string(fleetv1.RolloutSucceeded) })
+	if i < 0 {
+		return StepSummary{}, false
+	}
+	return o.Steps[i], true
+}
+
+// Text writes the plans of the steps, if there are any, and then one line for each step.
+func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
+	p, rows := &printer{zone: zone}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
+	for i, s := range o.Steps {
+		rows = append(rows, []any{i + 1, s.Policy, s.Version, fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.when(s.StartedAt), p.when(s.EndedAt), s.Phase})
+		if s.Plan != nil {
+			p.line("STEP %d: %s", i+1, s.Version)
+			_ = s.Plan.Text(&p.b, zone) // writing to a strings.Builder does not fail
+			p.line("")
+		}
+	}
+	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.when(o.From), zone)
+	if len(o.Steps) > 0 {
+		p.line("")
+		p.table(rows)
+	}
+	var trouble, versions []string
+	for i, s := range o.Steps {
+		if s.Phase != string(fleetv1.RolloutSucceeded) {
+			trouble = append(trouble, fmt.Sprintf("step %d: %s", i+1, s.Message))
+		}
+	}
+	p.list("NOT SUCCEEDED", trouble)
+	p.list("WAITING AT THE END", o.Waiting)
+	p.list("INELIGIBLE", o.Ineligible)
+	for _, v := range slices.SortedFunc(maps.Keys(o.Versions), version.CompareReleases) {
+		versions = append(versions, fmt.Sprintf("%s (%d)", format.Line(v), o.Versions[v]))
+	}
+	p.line("")
+	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
+	_, err := io.WriteString(w, p.b.String())
+	return err
+}
+
+func (p *printer) list(title string, lines []string) {
+	if len(lines) > 0 {
+		p.line("\n%s", title)
+	}
+	for _, line := range lines {
+		p.wrapped("  ", "    ", format.Line(line))
+	}
+}

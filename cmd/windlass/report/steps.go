@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// NextVersion is what a policy with several versions does next in one minor version.
+type NextVersion struct {
+	Policy string
+	fleetv1.PolicyStep
+}
+
+// NextVersions returns the steps that have a next version, or that get none although they need one.
+func (r Report) NextVersions() (all []NextVersion) {
+	for _, p := range r.Policies {
+		for _, step := range p.Steps {
+			if step.Next != "" || step.Reason == policy.ReasonStepCancelled {
+				all = append(all, NextVersion{r.name(p.Namespace, p.Name), step})
+			}
+		}
+	}
+	return all
+}
+
+// HasPendingStep reports whether a step starts as soon as the running ones have ended.
+func (p Policy) HasPendingStep() bool {
+	return slices.ContainsFunc(p.Steps, func(s fleetv1.PolicyStep) bool { return s.Reason == policy.ReasonWaitingForStep })
+}
+
+func (p *page) nextVersions() {
+	var rows []format.Row
+	for _, n := range p.NextVersions() {
+		start := none
+		if n.NotBefore != nil {
+			start = n.NotBefore.UTC().Format("2006-01-02 15:04Z")
+		}
+		rows = append(rows, format.Row{Cells: []string{n.Policy, cmp.Or(n.Next, n.Version, n.Minor), start, format.Line(n.Message)}})
+	}
+	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
+	for _, one := range p.Policies {
+		if all := one.Ineligible; all != nil {
+			p.wrap("\n", "", fmt.Sprintf("Policy %s cannot upgrade %s:", p.name(one.Namespace, one.Name), format.Plural(int(all.Count), "selected cluster")))
+			for _, message := range all.Messages {
+				p.wrap("  ", "    ", format.Line(message))
+			}
+		}
+	}
+}
+
+// isCurrentStep reports whether a Rollout is the last one of a step that its policy lists, or is too new to be listed.
+func (x *index) isCurrentStep(ro fleetv1.Rollout) bool {
+	return slices.ContainsFunc(x.Policies, func(p fleetv1.RolloutPolicy) bool {
+		return p.UID == ro.Spec.Policy.UID && (slices.Contains(p.Status.CurrentRollouts(), ro.Name) || ro.Spec.Number > p.Status.Number)
+	})
+}
+
+// stepOf tells the rollouts of a policy with several versions apart.
+func (p *page) stepOf(ro Rollout) string {
+	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {
+		return " " + ro.Version
+	}
+	return ""
+}

@@ -1,0 +1,299 @@
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    controller-gen.kubebuilder.io/version: v0.21.0
+    fleet.windlass.dev/revision: "3"
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/part-of: windlass
+  name: versioncatalogs.fleet.windlass.dev
+spec:
+  group: fleet.windlass.dev
+  names:
+    categories:
+    - windlass
+    kind: VersionCatalog
+    listKind: VersionCatalogList
+    plural: versioncatalogs
+    shortNames:
+    - vc
+    singular: versioncatalog
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.source
+      name: Source
+      type: string
+    - jsonPath: .status.versions[0].version
+      name: Newest
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].reason
+      name: Why
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: VersionCatalog lists the releases that RolloutPolicies of its
+          namespace can follow.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is the desired state.
+            properties:
+              endOfLifeURL:
+                description: endOfLifeURL is a product of endoflife.date, such as
+                  https://endoflife.date/api/v1/products/kubernetes. It is read hourly.
+                maxLength: 512
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.endOfLifeURL: must be an http or https URL without
+                    a user or a query, for example https://endoflife.date/api/v1/products/kubernetes'
+                  rule: self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')
+              minors:
+                description: minors sets end-of-life dates, and overrides those of
+                  endOfLifeURL.
+                items:
+                  description: CatalogMinor is the end of life of a minor version.
+                    It is reported, and forces nothing.
+                  properties:
+                    endOfLife:
+                      description: endOfLife is a date, such as 2026-10-27.
+                      format: date
+                      maxLength: 10
+                      type: string
+                    minor:
+                      description: minor version, such as v1.34.
+                      maxLength: 8
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'minors[].minor: must be a minor version, for example
+                          v1.34'
+                        rule: self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}$')
+                  required:
+                  - endOfLife
+                  - minor
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 100
+                type: array
+                x-kubernetes-list-map-keys:
+                - minor
+                x-kubernetes-list-type: map
+              source:
+                description: 'source is read hourly: Kubernetes, RKE2, K3s or Snap.
+                  Without it only versions counts.'
+                enum:
+                - Kubernetes
+                - RKE2
+                - K3s
+                - Snap
+                type: string
+              url:
+                description: url of a mirror of the source.
+                maxLength: 512
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.url: must be an http or https URL without a user
+                    or a query, for example https://mirror.example.com/release'
+                  rule: self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')
+              versions:
+                description: versions adds or blocks releases.
+                items:
+                  description: ListedVersion is a release that a user has listed.
+                  properties:
+                    blocked:
+                      description: blocked keeps policies from following it, and halts
+                        its rollouts. A version without a build blocks all its builds.
+                      type: boolean
+                    version:
+                      description: version, such as v1.34.2.
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'versions[].version: must be a full Kubernetes version,
+                          for example v1.34.2'
+                        rule: self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')
+                  required:
+                  - version
+                  type: object
+                  x-kubernetes-preserve-unknown-fields: true
+                maxItems: 200
+                type: array
+                x-kubernetes-list-map-keys:
+                - version
+                x-kubernetes-list-type: map
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - message: 'spec: source or versions is required, for example source:
+                Kubernetes'
+              rule: has(self.source) || has(self.versions)
+            - fieldPath: .url
+              message: 'spec.url: requires source, which is the format of the mirror,
+                for example source: Kubernetes'
+              rule: has(self.source) || !has(self.url)
+          status:
+            description: status is the observed state.
+            properties:
+              conditions:
+                description: 'conditions: Ready (the last read of the sources has
+                  succeeded).'
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              minors:
+                description: minors are those of endOfLifeURL.
+                items:
+                  description: CatalogMinor is the end of life of a minor version.
+                    It is reported, and forces nothing.
+                  properties:
+                    endOfLife:
+                      description: endOfLife is a date, such as 2026-10-27.
+                      format: date
+                      maxLength: 10
+                      type: string
+                    minor:
+                      description: minor version, such as v1.34.
+                      maxLength: 8
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'minors[].minor: must be a minor version, for example
+                          v1.34'
+                        rule: self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}$')
+                  required:
+                  - endOfLife
+                  - minor
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
+              nextReadAt:
+                description: nextReadAt is when the sources are read again.
+                format: date-time
+                type: string
+              observedGeneration:
+                description: observedGeneration is the generation that this status
+                  is about.
+                format: int64
+                type: integer
+              source:
+                description: source from which the versions were read.
+                enum:
+                - Kubernetes
+                - RKE2
+                - K3s
+                - Snap
+                type: string
+              versions:
+                description: versions are all that were seen or are listed, the newest
+                  first.
+                items:
+                  description: SeenVersion is a release and its age.
+                  properties:
+                    firstSeen:
+                      description: firstSeen is when the hub first saw it.
+                      format: date-time
+                      type: string
+                    published:
+                      description: published is true if the source has had it, and
+                        false if it is only listed.
+                      type: boolean
+                    version:
+                      description: version, such as v1.34.2.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - firstSeen
+                  - version
+                  type: object
+                maxItems: 600
+                type: array
+                x-kubernetes-list-type: atomic
+            type: object
+        required:
+        - spec
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}

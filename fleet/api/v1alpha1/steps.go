@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Follow takes the versions of a policy from a VersionCatalog.
+type Follow struct {
+	// catalog is the name of a VersionCatalog in this namespace.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.follow.catalog: must be the name of a VersionCatalog, for example upstream"
+	Catalog string `json:"catalog"`
+	// after names a policy of this namespace that must have verified a version first.
+	// +optional
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.follow.after: must be the name of a RolloutPolicy, for example staging"
+	After string `json:"after,omitempty"`
+	// minAge is how long ago the hub must have first seen a version, or after must have verified it. Default: none.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) <= duration('8760h')`,message="target.follow.minAge: must be a duration of up to 8760h, for example 72h"
+	MinAge *metav1.Duration `json:"minAge,omitempty"`
+	// upTo is the highest minor version to which clusters climb, such as v1.35. It is required with minorUpgrade: Allow.
+	// +optional
+	// +kubebuilder:validation:MaxLength=8
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^v1[.][0-9]{1,3}$')`,message="target.follow.upTo: must be a minor version, for example v1.35"
+	UpTo string `json:"upTo,omitempty"`
+}
+
+// HasSteps reports whether a target has several versions, each of which gets its own Rollout.
+func (t Target) HasSteps() bool { return len(t.Versions) > 0 || t.Follow != nil }
+
+// withVersion fills ${version} and ${minor} into a name.
+func withVersion(name, version string) string {
+	major, rest, _ := strings.Cut(strings.TrimPrefix(version, "v"), ".")
+	minor, _, _ := strings.Cut(rest, ".")
+	return strings.NewReplacer("${version}", strings.ReplaceAll(version, "+", "-"), "${minor}", major+"."+minor).Replace(name) // no name has a +
+}
+
+// ForVersion returns the target with one version, which is filled into its channel, its ClusterClass and its templates.
+func (t Target) ForVersion(version string) Target {
+	t.Version, t.Versions, t.Follow, t.ClusterAPI = version, nil, nil, t.ClusterAPI.ForVersion(version)
+	if t.Channel != nil {
+		t.Channel = new(withVersion(*t.Channel, version))
+	}
+	return t
+}
+
+// MaxSteps is the number of minor versions that the status of a policy lists.
+const MaxSteps = 20
+
+// PolicyStep is the state of one minor version in a policy with several versions.
+type PolicyStep struct {
+	// minor version, such as v1.34.
+	// +required
+	// +kubebuilder:validation:MaxLength=8
+	Minor string `json:"minor"`
+	// rollout is the name of its last Rollout, which may have been deleted.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Rollout string `json:"rollout,omitempty"`
+	// version of that Rollout.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Version string `json:"version,omitempty"`
+	// phase of that Rollout.
+	// +optional
+	Phase RolloutPhase `json:"phase,omitempty"`
+	// behind are the clusters that this Rollout leaves behind.
+	// +optional
+	Behind *ClustersBehind `json:"behind,omitempty"`
+	// next is the version that comes next.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Next string `json:"next,omitempty"`
+	// notBefore is the earliest start of next, if that is known.
+	// +optional
+	NotBefore *metav1.Time `json:"notBefore,omitempty"`
+	// reason is what next waits for, or why there is none.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason,omitempty"`
+	// message describes the reason.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+}
+
+// MaxVerified is the number of verified versions that a policy remembers.
+const MaxVerified = 60
+
+// VerifiedVersion is a version whose Rollout has succeeded and has upgraded a cluster.
+type VerifiedVersion struct {
+	// version, such as v1.34.2.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Version string `json:"version"`
+	// at is when the Rollout ended.
+	// +required
+	At metav1.Time `json:"at"`
+}
+
+// IneligibleClusters are selected clusters to which no version of a policy can be applied.
+type IneligibleClusters struct {
+	// count of all of them.
+	// +required
+	// +kubebuilder:validation:Minimum=0
+	Count int32 `json:"count"`
+	// messages name the first ten, each with its reason.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:items:MaxLength=1024
+	Messages []string `json:"messages,omitempty"`
+}
+
+// CurrentRollouts returns the names of the last Rollout of a policy, or of the last one of each step.
+func (s *RolloutPolicyStatus) CurrentRollouts() (names []string) {
+	for _, step := range s.Steps {
+		if step.Rollout != "" {
+			names = append(names, step.Rollout)
+		}
+	}
+	if len(names) == 0 && s.Rollout != "" {
+		return []string{s.Rollout}
+	}
+	return names
+}

@@ -1,0 +1,200 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// VersionCatalog lists the releases that RolloutPolicies of its namespace can follow.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
+// +kubebuilder:resource:shortName=vc,categories=windlass
+// +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=3"
+// +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
+// +kubebuilder:printcolumn:name="Source",type=string,JSONPath=`.spec.source`
+// +kubebuilder:printcolumn:name="Newest",type=string,JSONPath=`.status.versions[0].version`
+// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
+// +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+type VersionCatalog struct {
+	metav1.TypeMeta `json:",inline"`
+	// metadata of the object.
+	// +optional
+	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
+	// spec is the desired state.
+	// +required
+	Spec VersionCatalogSpec `json:"spec"`
+	// status is the observed state.
+	// +optional
+	Status VersionCatalogStatus `json:"status,omitempty,omitzero"`
+}
+
+// VersionCatalogList is a list of VersionCatalogs.
+//
+// +kubebuilder:object:root=true
+type VersionCatalogList struct {
+	metav1.TypeMeta `json:",inline"`
+	// metadata of the list.
+	// +optional
+	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
+	// items of the list.
+	Items []VersionCatalog `json:"items"`
+}
+
+// VersionSource is a publisher of releases.
+// +kubebuilder:validation:Enum=Kubernetes;RKE2;K3s;Snap
+type VersionSource string
+
+// Values of spec.source.
+const (
+	// SourceKubernetes is https://dl.k8s.io/release.
+	SourceKubernetes VersionSource = "Kubernetes"
+	// SourceRKE2 is https://update.rke2.io/v1-release/channels.
+	SourceRKE2 VersionSource = "RKE2"
+	// SourceK3s is https://update.k3s.io/v1-release/channels.
+	SourceK3s VersionSource = "K3s"
+	// SourceSnap is the stable channels of the k8s snap at https://api.snapcraft.io/v2/snaps/info/k8s.
+	SourceSnap VersionSource = "Snap"
+)
+
+// VersionCatalogSpec says where releases come from, and what is known about them.
+//
+// +kubebuilder:validation:XValidation:rule=`has(self.source) || has(self.versions)`,message="spec: source or versions is required, for example source: Kubernetes"
+// +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.url)`,message="spec.url: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".url"
+type VersionCatalogSpec struct {
+	// source is read hourly: Kubernetes, RKE2, K3s or Snap. Without it only versions counts.
+	// +optional
+	Source VersionSource `json:"source,omitempty"`
+	// url of a mirror of the source.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')`,message="spec.url: must be an http or https URL without a user or a query, for example https://mirror.example.com/release"
+	URL string `json:"url,omitempty"`
+	// endOfLifeURL is a product of endoflife.date, such as https://endoflife.date/api/v1/products/kubernetes. It is read hourly.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')`,message="spec.endOfLifeURL: must be an http or https URL without a user or a query, for example https://endoflife.date/api/v1/products/kubernetes"
+	EndOfLifeURL string `json:"endOfLifeURL,omitempty"`
+	// versions adds or blocks releases.
+	// +optional
+	// +listType=map
+	// +listMapKey=version
+	// +kubebuilder:validation:MaxItems=200
+	Versions []ListedVersion `json:"versions,omitempty"`
+	// minors sets end-of-life dates, and overrides those of endOfLifeURL.
+	// +optional
+	// +listType=map
+	// +listMapKey=minor
+	// +kubebuilder:validation:MaxItems=100
+	Minors []CatalogMinor `json:"minors,omitempty"`
+
+	// Unknown are the paths of the fields that were read and that no field here has. No rollout starts from such a catalog.
+	Unknown []string `json:"-"`
+}
+
+// ListedVersion is a release that a user has listed.
+type ListedVersion struct {
+	// version, such as v1.34.2.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}[.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?$')`,message="versions[].version: must be a full Kubernetes version, for example v1.34.2"
+	Version string `json:"version"`
+	// blocked keeps policies from following it, and halts its rollouts. A version without a build blocks all its builds.
+	// +optional
+	Blocked bool `json:"blocked,omitempty"`
+}
+
+// CatalogMinor is the end of life of a minor version. It is reported, and forces nothing.
+type CatalogMinor struct {
+	// minor version, such as v1.34.
+	// +required
+	// +kubebuilder:validation:MaxLength=8
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}$')`,message="minors[].minor: must be a minor version, for example v1.34"
+	Minor string `json:"minor"`
+	// endOfLife is a date, such as 2026-10-27.
+	// +required
+	// +kubebuilder:validation:Format=date
+	// +kubebuilder:validation:MaxLength=10
+	EndOfLife string `json:"endOfLife"`
+}
+
+// MaxCatalogVersions is the number of versions that a catalog remembers.
+const MaxCatalogVersions = 600
+
+// VersionCatalogStatus is what the hub has seen.
+type VersionCatalogStatus struct {
+	// conditions: Ready (the last read of the sources has succeeded).
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MaxItems=16
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	// observedGeneration is the generation that this status is about.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// source from which the versions were read.
+	// +optional
+	Source VersionSource `json:"source,omitempty"`
+	// versions are all that were seen or are listed, the newest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=600
+	Versions []SeenVersion `json:"versions,omitempty"`
+	// minors are those of endOfLifeURL.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	Minors []CatalogMinor `json:"minors,omitempty"`
+	// nextReadAt is when the sources are read again.
+	// +optional
+	NextReadAt *metav1.Time `json:"nextReadAt,omitempty"`
+
+	// Unreadable lists the values that could not be decoded. It is not stored.
+	Unreadable string `json:"-"`
+}
+
+// SeenVersion is a release and its age.
+type SeenVersion struct {
+	// version, such as v1.34.2.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Version string `json:"version"`
+	// firstSeen is when the hub first saw it.
+	// +required
+	FirstSeen metav1.Time `json:"firstSeen"`
+	// published is true if the source has had it, and false if it is only listed.
+	// +optional
+	Published bool `json:"published,omitempty"`
+}
+
+// Reasons of the condition Ready of a VersionCatalog.
+const (
+	// SourceUnavailableReason means that a source did not answer, or not in its format.
+	SourceUnavailableReason = "SourceUnavailable"
+	// SourceWentBackwardsReason means that a source has an older version than before.
+	SourceWentBackwardsReason = "SourceWentBackwards"
+)
+
+// Blocks reports whether a version is blocked.
+func (c *VersionCatalog) Blocks(version string) bool {
+	return slices.ContainsFunc(c.Spec.Versions, func(v ListedVersion) bool {
+		return v.Blocked && (v.Version == version || strings.HasPrefix(version, v.Version+"+"))
+	})
+}
+
+// EndOfLife returns the date for a minor version such as v1.34; empty if it is not known.
+func (c *VersionCatalog) EndOfLife(minor string) string {
+	for _, m := range slices.Concat(c.Spec.Minors, c.Status.Minors) {
+		if m.Minor == minor {
+			return m.EndOfLife
+		}
+	}
+	return ""
+}

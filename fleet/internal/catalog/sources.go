@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package catalog
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+const (
+	maxResponse = 2 << 20
+	// olderMinors is how many minor versions before the newest one are read from the source Kubernetes.
+	olderMinors = 7
+)
+
+var (
+	release = regexp.MustCompile(`^v1\.\d{1,3}\.\d{1,4}(\+[0-9a-z]{1,20})?$`)
+	minorID = regexp.MustCompile(`^v1\.\d{1,3}$`)
+
+	errFormat = errors.New("the response is not in the format of this source")
+)
+
+// statusError is a response other than 200.
+type statusError struct {
+	code       int
+	retryAfter time.Duration
+}
+
+func (e *statusError) Error() string { return fmt.Sprintf("the server returned status %d", e.code) }
+
+// fetcher reads sources. Its errors never quote a response.
+type fetcher struct{ rules outbound.Rules }
+
+func (f fetcher) get(ctx context.Context, url string) ([]byte, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return nil, errors.New("the URL is not valid")
+	}
+	req.Header.Set("Snap-Device-Series", "16") // which the snap store requires
+	req.Header.Set("Accept", "application/json, text/plain")
+	c := http.Client{
+		Transport: &http.Transport{DialContext: f.rules.Dial, Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true, DisableCompression: true},
+		CheckRedirect: func(next *http.Request, via []*http.Request) error {
+			if len(via) > 5 || next.URL.Scheme != "https" && req.URL.Scheme == "https" {
+				return http.ErrUseLastResponse
+			}
+			return nil
+		},
+	}
+	res, err := c.Do(req)
+	if err != nil {
+		return nil, outbound.Describe(err)
+	}
+	defer func() { _ = res.Body.Close() }()
+	if res.StatusCode != http.StatusOK {
+		seconds, _ := strconv.ParseInt(res.Header.Get("Retry-After"), 10, 32)
+		return nil, &statusError{res.StatusCode, time.Duration(seconds) * time.Second}
+	}
+	data, err := io.ReadAll(io.LimitReader(res.Body, maxResponse+1))
+	switch {
+	case err != nil:
+		return nil, outbound.Describe(err)
+	case len(data) > maxResponse:
+		return nil, fmt.Errorf("the response exceeds %d MiB", maxResponse>>20)
+	}
+	return data, nil
+}
+
+func getJSON[T any](ctx context.Context, f fetcher, url string) (value T, err error) {
+	data, err := f.get(ctx, url)
+	if err == nil && json.Unmarshal(data, &value) != nil {
+		err = errFormat
+	}
+	return value, err
+}
+
+// newest returns the newest release of each minor version, as the source has it. It may be of another minor version.
+func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (byMinor map[string]string, err error) {
+	url := func(standard string) string { return strings.TrimSuffix(cmp.Or(spec.URL, standard), "/") }
+	switch spec.Source {
+	case fleetv1.SourceKubernetes:
+		byMinor, err = f.markers(ctx, url("https://dl.k8s.io/release"))
+	case fleetv1.SourceRKE2:
+		byMinor, err = f.channels(ctx, url("https://update.rke2.io/v1-release/channels"))
+	case fleetv1.SourceK3s:
+		byMinor, err = f.channels(ctx, url("https://update.k3s.io/v1-release/channels"))
+	case fleetv1.SourceSnap:
+		byMinor, err = f.snap(ctx, url("https://api.snapcraft.io/v2/snaps/info/k8s")+"?fields=revision,version")
+	}
+	if maps.DeleteFunc(byMinor, func(_, v string) bool { return !release.MatchString(v) }); err == nil && len(byMinor) == 0 {
+		err = errFormat
+	}
+	return byMinor, err
+}
+
+func (f fetcher) markers(ctx context.Context, base string) (map[string]string, error) {
+	marker := func(name string) (string, error) {
+		data, err := f.get(ctx, base+"/"+name+".txt")
+		text := strings.TrimSpace(string(data))
+		if err == nil && !release.MatchString(text) {
+			err = errFormat
+		}
+		return text, err
+	}
+	text, err := marker("stable")
+	if err != nil {
+		return nil, err
+	}
+	stable, err := version.Parse(text)
+	if err != nil {
+		return nil, errFormat
+	}
+	byMinor := map[string]string{stable.Minor(0): text}
+	for i := 1; i <= olderMinors; i++ {
+		minor := stable.Minor(-i)
+		v, err := marker("stable-" + strings.TrimPrefix(minor, "v"))
+		if status, is := errors.AsType[*statusError](err); err != nil && (!is || status.code != http.StatusNotFound) { // a mirror may lack old ones
+			return nil, err
+		}
+		byMinor[minor] = v
+	}
+	return byMinor, nil
+}
+
+func (f fetcher) channels(ctx context.Context, url string) (map[string]string, error) {
+	list, err := getJSON[struct{ Data []struct{ ID, Latest string } }](ctx, f, url)
+	byMinor := map[string]string{}
+	for _, channel := range list.Data {
+		if minorID.MatchString(channel.ID) { // stable and latest have gone back and forth
+			byMinor[channel.ID] = channel.Latest
+		}
+	}
+	return byMinor, err
+}
+
+// snap returns the version that all architectures of a stable channel have reached.
+func (f fetcher) snap(ctx context.Context, url string) (map[string]string, error) {
+	info, err := getJSON[struct {
+		Channels []struct {
+			Channel struct{ Track, Risk string }
+			Version string
+		} `json:"channel-map"`
+	}](ctx, f, url)
+	byMinor := map[string]string{}
+	for _, c := range info.Channels {
+		minor, classic := strings.CutSuffix("v"+c.Channel.Track, "-classic")
+		v := "v" + strings.TrimPrefix(c.Version, "v")
+		if classic && minorID.MatchString(minor) && c.Channel.Risk == "stable" && (byMinor[minor] == "" || version.Newer(byMinor[minor], v)) {
+			byMinor[minor] = v
+		}
+	}
+	return byMinor, err
+}
+
+func (f fetcher) endOfLife(ctx context.Context, url string) (minors []fleetv1.CatalogMinor, err error) {
+	const most = 100
+	product, err := getJSON[struct {
+		Result struct {
+			Releases []struct{ Name, EOLFrom string }
+		}
+	}](ctx, f, url)
+	for _, r := range product.Result.Releases {
+		if _, err := time.Parse(time.DateOnly, r.EOLFrom); err == nil && minorID.MatchString("v"+r.Name) && len(minors) < most {
+			minors = append(minors, fleetv1.CatalogMinor{Minor: "v" + r.Name, EndOfLife: r.EOLFrom})
+		}
+	}
+	if err == nil && len(minors) == 0 {
+		err = errFormat
+	}
+	return slices.Clip(minors), err
+}

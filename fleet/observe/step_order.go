@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// choose returns the Rollout that starts now, and says of the other steps what they wait for.
+func (s Series) choose(steps []*step) (start *fleetv1.RolloutSpec) {
+	var first *step // of steps that run one after another
+	sequential := s.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
+	if i := slices.IndexFunc(steps, (*step).running); i >= 0 && sequential {
+		first = steps[i]
+	}
+	for _, one := range s.inTurn(steps) {
+		// A step that no cluster needs now gets those that climb to it.
+		pending := one.ready != nil || one.Next != "" && one.Reason == policy.ReasonNoNewerVersion
+		if !pending || !s.mayStart(one, first, steps) {
+			continue
+		}
+		one.wait(policy.ReasonWaitingForStep, "its rollout is being created")
+		if start = cmp.Or(start, one.ready); sequential {
+			first = one
+		}
+	}
+	return start
+}
+
+// mayStart reports whether a step starts now, and otherwise gives it the reason.
+func (s Series) mayStart(one, first *step, steps []*step) bool {
+	cancelled := slices.IndexFunc(steps, func(l *step) bool { return l.minor < one.minor && l.needed && l.Phase == fleetv1.RolloutCancelled })
+	switch climbs := s.climbsTo(one.minor); {
+	case first != nil && (one.ready != nil || one.minor > first.minor && climbs):
+		one.wait(policy.ReasonWaitingForStep, "the step to %s must end first", first.Minor)
+	case cancelled >= 0 && climbs:
+		one.wait(policy.ReasonStepCancelled, "rollout %s of an earlier step was cancelled; windlass restart %[1]s continues", steps[cancelled].Rollout)
+	case one.ready == nil:
+		one.Next = ""
+	case s.Policy.Spec.Paused:
+		one.wait(policy.ReasonPaused, "the policy is paused")
+	default:
+		return true
+	}
+	return false
+}
+
+// inTurn returns the steps in ascending order. A policy that follows releases continues above its last step before it returns to the lower
+// ones, whose new patches would otherwise keep clusters from ever climbing.
+func (s Series) inTurn(steps []*step) []*step {
+	last := -1
+	for i, one := range steps {
+		if s.Policy.Spec.Target.Follow != nil && one.last != nil && (last < 0 || one.last.Spec.Number > steps[last].last.Spec.Number) {
+			last = i
+		}
+	}
+	return slices.Concat(steps[last+1:], steps[:last+1])
+}
+
+// inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such, and would miss its next step.
+func (s Series) inventoryLags(now time.Time) bool {
+	const longest = 5 * time.Minute
+	recent := map[string]string{}
+	for _, cu := range s.Inventory.Upgrades {
+		mine := slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.UID == cu.Spec.Rollout.UID && ro.Status.EndedAt != nil })
+		if mine && cu.Status.Phase == fleetv1.UpgradeSucceeded && now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < longest && len(cu.Spec.Owners) > 0 {
+			recent[cu.Spec.WorkloadCluster.Name] = max(recent[cu.Spec.WorkloadCluster.Name], cu.Spec.Owners[0].Version)
+		}
+	}
+	order := policy.Order(s.Policy.Spec.Upgrade.Settings().Order)
+	return slices.ContainsFunc(s.Inventory.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
+		want, found := recent[wc.Name]
+		return found && slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
+			return !all(o.ByKubelet, func(kubelet string) bool { return !version.Newer(want, kubelet) })
+		})
+	})
+}

@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// A policy with several versions has a step for each minor version. Its Rollouts follow each other within a step, and only the last one
+// of a step counts.
+
+// minorNumber returns 34 for v1.34.2, and -1 for a text that is no version.
+func minorNumber(text string) int {
+	var major, minor int
+	if _, err := fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d", &major, &minor); err != nil {
+		return -1
+	}
+	return minor
+}
+
+func minorName(number int) string { return fmt.Sprint("v1.", number) }
+
+// StepTarget returns the target of the Rollout for one version of a policy.
+func StepTarget(t fleetv1.Target, v string) fleetv1.Target {
+	if t.Follow != nil && minorNumber(v) > minorNumber(t.Follow.UpTo) {
+		t.MinorUpgrade = ""
+	}
+	resolved, _ := Resolve(t.ForVersion(v)) // which fails only without a version
+	return resolved
+}
+
+// Wants reports whether the target of a policy is, or includes, that of a Rollout.
+func Wants(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) bool {
+	t, v := p.Spec.Target, spec.Target.Version
+	if !t.HasSteps() {
+		resolved, err := Resolve(t)
+		return err == nil && !spec.Step && equality.Semantic.DeepEqual(resolved, spec.Target)
+	}
+	return spec.Step && (t.Follow != nil || slices.Contains(t.Versions, v)) && equality.Semantic.DeepEqual(StepTarget(t, v), spec.Target)
+}
+
+// Supersedes reports whether a Rollout takes the place of another one of the same policy.
+func Supersedes(a, b *fleetv1.Rollout) bool {
+	if !a.Spec.Step || !b.Spec.Step {
+		return a.Spec.Number > b.Spec.Number
+	}
+	sameStep := minorNumber(a.Spec.Target.Version) == minorNumber(b.Spec.Target.Version)
+	return sameStep && cmp.Or(cmp.Compare(a.Spec.Number, b.Spec.Number), cmp.Compare(a.Name, b.Name)) > 0 // a restart may get the same number
+}
+
+// lastOfStep returns the last Rollout of a policy for a minor version, or nil.
+func lastOfStep(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, minor int) (last *fleetv1.Rollout) {
+	for _, ro := range rollouts {
+		if ro.Spec.Policy.UID == p.UID && ro.Spec.Step && minorNumber(ro.Spec.Target.Version) == minor && (last == nil || Supersedes(ro, last)) {
+			last = ro
+		}
+	}
+	return last
+}
+
+// PlanInput is PlanInput for the Rollout. That of a step has only the clusters of its minor version, and those that climb to it.
+func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
+	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
+	if err != nil || !h.Rollout.Spec.Step {
+		return in, err
+	}
+	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(c, in.Target) })
+	unfinished := h.unfinishedEarlier()
+	for i := range in.Candidates {
+		c := &in.Candidates[i]
+		if why := unfinished(c); why != "" {
+			c.Refusal, c.CanaryMatch = policy.Waiting{Reason: policy.ReasonEarlierStepUnfinished, Message: why}, false
+		}
+	}
+	in.NoCanaries = in.NoCanaries || !slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
+	return in, nil
+}
+
+// minorOf is the newest minor version in the control plane of a cluster; -1 if that is not known.
+func minorOf(c plan.Candidate) int {
+	minor := -1
+	for _, v := range c.ControlPlaneVersions {
+		minor = max(minor, minorNumber(v))
+	}
+	return minor
+}
+
+func inStep(c plan.Candidate, t plan.Target) bool {
+	ahead := slices.ContainsFunc(c.ControlPlaneVersions, func(v string) bool { return version.Newer(v, t.Version) })
+	below := minorNumber(t.Version) - minorOf(c)
+	return !ahead && (below == 0 || below == 1 && t.MinorUpgrade)
+}
+
+// unfinishedEarlier returns a function that says why a cluster may not climb from the previous step; empty if it may.
+func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
+	minor, lost := minorNumber(h.Rollout.Spec.Target.Version)-1, map[string]bool{}
+	previous := lastOfStep(h.Policy, h.Rollouts, minor)
+	if previous == nil || !Wants(h.Policy, previous.Spec) {
+		return func(*plan.Candidate) string { return "" }
+	}
+	for _, cu := range h.Upgrades {
+		if cu.Spec.Rollout.UID == previous.UID {
+			lost[cu.Spec.WorkloadCluster.Name] = cu.Status.Phase != fleetv1.UpgradeSucceeded
+		}
+	}
+	return func(c *plan.Candidate) string {
+		versions, want := c.ControlPlaneVersions, previous.Spec.Target.Version
+		if policy.Order(h.Policy.Spec.Upgrade.Settings().Order) != policy.ControlPlaneOnly {
+			versions = slices.Concat(versions, c.WorkerVersions)
+		}
+		if minorOf(*c) != minor || !lost[c.ID] && !slices.ContainsFunc(versions, func(v string) bool { return !version.Fits(v, want) }) {
+			return ""
+		}
+		return fmt.Sprintf("it has not completed the step to %s; windlass restart %s includes it", want, previous.Name)
+	}
+}
+
+// laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout.
+func laterSteps(h Hub) (later []fleetv1.ClusterAPITarget) {
+	t, own := h.Policy.Spec.Target, h.Rollout.Spec.Target
+	for _, v := range t.Versions {
+		next := t.ClusterAPI.ForVersion(v)
+		if own.MinorUpgrade == fleetv1.MinorUpgradeAllow && version.LaterMinor(v, own.Version) && !equality.Semantic.DeepEqual(next, own.ClusterAPI) {
+			later = append(later, *next)
+		}
+	}
+	return later
+}
+
+// onlyNewest reports whether a target installs whatever is the newest release of a minor version.
+func onlyNewest(t fleetv1.Target) bool {
+	return t.Channel != nil && !strings.Contains(*t.Channel, "${version}")
+}
+
+// blocked says why the catalog forbids the version of the Rollout; empty if it does not.
+func (h Hub) blocked() string {
+	if h.Catalog == nil || h.Policy == nil {
+		return ""
+	}
+	own := h.Rollout.Spec.Target.Version
+	if h.Catalog.Blocks(own) {
+		return fmt.Sprintf("VersionCatalog %s blocks %s", h.Catalog.Name, own)
+	}
+	i := slices.IndexFunc(h.Catalog.Status.Versions, func(v fleetv1.SeenVersion) bool { return minorNumber(v.Version) == minorNumber(own) })
+	if i >= 0 && onlyNewest(h.Policy.Spec.Target) && h.Catalog.Blocks(h.Catalog.Status.Versions[i].Version) {
+		return fmt.Sprintf("VersionCatalog %s blocks %s, which the channel now installs", h.Catalog.Name, h.Catalog.Status.Versions[i].Version)
+	}
+	return ""
+}
+
+// countSibling counts an upgrade in progress if it is of another Rollout of the same policy.
+func (b *builder) countSibling(cu *fleetv1.ClusterUpgrade) {
+	switch own := &b.hub.Rollout.Spec; {
+	case !b.hub.Siblings[cu.Spec.Rollout.UID]:
+	case own.Step && len(cu.Spec.Owners) > 0 && minorNumber(cu.Spec.Owners[0].Version) != minorNumber(own.Target.Version):
+		b.besideActive++
+	default:
+		b.otherActive++
+	}
+}

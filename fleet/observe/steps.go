@@ -1,0 +1,265 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// Series is everything that the next Rollout of a policy with several versions depends on.
+type Series struct {
+	Policy *fleetv1.RolloutPolicy
+	// Catalog and After are those that target.follow names; nil if they do not exist.
+	Catalog *fleetv1.VersionCatalog
+	After   *fleetv1.RolloutPolicy
+	// Rollouts of the policy, and the Inventory with the ClusterUpgrades of the namespace.
+	Rollouts  []*fleetv1.Rollout
+	Inventory Inventory
+}
+
+// Steps is the decision about a Series.
+type Steps struct {
+	// Steps are in the order of their minor versions.
+	Steps []fleetv1.PolicyStep
+	// Start is the Rollout to create now, if any. Others may follow once it exists.
+	Start *fleetv1.RolloutSpec
+	// Selected counts the clusters of the policy, and Ineligible names those that no step includes.
+	Selected   int
+	Ineligible []string
+	// Problem is why the policy is not ready.
+	Problem policy.Waiting
+	// Recheck is when the decision changes without an event; zero if it does not.
+	Recheck time.Time
+}
+
+// BehindPause is how long after the end of a Rollout the next one may begin for clusters that are behind.
+const BehindPause = time.Hour
+
+// step is one minor version while it is decided.
+type step struct {
+	fleetv1.PolicyStep
+
+	minor int
+	// last is its last Rollout, unless that was deleted or is no longer wanted.
+	last *fleetv1.Rollout
+	// ready is the Rollout that could start, if no other step stood in its way.
+	ready      *fleetv1.RolloutSpec
+	ineligible []plan.Ineligible
+	// open means that it has a version, so that clusters can climb through it. needed means that a cluster has its minor version or climbs to it.
+	open, needed bool
+}
+
+func (s *step) running() bool { return s.last != nil && s.last.Status.EndedAt == nil }
+
+func (s *step) wait(reason, format string, args ...any) {
+	s.Reason, s.Message = reason, fleetv1.Bound(fmt.Sprintf(format, args...))
+}
+
+// NextSteps decides which version of a policy is next in each minor version, and which Rollout starts now.
+func NextSteps(s Series, now time.Time) Steps {
+	in, err := PlanInput(&s.Policy.Spec, StepTarget(s.Policy.Spec.Target, "v1.0.0"), s.Inventory)
+	problem := s.problem(in, err)
+	if problem.Reason != "" {
+		return Steps{Steps: s.Policy.Status.Steps, Problem: problem}
+	}
+	var steps []*step
+	d := Steps{Selected: len(in.Candidates)}
+	for _, minor := range s.minors(in.Candidates) {
+		one := s.newStep(minor)
+		s.decide(one, now)
+		one.needed = one.running() || slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return s.reaches(c, minor, steps) })
+		steps = append(steps, one)
+	}
+	d.Start, d.Ineligible = s.choose(steps), s.ineligible(in.Candidates, steps)
+	for _, one := range steps {
+		if !one.needed && one.Reason == policy.ReasonStepCancelled {
+			one.wait(policy.ReasonNoNewerVersion, "no cluster needs it")
+		}
+		if listed := one.needed || one.Rollout != "" && s.Catalog == nil; listed && len(d.Steps) < fleetv1.MaxSteps {
+			d.Steps, d.Recheck = append(d.Steps, one.PolicyStep), policy.Earlier(d.Recheck, fleetv1.Instant(one.NotBefore))
+		}
+	}
+	if d.Start != nil && s.inventoryLags(now) {
+		d.Start, d.Recheck = nil, now.Add(2*time.Second)
+	}
+	return d
+}
+
+func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
+	problem := func(reason, format string, args ...any) policy.Waiting {
+		return policy.Waiting{Reason: reason, Message: fmt.Sprintf(format, args...)}
+	}
+	switch f := cmp.Or(s.Policy.Spec.Target.Follow, &fleetv1.Follow{}); {
+	case invalid != nil:
+		return problem(policy.ReasonInvalid, "%v", invalid)
+	case f.Catalog != "" && s.Catalog == nil:
+		return problem(policy.ReasonInvalid, "spec.target.follow.catalog: VersionCatalog %s does not exist; create it, or correct the name", f.Catalog)
+	case f.Catalog != "" && s.Catalog.Spec.WhyUnknown() != "":
+		return problem(policy.ReasonUnknownField, "VersionCatalog %s: %s", f.Catalog, s.Catalog.Spec.WhyUnknown())
+	case f.After != "" && s.After == nil:
+		return problem(policy.ReasonInvalid, "spec.target.follow.after: RolloutPolicy %s does not exist; create it, or correct the name", f.After)
+	case len(in.AbsentCanaries)+len(in.AbsentNames) > 0:
+		return problem(policy.ReasonClusterNotFound, "no selected cluster matches %s: correct the policy", policy.JoinNames(slices.Concat(in.AbsentCanaries, in.AbsentNames)))
+	case len(in.Candidates) == 0:
+		return problem(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
+	}
+	return policy.Waiting{}
+}
+
+// minors returns the minor versions of the policy in ascending order.
+func (s Series) minors(clusters []plan.Candidate) (all []int) {
+	t := s.Policy.Spec.Target
+	for _, v := range t.Versions {
+		all = append(all, minorNumber(v))
+	}
+	for _, c := range clusters {
+		for minor := minorOf(c); t.Follow != nil && minor >= 0 && minor <= max(minorOf(c), minorNumber(t.Follow.UpTo)) && !slices.Contains(all, minor); minor++ {
+			all = append(all, minor)
+		}
+	}
+	for _, ro := range s.Rollouts {
+		if ro.Status.EndedAt == nil && Wants(s.Policy, ro.Spec) {
+			all = append(all, minorNumber(ro.Spec.Target.Version))
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(all)))
+}
+
+func (s Series) climbsTo(minor int) bool {
+	return StepTarget(s.Policy.Spec.Target, minorName(minor)+".0").MinorUpgrade == fleetv1.MinorUpgradeAllow
+}
+
+// reaches reports whether a cluster has a minor version, or climbs to it through the lower steps.
+func (s Series) reaches(c plan.Candidate, minor int, lower []*step) bool {
+	from := minorOf(c)
+	through := slices.IndexFunc(lower, func(l *step) bool { return l.minor > from })
+	between := map[bool]int{true: len(lower) - through}[through >= 0]
+	return from == minor || from < minor && s.climbsTo(minor) && between == minor-from-1
+}
+
+// newStep finds the last Rollout of a minor version. One that was deleted before its end counts as cancelled.
+func (s Series) newStep(minor int) *step {
+	one := &step{minor: minor}
+	one.Minor = minorName(minor)
+	last := lastOfStep(s.Policy, s.Rollouts, minor)
+	for _, was := range s.Policy.Status.Steps {
+		exists := slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Name == was.Rollout })
+		replaced := last != nil && last.Spec.Number > s.Policy.Status.Number
+		wanted := s.Policy.Spec.Target.Follow != nil || slices.Contains(s.Policy.Spec.Target.Versions, was.Version)
+		if was.Minor == one.Minor && was.Rollout != "" && !exists && !replaced && wanted {
+			if one.Rollout, one.Version, one.Phase = was.Rollout, was.Version, was.Phase; !completed(was.Phase) {
+				one.Phase = fleetv1.RolloutCancelled
+			}
+			return one
+		}
+	}
+	if last != nil && Wants(s.Policy, last.Spec) && last.Status.Phase != fleetv1.RolloutSuperseded {
+		one.last, one.Rollout, one.Version, one.Phase = last, last.Name, last.Spec.Target.Version, cmp.Or(last.Status.Phase, fleetv1.RolloutPlanning)
+	}
+	return one
+}
+
+func completed(p fleetv1.RolloutPhase) bool {
+	return p == fleetv1.RolloutSucceeded || p == fleetv1.RolloutCompletedWithFailures
+}
+
+// next returns the version that follows that of the last Rollout, and what it waits for.
+func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
+	t := s.Policy.Spec.Target
+	if t.Follow == nil {
+		i := slices.IndexFunc(t.Versions, func(v string) bool { return minorNumber(v) == one.minor })
+		return map[bool]string{true: t.Versions[i]}[one.Version == ""], policy.Waiting{}
+	}
+	var releases []plan.Release
+	for _, v := range s.Catalog.Status.Versions {
+		r := plan.Release{Version: v.Version, FirstSeen: v.FirstSeen.Time, Blocked: s.Catalog.Blocks(v.Version)}
+		for _, verified := range cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status.Verified {
+			if verified.Version == v.Version {
+				r.Verified = verified.At.Time
+			}
+		}
+		if minorNumber(v.Version) == one.minor {
+			releases = append(releases, r)
+		}
+	}
+	if len(releases) == 0 {
+		return "", policy.Waiting{Reason: policy.ReasonNoVersion, Message: fmt.Sprintf("VersionCatalog %s has no release of %s", t.Follow.Catalog, one.Minor)}
+	}
+	return plan.Following{After: t.Follow.After, MinAge: value(t.Follow.MinAge).Duration, OnlyNewest: onlyNewest(t)}.Next(releases, one.Version, now)
+}
+
+// decide finds out what a step could do by itself.
+func (s Series) decide(one *step, now time.Time) {
+	next, why := s.next(one, now)
+	one.Next, one.Reason, one.Message, one.NotBefore = next, why.Reason, why.Message, fleetv1.WholeSeconds(why.Until)
+	one.open, one.Behind = why.Reason != policy.ReasonNoVersion, s.behind(one.last)
+	cancelled := one.Phase == fleetv1.RolloutCancelled
+	switch {
+	case one.running() && next != "" && why.Reason == "":
+		one.wait(policy.ReasonWaitingForStep, "rollout %s must end first", one.Rollout)
+	case one.running():
+	case next != "" && why.Reason == "":
+		s.prepare(one, next, false)
+	case cancelled && next == "":
+		one.wait(policy.ReasonStepCancelled, "rollout %s was cancelled; windlass restart %[1]s upgrades to %s again", one.Rollout, one.Version)
+	case s.upgradesBehind(one, now):
+		waiting := one.PolicyStep
+		s.prepare(one, one.Version, true)
+		one.PolicyStep = waiting
+	}
+	if one.Next == "" && one.Reason == "" && !one.running() {
+		one.wait(policy.ReasonNoNewerVersion, "there is no newer version")
+	}
+}
+
+func (s Series) behind(last *fleetv1.Rollout) *fleetv1.ClustersBehind {
+	if last == nil || last.Status.Plan == nil {
+		return nil
+	}
+	paths, _ := Behind(s.hub(last), Inventory{Members: s.Inventory.Members, Clusters: s.Inventory.Clusters}) // the policy is valid
+	return &fleetv1.ClustersBehind{Count: int32(len(paths)), Clusters: paths[:min(len(paths), 10)]}
+}
+
+func (s Series) upgradesBehind(one *step, now time.Time) bool {
+	asked := s.Policy.Spec.CatchUp != nil && s.Policy.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+	return asked && one.last != nil && completed(one.Phase) && now.Sub(one.last.Status.EndedAt.Time) >= BehindPause && s.hub(one.last).blocked() == ""
+}
+
+func (s Series) hub(ro *fleetv1.Rollout) Hub {
+	return Hub{Rollout: ro, Policy: s.Policy, Catalog: s.Catalog, Rollouts: s.Rollouts, Upgrades: s.Inventory.Upgrades}
+}
+
+// prepare makes a step ready if a Rollout of a version would have something to do or to report.
+func (s Series) prepare(one *step, v string, behind bool) {
+	p := s.Policy
+	ro := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{
+		Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: StepTarget(p.Spec.Target, v), Number: NextNumber(p, s.Rollouts), Step: true, Behind: behind,
+	}}
+	in, _ := s.hub(ro).Input(s.Inventory) // the policy is valid
+	made, err := plan.Make(in)
+	if made.Patch+made.Minor > 0 || err != nil && len(in.Candidates) > 0 && !behind {
+		one.ready = &ro.Spec
+		return
+	}
+	one.ineligible = made.Ineligible
+	one.wait(policy.ReasonNoNewerVersion, "no cluster needs %s", v)
+}
+
+// NextNumber returns the number of the next Rollout of a policy.
+func NextNumber(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) int64 {
+	highest := p.Status.Number
+	for _, ro := range rollouts {
+		if ro.Spec.Policy.UID == p.UID {
+			highest = max(highest, ro.Spec.Number)
+		}
+	}
+	return highest + 1
+}

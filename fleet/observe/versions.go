@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// FleetVersion is the clusters of a namespace whose oldest kubelet has one version, compared with a catalog.
+type FleetVersion struct {
+	Namespace string   `json:"namespace"`
+	Version   string   `json:"version"`
+	Clusters  []string `json:"clusters"`
+	// Catalog is empty if none has releases of this minor version and distribution.
+	Catalog string `json:"catalog,omitempty"`
+	// Newest is the newest release of the minor version that is not blocked. PatchesBehind is the difference of the patch numbers, or 1
+	// for a later build.
+	Newest        string    `json:"newest,omitempty"`
+	PatchesBehind int       `json:"patchesBehind"`
+	Blocked       bool      `json:"blocked,omitempty"`
+	EndOfLife     time.Time `json:"endOfLife,omitzero"`
+}
+
+// OldestKubelet returns the oldest version that a machine of a cluster runs; empty if none is known.
+func OldestKubelet(wc *fleetv1.WorkloadCluster) (oldest string) {
+	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, v := range o.ByKubelet {
+			if minorNumber(v.Name) >= 0 && (oldest == "" || version.CompareReleases(v.Name, oldest) < 0) {
+				oldest = v.Name
+			}
+		}
+	}
+	return oldest
+}
+
+// FleetVersions groups clusters by version, the newest first.
+func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) []FleetVersion {
+	type kind struct {
+		namespace, version string
+		snap               bool
+	}
+	compared, groups := map[kind]FleetVersion{}, map[[3]string]FleetVersion{}
+	catalogs = slices.SortedFunc(slices.Values(catalogs), func(a, b *fleetv1.VersionCatalog) int { return strings.Compare(a.Name, b.Name) })
+	for _, wc := range clusters {
+		k := kind{wc.Namespace, cmp.Or(OldestKubelet(wc), unknown), SupportsInPlace(wc)}
+		v, found := compared[k]
+		if !found {
+			v = compare(FleetVersion{Namespace: k.namespace, Version: k.version}, catalogs, k.snap)
+			compared[k] = v
+		}
+		key := [3]string{v.Namespace, v.Version, v.Catalog}
+		v.Clusters = groups[key].Clusters
+		v.Clusters = append(v.Clusters, wc.Path())
+		groups[key] = v
+	}
+	for _, v := range groups {
+		slices.Sort(v.Clusters)
+	}
+	return slices.SortedFunc(maps.Values(groups), func(a, b FleetVersion) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), version.CompareReleases(b.Version, a.Version), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Catalog, b.Catalog))
+	})
+}
+
+// compare uses the first catalog that knows the minor version and the distribution. One of the snap comes first for clusters that run it.
+func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) FleetVersion {
+	related := func(seen fleetv1.SeenVersion) bool {
+		return minorNumber(seen.Version) == minorNumber(v.Version) && version.SameDistribution(seen.Version, v.Version)
+	}
+	var c *fleetv1.VersionCatalog
+	for _, other := range catalogs {
+		ofSnap := other.Spec.Source == fleetv1.SourceSnap
+		if other.Namespace == v.Namespace && (snap || !ofSnap) && slices.ContainsFunc(other.Status.Versions, related) &&
+			(c == nil || ofSnap && c.Spec.Source != fleetv1.SourceSnap) {
+			c = other
+		}
+	}
+	if c == nil {
+		return v
+	}
+	v.Catalog, v.Blocked = c.Name, c.Blocks(v.Version)
+	v.EndOfLife, _ = time.Parse(time.DateOnly, c.EndOfLife(version.MinorOf(v.Version)))
+	if i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return related(seen) && !c.Blocks(seen.Version) }); i >= 0 {
+		v.Newest = c.Status.Versions[i].Version
+	}
+	if v.Newest != "" && version.CompareReleases(v.Newest, v.Version) > 0 {
+		v.PatchesBehind = max(1, patchNumber(v.Newest)-patchNumber(v.Version))
+	}
+	return v
+}
+
+func patchNumber(text string) (patch int) {
+	var major, minor int
+	_, _ = fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d.%d", &major, &minor, &patch) // 0 without one
+	return patch
+}
+
+// WithListed returns the versions of a catalog with those that it lists now, the newest first. New ones were first seen now.
+func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []fleetv1.SeenVersion {
+	seen := map[string]fleetv1.SeenVersion{}
+	add := func(v string, isPublished bool) {
+		i := slices.IndexFunc(c.Status.Versions, func(old fleetv1.SeenVersion) bool { return old.Version == v })
+		entry := fleetv1.SeenVersion{Version: v, FirstSeen: *fleetv1.WholeSeconds(now), Published: isPublished || seen[v].Published}
+		if i >= 0 {
+			entry.FirstSeen = c.Status.Versions[i].FirstSeen
+		}
+		seen[v] = entry
+	}
+	for _, old := range c.Status.Versions {
+		if old.Published && c.Status.Source == c.Spec.Source {
+			add(old.Version, true)
+		}
+	}
+	for _, v := range published {
+		add(v, true)
+	}
+	for _, v := range c.Spec.Versions {
+		if !v.Blocked || c.Spec.Source == "" { // one that is blocked before its release has no age yet
+			add(v.Version, false)
+		}
+	}
+	all := slices.SortedFunc(maps.Values(seen), func(a, b fleetv1.SeenVersion) int {
+		return cmp.Or(version.CompareReleases(b.Version, a.Version), strings.Compare(b.Version, a.Version))
+	})
+	return all[:min(len(all), fleetv1.MaxCatalogVersions)]
+}

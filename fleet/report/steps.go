@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// catalogGrace is how long a catalog may fail before its policies require action.
+const catalogGrace = 24 * time.Hour
+
+// Steps is the status of a policy with several versions.
+func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.RolloutPolicyStatus {
+	p := series.Policy
+	s := fleetv1.RolloutPolicyStatus{
+		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
+		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Steps: d.Steps, Verified: observe.Verified(p, series.Rollouts),
+		Behind: &fleetv1.ClustersBehind{},
+	}
+	if f := p.Spec.Target.Follow; f != nil {
+		s.Target = "follow=" + f.Catalog
+	}
+	s.Target = fleetv1.BoundTo(330, s.Target)
+	behind := map[string]int{}
+	for _, step := range d.Steps {
+		s.Rollout = cmp.Or(step.Rollout, s.Rollout)
+		b := cmp.Or(step.Behind, &fleetv1.ClustersBehind{})
+		s.Behind.Count += b.Count
+		for _, path := range b.Clusters {
+			if behind[path]++; behind[path] > 1 { // in the step of its minor version, and in the next
+				s.Behind.Count--
+			} else if len(s.Behind.Clusters) < 10 {
+				s.Behind.Clusters = append(s.Behind.Clusters, path)
+			}
+		}
+	}
+	if len(d.Ineligible) > 0 {
+		s.Ineligible = &fleetv1.IneligibleClusters{Count: int32(len(d.Ineligible))}
+		for _, message := range d.Ineligible[:min(len(d.Ineligible), 10)] {
+			s.Ineligible.Messages = append(s.Ineligible.Messages, fleetv1.Bound(message))
+		}
+	}
+	ready := metav1.Condition{
+		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason, ObservedGeneration: p.Generation,
+		LastTransitionTime: metav1.NewTime(now), Message: fmt.Sprintf("%s in %s", text.Count(d.Selected, "cluster"), text.Count(len(d.Steps), "step")),
+	}
+	if why := cmp.Or(d.Problem, stalled(series, d, now)); why.Reason != "" {
+		ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, why.Reason, fleetv1.Bound(why.Message)
+	}
+	meta.SetStatusCondition(&s.Conditions, ready)
+	return s
+}
+
+// stalled is why a valid policy does not keep its clusters up to date.
+func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
+	if s.Catalog != nil {
+		c := meta.FindStatusCondition(s.Catalog.Status.Conditions, fleetv1.ReadyCondition)
+		if c != nil && c.Status == metav1.ConditionFalse && (now.Sub(c.LastTransitionTime.Time) >= catalogGrace || len(s.Catalog.Status.Versions) == 0) {
+			return policy.Waiting{Reason: policy.ReasonCatalogNotReady, Message: fmt.Sprintf("VersionCatalog %s: %s", s.Catalog.Name, c.Message)}
+		}
+		if c == nil && len(s.Catalog.Status.Versions) == 0 {
+			return policy.Waiting{Reason: policy.ReasonPlanning, Message: fmt.Sprintf("VersionCatalog %s has not been read yet", s.Catalog.Name)}
+		}
+	}
+	if d.Selected > 0 && len(d.Ineligible) == d.Selected {
+		return policy.Waiting{Reason: policy.ReasonNoClusters, Message: "no version can be applied to any selected cluster: " + d.Ineligible[0]}
+	}
+	for _, step := range d.Steps {
+		if step.Reason == policy.ReasonStepCancelled && s.Catalog == nil {
+			return policy.Waiting{Reason: string(fleetv1.RolloutCancelled), Message: step.Message}
+		}
+	}
+	return policy.Waiting{}
+}

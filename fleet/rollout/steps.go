@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/catalog"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Catalogs is the controller that keeps VersionCatalogs up to date.
+type Catalogs = catalog.Reconciler
+
+// reconcileSteps creates the next Rollout of a policy with several versions, or else reports its steps.
+func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
+	s, err := r.readSeries(ctx, p)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	now := r.Clock.Now()
+	d := observe.NextSteps(s, now)
+	if why := missingInventory(s.Inventory); why != "" && (d.Start != nil || d.Problem.Reason != "") {
+		d.Start, d.Problem, d.Recheck = nil, policy.Waiting{Reason: policy.ReasonInventoryIncomplete, Message: why}, now.Add(2*time.Second)
+	}
+	if d.Start != nil {
+		if inherited, err := r.inheritCancellation(ctx, s, &d); err != nil {
+			return reconcile.Result{}, err
+		} else if !inherited {
+			return reconcile.Result{RequeueAfter: staleCacheDelay}, client.IgnoreNotFound(r.startStep(ctx, s, now))
+		}
+	}
+	if why, err := r.calendars(ctx, p); err != nil {
+		return reconcile.Result{}, err
+	} else if why != nil {
+		d.Problem = cmp.Or(d.Problem, policy.Waiting{Reason: why.reason, Message: why.message})
+	}
+	_, err = objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.Steps(s, d, now))
+	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(d.Recheck, now))}, client.IgnoreNotFound(err)
+}
+
+func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPolicy) (s observe.Series, err error) {
+	s.Policy = p
+	if s.Inventory, err = inventory(ctx, r.Hub, p.Namespace); err != nil {
+		return s, err
+	}
+	if s.Inventory.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, p.Namespace); err != nil {
+		return s, err
+	}
+	if s.Rollouts, err = rolloutsOf(ctx, r.Hub, p); err != nil || p.Spec.Target.Follow == nil {
+		return s, err
+	}
+	if s.Catalog, err = optional[fleetv1.VersionCatalog](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.Catalog); err != nil {
+		return s, err
+	}
+	s.After, err = optional[fleetv1.RolloutPolicy](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.After)
+	return s, err
+}
+
+// optional returns an object; nil if it has no name or does not exist.
+func optional[T any, P interface {
+	*T
+	client.Object
+}](ctx context.Context, c client.Reader, namespace, name string) (o P, err error) {
+	if name == "" {
+		return o, nil
+	}
+	found := P(new(T))
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, found); err != nil {
+		return o, client.IgnoreNotFound(err)
+	}
+	return found, nil
+}
+
+// inheritCancellation keeps the next step from starting if an earlier policy of the same name had its target, and that was cancelled or
+// has not ended. To delete a policy and to create it again is not a new intent.
+func (r *PolicyReconciler) inheritCancellation(ctx context.Context, s observe.Series, d *observe.Steps) (bool, error) {
+	p, target := s.Policy, d.Start.Target
+	all, err := objects.List[fleetv1.Rollout](ctx, r.Live, client.InNamespace(p.Namespace), client.MatchingLabels{observe.PolicyLabel: p.Name})
+	if err != nil {
+		return false, err
+	}
+	for _, ro := range all {
+		if ro.Spec.Policy.UID != p.UID && ro.Status.EndedAt == nil && sameTarget(ro.Spec.Target, target) {
+			d.Problem = policy.Waiting{Reason: policy.ReasonPlanning, Message: fmt.Sprintf("waiting for Rollout %s, of a deleted policy with this name, to end", ro.Name)}
+			return true, nil
+		}
+	}
+	last, err := record.Last(ctx, r.Live, client.ObjectKeyFromObject(p), target)
+	i := slices.IndexFunc(d.Steps, func(step fleetv1.PolicyStep) bool { return step.Next == target.Version })
+	if err != nil || i < 0 || last == nil || last.Spec.Phase != fleetv1.RolloutCancelled || fleetv1.Instant(last.Spec.CreatedAt).After(p.CreationTimestamp.Time) {
+		return false, err
+	}
+	d.Steps[i].Rollout, d.Steps[i].Version, d.Steps[i].Phase = last.Spec.Rollout.Name, target.Version, fleetv1.RolloutCancelled
+	d.Recheck = r.Clock.Now().Add(staleCacheDelay)
+	return true, nil
+}
+
+// startStep decides again without the cache, which may lack the last Rollout, and creates the next one.
+func (r *PolicyReconciler) startStep(ctx context.Context, s observe.Series, now time.Time) (err error) {
+	p := &fleetv1.RolloutPolicy{}
+	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(s.Policy), p); err != nil || p.ResourceVersion != s.Policy.ResourceVersion {
+		return err
+	}
+	cached := len(s.Rollouts)
+	if s.Rollouts, err = rolloutsOf(ctx, r.Live, p); err != nil || len(s.Rollouts) != cached {
+		return err
+	}
+	start := observe.NextSteps(s, now).Start
+	if start == nil {
+		return nil
+	}
+	ro := newRollout(p, start.Target, start.Number)
+	ro.Spec.Behind = start.Behind
+	return objects.Create(ctx, r.Hub, ro)
+}
+
+// readCatalog reads the VersionCatalog that the policy of a Rollout follows.
+func (r *Reconciler) readCatalog(ctx context.Context, h *observe.Hub) (err error) {
+	if h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
+		h.Catalog, err = optional[fleetv1.VersionCatalog](ctx, r.Hub, h.Policy.Namespace, h.Policy.Spec.Target.Follow.Catalog)
+	}
+	return err
+}
+
+// followers returns requests for the policies that follow a catalog or another policy.
+func (r *PolicyReconciler) followers(ctx context.Context, o client.Object) []reconcile.Request {
+	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(p *fleetv1.RolloutPolicy) bool {
+		f := p.Spec.Target.Follow
+		return f != nil && (f.Catalog == o.GetName() || f.After == o.GetName())
+	})
+}
+
+// restartableStep returns the target that a Restart of a Rollout starts again although that does not exist.
+func restartableStep(p *fleetv1.RolloutPolicy, name string) (fleetv1.Target, bool) {
+	for _, step := range p.Status.Steps {
+		if step.Rollout == name {
+			return observe.StepTarget(p.Spec.Target, step.Version), true
+		}
+	}
+	return fleetv1.Target{}, false
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Release is a version of one minor version that a policy may follow.
+type Release struct {
+	Version   string
+	FirstSeen time.Time
+	Blocked   bool
+	// Verified is when the policy that is followed has verified it; zero if it has not.
+	Verified time.Time
+}
+
+// Following says which releases a policy takes.
+type Following struct {
+	// After is the policy that must have verified a release, if any.
+	After  string
+	MinAge time.Duration
+	// OnlyNewest means that no other release than the newest one can be installed, as with a snap channel.
+	OnlyNewest bool
+}
+
+// Next returns the newest release after last that may start now. If there is none, it returns the one that is expected first, and what
+// that waits for. Both are empty if no release is left.
+func (f Following) Next(releases []Release, last string, now time.Time) (next string, why policy.Waiting) {
+	releases = slices.SortedFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
+	if f.OnlyNewest {
+		releases = releases[:min(1, len(releases))]
+	}
+	for _, r := range releases {
+		if last != "" && version.CompareReleases(r.Version, last) <= 0 {
+			break
+		}
+		switch w := f.wait(r, now); {
+		case w.Reason == "":
+			return r.Version, w
+		case r.Blocked && why.Reason == "":
+			why = w
+		case !r.Blocked && (next == "" || !w.Until.IsZero() && policy.Earlier(why.Until, w.Until).Equal(w.Until) && !w.Until.Equal(why.Until)):
+			next, why = r.Version, w
+		}
+	}
+	return next, why
+}
+
+func (f Following) wait(r Release, now time.Time) policy.Waiting {
+	since, event := r.FirstSeen, "was first seen"
+	if f.After != "" {
+		since, event = policy.Later(r.FirstSeen, r.Verified), "was verified by policy "+f.After
+	}
+	switch until := since.Add(f.MinAge); {
+	case r.Blocked:
+		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.Version + " is blocked, and there is no newer release"}
+	case f.After != "" && r.Verified.IsZero():
+		return policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: fmt.Sprintf("policy %s has not verified %s", f.After, r.Version)}
+	case now.Before(until):
+		return policy.Waiting{
+			Reason: policy.ReasonVersionTooNew, Until: until, Message: fmt.Sprintf("%s %s less than %s ago (minAge)", r.Version, event, text.Duration(f.MinAge)),
+		}
+	}
+	return policy.Waiting{}
+}
