@@ -162,6 +162,12 @@ func TestARetryComparesWithTheStateBeforeTheFirstAttempt(t *testing.T) {
 	if s := f.upgrade("canary").Status; s.Retries != 1 || !strings.Contains(s.Message, "Deployment shop/web has 0 of 1 Pod available") {
 		t.Errorf("after %d retries: %s", s.Retries, s.Message)
 	}
+	name := f.rollout().Name
+	notice := "CheckFailed Checking mgmt/shop/canary (AfterCluster): check workloads failed: Deployment shop/web has 0 of 1 Pod available. " +
+		"For the next step, run windlass status k8s -n fleet"
+	if diff := cmp.Diff([]string{notice, notice}, f.Events[name]); diff != "" {
+		t.Errorf("one notification for each attempt (-want +got):\n%s", diff)
+	}
 }
 
 func TestAFailureRestartsTheSoak(t *testing.T) {

@@ -115,7 +115,7 @@ func (e *Engine) Work() bool {
 	return t != nil
 }
 
-// recorder keeps the events of an engine.
+// recorder keeps the events of a process.
 type recorder struct{ *Process }
 
 // Eventf implements events.EventRecorder.

@@ -68,7 +68,7 @@ func (e *Env) StartHub() *Hub {
 		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},
 		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own, Current: h.rollouts.Current},
 		"CheckRun": &upgrade.Checks{
-			Hub: c, Live: c, Members: h, Clock: clock, Events: &events.FakeRecorder{}, MayWrite: h.upgrades.MayWrite, Connect: h.connectWorkloads,
+			Hub: c, Live: c, Members: h, Clock: clock, Events: recorder{h.Process}, MayWrite: h.upgrades.MayWrite, Connect: h.connectWorkloads,
 		},
 		"ClusterUpgrade": reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 			return h.upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})

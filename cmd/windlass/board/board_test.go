@@ -275,3 +275,27 @@ func TestEachPageSaysThatTheHubIsNotRunning(t *testing.T) {
 		}
 	}
 }
+
+func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
+	p := fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod", UID: "p"}}
+	in := report.Input{Namespace: "fleet"}
+	for i, version := range []string{"v1.32.11", "v1.33.7"} {
+		ro := fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: fmt.Sprint("prod-", i)}}
+		ro.Spec = fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: fleetv1.Target{Version: version}, Number: int64(i + 1), Step: true}
+		ro.Status = fleetv1.RolloutStatus{
+			Phase: fleetv1.RolloutHalted, Until: fleetv1.UntilAct, Waiting: &fleetv1.Waiting{Reason: "SoakCheckFailed", Message: "check errors failed: the value is 0.5"},
+		}
+		in.Rollouts, p.Status.Steps = append(in.Rollouts, ro), append(p.Status.Steps, fleetv1.PolicyStep{Rollout: ro.Name, Version: version})
+	}
+	p.Status.Steps = append(p.Status.Steps, fleetv1.PolicyStep{Next: "v1.34.3", Message: "it is <new>", NotBefore: new(metav1.NewTime(noon.Add(time.Hour)))})
+	in.Policies = []fleetv1.RolloutPolicy{p}
+	b, _ := newTest(t, in)
+	page := ask(b, http.MethodGet, "/", nil).Body.String()
+	for _, want := range []string{
+		"v1.32.11", "v1.33.7", "windlass resume prod-0", "windlass resume prod-1", "the value is 0.5", "v1.34.3</span> it is &lt;new&gt;; not before",
+	} {
+		if !strings.Contains(page, want) {
+			t.Errorf("%q is missing in:\n%s", want, page)
+		}
+	}
+}

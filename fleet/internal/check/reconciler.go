@@ -182,7 +182,7 @@ func (r *Reconciler) notify(ro *fleetv1.Rollout, c policy.Check, now time.Time) 
 		about = "the next wave"
 	}
 	r.Events.Eventf(ro, nil, corev1.EventTypeWarning, "Check"+string(c.Result), "Checking", "%s (%s): %s. For the next step, run windlass status %s -n %s",
-		about, c.At, c, ro.Name, ro.Namespace)
+		about, c.At, c, ro.Spec.Policy.Name, ro.Namespace)
 }
 
 // removeJob deletes the Job of a run that has ended, and then forgets it.
