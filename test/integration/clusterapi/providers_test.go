@@ -49,7 +49,7 @@ func upgradeAMixedFleet(ctx context.Context) {
 
 	// The replica counters of a MachinePool are no evidence of its upgrade.
 	waiting := ContainElement(MatchRegexp(`^pooled Progressing .*MachinePool/pooled-mp has 2 nodes with kubelet "` + before))
-	Eventually(ctx, states("mixed")).WithTimeout(6 * time.Minute).Should(waiting) // after a canary and a control plane
+	Eventually(ctx, states("mixed")).Should(waiting)
 	pool := &clusterv1.MachinePool{}
 	Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: pooled, Name: pooled + "-mp"}, pool)).To(Succeed())
 	Expect(pool.Status.UpToDateReplicas).To(HaveValue(BeEquivalentTo(2)))

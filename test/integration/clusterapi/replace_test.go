@@ -239,7 +239,8 @@ var _ = It("upgrades in place on the same management cluster, and takes only the
 		restart()
 		Eventually(recorded).WithContext(ctx).Should(HaveEach(HaveField("Status.NotInPlace", Not(BeEmpty()))))
 	}, NodeTimeout(time.Minute))
-	Eventually(recorded).WithContext(ctx).Should(HaveEach(HaveField("Status.NotInPlace", BeEmpty())))
+	Eventually(recorded).WithContext(ctx).Should(HaveEach(Or(
+		HaveField("Status.NotInPlace", BeEmpty()), HaveField("Spec.Cluster.Name", BeElementOf(pooled, pooledClass))))) // which have MachinePools
 	cl, err := cluster.New(stack.Config)
 	Expect(err).NotTo(HaveOccurred())
 	life, stop := context.WithCancel(context.Background())

@@ -62,7 +62,7 @@ var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
 	format.TruncatedDiff = false
 	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(3 * time.Minute) // on a busy machine
+	SetDefaultEventuallyTimeout(6 * time.Minute) // on a busy machine, with six scenarios at once
 	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
 	SetDefaultConsistentlyPollingInterval(250 * time.Millisecond)
 	ctx, cancel := context.WithTimeout(context.Background(), time.Hour) // the binaries may have to be built
