@@ -139,7 +139,7 @@ var _ = Describe("the board", Ordered, func() {
 		act(clusterPath("web-2"), "freeze")
 		act(rolloutPath(ctx), "cancel")
 		open("/")
-		Eventually(page).Should(MatchRegexp(`Ended\s+` + policy + `\s+Cancelled`))
+		Eventually(page).Should(MatchRegexp(`Ended\s+` + policy + `\s+v1.33.9\s+Cancelled`))
 		open(rolloutPath(ctx))
 		open(get[string](`document.querySelector('a[href^="/record/"]').pathname`))
 		Expect(page()).To(And(ContainSubstring("vera@example.com"), ContainSubstring("in repair")))
