@@ -189,7 +189,7 @@ func provide(ctx context.Context, f *fleet.Fleet) error {
 // judge fails the demo where a rule was broken, where the witness saw nothing, or where the report does not say that all
 // is done.
 func judge(f *fleet.Fleet, w *fleet.Witness, r report.Report) error {
-	errs := expected{canary: canary, clusters: clusterCount, limits: limits()}.judge(w)
+	errs := expected{canary: canary, clusters: clusterCount, retries: 1, limits: limits()}.judge(w)
 	if posts := len(f.World.Sim().Log()); posts != machines+1 {
 		errs = append(errs, fmt.Errorf("%d refreshes were requested, %d machines and one retry need %d", posts, machines,
 			machines+1))

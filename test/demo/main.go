@@ -105,6 +105,8 @@ func status(ctx context.Context, f *fleet.Fleet, policy string) (report.Report, 
 type expected struct {
 	canary   string
 	clusters int
+	// retries is how often the canary starts again.
+	retries int
 	// limits are the clusters that each wave of the policy may have in flight.
 	limits map[string]int
 }
@@ -115,7 +117,7 @@ func (e expected) judge(w *fleet.Witness) []error {
 	for _, rule := range w.Broken() {
 		errs = append(errs, errors.New(rule))
 	}
-	if began := w.Began(); len(began) != e.clusters || began[0] != e.canary {
+	if began := w.Began(); len(began) != e.clusters+e.retries || began[0] != e.canary || began[e.retries] != e.canary {
 		errs = append(errs, fmt.Errorf("clusters started in the order %v, expected the canary %s to be first of %d", began, e.canary, e.clusters))
 	}
 	for wave, limit := range e.limits {
