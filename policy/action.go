@@ -273,7 +273,7 @@ func (a *action) upgradeNow() Outcome {
 		switch {
 		case c.final():
 			return "has ended: it is " + string(c.Phase)
-		case c.InFlight() && c.intent() != Hold && !slices.Contains([]string{ReasonChecking, ReasonCheckBlocked, ReasonCheckUnknown}, c.Reason): // one that stands half-way goes on
+		case c.InFlight() && c.intent() != Hold && !slices.Contains([]string{ReasonChecking, ReasonCheckBlocked, ReasonCheckUnknown}, c.Reason): // a held or checking one may continue
 			return "is already being upgraded"
 		}
 		return ""

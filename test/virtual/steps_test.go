@@ -347,3 +347,20 @@ func TestSixMonthsOfReleases(t *testing.T) {
 	}
 	f.wantNoErrors()
 }
+
+func TestAClusterThatJoinsLaterClimbsOnlyWithCatchUp(t *testing.T) {
+	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.32.1")
+	f.addImages("1.32", "1.33", "1.34")
+	steps := f.recordSteps()
+	f.apply(versionsOfImages(fleetv1.MinorUpgradeAllow))
+	f.Run(30 * time.Minute)
+	f.AddCluster(mgmt, virtual.Cluster{Name: "late", Version: "v1.32.1", Kind: virtual.Kubeadm, ControlPlane: 1})
+	f.Run(2 * time.Hour)
+	if behind := f.policy(policyName).Status.Behind; steps["late"] != "" || !cmp.Equal(behind, &fleetv1.ClustersBehind{Count: 1, Clusters: []string{path("late")}}) {
+		t.Errorf("without catch-up: %v; behind: %+v", steps, behind)
+	}
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
+	if f.Run(time.Hour); steps["late"] != "v1.32.11 v1.33.7 v1.34.2" || len(f.running()) > 0 {
+		t.Errorf("with catch-up: %v; %+v", steps, f.policy(policyName).Status.Steps)
+	}
+}
