@@ -332,3 +332,21 @@ func TestAMachinePoolThatIsAddedDuringAnInPlaceUpgradePreventsItsSuccess(t *test
 	f.AddMachinePool(mgmt, "eu", "eu-mp", 1)
 	f.await(10*time.Minute, "eu", "MachinePool cannot be upgraded in place")
 }
+
+func TestAMachinePoolThatIsReplacedWithANewerVersionIsNotVerifiedEarly(t *testing.T) {
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "a", Kind: virtual.Kubeadm, ControlPlane: 1, MachinePools: []int{3}})
+	f.BootTime = 5 * time.Minute
+	onlyTemplates := replaceWith("good")
+	onlyTemplates.Version = virtual.InitialVersion
+	f.apply(onlyTemplates)
+	f.Run(time.Minute)
+	f.SetField(mgmt, "MachinePool", "a-mp", "v1.33.10", "spec", "template", "spec", "version")
+	if !f.RunUntil(2*time.Hour, func() bool { return f.upgrade("a").Status.Phase == fleetv1.UpgradeSucceeded }) {
+		t.Fatalf("it has not succeeded: %s", f.upgrade("a").Status.Message)
+	}
+	for _, name := range f.Nodes() {
+		if kubelet := f.NodeState(name).Kubelet; strings.HasPrefix(name, "a-mp") && kubelet != "v1.33.10" {
+			t.Errorf("node %s has %s when the cluster is %s", name, kubelet, f.upgrade("a").Status.Phase)
+		}
+	}
+}

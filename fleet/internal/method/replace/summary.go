@@ -17,10 +17,7 @@ import (
 
 // summarize verifies a group by what its provider reports.
 func (g group) summarize(written bool) *cluster.Summary {
-	want := g.observed.Version
-	if g.ControlPlane && g.upgrade.State.Provider().ChoosesPatch {
-		want = version.MinorOf(want)
-	}
+	want := g.expectedVersion()
 	s := &cluster.Summary{Versions: slices.Sorted(maps.Keys(g.Summary.Versions))}
 	var behind string
 	for _, runs := range s.Versions {
@@ -49,6 +46,18 @@ func (g group) summarize(written bool) *cluster.Summary {
 		s.Verified = max(0, min(s.Verified, g.observed.Replicas-1))
 	}
 	return s
+}
+
+// expectedVersion is the version that the nodes must reach. A pool keeps a newer version in its spec, and is replaced until it has that.
+func (g group) expectedVersion() string {
+	switch want := g.observed.Version; {
+	case g.ControlPlane && g.upgrade.State.Provider().ChoosesPatch:
+		return version.MinorOf(want)
+	case !g.ControlPlane && version.Newer(g.Version, want):
+		return g.Version
+	default:
+		return want
+	}
 }
 
 func pending(message string) cluster.Verdict {
