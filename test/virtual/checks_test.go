@@ -259,3 +259,21 @@ func TestARunThatAUserHasReplacedDoesNotCount(t *testing.T) {
 		t.Errorf("%d refreshes after %+v", f.refreshes(), run.Status)
 	}
 }
+
+func TestChangingOrRemovingACheckChangesTheDigest(t *testing.T) {
+	f := checkedFleet(t, inPlace(), at(fleetv1.AfterCluster, "smoke"))
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
+	digests := map[string]bool{}
+	for _, change := range []func(){
+		func() {},
+		func() { virtual.Edit(f.Env, "smoke", func(c *fleetv1.Check) { c.Spec.Job.CronJob = "ops/other" }) },
+		func() { f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks = nil }) },
+	} {
+		change()
+		f.Run(time.Minute)
+		digests[f.rollout().Status.Digest] = true
+	}
+	if len(digests) != 3 || digests[""] {
+		t.Errorf("the digests: %v", digests)
+	}
+}
