@@ -5,18 +5,14 @@ package live
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
@@ -31,17 +27,22 @@ type Source struct {
 	leader    atomic.Pointer[report.Leader]
 	hub       client.WithWatch
 	namespace string
-	informers []cache.SharedIndexInformer
-	handlers  []cache.ResourceEventHandlerRegistration
+	// informers are those of Input.
+	informers []*informer
 	// changed contains a value if an object has changed.
 	changed    chan struct{}
 	connection *connection
 	running    sync.WaitGroup
+
+	// mu guards byQuery, and calls of run, which starts an informer.
+	mu      sync.Mutex
+	byQuery map[query]*informer
+	run     func(*informer)
 }
 
 // NewSource follows the objects of a namespace; an empty one means all.
 func NewSource(hub client.WithWatch, namespace string) *Source {
-	s := &Source{hub: hub, namespace: namespace, changed: make(chan struct{}, 1), connection: newConnection()}
+	s := &Source{hub: hub, namespace: namespace, changed: make(chan struct{}, 1), connection: newConnection(), byQuery: map[query]*informer{}}
 	s.follow(&fleetv1.ManagementCluster{}, &fleetv1.ManagementClusterList{})
 	s.follow(&fleetv1.WorkloadCluster{}, &fleetv1.WorkloadClusterList{})
 	s.follow(&fleetv1.RolloutPolicy{}, &fleetv1.RolloutPolicyList{})
@@ -55,18 +56,20 @@ func (s *Source) Start(ctx context.Context) {
 	if s.HubNamespace != "" {
 		s.running.Go(func() { s.followLeader(ctx) })
 	}
-	for _, informer := range s.informers {
-		s.running.Go(func() { informer.RunWithContext(ctx) })
-	}
-	for _, handler := range s.handlers {
-		// An empty list causes no events, but is a change, too.
-		s.running.Go(func() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.run = func(i *informer) {
+		s.running.Go(func() { i.RunWithContext(ctx) })
+		s.running.Go(func() { // an empty list causes no events, but is a change, too
 			select {
 			case <-ctx.Done():
-			case <-handler.HasSyncedChecker().Done():
+			case <-i.HasSyncedChecker().Done():
 				s.touch()
 			}
 		})
+	}
+	for _, i := range s.informers {
+		s.run(i)
 	}
 }
 
@@ -88,7 +91,12 @@ func (s *Source) followLeader(ctx context.Context) {
 }
 
 // Wait waits until the informers have ended.
-func (s *Source) Wait() { s.running.Wait() }
+func (s *Source) Wait() {
+	s.mu.Lock()
+	s.run = func(*informer) {}
+	s.mu.Unlock()
+	s.running.Wait()
+}
 
 // Next waits for a change; it is false if the context ended. It returns only after every kind has been read, so that no
 // report is incomplete.
@@ -108,8 +116,8 @@ func (s *Source) Next(ctx context.Context, show func(State)) bool {
 }
 
 func (s *Source) synced() bool {
-	behind := func(h cache.ResourceEventHandlerRegistration) bool { return !h.HasSynced() }
-	return !slices.ContainsFunc(s.handlers, behind) && (s.HubNamespace == "" || s.leader.Load() != nil)
+	behind := func(i *informer) bool { return !i.HasSynced() }
+	return !slices.ContainsFunc(s.informers, behind) && (s.HubNamespace == "" || s.leader.Load() != nil)
 }
 
 // settle waits a moment for more events, so that one report covers them all. It is false if the context ended.
@@ -158,53 +166,8 @@ func (s *Source) Input() report.Input {
 	return in
 }
 
-// follow adds an informer for a kind.
+// follow adds an informer for a kind that every report needs.
 func (s *Source) follow(object client.Object, empty client.ObjectList) {
-	options := func(raw metav1.ListOptions) *client.ListOptions {
-		return &client.ListOptions{Namespace: s.namespace, Raw: &raw}
-	}
-	informer := cache.NewSharedIndexInformer(listWatch{&cache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, raw metav1.ListOptions) (runtime.Object, error) {
-			page, _ := empty.DeepCopyObject().(client.ObjectList)
-			err := s.hub.List(ctx, page, options(raw))
-			if err != nil {
-				// Only a working watch shows that the connection is up again.
-				s.connection.result(ctx, object, err)
-			}
-			return page, err
-		},
-		WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
-			events, err := s.hub.Watch(ctx, empty, options(raw))
-			s.connection.result(ctx, object, err)
-			return events, err
-		},
-	}}, object, 0, nil)
-	// None of these fail before an informer has started.
-	_ = informer.SetTransform(withoutManagedFields)
-	_ = informer.SetWatchErrorHandlerWithContext(func(context.Context, *cache.Reflector, error) {
-		// Errors are reported above, since not all of them come here.
-	})
-	handler, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc:    func(any) { s.touch() },
-		UpdateFunc: func(any, any) { s.touch() },
-		DeleteFunc: func(any) { s.touch() },
-	})
-	if err == nil {
-		s.handlers = append(s.handlers, handler)
-	}
-	s.informers = append(s.informers, informer)
+	q := query{list: reflect.TypeOf(empty), namespace: s.namespace}
+	s.informers = append(s.informers, s.newInformer(q, object, empty, func(ctx context.Context, err error) { s.connection.result(ctx, object, err) }))
 }
-
-// withoutManagedFields saves memory.
-func withoutManagedFields(object any) (any, error) {
-	if o, err := meta.Accessor(object); err == nil {
-		o.SetManagedFields(nil)
-	}
-	return object, nil
-}
-
-// listWatch lists before it watches, which every server and every fake can do.
-type listWatch struct{ *cache.ListWatch }
-
-// IsWatchListSemanticsUnSupported keeps reflectors from asking for a list as a stream.
-func (listWatch) IsWatchListSemanticsUnSupported() bool { return true }

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package memory reads objects from memory through the interface of a Kubernetes client.
+package memory
+
+import (
+	"context"
+	"errors"
+	"reflect"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Reader is a client.Reader. It returns shallow copies, whose maps and slices must not be modified.
+type Reader []client.Object
+
+// Append adds objects of one kind.
+func Append[T client.Object](r Reader, objects []T) Reader {
+	for _, o := range objects {
+		r = append(r, o)
+	}
+	return r
+}
+
+// Get reads one object.
+func (r Reader) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	for _, o := range r {
+		if reflect.TypeOf(o) == reflect.TypeOf(into) && client.ObjectKeyFromObject(o) == key {
+			reflect.ValueOf(into).Elem().Set(reflect.ValueOf(o).Elem())
+			return nil
+		}
+	}
+	return apierrors.NewNotFound(schema.GroupResource{Resource: reflect.TypeOf(into).Elem().Name()}, key.Name)
+}
+
+// List reads the objects of a kind. It supports namespaces and label selectors.
+func (r Reader) List(_ context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	options := (&client.ListOptions{}).ApplyOptions(opts)
+	if options.FieldSelector != nil {
+		return errors.New("field selectors are not supported")
+	}
+	item, err := NewItem(list)
+	if err != nil {
+		return err
+	}
+	var found []runtime.Object
+	for _, o := range r {
+		if reflect.TypeOf(o) == reflect.TypeOf(item) && (options.Namespace == "" || options.Namespace == o.GetNamespace()) &&
+			(options.LabelSelector == nil || options.LabelSelector.Matches(labels.Set(o.GetLabels()))) {
+			found = append(found, o)
+		}
+	}
+	return meta.SetList(list, found)
+}
+
+// NewItem returns an empty object of the kind that a list contains.
+func NewItem(list client.ObjectList) (client.Object, error) {
+	items, err := meta.GetItemsPtr(list)
+	if err != nil {
+		return nil, err
+	}
+	item, is := reflect.New(reflect.TypeOf(items).Elem().Elem()).Interface().(client.Object)
+	if !is {
+		return nil, errors.New("the items of the list are not objects")
+	}
+	return item, nil
+}
