@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -120,7 +121,7 @@ func permit(members map[string]policy.Member, hub observe.Hub) []Missing {
 func hubOf(objects *files.Objects, p *fleetv1.RolloutPolicy, target fleetv1.Target, hubNamespace string) observe.Hub {
 	return observe.Hub{
 		Rollout: &fleetv1.Rollout{
-			ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-rehearsal", UID: "rehearsal"},
+			ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-1", UID: "simulated"},
 			Spec: fleetv1.RolloutSpec{
 				Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: p.Status.Number + 1,
 			},
@@ -159,6 +160,8 @@ type Simulation struct {
 	from  time.Time
 	zone  *time.Location
 	waits *waitLog
+	// recording is nil unless the simulation is replayed.
+	recording *replay.Recording
 }
 
 // Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, Brief and Quiet of the input are used; the rollout

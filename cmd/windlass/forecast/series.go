@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -34,6 +35,8 @@ type Series struct {
 	in          simulate.Input
 	zone        *time.Location
 	now         time.Time
+	// course is nil unless the simulation is recorded.
+	course *replay.Replay
 }
 
 type seriesStep struct {
@@ -67,11 +70,7 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 		s.policies = slices.Insert(s.policies, 0, own)
 		p = named(within(objects.Policies, namespace), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
 	}
-	for _, c := range within(objects.Catalogs, s.policies[0].Namespace) {
-		c = c.DeepCopy()
-		c.Status.Versions, c.Status.Source = observe.WithListed(c, nil, at), c.Spec.Source
-		s.catalogs = append(s.catalogs, c)
-	}
+	s.catalogs = catalogsAt(objects, s.policies[0].Namespace, at)
 	return s, checkInventory(s.inv)
 }
 
@@ -127,6 +126,9 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		next, err := s.startSteps()
 		if err != nil {
 			return SeriesSummary{}, err
+		}
+		if s.course != nil {
+			s.course.SetPolicies(s.now, s.policies, s.catalogs)
 		}
 		if len(events) > 0 {
 			next = policy.Earlier(next, events[0].At)
@@ -207,7 +209,9 @@ func (s *Series) simulateOverlapping() {
 				return e.Kind == simulate.ReleasePublished || e.At.Before(step.At) && !e.Lasts()
 			})
 		}
-		step.simulation, in = step.prepare(in, s.zone)
+		if step.simulation, in = step.prepare(in, s.zone); s.course != nil {
+			in = step.simulation.record(step.Rollout, in)
+		}
 		inputs = append(inputs, in)
 	}
 	for i, result := range simulate.RunAll(inputs) {

@@ -6,14 +6,18 @@
 package inventory
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"os"
+	"path/filepath"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -53,22 +57,43 @@ type Object interface {
 }
 
 // Fleet returns all objects of the inventory: management clusters, then workload clusters.
-func Fleet() []Object {
+func Fleet() []Object { return Times(1) }
+
+// Times returns a multiple of the fleet. The additional clusters are in further management clusters of the same regions.
+func Times(n int) []Object {
 	var members, clusters []Object
-	index, clustersLeft, membersLeft := 0, Clusters, 12
-	for _, r := range regions() {
-		for m := range r.members {
-			count := clustersLeft / membersLeft
-			clustersLeft, membersLeft = clustersLeft-count, membersLeft-1
-			name := fmt.Sprintf("%s-%d", r.name, m+1)
-			members = append(members, managementCluster(name, r, int32(count)))
-			for c := range count {
-				clusters = append(clusters, workloadCluster(name, r, c+1, index))
-				index++
+	for round := range n {
+		clustersLeft, membersLeft := Clusters, 12
+		for _, r := range regions() {
+			for m := range r.members {
+				count := clustersLeft / membersLeft
+				clustersLeft, membersLeft = clustersLeft-count, membersLeft-1
+				name := fmt.Sprintf("%s-%d", r.name, round*r.members+m+1)
+				members = append(members, managementCluster(name, r, int32(count)))
+				for c := range count {
+					clusters = append(clusters, workloadCluster(name, r, c+1, len(clusters)%Clusters))
+				}
 			}
 		}
 	}
 	return append(members, clusters...)
+}
+
+// Write writes objects to a file, in the format of kubectl get -o yaml.
+func Write(path string, objects []Object) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	var b bytes.Buffer
+	for _, object := range objects {
+		text, err := yaml.Marshal(object)
+		if err != nil {
+			return err
+		}
+		b.WriteString("---\n")
+		b.Write(text)
+	}
+	return os.WriteFile(path, b.Bytes(), 0o600)
 }
 
 func uid(parts ...string) types.UID {

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package replay records a simulation, and returns the objects that a hub would have at any instant of it.
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+// Replay is a simulation that has finished.
+type Replay struct {
+	// Namespace of the policies; it may be empty.
+	Namespace string
+	// Inventory has the objects that apply in that namespace, as they were at From. Its policies and catalogs are not used.
+	Inventory files.Objects
+	// Until is zero if the simulation had no limit.
+	From, Until time.Time
+	Events      []simulate.Event
+	// Recordings are in the order of their start.
+	Recordings []*Recording
+
+	policies history[files.Objects]
+}
+
+// SetPolicies records the policies and catalogs as they are from an instant on. It must be called at least once.
+func (r *Replay) SetPolicies(at time.Time, policies []*fleetv1.RolloutPolicy, catalogs []*fleetv1.VersionCatalog) {
+	r.policies.set(at, files.Objects{Policies: copies(policies), Catalogs: copies(catalogs)})
+}
+
+// Span is the time in which something changes. It lasts at least a minute.
+func (r *Replay) Span() window.Span {
+	end := r.policies[len(r.policies)-1].at
+	for _, e := range r.Events {
+		end = policy.Later(end, e.At)
+	}
+	for _, recording := range r.Recordings {
+		end = policy.Later(end, recording.end())
+	}
+	return window.Span{Start: r.From, End: policy.Later(policy.Earlier(end, r.Until), r.From.Add(time.Minute))}
+}
+
+// Middle is the instant at which half of the upgrades have started.
+func (r *Replay) Middle() time.Time {
+	var starts []time.Time
+	for _, recording := range r.Recordings {
+		for _, batches := range recording.batches {
+			starts = append(starts, batches[0].At)
+		}
+	}
+	if len(starts) == 0 {
+		return r.From
+	}
+	slices.SortFunc(starts, time.Time.Compare)
+	return starts[(len(starts)-1)/2]
+}
+
+// State is a hub at one instant.
+type State struct {
+	// Namespace of all objects.
+	Namespace string
+	Objects   memory.Reader
+	// Fleets are the inputs of the decisions, by the name of the Rollout.
+	Fleets map[string]policy.Fleet
+}
+
+// At returns the state at an instant. The predictions of its ClusterUpgrades are the rest of the simulation.
+func (r *Replay) At(at time.Time) State {
+	env, current := r.environmentAt(at), r.policies.at(at)
+	s := State{Namespace: cmp.Or(r.Namespace, config.FleetNamespace), Fleets: map[string]policy.Fleet{}}
+	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.clusters))
+	for _, wc := range env.clusters {
+		byName[wc.Name] = wc
+	}
+	for _, recording := range r.Recordings {
+		if recording.start.After(at) {
+			break
+		}
+		f := recording.fleetAt(at)
+		h := observe.Hub{Rollout: recording.rolloutAt(at, f)}
+		for i, planned := range recording.hub.Upgrades {
+			if i < len(f.Clusters) {
+				h.Upgrades = append(h.Upgrades, recording.upgradeAt(at, i, f.Clusters[i], byName[planned.Spec.WorkloadCluster.Name]))
+			} else {
+				h.Upgrades = append(h.Upgrades, planned.DeepCopy()) // it is ineligible
+			}
+		}
+		for _, cu := range h.Upgrades {
+			if p := cu.Spec.Predicted; p != nil && h.Rollout.Status.EndedAt == nil && !p.EndAt.Before(h.Rollout.Status.ETA) {
+				h.Rollout.Status.ETA = p.EndAt
+			}
+		}
+		s.Fleets[h.Rollout.Name], s.Objects = f, memory.Append(append(s.Objects, h.Rollout), h.Upgrades)
+	}
+	s.Objects = slices.Concat(s.Objects, memory.Append(nil, env.members), memory.Append(nil, env.clusters), memory.Append(nil, env.freezes),
+		memory.Append(nil, copies(r.Inventory.Calendars)), memory.Append(nil, copies(r.Inventory.Checks)),
+		memory.Append(nil, copies(current.Policies)), memory.Append(nil, copies(current.Catalogs)))
+	for _, o := range s.Objects {
+		o.SetNamespace(s.Namespace)
+	}
+	return s
+}
