@@ -105,28 +105,26 @@ demo: apiservers ## Upgrade six clusters in two management clusters before your 
 demo-clusterapi: apiservers ## Upgrade four clusters whose machines the real Cluster API replaces.
 	@go run ./test/demo -clusterapi
 
-.PHONY: test-ui
-test-ui: export AXE := $(AXE)
-test-ui: export PICTURES := $(BIN)/board
-test-ui: apiservers $(AXE) ## Use the board in Chromium: a minute. What it looks like goes to bin/board/.
+.PHONY: test-ui pictures
+test-ui pictures: export AXE := $(AXE)
+test-ui pictures: export PICTURES := $(BIN)/board
+test-ui: apiservers $(AXE) ## Test the dashboard in Chromium: three minutes. Its screenshots go to bin/board/.
 	@command -v chromium > /dev/null || { echo "install Chromium first, for example Debian's package chromium"; exit 1; }
-	go test -count=1 -tags browser ./test/integration/board
+	go test -count=1 -timeout 20m -tags browser ./test/integration/board
 
-# What people have written in the pictures is a sentence instead of text that is hostile to browsers.
-.PHONY: pictures
-pictures: export WORDS := data is moved to new disks
-pictures: test-ui ## Renew the pictures of the board in docs/pictures/.
-	mkdir -p docs/pictures
-	for page in needs fleet rollout cluster; do cp $(BIN)/board/$$page-light-1280.png docs/pictures/board-$$page.png; done
+pictures: $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
+	go test -count=1 -tags browser ./test/integration/board -ginkgo.label-filter=pictures
+	for page in overview rollout; do cp $(BIN)/board/500-$$page-light-1280.png docs/pictures/board-$$page.png; done
 
 .PHONY: tour
-tour: ## Play an upgrade of 500 clusters in virtual time and print its calendar: a minute, no cluster needed.
+tour: ## Play an upgrade of 500 clusters in virtual time and print its calendar: a minute, no cluster needed. BOARD=1: in a browser.
 	@go run ./test/tour
 
 .PHONY: bench
-bench: apiservers ## Run the benchmarks of the decisions and of the engine: some minutes (docs/benchmarks.md).
+bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/benchmarks.md).
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
 	go test -run '^$$' -bench . -benchtime 1x ./cmd/windlass/dryrun
+	go test -run '^$$' -bench . ./cmd/windlass/board
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
 
 .PHONY: bench-scale
@@ -259,7 +257,7 @@ $(GOVULNCHECK): test/tools/go.mod test/tools/go.sum
 $(CYCLONEDX_GOMOD): test/tools/go.mod test/tools/go.sum
 	go build -C test/tools -buildvcs=false -o $@ github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
 
-# The script that finds what people with a handicap cannot use on a page.
+# axe-core finds accessibility problems in a page.
 $(AXE):
 	@scratch=$$(mktemp -d)
 	trap 'rm -rf "$$scratch"' EXIT

@@ -15,13 +15,15 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
+const defaultBoardPort = 8765
+
 // boardCommand shows the fleet in a browser.
 func boardCommand(o *options) *cobra.Command {
 	port, hubNamespace := 0, ""
 	command := &cobra.Command{
 		Use:   "board",
 		Short: "Show the fleet in a browser",
-		Long: "board serves a live dashboard of required actions, the fleet, rollouts and clusters.\n" +
+		Long: "board serves a live dashboard of required actions, the fleet, rollouts, clusters and versions.\n" +
 			"It runs until Ctrl-C, with the permissions of your kubeconfig. It listens only on localhost, and requires\n" +
 			"the secret URL that it prints.",
 		Example: "  windlass board\n  windlass board --port 9000 --context hub-eu",
@@ -43,7 +45,7 @@ func boardCommand(o *options) *cobra.Command {
 			}))
 		},
 	}
-	command.Flags().IntVar(&port, "port", 8765, "Port on this machine; 0 chooses a free one")
+	command.Flags().IntVar(&port, "port", defaultBoardPort, "Port on this machine; 0 chooses a free one")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }

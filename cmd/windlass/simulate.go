@@ -15,7 +15,7 @@ import (
 
 // simulateCommand runs a policy in virtual time.
 func simulateCommand() *cobra.Command {
-	s := &dryrun.Simulation{}
+	s, serve, port := &dryrun.Simulation{}, false, 0
 	command := &cobra.Command{
 		Use:   "simulate -f policy.yaml -f inventory.yaml",
 		Short: "Simulate a rollout day by day, with optional failures",
@@ -24,11 +24,18 @@ func simulateCommand() *cobra.Command {
 			"windlass inventory -o yaml or of kubectl get mc,wc,cal,fz -n fleet -o yaml. No cluster is read or changed.",
 		Example: "  windlass simulate -f policy.yaml -f inventory.yaml --from 2026-12-01 --approve\n" +
 			"  windlass simulate -f fleet/ --events events.yaml --svg rollout.svg\n" +
+			"  windlass simulate -f fleet/ --approve --board\n" +
 			"  windlass simulate -f - -f inventory.yaml --approve --must-succeed < policy.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			s.Stdin, s.Warnings = c.InOrStdin(), c.ErrOrStderr()
 			s.Progress = progressOn(c.ErrOrStderr())
+			if serve {
+				return s.Serve(c.Context(), c.OutOrStdout(), time.Now(), port)
+			}
+			if c.Flags().Changed("port") {
+				return errors.New("--port requires --board")
+			}
 			return s.Run(c.OutOrStdout(), time.Now())
 		},
 	}
@@ -40,6 +47,8 @@ func simulateCommand() *cobra.Command {
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")
 	flags.BoolVar(&s.MustSucceed, "must-succeed", false, "Exit with code 2 unless the rollout ends in Succeeded")
 	flags.BoolVar(&s.Log, "log", false, "Print every change before the summary")
+	flags.BoolVar(&serve, "board", false, "Then show the simulation in a read-only dashboard, until Ctrl-C")
+	flags.IntVar(&port, "port", defaultBoardPort, "Port of --board on this machine; 0 chooses a free one")
 	return command
 }
 

@@ -2,20 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command tour simulates the sample rollout of 500 clusters and prints its calendar. Then it answers some what-if
-// questions. It needs no cluster and no API server.
+// questions. With BOARD=1 it shows the rollout in the dashboard instead. It needs no cluster and no API server.
 package main
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"time"
-
-	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/test/tour/inventory"
@@ -36,7 +37,11 @@ var (
 )
 
 func main() {
-	if err := runTour(os.Stdout); err != nil {
+	run := runTour
+	if os.Getenv("BOARD") != "" {
+		run = serveBoard
+	}
+	if err := run(os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "tour failed:", err)
 		os.Exit(1)
 	}
@@ -45,7 +50,7 @@ func main() {
 func runTour(out io.Writer) error {
 	printf := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	start := time.Now()
-	if err := writeInventory(inventoryFile); err != nil {
+	if err := inventory.Write(inventoryFile, inventory.Fleet()); err != nil {
 		return err
 	}
 	printf("This tour upgrades 500 clusters in 12 management clusters on four continents from 1.33.4 to 1.33.9. The policy,")
@@ -75,25 +80,23 @@ func runTour(out io.Writer) error {
 		svgFile, outputDir, sampleDir)
 	printf("  go run ./cmd/windlass simulate %s", arguments(full))
 	printf("  go run ./cmd/windlass plan -f %s -f %s --from %s", sampleDir, inventoryFile, from)
-	printf("The tour took %s. make demo upgrades six clusters on real API servers.", time.Since(start).Round(time.Second))
+	printf("The tour took %s. make tour BOARD=1 shows it in a browser. make demo upgrades six clusters on real API servers.", time.Since(start).Round(time.Second))
 	return nil
 }
 
-// writeInventory writes the inventory in the format of kubectl get -o yaml.
-func writeInventory(path string) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+// serveBoard shows the sample simulation in the dashboard until Ctrl-C.
+func serveBoard(out io.Writer) error {
+	if err := inventory.Write(inventoryFile, inventory.Fleet()); err != nil {
 		return err
 	}
-	var b bytes.Buffer
-	for _, object := range inventory.Fleet() {
-		text, err := yaml.Marshal(object)
-		if err != nil {
-			return err
-		}
-		b.WriteString("---\n")
-		b.Write(text)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	s := simulation(sampleDir)
+	if _, err := fmt.Fprintf(out, "$ windlass simulate %s --board\n", arguments(s)); err != nil {
+		return err
 	}
-	return os.WriteFile(path, b.Bytes(), 0o600)
+	const port = 8765
+	return s.Serve(ctx, out, time.Now(), port)
 }
 
 // printFile prints a file without its license header.

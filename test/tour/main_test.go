@@ -11,12 +11,13 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
+	"github.com/windlass-dev/windlass/test/tour/inventory"
 )
 
 func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 	t.Chdir("../..")
 	path := filepath.Join(t.TempDir(), "inventory.yaml")
-	if err := writeInventory(path); err != nil {
+	if err := inventory.Write(path, inventory.Fleet()); err != nil {
 		t.Fatal(err)
 	}
 	s := dryrun.Simulation{

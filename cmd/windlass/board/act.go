@@ -4,11 +4,12 @@
 package board
 
 import (
+	"cmp"
 	"context"
-	"crypto/subtle"
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -25,7 +26,7 @@ type verb struct {
 	Example string
 }
 
-// verbs are those commands. The board makes no object itself: it runs the command, as the person could.
+// verbs are those commands. The dashboard creates no object itself: it runs the command.
 var verbs = map[string]verb{
 	"approve": {
 		"Approve the wave", "The clusters below start in order, inside their maintenance windows, unless something else blocks them.",
@@ -38,7 +39,7 @@ var verbs = map[string]verb{
 	"thaw":   {"Thaw the freeze", "Upgrades continue unless something else blocks them.", "disks replaced"},
 	"resume": {"Resume the rollout", "Past failures no longer halt the rollout. The remaining clusters start.", "the failure was a bad disk"},
 	"retry": {
-		"Retry", "The failed clusters get new attempts. If they succeed, a halted rollout continues automatically.", "disk replaced",
+		"Retry the failed clusters", "The failed clusters get new attempts. If they succeed, a halted rollout continues automatically.", "disk replaced",
 	},
 	"skip": {
 		"Skip the cluster", "The rollout no longer waits for it, and its failure no longer counts. A machine that is being upgraded finishes.",
@@ -80,13 +81,15 @@ func wordsOf(command []string) ([]string, error) {
 	return words, nil
 }
 
-// act is what a person is asked before something is done, and what came of it.
+// act is the confirmation of a command, and then its result.
 type act struct {
 	verb
 
+	// Button is the verb of the command.
+	Button  string
 	Words   []string
 	Command string
-	// Answer is what the command said: of a dry run, then of the act itself.
+	// Answer is the output of the dry run, and then of the command.
 	Answer string
 	// Refused: it cannot be done, and Answer says why.
 	Refused bool
@@ -94,9 +97,9 @@ type act struct {
 	Review string
 }
 
-func (b *board) askPage(r *http.Request, _ seen) (string, any, error) {
+func (b *board) askPage(r *http.Request, _ *snapshot) (string, any, error) {
 	a, err := newAct(r.URL.Query()["w"])
-	if err != nil {
+	if err = cmp.Or(b.writable(), err); err != nil {
 		return "", nil, err
 	}
 	text, exact, err := b.preview(r.Context(), slices.Concat(withoutDigest(a.Words), []string{"--dry-run=server", "--reason", a.Example}))
@@ -122,14 +125,9 @@ func withoutDigest(words []string) []string {
 	return slices.DeleteFunc(slices.Clone(words), func(word string) bool { return strings.HasPrefix(word, "--digest=") })
 }
 
-func (b *board) actPage(r *http.Request, _ seen) (string, any, error) {
-	const most = 64 << 10
-	r.Body = http.MaxBytesReader(nil, r.Body, most)
-	if err := r.ParseForm(); err != nil {
+func (b *board) actPage(r *http.Request, _ *snapshot) (string, any, error) {
+	if err := cmp.Or(b.writable(), b.readForm(r)); err != nil {
 		return "", nil, err
-	}
-	if subtle.ConstantTimeCompare([]byte(r.PostForm.Get("token")), []byte(b.token)) != 1 {
-		return "", nil, errors.New("this page is from a previous run of windlass board: reload it")
 	}
 	a, err := newAct(r.PostForm["w"])
 	if err != nil {
@@ -143,7 +141,7 @@ func (b *board) actPage(r *http.Request, _ seen) (string, any, error) {
 		a.Answer, a.Refused = strings.TrimSpace(format.Wrap(format.Width, "", "", err.Error())+"\n"+a.Answer), true
 	}
 	if errors.Is(err, commands.ErrChanged) {
-		a.Review = actLink(strings.Join(withoutDigest(a.Words), " "))
+		a.Review = actLink(withoutDigest(a.Words))
 	}
 	return a.Title, a, nil
 }
@@ -153,5 +151,28 @@ func newAct(given []string) (act, error) {
 	if err != nil {
 		return act{}, err
 	}
-	return act{verb: verbs[words[0]], Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
+	return act{verb: verbs[words[0]], Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
 }
+
+func capitalize(verb string) string { return strings.ToUpper(verb[:1]) + verb[1:] }
+
+func (b *board) writable() error {
+	if b.simulation != nil {
+		return &requestError{http.StatusForbidden, "A simulation is read-only. Add approvals, freezes and failures with --events."}
+	}
+	return nil
+}
+
+// button opens the confirmation of a command.
+type button struct{ Verb, Link string }
+
+// button returns nil for a command that the dashboard does not offer.
+func (b *board) button(command string) *button {
+	words, err := wordsOf(strings.Fields(command))
+	if cmp.Or(err, b.writable()) != nil {
+		return nil
+	}
+	return &button{capitalize(words[0]), actLink(words)}
+}
+
+func actLink(words []string) string { return "/act?" + url.Values{"w": words}.Encode() }

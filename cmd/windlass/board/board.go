@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package board serves the dashboard: required actions, versions, calendars, rollouts and clusters. It runs on the user's
-// machine, with the RBAC permissions of their kubeconfig.
+// Package board serves the dashboard: required actions, a map of the fleet, rollouts, clusters, versions and maintenance windows. It runs
+// on the user's machine, with the RBAC permissions of their kubeconfig.
 package board
 
 import (
@@ -20,11 +20,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// Options say what the board shows and where. All but Namespace and Preview are required.
+// Options configure the dashboard. All but Namespace and Preview are required.
 type Options struct {
 	Hub client.WithWatch
 	// Namespace of the hub; empty: all. HubNamespace is that of the hub itself, whose Freezes apply to all.
@@ -33,16 +32,29 @@ type Options struct {
 	Port int
 	Out  io.Writer
 	Now  func() time.Time
-	// Zone of the person who looks.
+	// Zone in which times are shown.
 	Zone *time.Location
-	// Run carries out a windlass command and returns what it prints.
+	// Run runs a windlass command and returns its output.
 	Run func(ctx context.Context, args []string) (string, error)
 	// Preview is Run for a dry run. It also returns the arguments that do exactly what it shows, if there are any.
 	Preview func(ctx context.Context, args []string) (text string, exact []string, err error)
 }
 
-// Serve shows the board until the context ends.
+// Serve serves the dashboard of a hub until the context ends.
 func Serve(ctx context.Context, o Options) error {
+	ctx, cancel := context.WithCancel(ctx)
+	s := live.NewSource(o.Hub, o.Namespace)
+	s.HubNamespace = o.HubNamespace
+	defer s.Wait()
+	defer cancel()
+	return serve(ctx, o, func(b *board) {
+		s.Start(ctx)
+		go b.follow(ctx, s)
+	})
+}
+
+// serve opens the port, calls start, and serves requests until the context ends.
+func serve(ctx context.Context, o Options, start func(*board)) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(o.Port)))
 	if err != nil {
 		return fmt.Errorf("opening the port: %w; choose another with --port", err)
@@ -52,14 +64,7 @@ func Serve(ctx context.Context, o Options) error {
 		return err
 	}
 	b := newBoard(o, port)
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	s := live.NewSource(o.Hub, o.Namespace)
-	s.HubNamespace = o.HubNamespace
-	s.Start(ctx)
-	defer s.Wait()
-	defer cancel()
-	go b.follow(ctx, s)
+	start(b)
 	server := &http.Server{
 		Handler: b, ReadHeaderTimeout: 10 * time.Second, BaseContext: func(net.Listener) context.Context { return ctx },
 	}
@@ -74,7 +79,7 @@ func Serve(ctx context.Context, o Options) error {
 	return nil
 }
 
-// board answers requests.
+// board serves requests.
 type board struct {
 	Options
 
@@ -85,19 +90,20 @@ type board struct {
 	// secret is in the URL that is printed, and then in a cookie. Other users of this machine do not know it.
 	secret   string
 	compiled observe.Calendars
+	// simulation is nil for a real hub.
+	simulation *simulation
 
-	mu   sync.Mutex
-	seen seen
-	// changed is closed at the next change of seen.
+	mu     sync.Mutex
+	latest latest
+	// changed is closed at the next change of latest.
 	changed chan struct{}
 }
 
-// seen is the newest state of the hub.
-type seen struct {
-	ready  bool
-	input  report.Input
-	report report.Report
-	// broken is why the hub cannot be reached; empty: it can.
+// latest is the newest state of the hub.
+type latest struct {
+	// snapshot is nil until everything has been read once.
+	*snapshot
+	// broken is why the hub is unreachable; empty if it is reachable.
 	broken string
 	// version counts the changes.
 	version int
@@ -109,56 +115,53 @@ func newBoard(o Options, port string) *board {
 	return b
 }
 
-// follow keeps seen up to date.
+// follow keeps the snapshot up to date.
 func (b *board) follow(ctx context.Context, s *live.Source) {
 	show := func(state live.State) {
-		b.update(func(now *seen) {
-			now.broken = ""
+		b.update(func(l *latest) {
+			l.broken = ""
 			if state.Broken != nil {
-				now.broken = state.Broken.Error()
+				l.broken = state.Broken.Error()
 			}
 		})
 	}
 	for s.Next(ctx, show) {
-		in := s.Input()
-		r, err := report.Build(in, b.Now())
-		if err != nil {
-			continue // only a policy that is asked for can be missing
-		}
-		b.update(func(now *seen) { now.ready, now.input, now.report = true, in, r })
+		b.show(newSnapshot(ctx, s.Input(), s, b.Now()))
 	}
 }
 
-func (b *board) update(change func(*seen)) {
+func (b *board) show(s *snapshot) { b.update(func(l *latest) { l.snapshot = s }) }
+
+func (b *board) update(change func(*latest)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	change(&b.seen)
-	b.seen.version++
+	change(&b.latest)
+	b.latest.version++
 	close(b.changed)
 	b.changed = make(chan struct{})
 }
 
-// now returns the newest state, and a channel that is closed at the next change.
-func (b *board) now() (seen, <-chan struct{}) {
+// current returns the newest state, and a channel that is closed at the next change.
+func (b *board) current() (latest, <-chan struct{}) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.seen, b.changed
+	return b.latest, b.changed
 }
 
-// first waits until everything was read once, or cannot be.
-func (b *board) first(ctx context.Context) (seen, error) {
+// await waits until everything has been read once, or cannot be.
+func (b *board) await(ctx context.Context) (latest, error) {
 	for {
-		now, changed := b.now()
+		l, changed := b.current()
 		switch {
-		case now.ready:
-			return now, nil
-		case now.broken != "":
-			return now, errors.New(now.broken)
+		case l.snapshot != nil:
+			return l, nil
+		case l.broken != "":
+			return l, errors.New(l.broken)
 		}
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return now, ctx.Err()
+			return l, ctx.Err()
 		}
 	}
 }

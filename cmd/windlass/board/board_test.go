@@ -5,14 +5,17 @@ package board
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"reflect"
 	"regexp"
+	"slices"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"testing"
 	"time"
 
@@ -25,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -32,23 +36,24 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// newTest returns a board for a fleet, and the commands that it has run.
-func newTest(t *testing.T, in report.Input) (*board, *[]string) {
+// newTest returns a board for a fleet and further objects of its hub, and the commands that it has run.
+func newTest(t testing.TB, in report.Input, others ...client.Object) (*board, *[]string) {
 	t.Helper()
 	var ran []string
 	b := newBoard(Options{
-		Hub: fakeapi.Hub(t).Build(), Namespace: "fleet", HubNamespace: "windlass-system", Now: func() time.Time { return noon }, Zone: time.UTC,
+		Namespace: "fleet", HubNamespace: "windlass-system", Now: func() time.Time { return noon }, Zone: time.UTC,
 		Run: func(_ context.Context, args []string) (string, error) {
 			ran = append(ran, strings.Join(args, " "))
 			return "said", nil
 		},
 	}, "8765")
-	r, err := report.Build(in, noon)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b.update(func(now *seen) { now.ready, now.input, now.report = true, in, r })
+	b.show(newSnapshot(t.Context(), in, readerOf(in, others), noon))
 	return b, &ran
+}
+
+func readerOf(in report.Input, others memory.Reader) memory.Reader {
+	return slices.Concat(others, memory.Append(nil, inNamespace(in.ManagementClusters, "")), memory.Append(nil, inNamespace(in.WorkloadClusters, "")),
+		memory.Append(nil, inNamespace(in.Policies, "")), memory.Append(nil, inNamespace(in.Rollouts, "")), memory.Append(nil, inNamespace(in.ClusterUpgrades, "")))
 }
 
 // ask sends a request, from the board itself unless headers say another thing.
@@ -128,56 +133,22 @@ func TestOnlyCommandsOfTheBoardAreRun(t *testing.T) {
 	}
 }
 
-// large is a fleet of 5,000 clusters in a rollout, half of them not healthy.
-func large() report.Input {
-	in := report.Input{Namespace: "fleet"}
-	ro := fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33-7c2f1", UID: "r"}}
-	ro.Spec.Policy = fleetv1.LocalRef{Name: "k8s-1-33", UID: "p"}
-	ro.Status = fleetv1.RolloutStatus{Phase: fleetv1.RolloutProgressing, Waves: []fleetv1.WaveStatus{{Name: "rest", Planned: 5000}}}
-	in.Rollouts = []fleetv1.Rollout{ro}
-	for i := range 5000 {
-		member, name := fmt.Sprintf("mgmt-%d", i/10), fmt.Sprintf("cluster-%d", i)
-		wc := fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{
-			Namespace: "fleet", Name: name, Labels: map[string]string{"tier": "prod", fmt.Sprintf("team-%d", i): "x"},
-		}}
-		wc.Spec.ManagementCluster, wc.Spec.Cluster = member, fleetv1.ObjectRef{Namespace: "shop", Name: name}
-		wc.Status.ControlPlane = &fleetv1.OwnerStatus{Kind: "CK8sControlPlane", Name: "cp", ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 3}}}
-		status := metav1.ConditionTrue
-		if i%2 == 0 {
-			status = metav1.ConditionFalse
-		}
-		wc.Status.Conditions = []metav1.Condition{{Type: fleetv1.HealthyCondition, Status: status, Message: strings.Repeat("sick ", 50)}}
-		in.WorkloadClusters = append(in.WorkloadClusters, wc)
-		cu := fleetv1.ClusterUpgrade{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}}
-		cu.Spec.Rollout, cu.Spec.ManagementCluster, cu.Spec.Wave = fleetv1.LocalRef{Name: ro.Name, UID: "r"}, member, "rest"
-		cu.Spec.Cluster, cu.Spec.WorkloadCluster = wc.Spec.Cluster, fleetv1.LocalRef{Name: name}
-		cu.Status.Phase, cu.Status.Reason, cu.Status.Until = fleetv1.UpgradeFailed, "MachineQuarantined", fleetv1.UntilAct
-		cu.Status.Message = strings.Repeat("failed ", 50)
-		in.ClusterUpgrades = append(in.ClusterUpgrades, cu)
+func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
+	var mu sync.Mutex
+	lists, watches := map[string]int{}, map[string]int{}
+	count := func(requests map[string]int, list client.ObjectList) {
+		mu.Lock()
+		defer mu.Unlock()
+		requests[reflect.TypeOf(list).Elem().Name()]++
 	}
-	return in
-}
-
-func TestNoPageGrowsWithTheFleet(t *testing.T) {
-	b, _ := newTest(t, large())
-	for _, path := range []string{"/", "/fleet", "/fleet?by=tier", "/fleet?search=cluster", "/rollout/fleet/k8s-1-33-7c2f1"} {
-		const most = 300 << 10
-		if got := ask(b, http.MethodGet, path, nil); got.Code != http.StatusOK || got.Body.Len() > most {
-			t.Errorf("%s: %d with %d bytes, at most %d", path, got.Code, got.Body.Len(), most)
-		}
-	}
-}
-
-func TestTheFirstViewNeedsFewRequestsToTheHub(t *testing.T) {
-	var requests atomic.Int32
 	hub := interceptor.NewClient(fakeapi.Hub(t, &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt-a"}}).Build(),
 		interceptor.Funcs{
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-				requests.Add(1)
+				count(lists, list)
 				return c.List(ctx, list, opts...)
 			},
 			Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) (watch.Interface, error) {
-				requests.Add(1)
+				count(watches, list)
 				return c.Watch(ctx, list, opts...)
 			},
 		})
@@ -196,51 +167,86 @@ func TestTheFirstViewNeedsFewRequestsToTheHub(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer, err := http.DefaultClient.Do(request)
-	if err != nil {
-		t.Fatal(err)
-	}
-	text, err := io.ReadAll(answer.Body)
-	_ = answer.Body.Close()
-	if err != nil || !strings.Contains(string(text), "No action required") {
-		t.Errorf("%v: %s", err, text)
-	}
-	const most = 10
-	if requests.Load() > most {
-		t.Errorf("%d requests, at most %d", requests.Load(), most)
+	for range 3 {
+		answer, err := http.DefaultClient.Do(request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := io.ReadAll(answer.Body)
+		_ = answer.Body.Close()
+		if err != nil || !strings.Contains(string(text), "No action required") {
+			t.Errorf("%v: %s", err, text)
+		}
 	}
 	cancel()
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
+	want := map[string]int{
+		"ManagementClusterList": 1, "WorkloadClusterList": 1, "RolloutPolicyList": 1, "RolloutList": 1, "ClusterUpgradeList": 1, "VersionCatalogList": 1,
+	}
+	if diff := cmp.Diff(want, lists); diff != "" {
+		t.Errorf("lists (-want +got):\n%s", diff)
+	}
+	for kind, n := range watches {
+		if n > want[kind] {
+			t.Errorf("%d watches of %s", n, kind)
+		}
+	}
 }
 
 func TestABoardWithoutItsHubSaysSo(t *testing.T) {
 	b, _ := newTest(t, report.Input{})
-	b.update(func(now *seen) { now.broken = "connection refused" })
+	b.update(func(l *latest) { l.broken = "connection refused" })
 	if got := ask(b, http.MethodGet, "/", nil); !strings.Contains(got.Body.String(), "The hub is unreachable, so this may be stale: connection refused") {
 		t.Errorf("%s", got.Body)
 	}
-	b.update(func(now *seen) { now.ready = false })
+	b.update(func(l *latest) { l.snapshot = nil })
 	if got := ask(b, http.MethodGet, "/", nil); got.Code != http.StatusBadGateway || !strings.Contains(got.Body.String(), "connection refused") {
 		t.Errorf("%d %s", got.Code, got.Body)
 	}
 }
 
-func TestATeamWithoutRightsInTheHubsNamespaceSeesItsPages(t *testing.T) {
-	b, _ := newTest(t, large())
-	b.Hub = interceptor.NewClient(fakeapi.Hub(t, &large().WorkloadClusters[1], &large().WorkloadClusters[0]).Build(), interceptor.Funcs{
-		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-			if (&client.ListOptions{}).ApplyOptions(opts).Namespace != "fleet" {
-				return apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("freezes").GroupResource(), "", nil)
-			}
-			return c.List(ctx, list, opts...)
+// forbidding is a hub that refuses some lists.
+type forbidding struct {
+	client.Reader
+	refuses func(list client.ObjectList, namespace string) bool
+}
+
+func (f forbidding) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	if f.refuses(list, (&client.ListOptions{}).ApplyOptions(opts).Namespace) {
+		return apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("things").GroupResource(), "", errors.New("not for you"))
+	}
+	return f.Reader.List(ctx, list, opts...)
+}
+
+func TestAPageStatesWhatItMayNotRead(t *testing.T) {
+	for name, c := range map[string]struct {
+		refuses func(client.ObjectList, string) bool
+		paths   []string
+		want    string
+	}{
+		"the namespace of the hub": {
+			func(_ client.ObjectList, namespace string) bool { return namespace != "fleet" },
+			[]string{"/fleet", rolloutPath, clusterPath("waiting")},
+			"you may not list Freezes in namespace windlass-system",
 		},
-	})
-	for _, path := range []string{"/fleet", "/rollout/fleet/k8s-1-33-7c2f1", "/cluster/fleet/mgmt-0/shop/cluster-1"} {
-		if got := ask(b, http.MethodGet, path, nil); got.Code != http.StatusOK {
-			t.Errorf("%s: %d %s", path, got.Code, got.Body)
-		}
+		"any further kind": {
+			func(client.ObjectList, string) bool { return true },
+			[]string{"/fleet", "/versions", rolloutPath, clusterPath("waiting")},
+			"not for you",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in, others := sample()
+			b, _ := newTest(t, in)
+			b.show(newSnapshot(t.Context(), in, forbidding{readerOf(in, others), c.refuses}, noon))
+			for _, path := range c.paths {
+				if got := strings.Join(visit(t, b, path).texts(".notice"), "\n"); !strings.Contains(got, c.want) {
+					t.Errorf("the notices of %s lack %q: %s", path, c.want, got)
+				}
+			}
+		})
 	}
 }
 
@@ -269,7 +275,7 @@ func TestAFormSubmitsExactlyWhatItsPageShows(t *testing.T) {
 
 func TestEachPageSaysThatTheHubIsNotRunning(t *testing.T) {
 	b, _ := newTest(t, report.Input{Leader: &report.Leader{Namespace: "windlass-system", Lease: &coordinationv1.LeaseSpec{}}})
-	for _, path := range []string{"/", "/fleet"} {
+	for _, path := range []string{"/", "/actions", "/rollouts", "/clusters", "/versions", "/fleet"} {
 		if page := ask(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(page, `role="status">The hub is not running`) {
 			t.Errorf("%s:\n%s", path, page)
 		}
@@ -292,7 +298,7 @@ func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
 	b, _ := newTest(t, in)
 	page := ask(b, http.MethodGet, "/", nil).Body.String()
 	for _, want := range []string{
-		"v1.32.11", "v1.33.7", "windlass resume prod-0", "windlass resume prod-1", "the value is 0.5", "v1.34.3</span> it is &lt;new&gt;; not before",
+		"v1.32.11", "v1.33.7", "windlass resume prod-0", "windlass resume prod-1", "the value is 0.5", "v1.34.3</span> it is &lt;new&gt;; at the earliest <time datetime=\"2026-12-01T13:00:00Z\"",
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("%q is missing in:\n%s", want, page)

@@ -5,7 +5,8 @@ package board
 
 import (
 	"html/template"
-	"net/url"
+	"math"
+	"strconv"
 	"strings"
 	"time"
 
@@ -13,74 +14,76 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// functions are what the templates call.
+// briefMessage is the length at which a message in a list is cut. The page of its object has all of it.
+const briefMessage = 260
+
+// functions are those that the templates call.
 func (b *board) functions() template.FuncMap {
 	return template.FuncMap{
-		"plural": format.Plural,
-		"line":   format.Line,
-		"time":   b.clock,
-		"until":  b.until,
-		"act":    actLink,
-		"does":   does,
-		"mood":   mood,
-		"percent": func(part, whole int) int {
-			return 100 * part / max(1, whole)
-		},
+		"plural":  format.Plural,
+		"patches": patches,
+		"number":  number,
+		"line":    format.Line,
+		"clip":    clip,
+		"count":   countOf,
+		"join":    strings.Join,
+		"whole":   func(message string) []phrase { return b.phrases(math.MaxInt, message) },
+		"brief":   func(message string) []phrase { return b.phrases(briefMessage, message) },
+		"at":      func(t *metav1.Time) *moment { return b.moment(fleetv1.Instant(t)) },
+		"instant": b.moment,
+		"ends":    b.ends,
+		"until":   b.until,
+		"took":    took,
+		"button":  b.button,
+		"mood":    mood,
+		"rollout": rolloutLink,
+		"share":   func(x float64) string { return strconv.FormatFloat(100*x/width, 'f', 2, 64) + "%" },
+		"percent": func(part, whole int) int { return 100 * part / max(1, whole) },
 	}
 }
 
-// clock is an instant as the person who looks reads it.
-func (b *board) clock(t *metav1.Time) string {
-	if t == nil {
-		return ""
+func patches(n int) string {
+	if n == 1 {
+		return "1 patch"
 	}
-	at := t.In(b.Zone)
-	layout := "Mon 2 Jan 15:04"
-	if at.Year() != b.Now().In(b.Zone).Year() {
-		layout = "2 Jan 2006 15:04"
-	}
-	return at.Format(layout)
+	return number(n) + " patches"
 }
 
-// until is when a wait ends, in words.
-func (b *board) until(why *report.Why) string {
-	if why == nil || why.Until == "" || why.Until == "event" {
-		return ""
+// number groups thousands.
+func number(n int) string {
+	text := strconv.Itoa(n)
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
 	}
-	at, err := time.Parse(time.RFC3339, why.Until)
-	if err != nil {
-		return "" // a person must act, and the page says how
-	}
-	return "until " + b.clock(&metav1.Time{Time: at})
+	return text
 }
 
-// actLink leads to the page on which a windlass command can be carried out; empty: the board does not offer it.
-func actLink(command string) string {
-	words, err := wordsOf(strings.Fields(command))
-	if err != nil {
-		return ""
-	}
-	return "/act?" + url.Values{"w": words}.Encode()
+// ends is the end of a wait; nil if it has no time.
+func (b *board) ends(why *report.Why) *moment {
+	at, _ := time.Parse(time.RFC3339, why.Until) // it may also be a word
+	return b.moment(at)
 }
 
-// does is what a windlass command does, in the words of its page.
-func does(command string) string {
-	words, err := wordsOf(strings.Fields(command))
-	if err != nil {
-		return ""
+// until is ends, unless the message contains that time.
+func (b *board) until(why *report.Why) *moment {
+	if strings.Contains(clip(why.Message, briefMessage), why.Until) {
+		return nil
 	}
-	return verbs[words[0]].Title
+	return b.ends(why)
 }
 
-// mood is the colour of a phase or a state.
+// mood is the colour of a phase or a result.
 func mood(phase string) string {
 	switch phase {
-	case "Succeeded", "Done", "True", "Ready":
+	case "Succeeded", "Done", "Passed":
 		return "good"
-	case "Failed", "Halted", "Quarantined", "False", "CompletedWithFailures":
+	case "Failed", "Halted", "Quarantined":
 		return "bad"
+	case "CompletedWithFailures", "AwaitingApproval", "Paused", "Unknown":
+		return "warn"
 	case "Progressing", "Verifying", "CatchingUp", "InProgress", "Refreshing":
 		return "busy"
 	}

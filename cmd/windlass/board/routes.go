@@ -7,30 +7,37 @@ import (
 	"bytes"
 	"crypto/subtle"
 	"embed"
+	"errors"
 	"fmt"
 	"html/template"
 	"net"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 )
 
 //go:embed assets
 var assets embed.FS
 
-// contentPolicy lets a page load nothing but what the board itself serves. Widths on time lines are style attributes.
+// contentPolicy lets a page load only what this server serves. Widths of bars are style attributes.
 const contentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src data:; connect-src 'self'; " +
 	"form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 
 func (b *board) newRoutes() http.Handler {
 	routes := http.NewServeMux()
-	routes.HandleFunc("GET /{$}", b.page("needs.html", b.needsPage))
+	routes.HandleFunc("GET /{$}", b.page("overview.html", b.overviewPage))
+	routes.HandleFunc("GET /actions", b.page("actions.html", b.actionsPage))
+	routes.HandleFunc("GET /rollouts", b.page("rollouts.html", b.rolloutsPage))
+	routes.HandleFunc("GET /clusters", b.page("clusters.html", b.clustersPage))
+	routes.HandleFunc("GET /versions", b.page("versions.html", b.versionsPage))
 	routes.HandleFunc("GET /fleet", b.page("fleet.html", b.fleetPage))
 	routes.HandleFunc("GET /rollout/{namespace}/{name}", b.page("rollout.html", b.rolloutPage))
 	routes.HandleFunc("GET /record/{namespace}/{name}", b.page("record.html", b.recordPage))
 	routes.HandleFunc("GET /cluster/{namespace}/{member}/{in}/{name}", b.page("cluster.html", b.clusterPage))
 	routes.HandleFunc("GET /act", b.page("act.html", b.askPage))
 	routes.HandleFunc("POST /act", b.page("done.html", b.actPage))
+	routes.HandleFunc("POST /time", b.setTime)
 	routes.HandleFunc("GET /changes", b.changes)
 	for name, kind := range map[string]string{"board.css": "text/css; charset=utf-8", "board.js": "text/javascript; charset=utf-8"} {
 		body, _ := assets.ReadFile("assets/" + name) // it is embedded
@@ -42,7 +49,7 @@ func (b *board) newRoutes() http.Handler {
 	return routes
 }
 
-// ServeHTTP refuses what other web pages ask for: they must not read the fleet through the browser of somebody who may.
+// ServeHTTP rejects requests of other web pages, which must not read the fleet through the user's browser.
 func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	host, port, err := net.SplitHostPort(r.Host)
 	if err != nil || port != b.port || host != "localhost" && host != "127.0.0.1" {
@@ -51,7 +58,7 @@ func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	origin := r.Header.Get("Origin")
 	foreign := origin != "" && origin != "http://"+r.Host
-	// Who follows a link from elsewhere sees a page, and nothing is done for them.
+	// A link from another site may open a page, but no action.
 	if site := r.Header.Get("Sec-Fetch-Site"); site == "cross-site" || site == "same-site" {
 		foreign = foreign || r.Header.Get("Sec-Fetch-Mode") != "navigate" || r.URL.Path == "/act"
 	}
@@ -82,48 +89,60 @@ func (b *board) authenticate(w http.ResponseWriter, r *http.Request) bool {
 	return slices.ContainsFunc(r.CookiesNamed(name), func(c *http.Cookie) bool { return matches(c.Value) })
 }
 
-// frame is what every page has around its body.
+// frame is the part that all pages have in common.
 type frame struct {
 	Title string
-	// At is the path of the page.
-	At string
-	// Needs counts the things that need a person.
-	Needs int
-	// Broken is why the hub cannot be reached; empty: it can.
-	Broken string
-	// NoLeader is why no replica of the hub is working; empty if one is.
-	NoLeader string
-	Token    string
-	Body     any
+	// Section is the path of the entry of the navigation that the page belongs to. URL is that of the page itself.
+	Section, URL string
+	// Namespace is empty for all.
+	Namespace string
+	// Actions counts the required actions.
+	Actions int
+	// Broken is why the hub is unreachable, and NoLeader why none of its replicas is working. Both are usually empty.
+	Broken, NoLeader string
+	// Clock is nil unless the dashboard shows a simulation.
+	Clock *clock
+	Token string
+	Body  any
 }
 
-// notFoundError is the answer where there is no such object.
-type notFoundError struct{ what string }
+// sections are the entries of the navigation by the first element of a path, where they differ.
+var sections = map[string]string{"actions": "", "rollout": "rollouts", "record": "rollouts", "cluster": "clusters"}
 
-func (e *notFoundError) Error() string { return e.what }
+func (b *board) newFrame(r *http.Request, l latest) frame {
+	section, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+	if other, found := sections[section]; found {
+		section = other
+	}
+	f := frame{Section: "/" + section, URL: link(r.URL.EscapedPath(), r.URL.Query()), Namespace: b.Namespace, Broken: l.broken, Token: b.token, Clock: b.clock()}
+	if l.snapshot != nil {
+		f.Namespace, f.Actions, f.NoLeader = l.input.Namespace, len(l.needs), l.report.Hub.Problem()
+	}
+	return f
+}
 
-// page answers with a page: body makes what its template shows, and its title.
-func (b *board) page(name string, body func(*http.Request, seen) (title string, body any, err error)) http.HandlerFunc {
-	pages := template.Must(template.New("frame.html").Funcs(b.functions()).ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/"+name))
-	lost := template.Must(template.New("frame.html").Funcs(b.functions()).ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/error.html"))
+// page serves a page. body returns its title and the data of its template.
+func (b *board) page(name string, body func(*http.Request, *snapshot) (title string, body any, err error)) http.HandlerFunc {
+	parse := func(name string) *template.Template {
+		return template.Must(template.New("frame.html").Funcs(b.functions()).ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/drawings.html", "assets/"+name))
+	}
+	page, errorPage := parse(name), parse("error.html")
 	return func(w http.ResponseWriter, r *http.Request) {
-		now, err := b.first(r.Context())
+		l, err := b.await(r.Context())
 		if r.Context().Err() != nil {
-			return // nobody waits any more
+			return // the client has gone
 		}
-		use, status, title, content := pages, http.StatusOK, "", any(nil)
+		use, status, f := page, http.StatusOK, b.newFrame(r, l)
 		if err == nil {
-			title, content, err = body(r, now)
+			f.Title, f.Body, err = body(r, l.snapshot)
 		}
 		if err != nil {
-			use, title, content, status = lost, "Request failed", err.Error(), http.StatusBadGateway
-			if _, is := err.(*notFoundError); is { //nolint:errorlint // it is never wrapped
-				title, status = "Not found", http.StatusNotFound
+			use, f.Title, f.Body, status = errorPage, "Request failed", err.Error(), http.StatusBadGateway
+			if known, is := errors.AsType[*requestError](err); is {
+				f.Title, status = http.StatusText(known.status), known.status
 			}
 		}
 		var text bytes.Buffer
-		f := frame{Title: title, At: r.URL.Path, Needs: len(now.report.Needs()), Broken: now.broken, Token: b.token, Body: content}
-		f.NoLeader = now.report.Hub.Problem()
 		if err := use.Execute(&text, f); err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 			return
@@ -134,7 +153,20 @@ func (b *board) page(name string, body func(*http.Request, seen) (title string, 
 	}
 }
 
-// changes tells the browser each time that something has changed.
+// readForm parses a form, which must come from a page of this process.
+func (b *board) readForm(r *http.Request) error {
+	const most = 64 << 10
+	r.Body = http.MaxBytesReader(nil, r.Body, most)
+	if err := r.ParseForm(); err != nil {
+		return err
+	}
+	if subtle.ConstantTimeCompare([]byte(r.PostForm.Get("token")), []byte(b.token)) != 1 {
+		return errors.New("this page is from a previous run of the dashboard: reload it")
+	}
+	return nil
+}
+
+// changes sends an event to the browser after each change.
 func (b *board) changes(w http.ResponseWriter, r *http.Request) {
 	const alive = 5 * time.Second // board.js reports a longer silence
 	w.Header().Set("Content-Type", "text/event-stream")
@@ -142,8 +174,8 @@ func (b *board) changes(w http.ResponseWriter, r *http.Request) {
 	again := time.NewTicker(alive)
 	defer again.Stop()
 	for {
-		now, changed := b.now()
-		if _, err := fmt.Fprintf(w, "data: %d\n\n", now.version); err != nil || response.Flush() != nil {
+		l, changed := b.current()
+		if _, err := fmt.Fprintf(w, "data: %d\n\n", l.version); err != nil || response.Flush() != nil {
 			return
 		}
 		select {

@@ -74,7 +74,7 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 
 func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) error {
 	if forecast.HasSteps(objects, p.Policy) {
-		o, err := p.series(objects, simulate.Input{From: from, Approved: true, Quiet: true}, "", zone)
+		o, err := p.series(objects, simulate.Input{From: from, Approved: true, Quiet: true}, "", zone, nil)
 		if err != nil {
 			return err
 		}

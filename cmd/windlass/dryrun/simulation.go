@@ -5,14 +5,17 @@ package dryrun
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/board"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -32,6 +35,9 @@ type Simulation struct {
 	Log bool
 	// MustSucceed returns an error if the rollout does not succeed.
 	MustSucceed bool
+
+	// course receives the course of the simulation, unless it is nil.
+	course *replay.Replay
 }
 
 // UnsuccessfulError says how a rollout ended that had to succeed.
@@ -75,7 +81,31 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 			return err
 		}
 	}
-	return s.report(out, r, r.Simulate(in, zone), zone)
+	if s.course == nil {
+		return s.report(out, r, r.Simulate(in, zone), zone)
+	}
+	return s.report(out, r, r.Replay(objects, in, zone, s.course), zone)
+}
+
+// Serve is Run, and then shows the simulation in the dashboard until the context ends. Port 0 means any free one.
+func (s Simulation) Serve(ctx context.Context, out io.Writer, now time.Time, port int) error {
+	_, zone, err := s.parse(now)
+	switch {
+	case err != nil:
+		return err
+	case s.MustSucceed:
+		return errors.New("--board and --must-succeed are mutually exclusive")
+	case cmp.Or(s.Output, "text") != "text":
+		return fmt.Errorf("--board and --output %s are mutually exclusive", s.Output)
+	}
+	s.course = &replay.Replay{}
+	if err := s.Run(out, now); err != nil {
+		return err
+	}
+	if _, err := fmt.Fprintln(out); err != nil {
+		return err
+	}
+	return board.ServeSimulation(ctx, board.Options{Port: port, Out: out, Zone: zone}, s.course)
 }
 
 func (s Simulation) report(out io.Writer, r *forecast.Rollout, t *forecast.Simulation, zone *time.Location) error {

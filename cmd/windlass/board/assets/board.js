@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Every page works without this script. It keeps the page up to date, and opens questions in a dialog.
+// Every page works without this script. It keeps the page up to date, applies controls at once, and opens confirmations in a dialog.
 const dialog = document.getElementById('dialog')
 const state = document.getElementById('state')
+const main = document.querySelector('main')
+const stopped = 'The dashboard has stopped or is unreachable, so this may be stale.'
 
 // The token is in a cookie now. It should not be bookmarked or shown on a shared screen.
 const address = new URL(location.href)
@@ -15,57 +17,143 @@ async function load(url, options) {
   return Object.assign(new DOMParser().parseFromString(await answer.text(), 'text/html'), {failed: answer.status >= 500})
 }
 
-// refresh puts the newest page in place of the old one. Where the person is stays: opened lists, the focus and a text half written.
+function say(text) {
+  if (state.textContent !== text) state.textContent = text
+}
+
+// Live updates
+
 let loading = false, again = false
 async function refresh() {
   if (loading) { again = true; return }
   loading = true
   try {
-    const next = await load(location.href), broken = next.getElementById('state').textContent
-    say(broken || (next.failed ? next.querySelector('main p').textContent : ''))
-    if (next.failed) return // what was seen last says more than an error
-    const old = document.querySelector('main'), now = next.querySelector('main')
-    const typing = document.activeElement?.matches('main input')
-    if (now && !typing) {
-      for (const open of now.querySelectorAll('details[id]')) {
-        const before = document.getElementById(open.id)
-        if (before) open.open = before.open
-      }
-      replace(old, now)
-    }
-    replace(document.querySelector('nav'), next.querySelector('nav'))
-    document.title = next.title
+    const url = location.href, next = await load(url)
+    const banner = next.getElementById('state').textContent
+    say(banner || (next.failed ? next.querySelector('main p').textContent : ''))
+    if (!next.failed && url === location.href) show(next) // the last state is more useful than an error
   } catch {
-    say('windlass board has stopped or is unreachable; this may be stale.')
+    say(stopped)
   } finally {
     loading = false
-    if (again) { again = false; setTimeout(refresh, 500) }
+    if (again) { again = false; setTimeout(refresh, playing ? 0 : 300) }
   }
 }
 
-function replace(old, now) {
-  if (old.innerHTML === now.innerHTML) return
-  const focused = old.querySelector(':focus'), link = focused?.getAttribute('href'), list = focused?.closest('details')?.id
-  old.innerHTML = now.innerHTML
-  const same = link ? `a[href="${CSS.escape(link)}"]` : list && `#${CSS.escape(list)} summary`
-  if (same) old.querySelector(same)?.focus({preventScroll: true})
+// show changes only what differs, so that the focus, open lists, scroll positions and unfinished input stay.
+function show(next) {
+  const focused = document.activeElement, link = focused?.getAttribute('href')
+  prepare(next)
+  for (const id of ['top', 'clock', 'main']) {
+    if (document.getElementById(id)) patch(document.getElementById(id), next.getElementById(id))
+  }
+  if (link && (!focused.isConnected || focused.getAttribute('href') !== link)) {
+    (document.querySelector(`a[href="${CSS.escape(link)}"]`) ?? main).focus({preventScroll: true})
+  }
+  document.title = next.title
 }
 
-function say(text) {
-  if (state.textContent !== text) state.textContent = text
+function patch(old, next) {
+  if (old.nodeName !== next.nodeName || old.id !== next.id) return old.replaceWith(next)
+  if (old.isEqualNode(next)) return
+  if (old.nodeType !== Node.ELEMENT_NODE) { old.nodeValue = next.nodeValue; return }
+  const moved = old.matches('#clock input') && old.defaultValue !== next.defaultValue
+  for (const name of old.getAttributeNames()) if (!next.hasAttribute(name) && name !== 'open') old.removeAttribute(name)
+  for (const {name, value} of next.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value)
+  if (moved && !old.matches(':active') && !requested) old.value = old.defaultValue
+  const olds = [...old.childNodes], nexts = [...next.childNodes]
+  nexts.forEach((child, i) => olds[i] ? patch(olds[i], child) : old.append(child))
+  olds.slice(nexts.length).forEach(child => child.remove())
+}
+
+// prepare gives each group of tiles one tab stop. The arrow keys move within it.
+function prepare(page) {
+  for (const tile of page.querySelectorAll('.tiles a:not(:first-child)')) tile.tabIndex = -1
+  const play = page.getElementById('play')
+  if (play) play.textContent = playing ? 'Pause' : 'Play'
 }
 
 const changes = new EventSource('/changes')
 let silence
 changes.onmessage = () => {
   clearTimeout(silence)
-  silence = setTimeout(() => say('windlass board is not responding; this may be stale.'), 12000)
+  silence = setTimeout(() => say('The dashboard is not responding, so this may be stale.'), 12000)
   refresh()
 }
-changes.onerror = () => say('windlass board has stopped or is unreachable; this may be stale.')
+changes.onerror = () => say(stopped)
+
+// Tiles
+
+main.addEventListener('keydown', event => {
+  const tile = event.target.closest('.tiles a')
+  if (!tile || event.altKey || event.ctrlKey || event.metaKey) return
+  const all = [...tile.parentElement.children], i = all.indexOf(tile), inColumn = other => other.offsetLeft === tile.offsetLeft
+  const to = {
+    ArrowRight: all[i + 1], ArrowLeft: all[i - 1], Home: all[0], End: all.at(-1),
+    ArrowDown: all.slice(i + 1).find(inColumn), ArrowUp: all.slice(0, i).findLast(inColumn),
+  }[event.key]
+  if (to) { event.preventDefault(); to.focus() }
+})
+
+// Filters are part of the URL. Applying one keeps the focus on its control.
+
+let shown = location.search
+function apply(form) {
+  const query = new URLSearchParams([...new FormData(form)].filter(([, value]) => value !== '')).toString()
+  history.pushState(null, '', form.action.split('?')[0] + (query && '?' + query))
+  shown = location.search
+  refresh()
+}
+main.addEventListener('change', event => event.target.matches('.controls select') && apply(event.target.form))
+main.addEventListener('submit', event => {
+  if (!event.target.matches('.controls')) return
+  event.preventDefault()
+  apply(event.target)
+})
+addEventListener('popstate', () => shown !== location.search && location.reload())
+
+// Virtual time
+
+let playing = false, requested, moving
+// move sends one request at a time, and skips positions that the slider has already left.
+function move(fields) {
+  requested = fields
+  return moving ??= (async () => {
+    while (requested) {
+      const body = new URLSearchParams({token: clock.querySelector('[name=token]').value, ...requested})
+      requested = undefined
+      const answer = await fetch('/time', {method: 'POST', body, redirect: 'manual'}).catch(() => null)
+      if (answer?.type !== 'opaqueredirect') { playing = false; say(answer ? await answer.text() : stopped) } else await refresh()
+    }
+    moving = undefined
+  })()
+}
+
+async function play(button) {
+  playing = !playing
+  prepare(document)
+  const slider = clock.querySelector('[type=range]'), atEnd = () => +slider.defaultValue + +slider.step > +slider.max
+  if (playing && atEnd()) await move({position: 0})
+  while (playing) {
+    const last = atEnd()
+    await Promise.all([move({by: button.dataset.by}), new Promise(done => setTimeout(done, 250))])
+    playing &&= !last
+  }
+  prepare(document)
+}
+
+const clock = document.getElementById('clock')
+clock?.addEventListener('input', event => event.target.matches('[type=range]') && move({position: event.target.value}))
+clock?.addEventListener('click', event => event.target.id === 'play' && play(event.target))
+clock?.addEventListener('submit', event => {
+  event.preventDefault()
+  move(Object.fromEntries(new FormData(event.target, event.submitter)))
+})
+
+// Confirmations
 
 function ask(page) {
-  dialog.replaceChildren(page.getElementById('asked-body') ?? page.querySelector('main'))
+  dialog.replaceChildren(page.getElementById('asked-body') ?? page.querySelector('main .card') ?? page.body)
   if (!dialog.open) dialog.showModal()
   dialog.querySelector('input:not([type=hidden]), a, button')?.focus()
 }
@@ -89,3 +177,5 @@ dialog.addEventListener('submit', async event => {
   ask(await load(form.action, {method: 'POST', body: new URLSearchParams(new FormData(form))}))
   refresh()
 })
+
+prepare(document)

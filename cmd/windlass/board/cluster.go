@@ -1,0 +1,247 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/why"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// clusterView is the page of one workload cluster.
+type clusterView struct {
+	*cluster
+
+	// Condition explains the health; nil for a healthy cluster.
+	Condition *metav1.Condition
+	Labels    map[string]string
+	Commands  []string
+	// Problem is nil unless it has failed or requires action.
+	Problem   *problem
+	Predicted *fleetv1.Prediction
+	// Conditions for its start; none after it has started.
+	Conditions []policy.Condition
+	// Page has the machines that are shown.
+	Page   []report.Machine
+	Pager  pager
+	Checks []*fleetv1.CheckRun
+	// Findings are those of Checks and of the inventory. Preflight is the command that looks for more.
+	Findings  few[finding]
+	Preflight string
+	History   few[pastUpgrade]
+	Unread    unread
+}
+
+// finding is an obstacle to an upgrade, and the check that has found it.
+type finding struct {
+	fleetv1.Finding
+	Source string
+}
+
+// pastUpgrade is an entry in the history of a cluster.
+type pastUpgrade struct {
+	fleetv1.RecordedCluster
+	Rollout, Link, Version string
+	// ended orders upgrades that never started.
+	ended *metav1.Time
+}
+
+func (b *board) clusterPage(r *http.Request, s *snapshot) (string, any, error) {
+	ctx, namespace := r.Context(), r.PathValue("namespace")
+	path := strings.Join([]string{r.PathValue("member"), r.PathValue("in"), r.PathValue("name")}, "/")
+	c := s.findCluster(namespace, path)
+	if c == nil {
+		return "", nil, notFound("There is no cluster %s in namespace %s.", path, namespace)
+	}
+	page := clusterView{cluster: c, Labels: c.labels(), Commands: commandsForCluster(c), Preflight: command(namespace, "preflight", "--cluster", path)}
+	if c.Progress == stateFailed || c.Progress == stateAction {
+		page.Problem = &problemsOf([]*cluster{c}).List[0]
+		page.Problem.Whole = true
+	}
+	if c.Object != nil && c.Report.Healthy != string(metav1.ConditionTrue) && c.Report.Reachable == string(metav1.ConditionTrue) {
+		page.Condition = meta.FindStatusCondition(c.Object.Status.Conditions, fleetv1.HealthyCondition)
+	}
+	upgrades := slices.DeleteFunc(inNamespace(s.input.ClusterUpgrades, namespace), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Path() != path })
+	var current *fleetv1.ClusterUpgrade
+	if i := slices.IndexFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == rolloutName(c) }); i >= 0 {
+		current = upgrades[i]
+		b.addStart(ctx, s, &page, current)
+	}
+	runs, err := objects.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
+	page.Unread.add(err)
+	page.Checks = s.checksOf(c, current, runs)
+	page.Findings = first(findingsOf(c, page.Checks), pageSize)
+	records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(namespace))
+	page.Unread.add(err)
+	page.History = first(historyOf(c, upgrades, records), pageSize/2)
+	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
+	return path, page, err
+}
+
+// sortedMachines returns the machines by node group, and then with machine-2 before machine-10.
+func sortedMachines(c *report.Cluster) []report.Machine {
+	group := map[string]int{}
+	for i, o := range c.Owners {
+		group[o.Name] = i
+	}
+	return slices.SortedFunc(slices.Values(c.Machines), func(a, b report.Machine) int {
+		return cmp.Or(group[a.Owner]-group[b.Owner], compareNames(a.Name, b.Name))
+	})
+}
+
+// findCluster also finds a deleted cluster that a rollout still lists. It returns nil if there is none.
+func (s *snapshot) findCluster(namespace, path string) *cluster {
+	if c := s.fleet().byKey[clusterKey{namespace, path}]; c != nil && c.Report != nil {
+		return c
+	}
+	for i := range s.report.Rollouts {
+		for _, c := range s.fleet().in(&s.report.Rollouts[i]) {
+			if c.Namespace == namespace && c.Path == path {
+				return c
+			}
+		}
+	}
+	return nil
+}
+
+// commandsForCluster returns the commands for a cluster that has not finished. Those for a problem are part of it.
+func commandsForCluster(c *cluster) []string {
+	freeze := command(c.Namespace, "freeze", "--cluster="+c.Path)
+	switch {
+	case c.Progress == stateAction:
+		return []string{freeze}
+	case c.Progress.planned():
+		return []string{command(c.Namespace, "skip", c.Rollout.Name, c.Path), freeze}
+	}
+	return nil
+}
+
+// addStart adds when an upgrade is expected, and its start conditions.
+func (b *board) addStart(ctx context.Context, s *snapshot, page *clusterView, cu *fleetv1.ClusterUpgrade) {
+	phase := policy.ClusterPhase(page.Report.Phase)
+	if page.Rollout.EndedAt != nil || phase.Ended() && phase != policy.Deferred {
+		return
+	}
+	if !report.Over(page.Rollout.Phase) {
+		page.Predicted = cu.Spec.Predicted
+	}
+	if s.simulated != nil {
+		page.Conditions = policy.Explain(s.simulated[page.Rollout.Name], cu.Name, b.Now())
+		return
+	}
+	found, err := why.Find(ctx, s.hub, why.In{Namespace: cu.Namespace, HubNamespace: cmp.Or(b.HubNamespace, cu.Namespace)}, page.Path, b.Now())
+	if page.Unread.add(err); found.Unread != "" {
+		page.Unread = append(page.Unread, found.Unread)
+	}
+	for _, in := range found.Rollouts {
+		if in.Rollout.Name == page.Rollout.Name {
+			page.Conditions = in.Conditions
+		}
+	}
+}
+
+// checksOf returns the latest run of each check of a cluster's upgrade, which may be nil, and then of each check that a user has run.
+func (s *snapshot) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) (checks []*fleetv1.CheckRun) {
+	if cu != nil {
+		checks = observe.Latest(s.findRollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
+	}
+	manual := slices.DeleteFunc(slices.Clone(runs), func(run *fleetv1.CheckRun) bool {
+		return c.Object == nil || run.Spec.At != fleetv1.Manual || run.Spec.WorkloadCluster != c.Object.Name || run.Status.ObservedAt == nil
+	})
+	slices.SortFunc(manual, func(a, b *fleetv1.CheckRun) int {
+		return cmp.Or(cmp.Compare(checkName(a), checkName(b)), b.Status.ObservedAt.Compare(a.Status.ObservedAt.Time))
+	})
+	return append(checks, slices.CompactFunc(manual, func(a, b *fleetv1.CheckRun) bool { return checkName(a) == checkName(b) })...)
+}
+
+func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, string(run.Spec.Builtin)) }
+
+// findingsOf returns what obstructs an upgrade, the blocking findings first.
+func findingsOf(c *cluster, checks []*fleetv1.CheckRun) (all []finding) {
+	for _, run := range checks {
+		for _, f := range run.Status.Findings {
+			all = append(all, finding{f, checkName(run)})
+		}
+	}
+	add := func(is bool, f fleetv1.Finding) {
+		if f.Object = cmp.Or(f.Object, "Cluster "+c.Name()); is {
+			all = append(all, finding{f, "Inventory"})
+		}
+	}
+	if c.Object != nil {
+		s := &c.Object.Status
+		add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
+		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
+		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
+		add(s.GitOpsManager != "", fleetv1.Finding{
+			Problem: "the field manager " + s.GitOpsManager + " owns its version, and may revert an upgrade", Fix: "see docs/gitops.md", Warning: true,
+		})
+		for _, o := range observe.OwnersOf(c.Object, policy.ControlPlaneFirst) {
+			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b finding) int { return compareBools(a.Warning, b.Warning) })
+	return all
+}
+
+// compareBools sorts false first.
+func compareBools(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case b:
+		return -1
+	}
+	return 1
+}
+
+// historyOf returns the upgrades of a cluster that have ended, the latest first: from records, and from rollouts that have none yet.
+func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv1.RolloutRecord) (history []pastUpgrade) {
+	same := func(cluster fleetv1.ObjectRef) bool {
+		return c.Object == nil || c.Object.Spec.Cluster.UID == cluster.UID
+	}
+	heads, recorded := map[fleetv1.LocalRef]*fleetv1.RolloutRecordSpec{}, map[string]bool{}
+	for _, part := range records {
+		if part.Spec.Part == 1 {
+			heads[part.Spec.Rollout] = &part.Spec
+		}
+	}
+	for _, part := range records {
+		for _, entry := range part.Spec.Clusters {
+			if name := part.Spec.Rollout.Name; entry.Name == c.Path && same(fleetv1.ObjectRef{UID: entry.UID}) {
+				head := cmp.Or(heads[part.Spec.Rollout], &part.Spec)
+				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, head.EndedAt}), true
+			}
+		}
+	}
+	for _, cu := range upgrades {
+		name, status := cu.Spec.Rollout.Name, &cu.Status
+		if recorded[name] || !same(cu.Spec.Cluster) || status.EndedAt == nil || len(cu.Spec.Owners) == 0 {
+			continue
+		}
+		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{
+			Result: status.Phase, Reason: status.Reason, Message: status.Message, From: cu.Spec.From, StartedAt: status.StartedAt, EndedAt: status.EndedAt,
+		}})
+	}
+	slices.SortFunc(history, func(a, b pastUpgrade) int {
+		return cmp.Or(fleetv1.Instant(b.When()).Compare(fleetv1.Instant(a.When())), cmp.Compare(a.Rollout, b.Rollout))
+	})
+	return history
+}
+
+// When is the end of the upgrade, or else of its rollout.
+func (u pastUpgrade) When() *metav1.Time { return cmp.Or(u.EndedAt, u.ended) }

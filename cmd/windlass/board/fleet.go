@@ -1,0 +1,229 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// endOfLifeWarning is how long before the end of life of its minor version a cluster counts as near it.
+const endOfLifeWarning = 90 * 24 * time.Hour
+
+// fleet is all clusters that exist, with what the pages derive about them.
+type fleet struct {
+	// clusters are sorted by path.
+	clusters []*cluster
+	byKey    map[clusterKey]*cluster
+	// versions are the oldest kubelets of the clusters, the newest first.
+	versions []string
+}
+
+type clusterKey struct{ namespace, path string }
+
+// cluster is a workload cluster in a list or on a map.
+type cluster struct {
+	Namespace, Path string
+	// Object is nil for a deleted cluster, which only its rollout lists.
+	Object *fleetv1.WorkloadCluster
+	Report *report.Cluster
+	// Rollout is nil, and Progress empty, if it is in no current rollout.
+	Rollout         *report.Rollout
+	State, Progress state
+	// Health is unknown while the hub is not running.
+	Health health
+	// Release has its oldest kubelet version, compared with the newest known release.
+	Release       *observe.FleetVersion
+	Patch         patchLevel
+	NearEndOfLife bool
+	// age is the index of its version in those of the fleet.
+	age int
+}
+
+// Name is the last part of the path.
+func (c *cluster) Name() string { return c.Path[strings.LastIndex(c.Path, "/")+1:] }
+
+// Parent is the path without the name.
+func (c *cluster) Parent() string { return c.Path[:max(0, strings.LastIndex(c.Path, "/"))] }
+
+// Link leads to its page.
+func (c *cluster) Link() string { return clusterLink(c.Namespace, c.Path) }
+
+// Machines counts its machines.
+func (c *cluster) Machines() (n int) {
+	for _, o := range c.Report.Owners {
+		n += o.Total
+	}
+	return n
+}
+
+func (c *cluster) labels() map[string]string {
+	if c.Object == nil {
+		return nil
+	}
+	return c.Object.Labels
+}
+
+func clusterLink(namespace, path string) string {
+	return (&url.URL{Path: "/cluster/" + namespace + "/" + path}).EscapedPath()
+}
+
+func rolloutLink(namespace, name string) string {
+	return "/rollout/" + url.PathEscape(namespace) + "/" + url.PathEscape(name)
+}
+
+func newFleet(s *snapshot, now time.Time) *fleet {
+	objects := inNamespace(s.input.WorkloadClusters, "")
+	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects))}
+	releases := releasesOf(objects, s.catalogs, s.report.Rollouts)
+	for _, wc := range objects {
+		key := clusterKey{wc.Namespace, wc.Path()}
+		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key]}
+	}
+	f.addReports(&s.report)
+	hubRuns := s.report.Hub.Problem() == ""
+	for _, c := range f.byKey {
+		if c.Report == nil {
+			continue // it was replaced by a cluster of the same name
+		}
+		c.Health = healthUnknown
+		if hubRuns {
+			c.Health = healthOf(c.Report)
+		}
+		c.Patch = patchLevelOf(c, hubRuns && c.Report.Reachable == string(metav1.ConditionTrue))
+		c.State = stateOf(c.Progress, c.Health, c.Patch)
+		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
+		f.clusters = append(f.clusters, c)
+	}
+	slices.SortFunc(f.clusters, func(a, b *cluster) int {
+		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Namespace, b.Namespace))
+	})
+	f.rankVersions()
+	return f
+}
+
+func (f *fleet) rankVersions() {
+	ages := map[string]int{}
+	for _, c := range f.clusters {
+		ages[c.Release.Version] = 0
+	}
+	f.versions = slices.SortedFunc(maps.Keys(ages), newestFirst)
+	for i, v := range f.versions {
+		ages[v] = i
+	}
+	for _, c := range f.clusters {
+		c.age = ages[c.Release.Version]
+	}
+}
+
+// newestFirst sorts versions, and puts text that is none last.
+func newestFirst(a, b string) int {
+	_, errA := version.Parse(a)
+	_, errB := version.Parse(b)
+	return cmp.Or(compareBools(errA != nil, errB != nil), version.CompareReleases(b, a), cmp.Compare(a, b))
+}
+
+// addReports gives each cluster its report. Of several rollouts, the one counts that matters most now.
+func (f *fleet) addReports(r *report.Report) {
+	for i := range r.OtherClusters {
+		f.byKey[clusterKey{r.OtherClusters[i].Namespace, r.OtherClusters[i].Name}].Report = &r.OtherClusters[i]
+	}
+	for i := range r.Rollouts {
+		ro := &r.Rollouts[i]
+		for in := range clustersOf(ro) {
+			c, progress := f.byKey[clusterKey{in.Namespace, in.Name}], progressOf(ro, in)
+			if c != nil && !in.Deleted && (c.Rollout == nil || mattersMore(ro, progress, c)) {
+				c.Report, c.Rollout, c.Progress = in, ro, progress
+			}
+		}
+	}
+}
+
+// mattersMore prefers a rollout that upgrades a cluster to one that does not, then one that has not ended, then the more urgent or the later one.
+func mattersMore(ro *report.Rollout, progress state, than *cluster) bool {
+	switch {
+	case (progress == stateIneligible) != (than.Progress == stateIneligible):
+		return progress != stateIneligible
+	case ro.EndedAt == nil && than.Rollout.EndedAt == nil:
+		return progress.rank() < than.Progress.rank()
+	}
+	return ro.EndedAt == nil || than.Rollout.EndedAt != nil && than.Rollout.EndedAt.Before(ro.EndedAt)
+}
+
+// clustersOf iterates over the clusters of a rollout, in the order of its plan.
+func clustersOf(ro *report.Rollout) iter.Seq[*report.Cluster] {
+	return func(yield func(*report.Cluster) bool) {
+		for i := range ro.Waves {
+			for k := range ro.Waves[i].Clusters {
+				if !yield(&ro.Waves[i].Clusters[k]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// in returns the clusters of a rollout in the order of its plan, each with its progress in that rollout.
+func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
+	for in := range clustersOf(ro) {
+		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Health: healthUnknown, Release: &observe.FleetVersion{}, Patch: patchUnknown}
+		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {
+			c = *known
+		}
+		c.Report, c.Rollout, c.Progress = in, ro, progressOf(ro, in)
+		all = append(all, &c)
+	}
+	return all
+}
+
+// releasesOf compares each cluster with a catalog. If none has its minor version, the targets of rollouts are the known releases, and Catalog is empty.
+func releasesOf(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, rollouts []report.Rollout) map[clusterKey]*observe.FleetVersion {
+	releases := make(map[clusterKey]*observe.FleetVersion, len(clusters))
+	add := func(versions []observe.FleetVersion) {
+		for i := range versions {
+			for _, path := range versions[i].Clusters {
+				releases[clusterKey{versions[i].Namespace, path}] = &versions[i]
+			}
+		}
+	}
+	add(observe.FleetVersions(clusters, catalogs))
+	others := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		return releases[clusterKey{wc.Namespace, wc.Path()}].Catalog != ""
+	})
+	add(observe.FleetVersions(others, targetCatalogs(rollouts)))
+	return releases
+}
+
+// targetCatalogs returns an unnamed catalog for each namespace, with the versions of the rollouts that were not abandoned.
+func targetCatalogs(rollouts []report.Rollout) (catalogs []*fleetv1.VersionCatalog) {
+	versions := map[string][]string{}
+	for _, ro := range rollouts {
+		if isAbandoned(&ro) {
+			continue
+		}
+		if !version.OnlyMinor(ro.Version) {
+			versions[ro.Namespace] = append(versions[ro.Namespace], ro.Version)
+		} else if len(ro.Proven) > 0 {
+			versions[ro.Namespace] = append(versions[ro.Namespace], ro.Proven[0].Version)
+		}
+	}
+	for namespace, published := range versions {
+		c := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}}
+		c.Status.Versions = observe.WithListed(c, published, time.Unix(0, 0))
+		catalogs = append(catalogs, c)
+	}
+	return catalogs
+}

@@ -1,0 +1,232 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// overviewEntries is how many entries a list on the overview has, so that the map stays in view.
+const overviewEntries = 3
+
+// overview is the first page.
+type overview struct {
+	Figures figures
+	Actions few[requiredAction]
+	// Rollouts have not ended.
+	Rollouts, Ended few[rolloutSummary]
+	Next            few[report.NextVersion]
+	Map             tileMap
+	Fields          []field
+	ByVersion       bool
+}
+
+// figures are the headline figures.
+type figures struct {
+	Clusters, UpToDate, Behind, Unknown int
+	// Planned counts the clusters that are behind and that a rollout is going to upgrade.
+	Planned int
+	// WithDates counts the clusters whose end of life is known.
+	NearEndOfLife, PastEndOfLife, WithDates, WithoutDates int
+	Upgrading, Rollouts, Actions                          int
+}
+
+func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) {
+	q, f := r.URL.Query(), s.fleet()
+	groups, err := s.groups(q.Get("group"))
+	colour, colourErr := oneOf(q, "color", []string{"state", "version"})
+	if err = cmp.Or(err, colourErr); err != nil {
+		return "", nil, err
+	}
+	running, ended := s.rolloutsByEnd()
+	needs := first(s.needs, overviewEntries)
+	page := overview{
+		Figures: figuresOf(s), Actions: few[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
+		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
+		Next: first(s.report.NextVersions(), overviewEntries),
+		Fields: []field{
+			f.groupField(q.Get("group"), true),
+			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),
+		},
+	}
+	of := byState
+	if page.Figures.Rollouts = len(running); page.ByVersion {
+		of = f.byVersion()
+	}
+	page.Map = newTileMap(groups, of, nil)
+	return "Overview", page, nil
+}
+
+func figuresOf(s *snapshot) figures {
+	f := figures{Actions: len(s.needs)}
+	count := func(n *int, is bool) {
+		if is {
+			*n++
+		}
+	}
+	for _, c := range s.fleet().clusters {
+		f.Clusters++
+		count(&f.UpToDate, c.Patch == upToDate)
+		count(&f.Behind, c.Patch == behind)
+		count(&f.Unknown, c.Patch == patchUnknown)
+		count(&f.Planned, c.Patch == behind && c.Progress.planned())
+		count(&f.WithDates, !c.Release.EndOfLife.IsZero())
+		count(&f.WithoutDates, c.Release.EndOfLife.IsZero())
+		count(&f.NearEndOfLife, c.NearEndOfLife)
+		count(&f.PastEndOfLife, c.NearEndOfLife && c.Release.EndOfLife.Before(s.report.Time.Time))
+		count(&f.Upgrading, c.Progress == stateUpgrading)
+	}
+	return f
+}
+
+// requiredAction is an entry of the list of required actions.
+type requiredAction struct {
+	What string
+	// Link leads to its rollout, if it has one.
+	Link   string
+	Causes few[problem]
+	Next   []report.Way
+}
+
+// problem is a failure or a wait in separate fields. Cluster is empty if it is not about one.
+type problem struct {
+	Cluster, Link, Machine string
+	Why                    *report.Why
+	// LastError is empty if the message contains it.
+	LastError string
+	Next      []report.Way
+	// Whole means that long messages are not cut.
+	Whole bool
+}
+
+func problemOf(c *cluster) problem {
+	p := problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why}
+	if p.Why == nil || !strings.Contains(p.Why.Message, c.Report.LastError) {
+		p.LastError = c.Report.LastError
+	}
+	return p
+}
+
+// requiredActions converts needs, each with at most some causes.
+func (s *snapshot) requiredActions(needs []report.Need, causes int) (all []requiredAction) {
+	for _, n := range needs {
+		a := requiredAction{What: n.What, Next: withoutDryRun(n.Next)}
+		if n.Rollout != "" {
+			a.Link = rolloutLink(n.Namespace, n.Rollout)
+		}
+		shown := first(n.Causes, causes)
+		a.Causes.More = shown.More + n.More
+		for _, cause := range shown.List {
+			p := problem{Cluster: cause.Cluster, Why: cause.Why}
+			if c := s.fleet().byKey[clusterKey{n.Namespace, cause.Cluster}]; c != nil {
+				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Rollout {
+					p.Machine = c.Report.Machine
+				}
+			}
+			a.Causes.List = append(a.Causes.List, p)
+		}
+		all = append(all, s.withFailure(a, n))
+	}
+	return all
+}
+
+// withFailure adds the fields of the one failed cluster that has halted a rollout. They replace the message of the halt, which has the same facts.
+func (s *snapshot) withFailure(a requiredAction, n report.Need) requiredAction {
+	if len(n.Causes) != 1 || n.Causes[0].Cluster != "" || n.Causes[0].Why == nil ||
+		!slices.Contains([]string{policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded}, n.Causes[0].Why.Reason) {
+		return a
+	}
+	_, ro, err := s.rollout(n.Namespace, n.Rollout)
+	if err != nil {
+		return a
+	}
+	if failed := slices.DeleteFunc(s.fleet().in(ro), func(c *cluster) bool { return c.Progress != stateFailed }); len(failed) == 1 {
+		a.Causes.List = []problem{{Why: &report.Why{Reason: n.Causes[0].Why.Reason}}, problemOf(failed[0])}
+	}
+	return a
+}
+
+// withoutDryRun omits the review before an approval, which its dialog shows.
+func withoutDryRun(ways []report.Way) []report.Way {
+	i := slices.IndexFunc(ways, func(w report.Way) bool { return strings.Contains(w.Command, "--dry-run=server") })
+	if i < 0 || i == len(ways)-1 {
+		return ways
+	}
+	return slices.Concat(ways[:i], []report.Way{{When: "Review the wave, then approve it:", Command: ways[i+1].Command}}, ways[i+2:])
+}
+
+// actions is the page of all required actions.
+type actions struct {
+	List  []requiredAction
+	Pager pager
+}
+
+func (b *board) actionsPage(r *http.Request, s *snapshot) (string, any, error) {
+	const size, causes = 12, 5
+	needs, p, err := paged(r, s.needs, size)
+	return "Required actions", actions{s.requiredActions(needs, causes), p}, err
+}
+
+// rolloutSummary is a rollout in a list.
+type rolloutSummary struct {
+	*report.Rollout
+	Label, Link string
+	Shares      []share
+	Stages      few[stage]
+	Object      *fleetv1.Rollout
+}
+
+// rolloutsByEnd returns the current rollouts that have not ended, and the others with the latest first.
+func (s *snapshot) rolloutsByEnd() (running, ended []*report.Rollout) {
+	for i := range s.report.Rollouts {
+		if ro := &s.report.Rollouts[i]; ro.EndedAt == nil {
+			running = append(running, ro)
+		} else {
+			ended = append(ended, ro)
+		}
+	}
+	slices.SortStableFunc(ended, func(a, b *report.Rollout) int { return b.EndedAt.Compare(a.EndedAt.Time) })
+	return running, ended
+}
+
+func (s *snapshot) summaries(rollouts []*report.Rollout, most int) few[rolloutSummary] {
+	shown := first(rollouts, most)
+	all := few[rolloutSummary]{More: shown.More}
+	for _, ro := range shown.List {
+		object := s.findRollout(ro.Namespace, ro.Name)
+		clusters := s.fleet().in(ro)
+		all.List = append(all.List, rolloutSummary{
+			Rollout: ro, Label: s.qualify(ro.Namespace, ro.Policy), Link: rolloutLink(ro.Namespace, ro.Name), Object: object,
+			Shares: progressBar(clusters), Stages: first(stagesOf(object, ro, clusters), 2*overviewEntries),
+		})
+	}
+	return all
+}
+
+// progressBar counts the clusters of a plan by progress.
+func progressBar(clusters []*cluster) []share {
+	return slices.DeleteFunc(sharesOf(clusters, byProgress, nil), func(s share) bool { return s.value == string(stateIneligible) })
+}
+
+// rollouts is the page of all Rollouts.
+type rollouts struct {
+	List  []*fleetv1.Rollout
+	Pager pager
+}
+
+func (b *board) rolloutsPage(r *http.Request, s *snapshot) (string, any, error) {
+	all := inNamespace(s.input.Rollouts, "")
+	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {
+		return cmp.Or(compareBools(a.Status.EndedAt != nil, b.Status.EndedAt != nil), b.CreationTimestamp.Compare(a.CreationTimestamp.Time), byName(a, b))
+	})
+	list, p, err := paged(r, all, pageSize)
+	return "Rollouts", rollouts{list, p}, err
+}

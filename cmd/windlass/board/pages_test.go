@@ -1,0 +1,294 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"fmt"
+	"html"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func TestPages(t *testing.T) {
+	b := sampleBoard(t)
+	for path, want := range map[string]map[string][]string{
+		"/": {
+			".figures li": {
+				"Up to date 2 22% of 9, 2 unknown", "Behind 5 2 in a rollout", "Near end of life 1 within 90 days, 1 unknown", "Upgrading 1 1 active rollout",
+				"Action required 3 see the next steps",
+			},
+			".action h3":      {"management cluster mgmt-b is not ready, and its 0 clusters wait", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},
+			".action .button": {"Retry", "Skip", "Skip"},
+			".group h3":       {"mgmt-a 8", "mgmt-b 1"},
+			".tiles a@title": {
+				"mgmt-a/shop/done: Up to date", "mgmt-a/shop/failed: Failed", "mgmt-a/shop/held: Action required", "mgmt-a/shop/newer: Not compared",
+				"mgmt-a/shop/old: Behind, not planned", "mgmt-a/shop/running: Upgrading", "mgmt-a/shop/sick: Unhealthy", "mgmt-a/shop/waiting: Waiting",
+				"mgmt-b/shop/dark: Health unknown",
+			},
+			".tiles .s-failed@href": {clusterPath("failed")},
+		},
+		"/?group=wave":         {".group h3": {"canaries 1", "rest 4", "Ineligible 1", "In no rollout 3"}},
+		"/?group=label:region": {".group h3": {"Without this label 3", "eu 3", "us 3"}, "option[selected]": {"Label region", "State"}},
+		"/?color=version": {
+			".legend li":      {"v1.34.10 1", "v1.33.9 3", "v1.33.4 4", "v1.32.8 1"},
+			".tiles a@data-v": {"33.9", "33.4", "33.4", "34.10", "32.8", "33.4", "33.9", "33.4", "33.9"},
+		},
+		"/rollouts": {"tbody tr": {"prod-1 prod v1.33.9 Progressing 1 of 5, 1 failed 6 hours ago"}},
+		rolloutPath: {
+			".heading .button":                           {"Freeze", "Cancel"},
+			".problem:first-of-type dt":                  {"Cluster", "Machine", "Cause", "Next step"},
+			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "MachineQuarantined: it failed 3 times Last error: disk <b>full</b>"},
+			".problem code": {
+				`windlass retry prod-1 mgmt-a/shop/failed -n fleet --reason="…"`, `windlass skip prod-1 mgmt-a/shop/failed -n fleet --reason="…"`,
+				`windlass skip prod-1 mgmt-a/shop/held -n fleet --reason="…"`,
+			},
+			".pipeline h3": {"canaries Succeeded", "rest Progressing"},
+			".gates li": {
+				"Check budgets BeforeCluster: 1 passed", "Soak 2h done", "Approval 1 of 1 by vera@example.com", "Check budgets BeforeCluster: 1 failed, 1 passed 1 budget blocks",
+				"Check errors Soak: no result yet", "Soak 1h pending",
+			},
+			".gates li@class": {"met", "met", "met", "failed", "open", "open"},
+			".tiles a@class":  {"s-upgraded", "s-failed", "s-upgrading", "s-waiting", "s-action-required", "s-ineligible"},
+			// The axis is from 05:48 to 16:20, and the window closes at 13:00.
+			".axis div span":                {"06:00", "08:00", "10:00", "12:00", "14:00"},
+			".chart .line@d":                {"M0 100H112V80H589"},
+			".chart .forecast@d":            {"M589 80H682V60H968V40"},
+			".chart .closed@d":              {"M684 0H1000V1H684Z"},
+			".chart .frozen title":          {"frozen from Tue 1 Dec 2026 13:00:00 UTC until Tue 1 Dec 2026 15:00:00 UTC"},
+			".track:not(.chart) rect@class": {"done", "soak", "planned", "busy", "frozen"},
+			".failure title":                {"a cluster failed Tue 1 Dec 2026 11:00:00 UTC"},
+			".timeline > p":                 {"The forecast lacks 1 cluster for which the hub has no prediction."},
+			".chip@href":                    {"/record/fleet/prod-0"},
+		},
+		clusterPath("failed"): {
+			".problem .button":                    {"Retry", "Skip"},
+			"[aria-labelledby=groups] tbody tr":   {"cp CK8sControlPlane ControlPlane 3 × v1.33.4 0 of 3"},
+			"[aria-labelledby=machines] tbody th": {"failed-1", "failed-2", "failed-10"},
+			"[aria-labelledby=history] tbody tr": {
+				"prod-1 v1.33.4 v1.33.9 Failed 60 minutes ago 60 minutes MachineQuarantined: it failed 3 times",
+				"prod-0 v1.33.1 v1.33.4 Succeeded 10 days ago 60 minutes errors: Passed",
+			},
+		},
+		clusterPath("waiting"): {
+			".heading .button":                  {"Skip", "Freeze"},
+			"[aria-labelledby=checks] tbody tr": {"budgets BeforeCluster Failed 1 minute ago 1 budget blocks", "RemovedAPIs Manual Passed 2 minutes ago"},
+			"[aria-labelledby=findings] tbody tr": {
+				"PodDisruptionBudget shop/db Blocking it allows no disruption add a replica budgets", "flowschemas Warning it is read RemovedAPIs",
+			},
+			"[aria-labelledby=history] tbody tr": nil,
+			".gates .met:first-child":            {"its rollout is in progress"},
+		},
+		clusterPath("held"): {
+			"[aria-labelledby=findings] tbody tr": {"Cluster held Blocking its owner holds upgrades: stocktaking remove the annotation " + fleetv1.HoldAnnotation + " Inventory"},
+		},
+		"/versions": {
+			".minors .heading": {"v1.34", "v1.33", "v1.32 Near end of life"},
+			".minors dd": {
+				"1", "Unknown", "Unknown", "7", "v1.33.9 catalog upstream", "2027-06-28 in 7 months", "1", "v1.32.11 catalog upstream", "2027-02-28 in 3 months",
+			},
+			".patches tbody tr":                   {"v1.34.10 1 Not compared", "v1.33.9 3 Newest", "v1.33.4 4 5 behind", "v1.32.11 0 Newest", "v1.32.8 1 3 behind"},
+			"[aria-labelledby=policies] tbody tr": {"prod v1.33 v1.33.9 Progressing None the policy has a fixed target"},
+		},
+		"/fleet": {
+			".track:not(.axis) > span":          {"Freeze launch product launch", "days Open, closes in 60 minutes"},
+			"[aria-labelledby=groups] tbody tr": {"mgmt-a 8 3 0 1 × v1.34.10, 2 × v1.33.9, 4 × v1.33.4, 1 × v1.32.8", "mgmt-b 1 0 1 1 × v1.33.9"},
+		},
+		"/fleet?by=region&search=ing": {
+			"[aria-labelledby=groups] tbody th": {"Without this label", "eu", "us"}, ".clusters tbody th": {"mgmt-a/shop/running", "mgmt-a/shop/waiting"},
+		},
+	} {
+		t.Run(path, func(t *testing.T) { visit(t, b, path).expect(t, want) })
+	}
+}
+
+func TestTheTableFollowsItsURL(t *testing.T) {
+	b := sampleBoard(t)
+	for query, want := range map[string]string{
+		"":                                   "failed held sick dark running waiting old newer done",
+		"sort=name":                          "done failed held newer old running sick waiting dark",
+		"sort=version&order=descending":      "newer done sick dark failed held running waiting old",
+		"search=+ING+us":                     "waiting",
+		"search=v1.32":                       "old",
+		"label=region%3Deu&sort=name":        "done failed running",
+		"label=!region&health=healthy":       "newer",
+		"patch=up-to-date":                   "sick done",
+		"patch=near-end-of-life":             "old",
+		"state=upgrading":                    "running",
+		"version=v1.33.9&sort=name":          "done sick dark",
+		"management-cluster=mgmt-b":          "dark",
+		"management-cluster=fleet/mgmt-b":    "dark",
+		"rollout=none":                       "sick dark newer",
+		"rollout=fleet/prod-1&wave=canaries": "done",
+		"rollout=fleet/prod-1&sort=progress": "failed held running waiting old done",
+		"progress=ineligible&page=7":         "old",
+		"search=nothing":                     "",
+	} {
+		got := visit(t, b, "/clusters?"+query).texts(".clusters tbody th")
+		for i := range got {
+			got[i] = got[i][strings.LastIndex(got[i], "/")+1:]
+		}
+		if diff := cmp.Diff(want, strings.Join(got, " ")); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", query, diff)
+		}
+	}
+}
+
+func TestLinksOfTheTableKeepItsParameters(t *testing.T) {
+	b, _ := newTest(t, large(120, 10, 8))
+	visit(t, b, "/clusters?search=shop&sort=name&page=2&token=secret").expect(t, map[string][]string{
+		".pager span":                {"51–100 of 120"},
+		".pager a@href":              {"/clusters?page=1&search=shop&sort=name", "/clusters?page=3&search=shop&sort=name"},
+		"[aria-sort] a@href":         {"/clusters?order=descending&search=shop&sort=name"},
+		"input[type=hidden]@value":   {"name"},
+		"thead th:last-child a@href": {"/clusters?search=shop&sort=progress"},
+	})
+}
+
+func TestEachCountLinksToItsClusters(t *testing.T) {
+	b := sampleBoard(t)
+	for _, path := range []string{"/", "/?group=wave&color=version", "/?group=label:region", rolloutPath, "/versions", "/fleet"} {
+		page := visit(t, b, path)
+		for _, place := range []struct{ link, count string }{
+			{`.figures a[href^="/clusters"]`, `.figures a[href^="/clusters"] b`}, {".legend a", ".legend b"}, {".group h3 a", ".group h3 span"},
+		} {
+			counts := page.texts(place.count)
+			for i, target := range page.attributes(place.link, "href") {
+				if got := len(visit(t, b, target).texts(".clusters tbody tr")); fmt.Sprint(got) != counts[i] {
+					t.Errorf("%s shows %s, and its link %s has %d clusters", path, counts[i], target, got)
+				}
+			}
+		}
+	}
+}
+
+func TestABadParameterIsExplained(t *testing.T) {
+	b := sampleBoard(t)
+	for path, want := range map[string]string{
+		"/?group=region":         `The parameter group is "region"; use management-cluster, wave, or a label such as label:region.`,
+		"/?color=red":            `The parameter color is "red"; use one of state, version.`,
+		"/clusters?page=0":       `The parameter page is "0"; use a number from 1.`,
+		"/clusters?order=up":     `The parameter order is "up"; use one of ascending, descending.`,
+		"/clusters?label=a%3D(":  `The parameter label is "a=("; use a label selector such as region=eu,tier!=test.`,
+		"/clusters?rollout=prod": `The parameter rollout is "prod"; use <namespace>/<name>, or none.`,
+	} {
+		got := ask(b, http.MethodGet, path, nil)
+		if got.Code != http.StatusBadRequest || !strings.Contains(html.UnescapeString(got.Body.String()), want) {
+			t.Errorf("%s: status %d without %q:\n%s", path, got.Code, want, got.Body)
+		}
+	}
+}
+
+func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*report.Input, *fleetv1.VersionCatalog)
+		// want is the cluster "done", which is at the newest release.
+		want string
+	}{
+		"as it is": {func(*report.Input, *fleetv1.VersionCatalog) {}, "Up to date"},
+		"the hub is not running": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+			in.Leader = &report.Leader{Lease: &coordinationv1.LeaseSpec{}}
+		}, "Health unknown"},
+		"it is being verified": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+			in.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeVerifying
+		}, "Upgrading"},
+		"its version is blocked": {func(_ *report.Input, c *fleetv1.VersionCatalog) {
+			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Blocked: true}}
+		}, "Behind, not planned"},
+		"a newer patch exists": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions[0].Version = "v1.33.10" }, "Behind, not planned"},
+		"one machine is older": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+			in.WorkloadClusters[0].Status.Pools = []fleetv1.OwnerStatus{{Name: "md", ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}}
+		}, "Behind, not planned"},
+		"only the target of a rollout is known": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions = nil }, "Up to date"},
+		"no release is known": {func(in *report.Input, c *fleetv1.VersionCatalog) {
+			in.Rollouts, in.ClusterUpgrades, c.Status.Versions = nil, nil, nil
+		}, "Not compared"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in, others := sample()
+			c.change(&in, others[0].(*fleetv1.VersionCatalog))
+			b, _ := newTest(t, in, others...)
+			visit(t, b, clusterPath("done")).expect(t, map[string][]string{".heading .state": {c.want}})
+			if got := len(visit(t, b, "/clusters?patch=up-to-date&search=done").texts(".clusters tbody tr")); (got == 1) != (c.want == "Up to date") {
+				t.Errorf("%d clusters count as up to date", got)
+			}
+		})
+	}
+}
+
+func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {
+	for name, c := range map[string]struct {
+		phase  fleetv1.RolloutPhase
+		reason string
+		want   []string
+	}{
+		"awaiting an approval": {fleetv1.RolloutAwaitingApproval, "AwaitingApproval", []string{"Approve", "Reject", "Freeze", "Cancel"}},
+		"soaking":              {fleetv1.RolloutProgressing, "Soaking", []string{"Promote", "Freeze", "Cancel"}},
+		"halted":               {fleetv1.RolloutHalted, "FailureBudgetExceeded", []string{"Retry", "Resume", "Cancel"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in, _ := sample()
+			in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.Waiting = c.phase, &fleetv1.Waiting{Reason: c.reason}
+			b, _ := newTest(t, in)
+			page := visit(t, b, rolloutPath)
+			page.expect(t, map[string][]string{".heading .button": c.want})
+			for i, target := range page.attributes(".heading .button", "href") {
+				visit(t, b, target).expect(t, map[string][]string{"form button": {c.want[i]}})
+			}
+		})
+	}
+}
+
+func TestTheTimelineOfAHaltedRolloutShowsWhatHappened(t *testing.T) {
+	in, others := sample()
+	in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.Waves[0].Soak = fleetv1.RolloutHalted, nil
+	in.ClusterUpgrades = in.ClusterUpgrades[:2]
+	for i := range in.ClusterUpgrades { // each took a minute, a month ago
+		s := &in.ClusterUpgrades[i].Status
+		s.StartedAt, s.EndedAt = after(time.Duration(i)*time.Minute-720*time.Hour), after(time.Duration(i+1)*time.Minute-720*time.Hour)
+	}
+	b, _ := newTest(t, in, others...)
+	visit(t, b, rolloutPath).expect(t, map[string][]string{".track rect@width": {"47.50%", "47.50%"}, ".forecast@d": nil, ".now@x1": nil})
+}
+
+func TestAnEndedRolloutHasTheCheckResultsOfItsRecord(t *testing.T) {
+	in, _ := sample()
+	in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.EndedAt = fleetv1.RolloutCompletedWithFailures, after(0)
+	record := &fleetv1.RolloutRecord{ObjectMeta: named("prod-1-2"), Spec: fleetv1.RolloutRecordSpec{Rollout: in.ClusterUpgrades[0].Spec.Rollout, Clusters: []fleetv1.RecordedCluster{
+		{Wave: "rest", Checks: []fleetv1.RecordedCheck{{Name: "errors", At: fleetv1.Soak, Result: fleetv1.CheckUnknown}}},
+	}}}
+	b, _ := newTest(t, in, []client.Object{record}...)
+	visit(t, b, rolloutPath).expect(t, map[string][]string{".gates .unsure": {"Check errors Soak: 1 unknown"}, ".button": {"Restart"}})
+}
+
+func TestEveryPageOpensWithoutObjectsAndWithAllNamespaces(t *testing.T) {
+	all, others := sample()
+	all.Namespace = ""
+	planning := report.Input{Namespace: "fleet", Rollouts: []fleetv1.Rollout{{ObjectMeta: named("prod-1"), Spec: all.Rollouts[0].Spec}}}
+	unknown := planning
+	unknown.WorkloadClusters = []fleetv1.WorkloadCluster{clusterOf("gone", "new", "unknown", metav1.ConditionUnknown, nil)}
+	for _, in := range []report.Input{all, planning, unknown} {
+		b, _ := newTest(t, in, others...)
+		seen, todo := map[string]bool{"/": true}, []string{"/", "/?color=version"}
+		for ; len(todo) > 0; todo = todo[1:] {
+			for _, target := range visit(t, b, todo[0]).attributes(`a[href^="/"]:not([href^="/record"]):not(thead a)`, "href") {
+				if !seen[target] {
+					seen[target], todo = true, append(todo, target)
+				}
+			}
+		}
+		if !seen[rolloutPath] {
+			t.Errorf("no page links to the rollout: %v", seen)
+		}
+	}
+}

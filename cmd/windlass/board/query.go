@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// requestError is an error of the request itself, and the status that it gets.
+type requestError struct {
+	status  int
+	message string
+}
+
+func (e *requestError) Error() string { return e.message }
+
+func notFound(format string, args ...any) error {
+	return &requestError{http.StatusNotFound, fmt.Sprintf(format, args...)}
+}
+
+func badParameter(name, value, accepted string) error {
+	return &requestError{http.StatusBadRequest, fmt.Sprintf("The parameter %s is %q; use %s.", name, value, accepted)}
+}
+
+// oneOf returns a parameter that must be empty or one of some values.
+func oneOf[T ~string](q url.Values, name string, accepted []T) (T, error) {
+	value := T(q.Get(name))
+	if value == "" || slices.Contains(accepted, value) {
+		return value, nil
+	}
+	names := make([]string, len(accepted))
+	for i, one := range accepted {
+		names[i] = string(one)
+	}
+	return "", badParameter(name, string(value), "one of "+strings.Join(names, ", "))
+}
+
+// link returns a path with a query, in which pairs of name and value are changed. Empty values and the secret are omitted.
+func link(path string, q url.Values, pairs ...string) string {
+	changed := url.Values{}
+	maps.Copy(changed, q)
+	for pair := range slices.Chunk(pairs, 2) {
+		changed.Set(pair[0], pair[1])
+	}
+	maps.DeleteFunc(changed, func(name string, _ []string) bool { return name == "token" || changed.Get(name) == "" })
+	return strings.TrimSuffix(path+"?"+changed.Encode(), "?")
+}
+
+// option is an entry of a select element.
+type option struct {
+	Value, Label string
+	Selected     bool
+}
+
+// field is a select element.
+type field struct {
+	Name, Label string
+	Options     []option
+}
+
+// newField selects an option, and adds it if it is missing.
+func newField(name, label, selected string, options []option) field {
+	i := slices.IndexFunc(options, func(o option) bool { return o.Value == selected })
+	if i < 0 {
+		i, options = len(options), append(options, option{Value: selected, Label: selected})
+	}
+	options[i].Selected = true
+	return field{name, label, options}
+}
+
+// few is the start of a list, and the number of its other entries.
+type few[T any] struct {
+	List []T
+	More int
+}
+
+func first[T any](list []T, most int) few[T] {
+	return few[T]{list[:min(most, len(list))], max(0, len(list)-most)}
+}
+
+// pager describes one page of a list.
+type pager struct {
+	// First and Last are the numbers of its entries, from 1.
+	First, Last, Total int
+	Number, Pages      int
+	// Previous and Next are empty at the ends.
+	Previous, Next string
+}
+
+// paged returns the page of a list that a request asks for, or the last one if the list has become shorter.
+func paged[T any](r *http.Request, list []T, size int) ([]T, pager, error) {
+	q := r.URL.Query()
+	p := pager{Total: len(list), Number: 1, Pages: max(1, (len(list)+size-1)/size)}
+	if text := q.Get("page"); text != "" {
+		number, err := strconv.Atoi(text)
+		if err != nil || number < 1 {
+			return nil, p, badParameter("page", text, "a number from 1")
+		}
+		p.Number = min(number, p.Pages)
+	}
+	p.First, p.Last = (p.Number-1)*size+1, min(p.Number*size, len(list))
+	if p.Number > 1 {
+		p.Previous = link(r.URL.Path, q, "page", strconv.Itoa(p.Number-1))
+	}
+	if p.Number < p.Pages {
+		p.Next = link(r.URL.Path, q, "page", strconv.Itoa(p.Number+1))
+	}
+	return list[p.First-1 : p.Last], p, nil
+}

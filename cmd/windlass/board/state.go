@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// state is the one word for a cluster. It appears in URLs, and board.css gives each a colour and a symbol.
+type state string
+
+const (
+	stateFailed      state = "failed"
+	stateAction      state = "action-required"
+	stateUnhealthy   state = "unhealthy"
+	stateUnknown     state = "unknown"
+	stateUpgrading   state = "upgrading"
+	stateHolding     state = "holding"
+	stateDeferred    state = "deferred"
+	stateWaiting     state = "waiting"
+	stateBehind      state = "behind"
+	stateSkipped     state = "skipped"
+	stateIneligible  state = "ineligible"
+	stateRemoved     state = "removed"
+	stateNotCompared state = "not-compared"
+	stateUpgraded    state = "upgraded"
+	stateUpToDate    state = "up-to-date"
+)
+
+// states are ordered by urgency.
+var states = []state{
+	stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateBehind, stateSkipped, stateIneligible,
+	stateRemoved, stateNotCompared, stateUpgraded, stateUpToDate,
+}
+
+// fleetStates are the results of stateOf, and progressStates those of progressOf.
+var (
+	fleetStates    = []state{stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateWaiting, stateBehind, stateNotCompared, stateUpToDate}
+	progressStates = []state{stateFailed, stateAction, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateSkipped, stateIneligible, stateRemoved, stateUpgraded}
+)
+
+var stateLabels = map[state]string{
+	stateFailed: "Failed", stateAction: "Action required", stateUnhealthy: "Unhealthy", stateUnknown: "Health unknown", stateUpgrading: "Upgrading",
+	stateHolding: "Holding", stateDeferred: "Deferred", stateWaiting: "Waiting", stateBehind: "Behind, not planned", stateSkipped: "Skipped", stateIneligible: "Ineligible",
+	stateRemoved: "Removed", stateNotCompared: "Not compared", stateUpgraded: "Upgraded", stateUpToDate: "Up to date",
+}
+
+// Label is the state in words.
+func (s state) Label() string { return stateLabels[s] }
+
+// planned reports whether a rollout is going to upgrade a cluster with this progress, without any action.
+func (s state) planned() bool {
+	return slices.Contains([]state{stateUpgrading, stateHolding, stateDeferred, stateWaiting}, s)
+}
+
+func (s state) rank() int { return slices.Index(states, s) }
+
+// progressOf is the state of a cluster in one rollout.
+func progressOf(ro *report.Rollout, c *report.Cluster) state {
+	phase := policy.ClusterPhase(c.Phase)
+	switch {
+	case phase == policy.Ineligible:
+		return stateIneligible
+	case phase == policy.Succeeded, c.AtTarget && phase.Ended():
+		return stateUpgraded
+	case c.Deleted:
+		return stateRemoved
+	case phase == policy.Failed:
+		return stateFailed
+	case phase == policy.Skipped, ro.EndedAt != nil:
+		return stateSkipped
+	case requiresAction(ro, c.Why):
+		return stateAction
+	case phase == policy.Progressing, phase == policy.Verifying:
+		return stateUpgrading
+	case phase == policy.Holding:
+		return stateHolding
+	case phase == policy.Deferred:
+		return stateDeferred
+	}
+	return stateWaiting
+}
+
+// requiresAction reports whether a cluster waits for a user, and not only because its whole wave or rollout does.
+func requiresAction(ro *report.Rollout, why *report.Why) bool {
+	return why != nil && why.Of == "" && why.Until == fleetv1.UntilAct && why.Reason != ro.Why.Reason
+}
+
+// stateOf is the state of a cluster in the fleet. A failure stays visible whatever the health, and an upgrade explains why a cluster is unhealthy.
+func stateOf(progress state, h health, patch patchLevel) state {
+	switch {
+	case progress == stateFailed, progress == stateAction:
+		return progress
+	case h == healthUnknown:
+		return stateUnknown
+	case progress == stateUpgrading:
+		return stateUpgrading
+	case h == unhealthy:
+		return stateUnhealthy
+	case progress == stateHolding:
+		return stateHolding
+	case patch == upToDate:
+		return stateUpToDate
+	case progress == stateWaiting, progress == stateDeferred:
+		return stateWaiting
+	case patch == behind:
+		return stateBehind
+	}
+	return stateNotCompared
+}
+
+// health is that of a cluster. It appears in URLs.
+type health string
+
+const (
+	healthy       health = "healthy"
+	unhealthy     health = "unhealthy"
+	healthUnknown health = "unknown"
+)
+
+func healthOf(c *report.Cluster) health {
+	return cmp.Or(map[metav1.ConditionStatus]health{metav1.ConditionTrue: healthy, metav1.ConditionFalse: unhealthy}[metav1.ConditionStatus(c.Healthy)], healthUnknown)
+}
+
+// patchLevel is whether a cluster runs the newest release. It appears in URLs.
+type patchLevel string
+
+const (
+	upToDate     patchLevel = "up-to-date"
+	behind       patchLevel = "behind"
+	patchUnknown patchLevel = "unknown"
+)
+
+// patchLevelOf compares a cluster with the newest known release of its minor version, and with the target of its rollout. A cluster that cannot
+// be observed is never up to date.
+func patchLevelOf(c *cluster, observed bool) patchLevel {
+	unfinished := !slices.Contains([]state{"", stateUpgraded, stateIneligible, stateRemoved}, c.Progress) && (!c.Report.AtTarget || c.Report.StartedAt != nil)
+	abandoned := c.Rollout != nil && isAbandoned(c.Rollout)
+	switch {
+	case c.Release.PatchesBehind > 0, c.Release.Blocked, unfinished && !abandoned:
+		return behind
+	case observed && (c.Release.Newest != "" || c.Progress == stateUpgraded):
+		return upToDate
+	}
+	return patchUnknown
+}
+
+func isAbandoned(ro *report.Rollout) bool {
+	return ro.Phase == string(fleetv1.RolloutCancelled) || ro.Phase == string(fleetv1.RolloutSuperseded)
+}

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"regexp"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+)
+
+// exactLayout is that of the exact time, which appears on hover and focus.
+const exactLayout = "Mon 2 Jan 2006 15:04:05 MST"
+
+// moment is an instant as a page shows it.
+type moment struct{ Machine, Exact, Relative string }
+
+// moment returns nil for the zero time.
+func (b *board) moment(t time.Time) *moment {
+	if t.IsZero() {
+		return nil
+	}
+	return &moment{t.UTC().Format(time.RFC3339), t.In(b.Zone).Format(exactLayout), relative(t.Sub(b.Now()))}
+}
+
+// relative describes a time by its distance from now, such as "in 3 hours" or "2 days ago".
+func relative(d time.Duration) string {
+	switch {
+	case d > -5*time.Second && d < time.Second:
+		return "just now"
+	case d < 0:
+		return approximately(-d) + " ago"
+	}
+	return "in " + approximately(d)
+}
+
+// approximately rounds a duration to one unit.
+func approximately(d time.Duration) string {
+	const day = 24 * time.Hour
+	for _, u := range []struct {
+		from, size time.Duration
+		name       string
+	}{{730 * day, 365 * day, "year"}, {75 * day, 730 * time.Hour, "month"}, {2 * day, day, "day"}, {90 * time.Minute, time.Hour, "hour"}, {time.Minute, time.Minute, "minute"}} {
+		if d >= u.from {
+			return format.Plural(int(d.Round(u.size)/u.size), u.name)
+		}
+	}
+	return format.Plural(int(d/time.Second), "second")
+}
+
+// took is the time between two instants; empty unless both are known.
+func took(from, to *metav1.Time) string {
+	if from == nil || to == nil {
+		return ""
+	}
+	return approximately(max(0, to.Sub(from.Time)))
+}
+
+// phrase is a part of a message: text, and then possibly a time.
+type phrase struct {
+	Text string
+	At   *moment
+}
+
+// timestamp matches a time in a message of the hub, with the preposition that a relative time does not need.
+var timestamp = regexp.MustCompile(`(?:\b(at|on) )?\b(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)`)
+
+// phrases splits a message, cut after some characters, so that its times can be shown like all others.
+func (b *board) phrases(most int, message string) (all []phrase) {
+	const mostTimes = 4
+	message, done := clip(message, most), 0
+	for _, match := range timestamp.FindAllStringSubmatchIndex(message, mostTimes) {
+		t, err := time.Parse(time.RFC3339, message[match[4]:match[5]])
+		if err != nil || t.IsZero() {
+			continue
+		}
+		at := b.moment(t)
+		if distance, future := strings.CutPrefix(at.Relative, "in "); future && match[2] < 0 {
+			at.Relative = distance + " from now" // it follows a word such as "until"
+		}
+		all, done = append(all, phrase{message[done:match[0]], at}), match[1]
+	}
+	return append(all, phrase{Text: message[done:]})
+}
+
+// clip returns a text as one line of at most some characters.
+func clip(text string, most int) string {
+	line := []rune(format.Line(text))
+	if len(line) <= most {
+		return string(line)
+	}
+	return string(line[:most-1]) + "…"
+}

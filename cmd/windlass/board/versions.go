@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Limits of the versions page.
+const (
+	maxMinors  = 24
+	maxPatches = 16
+)
+
+// versions is the page that compares the fleet with the catalogs.
+type versions struct {
+	Clusters int
+	Shares   few[share]
+	Minors   few[minor]
+	Policies []nextVersion
+	Pager    pager
+	Catalogs few[catalog]
+	Unread   unread
+}
+
+// minor is the clusters of one minor version that are compared with the same releases.
+type minor struct {
+	Name, Namespace string
+	// Catalog is empty if Newest is the target of a rollout.
+	Catalog, Newest string
+	EndOfLife       time.Time
+	// Near includes Past.
+	Near, Past bool
+	Clusters   int
+	Patches    few[patch]
+}
+
+// patch is the clusters with one version. The newest release is listed even without any.
+type patch struct {
+	observe.FleetVersion
+	Class, Link string
+}
+
+// nextVersion is what a policy does next, in one minor version if it has several.
+type nextVersion struct {
+	fleetv1.PolicyStep
+	Policy, Link string
+}
+
+// catalog is the state of a VersionCatalog.
+type catalog struct {
+	Name, Source, Newest string
+	// Problem is nil unless its source could not be read.
+	Problem *metav1.Condition
+}
+
+func (b *board) versionsPage(r *http.Request, s *snapshot) (string, any, error) {
+	f := s.fleet()
+	page := versions{Clusters: len(f.clusters), Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(b.Now()), maxMinors)}
+	page.Unread.add(s.catalogError)
+	var catalogs []catalog
+	for _, c := range slices.SortedFunc(slices.Values(s.catalogs), byName) {
+		one := catalog{Name: s.qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
+		if len(c.Status.Versions) > 0 {
+			one.Newest = c.Status.Versions[0].Version
+		}
+		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
+			one.Problem = ready
+		}
+		catalogs = append(catalogs, one)
+	}
+	page.Catalogs = first(catalogs, pageSize/2)
+	var err error
+	page.Policies, page.Pager, err = paged(r, s.nextVersions(), pageSize)
+	return "Versions", page, err
+}
+
+// minors returns the minor versions of the fleet, the newest first.
+func (s *snapshot) minors(now time.Time) (all []minor) {
+	type key struct{ namespace, minor, catalog, newest string }
+	groups, seen, byVersion := map[key][]patch{}, map[*observe.FleetVersion]bool{}, s.fleet().byVersion()
+	for _, c := range s.fleet().clusters {
+		if v := c.Release; !seen[v] {
+			k := key{v.Namespace, cmp.Or(version.MinorOf(v.Version), v.Version), v.Catalog, v.Newest}
+			seen[v], groups[k] = true, append(groups[k], patch{*v, byVersion(c).Class, link("/clusters", nil, "version", v.Version)})
+		}
+	}
+	for _, k := range slices.SortedFunc(maps.Keys(groups), func(a, b key) int {
+		return cmp.Or(newestFirst(a.minor+".0", b.minor+".0"), cmp.Compare(a.namespace, b.namespace),
+			compareBools(a.catalog == "", b.catalog == ""), cmp.Compare(a.catalog, b.catalog), cmp.Compare(a.newest, b.newest))
+	}) {
+		patches := groups[k]
+		m := minor{Name: k.minor, Catalog: k.catalog, Newest: k.newest, EndOfLife: patches[0].EndOfLife}
+		if s.input.Namespace == "" {
+			m.Namespace = k.namespace
+		}
+		m.Near = !m.EndOfLife.IsZero() && m.EndOfLife.Sub(now) <= endOfLifeWarning
+		m.Past = m.Near && m.EndOfLife.Before(now)
+		if k.newest != "" && !slices.ContainsFunc(patches, func(p patch) bool { return p.Version == k.newest }) {
+			patches = append(patches, patch{FleetVersion: observe.FleetVersion{Version: k.newest, Newest: k.newest}})
+		}
+		for _, p := range patches {
+			m.Clusters += len(p.Clusters)
+		}
+		slices.SortFunc(patches, func(a, b patch) int { return newestFirst(a.Version, b.Version) })
+		m.Patches = first(patches, maxPatches)
+		all = append(all, m)
+	}
+	return all
+}
+
+// nextVersions has a row for each step of a policy with several versions, and one for any other policy.
+func (s *snapshot) nextVersions() (all []nextVersion) {
+	for _, p := range s.report.Policies {
+		steps := p.Steps
+		if len(steps) == 0 {
+			steps = []fleetv1.PolicyStep{s.onlyStep(p)}
+		}
+		for _, step := range steps {
+			next := nextVersion{PolicyStep: step, Policy: s.qualify(p.Namespace, p.Name)}
+			if ro := s.findRollout(p.Namespace, step.Rollout); ro != nil {
+				next.Link, next.Phase = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase
+			}
+			all = append(all, next)
+		}
+	}
+	return all
+}
+
+// onlyStep describes a policy without steps like one with them.
+func (s *snapshot) onlyStep(p report.Policy) fleetv1.PolicyStep {
+	step := fleetv1.PolicyStep{Rollout: p.Rollout}
+	if ro := s.findRollout(p.Namespace, p.Rollout); ro != nil {
+		step.Minor, step.Version = version.MinorOf(ro.Spec.Target.Version), ro.Spec.Target.Version
+		step.Message = "the policy has a fixed target"
+	}
+	if p.Why != nil {
+		step.Message = p.Why.Message
+	}
+	return step
+}

@@ -1,0 +1,240 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/cmd/windlass/why"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+// Limits of the timeline of the fleet page.
+const (
+	lookAhead = 14 * 24 * time.Hour
+	maxTracks = 40
+	maxZones  = 6
+	// maxTitledWindows is the number of windows up to which each is drawn with its times.
+	maxTitledWindows = 15
+)
+
+// fleetView is the page with the fleet by management cluster or label, and the maintenance windows and freezes ahead.
+type fleetView struct {
+	Fleet report.Fleet
+	// By is the label by which Groups are made; empty for the management cluster.
+	By       string
+	Field    field
+	Groups   []groupRow
+	Pager    pager
+	Timeline timeline
+	Unread   unread
+	// Matches are those of Search.
+	Search  string
+	Matches clusterTable
+	More    int
+}
+
+// groupRow is the clusters with the same management cluster or label.
+type groupRow struct {
+	Name, Link                   string
+	Clusters, Unhealthy, Unknown int
+	Versions                     few[share]
+}
+
+func (b *board) fleetPage(r *http.Request, s *snapshot) (string, any, error) {
+	const size = 25
+	q := r.URL.Query()
+	page := fleetView{Fleet: s.report.Fleet, By: q.Get("by"), Search: strings.TrimSpace(q.Get("search"))}
+	by := ""
+	if page.By != "" {
+		by = groupByLabel + page.By
+	}
+	page.Field = s.fleet().groupField(by, false)
+	page.Field.Name = "by"
+	for i, o := range page.Field.Options {
+		page.Field.Options[i].Value = strings.TrimPrefix(o.Value, groupByLabel)
+	}
+	groups, err := s.groups(by)
+	if err == nil {
+		groups, page.Pager, err = paged(r, groups, size)
+	}
+	if err != nil {
+		return "", nil, err
+	}
+	byVersion := s.fleet().byVersion()
+	for _, g := range groups {
+		page.Groups = append(page.Groups, rowOf(g, byVersion))
+	}
+	if words := strings.Fields(strings.ToLower(page.Search)); len(words) > 0 {
+		found := first(slices.DeleteFunc(slices.Clone(s.fleet().clusters), func(c *cluster) bool { return !c.matches(words) }), size)
+		page.Matches, page.More = plainTable(found.List), found.More
+	}
+	calendars, freezes := b.schedules(r.Context(), s, s.input.Namespace, &page.Unread)
+	page.Timeline = b.windowsAhead(s, calendars, freezes)
+	return "Fleet", page, nil
+}
+
+func rowOf(g group, byVersion categorize) groupRow {
+	const versions = 6
+	row := groupRow{Name: g.name, Link: link("/clusters", g.query), Clusters: len(g.clusters), Versions: first(sharesOf(g.clusters, byVersion, g.query), versions)}
+	for _, c := range g.clusters {
+		if c.Health == healthUnknown {
+			row.Unknown++
+		} else if c.Health == unhealthy {
+			row.Unhealthy++
+		}
+	}
+	return row
+}
+
+// unread are the errors of reads without which a page is incomplete, but still useful.
+type unread []string
+
+func (u *unread) add(err error) {
+	if err != nil {
+		*u = append(*u, err.Error())
+	}
+}
+
+// schedules reads the calendars and Freezes that apply in a namespace, sorted by name.
+func (b *board) schedules(ctx context.Context, s *snapshot, namespace string, errs *unread) ([]*fleetv1.MaintenanceCalendar, []*fleetv1.Freeze) {
+	calendars, err := objects.List[fleetv1.MaintenanceCalendar](ctx, s.hub, client.InNamespace(namespace))
+	errs.add(err)
+	freezes, err := objects.List[fleetv1.Freeze](ctx, s.hub, client.InNamespace(namespace))
+	errs.add(err)
+	if namespace != "" && b.HubNamespace != "" && namespace != b.HubNamespace {
+		global, err := objects.List[fleetv1.Freeze](ctx, s.hub, client.InNamespace(b.HubNamespace))
+		if freezes = append(freezes, global...); apierrors.IsForbidden(err) { // a team may have permissions in its own namespace only
+			err = errors.New(why.FreezesUnread(b.HubNamespace))
+		}
+		errs.add(err)
+	}
+	slices.SortFunc(calendars, byName)
+	slices.SortFunc(freezes, byName)
+	return calendars, freezes
+}
+
+func byName[T client.Object](a, b T) int {
+	return cmp.Or(cmp.Compare(a.GetName(), b.GetName()), cmp.Compare(a.GetNamespace(), b.GetNamespace()))
+}
+
+// windowsAhead has a row for each Freeze, and for each calendar and time zone.
+func (b *board) windowsAhead(s *snapshot, calendars []*fleetv1.MaintenanceCalendar, freezes []*fleetv1.Freeze) timeline {
+	now := b.Now()
+	t := timeline{axis: newAxis(window.Span{Start: now, End: now.Add(lookAhead)}, now, b.Zone)}
+	for _, f := range freezes {
+		from, until := observe.FreezeSpan(&f.Spec)
+		if row := b.freezeTrack(&t.axis, f.Name, f.Spec.Reason, window.Span{Start: from, End: until}); len(row.Bars) > 0 {
+			t.Rows = append(t.Rows, row)
+		}
+	}
+	for _, cal := range calendars {
+		zones := first(s.zonesOf(cal), min(maxZones, max(0, maxTracks-len(t.Rows))))
+		for _, zone := range zones.List {
+			t.Rows = append(t.Rows, b.calendarTrack(&t.axis, cal, zone))
+		}
+		t.More += zones.More
+	}
+	rows := first(t.Rows, maxTracks)
+	t.Rows, t.More = rows.List, t.More+rows.More
+	return t
+}
+
+// zonesOf returns the time zones in which a calendar applies, or one empty name if it has its own.
+func (s *snapshot) zonesOf(cal *fleetv1.MaintenanceCalendar) []string {
+	if cal.Spec.TimeZoneFrom != fleetv1.TimeZoneFromCluster {
+		return []string{""}
+	}
+	zones := map[string]bool{}
+	for _, z := range cal.Status.Zones {
+		zones[z.TimeZone] = true
+	}
+	if s.simulated != nil {
+		for _, c := range s.fleet().clusters {
+			zones[c.Object.Status.TimeZone] = true
+		}
+		for _, mc := range s.input.ManagementClusters {
+			zones[mc.Annotations[fleetv1.TimeZoneAnnotation]] = true
+		}
+		delete(zones, "")
+	}
+	return slices.Sorted(maps.Keys(zones))
+}
+
+func (b *board) calendarTrack(a *axis, cal *fleetv1.MaintenanceCalendar, zone string) track {
+	row := track{Name: cal.Name}
+	if zone != "" {
+		row.Name += " in " + zone
+	}
+	compiled, err := b.compiled.Compile(cal, zone)
+	if err != nil {
+		row.Note = "Closed: " + err.Error()
+		return row
+	}
+	windows := openWindows(window.NewSet(compiled), a.Span)
+	switch {
+	case len(windows) == 0:
+		row.Note = "Closed for the whole period"
+	case windows[0].Start.After(a.Start):
+		row.Note, row.At = "Opens", windows[0].Start
+	case windows[0].End.Before(a.End):
+		row.Note, row.At = "Open, closes", windows[0].End
+	default:
+		row.Note = "Open for the whole period"
+	}
+	var open raster
+	for _, s := range windows {
+		if open.mark(a, s); len(windows) <= maxTitledWindows {
+			row.Bars = append(row.Bars, a.bar("open", "open "+observe.WindowText(s, b.Zone), s)...)
+		}
+	}
+	if len(row.Bars) == 0 {
+		row.ShadeKind = "open"
+		row.Shade, _ = open.path(true)
+	}
+	return row
+}
+
+// openWindows returns the windows that overlap a span. Beyond one for each position of an axis, the rest counts as open.
+func openWindows(set window.Set, within window.Span) (open []window.Span) {
+	if set.Open(within.Start) {
+		until, _ := set.ClosesAt(within.Start)
+		open = append(open, window.Span{Start: within.Start, End: cmp.Or(until, within.End)})
+	}
+	for next, found := set.Next(within.Start); found && next.Start.Before(within.End); next, found = set.Next(next.Start) {
+		if len(open) == width {
+			return append(open, window.Span{Start: next.Start, End: within.End})
+		}
+		open = append(open, window.Span{Start: next.Start, End: cmp.Or(next.End, within.End)})
+	}
+	return open
+}
+
+// freezeTrack is the row of a Freeze. It has no bar if the Freeze is outside of the axis.
+func (b *board) freezeTrack(a *axis, name, reason string, s window.Span) track {
+	text := "frozen"
+	if !s.Start.IsZero() {
+		text += " from " + b.exact(s.Start)
+	}
+	if !s.End.IsZero() {
+		text += " until " + b.exact(s.End)
+	}
+	return track{Name: "Freeze " + name, Note: reason, Bars: a.bar("frozen", text, s)}
+}
+
+func (b *board) exact(t time.Time) string { return t.In(b.Zone).Format(exactLayout) }
