@@ -5,6 +5,7 @@ package drive
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -61,11 +62,18 @@ func (m Member) TakeClaim(ctx context.Context, seen capi.Cluster, now time.Time)
 
 // SetPermission allows the engine to start machines until a time. A time in the past ends the permission.
 func (m Member) SetPermission(ctx context.Context, seen capi.Cluster, until time.Time) error {
+	permission := set(protocol.StartBeforeKey, protocol.FormatStartBefore(until))
+	// The claim is on the same object, so the resourceVersion of the patch verifies it. That saves a Freeze one request for each cluster.
+	if claim, found, _ := ClaimOf(seen); found && claim.HeldBy(m.Holder) && len(permission.withoutUnchanged(seen.Annotations)) > 0 {
+		if err := m.patch(ctx, m.Kinds.Cluster, seen.Meta, permission); !errors.Is(err, ErrStale) {
+			return err
+		}
+	}
 	c, err := m.readClaimed(ctx, seen)
 	if err != nil {
 		return err
 	}
-	return m.patch(ctx, m.Kinds.Cluster, c.Meta, set(protocol.StartBeforeKey, protocol.FormatStartBefore(until)))
+	return m.patch(ctx, m.Kinds.Cluster, c.Meta, permission)
 }
 
 // Grant sets the target of an owner and the plan for the engine, in one patch.

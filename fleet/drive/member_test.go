@@ -239,6 +239,23 @@ func TestSetPermissionWritesUTC(t *testing.T) {
 	}
 }
 
+func TestAPermissionIsWrittenDespiteAnOutdatedCacheButNotWithoutTheClaim(t *testing.T) {
+	for name, c := range map[string]struct {
+		live map[string]string
+		want error
+	}{"the claim is still ours": {ours(), nil}, "the claim was removed": {nil, drive.ErrClaimLost}} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, object(kinds.Cluster, "eu-1", c.live))
+			seen := w.cluster()
+			seen.Annotations, seen.ResourceVersion = ours(), "12345678"
+			err := w.member.SetPermission(t.Context(), seen, now)
+			if _, written := w.annotations(kinds.Cluster, "eu-1")[protocol.StartBeforeKey]; !errors.Is(err, c.want) || written != (c.want == nil) {
+				t.Errorf("written: %t, %v", written, err)
+			}
+		})
+	}
+}
+
 // endedUpgrade is a cluster at the end of an upgrade. Some owners and machines have our annotations.
 func endedUpgrade(t *testing.T) *world {
 	release := map[string]string{keys.Release: "channel=1.33/stable", keys.Status: protocol.StatusDone}

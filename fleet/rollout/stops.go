@@ -19,7 +19,7 @@ import (
 )
 
 // stopsAtOnce is how many stops are written in parallel.
-const stopsAtOnce = 32
+const stopsAtOnce = 128
 
 // stops reports whether the change ends or shortens the time in which machines may start.
 func (w desiredSpec) stops() bool {

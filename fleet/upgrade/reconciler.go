@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -49,6 +50,9 @@ type Reconciler struct {
 	RateLimit *ratelimit.Limiter[types.UID]
 
 	memory memory
+	// stopping counts the stops that are being written, and latestStop is the last one of any upgrade.
+	stopping   atomic.Int32
+	latestStop atomic.Pointer[writtenStop]
 }
 
 // retryDelay is how soon to try again after a conflict, or after a write that may cause no event.
@@ -114,10 +118,8 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
 	}
-	if stopsMachines(cu, l.Step) { // a slow or conflicting status write must not delay it; its event brings the status
-		if result, _, err := r.apply(ctx, l.Step, s); err == nil {
-			return result, nil
-		}
+	if wait := r.stopFirst(ctx, s, l.Step, known, now); wait > 0 {
+		return reconcile.Result{RequeueAfter: wait}, nil
 	}
 	status := report.Upgrade(cu, l, now)
 	later := known.delay(stored.Status, status, r.memory.count(), now)
@@ -147,12 +149,6 @@ func (r *Reconciler) report(
 		return err
 	}
 	return r.requestChecks(ctx, s, stored, step, r.Clock.Now())
-}
-
-// stopsMachines reports whether a step only keeps further machines of a running upgrade from starting.
-func stopsMachines(cu *fleetv1.ClusterUpgrade, step cluster.Step) bool {
-	return cu.Spec.Intent != fleetv1.IntentRun && cu.Status.StartedAt != nil && cu.Status.ObservedGeneration != cu.Generation &&
-		step.Phase == policy.Holding && !step.Rewrites && (step.Action == cluster.SetPermission || step.Action == cluster.WithdrawOwner)
 }
 
 // isFinished reports whether the upgrade has ended and is cleaned up.

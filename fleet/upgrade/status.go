@@ -34,6 +34,8 @@ type uncached struct {
 	// status is not written yet; nil: there is none. since is when it began to wait.
 	status *fleetv1.ClusterUpgradeStatus
 	since  time.Time
+	// stop is nil unless the cluster has just been stopped.
+	stop *writtenStop
 }
 
 // memory keeps that between two reconciles.
@@ -56,7 +58,7 @@ func (m *memory) keep(key types.NamespacedName, u *uncached) {
 	if m.all == nil {
 		m.all = map[types.NamespacedName]*uncached{}
 	}
-	if u.written != "" || u.status != nil {
+	if u.written != "" || u.status != nil || u.stop != nil {
 		m.all[key] = u
 	}
 }

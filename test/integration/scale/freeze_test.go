@@ -63,8 +63,8 @@ func BenchmarkFreeze(b *testing.B) {
 		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: env.FieldOwner, Reason: "benchmark"},
 	}
 	must(b, h.Hub.Create(ctx, freeze))
-	holding := until(b, 10*time.Millisecond, func() bool { return held() == inProgress })
-	withdrawn := until(b, 10*time.Millisecond, func() bool { return permitted() == 0 })
+	holding := until(b, 25*time.Millisecond, func() bool { return held() == inProgress })
+	withdrawn := until(b, 25*time.Millisecond, func() bool { return permitted() == 0 })
 	reported := until(b, 100*time.Millisecond, func() bool {
 		must(b, h.Hub.Get(ctx, client.ObjectKeyFromObject(freeze), freeze))
 		return meta.IsStatusConditionTrue(freeze.Status.Conditions, fleetv1.HoldingCondition)

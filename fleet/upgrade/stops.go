@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// A Freeze stops many clusters at once. The writes that stop them come first, and the status writes that follow from them wait.
+const (
+	// stopsPause is how long no cluster must have been stopped for such a series to be over.
+	stopsPause = 300 * time.Millisecond
+	// stopPatience is how long an upgrade waits at most after its stop: for the cache to show it, and for the other stops.
+	stopPatience = 3 * time.Second
+)
+
+// writtenStop is a step that has stopped a cluster.
+type writtenStop struct {
+	upgrade    types.UID
+	generation int64
+	action     cluster.Action
+	at         time.Time
+}
+
+// stopsMachines reports whether a step only keeps further machines of a running upgrade from starting.
+func stopsMachines(cu *fleetv1.ClusterUpgrade, step cluster.Step) bool {
+	return cu.Spec.Intent != fleetv1.IntentRun && cu.Status.StartedAt != nil && cu.Status.ObservedGeneration != cu.Generation &&
+		step.Phase == policy.Holding && !step.Rewrites && (step.Action == cluster.SetPermission || step.Action == cluster.WithdrawOwner)
+}
+
+// stopFirst takes a step that stops machines before any status is written, since a slow or conflicting write must not delay it. It returns
+// how long the rest of the reconcile waits; 0 means that it continues, which it also does after an error.
+func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.Step, known *uncached, now time.Time) time.Duration {
+	cu, own := s.Object, known.stop
+	if own != nil && (own.generation != cu.Generation || now.Sub(own.at) >= stopPatience) {
+		own, known.stop = nil, nil
+	}
+	switch stops, latest := stopsMachines(cu, step), r.latestStop.Load(); {
+	case stops && own != nil && own.action == cluster.SetPermission && step.Action == own.action:
+		return retryDelay // the cache does not show the write yet, and another one would have a later time
+	case stops:
+		r.stopping.Add(1)
+		defer r.stopping.Add(-1)
+		result, refused, err := r.apply(ctx, step, s)
+		if err == nil && !refused {
+			known.stop = &writtenStop{cu.UID, cu.Generation, step.Action, r.Clock.Now()}
+			r.latestStop.Store(known.stop)
+		}
+		return result.RequeueAfter
+	case own != nil && step.Action == cluster.None && (r.stopping.Load() > 0 || latest.upgrade != cu.UID && now.Sub(latest.at) < stopsPause):
+		return stopsPause
+	}
+	return 0
+}
