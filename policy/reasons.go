@@ -178,6 +178,8 @@ var (
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonWaitingForCheck = declare(OfRollout, "WaitingForCheck", ByEvent,
 		"a `BeforeWave` check has not passed; after its timeout, action is required", Idle)
+	ReasonSoakWaitsForCheck = declare(OfRollout, "SoakWaitsForCheck", ByEvent,
+		"a `Soak` check of the previous wave has failed (the soak restarts) or is unknown (the soak is suspended)", Idle)
 	ReasonSoakCheckFailed = declare(OfRollout, "SoakCheckFailed", ByPerson,
 		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume")
 	ReasonAwaitingApproval = declare(OfRollout, "AwaitingApproval", ByPerson,

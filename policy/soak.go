@@ -204,7 +204,7 @@ func (w *wave) soaking() *Waiting {
 	switch {
 	case w.health.check.Name != "":
 		check := w.health.check
-		why = wait(ReasonSoakStopped, "the soak of wave %s waits: %s", w.Name, check.withCluster(check.Explain()))
+		why = wait(ReasonSoakWaitsForCheck, "the soak of wave %s waits: %s", w.Name, check.withCluster(check.Explain()))
 		why.Since, why.NeedsPerson = check.Since, check.Stuck()
 		return why
 	case len(s.awaited) > 0 || s.awaitsChecks:

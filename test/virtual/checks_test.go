@@ -98,7 +98,7 @@ func TestEachPointStopsTheRolloutAndHasAWayOut(t *testing.T) {
 		}
 	}
 	const failed, waits, blocked = "Halted CanaryFailed!, Failed CheckFailed!, Pending", "Progressing WaitingForCheck!, Pending, Pending", "Deferred CheckBlocked!, Pending"
-	const unknown, soakFailed, soakWaits = "Verifying CheckUnknown!, Pending", "Halted SoakCheckFailed!, Succeeded, Pending", "SoakStopped!, Succeeded, Pending"
+	const unknown, soakFailed, soakWaits = "Verifying CheckUnknown!, Pending", "Halted SoakCheckFailed!, Succeeded, Pending", "SoakWaitsForCheck!, Succeeded, Pending"
 	for _, c := range []struct {
 		check fleetv1.PolicyCheck
 		state virtual.Workloads

@@ -119,7 +119,7 @@ func commandsFor(ro *report.Rollout) (commands []string) {
 		return commands
 	case ro.Phase == string(fleetv1.RolloutAwaitingApproval):
 		commands = []string{of("approve"), of("reject")}
-	case ro.Why.Reason == policy.ReasonSoaking, ro.Why.Reason == policy.ReasonSoakStopped:
+	case ro.Why.Reason == policy.ReasonSoaking, ro.Why.Reason == policy.ReasonSoakStopped, ro.Why.Reason == policy.ReasonSoakWaitsForCheck:
 		commands = []string{of("promote")}
 	}
 	return append(commands, command(ro.Namespace, "freeze", "--policy="+ro.Policy), of("cancel"))

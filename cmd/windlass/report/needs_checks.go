@@ -6,7 +6,6 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -18,7 +17,7 @@ func (ro Rollout) waysAroundCheck() []Way {
 	switch {
 	case ro.Why.Reason == policy.ReasonWaitingForCheck && pending >= 0:
 		return []Way{ro.listCheckRuns(), ro.bypassChecks(ro.clusters()[pending].Name)}
-	case ro.Why.Reason == policy.ReasonSoakStopped && strings.Contains(ro.Why.Message, ": check "):
+	case ro.Why.Reason == policy.ReasonSoakWaitsForCheck:
 		return []Way{ro.listCheckRuns(), {"Or end the soak without the check:", act(ro, "promote")}}
 	}
 	return nil
