@@ -233,7 +233,7 @@ func TestAPageStatesWhatItMayNotRead(t *testing.T) {
 		},
 		"any further kind": {
 			func(client.ObjectList, string) bool { return true },
-			[]string{"/fleet", "/versions", rolloutPath, clusterPath("waiting")},
+			[]string{"/", "/fleet", "/versions", rolloutPath, clusterPath("waiting")},
 			"not for you",
 		},
 	} {

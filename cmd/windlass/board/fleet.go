@@ -97,7 +97,7 @@ func newFleet(s *snapshot, now time.Time) *fleet {
 	hubRuns := s.report.Hub.Problem() == ""
 	for _, c := range f.byKey {
 		if c.Report == nil {
-			continue // it was replaced by a cluster of the same name
+			continue // its upgrade has found it deleted
 		}
 		c.Health = healthUnknown
 		if hubRuns {

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -27,6 +29,8 @@ type overview struct {
 	Map             tileMap
 	Fields          []field
 	ByVersion       bool
+	// Unread says why the figures may not reflect the newest releases.
+	Unread unread
 }
 
 // figures are the headline figures.
@@ -61,8 +65,18 @@ func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) 
 	if page.Figures.Rollouts = len(running); page.ByVersion {
 		of = f.byVersion()
 	}
-	page.Map = newTileMap(groups, of, nil)
+	page.Map, page.Unread = newTileMap(groups, of, nil), s.catalogProblems()
 	return "Overview", page, nil
+}
+
+func (s *snapshot) catalogProblems() (problems unread) {
+	problems.add(s.catalogError)
+	for _, c := range slices.SortedFunc(slices.Values(s.catalogs), byName) {
+		if meta.IsStatusConditionFalse(c.Status.Conditions, fleetv1.ReadyCondition) {
+			problems = append(problems, "VersionCatalog "+s.qualify(c.Namespace, c.Name)+" is out of date, so newer releases may exist. See Versions.")
+		}
+	}
+	return first(problems, overviewEntries).List
 }
 
 func figuresOf(s *snapshot) figures {

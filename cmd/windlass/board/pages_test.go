@@ -226,6 +226,15 @@ func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
 	}
 }
 
+func TestTheOverviewWarnsOfACatalogThatIsOutOfDate(t *testing.T) {
+	in, others := sample()
+	others[0].(*fleetv1.VersionCatalog).Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse}}
+	b, _ := newTest(t, in, others...)
+	visit(t, b, "/").expect(t, map[string][]string{
+		".notice": {"This page is incomplete: VersionCatalog upstream is out of date, so newer releases may exist. See Versions."},
+	})
+}
+
 func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {
 	for name, c := range map[string]struct {
 		phase  fleetv1.RolloutPhase

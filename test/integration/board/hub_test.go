@@ -159,9 +159,9 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 
 	It("shows without a reload that a rollout has halted, and the next steps", func() {
 		Eventually(text(".action")).Should(And(ContainSubstring("is Halted"), ContainSubstring("windlass retry"), ContainSubstring("disk full")))
-		Expect(text(".action:first-of-type .button")()).To(Equal("Retry | Resume | Cancel"))
-		Expect(text(".tiles .s-failed b")()).To(Equal("web-1"))
-		Expect(text(".action .problem div:not(.cause)")()).To(Equal("Cluster mgmt-eu/shop/web-1 | Machine web-1-blue-0"))
+		Eventually(text(".action:first-of-type .button")).Should(Equal("Retry | Resume | Cancel"))
+		Eventually(text(".tiles .s-failed b")).Should(Equal("web-1"))
+		Eventually(text(".action .problem div:not(.cause)")).Should(Equal("Cluster mgmt-eu/shop/web-1 | Machine web-1-blue-0"))
 	})
 
 	It("shows the text of users as text, and each page is accessible", func() {
