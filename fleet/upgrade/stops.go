@@ -43,7 +43,7 @@ func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.St
 	if own != nil && (own.generation != cu.Generation || now.Sub(own.at) >= stopPatience) {
 		own, known.stop = nil, nil
 	}
-	switch stops, latest := stopsMachines(cu, step), r.latestStop.Load(); {
+	switch stops := stopsMachines(cu, step); {
 	case stops && own != nil && own.action == cluster.SetPermission && step.Action == own.action:
 		return retryDelay // the cache does not show the write yet, and another one would have a later time
 	case stops:
@@ -55,8 +55,14 @@ func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.St
 			r.latestStop.Store(known.stop)
 		}
 		return result.RequeueAfter
-	case own != nil && step.Action == cluster.None && (r.stopping.Load() > 0 || latest.upgrade != cu.UID && now.Sub(latest.at) < stopsPause):
+	case own != nil && step.Action == cluster.None && r.othersAreStopping(cu.UID, now):
 		return stopsPause
 	}
 	return 0
+}
+
+// othersAreStopping reports whether a series of stops continues after that of an upgrade.
+func (r *Reconciler) othersAreStopping(stopped types.UID, now time.Time) bool {
+	latest := r.latestStop.Load()
+	return r.stopping.Load() > 0 || latest.upgrade != stopped && now.Sub(latest.at) < stopsPause
 }
