@@ -29,7 +29,7 @@ type overview struct {
 	Map             tileMap
 	Fields          []field
 	ByVersion       bool
-	// Unread says why the figures may not reflect the newest releases.
+	// Unread lists why the figures may not reflect the newest releases.
 	Unread unread
 }
 

@@ -210,6 +210,9 @@ func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
 			in.WorkloadClusters[0].Status.Pools = []fleetv1.OwnerStatus{{Name: "md", ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}}
 		}, "Behind, not planned"},
 		"only the target of a rollout is known": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions = nil }, "Up to date"},
+		"it went back to another minor version after its upgrade": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
+			in.WorkloadClusters[0].Status.ControlPlane.ByKubelet[0].Name = "v1.30.1"
+		}, "Not compared"},
 		"no release is known": {func(in *report.Input, c *fleetv1.VersionCatalog) {
 			in.Rollouts, in.ClusterUpgrades, c.Status.Versions = nil, nil, nil
 		}, "Not compared"},
@@ -233,6 +236,17 @@ func TestTheOverviewWarnsOfACatalogThatIsOutOfDate(t *testing.T) {
 	visit(t, b, "/").expect(t, map[string][]string{
 		".notice": {"This page is incomplete: VersionCatalog upstream is out of date, so newer releases may exist. See Versions."},
 	})
+}
+
+func TestASoakIsNotDoneWhileTheRolloutWaitsForIt(t *testing.T) {
+	for reason, want := range map[string]string{
+		"Soaking": "pending", "SoakWaitsForCheck": "pending", "SoakCheckFailed": "pending", "AwaitingApproval": "done",
+	} {
+		in, _ := sample() // the two hours of the canaries have passed
+		in.Rollouts[0].Status.Waiting = &fleetv1.Waiting{Reason: reason}
+		b, _ := newTest(t, in)
+		visit(t, b, rolloutPath).expect(t, map[string][]string{".pipeline > li:first-child .gates li:last-child": {"Soak 2h " + want}})
+	}
 }
 
 func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {

@@ -121,6 +121,9 @@ func addGates(stages []stage, ro *fleetv1.Rollout, planned []policy.Wave, result
 		s, w := &stages[i], &ro.Status.Waves[i]
 		if k := slices.IndexFunc(planned, func(p policy.Wave) bool { return p.Name == w.Name }); k >= 0 && (planned[k].Soak > 0 || w.Soak != nil) {
 			s.Soak = soakOf(w, planned[k].Soak, now)
+			if s.Soak.State == soakDone && waitsForSoak(&ro.Status, i) {
+				s.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it
+			}
 		}
 		for _, rule := range ro.Status.Checks {
 			if rule.AppliesTo(w.Name) && w.Name != fleetv1.WaveCatchUp {
@@ -130,6 +133,13 @@ func addGates(stages []stage, ro *fleetv1.Rollout, planned []policy.Wave, result
 			}
 		}
 	}
+}
+
+// waitsForSoak reports whether a rollout waits for the soak of a wave: the last one with clusters that is complete.
+func waitsForSoak(s *fleetv1.RolloutStatus, wave int) bool {
+	reasons := []string{policy.ReasonSoaking, policy.ReasonSoakStopped, policy.ReasonSoakWaitsForCheck, policy.ReasonSoakCheckFailed}
+	return s.Waiting != nil && slices.Contains(reasons, s.Waiting.Reason) &&
+		!slices.ContainsFunc(s.Waves[wave+1:], func(w fleetv1.WaveStatus) bool { return w.Planned > 0 && w.CompletedAt != nil })
 }
 
 func soakOf(w *fleetv1.WaveStatus, duration time.Duration, now time.Time) *soak {

@@ -78,7 +78,7 @@ func (b *board) rolloutPage(r *http.Request, s *snapshot) (string, any, error) {
 	return ro.Name, page, nil
 }
 
-// hasForecast reports whether predictions apply. Nobody knows when a halted rollout continues.
+// hasForecast reports whether predictions apply. A halted rollout has none.
 func hasForecast(ro *fleetv1.Rollout) bool {
 	return ro.Status.EndedAt == nil && !report.Over(string(ro.Status.Phase))
 }

@@ -58,7 +58,7 @@ func (b *board) moveTo(ctx context.Context, at time.Time) {
 // clock is the control of the virtual time. Its numbers are seconds since the start.
 type clock struct {
 	Position, End, Step int64
-	// Exact is for people, and Local for an input element.
+	// Exact is for display, and Local for an input element.
 	Exact, Local, Zone string
 	// Jump is how far the buttons move the time.
 	Jump      time.Duration

@@ -147,7 +147,7 @@ func patchLevelOf(c *cluster, observed bool) patchLevel {
 	switch {
 	case c.Release.PatchesBehind > 0, c.Release.Blocked, unfinished && !abandoned:
 		return behind
-	case observed && (c.Release.Newest != "" || c.Progress == stateUpgraded):
+	case observed && c.Release.Newest != "":
 		return upToDate
 	}
 	return patchUnknown
