@@ -23,10 +23,17 @@ function say(text) {
 
 // Live updates
 
-let loading = false, again = false
-async function refresh() {
-  if (loading) { again = true; return }
-  loading = true
+let loading, again = false
+// refresh returns the update that is in progress, or starts one.
+function refresh() {
+  if (loading) again = true
+  return loading ??= update().finally(() => {
+    loading = undefined
+    if (again) { again = false; setTimeout(refresh, 300) }
+  })
+}
+
+async function update() {
   try {
     const url = location.href, next = await load(url)
     const banner = next.getElementById('state').textContent
@@ -34,9 +41,6 @@ async function refresh() {
     if (!next.failed && url === location.href) show(next) // the last state is more useful than an error
   } catch {
     say(stopped)
-  } finally {
-    loading = false
-    if (again) { again = false; setTimeout(refresh, playing ? 0 : 300) }
   }
 }
 
@@ -123,7 +127,9 @@ function move(fields) {
       const body = new URLSearchParams({token: clock.querySelector('[name=token]').value, ...requested})
       requested = undefined
       const answer = await fetch('/time', {method: 'POST', body, redirect: 'manual'}).catch(() => null)
-      if (answer?.type !== 'opaqueredirect') { playing = false; say(answer ? await answer.text() : stopped) } else await refresh()
+      if (answer?.type !== 'opaqueredirect') { playing = false; say(answer ? await answer.text() : stopped); continue }
+      await loading // it may have been requested before the time moved
+      await refresh()
     }
     moving = undefined
   })()
