@@ -78,7 +78,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 		Expect(started()).To(Equal(1))
 		Expect(world.Hub.Delete(ctx, freeze)).To(Succeed())
 		phase(ctx, Default, name, fleetv1.RolloutSucceeded)
-	}, SpecTimeout(5*time.Minute))
+	}, NodeTimeout(5*time.Minute))
 
 	It("has worked beside a Rollout that cannot be decoded, which doctor names", func(ctx SpecContext) {
 		seen, err := doctor.Look(ctx, world.Hub, "default")
@@ -88,7 +88,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 
 	It("serves metrics with which each query of the dashboard and of the alerts works in Prometheus", func(ctx SpecContext) {
 		checkQueries(ctx, metrics)
-	}, SpecTimeout(3*time.Minute))
+	}, NodeTimeout(3*time.Minute))
 
 	It("discovers a control plane provider that was installed later", func(ctx SpecContext) {
 		Eventually(ctx, lateCluster).WithTimeout(2 * time.Minute).Should(HaveField("ControlPlane", HaveValue(HaveField("Kind", "LateControlPlane"))))

@@ -74,7 +74,7 @@ spec:
 		finish := upgrade(ctx, "team", "eu-1")
 		defer finish()
 		s.run(ctx, "kubectl delete namespace team")
-	}, SpecTimeout(2*time.Minute))
+	}, NodeTimeout(2*time.Minute))
 
 	It("windlass uninstall lets a namespace go that the hub left in the middle of a rollout", func(ctx SpecContext) {
 		s.run(ctx, "windlass cleanup --member-context mgmt-b") // the credential was deleted with the namespace
@@ -87,7 +87,7 @@ spec:
 		Expect(s.rollouts(ctx)).To(ConsistOf(HaveField("Finalizers", ConsistOf(fleetv1.RolloutFinalizer))))
 		Expect(s.run(ctx, "windlass uninstall")).To(ContainSubstring("windlass cleanup"))
 		s.run(ctx, "kubectl delete namespace fleet")
-	}, SpecTimeout(2*time.Minute))
+	}, NodeTimeout(2*time.Minute))
 
 	It("windlass cleanup removes claims, holds, locks and annotations without a hub", func(ctx SpecContext) {
 		held := s.hold(ctx)
@@ -101,7 +101,7 @@ spec:
 		Expect(s.leftovers(ctx)).To(BeEmpty())
 		Expect(held()).To(BeFalse())
 		Expect(s.run(ctx, "windlass cleanup --member-context mgmt-b")).To(ContainSubstring("left nothing"))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 })
 
 // hold pauses the MachineDeployment of eu-2 and defers its upgrade in spec.topology, as the hub does where Cluster API replaces

@@ -94,14 +94,14 @@ var _ = Describe("A registration", Ordered, func() {
 			To(MatchError(ContainSubstring("the hub keeps the previous one")))
 		Expect(secrets(ctx)).To(And(ContainElement("depot-kubeconfig-a"), Not(ContainElement(MatchRegexp("depot-kubeconfig-[bc]")))))
 		Eventually(ctx, current).Should(isReady)
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 
 	It("keeps its server when it is renewed from the context of a gateway", func(ctx SpecContext) {
 		p, mc := registrar(ctx, "d")
 		p.Member.Config = &rest.Config{Host: "https://gateway.invalid/k8s/clusters/c-1"}
 		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(Succeed())
 		Expect(secrets(ctx)).To(And(ContainElement("depot-kubeconfig-d"), Not(ContainElement("depot-kubeconfig-a"))))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 
 	It("lets the hub renew its own token with --renew-token, and no other", func(ctx SpecContext) {
 		p, mc := registrar(ctx, "e")
@@ -125,7 +125,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(false)}))).To(Succeed())
 		Expect(secrets(ctx)).NotTo(ContainElement(mc.RenewedTokenSecret()))
 		Eventually(ctx, func() error { return token("windlass-member") }).Should(MatchError(ContainSubstring("forbidden")))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 
 	It("can switch to k8sd while a cluster waits for providers that do not run", func(ctx SpecContext) {
 		healthy(ctx, name+"/shop/fr-1")
@@ -148,7 +148,7 @@ var _ = Describe("A registration", Ordered, func() {
 		p, mc := registrar(ctx, "g")
 		Expect(p.Register(ctx, mc, with(register.Settings{Refresh: "K8sd", Namespaces: []string{"shop"}}))).To(Succeed())
 		Eventually(ctx, upgrades).Should(ConsistOf(HavePrefix("Succeeded ")))
-	}, SpecTimeout(2*time.Minute))
+	}, NodeTimeout(2*time.Minute))
 
 	It("reports a cluster with a MachinePool as unsupported, and stays ready if it may not list them", func(ctx SpecContext) {
 		pool := &clusterv1.MachinePool{ObjectMeta: metav1.ObjectMeta{
@@ -180,7 +180,7 @@ var _ = Describe("A registration", Ordered, func() {
 		p, mc := registrar(ctx, "h")
 		Expect(p.Register(ctx, mc, with(register.Settings{}))).To(Succeed())
 		Expect(current(ctx)).To(HaveField("Status.MachinePoolsUnread", false))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 })
 
 var _ = DescribeTable("The hub may write only the Secrets of renewed tokens", func(ctx SpecContext, name string, kind corev1.SecretType, allowed bool) {

@@ -69,7 +69,7 @@ func upgradeSpecs(release string) {
 		Expect(strings.Join(strings.Fields(out), " ")).To(And(
 			ContainSubstring("CRD managementclusters.fleet.windlass.dev is older than this CLI"),
 			ContainSubstring("windlass-hub-secrets"), ContainSubstring("windlass init")))
-	}, NodeTimeout(time.Minute)) // a SpecTimeout would include BeforeAll
+	}, NodeTimeout(time.Minute))
 
 	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "init", "--timeout=1m", "--set=image.repository=registry.example.com/windlass-hub", "--set=image.tag=next")).
@@ -85,7 +85,7 @@ func upgradeSpecs(release string) {
 			released.Provider: fleetv1.RefreshProvider, released.K8sd: fleetv1.RefreshK8sd,
 			released.Beside: fleetv1.RefreshK8sd, released.Agent: fleetv1.RefreshK8sd,
 		}))
-	}, SpecTimeout(2*time.Minute))
+	}, NodeTimeout(2*time.Minute))
 
 	It("finishes its rollout with the approval that it had, and refreshes no machine twice", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "cancel", "canceled", "--reason=wrong cluster")).Error().NotTo(HaveOccurred())
@@ -102,13 +102,13 @@ func upgradeSpecs(release string) {
 			Expect(in.refreshes(c[0], c[1])).To(Equal([]int{1, 1, 1, 1}), "%v", c)
 			Eventually(ctx, in.leftovers).WithArguments(c[0], c[1]).Should(BeEmpty(), "%v", c)
 		}
-	}, SpecTimeout(3*time.Minute))
+	}, NodeTimeout(3*time.Minute))
 
 	It("leaves nothing behind of a rollout that is canceled after the upgrade", func(ctx SpecContext) {
 		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "canceled").Status }).Should(HaveField("EndedAt", Not(BeNil())))
 		Eventually(ctx, in.leftovers).WithArguments(released.K8sd, "canceled").Should(BeEmpty())
 		Expect(in.refreshes(released.K8sd, "canceled")).To(Equal([]int{1, 1, 0, 0}))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 
 	It("still holds the wave that was rejected", func(ctx SpecContext) {
 		Expect(in.Rollout(ctx, "rejected").Status.Waiting).To(HaveField("Reason", ContainSubstring("Rejected")))
@@ -130,13 +130,13 @@ func upgradeSpecs(release string) {
 			g.Expect(records.Items).To(ContainElements(
 				HaveField("Spec.Rollout.Name", HavePrefix("waves-")), HaveField("Spec.Rollout.Name", HavePrefix("canceled-"))))
 		}).Should(Succeed())
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 
 	It("has the CRDs and admission policies of this version, and nothing left to migrate", func(ctx SpecContext) {
 		out, _ := in.windlass(ctx, "doctor") // the rejected wave requires action
 		Expect(out).To(And(ContainSubstring("CRDs of this CLI"), ContainSubstring("admission policies are enforced")))
 		Expect(in.windlass(ctx, "migrate")).To(Equal("No ManagementCluster needs a migration.\n"))
-	}, SpecTimeout(time.Minute))
+	}, NodeTimeout(time.Minute))
 }
 
 func (in installation) deployment(ctx context.Context) *appsv1.Deployment {
