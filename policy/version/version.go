@@ -35,6 +35,11 @@ const oldestPreRelease = "-0"
 
 // Parse reads a version such as "v1.33.9", "1.33.9-rc.0", "v1.33.9+k8s1" or "v1.33".
 func Parse(text string) (Version, error) {
+	if !strings.ContainsAny(text, "-+") { // the usual form needs no regular expression, which is slow
+		if number, err := semver.StrictNewVersion(strings.TrimPrefix(text, "v")); err == nil {
+			return Version{number: number, text: text}, nil
+		}
+	}
 	found := numbers.FindStringSubmatch(text)
 	if found == nil {
 		return Version{}, fmt.Errorf("%q is not a Kubernetes version; write for example v1.33.9 or v1.33", text)
@@ -96,8 +101,8 @@ func Fits(kubelet, want string) bool {
 // one of the same distribution. Do not use it for kubelets: those of some distributions do not report their build.
 func SpecFits(spec, want string) bool {
 	got, least, _ := parseBoth(spec, want)
-	if !Fits(spec, want) || least.build == "" || got.Compare(least) > 0 {
-		return Fits(spec, want)
+	if fits := Fits(spec, want); !fits || least.build == "" || got.Compare(least) > 0 {
+		return fits
 	}
 	name, numbers := splitBuild(got.build)
 	wantName, wantNumbers := splitBuild(least.build)
