@@ -39,7 +39,7 @@ const (
 	target  = "channel=1.34-classic/stable"
 	version = "v1.34.1"
 	patient = 30 * time.Second // on a busy machine
-	often   = 20 * time.Millisecond
+	often   = 100 * time.Millisecond
 )
 
 // keys are those that owners are asked under.

@@ -74,7 +74,7 @@ func (s *Stack) Cluster(ctx context.Context, spec ClusterSpec) error {
 func (s *Stack) await(ctx context.Context, spec ClusterSpec) error {
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Minute)
 	defer cancel()
-	again := time.NewTicker(200 * time.Millisecond)
+	again := time.NewTicker(time.Second)
 	defer again.Stop()
 	missing := "it has not been read"
 	for {

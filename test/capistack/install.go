@@ -12,6 +12,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -44,7 +45,7 @@ func (s *Stack) install(ctx context.Context, providers []provider) error {
 		return err
 	}
 	err := envtest.WaitForCRDs(s.Config, crds, envtest.CRDInstallOptions{
-		MaxTime: 10 * time.Minute, PollInterval: 50 * time.Millisecond, // on a busy machine it takes minutes
+		MaxTime: 10 * time.Minute, PollInterval: 250 * time.Millisecond, // on a busy machine it takes minutes
 	})
 	if err != nil {
 		return err
@@ -72,8 +73,13 @@ func (s *Stack) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, 
 		if err := yaml.Unmarshal(data, crd); err != nil {
 			return nil, fmt.Errorf("reading %s: %w", file, err)
 		}
-		crd.Labels = map[string]string{
-			"cluster.x-k8s.io/v1beta1": "v1beta1", "cluster.x-k8s.io/v1beta2": "v1beta2",
+		// The API server converts each write to every version. That is slow, so only control planes keep their older version.
+		if p.name != controlPlane {
+			crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
+		}
+		crd.Labels = map[string]string{}
+		for _, v := range crd.Spec.Versions {
+			crd.Labels["cluster.x-k8s.io/"+v.Name] = v.Name
 		}
 		crd.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{
 			Strategy: apiextensionsv1.WebhookConverter,

@@ -38,7 +38,7 @@ type provider struct {
 func (p provider) args() []string {
 	return append([]string{
 		fmt.Sprintf("--webhook-port=%d", p.webhooks), fmt.Sprintf("--health-addr=127.0.0.1:%d", p.health),
-		"--feature-gates=" + gates, "--v=2",
+		"--feature-gates=" + gates,
 	}, p.extra...)
 }
 

@@ -117,7 +117,7 @@ func (s *Server) install(ctx context.Context, crds []*apiextensionsv1.CustomReso
 			return err
 		}
 	}
-	again := time.NewTicker(20 * time.Millisecond)
+	again := time.NewTicker(100 * time.Millisecond)
 	defer again.Stop()
 	for _, crd := range crds {
 		for {

@@ -84,7 +84,7 @@ var errPortTaken = errors.New("port already in use")
 
 // waitFor asks ready until it is nil. It ends early when the process has ended.
 func (p *process) waitFor(ctx context.Context, ready func(context.Context) error) error {
-	again := time.NewTicker(50 * time.Millisecond)
+	again := time.NewTicker(250 * time.Millisecond)
 	defer again.Stop()
 	for {
 		err := ready(ctx)

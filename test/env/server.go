@@ -17,8 +17,10 @@ import (
 	"syscall"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 	auditv1 "k8s.io/apiserver/pkg/apis/audit/v1"
 	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
@@ -95,7 +97,21 @@ func (w *World) apiServerCommand(name, dir, tokens string, port int) []string {
 		"--runtime-config=storage.k8s.io/v1beta1=" + strconv.FormatBool(strings.Contains(name, ".")),
 		// A world is one client's: nothing is to be queued for fairness.
 		"--enable-priority-and-fairness=false",
+		// The watch caches of built-in kinds and the metrics of etcd take two thirds of an idle server's CPU time.
+		"--watch-cache-sizes=" + uncachedResources(), "--etcd-count-metric-poll-period=0", "--etcd-db-metric-poll-interval=0",
 	}
+}
+
+// uncachedResources turns off the watch cache of each built-in kind. Custom resources keep theirs.
+func uncachedResources() string {
+	all := sets.New[string]()
+	for kind := range scheme.Scheme.AllKnownTypes() {
+		if scheme.Scheme.Recognizes(kind.GroupVersion().WithKind(kind.Kind + "List")) {
+			resource, _ := meta.UnsafeGuessKindToResource(kind)
+			all.Insert(resource.GroupResource().String() + "#0")
+		}
+	}
+	return strings.Join(sets.List(all), ",")
 }
 
 func (s *Server) connect(schemes []func(*runtime.Scheme) error) error {

@@ -55,9 +55,9 @@ type Fleet struct {
 	// Hub is the administrator's client of the hub; it can watch.
 	Hub client.WithWatch
 
-	hub, engine string // paths of the programs
-	running     *env.Program
-	watching    map[string]client.WithWatch // by member
+	hub      string // path of the program
+	running  *env.Program
+	watching map[string]client.WithWatch // by member
 
 	mu       sync.Mutex
 	clusters map[string]*env.Cluster // by path: "<member>/<namespace>/<name>"
@@ -85,13 +85,10 @@ func (f *Fleet) start(ctx context.Context, members []Member) error {
 	servers := make([]*env.Management, len(members))
 	var parts errgroup.Group
 	parts.Go(func() (err error) { f.Server, err = f.World.Hub(ctx, fleetv1.AddToScheme); return err })
-	parts.Go(func() error { _, err := f.World.Workload(ctx); return err })
-	parts.Go(func() (err error) {
-		if f.hub, err = f.World.Build(ctx, "windlass-hub"); err == nil {
-			f.engine, err = f.World.Build(ctx, "windlass-engine")
-		}
-		return err
-	})
+	if len(members) > 0 { // otherwise it starts with the first cluster that needs it
+		parts.Go(func() error { _, err := f.World.Workload(ctx); return err })
+	}
+	parts.Go(func() (err error) { f.hub, err = f.World.Build(ctx, "windlass-hub"); return err })
 	for i, m := range members {
 		parts.Go(func() (err error) { servers[i], err = f.World.Management(ctx, m.Name); return err })
 	}
@@ -143,7 +140,11 @@ func (f *Fleet) populate(ctx context.Context, m Member) error {
 	if err != nil {
 		return err
 	}
-	_, err = f.World.Run("engine-"+m.Name, f.engine, "--kubeconfig="+kubeconfig, "--allow-member-addresses=127.0.0.0/8",
+	engine, err := f.World.Build(ctx, "windlass-engine")
+	if err != nil {
+		return err
+	}
+	_, err = f.World.Run("engine-"+m.Name, engine, "--kubeconfig="+kubeconfig, "--allow-member-addresses=127.0.0.0/8",
 		"--lease-duration="+lease.String(), "--lease-renew-deadline="+renewal.String(),
 		"--metrics-bind-address=0", "--health-probe-bind-address=0")
 	return err
@@ -226,7 +227,7 @@ func (f *Fleet) StartNextHub(flags ...string) error {
 		return err
 	}
 	f.running, err = f.World.Run("windlass-hub", f.hub, append([]string{
-		"--kubeconfig=" + kubeconfig, "--hub-id=hub", "--probe-interval=1s", "--allow-member-addresses=127.0.0.0/8",
+		"--kubeconfig=" + kubeconfig, "--hub-id=hub", "--probe-interval=3s", "--allow-member-addresses=127.0.0.0/8",
 		"--leader-election-lease-duration=" + lease.String(), "--leader-election-renew-deadline=" + renewal.String(),
 		"--metrics-bind-address=0", "--health-probe-bind-address=0",
 	}, flags...)...)

@@ -60,7 +60,7 @@ func Start(world *env.World, server *env.Server, unpack Unpack) (stop func()) {
 
 // work follows the Deployment until ctx ends. What it cannot do it says in the Deployment.
 func (n *node) work(ctx context.Context) {
-	again := time.NewTicker(100 * time.Millisecond)
+	again := time.NewTicker(500 * time.Millisecond)
 	defer again.Stop()
 	for {
 		select {

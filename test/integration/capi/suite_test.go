@@ -69,8 +69,8 @@ func TestCapi(t *testing.T) {
 var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
 	SetDefaultEventuallyTimeout(3 * time.Minute) // on a busy machine
-	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
-	SetDefaultConsistentlyPollingInterval(100 * time.Millisecond)
+	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
+	SetDefaultConsistentlyPollingInterval(250 * time.Millisecond)
 	ctx, cancel := context.WithTimeout(context.Background(), time.Hour) // the binaries may have to be built
 	defer cancel()
 	begin := time.Now()

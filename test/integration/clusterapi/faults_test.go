@@ -129,7 +129,7 @@ func editPolicy(ctx context.Context, name, spec string) {
 // await waits until an upgrade of a cluster has a phase, reason and message that match a regular expression.
 func await(ctx context.Context, name, pattern string) {
 	GinkgoHelper()
-	Eventually(upgrades).WithContext(ctx).WithArguments(name).Should(ContainElement(MatchRegexp("^" + name + " " + pattern)))
+	Eventually(upgrades).WithContext(ctx).WithArguments(name).WithPolling(time.Second).Should(ContainElement(MatchRegexp("^" + name + " " + pattern)))
 }
 
 func awaitSuccess(ctx context.Context, name string) {

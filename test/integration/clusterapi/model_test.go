@@ -119,7 +119,7 @@ func (t twins) agree() string {
 	t.model.Run(time.Hour)
 	want, err := summary(t.ctx, t.model.Client(member), t.name)
 	Expect(err).NotTo(HaveOccurred())
-	Eventually(summary).WithContext(t.ctx).WithArguments(stack.Client, t.name).Should(Equal(want))
+	Eventually(summary).WithContext(t.ctx).WithArguments(stack.Client, t.name).WithPolling(time.Second).Should(Equal(want))
 	Consistently(summary).WithContext(t.ctx).WithArguments(stack.Client, t.name).WithTimeout(3 * time.Second).Should(Equal(want))
 	return want
 }

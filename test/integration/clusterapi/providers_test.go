@@ -49,7 +49,7 @@ func upgradeAMixedFleet(ctx context.Context) {
 
 	// The replica counters of a MachinePool are no evidence of its upgrade.
 	waiting := ContainElement(MatchRegexp(`^pooled Progressing .*MachinePool/pooled-mp has 2 nodes with kubelet "` + before))
-	Eventually(ctx, states("mixed")).Should(waiting)
+	Eventually(ctx, states("mixed")).WithPolling(time.Second).Should(waiting)
 	pool := &clusterv1.MachinePool{}
 	Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: pooled, Name: pooled + "-mp"}, pool)).To(Succeed())
 	Expect(pool.Status.UpToDateReplicas).To(HaveValue(BeEquivalentTo(2)))
@@ -58,7 +58,7 @@ func upgradeAMixedFleet(ctx context.Context) {
 
 	createFrom(ctx, hub.Hub, policyKind, env.HubNamespace, "rke2", "spec: {target: {version: "+after+"+rke2r1"+how+others+
 		", clusters: {selector: {matchLabels: {"+fleetv1.DistributionLabel+": rke2}}}, canaries: {names: [scripted/shop/rke2]}}")
-	Eventually(ctx, states("mixed")).Should(ConsistOf(
+	Eventually(ctx, states("mixed")).WithPolling(time.Second).Should(ConsistOf(
 		HavePrefix("kamaji Succeeded Proven"), HavePrefix("talos Succeeded Proven"), HavePrefix("gke Succeeded Proven"),
 		HavePrefix("pooled Succeeded Proven"), HavePrefix("pooled-class Succeeded Proven"),
 		MatchRegexp(`^rke2 Ineligible OtherDistribution: .*such as `+after+`\+rke2r1$`)))

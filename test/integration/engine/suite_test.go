@@ -65,7 +65,8 @@ var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(3 * time.Minute) // on a busy machine
-	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
+	SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
+	SetDefaultConsistentlyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyDuration(theirChance)
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
 	defer cancel()

@@ -69,7 +69,8 @@ func haltedFor(ctx context.Context, g Gomega, of, reason string) {
 // triedAgain is a canary that has failed for good, until somebody has mended its machine.
 func triedAgain(ctx context.Context, g Gomega) {
 	const name, canary, other, bad = "again", "north/again/eu-1", "south/again/us-1", "eu-1-cp-1"
-	clusters(ctx, g, name, canary, other)
+	clusters(ctx, g, name, canary)
+	smallClusters(ctx, g, name, other)
 	failure := k8sd.Error(100*time.Millisecond, refused)
 	script(g, canary, []string{bad}, failure, failure)
 	p := policyFor(name)
@@ -88,7 +89,8 @@ func triedAgain(ctx context.Context, g Gomega) {
 // inSpiteOfFailures is a wave of three: one fails and is left out, the next one fails and the rollout continues.
 func inSpiteOfFailures(ctx context.Context, g Gomega) {
 	const name, first, second, third = "resumed", "north/resumed/ap-1", "north/resumed/eu-1", "south/resumed/us-1"
-	clusters(ctx, g, name, first, second, third)
+	clusters(ctx, g, name, first, second)
+	smallClusters(ctx, g, name, third)
 	failure := k8sd.Error(100*time.Millisecond, refused)
 	script(g, first, []string{"ap-1-cp-0", "ap-1-cp-1", "ap-1-cp-2"}, failure, failure)
 	script(g, second, []string{"eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2"}, failure, failure)
@@ -147,7 +149,7 @@ func cancelled(ctx context.Context, g Gomega) {
 // outOfTurn is a soak of a month: one cluster is upgraded in spite of it, and then a person ends it.
 func outOfTurn(ctx context.Context, g Gomega) {
 	const name, canary, waits, urgent = "urgent", "north/urgent/eu-1", "north/urgent/ap-1", "south/urgent/us-1"
-	clusters(ctx, g, name, canary, waits, urgent)
+	smallClusters(ctx, g, name, canary, waits, urgent)
 	p := policyFor(name)
 	p.Spec.Canaries = fleetv1.Canaries{Names: []string{canary}, SoakDuration: &metav1.Duration{Duration: 720 * time.Hour}}
 	apply(ctx, g, p)

@@ -35,7 +35,7 @@ const (
 var _ = Describe("a wave that needs an approval", func() {
 	It("begins by the word of another person on this very plan, and by nothing else", func(ctx SpecContext) {
 		const name, first, second = "approval", "north/approval/eu-1", "south/approval/us-1"
-		clusters(ctx, Default, name, first, second)
+		smallClusters(ctx, Default, name, first, second)
 		before, err := world.Objects(ctx, first)
 		Expect(err).NotTo(HaveOccurred())
 		later, err := world.Objects(ctx, second)
@@ -92,7 +92,7 @@ var _ = Describe("a wave that needs an approval", func() {
 
 	It("C072: is no reason not to let a deleted rollout go, and nothing was done to its clusters", func(ctx SpecContext) {
 		const name, path = "unapproved", "south/unapproved/us-1"
-		clusters(ctx, Default, name, path)
+		smallClusters(ctx, Default, name, path)
 		before, err := world.Objects(ctx, path)
 		Expect(err).NotTo(HaveOccurred())
 		p := policyFor(name)

@@ -71,7 +71,7 @@ var _ = Describe("a hub that is killed in mid-rollout, and its hosted engine wit
 func replace(ctx context.Context, spec, path string) fleet.Objects {
 	GinkgoHelper()
 	Expect(world.Remove(ctx, path)).To(Succeed())
-	Expect(create(ctx, spec, path)).To(Succeed())
+	Expect(create(ctx, spec, path, 3)).To(Succeed())
 	of, err := world.Objects(ctx, path)
 	Expect(err).NotTo(HaveOccurred())
 	return of

@@ -22,7 +22,7 @@ import (
 // cluster has its turn when they take it back.
 func deferral(ctx context.Context, g Gomega) {
 	const name, willing, busy = "deferral", "north/deferral/eu-1", "south/deferral/us-1"
-	clusters(ctx, g, name, willing, busy)
+	smallClusters(ctx, g, name, willing, busy)
 	until := time.Now().Add(time.Hour).UTC().Truncate(time.Second).Format(time.RFC3339)
 	annotate(ctx, g, busy, fleetv1.DeferUntilAnnotation, new(until+"; a sale is on"))
 	before, err := world.Objects(ctx, busy)

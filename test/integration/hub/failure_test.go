@@ -26,7 +26,8 @@ var _ = Describe("a canary one of whose machines always fails", func() {
 			canary, other = "north/halt/eu-1", "south/halt/us-1"
 			bad           = "eu-1-cp-1"
 		)
-		clusters(ctx, Default, name, canary, other)
+		clusters(ctx, Default, name, canary)
+		smallClusters(ctx, Default, name, other)
 		failure := k8sd.Error(100*time.Millisecond, refused)
 		script(Default, canary, []string{bad}, failure, failure)
 		before, err := world.Objects(ctx, other)

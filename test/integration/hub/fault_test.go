@@ -31,12 +31,12 @@ func patch(ctx context.Context, g Gomega, path string, o client.Object, by, body
 // joinsLater is a cluster that is created after the rollout of its policy has ended: seen, and left alone.
 func joinsLater(ctx context.Context, g Gomega) {
 	const name, first, late = "late", "north/late/eu-1", "north/late/eu-2"
-	clusters(ctx, g, name, first)
+	smallClusters(ctx, g, name, first)
 	p := policyFor(name)
 	apply(ctx, g, p)
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	ended := awaitEnd(ctx, g, name)
-	clusters(ctx, g, name, late)
+	smallClusters(ctx, g, name, late)
 	before, err := world.Objects(ctx, late)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Eventually(func(g Gomega) { // counted once a minute
@@ -50,7 +50,7 @@ func joinsLater(ctx context.Context, g Gomega) {
 // suitsNone is a target that suits no cluster: no success, and the policy says what to set.
 func suitsNone(ctx context.Context, g Gomega) {
 	const name, path = "unsuited", "north/unsuited/eu-1"
-	clusters(ctx, g, name, path)
+	smallClusters(ctx, g, name, path)
 	p := policyFor(name)
 	p.Spec.Target = to("channel=1.34-classic/stable", "v1.34.1")
 	apply(ctx, g, p)
@@ -109,7 +109,7 @@ func deletedHalfWay(ctx context.Context, g Gomega) {
 // notSent is a k8sd that is not ready for a while: what was never sent is no attempt.
 func notSent(ctx context.Context, g Gomega) {
 	const name, path, busy = "busy", "north/busy/eu-1", "eu-1-cp-0"
-	clusters(ctx, g, name, path)
+	smallClusters(ctx, g, name, path)
 	g.Expect(world.World.Sim().Fail(node(g, path, busy), k8sd.Unavailable(), 4)).To(Succeed())
 	apply(ctx, g, policyFor(name)) // a machine is tried twice at most
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)

@@ -18,7 +18,8 @@ import (
 // when it is gone is what was stopped.
 func freeze(ctx context.Context, g Gomega) {
 	const name, frozen, free = "freeze", "south/freeze/us-1", "north/freeze/eu-1"
-	clusters(ctx, g, name, frozen, free)
+	clusters(ctx, g, name, frozen)
+	smallClusters(ctx, g, name, free)
 	open := gate(ctx, g, frozen, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
 	defer open()
 	p := policyFor(name)

@@ -19,7 +19,7 @@ import (
 // history is law 23: two rollouts end one after the other, and of the first only its record is left.
 func history(ctx context.Context, g Gomega) {
 	const name, path = "history", "north/history/eu-1"
-	clusters(ctx, g, name, path)
+	smallClusters(ctx, g, name, path)
 	p := policyFor(name)
 	p.Spec.HistoryLimit = new(int32(0))
 	apply(ctx, g, p)

@@ -24,7 +24,7 @@ import (
 // misspelt is law 21: whatever client sends it, a misspelt field is refused; and where nothing refuses it, because the
 // admission policies are not installed, the hub does nothing about the object that has it.
 func misspelt(ctx context.Context, g Gomega) {
-	clusters(ctx, g, "misspelt", "south/misspelt/us-1", "south/misspelt/us-2")
+	smallClusters(ctx, g, "misspelt", "south/misspelt/us-1", "south/misspelt/us-2")
 	lenient := client.WithFieldValidation(world.Hub, metav1.FieldValidationIgnore)
 	objects := spoilt(g)
 	for field, o := range objects {

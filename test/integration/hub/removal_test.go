@@ -14,7 +14,8 @@ import (
 // removal is law 1: a cluster goes in the middle of its upgrade, and another takes its name at once.
 func removal(ctx context.Context, g Gomega) {
 	const name, gone, stays = "removal", "north/removal/eu-1", "north/removal/eu-2"
-	clusters(ctx, g, name, gone, stays)
+	clusters(ctx, g, name, gone)
+	smallClusters(ctx, g, name, stays)
 	open := gate(ctx, g, gone, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
 	defer open()
 	first := recorded(ctx, g, gone)

@@ -20,7 +20,8 @@ import (
 // moment at which the member answers again, though its cluster still carries the permission to begin machines.
 func silence(ctx context.Context, g Gomega) {
 	const name, silent, well = "silence", "east/silence/ea-1", "north/silence/eu-1"
-	clusters(ctx, g, name, silent, well)
+	clusters(ctx, g, name, silent)
+	smallClusters(ctx, g, name, well)
 	open := gate(ctx, g, silent, "ea-1-cp-0", "ea-1-cp-1", "ea-1-cp-2")
 	defer open()
 	p := policyFor(name)

@@ -29,8 +29,8 @@ import (
 // that names it, and no other policy minds.
 func storedBad(ctx context.Context, g Gomega) {
 	const bad, good, unlucky, lucky = "stored-bad", "stored-good", "south/stored/us-1", "north/stored/eu-1"
-	clusters(ctx, g, bad, unlucky)
-	clusters(ctx, g, good, lucky)
+	smallClusters(ctx, g, bad, unlucky)
+	smallClusters(ctx, g, good, lucky)
 	before, err := world.Objects(ctx, unlucky)
 	g.Expect(err).NotTo(HaveOccurred())
 	cal := unchecked(ctx, g, bad, window{"* 7-24 * * 0-6", always.duration})

@@ -53,7 +53,8 @@ func focused(text string) bool {
 func patient(g Gomega) {
 	g.EnforceDefaultTimeoutsWhenUsingContexts()
 	g.SetDefaultEventuallyTimeout(5 * time.Minute)
-	g.SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
+	g.SetDefaultEventuallyPollingInterval(500 * time.Millisecond)
+	g.SetDefaultConsistentlyPollingInterval(250 * time.Millisecond)
 	g.SetDefaultConsistentlyDuration(3 * time.Second)
 }
 

@@ -34,13 +34,24 @@ import (
 // forSpec is the label by which the policy of a spec finds its clusters.
 const forSpec = "spec"
 
-// clusters makes small workload clusters for a spec, named by their paths, and returns when the hub knows them: three
+// clusters makes workload clusters for a spec, named by their paths, and returns when the hub knows them: three
 // control plane machines and a worker each.
 func clusters(ctx context.Context, g Gomega, spec string, paths ...string) {
 	GinkgoHelper()
+	clustersOfSize(ctx, g, spec, 3, paths)
+}
+
+// smallClusters have one control plane machine, which halves the work of the API servers.
+func smallClusters(ctx context.Context, g Gomega, spec string, paths ...string) {
+	GinkgoHelper()
+	clustersOfSize(ctx, g, spec, 1, paths)
+}
+
+func clustersOfSize(ctx context.Context, g Gomega, spec string, controlPlane int32, paths []string) {
+	GinkgoHelper()
 	var making errgroup.Group
 	for _, path := range paths {
-		making.Go(func() error { return create(ctx, spec, path) })
+		making.Go(func() error { return create(ctx, spec, path, controlPlane) })
 	}
 	g.Expect(making.Wait()).To(Succeed())
 	uids := make([]types.UID, len(paths))
@@ -55,10 +66,10 @@ func clusters(ctx context.Context, g Gomega, spec string, paths ...string) {
 }
 
 // create makes one of the clusters of a spec.
-func create(ctx context.Context, spec, path string) error {
+func create(ctx context.Context, spec, path string, controlPlane int32) error {
 	part := strings.Split(path, "/")
 	_, err := world.AddCluster(ctx, part[0], build.Cluster(part[1], part[2]).Label(forSpec, spec).
-		ControlPlane(3).Pool("a", 1).At(oldVersion).Release(oldTarget))
+		ControlPlane(controlPlane).Pool("a", 1).At(oldVersion).Release(oldTarget))
 	return err
 }
 
@@ -101,7 +112,7 @@ func policyFor(spec string) *fleetv1.RolloutPolicy {
 			Canaries: fleetv1.Canaries{None: new(true)},
 			Waves:    []fleetv1.Wave{rest(1)},
 			AnyTime:  new(true),
-			Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{
+			Upgrade: &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow, Machine: &fleetv1.PolicyMachine{
 				Timeout: &metav1.Duration{Duration: 10 * time.Minute}, Backoff: &metav1.Duration{Duration: time.Second},
 				MaxAttempts: new(int32(2)),
 			}},

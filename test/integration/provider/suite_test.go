@@ -56,7 +56,8 @@ var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(3 * time.Minute)
-	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
+	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
+	SetDefaultConsistentlyPollingInterval(250 * time.Millisecond)
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
 	defer cancel()
 	var err error

@@ -30,6 +30,9 @@ import (
 // upgraded is how many management clusters have a cluster that is upgraded.
 const upgraded = 20
 
+// upgradable is how many clusters in each of them can be upgraded. The others are copies, which are quicker to create.
+const upgradable = 2
+
 // mostNamespaces is how many management clusters have a namespace of their own. Those after them show the last one again: the hub cannot
 // tell, and the API server goes through all its objects for each watch that begins.
 const mostNamespaces = 300
@@ -42,6 +45,7 @@ type figures map[string]float64
 
 // measure registers management clusters, does nothing for a while, and upgrades some clusters at once.
 func (h *hub) measure(members int, quiet time.Duration) (f figures, base usage) {
+	h.fill(clusterName, upgradable, clustersOfMember)
 	h.fill(name, upgraded, min(members, mostNamespaces))
 	h.register(name(0))
 	h.awaitHealthy(clustersOfMember)
@@ -179,7 +183,7 @@ func (h *hub) silenceHalf(f figures) {
 
 // TestThirtyMembers fails on counts, which are nearly the same on every machine. A slow one writes progress more often.
 func TestThirtyMembers(t *testing.T) {
-	h := start(t, upgraded, clustersOfMember)
+	h := start(t, upgraded, upgradable)
 	f, _ := h.measure(30, 10*time.Second)
 	h.restart(f, func() { must(t, h.ExpireLease()) })
 	t.Log(f)
@@ -198,7 +202,7 @@ func BenchmarkMembers(b *testing.B) {
 	for _, members := range [...]int{50, 150, 300, 1000} {
 		b.Run(fmt.Sprint(members), func(b *testing.B) {
 			for b.Loop() {
-				h := start(b, upgraded, clustersOfMember, defaultLease...)
+				h := start(b, upgraded, upgradable, defaultLease...)
 				f, base := h.measure(members, 2*time.Minute) // Go collects garbage at least once in this time
 				columns = append(columns, f)                 // it is printed even if the rest fails
 				if members <= mostNamespaces {
