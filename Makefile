@@ -75,11 +75,16 @@ run: ## Run a hub on this machine against the current context, without an image.
 # A commit that passed once passes again: make test tries properties with the same inputs in each run, make search with new
 # ones. GOGC trades memory for the processor time of the API servers and controllers that the tests start.
 RAPID_SEED ?= 20261130
+# On Linux, timers may then fire up to 3 ms late, which saves dozens of mostly idle programs a tenth of their CPU time.
+BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
+# The suites that take longest or mostly wait start first, so that no CPU is idle at the end.
+SUITES := $(addprefix ./test/integration/,clusterapi hub provider install security upgrade scale capi engine ...)
 .PHONY: test
 test: export RAPID_SEED := $(RAPID_SEED)
 test: export GOGC := 400
 test: binaries ## Run the unit, architecture and integration tests, and print what ran.
-	@go run ./test/summary -timeout 25m -last './test/integration/...' ./...
+	@$(BATCH_TIMERS)
+	go run ./test/summary -timeout 25m -last '$(SUITES)' ./...
 
 # These suites depend most on the version of the hub's API server.
 .PHONY: test-oldest

@@ -4,8 +4,8 @@
 // Command summary runs go test and says what ran: a line for each package as it ends, the output of what failed, and the
 // totals. A test that was skipped fails the run: it claims what nobody saw.
 //
-// Its arguments are packages. Those that match -last <pattern> start API servers and controllers of their own. They are tested after
-// all others, three at a time, since each spends about half of its time waiting.
+// Its arguments are packages. Those that match -last <patterns> start API servers and controllers of their own. They are tested after
+// all others, in the order of the patterns, and several at a time, since each spends about half of its time waiting.
 package main
 
 import (
@@ -14,12 +14,17 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 )
 
+// suitesAtOnce is how many packages of -last are tested at the same time.
+const suitesAtOnce = 4
+
 func main() {
-	pattern := flag.String("last", "", "pattern of the packages to test last")
+	pattern := flag.String("last", "", "patterns of the packages to test last, separated by spaces")
 	timeout := flag.Duration("timeout", 0, "as of go test")
 	flag.Parse()
 	if err := run(*pattern, []string{"-timeout", timeout.String()}, flag.Args()); err != nil {
@@ -35,13 +40,16 @@ func run(pattern string, flags, patterns []string) error {
 	}
 	var last []string
 	if pattern != "" {
-		if last, err = list([]string{pattern}); err != nil {
+		if last, err = list(strings.Fields(pattern)); err != nil {
 			return err
 		}
 		together = slices.DeleteFunc(together, func(p string) bool { return slices.Contains(last, p) })
 	}
 	s := newSummary(os.Stdout)
-	return errors.Join(s.test(flags, together), s.test(append([]string{"-p", "3"}, flags...), last), s.totals())
+	cpus := runtime.GOMAXPROCS(0)
+	// Dozens of Go programs that each schedule for all CPUs waste a tenth of them on waking threads.
+	share := fmt.Sprint("GOMAXPROCS=", max(1, cpus/suitesAtOnce))
+	return errors.Join(s.test(cpus+1, flags, together), s.test(suitesAtOnce, flags, last, share), s.totals())
 }
 
 // list names the packages of patterns.
@@ -55,13 +63,13 @@ func list(patterns []string) ([]string, error) {
 	return strings.Fields(string(out)), nil
 }
 
-// test runs go test on packages and reads what it says.
-func (s *summary) test(flags, packages []string) error {
+// test runs go test on packages and reads its output. It leaves go vet to make verify.
+func (s *summary) test(atOnce int, flags, packages []string, env ...string) error {
 	if len(packages) == 0 {
 		return nil
 	}
-	cmd := exec.Command("go", slices.Concat([]string{"test", "-json"}, flags, packages)...)
-	cmd.Stderr = os.Stderr
+	cmd := exec.Command("go", slices.Concat([]string{"test", "-json", "-vet=off", "-p", strconv.Itoa(atOnce)}, flags, packages)...)
+	cmd.Env, cmd.Stderr = append(os.Environ(), env...), os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err != nil {
 		return err

@@ -171,6 +171,7 @@ func TestARetryComparesWithTheStateBeforeTheFirstAttempt(t *testing.T) {
 }
 
 func TestAFailureRestartsTheSoak(t *testing.T) {
+	t.Parallel()
 	f := checkedFleet(t, inPlace(), at(fleetv1.Soak, "workloads"))
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(30) })
 	f.Run(25 * time.Minute)
@@ -211,6 +212,7 @@ func TestFinallyRunsAfterACancellationAndIsOnlyReported(t *testing.T) {
 }
 
 func TestACrashNeverRunsAJobTwice(t *testing.T) {
+	t.Parallel()
 	points := []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally}
 	var checks []fleetv1.PolicyCheck
 	var want []string

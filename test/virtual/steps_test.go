@@ -283,6 +283,7 @@ func TestNewPatchesDoNotKeepClustersFromClimbingUpToTheLimit(t *testing.T) {
 
 // Each month has a patch for three minor versions. One breaks the workloads, and the operator blocks it and cancels its rollout.
 func TestSixMonthsOfReleases(t *testing.T) {
+	t.Parallel()
 	const bad, minAge = "v1.33.4", 72 * time.Hour
 	staging, production := []string{"s32", "s33", "s34"}, []string{"p32", "p33", "p34", "q33"}
 	var clusters []string
