@@ -36,29 +36,45 @@ func stopsMachines(cu *fleetv1.ClusterUpgrade, step cluster.Step) bool {
 		step.Phase == policy.Holding && !step.Rewrites && (step.Action == cluster.SetPermission || step.Action == cluster.WithdrawOwner)
 }
 
-// stopFirst takes a step that stops machines before any status is written, since a slow or conflicting write must not delay it. It returns
-// how long the rest of the reconcile waits; 0 means that it continues, which it also does after an error.
-func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.Step, known *uncached, now time.Time) time.Duration {
-	cu, own := s.Object, known.stop
-	if own != nil && (own.generation != cu.Generation || now.Sub(own.at) >= stopPatience) {
-		own, known.stop = nil, nil
+// recent returns the stop if it belongs to the current spec of the upgrade and is still worth waiting for; otherwise nil.
+func (w *writtenStop) recent(cu *fleetv1.ClusterUpgrade, now time.Time) *writtenStop {
+	if w == nil || w.generation != cu.Generation || now.Sub(w.at) >= stopPatience {
+		return nil
 	}
-	switch stops := stopsMachines(cu, step); {
-	case stops && own != nil && own.action == cluster.SetPermission && step.Action == own.action:
+	return w
+}
+
+// delayAfter returns how long the next step of an upgrade waits after its stop; 0 means that it does not wait.
+func (w *writtenStop) delayAfter(cu *fleetv1.ClusterUpgrade, step cluster.Step, othersAreStopping bool) time.Duration {
+	switch {
+	case stopsMachines(cu, step) && step.Action == cluster.SetPermission && w.action == step.Action:
 		return retryDelay // the cache does not show the write yet, and another one would have a later time
-	case stops:
-		r.stopping.Add(1)
-		defer r.stopping.Add(-1)
-		result, refused, err := r.apply(ctx, step, s)
-		if err == nil && !refused {
-			known.stop = &writtenStop{cu.UID, cu.Generation, step.Action, r.Clock.Now()}
-			r.latestStop.Store(known.stop)
-		}
-		return result.RequeueAfter
-	case own != nil && step.Action == cluster.None && r.othersAreStopping(cu.UID, now):
+	case step.Action == cluster.None && othersAreStopping:
 		return stopsPause
 	}
 	return 0
+}
+
+// stopFirst takes a step that stops machines before any status is written, since a slow or conflicting write must not delay it. It returns
+// how long the rest of the reconcile waits; 0 means that it continues, which it also does after an error.
+func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.Step, known *uncached, now time.Time) time.Duration {
+	cu := s.Object
+	if known.stop = known.stop.recent(cu, now); known.stop != nil {
+		if wait := known.stop.delayAfter(cu, step, r.othersAreStopping(cu.UID, now)); wait > 0 {
+			return wait
+		}
+	}
+	if !stopsMachines(cu, step) {
+		return 0
+	}
+	r.stopping.Add(1)
+	defer r.stopping.Add(-1)
+	result, refused, err := r.apply(ctx, step, s)
+	if err == nil && !refused {
+		known.stop = &writtenStop{cu.UID, cu.Generation, step.Action, r.Clock.Now()}
+		r.latestStop.Store(known.stop)
+	}
+	return result.RequeueAfter
 }
 
 // othersAreStopping reports whether a series of stops continues after that of an upgrade.
