@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -297,42 +296,6 @@ func lastingPhase(ro *fleetv1.Rollout) (phase policy.Phase, reason, message stri
 		reason, message = c.Reason, c.Message
 	}
 	return policy.Phase(ro.Status.Phase), reason, message
-}
-
-// InFlight reports whether an upgrade uses a slot, by its intent and by its status (law 4).
-func InFlight(cu *fleetv1.ClusterUpgrade) bool {
-	if cu.Spec.Ineligible != nil {
-		return false
-	}
-	// A deferred upgrade still has its slot: its controller starts it when the reason is gone.
-	ended := policy.ClusterPhase(cu.Status.Phase).Ended() && cu.Status.Phase != fleetv1.UpgradeDeferred && !cu.TriedAgain()
-	if ended && (cu.Status.Settled || cu.Status.Phase == fleetv1.UpgradeRemoved) {
-		return false
-	}
-	return cu.Spec.Intent != fleetv1.IntentWait || releasingSlot(cu)
-}
-
-// releasingSlot reports whether the intent went back to Wait and the upgrade controller has not confirmed it. It confirms
-// also by deferring a cluster whose claim it may not give back now.
-func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
-	return cu.Spec.Intent == fleetv1.IntentWait && !NeverAsked(cu) &&
-		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred)
-}
-
-// PredictionAnnotation holds the last generation in which only the prediction changed.
-// +windlass:annotation=Windlass;ClusterUpgrade
-const PredictionAnnotation = "fleet.windlass.dev/predicted-generation"
-
-// NeverAsked reports whether the cluster was never asked to start: apart from the prediction its spec has not changed.
-func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
-	if cu.Spec.Intent != fleetv1.IntentWait {
-		return false
-	}
-	if cu.Generation <= 1 {
-		return true
-	}
-	predicted, err := strconv.ParseInt(cu.Annotations[PredictionAnnotation], 10, 64)
-	return err == nil && cu.Generation <= predicted
 }
 
 func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {

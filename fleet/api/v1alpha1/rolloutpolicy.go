@@ -4,7 +4,6 @@
 package v1alpha1
 
 import (
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
@@ -321,104 +320,4 @@ type Canaries struct {
 	// approval is required before the canaries start.
 	// +optional
 	Approval *ApprovalGate `json:"approval,omitempty"`
-}
-
-// RolloutPolicyStatus is the observed state of a policy.
-type RolloutPolicyStatus struct {
-	// conditions: Ready (valid, references resolve, planned).
-	// +optional
-	// +listType=map
-	// +listMapKey=type
-	// +kubebuilder:validation:MaxItems=16
-	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
-	// +optional
-	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// target as the annotations carry it, such as channel=1.33-classic/stable.
-	// +optional
-	// +kubebuilder:validation:MaxLength=330
-	Target string `json:"target,omitempty"`
-	// rollout is the name of the current Rollout, or of the last one where that was deleted.
-	// +optional
-	// +kubebuilder:validation:MaxLength=63
-	Rollout string `json:"rollout,omitempty"`
-	// number of that Rollout: none of this policy had a higher one.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Number int64 `json:"number,omitempty"`
-	// selected counts the clusters that the policy selects now.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Selected int32 `json:"selected,omitempty"`
-	// canaries counts the canaries among them.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Canaries int32 `json:"canaries,omitempty"`
-	// behind are the clusters that the policy selects, that are not at the target, and that its rollout will not upgrade. They
-	// need another rollout. At most a minute old.
-	// +optional
-	Behind *ClustersBehind `json:"behind,omitempty"`
-	// waves are the effective values of each wave, in order.
-	// +optional
-	// +listType=map
-	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=22
-	Waves []EffectiveWave `json:"waves,omitempty"`
-	// steps has the last Rollout and the next version of each minor version, with target.versions or target.follow.
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=20
-	Steps []PolicyStep `json:"steps,omitempty"`
-	// ineligible are the selected clusters that no step includes.
-	// +optional
-	Ineligible *IneligibleClusters `json:"ineligible,omitempty"`
-	// verified are the last versions that its Rollouts have verified, for policies that follow this one.
-	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=60
-	Verified []VerifiedVersion `json:"verified,omitempty"`
-
-	// Unreadable lists the values that could not be decoded. It is not stored.
-	Unreadable string `json:"-"`
-}
-
-// ClustersBehind are clusters that are not at the target of a policy.
-type ClustersBehind struct {
-	// count of all of them.
-	// +required
-	// +kubebuilder:validation:Minimum=0
-	Count int32 `json:"count"`
-	// clusters are the first ten, as <management cluster>/<namespace>/<name>.
-	// +optional
-	// +listType=set
-	// +kubebuilder:validation:MaxItems=10
-	// +kubebuilder:validation:items:MaxLength=360
-	Clusters []string `json:"clusters,omitempty"`
-}
-
-// EffectiveWave is a wave with defaults applied and percentages resolved.
-type EffectiveWave struct {
-	// name of the wave.
-	// +required
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=63
-	Name string `json:"name"`
-	// clusters that the wave takes now.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	Clusters int32 `json:"clusters,omitempty"`
-	// maxConcurrency in clusters.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	MaxConcurrency int32 `json:"maxConcurrency,omitempty"`
-	// maxFailures in clusters.
-	// +optional
-	// +kubebuilder:validation:Minimum=0
-	MaxFailures int32 `json:"maxFailures,omitempty"`
-}
-
-// WaitsForRestart reports whether the policy has no Rollout because an earlier policy of its name was cancelled with the same target.
-func (p *RolloutPolicy) WaitsForRestart() bool {
-	ready := meta.FindStatusCondition(p.Status.Conditions, ReadyCondition)
-	return p.Status.Number == 0 && ready != nil && ready.Reason == string(RolloutCancelled)
 }
