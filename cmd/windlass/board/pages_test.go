@@ -294,6 +294,16 @@ func TestAnEndedRolloutHasTheCheckResultsOfItsRecord(t *testing.T) {
 	visit(t, b, rolloutPath).expect(t, map[string][]string{".gates .unsure": {"Check errors Soak: 1 unknown"}, ".button": {"Restart"}})
 }
 
+func TestAnEndedRolloutShowsOnlySkippedClustersAsSkipped(t *testing.T) {
+	in, others := sample()
+	in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.EndedAt = fleetv1.RolloutCancelled, after(0)
+	in.ClusterUpgrades[4].Status = fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeSkipped}
+	b, _ := newTest(t, in, others...)
+	visit(t, b, rolloutPath).expect(t, map[string][]string{
+		".tiles a@class": {"s-upgraded", "s-failed", "s-not-finished", "s-not-finished", "s-skipped", "s-ineligible"},
+	})
+}
+
 func TestEveryPageOpensWithoutObjectsAndWithAllNamespaces(t *testing.T) {
 	all, others := sample()
 	all.Namespace = ""

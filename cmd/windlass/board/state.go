@@ -28,6 +28,7 @@ const (
 	stateWaiting     state = "waiting"
 	stateBehind      state = "behind"
 	stateSkipped     state = "skipped"
+	stateNotFinished state = "not-finished"
 	stateIneligible  state = "ineligible"
 	stateRemoved     state = "removed"
 	stateNotCompared state = "not-compared"
@@ -37,20 +38,22 @@ const (
 
 // states are ordered by urgency.
 var states = []state{
-	stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateBehind, stateSkipped, stateIneligible,
-	stateRemoved, stateNotCompared, stateUpgraded, stateUpToDate,
+	stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateBehind, stateSkipped,
+	stateNotFinished, stateIneligible, stateRemoved, stateNotCompared, stateUpgraded, stateUpToDate,
 }
 
 // fleetStates are the results of stateOf, and progressStates those of progressOf.
 var (
 	fleetStates    = []state{stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateWaiting, stateBehind, stateNotCompared, stateUpToDate}
-	progressStates = []state{stateFailed, stateAction, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateSkipped, stateIneligible, stateRemoved, stateUpgraded}
+	progressStates = []state{
+		stateFailed, stateAction, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateSkipped, stateNotFinished, stateIneligible, stateRemoved, stateUpgraded,
+	}
 )
 
 var stateLabels = map[state]string{
 	stateFailed: "Failed", stateAction: "Action required", stateUnhealthy: "Unhealthy", stateUnknown: "Health unknown", stateUpgrading: "Upgrading",
 	stateHolding: "Holding", stateDeferred: "Deferred", stateWaiting: "Waiting", stateBehind: "Behind, not planned", stateSkipped: "Skipped", stateIneligible: "Ineligible",
-	stateRemoved: "Removed", stateNotCompared: "Not compared", stateUpgraded: "Upgraded", stateUpToDate: "Up to date",
+	stateNotFinished: "Not finished", stateRemoved: "Removed", stateNotCompared: "Not compared", stateUpgraded: "Upgraded", stateUpToDate: "Up to date",
 }
 
 // Label is the state in words.
@@ -75,8 +78,10 @@ func progressOf(ro *report.Rollout, c *report.Cluster) state {
 		return stateRemoved
 	case phase == policy.Failed:
 		return stateFailed
-	case phase == policy.Skipped, ro.EndedAt != nil:
+	case phase == policy.Skipped:
 		return stateSkipped
+	case ro.EndedAt != nil:
+		return stateNotFinished
 	case requiresAction(ro, c.Why):
 		return stateAction
 	case phase == policy.Progressing, phase == policy.Verifying:
