@@ -78,7 +78,7 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 	for i, work := range rc.planned {
 		o := &owners[i]
 		*o = cluster.Owner{
-			Kind: "Owner", Name: strconv.Itoa(i), Role: role(i), Target: target, Present: true,
+			Kind: "NodeGroup", Name: strconv.Itoa(i + 1), Role: role(i), Target: target, Present: true,
 			GrantedAt: rc.grantedAt(i), Replicas: work.Machines, Machines: machines[:work.Machines],
 			Health: cluster.Verdict{Status: cluster.Status(rc.health), Message: "it is not healthy"},
 		}
