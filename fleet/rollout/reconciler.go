@@ -314,6 +314,10 @@ func (r *Reconciler) writeSpec(ctx context.Context, cu *fleetv1.ClusterUpgrade, 
 	}
 	next := cu.DeepCopy()
 	next.Spec = spec
+	if cu.Spec.Intent == fleetv1.IntentWait && spec.Intent != fleetv1.IntentWait {
+		// One empty entry turns field tracking off, which makes each of the many writes that follow cheaper for the API server.
+		next.ManagedFields = []metav1.ManagedFieldsEntry{{}}
+	}
 	return r.patchUpgrade(ctx, cu, next)
 }
 

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
@@ -166,6 +167,10 @@ func patched(now client.Object, kind types.PatchType, body []byte, manager strin
 		return o, err
 	}
 	next, err := merged(now, change)
+	if err == nil && slices.Equal(next.GetManagedFields(), []metav1.ManagedFieldsEntry{{}}) {
+		next.SetManagedFields(nil)
+		return next, nil
+	}
 	if _, changesSpec := change["spec"]; err != nil || !changesSpec || len(now.GetManagedFields()) == 0 {
 		return next, err
 	}

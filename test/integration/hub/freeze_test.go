@@ -52,4 +52,5 @@ func freeze(ctx context.Context, g Gomega) {
 	g.Expect(world.Hub.Delete(ctx, fz)).To(Succeed())
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	upgradedOnce(ctx, g, nextTarget, nextVersion, frozen, free)
+	g.Expect(upgrade(ctx, g, name, frozen).ManagedFields).To(BeEmpty(), "field tracking slows down stops")
 }

@@ -22,7 +22,7 @@ import (
 // intent Hold, under which the hub's engine starts no machine; until the last has lost its permission annotation, which an agent
 // reads; and until the Freeze reports that.
 func BenchmarkFreeze(b *testing.B) {
-	const members, inProgress = 11, 100
+	const members, inProgress, limit = 11, 100, 2 * time.Second
 	h, ctx := start(b, 1, clustersOfMember), b.Context()
 	h.fill(name, 1, members) // nothing refreshes the machines of copies, so their upgrades stay in progress
 	for i := range members {
@@ -72,6 +72,9 @@ func BenchmarkFreeze(b *testing.B) {
 	b.ReportMetric(holding.Seconds(), "s-until-held")
 	b.ReportMetric((holding + withdrawn).Seconds(), "s-until-withdrawn")
 	b.ReportMetric((holding + withdrawn + reported).Seconds(), "s-until-reported")
+	if holding > limit {
+		b.Errorf("the last of %d clusters had the intent Hold after %s, want at most %s", inProgress, holding, limit)
+	}
 }
 
 // watch returns a cache of a server's objects. Polling the server would take the processor from the hub.
