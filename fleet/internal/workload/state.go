@@ -53,6 +53,8 @@ type NodeGroup struct {
 	GitOpsManager string
 	// Etcd is the health of a control plane's etcd cluster.
 	Etcd capi.Verdict
+	// Unavailable means that the condition Available of a control plane is False.
+	Unavailable bool
 	// Pinned as in capi.ControlPlane.
 	Pinned string
 	// Summary is set for a group that is verified as a whole: a MachinePool, or a control plane without Nodes.

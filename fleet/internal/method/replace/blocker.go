@@ -52,11 +52,14 @@ func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
 	return cluster.Blocker{}
 }
 
+// unhealthyEtcdCluster is routine while the control plane is available: kubeadm reports etcd as unhealthy whenever a member joins or leaves.
 func unhealthyEtcdCluster(g group) cluster.Blocker {
 	if !g.ControlPlane || g.Etcd.Status != capi.False {
 		return cluster.Blocker{}
 	}
-	return cluster.Blocker{Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details"}
+	return cluster.Blocker{
+		Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details", Routine: !g.Unavailable,
+	}
 }
 
 func wrongKubelet(g group, m capi.Machine) cluster.Blocker {
