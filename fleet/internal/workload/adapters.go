@@ -68,7 +68,8 @@ func (w *ClusterState) addControlPlane(gvk schema.GroupVersionKind, cp capi.Cont
 	w.Owners = append(w.Owners, NodeGroup{
 		Meta: cp.Meta, GVK: gvk, ControlPlane: true, InPlace: inPlace, Version: cp.Version, Replicas: cp.Replicas,
 		ReadyReplicas: cp.ReadyReplicas, Health: cp.Health(), Template: cp.Template, SpecNotObserved: cp.SpecNotObserved,
-		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(), Unavailable: cp.Available == capi.False, OnDelete: cp.OnDelete, Pinned: cp.Pinned,
+		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(), OnDelete: cp.OnDelete, Pinned: cp.Pinned,
+		Unavailable: cp.Available == capi.False, StatusReplicas: cp.StatusReplicas,
 	})
 }
 

@@ -55,6 +55,8 @@ type NodeGroup struct {
 	Etcd capi.Verdict
 	// Unavailable means that the condition Available of a control plane is False.
 	Unavailable bool
+	// StatusReplicas is how many machines a control plane had when it wrote its conditions.
+	StatusReplicas int32
 	// Pinned as in capi.ControlPlane.
 	Pinned string
 	// Summary is set for a group that is verified as a whole: a MachinePool, or a control plane without Nodes.

@@ -52,13 +52,15 @@ func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
 	return cluster.Blocker{}
 }
 
-// unhealthyEtcdCluster is routine while the control plane is available: kubeadm reports etcd as unhealthy whenever a member joins or leaves.
+// unhealthyEtcdCluster is routine while the control plane is available or scales. Whenever a member joins or leaves, kubeadm reports etcd
+// as unhealthy, and a control plane of one machine as unavailable.
 func unhealthyEtcdCluster(g group) cluster.Blocker {
 	if !g.ControlPlane || g.Etcd.Status != capi.False {
 		return cluster.Blocker{}
 	}
+	scales := g.Replicas != nil && (len(g.machines) != int(*g.Replicas) || g.StatusReplicas != *g.Replicas)
 	return cluster.Blocker{
-		Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details", Routine: !g.Unavailable,
+		Cause: g.Etcd.Message, Advice: "Restore the health of etcd; the conditions of " + g.ID() + " have details", Routine: !g.Unavailable || scales,
 	}
 }
 
