@@ -31,6 +31,7 @@ type Engine struct {
 	tasks    queue
 	machines *machine.Reconciler
 	owners   *orchestrate.Reconciler
+	blocked  map[reconcile.Request]*blockedCall
 }
 
 // change is an event of a watch. The object is nil if it was deleted.
@@ -53,7 +54,7 @@ func (e *Env) RestartEngine(i int) *Engine {
 }
 
 func (e *Env) newEngine(server, hub string, p *Process) *Engine {
-	engine := &Engine{Process: p, server: server, cache: store{}}
+	engine := &Engine{Process: p, server: server, cache: store{}, blocked: map[reconcile.Request]*blockedCall{}}
 	live := &apiClient{env: e, server: server, process: p}
 	m := member.Member{Cache: &apiClient{env: e, server: server, cache: engine.cache}, Live: live, Writer: live, Kinds: Kinds, Clock: e.Clock}
 	engine.machines = &machine.Reconciler{Hub: hub, Pace: &machine.Pace{Jitter: func() float64 { return 0 }}}
@@ -88,7 +89,7 @@ func (e *Engine) Sync(n int) {
 		before, _ := e.cache.get(c.key).(*unstructured.Unstructured)
 		after, _ := c.object.(*unstructured.Unstructured)
 		e.cache.set(c.key, c.object)
-		dispatch(&e.tasks, e.machines, e.machines.Watches(), before, after)
+		dispatch(&e.tasks, reconcile.Func(e.reconcileMachine), e.machines.Watches(), before, after)
 		dispatch(&e.tasks, e.owners, e.owners.Watches(), before, after)
 	}
 	e.unseen = e.unseen[n:]

@@ -41,6 +41,8 @@ type T interface {
 type Settings struct {
 	// RefreshTime is how long an in-place refresh takes, and RestartTime how long the node is not ready after it.
 	RefreshTime, RestartTime time.Duration
+	// AnswerTime is how long snapd takes to start a change with the outcome AnswersLate or NeverAnswers.
+	AnswerTime time.Duration
 	// BootTime is how long a new machine takes to get a Node, and DrainTime how long an old one takes to be deleted.
 	BootTime, DrainTime time.Duration
 	// StatusLag is how much later a Machine shows the state of its Node.
@@ -86,6 +88,7 @@ type Env struct {
 	members         map[string]ManagementCluster
 	nodes           map[string]Node
 	repeats         map[string]repeat
+	responses       map[string]response
 	tasks           queue
 	timers          []timer
 	writing         sync.Mutex
@@ -101,12 +104,12 @@ func New(t T, now time.Time) *Env {
 	e := &Env{
 		Settings: Settings{
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
-			User: "oncall@example.com",
+			AnswerTime: 40 * time.Second, User: "oncall@example.com",
 		},
 		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
-		repeats: map[string]repeat{},
+		repeats: map[string]repeat{}, responses: map[string]response{},
 	}
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
@@ -120,6 +123,7 @@ func (e *Env) Fork(t T) *Env {
 	c.Settings, c.version, c.Created = e.Settings, e.version, slices.Clone(e.Created)
 	c.objects, c.cached, c.incarnations = maps.Clone(e.objects), maps.Clone(e.cached), maps.Clone(e.incarnations)
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
+	c.responses = maps.Clone(e.responses)
 	c.objects.each(c.triggerModels)
 	return c
 }

@@ -34,7 +34,25 @@ const (
 	LosesResponse
 	// Forgotten succeeds, but snapd does not know the change afterwards.
 	Forgotten
+	// AnswersLate succeeds, but snapd starts the change and k8sd responds only after AnswerTime. The node counts as refreshing from the
+	// request on.
+	AnswersLate
+	// NeverAnswers is like AnswersLate, but the caller gets no response before its timeout.
+	NeverAnswers
 )
+
+// k8sdTimeout is how long the provider and the engine wait for a response of k8sd.
+const k8sdTimeout = time.Minute
+
+func (o Outcome) slow() bool { return o == AnswersLate || o == NeverAnswers }
+
+// response is the result of a request to k8sd, and when the caller gets it.
+type response struct {
+	at time.Time
+	// id is empty if there is nothing to do.
+	id  string
+	err error
+}
 
 // Node is the host of a Machine, with its kubelet and its k8sd. It has the name of the Machine.
 type Node struct {
@@ -136,10 +154,11 @@ func (e *Env) SetKubelet(name, version string) {
 	e.EditNode(name, func(n *Node) { n.kubelet, n.changes = version, nil })
 }
 
-// refresh is the request to k8sd. It returns the ID of the change, which is empty if there is nothing to do.
-func (e *Env) refresh(name, target, attempt string) (id string, err error) {
+// refresh is the request to k8sd.
+func (e *Env) refresh(name, target, attempt string) response {
 	e.OnRefresh(name, target)
 	now, state := e.Clock.Now(), e.NodeState(name)
+	r := response{at: now}
 	e.EditNode(name, func(n *Node) {
 		n.Requests = append(slices.Clip(n.Requests), Request{now, attempt})
 		c := snapChange{target: target, version: e.Releases[target], endsAt: now.Add(e.RefreshTime)}
@@ -148,19 +167,26 @@ func (e *Env) refresh(name, target, attempt string) (id string, err error) {
 		}
 		switch {
 		case c.outcome == Refused, state.Refreshing, c.version == "":
-			err = &k8sd.Error{Class: k8sd.Rejected, Err: errors.New("the snap command failed")}
+			r.err = &k8sd.Error{Class: k8sd.Rejected, Err: errors.New("the snap command failed")}
 			return
 		case state.Target == target && state.Kubelet == c.version:
 			return
 		case c.outcome == FailsAtOnce:
 			c.endsAt = now
 		case c.outcome == LosesResponse:
-			err = &k8sd.Error{Class: k8sd.Unknown, Err: errors.New("connection reset")}
+			r.err = &k8sd.Error{Class: k8sd.Unknown, Err: errors.New("connection reset")}
+		case c.outcome == AnswersLate && e.AnswerTime < k8sdTimeout:
+			c.endsAt, r.at = c.endsAt.Add(e.AnswerTime), now.Add(e.AnswerTime)
+		case c.outcome.slow():
+			c.endsAt, r.at = c.endsAt.Add(e.AnswerTime), now.Add(k8sdTimeout)
+			r.err = &k8sd.Error{Class: k8sd.Unknown, Err: context.DeadlineExceeded}
 		}
 		n.changes = append(slices.Clip(n.changes), c)
-		id = strconv.Itoa(len(n.changes))
+		if r.err == nil {
+			r.id = strconv.Itoa(len(n.changes))
+		}
 	})
-	return id, err
+	return r
 }
 
 func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
@@ -183,20 +209,22 @@ func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
 type k8sdClient struct{ *Process }
 
 // Refresh implements machine.Refresher. Like the real client, it sends nothing after its timeout of one minute.
-func (c k8sdClient) Refresh(_ context.Context, m capi.Machine, t protocol.Target) (id string, err error) {
+func (c k8sdClient) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
 	e, began := c.env, c.env.Clock.Now()
 	c.BeforeCall()
-	err = c.effect("refreshes", m.Name, func() (err error) {
-		if _, found := e.nodes[m.Name]; !found || e.Clock.Since(began) > time.Minute {
+	var r response
+	err := c.effect("refreshes", m.Name, func() error {
+		if _, found := e.nodes[m.Name]; !found || e.Clock.Since(began) > k8sdTimeout {
 			return &k8sd.Error{Class: k8sd.NotSent, Err: context.DeadlineExceeded}
 		}
-		id, err = e.refresh(m.Name, t.String(), m.Annotations[protocol.AttemptKey])
-		return err
+		r = e.refresh(m.Name, t.String(), m.Annotations[protocol.AttemptKey])
+		return r.err
 	})
 	if errors.Is(err, errKilled) {
-		err = &k8sd.Error{Class: k8sd.Unknown, Err: err}
+		return "", &k8sd.Error{Class: k8sd.Unknown, Err: err}
 	}
-	return id, err
+	blockUntil(ctx, r.at)
+	return r.id, err
 }
 
 // Status implements machine.Refresher.

@@ -28,8 +28,10 @@ func (e *Env) reconcileProvider(k key) time.Duration {
 	if !found {
 		return 0
 	}
-	keys := protocol.Provider
-	marks := keys.Read(m.GetAnnotations())
+	if _, waiting := e.responses[k.name]; waiting {
+		return e.providerResponse(k)
+	}
+	marks := protocol.Provider.Read(m.GetAnnotations())
 	failedAt, repeats := e.repeats[k.name]
 	switch wait := failedAt.at.Add(providerRepeat).Sub(e.Clock.Now()); {
 	case repeats && wait > 0:
@@ -40,6 +42,12 @@ func (e *Env) reconcileProvider(k key) time.Duration {
 			return e.providerRequest(k, failedAt.target)
 		}
 	}
+	return e.providerStep(k, m, marks)
+}
+
+// providerStep handles the annotations of a machine.
+func (e *Env) providerStep(k key, m *unstructured.Unstructured, marks protocol.Marks) time.Duration {
+	keys := protocol.Provider
 	switch {
 	case !marks.HasTo:
 		return 0
@@ -84,9 +92,19 @@ func (e *Env) providerRequest(k key, target string) time.Duration {
 	if _, err := protocol.ParseTarget(target); err != nil {
 		return providerPoll
 	}
-	id, err := e.refresh(k.name, target, e.objects.get(k).GetAnnotations()[protocol.AttemptKey])
-	if err == nil {
-		e.annotate(k, map[string]string{keys.Status: protocol.StatusInProgress, keys.ChangeID: id})
+	e.responses[k.name] = e.refresh(k.name, target, e.objects.get(k).GetAnnotations()[protocol.AttemptKey])
+	return e.providerResponse(k)
+}
+
+// providerResponse waits for k8sd, and then records the change whatever the Machine requests by then.
+func (e *Env) providerResponse(k key) time.Duration {
+	r := e.responses[k.name]
+	if wait := r.at.Sub(e.Clock.Now()); wait > 0 {
+		return wait
+	}
+	delete(e.responses, k.name)
+	if r.err == nil {
+		e.annotate(k, map[string]string{protocol.Provider.Status: protocol.StatusInProgress, protocol.Provider.ChangeID: r.id})
 	}
 	return providerPoll
 }
