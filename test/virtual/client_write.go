@@ -28,21 +28,81 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// write makes a write between two points at which a process can be killed.
-func (c *apiClient) write(verb string, o client.Object, do func(key) error) error {
+// Write is a request by Windlass to a management cluster.
+type Write struct {
+	// Verb is creates, updates, patches or deletes. Patch is the body of a patch.
+	Verb, Kind, Name, Patch string
+}
+
+// WriteTimeout makes one write end with 504.
+type WriteTimeout struct {
+	// Matches selects the write; nil selects the next one.
+	Matches func(Write) bool
+	// Delay is how long after the response the API server carries the write out, if its preconditions still hold. A fork loses such a write.
+	Delay time.Duration
+	// Dropped means that it never does.
+	Dropped bool
+}
+
+// TimeOutWrite adds a timeout for a future write to a management cluster. Dry runs are not affected.
+func (e *Env) TimeOutWrite(managementCluster string, t WriteTimeout) {
+	mc := e.members[managementCluster]
+	mc.timeouts = append(slices.Clip(mc.timeouts), t)
+	e.members[managementCluster] = mc
+}
+
+// ClearWriteTimeouts removes the timeouts that no write has met yet, and returns their number.
+func (e *Env) ClearWriteTimeouts(managementCluster string) int {
+	mc := e.members[managementCluster]
+	n := len(mc.timeouts)
+	mc.timeouts = nil
+	e.members[managementCluster] = mc
+	return n
+}
+
+func (e *Env) takeTimeout(server string, w Write) (WriteTimeout, bool) {
+	mc := e.members[server]
+	i := slices.IndexFunc(mc.timeouts, func(t WriteTimeout) bool { return t.Matches == nil || t.Matches(w) })
+	if i < 0 {
+		return WriteTimeout{}, false
+	}
+	t := mc.timeouts[i]
+	mc.timeouts = slices.Delete(slices.Clone(mc.timeouts), i, i+1)
+	e.members[server] = mc
+	return t, true
+}
+
+// timeOut carries out a write whose result nobody receives.
+func (e *Env) timeOut(t WriteTimeout, do func()) error {
+	switch {
+	case t.Dropped:
+	case t.Delay > 0:
+		e.After(t.Delay, do)
+	default:
+		do()
+	}
+	return apierrors.NewTimeoutError("request did not complete within requested timeout - context deadline exceeded", 0)
+}
+
+// write makes a write between two points at which a process can be killed. do stores the response in its object.
+func (c *apiClient) write(verb string, o client.Object, patch []byte, do func(key, client.Object) error) error {
 	k := keyOf(c.server, o)
 	if c.server == hubServer {
 		c.env.writing.Lock() // the hub creates and deletes in parallel
 		defer c.env.writing.Unlock()
 	}
 	if c.process == nil {
-		return do(k)
+		return do(k, o)
 	}
 	if err := c.connect(); err != nil {
 		return err
 	}
 	return c.process.effect(verb+" "+k.kind, k.name, func() error {
-		err := do(k)
+		if t, found := c.env.takeTimeout(c.server, Write{verb, k.kind, k.name, string(patch)}); found {
+			sent := o.DeepCopyObject().(client.Object)
+			return c.env.timeOut(t, func() { _ = do(k, sent) })
+		}
+		err := do(k, o)
 		if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 			c.env.Conflicts++
 		}
@@ -52,7 +112,7 @@ func (c *apiClient) write(verb string, o client.Object, do func(key) error) erro
 
 // Create implements client.Writer.
 func (c *apiClient) Create(_ context.Context, o client.Object, opts ...client.CreateOption) error {
-	return c.write("creates", o, func(k key) error {
+	return c.write("creates", o, nil, func(k key, o client.Object) error {
 		if c.env.objects.get(k) != nil {
 			return apierrors.NewAlreadyExists(resourceOf(k), k.name)
 		}
@@ -68,7 +128,7 @@ func (c *apiClient) Create(_ context.Context, o client.Object, opts ...client.Cr
 
 // Delete implements client.Writer.
 func (c *apiClient) Delete(ctx context.Context, o client.Object, opts ...client.DeleteOption) error {
-	return c.write("deletes", o, func(k key) error {
+	return c.write("deletes", o, nil, func(k key, _ client.Object) error {
 		options := (&client.DeleteOptions{}).ApplyOptions(opts)
 		must := cmp.Or(options.Preconditions, &metav1.Preconditions{})
 		now := c.env.objects.get(k)
@@ -88,7 +148,7 @@ func (c *apiClient) Delete(ctx context.Context, o client.Object, opts ...client.
 
 // Update implements client.Writer.
 func (c *apiClient) Update(ctx context.Context, o client.Object, _ ...client.UpdateOption) error {
-	return c.write("updates", o, func(k key) error {
+	return c.write("updates", o, nil, func(k key, o client.Object) error {
 		return c.replace(ctx, k, o, false, func(client.Object) (client.Object, error) { return merged(o, nil) })
 	})
 }
@@ -100,7 +160,7 @@ func (c *apiClient) Patch(ctx context.Context, o client.Object, p client.Patch, 
 	if err != nil {
 		return err
 	}
-	do := func(k key) error {
+	do := func(k key, o client.Object) error {
 		return c.replace(ctx, k, o, len(options.DryRun) > 0, func(now client.Object) (client.Object, error) {
 			return patched(now, p.Type(), body, options.FieldManager)
 		})
@@ -109,9 +169,9 @@ func (c *apiClient) Patch(ctx context.Context, o client.Object, p client.Patch, 
 		if err := c.connect(); err != nil {
 			return err
 		}
-		return do(keyOf(c.server, o))
+		return do(keyOf(c.server, o), o)
 	}
-	return c.write("patches", o, do)
+	return c.write("patches", o, body, do)
 }
 
 // Status implements client.StatusClient.

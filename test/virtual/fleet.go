@@ -52,6 +52,8 @@ type ManagementCluster struct {
 	OldPermissions bool
 	// Unreachable is the error of all requests from the hub; empty while it is reachable.
 	Unreachable string
+
+	timeouts []WriteTimeout
 }
 
 // AddManagementCluster registers a management cluster without clusters.

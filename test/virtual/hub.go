@@ -80,6 +80,11 @@ func (e *Env) StartHub() *Hub {
 	}
 	e.Hub = h
 	e.objects.each(h.trigger)
+	e.objects.each(func(k key, _ client.Object) { // a fork has lost these tasks
+		if k.kind == "Cluster" {
+			e.Owner(k.server, k.name).watchPools()
+		}
+	})
 	return h
 }
 
