@@ -25,6 +25,8 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 	// These are used if they are allowed.
 	const machinePools, infrastructure = "machinepools.cluster.x-k8s.io", "managedcontrolplanes.infrastructure.cluster.x-k8s.io"
 	read := []string{machinePools, "azure" + infrastructure, "azureaso" + infrastructure, "gcp" + infrastructure}
+	const templates = "configtemplates.bootstrap.cluster.x-k8s.io"
+	bootstrapTemplates := []string{"ck8s" + templates, "k0sworker" + templates, "kthrees" + templates, "rke2" + templates}
 	optional := func(verb string, resources ...string) (all []right) {
 		for _, resource := range resources {
 			all = append(all, right{verb: verb, resource: schema.ParseGroupResource(resource)})
@@ -46,7 +48,7 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 		"clusterAPI: true": {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineHub, Refresh: fleetv1.RefreshProvider, ClusterAPI: true},
 			false,
-			slices.Concat(optional("delete", "machines.cluster.x-k8s.io"), optional("get", machinePools, "ck8sconfigtemplates.bootstrap.cluster.x-k8s.io"),
+			slices.Concat(optional("delete", "machines.cluster.x-k8s.io"), optional("get", machinePools), optional("get", bootstrapTemplates...),
 				optional("patch", read...)),
 		},
 		"engine: Agent":           {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), false, nil},
