@@ -223,9 +223,9 @@ var (
 	ReasonHealthUnknown    = declare(OfCluster, "HealthUnknown", ByEvent,
 		"its health is not known, which counts as not healthy", ReleasesSlot)
 	ReasonOwnerMissing = declare(OfCluster, "OwnerMissing", ByPerson,
-		"a control plane or MachineDeployment that was planned no longer exists", ReleasesSlot)
+		"its control plane no longer exists, or a pool was deleted without its machines", ReleasesSlot)
 	ReasonOwnerPaused = declare(OfCluster, "OwnerPaused", ByPerson,
-		"the next control plane or MachineDeployment is paused or is being deleted", ReleasesSlot)
+		"the next node group is paused, or its control plane is being deleted", ReleasesSlot)
 	ReasonForeignUpgrade = declare(OfCluster, "ForeignUpgrade", ByEvent,
 		"another client is upgrading or replacing its machines", ReleasesSlot)
 	ReasonControlPlaneBehind = declare(OfCluster, "ControlPlaneBehind", ByEvent,

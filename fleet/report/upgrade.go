@@ -168,6 +168,11 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 			PreviousRelease: previous[o.ID()].PreviousRelease,
 		}
 		delete(previous, o.ID())
+		if o.Gone {
+			proven -= int(owners[o.ID()].Done)
+			s.Owners = append(s.Owners, goneOwner(o, p))
+			continue
+		}
 		if in.Step.Action == cluster.GrantOwner && in.Step.Owner == o.ID() {
 			p.GrantedAt = &at
 			if o.RefreshAgain {
@@ -200,6 +205,15 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 	}
 	s.Machines = limitMachines(unfinished, done)
 	return changes
+}
+
+// goneOwner is the progress of a pool that was deleted. It has no work left, and a new pool of its name starts from the beginning.
+func goneOwner(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.OwnerProgress {
+	p.Phase, p.Total = fleetv1.UpgradeRemoved, 0
+	if !o.Present {
+		p.GrantedAt, p.ClearedAt = nil, nil
+	}
+	return p
 }
 
 // note adds the changes of one machine.

@@ -112,7 +112,8 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 	}
 	if w.Present {
 		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
-		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(w.Health())
+		remaining := w.WithoutDeletedPools()
+		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(remaining.Health())
 		s.Observation.OtherKubelets = s.otherKubelets()
 	}
 	s.Observation = s.method.Observe(s.Upgrade)

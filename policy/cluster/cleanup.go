@@ -22,6 +22,9 @@ func (s snapshot) cleanUp(during, end Step) Step {
 		during.Action = TakeClaim
 		return during
 	}
+	if step, found := s.letGo(during); found {
+		return step
+	}
 	if step, found := s.rules().cleanUp(s, during, end); found {
 		return step
 	}

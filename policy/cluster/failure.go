@@ -35,7 +35,7 @@ func (s snapshot) workAllowed() bool {
 func (s snapshot) recovered() Step {
 	step := s.stored(true)
 	unfinished := slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.done() })
-	if !s.Reachable || !s.Present || len(s.turn) == 0 || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {
+	if !s.Reachable || !s.Present || s.nothingPlanned() || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {
 		return step
 	}
 	if wait, found := s.unconfirmed(); found {

@@ -13,6 +13,7 @@
 //	skew.go         its versions do not allow the next upgrade
 //	stop.go         it is begun, and no further machine begins: held, or its window is over
 //	blocked.go      it is begun, and was kept from going on for ten minutes: it is deferred
+//	gone.go         a node group is being deleted
 //	grant.go        another owner goes first
 //	progress.go     its machines are at work, or not proven yet
 //	rewrite.go      somebody else keeps taking off what was written
@@ -128,17 +129,15 @@ func (s snapshot) upgrade() Step {
 			Action: TakeClaim, Phase: policy.Holding, Reason: policy.ReasonStarting, Message: "the claim was removed; claiming the cluster again",
 		}
 	}
-	if w := cmp.Or(stop, s.deletionOfHeld()); w.Reason != "" && s.Claim.State == ClaimOurs {
-		if step, found := s.rules().suspend(s, s.wait(w)); found {
-			return step
-		}
+	if step, found := s.firstWrite(stop); found {
+		return step
 	}
 	if w := s.deletedOrPaused(); w.Reason != "" {
 		return s.wait(w)
 	}
 	current, unfinished := s.turn.next()
 	switch {
-	case len(s.turn) == 0:
+	case s.nothingPlanned():
 		return s.wait(waiting(policy.ReasonOwnerMissing, "the cluster has nothing to upgrade in this order"))
 	case !unfinished:
 		return s.confirm()

@@ -34,6 +34,8 @@ type Owner struct {
 	Target, Version string
 	// Present, Deleting of the object.
 	Present, Deleting bool
+	// Gone means that it is a pool that was deleted or is being deleted, and needs no upgrade.
+	Gone bool
 	// Paused names the field or annotation with which somebody keeps it from being upgraded; empty: nobody does.
 	Paused string
 	// Held: Cluster API is to replace no further machine of it, because an upgrade of ours said so. Released: it said so, and
@@ -224,7 +226,7 @@ func (all owners) inOrder(order policy.Order) owners {
 		if o.Role == ControlPlane {
 			leftOut = policy.WorkersOnly
 		}
-		if order != leftOut {
+		if order != leftOut && !o.Gone {
 			turn = append(turn, o)
 		}
 	}

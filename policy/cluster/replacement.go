@@ -35,7 +35,7 @@ func (o Owner) cannotWait() bool {
 
 // holdable reports whether a hold would keep a node group from being upgraded.
 func (s snapshot) holdable(o Owner) bool {
-	return o.Role == Workers && o.Present && !o.Released && (o.Summary == nil || s.Together && !o.HasVersion)
+	return o.Role == Workers && o.Present && !o.Deleting && !s.Deleting && !o.Released && (o.Summary == nil || s.Together && !o.HasVersion)
 }
 
 func (m Machine) unhealthy() bool { return m.LastError != "" }
@@ -175,15 +175,10 @@ func (replacement) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
 	return stop
 }
 
-// suspend holds the pools that are being replaced, except those that another client has released (law 16). A hold would block the
-// deletion of its pool, so it is removed then.
+// suspend holds the pools that are being replaced, except those that another client has released (law 16).
 func (replacement) suspend(s snapshot, during Step) (Step, bool) {
 	for _, o := range slices.Backward(s.turn) {
-		switch deleting := s.Deleting || o.Deleting; {
-		case deleting && o.Held:
-			during.Action = Settle
-			return during, true
-		case !deleting && s.holdable(o) && o.running() && !o.Replacement.Idle:
+		if s.holdable(o) && o.running() && !o.Replacement.Idle {
 			during.Action, during.Owner = WithdrawOwner, o.ID()
 			return during, true
 		}

@@ -27,12 +27,21 @@ func (s snapshot) stop() policy.Waiting {
 	return s.rules().explainStop(s, w)
 }
 
-// deletionOfHeld is the wait of a cluster in which a held pool is being deleted.
-func (s snapshot) deletionOfHeld() policy.Waiting {
-	if o, found := find(s.all, func(o Owner) bool { return o.Held && (s.Deleting || o.Deleting) }); found {
-		return cmp.Or(s.deletedOrPaused(), o.notReady())
+// firstWrite returns a write that precedes every wait: one that stops machines, or that lets go of a node group that is being deleted.
+func (s snapshot) firstWrite(stop policy.Waiting) (Step, bool) {
+	if s.Claim.State != ClaimOurs {
+		return Step{}, false
 	}
-	return policy.Waiting{}
+	if stop.Reason != "" {
+		if step, found := s.rules().suspend(s, s.wait(stop)); found {
+			return step, true
+		}
+	}
+	during := progressing(policy.ReasonStarting, "removing upgrade annotations from a node group that is being deleted")
+	if w := cmp.Or(stop, s.deletedOrPaused()); w.Reason != "" {
+		during = s.wait(w)
+	}
+	return s.letGo(during)
 }
 
 // windowEnded: the time in which machines may begin is over.

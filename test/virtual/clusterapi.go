@@ -124,6 +124,9 @@ func (e *Env) reconcileTopology(cluster *unstructured.Unstructured, groups []*gr
 	busy := slices.ContainsFunc(groups, (*group).upgrading)
 	reason = "ReconcileSucceeded"
 	for _, g := range groups {
+		if deleting(g.object) {
+			continue
+		}
 		deferred := g.deferred(cluster)
 		if g.version() == version || !busy && !deferred {
 			busy = busy || g.version() != version

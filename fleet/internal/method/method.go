@@ -81,6 +81,7 @@ func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, clust
 			}
 		}
 	}
+	o.Gone = o.Role == cluster.Workers && u.State.Gone(p.Kind, p.Name)
 	g, found := u.State.Group(o.ID())
 	if !found || Planned(g, p.Target, p.Version).Role != p.Role {
 		return workload.NodeGroup{}, o

@@ -24,10 +24,11 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	if !u.State.Present {
 		return o
 	}
+	remaining := u.State.WithoutDeletedPools()
 	o.Replacement = cluster.Replacement{
 		// Releasing holds after the verification makes the topology stale once more, without any effect on machines.
 		TopologyPending: o.Together && (c.Topology.Failed() || c.Topology.Stale && o.ProvenSince.IsZero()),
-		StableHealth:    method.Verdict(u.State.StableHealth()),
+		StableHealth:    method.Verdict(remaining.StableHealth()),
 		LastProgressAt:  fleetv1.Instant(u.Object.Status.LastProgressAt),
 	}
 	var rolling []group
@@ -69,6 +70,10 @@ func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
 	o, hold, written := &g.observed, u.State.HoldOn(g.NodeGroup), g.versionWritten() && g.imageWritten()
 	o.Held, o.Released, o.Paused = hold.Paused || hold.Deferred, hold.Released, hold.Foreign
 	o.HasVersion = g.specFits() && u.State.HasTopology(g.NodeGroup)
+	if o.Gone { // only its holds and annotations matter
+		o.Replacement.Marked = marks(u, g.target())
+		return g
+	}
 	if g.Summary == nil {
 		g.machines = u.State.MachinesOf(g.NodeGroup)
 	} else if o.Summary = g.summarize(written); o.Held && o.HasVersion {

@@ -122,7 +122,7 @@ func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 
 // obsoleteTemplateRecord returns a MachineDeployment that records its previous template although all have the same one again.
 func obsoleteTemplateRecord(state workload.ClusterState) (workload.NodeGroup, bool) {
-	pools := slices.DeleteFunc(slices.Clone(state.Owners), func(g workload.NodeGroup) bool { return g.ControlPlane || g.Summary != nil })
+	pools := slices.DeleteFunc(slices.Clone(state.Owners), func(g workload.NodeGroup) bool { return g.ControlPlane || g.Summary != nil || g.Deleting })
 	for _, g := range pools {
 		differs := func(other workload.NodeGroup) bool { return other.Template.Name != g.Template.Name }
 		if _, has := g.Annotations[workload.PreviousTemplateKey]; has && (g.PreviousTemplate() == "" || !slices.ContainsFunc(pools, differs)) {

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import "slices"
+
+// nothingPlanned reports whether the order leaves out every node group. It is false if all pools were deleted since the plan.
+func (s snapshot) nothingPlanned() bool {
+	return len(s.turn) == 0 && !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Gone })
+}
+
+// letGo returns the write that removes a hold or an upgrade request from a node group that is being deleted. The hold would block the
+// deletion, and the request would keep other node groups waiting.
+func (s snapshot) letGo(during Step) (Step, bool) {
+	for _, o := range s.all {
+		switch {
+		case o.Held && (s.Deleting || o.Deleting):
+			during.Action = Settle
+			return during, true
+		case o.Gone && o.Ours && o.HasTo:
+			during.Action, during.Owner = WithdrawOwner, o.ID()
+			return during, true
+		}
+	}
+	return Step{}, false
+}
