@@ -173,12 +173,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 			s.Owners = append(s.Owners, goneOwner(o, p))
 			continue
 		}
-		if in.Step.Action == cluster.GrantOwner && in.Step.Owner == o.ID() {
-			p.GrantedAt = &at
-			if o.RefreshAgain {
-				p.ClearedAt = &at // no machine has a release any more
-			}
-		}
+		recordGrant(&p, o, in.Step, at)
 		for _, m := range o.Machines {
 			row := machineRow(o, m, in.States[m.Name], before[m.Name], at)
 			changes.note(&row, before[m.Name], unseen)
@@ -205,6 +200,20 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 	}
 	s.Machines = limitMachines(unfinished, done)
 	return changes
+}
+
+// recordGrant records an upgrade request before it is written. It forgets one that never took effect when the claim is released, since
+// the next attempt would take it for reverted.
+func recordGrant(p *fleetv1.OwnerProgress, o cluster.Owner, step cluster.Step, at metav1.Time) {
+	switch {
+	case step.Action == cluster.GrantOwner && step.Owner == o.ID():
+		p.GrantedAt = &at
+		if o.RefreshAgain {
+			p.ClearedAt = &at // no machine has a release any more
+		}
+	case step.Action == cluster.ReleaseClaim && o.Unconfirmed && o.Replacement.Spec == cluster.SpecOutdated:
+		p.GrantedAt = nil
+	}
 }
 
 // goneOwner is the progress of a pool that was deleted. It has no work left, and a new pool of its name starts from the beginning.

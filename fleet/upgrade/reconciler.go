@@ -86,11 +86,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
 		return reconcile.Result{}, nil // its rollout is paused, and says why
 	case isOver(cu):
-		known.status = nil
+		known.status, known.acknowledged = nil, ""
 		return reconcile.Result{}, r.takeUp(ctx, cu)
 	}
 	if ended, err := r.rolloutEnded(ctx, cu); err != nil || ended {
-		known.status = nil
+		known.status, known.acknowledged = nil, ""
 		return reconcile.Result{}, err // what is left on the member is removed by Orphans
 	}
 	result, err := r.step(ctx, cu, known)
@@ -114,6 +114,7 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 	if pending := s.migrations(now); len(pending) > 0 {
 		return migrate(ctx, s.Writer, pending)
 	}
+	s.markUnconfirmed(known)
 	l := s.decide(now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
@@ -132,9 +133,7 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 		}
 	}
 	result, refused, err := r.apply(ctx, l.Step, s)
-	if refused {
-		known.status = new(report.Refused(cu.Status, status))
-	}
+	known.recordWrite(l.Step, cu.Status, status, refused, err)
 	if err == nil {
 		result.RequeueAfter = ratelimit.Soonest(result.RequeueAfter, later)
 	}

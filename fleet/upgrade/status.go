@@ -36,6 +36,8 @@ type uncached struct {
 	since  time.Time
 	// stop is nil unless the cluster has just been stopped.
 	stop *writtenStop
+	// acknowledged is the node group whose upgrade request the API server has accepted, until that request is observed.
+	acknowledged string
 }
 
 // memory keeps that between two reconciles.
@@ -58,7 +60,7 @@ func (m *memory) keep(key types.NamespacedName, u *uncached) {
 	if m.all == nil {
 		m.all = map[types.NamespacedName]*uncached{}
 	}
-	if u.written != "" || u.status != nil || u.stop != nil {
+	if u.written != "" || u.status != nil || u.stop != nil || u.acknowledged != "" {
 		m.all[key] = u
 	}
 }
@@ -107,7 +109,7 @@ func (u *uncached) delay(stored, next fleetv1.ClusterUpgradeStatus, others int, 
 func (r *Reconciler) writeStatus(ctx context.Context, cu *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached) error {
 	wrote, err := objects.WriteStatus(ctx, r.Hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
 	if err == nil {
-		*known = uncached{uid: cu.UID}
+		*known = uncached{uid: cu.UID, acknowledged: known.acknowledged}
 	}
 	if wrote {
 		known.written = cu.ResourceVersion

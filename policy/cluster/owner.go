@@ -71,6 +71,9 @@ type Owner struct {
 	EngineWaits string
 	// GrantedAt is when it was last granted; zero: never.
 	GrantedAt time.Time
+	// Unconfirmed means that this write is not known to have taken effect: it was neither acknowledged nor observed. GrantedAt is
+	// stored before the write, which may then time out or be lost in a crash.
+	Unconfirmed bool
 	// MovedAt is when a machine of it last began or ended; zero: not known.
 	MovedAt time.Time
 }

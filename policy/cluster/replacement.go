@@ -161,7 +161,7 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	}, true
 }
 
-// maxRewrites covers a crash between the record of a write and the write.
+// maxRewrites covers a cache that does not show the write yet. Its repetition then ends in a conflict, and is not counted.
 func (replacement) maxRewrites() int { return 1 }
 
 // explainStop names an unhealthy machine that Cluster API does not remediate while its pool waits.

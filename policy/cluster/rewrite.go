@@ -41,7 +41,7 @@ func (s snapshot) rewrites(step Step) bool {
 		return s.StartBefore.IsZero() && s.Claim.Since.Add(Quiet).Before(s.now) && slices.ContainsFunc(s.all, granted)
 	case GrantOwner:
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
-		return found && granted(o) && (!o.Ours || !o.hasTarget() && !o.Finished)
+		return found && granted(o) && !o.Unconfirmed && (!o.Ours || !o.hasTarget() && !o.Finished)
 	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, DeleteMachine:
 	}
 	return false

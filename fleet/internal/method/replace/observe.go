@@ -162,8 +162,8 @@ func (g group) newTemplate() capi.Template {
 // record alone is no evidence.
 func (g group) reverted() bool {
 	o := g.observed
-	if o.Replacement.Spec != cluster.SpecOutdated || o.GrantedAt.IsZero() {
-		return false
+	if outdated := o.Replacement.Spec == cluster.SpecOutdated; !outdated || o.GrantedAt.IsZero() {
+		return outdated && o.Replacement.Marked // a client that retries after a timeout gets a conflict with its own write
 	}
 	started := g.upgrade.Observation.StartedAt
 	if started.IsZero() || o.GrantedAt.Before(started) { // by an earlier attempt, after which the image may have been corrected by hand
