@@ -27,6 +27,8 @@ const (
 	PausedByWindlass = "windlass"
 	// SkipRemediationAnnotation, with any value, keeps every MachineHealthCheck from replacing the machine.
 	SkipRemediationAnnotation = Group + "/skip-remediation"
+	// DeleteForMoveAnnotation is set by clusterctl move on each object that it deletes from the source management cluster.
+	DeleteForMoveAnnotation = "clusterctl." + Group + "/delete-for-move"
 	// topologyPoolLabel of a MachineDeployment is its name in the spec.topology of its Cluster.
 	topologyPoolLabel = "topology." + Group + "/deployment-name"
 	// topologyMachinePoolLabel is the same for a MachinePool.

@@ -20,7 +20,7 @@ import (
 
 // SetDeferred keeps a pool from getting the version of spec.topology, or ends that. It does not stop a pool that has the version.
 func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, deferred bool) error {
-	c, err := m.readClaimed(ctx, seen)
+	c, err := m.readForHold(ctx, seen, deferred)
 	if err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, 
 // spec.paused Cluster API would still scale the pool up to its surge, so that field is only the fallback for registrations whose admission
 // policy rejects the annotation.
 func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool Owner, paused bool) error {
-	if _, err := m.readClaimed(ctx, seen); err != nil {
+	if _, err := m.readForHold(ctx, seen, paused); err != nil {
 		return err
 	}
 	if !paused {
@@ -61,6 +61,16 @@ func (m Member) SetPaused(ctx context.Context, seen capi.Cluster, pool Owner, pa
 		return m.applyHolds(ctx, pool.GVK, pool.Meta, map[string]string{workload.HeldKey: holder}, object{"paused": true})
 	}
 	return err
+}
+
+// readForHold reads the cluster before a hold is set or removed. A removal is stale if the cluster was paused since it was read: the
+// cache may show the deletions of clusterctl move before the pause that precedes them.
+func (m Member) readForHold(ctx context.Context, seen capi.Cluster, hold bool) (capi.Cluster, error) {
+	c, err := m.readClaimed(ctx, seen)
+	if err == nil && !hold && c.IsPaused() && !seen.IsPaused() {
+		return c, fmt.Errorf("cluster %s was paused: %w", c.Key(), ErrStale)
+	}
+	return c, err
 }
 
 // WasPaused reports whether a pool was paused by an upgrade. Another client may have resumed it since.

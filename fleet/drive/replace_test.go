@@ -186,3 +186,15 @@ func TestLaw2HoldsNeedTheClaim(t *testing.T) {
 		}
 	}
 }
+
+func TestNoHoldIsRemovedFromAClusterThatWasPausedSinceItWasRead(t *testing.T) {
+	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(kinds.MachineDeployment, "eu-1-md"))
+	seen, pool := w.cluster(), w.owner(kinds.MachineDeployment, "eu-1-md")
+	w.Change(kinds.Cluster, "eu-1", func(o *unstructured.Unstructured) { o.Object["spec"] = map[string]any{"paused": true} })
+	sent := len(w.Writes)
+	for _, err := range []error{w.member.SetPaused(t.Context(), seen, pool, false), w.member.SetDeferred(t.Context(), seen, pool, false)} {
+		if !errors.Is(err, drive.ErrStale) || len(w.Writes) != sent {
+			t.Errorf("%d writes: %v", len(w.Writes)-sent, err)
+		}
+	}
+}

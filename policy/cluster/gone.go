@@ -15,7 +15,7 @@ func (s snapshot) nothingPlanned() bool {
 func (s snapshot) letGo(during Step) (Step, bool) {
 	for _, o := range s.all {
 		switch {
-		case o.Held && (s.Deleting || o.Deleting):
+		case o.HoldBlocksDeletion(s.Deleting):
 			during.Action = Settle
 			return during, true
 		case o.Gone && o.Ours && o.HasTo:
@@ -24,4 +24,9 @@ func (s snapshot) letGo(during Step) (Step, bool) {
 		}
 	}
 	return Step{}, false
+}
+
+// HoldBlocksDeletion reports whether Settle removes the hold of a pool because the pool or its cluster is being deleted.
+func (o Owner) HoldBlocksDeletion(clusterDeleting bool) bool {
+	return o.Held && !o.Replacement.HoldMustStay && (clusterDeleting || o.Deleting)
 }

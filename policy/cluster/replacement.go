@@ -196,7 +196,8 @@ func (r replacement) cleanUp(s snapshot, during, _ Step) (Step, bool) {
 
 // HasObsoleteHold reports whether Settle removes the hold of a pool. It stays where Cluster API would replace machines without it.
 func (o Owner) HasObsoleteHold() bool {
-	return o.Present && (o.Held || o.Released) && !o.hasTarget() && (o.Replacement.Idle || o.Replacement.Spec == 0)
+	r := o.Replacement
+	return o.Present && (o.Held || o.Released) && !r.HoldMustStay && !o.hasTarget() && (r.Idle || r.Spec == 0)
 }
 
 // awaitUnstoppable keeps the slot while Cluster API finishes what cannot be stopped, as long as it makes progress.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 )
@@ -63,13 +64,34 @@ func (w *ClusterState) Idle(g NodeGroup) bool {
 		return !g.SpecNotObserved && w.Behind(g) == 0
 	}
 	// The controller does not observe a paused group. Its machines report whether they are up to date all the same.
-	return (!g.SpecNotObserved || g.Paused) && !slices.ContainsFunc(w.MachinesOf(g), g.Outdated)
+	machines := w.MachinesOf(g)
+	return (!g.SpecNotObserved || g.Paused) && !slices.ContainsFunc(machines, g.Outdated) && !w.mayBeMoving(g, machines)
+}
+
+// mayBeMoving reports whether the machines of a paused group may be incomplete. clusterctl move creates and deletes them one by one,
+// and leaves out the status of all objects.
+func (w *ClusterState) mayBeMoving(g NodeGroup, machines []capi.Machine) bool {
+	if !w.Cluster.IsPaused() && !g.Paused && !g.SpecPaused {
+		return false
+	}
+	missing := len(machines) < int(ptr.Deref(g.Replicas, 1)) && (w.Cluster.IsPaused() || g.ReadyReplicas == 0)
+	return missing || slices.ContainsFunc(machines, func(m capi.Machine) bool { return m.Phase == "" })
+}
+
+// HoldMustStay reports whether a hold stays whatever the state of its node group is. In a paused Cluster that state is not current, and
+// only a hold that blocks a deletion is removed. The deletions of clusterctl move do not wait for any controller.
+func (w *ClusterState) HoldMustStay(g NodeGroup) bool {
+	deleted := func(o capi.Meta) bool {
+		_, moved := o.Annotations[capi.DeleteForMoveAnnotation]
+		return o.Deleting && !moved
+	}
+	return w.Cluster.IsPaused() && !deleted(w.Cluster.Meta) && !deleted(g.Meta)
 }
 
 // HoldIsObsolete reports whether a node group has a hold of Windlass that protects nothing, or that blocks its deletion.
 func (w *ClusterState) HoldIsObsolete(g NodeGroup) bool {
 	h := w.HoldOn(g)
-	return h.Released || h.Any() && (w.Cluster.Deleting || g.Deleting || w.Idle(g))
+	return h.Any() && !w.HoldMustStay(g) && (h.Released || w.Cluster.Deleting || g.Deleting || w.Idle(g))
 }
 
 // HasHold reports whether Windlass has a hold on a MachineDeployment or a Cluster.

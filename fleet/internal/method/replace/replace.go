@@ -63,7 +63,7 @@ func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) 
 // Finish removes one obsolete hold, or one of the annotations that mark the upgrade's writes.
 func (Method) Finish(ctx context.Context, u method.Upgrade, _ cluster.Step) error {
 	for _, o := range u.Observation.Owners {
-		if g, found := u.State.Group(o.ID()); found && (o.HasObsoleteHold() || o.Held && (o.Deleting || u.State.Cluster.Deleting)) {
+		if g, found := u.State.Group(o.ID()); found && (o.HasObsoleteHold() || o.HoldBlocksDeletion(u.State.Cluster.Deleting)) {
 			return release(ctx, u, g)
 		}
 	}
