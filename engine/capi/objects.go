@@ -57,6 +57,8 @@ type Cluster struct {
 	DesiredWorkers int32
 	// Pools are the MachineDeployments and then the MachinePools of spec.topology, in their order there.
 	Pools []TopologyPool
+	// PoolsCoOwned means that the field manager of Windlass owns entries of Pools, so that no other one can remove them by server-side apply.
+	PoolsCoOwned bool
 	// Topology is the condition TopologyReconciled.
 	Topology TopologyStatus
 	// GitOpsManager is the field manager of a GitOps tool that owns spec.topology.version; empty if none does.
@@ -197,12 +199,13 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 	paused, _, _ := unstructured.NestedBool(u.Object, "spec", "paused")
 	class := cmp.Or(o.text("spec", "topology", "classRef", "name"), o.text("spec", "topology", "class")) // v1beta2, v1beta1
 	machinePools := o.topologyPools(machinePoolsOfTopology, true)
+	_, coOwned := coOwnedPools(u)
 	return Cluster{
 		MachinePool: cmp.Or(machinePools...).Name,
 		Meta:        metaOf(u), SpecPaused: paused, ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
 		Class: class, TopologyVersion: o.text("spec", "topology", "version"),
 		Pools:    append(o.topologyPools(poolsOfTopology, false), machinePools...),
-		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
+		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u), PoolsCoOwned: len(coOwned) > 0,
 		DesiredWorkers: orZero(o.countOr(
 			[]string{"status", "workers", "desiredReplicas"}, []string{"status", "v1beta2", "workers", "desiredReplicas"})),
 		Available: o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),

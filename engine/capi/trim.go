@@ -132,6 +132,10 @@ func trimMetadata(u *unstructured.Unstructured) map[string]any {
 		put(entry, map[string]any{}, fieldsPath(VersionField(u.GetKind()))...)
 		small["managedFields"] = []any{entry}
 	}
+	if manager, pools := coOwnedPools(u); len(pools) > 0 {
+		kept, _ := sliceAt(small, "managedFields")
+		small["managedFields"] = append(kept, manager.fields)
+	}
 	if annotations, is := small["annotations"].(map[string]any); is {
 		delete(annotations, "kubectl.kubernetes.io/last-applied-configuration") // as long as the object
 	}

@@ -4,6 +4,7 @@
 package drive
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -43,6 +44,31 @@ func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, 
 		spec = object{"topology": object{"workers": workers}}
 	}
 	return m.applyHolds(ctx, m.Kinds.Cluster, c.Meta, nil, spec)
+}
+
+// DisownPools gives up the entries of deferred pools in spec.topology, and keeps their annotations. A server-side apply cannot own a
+// field of a list entry without the entry, which then stays when the cluster owner removes the pool from a manifest.
+func (m Member) DisownPools(ctx context.Context, seen capi.Cluster) error {
+	o := capi.Object(m.Kinds.Cluster)
+	if err := m.Live.Get(ctx, seen.Key(), o); err != nil {
+		return client.IgnoreNotFound(fmt.Errorf("reading cluster %s: %w", seen.Key(), err))
+	}
+	if o.GetUID() != seen.UID || !capi.DisownPools(o) {
+		return nil
+	}
+	body, err := json.Marshal(object{"metadata": object{
+		"uid": o.GetUID(), "resourceVersion": o.GetResourceVersion(), "managedFields": o.GetManagedFields(),
+	}})
+	if err = cmp.Or(err, m.MayWrite()); err == nil {
+		err = m.Client.Patch(ctx, o, client.RawPatch(types.MergePatchType, body), client.FieldOwner(fieldOwner))
+	}
+	switch {
+	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
+		return fmt.Errorf("cluster %s: %w", seen.Key(), ErrStale)
+	case err != nil:
+		return fmt.Errorf("editing the managedFields of cluster %s: %w", seen.Key(), err)
+	}
+	return nil
 }
 
 // SetPaused keeps Cluster API from replacing further machines of a pool, or ends that. The machine in progress is finished. With

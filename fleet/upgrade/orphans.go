@@ -188,7 +188,7 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 	for _, m := range w.Machines {
 		add(markedBy(hub, m.Annotations))
 	}
-	if !claimed && slices.ContainsFunc(w.Owners, w.HoldIsObsolete) {
+	if !claimed && (slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools()) {
 		add(obsoleteHolds)
 	}
 	return all

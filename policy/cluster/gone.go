@@ -3,7 +3,10 @@
 
 package cluster
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // nothingPlanned reports whether the order leaves out every node group. It is false if all pools were deleted since the plan.
 func (s snapshot) nothingPlanned() bool {
@@ -29,4 +32,12 @@ func (s snapshot) letGo(during Step) (Step, bool) {
 // HoldBlocksDeletion reports whether Settle removes the hold of a pool because the pool or its cluster is being deleted.
 func (o Owner) HoldBlocksDeletion(clusterDeleting bool) bool {
 	return o.Held && !o.Replacement.HoldMustStay && (clusterDeleting || o.Deleting)
+}
+
+// disownPools lets the cluster owner delete a deferred pool. It never delays another write.
+func (s snapshot) disownPools(step Step) Step {
+	if cmp.Or(step.Action, None) == None && s.Replacement.PoolsCoOwned && s.Access && s.Claim.State == ClaimOurs && !s.Paused {
+		step.Action = DisownPools
+	}
+	return step
 }

@@ -38,7 +38,7 @@ import (
 // and asks again.
 func Next(o Observation, now time.Time) Step {
 	s := newSnapshot(o, now)
-	step := s.deferBlocked(s.respectOthers(s.next()))
+	step := s.disownPools(s.deferBlocked(s.respectOthers(s.next())))
 	step.Action = cmp.Or(step.Action, None)
 	if !Final(step.Phase) {
 		step.WorkAllowed = s.workAllowed()

@@ -9,6 +9,8 @@ import "time"
 type Replacement struct {
 	// TopologyPending means that Cluster API has not applied the current spec.topology to the node groups.
 	TopologyPending bool
+	// PoolsCoOwned means that DisownPools is due.
+	PoolsCoOwned bool
 	// StableHealth is the health of the cluster without machines that are being added or removed.
 	StableHealth Verdict
 	// Reverted is the ID of a node group whose version, template or class was changed after the hub wrote it.

@@ -36,6 +36,8 @@ const (
 	// Settle removes what is left of ours: plan and holder on owners, marks on machines that are not in flight, and the
 	// permission.
 	Settle Action = "Settle"
+	// DisownPools leaves the entries of deferred pools in spec.topology to the cluster owner.
+	DisownPools Action = "DisownPools"
 	// DeleteMachine deletes an outdated machine without a Node, which blocks the replacement of its control plane.
 	DeleteMachine Action = "DeleteMachine"
 )

@@ -94,6 +94,9 @@ func (w *ClusterState) HoldIsObsolete(g NodeGroup) bool {
 	return h.Any() && !w.HoldMustStay(g) && (h.Released || w.Cluster.Deleting || g.Deleting || w.Idle(g))
 }
 
+// MayDisownPools reports whether Windlass still owns entries of deferred pools in a Cluster that is not paused.
+func (w *ClusterState) MayDisownPools() bool { return w.Cluster.PoolsCoOwned && !w.Cluster.IsPaused() }
+
 // HasHold reports whether Windlass has a hold on a MachineDeployment or a Cluster.
 func HasHold(o *unstructured.Unstructured) bool {
 	if o.GetKind() == "Cluster" {

@@ -25,8 +25,11 @@ import (
 // Method implements method.Method.
 type Method struct{}
 
-// Prepare deletes a machine that obstructs its control plane.
+// Prepare disowns deferred pools, or deletes a machine that obstructs its control plane.
 func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) error {
+	if step.Action == cluster.DisownPools {
+		return u.Writer.DisownPools(ctx, u.State.Cluster)
+	}
 	i := slices.IndexFunc(u.State.Machines, func(m capi.Machine) bool { return slices.Contains(step.Machines, m.Name) })
 	if step.Action != cluster.DeleteMachine || i < 0 {
 		return fmt.Errorf("unknown action %q", step.Action)
@@ -89,6 +92,9 @@ func (Method) Cleanup(ctx context.Context, u method.Upgrade, _ time.Time) (time.
 	}
 	if i := slices.IndexFunc(state.Owners, state.HoldIsObsolete); i >= 0 {
 		return method.RetryDelay, release(ctx, u, state.Owners[i])
+	}
+	if u.Writer.Unclaimed && state.MayDisownPools() { // otherwise that follows the release of the claim
+		return method.RetryDelay, u.Writer.DisownPools(ctx, state.Cluster)
 	}
 	return 0, nil
 }
