@@ -155,6 +155,8 @@ type MachineDeployment struct {
 	Template   Template
 	// OnDelete means that its rollout strategy replaces only machines that are deleted.
 	OnDelete bool
+	// DeletesFirst is how many machines a rollout with maxSurge 0 deletes before it creates their replacements; 0 with any other maxSurge.
+	DeletesFirst int32
 	// GitOpsManager is the field manager of a GitOps tool that owns the version; empty if none does.
 	GitOpsManager string
 }
@@ -245,6 +247,7 @@ func ParseMachineDeployment(u *unstructured.Unstructured) MachineDeployment {
 		SpecNotObserved: o.specNotObserved(u.GetGeneration()),
 		SpecPaused:      paused,
 		OnDelete:        o.onDelete(),
+		DeletesFirst:    o.deletesFirst(),
 		GitOpsManager:   gitOpsManager(u),
 		Template:        o.template([]string{"spec", "template", "spec", "infrastructureRef"}),
 	}

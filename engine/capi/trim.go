@@ -100,6 +100,9 @@ func fieldsToKeep(u *unstructured.Unstructured) [][]string {
 	case strings.HasSuffix(kind, "ControlPlane"):
 		kept = append(kept, keptControlPlaneFields[:]...)
 	}
+	if path, _ := o.withoutSurge(); path != nil {
+		kept = append(kept, path)
+	}
 	if o.specNotObserved(u.GetGeneration()) || o.topologyStatus(u.GetGeneration()).Stale {
 		kept = append(kept, generations[:]...)
 	}

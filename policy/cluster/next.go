@@ -13,6 +13,7 @@
 //	skew.go         its versions do not allow the next upgrade
 //	stop.go         it is begun, and no further machine begins: held, or its window is over
 //	blocked.go      it is begun, and was kept from going on for ten minutes: it is deferred
+//	gap.go          it is stopped, and a pool still replaces a machine that is already deleted
 //	gone.go         a node group is being deleted
 //	grant.go        another owner goes first
 //	progress.go     its machines are at work, or not proven yet

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -172,13 +173,21 @@ func (replacement) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
 			break
 		}
 	}
-	return stop
+	return s.explainGap(stop)
 }
 
-// suspend holds the pools that are being replaced, except those that another client has released (law 16).
+// suspend holds the pools that are being replaced, except while they replace a machine that is already deleted.
 func (replacement) suspend(s snapshot, during Step) (Step, bool) {
+	if step, found := s.holdPool(during, true); found {
+		return step, true
+	}
+	return s.refill(during)
+}
+
+// holdPool returns the step that holds the next pool. One that another client has released is left alone (invariant 16).
+func (s snapshot) holdPool(during Step, refills bool) (Step, bool) {
 	for _, o := range slices.Backward(s.turn) {
-		if s.holdable(o) && o.running() && !o.Replacement.Idle {
+		if s.holdable(o) && o.running() && !o.Replacement.Idle && !(refills && o.needsRefill()) {
 			during.Action, during.Owner = WithdrawOwner, o.ID()
 			return during, true
 		}
@@ -186,8 +195,15 @@ func (replacement) suspend(s snapshot, during Step) (Step, bool) {
 	return Step{}, false
 }
 
-func (r replacement) cleanUp(s snapshot, during, _ Step) (Step, bool) {
-	if step, found := r.suspend(s, during); found {
+func (replacement) cleanUp(s snapshot, during, _ Step) (Step, bool) {
+	refills := s.mayRefill(during)
+	if step, found := s.holdPool(during, refills); found {
+		return step, true
+	}
+	if step, found := s.refill(during); found && refills {
+		return step, true
+	}
+	if step, found := s.awaitRefill(during); found && refills {
 		return step, true
 	}
 	during.Action = Settle
@@ -206,11 +222,7 @@ func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
 		return Step{}, false // no machine is being replaced
 	}
 	started := slices.DeleteFunc(slices.Clone(s.all), func(o Owner) bool { return o.GrantedAt.IsZero() })
-	last := policy.Later(s.StartedAt, s.Replacement.LastProgressAt)
-	for _, o := range s.all {
-		last = policy.Later(last, o.GrantedAt)
-	}
-	if deadline := last.Add(s.ProgressDeadline); s.ProgressDeadline > 0 {
+	if deadline := s.stopDeadline(); !deadline.IsZero() {
 		if !s.now.Before(deadline) {
 			return Step{}, false
 		}
@@ -225,6 +237,18 @@ func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
 		return during.finishing(machine), true
 	}
 	return Step{}, false
+}
+
+// stopDeadline is how long a stopped upgrade waits for machines in progress; zero means without a limit.
+func (s snapshot) stopDeadline() time.Time {
+	if s.ProgressDeadline <= 0 {
+		return time.Time{}
+	}
+	last := policy.Later(s.StartedAt, s.Replacement.LastProgressAt)
+	for _, o := range s.all {
+		last = policy.Later(last, o.GrantedAt)
+	}
+	return last.Add(s.ProgressDeadline)
 }
 
 func (replacement) remarks(s snapshot) string {

@@ -46,6 +46,8 @@ type GroupReplacement struct {
 	RollsOut, ChangesVersion bool
 	// Idle means that Cluster API would replace no machine of it without a hold.
 	Idle bool
+	// Gap is set for a pool with maxSurge 0.
+	Gap Gap
 	// HoldMustStay means that its hold must not be removed, since the Cluster is paused.
 	HoldMustStay bool
 	// StuckSince is when the oldest new machine was created that has no Node or the wrong kubelet; zero if there is none.

@@ -42,7 +42,7 @@ func (s snapshot) rewrites(step Step) bool {
 	case GrantOwner:
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
 		return found && granted(o) && !o.Unconfirmed && (!o.Ours || !o.hasTarget() && !o.Finished)
-	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, DisownPools, DeleteMachine:
+	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, RefillPool, DisownPools, DeleteMachine:
 	}
 	return false
 }

@@ -36,6 +36,8 @@ const (
 	// Settle removes what is left of ours: plan and holder on owners, marks on machines that are not in flight, and the
 	// permission.
 	Settle Action = "Settle"
+	// RefillPool removes the hold of a stopped pool, so that Cluster API replaces a machine that it has already deleted.
+	RefillPool Action = "RefillPool"
 	// DisownPools leaves the entries of deferred pools in spec.topology to the cluster owner.
 	DisownPools Action = "DisownPools"
 	// DeleteMachine deletes an outdated machine without a Node, which blocks the replacement of its control plane.

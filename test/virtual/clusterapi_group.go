@@ -101,7 +101,7 @@ func where(all []*unstructured.Unstructured, is func(*unstructured.Unstructured)
 	return yes, no
 }
 
-// scale creates or deletes one machine, with maxSurge 1 and maxUnavailable 0.
+// scale creates or deletes one machine, by default with maxSurge 1 and maxUnavailable 0.
 func (g *group) scale(controlPlane *group) {
 	leaving, alive := where(g.machines, deleting)
 	old, current := where(alive, g.outdated)
@@ -117,7 +117,30 @@ func (g *group) scale(controlPlane *group) {
 	case len(ready) > g.replicas():
 		g.env.delete(g.cluster.server, append(old, current...)[0])
 	case !g.isControlPlane() && controlPlane.upgrading():
+	case g.maxUnavailable() > 0:
+		g.scaleWithoutSurge(old, len(ready), now)
 	case len(alive) < g.replicas(), len(old) > 0 && len(g.machines) == g.replicas():
+		g.env.Created = append(g.env.Created, g.addMachine(now))
+	}
+}
+
+// RemoveSurge gives a MachineDeployment a rollout strategy with maxSurge 0.
+func (e *Env) RemoveSurge(managementCluster, pool string, maxUnavailable int) {
+	e.SetField(managementCluster, "MachineDeployment", pool, fields{"maxSurge": int64(0), "maxUnavailable": int64(maxUnavailable)},
+		"spec", "rollout", "strategy", "rollingUpdate")
+}
+
+func (g *group) maxUnavailable() int {
+	n, _, _ := unstructured.NestedInt64(g.object.Object, "spec", "rollout", "strategy", "rollingUpdate", "maxUnavailable")
+	return int(n)
+}
+
+// scaleWithoutSurge deletes as many old machines as may be unavailable, and creates a new one for each that is gone.
+func (g *group) scaleWithoutSurge(old []*unstructured.Unstructured, ready int, now time.Time) {
+	switch {
+	case len(old) > 0 && ready > g.replicas()-g.maxUnavailable():
+		g.env.delete(g.cluster.server, old[0])
+	case len(g.machines) < g.replicas():
 		g.env.Created = append(g.env.Created, g.addMachine(now))
 	}
 }

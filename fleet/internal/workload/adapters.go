@@ -78,7 +78,7 @@ func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
 	w.Owners = append(w.Owners, NodeGroup{
 		Meta: md.Meta, GVK: o.GroupVersionKind(), Version: md.Version, Replicas: md.Replicas,
 		ReadyReplicas: md.ReadyReplicas, Health: capi.Verdict{Status: capi.True}, SpecPaused: md.SpecPaused, Template: md.Template,
-		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager,
+		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager, DeletesFirst: md.DeletesFirst,
 	})
 }
 

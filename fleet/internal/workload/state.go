@@ -48,6 +48,8 @@ type NodeGroup struct {
 	Health capi.Verdict
 	// SpecPaused as in capi.MachineDeployment.
 	SpecPaused bool
+	// DeletesFirst as in capi.MachineDeployment.
+	DeletesFirst int32
 	// OnDelete and GitOpsManager as in capi.MachineDeployment.
 	OnDelete      bool
 	GitOpsManager string

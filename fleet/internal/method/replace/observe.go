@@ -177,7 +177,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	state := g.upgrade.State
 	r := cluster.GroupReplacement{
 		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
-		HoldMustStay: state.HoldMustStay(g.NodeGroup),
+		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(),
 	}
 	if g.Summary != nil {
 		r.RollsOut, r.ChangesVersion = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0

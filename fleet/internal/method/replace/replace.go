@@ -25,10 +25,13 @@ import (
 // Method implements method.Method.
 type Method struct{}
 
-// Prepare disowns deferred pools, or deletes a machine that obstructs its control plane.
+// Prepare disowns deferred pools, lets a pool replace a deleted machine, or deletes a machine that obstructs its control plane.
 func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) error {
 	if step.Action == cluster.DisownPools {
 		return u.Writer.DisownPools(ctx, u.State.Cluster)
+	}
+	if g, found := u.State.Group(step.Owner); found && step.Action == cluster.RefillPool {
+		return release(ctx, u, g)
 	}
 	i := slices.IndexFunc(u.State.Machines, func(m capi.Machine) bool { return slices.Contains(step.Machines, m.Name) })
 	if step.Action != cluster.DeleteMachine || i < 0 {

@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"fmt"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Gap describes a pool with maxSurge 0, in which Cluster API creates a machine only after the old one is gone. A hold between the two
+// would leave the pool short, so it is lifted until the new machine exists (invariant 10). The zero value has no gap.
+type Gap struct {
+	// MaxUnavailable is the limit of the pool's rollout.
+	MaxUnavailable int
+	// Missing, Draining and Starting count the machines that do not exist, that are being deleted, and that have no Node yet.
+	Missing, Draining, Starting int
+}
+
+// safeToFill reports whether Cluster API would create the missing machines and delete no further one.
+func (g Gap) safeToFill() bool {
+	return g.Missing > 0 && g.Missing+g.Draining+g.Starting >= g.MaxUnavailable
+}
+
+// rollsOutForUs reports whether Cluster API is replacing the machines of a pool for this upgrade, or would without its hold.
+func (o Owner) rollsOutForUs() bool { return o.Ours && o.hasTarget() && o.HasVersion && o.Paused == "" }
+
+// needsRefill reports whether a pool must be without a hold for now.
+func (o Owner) needsRefill() bool { return o.rollsOutForUs() && o.Replacement.Gap.safeToFill() }
+
+// refill returns the step that removes the hold of such a pool.
+func (s snapshot) refill(during Step) (Step, bool) {
+	o, found := find(s.turn, func(o Owner) bool { return o.Held && o.needsRefill() })
+	during.Action, during.Owner = RefillPool, o.ID()
+	during.Message += "; " + o.ID() + " continues until its deleted machine is replaced"
+	return during, found
+}
+
+// awaitRefill keeps the claim of an upgrade that is stopped for good until its deleted machines are replaced.
+func (s snapshot) awaitRefill(during Step) (Step, bool) {
+	o, found := find(s.turn, func(o Owner) bool { return o.needsRefill() || o.rollsOutForUs() && o.Replacement.Gap.Draining > 0 })
+	during.Message += "; " + o.ID() + " has maxSurge 0, and its machine in progress is replaced first"
+	during.Recheck = s.stopDeadline()
+	return during, found
+}
+
+// mayRefill reports whether a cleanup still waits for deleted machines. One that has failed does not, since they may be the cause.
+func (s snapshot) mayRefill(during Step) bool {
+	deadline := s.stopDeadline()
+	return !Final(during.Phase) && (deadline.IsZero() || s.now.Before(deadline))
+}
+
+// explainGap names a held pool that stays short.
+func (s snapshot) explainGap(stop policy.Waiting) policy.Waiting {
+	short := func(o Owner) bool {
+		return o.Held && o.rollsOutForUs() && o.Replacement.Gap.Missing > 0 && !o.needsRefill()
+	}
+	if o, found := find(s.turn, short); found && stop.Reason != "" {
+		stop.Message += fmt.Sprintf("; %s lacks %s until it continues, since with maxUnavailable %d Cluster API would delete another one",
+			o.ID(), text.Count(o.Replacement.Gap.Missing, "machine"), o.Replacement.Gap.MaxUnavailable)
+	}
+	return stop
+}
