@@ -25,6 +25,8 @@ type Checks struct {
 	// Specs are the Checks, and Runs the CheckRuns that exist, by name.
 	Specs map[string]*fleetv1.CheckSpec
 	Runs  map[string]*fleetv1.CheckRun
+	// Verified identifies the verified machines of the cluster for which OfUpgrade is called.
+	Verified string
 }
 
 // NewChecks indexes Checks and CheckRuns.
@@ -32,7 +34,7 @@ func NewChecks(ro *fleetv1.Rollout, rules []fleetv1.PolicyCheck, checks []*fleet
 	if len(rules) == 0 {
 		return Checks{Rollout: ro}
 	}
-	c := Checks{ro, rules, make(map[string]*fleetv1.CheckSpec, len(checks)), make(map[string]*fleetv1.CheckRun, len(runs))}
+	c := Checks{Rollout: ro, Rules: rules, Specs: make(map[string]*fleetv1.CheckSpec, len(checks)), Runs: make(map[string]*fleetv1.CheckRun, len(runs))}
 	for _, check := range checks {
 		c.Specs[check.Name] = &check.Spec
 	}
@@ -97,7 +99,8 @@ func attemptOf(cu *fleetv1.ClusterUpgrade) string {
 }
 
 // OfUpgrade returns the runs that a cluster needs before and after its upgrade. The latter have another name after each node group that
-// starts, so that no earlier result counts.
+// starts and each machine that is verified, so that no earlier result counts (invariant 24). The time of the last progress covers a
+// machine that is verified again, and Verified one that was replaced between two reads.
 func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.CheckRun {
 	u := cu.Spec.Urgent
 	bypassed := u != nil && slices.Contains(u.Bypass, fleetv1.BypassChecks) && cmp.Or(fleetv1.Instant(cu.Status.StartedAt), now).Before(u.Until.Time)
@@ -118,7 +121,8 @@ func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.
 		run := c.newRun(fleetv1.PolicyCheck{Name: c.Rules[i].Name, At: fleetv1.BeforeCluster}, cu.Spec.Wave, cu, "baseline "+attemptOf(cu))
 		run.Spec.RecordsBaseline, runs = true, append(runs, run)
 	}
-	return append(runs, c.at(fleetv1.AfterCluster, cu, fmt.Sprint(attemptOf(cu), " ", granted.Unix()))...)
+	attempt := fmt.Sprintf("%s %d %d %s", attemptOf(cu), granted.Unix(), fleetv1.Instant(cu.Status.LastProgressAt).Unix(), c.Verified)
+	return append(runs, c.at(fleetv1.AfterCluster, cu, attempt)...)
 }
 
 // afterEnd returns the runs of a cluster during its soak, which start anew when a halted rollout is resumed, and its Finally runs.
@@ -188,7 +192,7 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 			s := &run.Spec
 			its := s.Rollout != nil && s.Rollout.UID == cu.Spec.Rollout.UID && s.Wave == cu.Spec.Wave && cmp.Or(s.ClusterUpgrade, cu.Name) == cu.Name
 			if its && s.Check == rule.Name && s.At == rule.At && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
-				(last == nil || last.Status.ObservedAt.Before(run.Status.ObservedAt)) {
+				(last == nil || supersedes(run, last)) {
 				last = run
 			}
 		}
@@ -197,6 +201,11 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 		}
 	}
 	return latest
+}
+
+// supersedes prefers the newer run: the Job of a stopped one may finish later.
+func supersedes(run, other *fleetv1.CheckRun) bool {
+	return cmp.Or(run.CreationTimestamp.Compare(other.CreationTimestamp.Time), run.Status.ObservedAt.Compare(other.Status.ObservedAt.Time)) > 0
 }
 
 // addChecks adds the checks that the decisions about a rollout depend on.

@@ -5,7 +5,9 @@ package upgrade
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -38,10 +40,26 @@ func (r *Reconciler) readChecks(ctx context.Context, s *snapshot, ro *fleetv1.Ro
 		return err
 	}
 	s.checks = hubobserve.NewChecks(ro, ro.Status.Checks, specs, s.runs)
+	s.checks.Verified = verifiedMachines(s.Observation.Owners)
 	for _, run := range s.checks.OfUpgrade(cu, now) {
 		s.Observation.Checks = append(s.Observation.Checks, s.checks.State(run, cu.Path()))
 	}
 	return nil
+}
+
+// verifiedMachines describes the verified machines, whatever their order. A node group without Machines has only their number.
+func verifiedMachines(owners []cluster.Owner) string {
+	var all []string
+	for _, o := range owners {
+		all = append(all, fmt.Sprint(o.ID(), "=", o.Verified()))
+		for _, m := range o.Machines {
+			if m.Proven.Good() {
+				all = append(all, m.Name+"="+m.Kubelet)
+			}
+		}
+	}
+	slices.Sort(all)
+	return strings.Join(all, ",")
 }
 
 // requestChecks asks for the runs that a step waits for, and stops the others. Their names follow from the stored status of cu.

@@ -72,10 +72,11 @@ func awaitChecks(s snapshot) (Step, bool) {
 	return step, unpassed
 }
 
-// failedCheck returns the end of a cluster whose check has failed for good.
+// failedCheck returns the end of a cluster whose check has failed for good. After a read in which a machine was not verified, the stored
+// status still names the runs from before that machine.
 func (s snapshot) failedCheck() (Step, bool) {
 	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
-	failed := check.Result == policy.CheckFailed && check.Done
+	failed := check.Result == policy.CheckFailed && check.Done && !s.ProvenSince.IsZero()
 	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, failed
 }
 

@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -245,6 +246,168 @@ func TestACrashNeverRunsAJobTwice(t *testing.T) {
 			t.Fatalf("crash %s: %d Jobs; the record (-want +got):\n%s", p.text, jobs, diff)
 		}
 	}
+}
+
+// jobLog has the names of the Jobs that were created, and of those that still exist.
+type jobLog struct {
+	created []string
+	exists  map[string]bool
+}
+
+// runUntilJob returns when the first Job was created.
+func (f *fixture) runUntilJob() *jobLog {
+	f.t.Helper()
+	jobs := &jobLog{exists: map[string]bool{}}
+	f.OnChange = func(before, after client.Object) {
+		if _, is := after.(*batchv1.Job); is && before == nil {
+			jobs.created, jobs.exists[after.GetName()] = append(jobs.created, after.GetName()), true
+		} else if _, is := before.(*batchv1.Job); is && after == nil {
+			delete(jobs.exists, before.GetName())
+		}
+	}
+	if !f.RunUntil(time.Hour, func() bool { return len(jobs.created) > 0 }) {
+		f.t.Fatal("no Job was created")
+	}
+	return jobs
+}
+
+func TestNoResultFromBeforeTheLastMachineCounts(t *testing.T) {
+	nodeOutage := func(f *fixture) {
+		f.EditNode(f.Nodes()[0], func(n *virtual.Node) { n.NotReady = true })
+		f.Run(5 * time.Minute)
+		f.EditNode(f.Nodes()[0], func(n *virtual.Node) { n.NotReady = false })
+	}
+	brokenByOutage := func(f *fixture) {
+		f.SetWorkloads(mgmt, "canary", virtual.WorkloadsBroken)
+		nodeOutage(f)
+		f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable)
+	}
+	replacedUnseen := func(f *fixture) {
+		f.StopHub()
+		f.RemoveObject(mgmt, "Machine", f.Created[len(f.Created)-1])
+		f.Run(10 * time.Minute)
+		f.StartHub()
+	}
+	disconnect := func(f *fixture) {
+		f.SetUnreachable(mgmt, "i/o timeout")
+		f.Run(5 * time.Minute)
+		f.SetUnreachable(mgmt, "")
+	}
+	for name, c := range map[string]struct {
+		target   fleetv1.Target
+		disturb  func(*fixture)
+		wantJobs int
+	}{
+		"a pass before a node is ready again, in place":       {inPlace(), nodeOutage, 2},
+		"a pass before a node is ready again, replacement":    {replaceWith("good"), nodeOutage, 2},
+		"a failure before a node is ready again, in place":    {inPlace(), brokenByOutage, 2},
+		"a failure before a node is ready again, replacement": {replaceWith("good"), brokenByOutage, 2},
+		"a machine is replaced while the hub is down":         {replaceWith("good"), replacedUnseen, 2},
+		"no machine changes, in place":                        {inPlace(), disconnect, 1},
+		"no machine changes, replacement":                     {replaceWith("good"), disconnect, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := checkedFleet(t, c.target, fleetv1.PolicyCheck{Name: "smoke", At: fleetv1.AfterCluster, Waves: []string{"canaries"}})
+			jobs := f.runUntilJob()
+			c.disturb(f)
+			f.wantCleanEnd()
+			if diff := cmp.Diff(map[string][]string{path("canary"): {"AfterCluster Passed"}}, f.recordedChecks()); diff != "" || len(jobs.created) != c.wantJobs {
+				t.Errorf("%d Jobs, want %d; the record (-want +got):\n%s", len(jobs.created), c.wantJobs, diff)
+			}
+		})
+	}
+}
+
+func deleteAll[P client.Object](f *fixture) {
+	for _, o := range virtual.List[P](f.Env) {
+		f.Delete(o)
+	}
+}
+
+func TestNoJobIsLeftBehind(t *testing.T) {
+	ends := map[string]func(*fixture){
+		"the rollout is cancelled":      func(f *fixture) { f.request("stop", fleetv1.VerbCancel) },
+		"the CheckRun is deleted":       deleteAll[*fleetv1.CheckRun],
+		"the ClusterUpgrade is deleted": deleteAll[*fleetv1.ClusterUpgrade],
+		"the Rollout is deleted":        deleteAll[*fleetv1.Rollout],
+		"the policy is deleted":         deleteAll[*fleetv1.RolloutPolicy],
+	}
+	outages := map[string]struct{ start, end func(*fixture) }{
+		"nothing is down": {func(*fixture) {}, func(*fixture) {}},
+		"the hub is down": {func(f *fixture) { f.StopHub() }, func(f *fixture) { f.StartHub() }},
+		"the workload cluster is down": {
+			func(f *fixture) { f.SetWorkloads(mgmt, "canary", virtual.WorkloadsUnreachable) },
+			func(f *fixture) { f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable) },
+		},
+		"the management cluster is down": {func(f *fixture) { f.SetUnreachable(mgmt, "i/o timeout") }, func(f *fixture) { f.SetUnreachable(mgmt, "") }},
+	}
+	for how, end := range ends {
+		for while, outage := range outages {
+			t.Run(how+" while "+while, func(t *testing.T) {
+				t.Parallel()
+				f := checkedFleet(t, inPlace(), at(fleetv1.BeforeCluster, "smoke"))
+				jobs, limit := f.runUntilJob(), 6*time.Minute
+				outage.start(f)
+				end(f)
+				f.Run(90 * time.Minute)
+				if outage.end(f); how == "the CheckRun is deleted" && while == "the hub is down" {
+					limit = 23 * time.Hour // only its TTL is left
+				}
+				if !f.RunUntil(limit, func() bool { return !jobs.exists[jobs.created[0]] }) {
+					t.Fatalf("the Job still exists %s after the outage", limit)
+				}
+				deleteAll[*fleetv1.RolloutPolicy](f)
+				deleteAll[*fleetv1.Rollout](f)
+				if !f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 }) {
+					t.Errorf("left behind: %q", f.Leftovers(mgmt))
+				}
+				f.wantNoErrors()
+			})
+		}
+	}
+}
+
+func TestAJobInAClusterThatStaysUnreachableExpiresWithItsRun(t *testing.T) {
+	t.Parallel()
+	f := checkedFleet(t, inPlace(), at(fleetv1.BeforeCluster, "smoke"))
+	f.runUntilJob()
+	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsUnreachable)
+	f.request("stop", fleetv1.VerbCancel)
+	if f.Run(25 * time.Hour); len(f.Leftovers(mgmt)) > 0 {
+		t.Errorf("left behind: %q", f.Leftovers(mgmt))
+	}
+}
+
+func TestAJobInTheManagementClusterDoesNotOutliveItsWorkloadCluster(t *testing.T) {
+	f := checkedFleet(t, inPlace(), at(fleetv1.BeforeCluster, "smoke"))
+	virtual.Edit(f.Env, "smoke", func(c *fleetv1.Check) { c.Spec.Job.In = fleetv1.InManagement })
+	jobs := f.runUntilJob()
+	f.RemoveCluster(mgmt, "canary")
+	f.request("stop", fleetv1.VerbCancel)
+	if f.Run(15 * time.Minute); len(jobs.exists) > 0 {
+		t.Errorf("left behind: %q", f.Leftovers(mgmt))
+	}
+}
+
+func TestAJobThatExpiredAfterACrashIsNotCreatedAgain(t *testing.T) {
+	f := checkedFleet(t, inPlace(), at(fleetv1.AfterCluster, "smoke"))
+	var g *fixture
+	f.AtPoint = func(virtual.Point) {
+		if g == nil && slices.ContainsFunc(f.Leftovers(mgmt), func(left string) bool { return strings.HasPrefix(left, "Job ") }) {
+			g = crashPoint{state: *f}.fork(t)
+		}
+	}
+	f.runUntilJob()
+	g.Run(25 * time.Hour)
+	g.SetWorkloads(mgmt, "canary", virtual.WorkloadsUnreachable) // so that the run is evaluated before the Job can be read
+	g.StartHub()
+	g.Run(time.Minute)
+	g.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable)
+	g.Run(time.Hour)
+	g.wantState("after the TTL", "Progressing, Verifying CheckUnknown!, Pending")
+	deleteAll[*fleetv1.CheckRun](g)
+	g.wantCleanEnd()
 }
 
 func TestARunThatAUserHasReplacedDoesNotCount(t *testing.T) {

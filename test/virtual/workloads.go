@@ -30,7 +30,7 @@ const (
 )
 
 const (
-	// CronJob is the template of Jobs in each workload cluster.
+	// CronJob is the template of Jobs in each workload cluster and its management cluster.
 	CronJob = "ops/smoke"
 	jobTime = time.Minute
 )
@@ -42,7 +42,11 @@ func (e *Env) SetWorkloads(managementCluster, cluster string, state Workloads) {
 	k := webKey(managementCluster + "/" + cluster)
 	if e.objects.get(k) == nil {
 		e.create(k.server, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}})
-		e.create(k.server, &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "smoke", Labels: map[string]string{fleetv1.CheckLabel: "true"}}})
+		cron := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "smoke", Labels: map[string]string{fleetv1.CheckLabel: "true"}}}
+		if e.objects.get(keyOf(managementCluster, cron)) == nil {
+			e.create(managementCluster, cron.DeepCopy())
+		}
+		e.create(k.server, cron)
 		Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { mc.Spec.WorkloadAccess = fleetv1.WorkloadAccessRunJobs })
 		e.probe(managementCluster)
 	}
@@ -64,15 +68,17 @@ func (e *Env) workloadsOn(server string) Workloads {
 }
 
 // connectWorkloads implements upgrade.Checks.Connect.
-func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, _ fleetv1.CheckLocation) (*upgrade.CheckedCluster, error) {
+func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, in fleetv1.CheckLocation) (*upgrade.CheckedCluster, error) {
 	server := wc.Spec.ManagementCluster + "/" + wc.Spec.Cluster.Name
-	if h.env.workloadsOn(server) == WorkloadsUnreachable {
+	if in == fleetv1.InManagement {
+		server = wc.Spec.ManagementCluster
+	} else if h.env.workloadsOn(server) == WorkloadsUnreachable {
 		return nil, errors.New("the workload cluster is unreachable")
 	}
 	return &upgrade.CheckedCluster{Client: &apiClient{env: h.env, server: server, process: h.Process}, Close: func() {}}, nil
 }
 
-// triggerJobs is the model of the Job controller, the garbage collector and a kubelet.
+// triggerJobs is the model of the Job and TTL controllers, the garbage collector and a kubelet.
 func (e *Env) triggerJobs(k key, _ client.Object) {
 	if k.kind != "Job" {
 		return
@@ -83,8 +89,11 @@ func (e *Env) triggerJobs(k key, _ client.Object) {
 		if !exists && e.objects.get(pod) != nil {
 			e.put(pod, nil)
 		}
-		if !exists || len(job.Status.Conditions) > 0 {
+		if !exists {
 			return reconcile.Result{}, nil
+		}
+		if len(job.Status.Conditions) > 0 {
+			return reconcile.Result{RequeueAfter: e.expireJob(k, job)}, nil
 		}
 		if left := job.CreationTimestamp.Add(jobTime).Sub(e.Clock.Now()); left > 0 {
 			return reconcile.Result{RequeueAfter: left}, nil
@@ -101,6 +110,19 @@ func (e *Env) triggerJobs(k key, _ client.Object) {
 		e.put(k, job)
 		return reconcile.Result{}, nil
 	})
+}
+
+// expireJob deletes a finished Job after its TTL, and returns how much of that is left.
+func (e *Env) expireJob(k key, job *batchv1.Job) time.Duration {
+	ttl := job.Spec.TTLSecondsAfterFinished
+	if ttl == nil {
+		return 0
+	}
+	left := job.CreationTimestamp.Add(jobTime + time.Duration(*ttl)*time.Second).Sub(e.Clock.Now())
+	if left <= 0 {
+		e.put(k, nil)
+	}
+	return max(left, 0)
 }
 
 // checkLeftovers returns the CheckRuns and the Jobs that exist.

@@ -26,7 +26,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 		result = got
 		return err
 	}
-	job := func(c *builtin.Cluster) error { return keep(checkJob(ctx, c, s)) }
+	job := func(c *builtin.Cluster) error { return keep(checkJob(ctx, c, s, now)) }
 	switch spec := s.spec; {
 	case s.run.Status.Job != nil:
 		err = r.inCluster(ctx, s, s.run.Status.Job.In, fleetv1.WorkloadAccessRunJobs, job)

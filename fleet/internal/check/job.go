@@ -26,6 +26,9 @@ import (
 // runLabel has the UID of the CheckRun that a Job belongs to.
 const runLabel = "fleet.windlass.dev/check-run"
 
+// jobTTL is how long a cluster keeps a finished Job that the hub has not deleted, and so how long the hub has to read its result.
+const jobTTL = 24 * time.Hour
+
 // A Job takes these steps, each after the previous one is stored in the run: record it, create it, record that it exists, record its
 // result, delete it. Its name is fixed, so a step that is repeated after a crash finds it.
 
@@ -54,7 +57,7 @@ func running(job fleetv1.CheckJob, format string, args ...any) builtin.Result {
 }
 
 // checkJob takes the next step of a Job up to its result.
-func checkJob(ctx context.Context, c client.Client, s subject) (builtin.Result, error) {
+func checkJob(ctx context.Context, c client.Client, s subject, now time.Time) (builtin.Result, error) {
 	recorded := s.run.Status.Job
 	if recorded == nil {
 		_, err := readCronJob(ctx, c, s.spec.Job.CronJob)
@@ -66,6 +69,8 @@ func checkJob(ctx context.Context, c client.Client, s subject) (builtin.Result, 
 	switch {
 	case apierrors.IsNotFound(err) && recorded.Created:
 		return final(fleetv1.CheckUnknown, "Job %s was deleted before its result was recorded", key), nil
+	case apierrors.IsNotFound(err) && now.Sub(fleetv1.Instant(s.run.Status.StartedAt)) >= jobTTL:
+		return final(fleetv1.CheckUnknown, "Job %s does not exist, but may have run and expired", key), nil
 	case apierrors.IsNotFound(err):
 		cron, err := readCronJob(ctx, c, recorded.CronJob)
 		if err != nil {
@@ -131,8 +136,8 @@ func newJob(cron *batchv1.CronJob, key client.ObjectKey, s subject) *batchv1.Job
 	}
 	deadline := int64(s.spec.TimeoutOrDefault() / time.Second)
 	spec.ActiveDeadlineSeconds = new(min(deadline, *cmp.Or(spec.ActiveDeadlineSeconds, &deadline)))
-	// A TTL could delete the result before it is read, and OnFailure deletes the Pod that proves a failure.
-	spec.TTLSecondsAfterFinished, spec.Suspend, pod.Spec.RestartPolicy = nil, nil, corev1.RestartPolicyNever
+	// A shorter TTL could delete the result before it is read, and OnFailure deletes the Pod that proves a failure.
+	spec.TTLSecondsAfterFinished, spec.Suspend, pod.Spec.RestartPolicy = new(int32(jobTTL/time.Second)), nil, corev1.RestartPolicyNever
 	if spec.BackoffLimit == nil && spec.BackoffLimitPerIndex == nil {
 		spec.BackoffLimit = new(int32(0))
 	}

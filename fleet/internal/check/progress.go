@@ -21,11 +21,14 @@ const (
 
 // dueAt is when a run is evaluated next.
 func dueAt(s *fleetv1.CheckRunStatus) time.Time {
-	if s.ObservedAt == nil || s.Running && s.Job != nil && !s.Job.Created {
+	if s.ObservedAt == nil || s.Running && awaitsJob(s) {
 		return time.Time{}
 	}
 	return s.ObservedAt.Add(min(max(s.ObservedAt.Sub(fleetv1.Instant(s.Since))/4, minInterval), maxInterval).Truncate(time.Second))
 }
+
+// awaitsJob reports whether a run has recorded a Job, and has not seen it yet.
+func awaitsJob(s *fleetv1.CheckRunStatus) bool { return s.Job != nil && !s.Job.Created }
 
 // advance returns the status of a run after an evaluation that started at now.
 func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, now time.Time) fleetv1.CheckRunStatus {
@@ -33,12 +36,13 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 	now = now.Truncate(time.Second)
 	started, since := cmp.Or(fleetv1.Instant(was.StartedAt), now), now
 	switch gap := now.Sub(cmp.Or(fleetv1.Instant(was.ObservedAt), now)); {
+	case gap > maxGap && awaitsJob(was): // checkJob needs the earliest time at which the Job may have been created
 	case gap > maxGap:
 		started = started.Add(gap)
 	case was.Result == next.Result:
 		since = cmp.Or(fleetv1.Instant(was.Since), now)
 	}
-	if was.Job == nil && next.Job != nil || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
+	if next.Job != nil && (was.Job == nil || *was.Job != *next.Job) || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
 		started = now
 	}
 	if next.Job = cmp.Or(next.Job, was.Job); next.APIServers == nil {

@@ -21,7 +21,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -33,6 +32,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -45,8 +45,6 @@ const (
 	retryDelay = time.Second
 	// keepManual is how long a manual run is kept after its result.
 	keepManual = 10 * time.Minute
-	// deleteJobWithin is how long after its result the deletion of a Job is tried.
-	deleteJobWithin = time.Hour
 	// notifyEvery limits the notifications about one check of one rollout.
 	notifyEvery = 10 * time.Minute
 )
@@ -66,6 +64,7 @@ type Reconciler struct {
 	Connect func(*fleetv1.WorkloadCluster, fleetv1.CheckLocation) (*builtin.Cluster, error)
 
 	limits limits
+	jobs   knownJobs
 	// notified has the time of the last notification by rollout and check.
 	notified sync.Map
 }
@@ -90,14 +89,26 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 // Reconcile evaluates a run if that is due, and deletes it once nothing needs it.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	run := &fleetv1.CheckRun{}
-	if err := r.Hub.Get(ctx, req.NamespacedName, run); err != nil {
-		return reconcile.Result{}, client.IgnoreNotFound(err)
+	if err := r.Hub.Get(ctx, req.NamespacedName, run); client.IgnoreNotFound(err) != nil {
+		return reconcile.Result{}, err
+	}
+	retry, err := r.removeOrphanedJobs(ctx, req.NamespacedName, run.UID)
+	if err != nil || run.Name == "" {
+		return reconcile.Result{RequeueAfter: retry}, err
+	}
+	if run.Status.Job != nil {
+		if _, err := r.rememberJob(ctx, run); err != nil {
+			return reconcile.Result{}, err
+		}
 	}
 	wait, err := r.step(ctx, run)
 	if errors.Is(err, errBusy) || apierrors.IsConflict(err) {
 		return reconcile.Result{RequeueAfter: retryDelay}, nil
 	}
-	return reconcile.Result{RequeueAfter: wait}, client.IgnoreNotFound(err)
+	if client.IgnoreNotFound(err) != nil {
+		return reconcile.Result{}, err
+	}
+	return reconcile.Result{RequeueAfter: ratelimit.Soonest(wait, retry)}, nil
 }
 
 func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Duration, error) {
@@ -105,50 +116,66 @@ func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Dura
 	if s.Done && s.Job != nil {
 		return r.removeJob(ctx, run, now)
 	}
-	ro, needed, err := r.isNeeded(ctx, run)
+	ro, demand, err := r.demandFor(ctx, run)
 	switch {
 	case err != nil:
 		return 0, err
-	case !s.Done && (needed || s.Job != nil && !s.Overdue):
+	case !s.Done && (demand == needed || s.Job != nil && !s.Overdue):
 		if wait := dueAt(s).Sub(now); wait > 0 {
 			return wait, nil
 		}
 		return 0, r.evaluateAndReport(ctx, run, ro, now) // the event of the write triggers the next reconcile
+	case s.Job != nil && demand == obsolete:
+		return r.removeJob(ctx, run, now)
+	case s.Job != nil:
+		return ratelimit.MaxRequeue, nil // no event reports the end of its ClusterUpgrade
 	case ro != nil:
 		return 0, nil
-	case s.Job != nil:
-		return r.removeJob(ctx, run, now)
 	case run.Spec.Rollout == nil && now.Before(fleetv1.Instant(s.ObservedAt).Add(keepManual)):
 		return s.ObservedAt.Add(keepManual).Sub(now), nil
 	}
 	return 0, objects.Delete(ctx, r.Hub, run)
 }
 
-// isNeeded reports whether something waits for the result of a run. The Rollout is nil if the run has none that continues.
-func (r *Reconciler) isNeeded(ctx context.Context, run *fleetv1.CheckRun) (*fleetv1.Rollout, bool, error) {
+// demand is whether something waits for the result of a run.
+type demand int
+
+const (
+	needed demand = iota
+	// suspended runs may be needed again.
+	suspended
+	obsolete
+)
+
+// demandFor also returns the Rollout of a run; nil if it has none that continues.
+func (r *Reconciler) demandFor(ctx context.Context, run *fleetv1.CheckRun) (*fleetv1.Rollout, demand, error) {
 	spec, ro, cu := &run.Spec, &fleetv1.Rollout{}, &fleetv1.ClusterUpgrade{}
 	if spec.Rollout == nil {
-		return nil, true, nil
+		return nil, needed, nil
 	}
 	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: spec.Rollout.Name}, ro); client.IgnoreNotFound(err) != nil {
-		return nil, false, err
+		return nil, suspended, err
 	}
 	if ro.UID != spec.Rollout.UID || ro.Status.EndedAt != nil {
-		r.notified.Delete(string(spec.Rollout.UID) + spec.Check)
-		return nil, spec.At == fleetv1.Finally && !spec.Stopped, nil
+		if r.notified.Delete(string(spec.Rollout.UID) + spec.Check); spec.At == fleetv1.Finally && !spec.Stopped {
+			return nil, needed, nil
+		}
+		return nil, obsolete, nil
+	}
+	if runs.IsOfUpgrade(run) {
+		err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: spec.ClusterUpgrade}, cu)
+		if err != nil || cluster.Final(policy.ClusterPhase(cu.Status.Phase)) {
+			return ro, obsolete, client.IgnoreNotFound(err)
+		}
 	}
 	if spec.Stopped || !slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.Name == spec.Check }) {
-		return ro, false, nil
+		return ro, suspended, nil
 	}
-	if !runs.IsOfUpgrade(run) {
-		return ro, true, nil
-	}
-	err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: spec.ClusterUpgrade}, cu)
-	return ro, err == nil && !cluster.Final(policy.ClusterPhase(cu.Status.Phase)), client.IgnoreNotFound(err)
+	return ro, needed, nil
 }
 
 func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRun, ro *fleetv1.Rollout, now time.Time) error {
-	if job := run.Status.Job; job != nil && !job.Created { // with a stale cache, a Job that was deleted after its result would run again
+	if awaitsJob(&run.Status) { // with a stale cache, a Job that was deleted after its result would run again
 		live := &fleetv1.CheckRun{}
 		if err := r.Live.Get(ctx, client.ObjectKeyFromObject(run), live); err != nil || live.ResourceVersion != run.ResourceVersion {
 			return err
@@ -183,26 +210,4 @@ func (r *Reconciler) notify(ro *fleetv1.Rollout, c policy.Check, now time.Time) 
 	}
 	r.Events.Eventf(ro, nil, corev1.EventTypeWarning, "Check"+string(c.Result), "Checking", "%s (%s): %s. For the next step, run windlass status %s -n %s",
 		about, c.At, c, ro.Spec.Policy.Name, ro.Namespace)
-}
-
-// removeJob deletes the Job of a run that has ended, and then forgets it.
-func (r *Reconciler) removeJob(ctx context.Context, run *fleetv1.CheckRun, now time.Time) (time.Duration, error) {
-	limited, cancel := context.WithTimeout(ctx, builtin.Timeout)
-	defer cancel()
-	s, err := readSubject(ctx, r.Hub, run)
-	if err == nil {
-		err = r.inCluster(limited, s, run.Status.Job.In, fleetv1.WorkloadAccessRunJobs, func(c *builtin.Cluster) error { return deleteJob(limited, c, run) })
-	}
-	switch {
-	case errors.Is(err, errBusy):
-		return 0, err
-	case err != nil && now.Sub(fleetv1.Instant(run.Status.ObservedAt)) < deleteJobWithin:
-		return maxInterval, nil
-	case err != nil:
-		log.FromContext(ctx).Error(err, "the Job of a check could not be deleted", "job", jobKey(run, run.Status.Job.CronJob), "cluster", s.path())
-	}
-	next := *run.Status.DeepCopy()
-	next.Job, next.Done, next.Running = nil, true, false
-	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, next, client.MergeFromWithOptimisticLock{})
-	return 0, err
 }
