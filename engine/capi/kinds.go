@@ -37,7 +37,10 @@ const (
 	DeferAnnotation = "topology." + Group + "/defer-upgrade"
 	// DeferredByWindlass is its value where Windlass has set it.
 	DeferredByWindlass = "windlass"
-	// holdSequenceAnnotation does the same for the pool and all after it.
+	// SkipVersionCheckAnnotation on a Cluster, with any value, makes Cluster API's webhook accept any spec.topology.version. Windlass
+	// never sets it.
+	SkipVersionCheckAnnotation = "unsafe.topology." + Group + "/disable-update-version-check"
+	// holdSequenceAnnotation is like DeferAnnotation, for the pool and all after it.
 	holdSequenceAnnotation = "topology." + Group + "/hold-upgrade-sequence"
 )
 

@@ -116,6 +116,7 @@ func (replacement) progress(s snapshot, o Owner) Step {
 		return step
 	}
 	step.CurrentMachine = cmp.Or(s.Replacement.Blocker.Machine, o.ID())
+	step.Message += s.Replacement.Reminder
 	return s.Replacement.Blocker.explain(step)
 }
 
@@ -269,7 +270,7 @@ func (replacement) remarks(s snapshot) string {
 	if len(behind) > 0 {
 		text += "; not upgraded: " + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are"
 	}
-	return text
+	return text + s.Replacement.Reminder
 }
 
 // nextMachine names only the node group, since Cluster API chooses among its machines.

@@ -11,6 +11,8 @@ type Replacement struct {
 	TopologyPending bool
 	// PoolsCoOwned means that DisownPools is due.
 	PoolsCoOwned bool
+	// Reminder is added to messages once the version is written. It asks to undo what was needed only for that write.
+	Reminder string
 	// StableHealth is the health of the cluster without machines that are being added or removed.
 	StableHealth Verdict
 	// Reverted is the ID of a node group whose version, template or class was changed after the hub wrote it.

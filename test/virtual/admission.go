@@ -57,7 +57,9 @@ func (e *Env) validateTopology(ctx context.Context, k key, before, after *unstru
 			"Cluster topology has not been fully validated. Please take a look at the ClusterClass status", k.namespace, name))
 	}
 	from, to := text(before, "spec", "topology", "version"), text(after, "spec", "topology", "version")
-	switch {
+	switch _, unchecked := after.GetAnnotations()[capi.SkipVersionCheckAnnotation]; {
+	case unchecked:
+		warn(ctx, fmt.Sprintf("Skipping version validation for Cluster because annotation %q is set.", capi.SkipVersionCheckAnnotation))
 	case from == to:
 		return ""
 	case utilversion.MustParseSemantic(to).LessThan(utilversion.MustParseSemantic(from)):

@@ -113,9 +113,9 @@ func (d *Diagnosis) clusters(in report.Input) {
 	f := fleetOf(in)
 	for i := range in.WorkloadClusters {
 		wc := &in.WorkloadClusters[i]
-		for _, h := range report.HoldsOf(wc) {
-			d.toDo(h.Command, "cluster %s: an upgrade has stopped, and %s; retry it, start a new rollout, or release the hold in the management cluster",
-				h.Cluster, h.Describe())
+		for _, h := range in.Holds(wc) {
+			d.toDo(h.Command, "cluster %s: an upgrade has stopped, and %s; retry it, start a new rollout, or release the hold in the management "+
+				"cluster. %s", h.Cluster, h.Describe(), h.Effect())
 		}
 		why := f.whyNot(wc)
 		if why.Reason == "" {

@@ -6,6 +6,7 @@ package report
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -24,6 +25,8 @@ type Input struct {
 	Policies           []fleetv1.RolloutPolicy
 	Rollouts           []fleetv1.Rollout
 	ClusterUpgrades    []fleetv1.ClusterUpgrade
+	// Catalogs are optional. They tell whether the release of a hold would install a blocked version.
+	Catalogs []fleetv1.VersionCatalog
 }
 
 // Load reads the hub's objects of a namespace; an empty one reads all. It writes nothing and reads no member.
@@ -52,5 +55,16 @@ func Load(ctx context.Context, hub client.Reader, namespace string) (Input, erro
 	return Input{
 		Namespace: namespace, ManagementClusters: members.Items, WorkloadClusters: clusters.Items,
 		Policies: policies.Items, Rollouts: rollouts.Items, ClusterUpgrades: upgrades.Items,
+		Catalogs: catalogsForHolds(ctx, hub, namespace, clusters.Items),
 	}, nil
+}
+
+// catalogsForHolds reads the catalogs if a cluster has a hold. A user who may not read them gets a warning without the catalog's name.
+func catalogsForHolds(ctx context.Context, hub client.Reader, namespace string, clusters []fleetv1.WorkloadCluster) []fleetv1.VersionCatalog {
+	var catalogs fleetv1.VersionCatalogList
+	held := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return len(wc.Status.Holds) > 0 })
+	if !held || hub.List(ctx, &catalogs, client.InNamespace(namespace)) != nil {
+		return nil
+	}
+	return catalogs.Items
 }

@@ -63,7 +63,7 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 	if missing, err := missingLater(ctx, u, outdated); err != nil || missing != "" {
 		return missing, err
 	}
-	return dryRun(ctx, u, outdated)
+	return refusalOfWrite(ctx, u, outdated)
 }
 
 // unable returns why a node group must not get the target; empty if it may.

@@ -29,6 +29,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 		// Releasing holds after the verification makes the topology stale once more, without any effect on machines.
 		TopologyPending: o.Together && (c.Topology.Failed() || c.Topology.Stale && o.ProvenSince.IsZero()),
 		PoolsCoOwned:    c.PoolsCoOwned,
+		Reminder:        reminder(c),
 		StableHealth:    method.Verdict(remaining.StableHealth()),
 		LastProgressAt:  fleetv1.Instant(u.Object.Status.LastProgressAt),
 	}

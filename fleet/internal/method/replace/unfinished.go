@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+)
+
+// Cluster API's webhook refuses another spec.topology.version until all pools have the current one, and blames a pending hook first.
+// Its topology controller does not need that: it moves deferred pools straight to the newest version. It does wait for a pool that has
+// machines of two versions, before it upgrades the control plane again.
+
+// refusalOfWrite returns why the next write cannot be made. Where the holds of an earlier upgrade are the cause, it names the choices.
+func refusalOfWrite(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
+	state, c := u.State, u.State.Cluster
+	if c.Class == "" || outdated[0].versionWritten() || !state.HasTopology(state.Owners[0]) {
+		return dryRun(ctx, u, outdated)
+	}
+	earlier, next := c.TopologyVersion, outdated[0].observed.Version
+	if i := slices.IndexFunc(state.Owners, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }); i >= 0 {
+		return fmt.Sprintf("an earlier upgrade stopped while %s was being upgraded to %s. Cluster API has no safe way to start %s before "+
+			"that pool has finished. Either skip this cluster, or release the hold of that pool alone, which installs %[2]s on its "+
+			"remaining machines even if that version is blocked: windlass status has the command", state.Owners[i].ID(), earlier, next), nil
+	}
+	why, err := dryRun(ctx, u, outdated)
+	deferred := func(g workload.NodeGroup) bool { return state.HoldOn(g).Any() && !state.HasTopology(g) }
+	if why == "" || skipsVersionCheck(c) || !slices.ContainsFunc(state.Owners, deferred) {
+		return why, err
+	}
+	return fmt.Sprintf("an earlier upgrade to %s stopped before the workers, and Cluster API refuses another version until they have it. "+
+		"To upgrade them straight to %s, turn off that check until the hub has written the version, in the management cluster: %s=. "+
+		"Releasing their hold instead installs %[1]s on them, even if that version is blocked", earlier, next, annotateCommand(c)), nil
+}
+
+func pausedHalfway(state workload.ClusterState, g workload.NodeGroup) bool {
+	old := func(m capi.Machine) bool { return !g.HasVersion(m) && !m.Deleting }
+	return state.HoldOn(g).Paused && !g.Deleting && state.HasTopology(g) && slices.ContainsFunc(state.MachinesOf(g), old)
+}
+
+func skipsVersionCheck(c capi.Cluster) bool {
+	_, skips := c.Annotations[capi.SkipVersionCheckAnnotation]
+	return skips
+}
+
+// annotateCommand sets the annotation if "=" is appended, and removes it with "-".
+func annotateCommand(c capi.Cluster) string {
+	return fmt.Sprintf("kubectl annotate clusters.%s %s -n %s %s", capi.Group, c.Name, c.Namespace, capi.SkipVersionCheckAnnotation)
+}
+
+// reminder asks to turn the version check on again, which the hub may not do itself; empty if it is on.
+func reminder(c capi.Cluster) string {
+	if c.Class == "" || !skipsVersionCheck(c) {
+		return ""
+	}
+	return "; Cluster API does not check the versions of this Cluster until you run " + annotateCommand(c) + "-"
+}
