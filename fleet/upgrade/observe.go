@@ -188,7 +188,9 @@ func hasProgressed(cu *fleetv1.ClusterUpgrade, owners []cluster.Owner) bool {
 		done -= int(o.Done)
 	}
 	for _, o := range owners {
-		done += o.Verified()
+		if !o.Gone {
+			done += o.Verified()
+		}
 	}
 	return done > 0
 }

@@ -120,3 +120,16 @@ func TestAnUpgradeOfWorkersEndsWhenAllPoolsAreDeleted(t *testing.T) {
 	f.Owner(mgmt, "eu").DeletePool(machineDeployment, "eu-md")
 	f.await(10*time.Minute, "eu", "^Succeeded UpgradedElsewhere")
 }
+
+func TestTheTemplateOfAPoolThatIsBeingDeletedDoesNotMatter(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1, 1}})
+	freeze := f.freeze()
+	f.apply(replaceWith("good"))
+	f.Run(time.Minute)
+	f.EditNode("eu-md2-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
+	f.Owner(mgmt, "eu").DeletePool(machineDeployment, "eu-md2")
+	f.SetField(mgmt, machineDeployment, "eu-md2", "bad", "spec", "template", "spec", "infrastructureRef", "name")
+	f.Delete(freeze)
+	f.await(20*time.Minute, "eu", "^Succeeded Proven")
+}

@@ -86,7 +86,7 @@ func cannotWork(ctx context.Context, u method.Upgrade, outdated []group) (string
 		return "", nil
 	}
 	target := observe.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
-	if w := observe.ReplacementRefusal(new(inventory.Status("", u.State)), target); w.Reason != "" {
+	if w := observe.ReplacementRefusal(new(inventory.Status("", u.State.WithoutDeletedPools())), target); w.Reason != "" {
 		return w.Message, nil
 	}
 	for _, g := range outdated {

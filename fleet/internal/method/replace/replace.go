@@ -50,7 +50,8 @@ func (Method) Start(ctx context.Context, u method.Upgrade, of workload.NodeGroup
 		return release(ctx, u, of)
 	}
 	wanted := g.wanted()
-	if pools := inventory.Status("", u.State).Pools; len(pools) > 1 && !g.ControlPlane && u.Object.Spec.ClusterAPI.Templates.SharedByPools() {
+	pools := inventory.Status("", u.State.WithoutDeletedPools()).Pools
+	if len(pools) > 1 && !g.ControlPlane && u.Object.Spec.ClusterAPI.Templates.SharedByPools() {
 		wanted.PreviousTemplate, _ = observe.CommonTemplate(pools)
 	}
 	return u.Writer.Replace(ctx, u.State.Cluster, g.writable(), wanted)
