@@ -56,6 +56,9 @@ func canaryLost(s *snapshot) *state {
 		if c.Phase == Removed {
 			return s.halt(ReasonCanaryRemoved, "canary %s no longer exists", c.Path)
 		}
+		if c.Phase == Ineligible {
+			return s.halt(ReasonCanaryFailed, "canary %s is no longer eligible: %s", c.Path, c.howItFailed())
+		}
 		return s.halt(ReasonCanaryFailed, "canary %s failed: %s", c.Path, c.howItFailed())
 	}
 	return nil
@@ -96,7 +99,7 @@ func nothingProven(s *snapshot) *state {
 			"%s. Resume to accept that as evidence for the others", w.Name,
 			w.paths(func(c *Cluster) bool { return c.Phase == Succeeded }))
 	}
-	return s.halt(ReasonNothingProven, "wave %s ended without a success: %d failed, %d skipped or removed", w.Name,
+	return s.halt(ReasonNothingProven, "wave %s ended without a success: %d failed, %d skipped, removed or ineligible", w.Name,
 		w.failed, w.skipped+w.gone)
 }
 

@@ -89,11 +89,12 @@ func finished(s *snapshot) *state {
 		sum.failed += w.failed
 		sum.skipped += w.skipped + w.gone
 		sum.failedBefore += w.failedBefore
+		sum.overtaken += w.overtaken
 	}
 	message := fmt.Sprintf("%d of %d clusters succeeded", sum.succeeded, sum.clusters) + s.skippedText()
 	switch left := sum.clusters - sum.final(); {
-	case sum.clusters == 0:
-		return &state{PhaseSucceeded, ReasonNothingToDo, "no cluster needed this target"}
+	case sum.clusters == sum.overtaken:
+		return &state{PhaseSucceeded, ReasonNothingToDo, "no cluster needed this target" + s.skippedText()}
 	case left > 0:
 		return &state{
 			PhaseCompletedWithFailures, ReasonClustersNotUpgraded,
@@ -114,18 +115,22 @@ func finished(s *snapshot) *state {
 	return &state{PhaseSucceeded, ReasonSucceeded, message}
 }
 
-// skippedText is the end of a message that names the skipped clusters; empty if there are none.
+// skippedText is the end of a message that names the skipped clusters and those that are past the target; empty if there are none.
 func (s *snapshot) skippedText() string {
+	return s.listed(Skipped, "skipped") + s.listed(Ineligible, "already newer than the target")
+}
+
+func (s *snapshot) listed(phase ClusterPhase, label string) string {
 	var paths []string
 	for i := range s.Clusters {
-		if s.Clusters[i].Phase == Skipped {
+		if s.Clusters[i].Phase == phase {
 			paths = append(paths, s.Clusters[i].Path)
 		}
 	}
 	if len(paths) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", %d skipped (%s)", len(paths), JoinNames(paths))
+	return fmt.Sprintf(", %d %s (%s)", len(paths), label, JoinNames(paths))
 }
 
 func paused(s *snapshot) *state {

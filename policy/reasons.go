@@ -286,7 +286,7 @@ var (
 	ReasonMinorUpgradeNotAllowed = declare(OfIneligible, string(version.MinorNotAllowed), NoWait,
 		"it would change its minor version, and the policy does not allow that")
 	ReasonDowngrade = declare(OfIneligible, string(version.Downgrade), NoWait,
-		"it is newer than the target")
+		"it is newer than the target, if only by its patch or build. That is checked again before each write")
 	ReasonSkewTooWide = declare(OfIneligible, string(version.SkewTooWide), NoWait,
 		"control plane and workers would be too far apart, or a minor version would be skipped", ReleasesSlot)
 )

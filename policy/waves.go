@@ -31,6 +31,8 @@ type counts struct {
 	held int
 	// skipped were skipped by a person or withdrawn; gone no longer exist or turned out ineligible.
 	skipped, gone int
+	// overtaken are those of gone that had a newer version than the target when their turn came.
+	overtaken int
 	// failedBefore and goneBefore are those of failed and gone that no longer halt the rollout, since a person continued it.
 	failedBefore, goneBefore int
 	// proven are those of succeeded that show that the upgrade works (see Fleet.proves).
@@ -69,7 +71,10 @@ func (n *counts) add(c *Cluster, inFlight, forgiven bool) {
 		n.deferred++
 	case Skipped:
 		n.skipped++
-	case Removed, Ineligible:
+	case Ineligible:
+		n.gone++
+		n.overtaken++
+	case Removed:
 		n.gone++
 	case Pending, Progressing, Verifying, Holding, "":
 		if !inFlight && c.pending() {
@@ -147,7 +152,7 @@ func (s *snapshot) complete() bool {
 }
 
 // passed reports whether a wave is complete although this rollout has upgraded none of its clusters. If some were deferred or upgraded
-// by other means, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
+// by other means, or all are past the target, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
 // success. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
 func (s *snapshot) passed(w *wave) bool {
 	if w.failed > 0 || !w.ended(s.hours) {
@@ -155,6 +160,9 @@ func (s *snapshot) passed(w *wave) bool {
 	}
 	earlier := len(s.Proven) > 0 || slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.proven > 0 })
 	if w.deferred+w.succeeded == 0 {
+		if w.overtaken == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
+			return true
+		}
 		return !w.Canary && (w.each(s.forgiven) || earlier && w.each(func(c *Cluster) bool { return c.Skip }))
 	}
 	return earlier && !w.Canary || w.deferred == 0 && s.notStarted == 0

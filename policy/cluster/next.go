@@ -10,7 +10,7 @@
 //	unreachable.go  its management cluster does not answer, may not be written to, or another rollout drives the cluster
 //	deferral.go     its owner asks to wait
 //	begin.go        it is not begun: paused, not healthy, upgraded by somebody else, …
-//	skew.go         its versions do not allow the next upgrade
+//	guard.go        its versions do not allow the next upgrade
 //	stop.go         it is begun, and no further machine begins: held, or its window is over
 //	blocked.go      it is begun, and was kept from going on for ten minutes: it is deferred
 //	gap.go          it is stopped, and a pool still replaces a machine that is already deleted
@@ -107,6 +107,9 @@ func (s snapshot) next() Step {
 	}
 	if ended {
 		return s.cleanUp(s.stored(false), s.stored(true))
+	}
+	if step, found := s.overtaken(); found && s.Intent != policy.Withdraw {
+		return s.cleanUp(step, step)
 	}
 	if step, failed := s.failure(); failed {
 		return s.cleanUp(step, step)

@@ -32,6 +32,10 @@ type Owner struct {
 	Role       Role
 	// Target text and Version that its machines should reach.
 	Target, Version string
+	// SpecVersions are the versions in its spec and in the topology of its cluster, where new machines get them.
+	SpecVersions []string
+	// AnyPatch means that its provider chooses the patch version, whatever the target has.
+	AnyPatch bool
 	// Present, Deleting of the object.
 	Present, Deleting bool
 	// Gone means that it is a pool that was deleted or is being deleted, and needs no upgrade.

@@ -122,7 +122,7 @@ func (m Move) downgraded(upgraded []Version, target Version) (Version, bool) {
 		if v.Minors(target) > 0 {
 			return v, true
 		}
-		if v.Compare(target) > 0 {
+		if v.after(target) {
 			newer++
 			notFromChannel := m.Carried == CarriedByNone || newer == len(upgraded) && m.Carried != CarriedByAll
 			if m.Exact || notFromChannel {

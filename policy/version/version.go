@@ -191,3 +191,20 @@ func CompareReleases(a, b string) int {
 	}
 	return 0
 }
+
+// Downgrades reports whether target is older than current: by its minor version, by its patch, or by its build if both have one of
+// the same distribution. It is false if one of them cannot be read.
+func Downgrades(current, target string) bool {
+	from, to, ok := parseBoth(current, target)
+	return ok && from.after(to)
+}
+
+// after reports whether v is newer than other, if only by its build.
+func (v Version) after(other Version) bool {
+	if order := v.Compare(other); order != 0 || v.build == "" || other.build == "" {
+		return order > 0
+	}
+	name, numbers := splitBuild(v.build)
+	otherName, otherNumbers := splitBuild(other.build)
+	return name == otherName && slices.CompareFunc(numbers, otherNumbers, compareDigits) > 0
+}

@@ -345,3 +345,27 @@ func TestSpecFits(t *testing.T) {
 		}
 	}
 }
+
+func TestDowngrades(t *testing.T) {
+	for _, c := range []struct {
+		current, target string
+		want            bool
+	}{
+		{"v1.34.2", "v1.33.10", true},
+		{"v1.33.10", "v1.33.9", true},
+		{"v1.33.9", "v1.33.9-rc.1", true},
+		{"v1.33.4+rke2r10", "v1.33.4+rke2r9", true},
+		{"v1.33.4-k0s.1", "v1.33.4+k0s.0", true},
+		{"v1.34.0", "v1.33", true},
+		{"v1.33.9", "v1.33.9", false},
+		{"v1.33.9", "v1.33", false},
+		{"v1.33.4+rke2r9", "v1.33.5+rke2r1", false},
+		{"v1.33.4+k0s", "v1.33.4+k0s.0", false},
+		{"v1.33.4-gke.100", "v1.33.4", false},
+		{"", "v1.33.4", false},
+	} {
+		if got := version.Downgrades(c.current, c.target); got != c.want {
+			t.Errorf("Downgrades(%q, %q) = %t", c.current, c.target, got)
+		}
+	}
+}

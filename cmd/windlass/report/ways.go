@@ -84,6 +84,8 @@ func (ro Rollout) waysAfterHalt(resume string) []Way {
 	switch {
 	case failed && (byFailure || refused && reason != policy.ReasonCanaryRemoved):
 		ways = append(ways, retry(ro))
+	case byFailure && slices.ContainsFunc(ro.clusters(), func(c Cluster) bool { return c.Wave == fleetv1.WaveCanaries && c.Phase == string(fleetv1.UpgradeIneligible) }):
+		resume = "Continue with the other canaries:"
 	case byFailure:
 		resume = "The failed clusters have recovered. Continue:"
 	}
@@ -105,7 +107,7 @@ func (w Wave) refusesResume(reason string) bool {
 	case w.Phase != string(fleetv1.WaveHalted), w.Succeeded > 0:
 		return false
 	case w.Canary:
-		return has(policy.Failed, policy.Removed)
+		return has(policy.Failed, policy.Removed, policy.Ineligible)
 	}
 	ended := reason == policy.ReasonNothingProven || !has(policy.Pending, policy.Progressing, policy.Verifying, policy.Holding, policy.Deferred)
 	return ended && has(policy.Failed)

@@ -105,7 +105,7 @@ const (
 	UpgradeFailed UpgradePhase = "Failed"
 	// UpgradeDeferred means that the upgrade is postponed.
 	UpgradeDeferred UpgradePhase = "Deferred"
-	// UpgradeIneligible: decided at planning; listed, never a failure.
+	// UpgradeIneligible: decided at planning, or when the cluster has passed the target since; listed, never a failure.
 	UpgradeIneligible UpgradePhase = "Ineligible"
 	// UpgradeSkipped means that a user skipped the cluster, or that its upgrade was withdrawn.
 	UpgradeSkipped UpgradePhase = "Skipped"

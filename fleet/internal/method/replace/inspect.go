@@ -6,7 +6,6 @@ package replace
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -18,7 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Inspect finds out whether the next write would be accepted, and which client has reverted an earlier one.
@@ -70,11 +68,6 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 func (g group) unable() string {
 	if g.OnDelete {
 		return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate"
-	}
-	for _, runs := range append(slices.Sorted(maps.Keys(g.upgrade.State.Kubelets(g.NodeGroup))), g.Version) {
-		if g.Summary != nil && version.LaterMinor(runs, g.observed.Version) { // no webhook would refuse it
-			return fmt.Sprintf("%s has %s, and would be downgraded to %s: skip the cluster, or choose a newer target", g.ID(), runs, g.observed.Version)
-		}
 	}
 	return ""
 }

@@ -76,6 +76,8 @@ func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
 		o.Replacement.Marked = marks(u, g.target())
 		return g
 	}
+	o.AnyPatch = u.State.Provider().ChoosesPatch
+	o.SpecVersions = slices.DeleteFunc([]string{g.Version, u.State.Cluster.TopologyVersion}, func(v string) bool { return v == "" })
 	if g.Summary == nil {
 		g.machines = u.State.MachinesOf(g.NodeGroup)
 	} else if o.Summary = g.summarize(written); o.Held && o.HasVersion {

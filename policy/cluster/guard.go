@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// The guard applies the invariant Versions to a cluster as it is now, for both methods. Other policies and the cluster owner may have
+// changed it since it was planned. Time cannot fix a downgrade, so that ends the upgrade; for version skew it waits.
+
+// Guard returns why a node group must not get its target now; empty if it may. Next applies the same rules. A caller that has decided on
+// cached objects calls Guard with current ones, directly before the write.
+func (o Observation) Guard(id string, now time.Time) string {
+	s := newSnapshot(o, now)
+	next, found := find(s.turn, func(o Owner) bool { return o.ID() == id })
+	if !found {
+		return id + " is no longer part of the upgrade"
+	}
+	end, _ := s.overtaken()
+	return cmp.Or(s.deletedOrPaused().Message, end.Message, s.skewOf(next).Message)
+}
+
+// overtaken returns the end of an upgrade that would have to downgrade a node group.
+func (s snapshot) overtaken() (Step, bool) {
+	for _, o := range s.turn {
+		if newer := s.newerThanTarget(o); newer != "" && s.awaitsWrite(o) {
+			return Step{
+				Phase: policy.Ineligible, Reason: policy.ReasonDowngrade,
+				Message: fmt.Sprintf("%s, which is newer than the target %s; nothing is downgraded", newer, o.Version),
+			}, true
+		}
+	}
+	return Step{}, false
+}
+
+// awaitsWrite reports whether a node group cannot reach the target without a further write, or the engine is still to refresh a machine.
+func (s snapshot) awaitsWrite(o Owner) bool {
+	if !o.Present || o.Deleting || o.done() {
+		return false
+	}
+	if s.createsMachines() {
+		return !o.granted() && (o.open() || o.needsRefresh())
+	}
+	return o.needsRefresh()
+}
+
+// newerThanTarget describes the part of a node group that its target would downgrade; empty if there is none.
+func (s snapshot) newerThanTarget(o Owner) string {
+	newer := func(current string) bool {
+		return version.LaterMinor(current, o.Version) || !o.AnyPatch && version.Downgrades(current, o.Version)
+	}
+	for _, m := range o.Machines {
+		if newer(m.Kubelet) && !s.mayBeFromTarget(o, m) {
+			return fmt.Sprintf("machine %s runs %s", m.Name, m.Kubelet)
+		}
+	}
+	if runs, found := find(cmp.Or(o.Summary, &Summary{}).Versions, newer); found {
+		return fmt.Sprintf("%s runs %s", o.ID(), runs)
+	}
+	if spec, found := find(o.SpecVersions, newer); found {
+		return fmt.Sprintf("%s has version %s", o.ID(), spec)
+	}
+	return ""
+}
+
+// mayBeFromTarget reports whether the target itself can have installed the newer patch of a machine. A channel installs its latest
+// release, which may be newer than the version of the plan.
+func (s snapshot) mayBeFromTarget(o Owner, m Machine) bool {
+	if s.createsMachines() || version.LaterMinor(m.Kubelet, o.Version) {
+		return false
+	}
+	asNew := func(peer Machine) bool { return peer.Release == o.Target && version.Fits(peer.Kubelet, m.Kubelet) }
+	refreshed := o.Ours && (m.InFlight || m.Attempts > 0)
+	releasesRemoved := s.begun && !s.NotBefore.IsZero() // for refreshedAfter
+	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.has(asNew) })
+}
+
+func (s snapshot) createsMachines() bool { return s.Replaced || s.Method.Traits().CreatesMachines }
+
+// versionSkew is the wait of a cluster whose next node group would skip a minor version, or get too far from the others.
+func (s snapshot) versionSkew() policy.Waiting {
+	next, _ := s.turn.next()
+	return s.skewOf(next)
+}
+
+func (s snapshot) skewOf(next Owner) policy.Waiting {
+	target, err := version.Parse(next.Version)
+	switch {
+	case err != nil:
+		return policy.Waiting{} // no machine is verified for a version that cannot be read
+	case next.Role == ControlPlane:
+		return cmp.Or(skipsMinor(next, target, s.OtherKubelets[ControlPlane]), leavesWorkersBehind(target, s.versionsOf(Workers)))
+	}
+	return passesControlPlane(next, target, s.versionsOf(ControlPlane))
+}
+
+// skipsMinor is the wait of a control plane that is more than one minor version behind its target. others are the versions of its API
+// servers.
+func skipsMinor(o Owner, target version.Version, others []string) policy.Waiting {
+	for _, text := range append(o.versions(), others...) {
+		if v, err := version.Parse(text); err == nil && target.Minors(v) > 1 {
+			return waiting(policy.ReasonSkewTooWide, "%s is at %s: a control plane is upgraded to %s one minor version at a time", o.ID(), v, target)
+		}
+	}
+	return policy.Waiting{}
+}
+
+func leavesWorkersBehind(target version.Version, workers []string) policy.Waiting {
+	for _, text := range workers {
+		if v, err := version.Parse(text); err == nil && target.Minors(v) > version.MaxWorkerLag {
+			return waiting(policy.ReasonSkewTooWide,
+				"workers at %s would be more than %d minor versions older than a control plane at %s", v, version.MaxWorkerLag, target)
+		}
+	}
+	return policy.Waiting{}
+}
+
+// passesControlPlane is the wait of workers whose control plane is older than their target, or of an unknown version.
+func passesControlPlane(workers Owner, target version.Version, controlPlane []string) policy.Waiting {
+	for _, text := range controlPlane {
+		if v, err := version.Parse(text); err != nil || target.Minors(v) > 0 {
+			return waiting(policy.ReasonControlPlaneBehind, "%s at %s would be newer than the control plane, which runs %q",
+				workers.ID(), target, text)
+		}
+	}
+	return policy.Waiting{}
+}
+
+// versionsOf returns the versions of all nodes of a role, including those that are not upgraded.
+func (s snapshot) versionsOf(role Role) []string {
+	versions := slices.Clone(s.OtherKubelets[role])
+	for _, o := range s.all {
+		if o.Role == role {
+			versions = append(versions, o.versions()...)
+		}
+	}
+	return versions
+}
+
+// versions returns those that a node group runs, and those that its new machines would get.
+func (o Owner) versions() []string {
+	var versions []string
+	for _, m := range o.Machines {
+		versions = append(versions, m.Kubelet)
+	}
+	return slices.Concat(versions, cmp.Or(o.Summary, &Summary{}).Versions, o.SpecVersions)
+}
