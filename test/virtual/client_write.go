@@ -100,9 +100,9 @@ func (c *apiClient) write(verb string, o client.Object, patch []byte, do func(ke
 	return c.process.effect(verb+" "+k.kind, k.name, func() error {
 		if t, found := c.env.takeTimeout(c.server, Write{verb, k.kind, k.name, string(patch)}); found {
 			sent := o.DeepCopyObject().(client.Object)
-			return c.env.timeOut(t, func() { _ = do(k, sent) })
+			return c.env.timeOut(t, func() { _ = c.env.judged(k, t.Delay > 0, func() error { return do(k, sent) }) })
 		}
-		err := do(k, o)
+		err := c.env.judged(k, false, func() error { return do(k, o) })
 		if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
 			c.env.Conflicts++
 		}

@@ -51,6 +51,17 @@ func newFixture(t *testing.T, mc virtual.ManagementCluster, clusters ...virtual.
 		f.AddCluster(mgmt, c)
 	}
 	f.StartHub()
+	return f.judged()
+}
+
+// judged makes the test fail if Windlass violates an invariant.
+func (f *fixture) judged() *fixture {
+	violations := &f.StartJudge(mgmt).Violations
+	f.t.Cleanup(func() {
+		if len(*violations) > 0 {
+			f.t.Errorf("violations:\n%s", strings.Join(*violations, "\n"))
+		}
+	})
 	return f
 }
 
@@ -167,7 +178,7 @@ type crashPoint struct {
 
 func (p crashPoint) fork(t *testing.T) *fixture {
 	t.Helper()
-	return &fixture{Env: p.state.Fork(t), t: t, canary: p.state.canary}
+	return (&fixture{Env: p.state.Fork(t), t: t, canary: p.state.canary}).judged()
 }
 
 // crashPoints runs a scenario, and returns the different states before and after each write of the hub.

@@ -54,6 +54,7 @@ type ManagementCluster struct {
 	Unreachable string
 
 	timeouts []WriteTimeout
+	judge    *Judge
 }
 
 // AddManagementCluster registers a management cluster without clusters.

@@ -29,13 +29,15 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 		}
 	}
 	atLeast := func(object, what, got string) {
-		have, err := utilversion.ParseSemantic(got)
-		wanted := utilversion.MustParseSemantic(target.Version)
-		if err != nil || !have.GreaterThan(wanted) { // a newer version will do; the same one must have the same build
+		if _, err := utilversion.ParseSemantic(got); err != nil || CompareVersions(got, target.Version) <= 0 { // a newer version will do; the same one must have the same build
 			want(object, what, got, target.Version)
 		}
 	}
 	for _, g := range e.groupsOf(k) {
+		if _, listed := deferrals(cluster)[strings.TrimPrefix(g.object.GetName(), name+"-")]; deleting(g.object) ||
+			!listed && !g.isControlPlane() && specVersion(cluster) != "" {
+			continue // its owner has deleted it
+		}
 		want(g.object.GetName(), "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas()))
 		for _, m := range g.machines {
 			node := e.NodeState(m.GetName())

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// The judge spells out the annotations of docs/annotations.md, so that it shares no code with Windlass.
+const (
+	clusterNameLabel   = "cluster.x-k8s.io/cluster-name"
+	claimKey           = "fleet.windlass.dev/claim"
+	pausedKey          = "cluster.x-k8s.io/paused"
+	deferKey           = "topology.cluster.x-k8s.io/defer-upgrade"
+	skipRemediationKey = "cluster.x-k8s.io/skip-remediation"
+	requestKey         = "windlass.dev/in-place-upgrade-to"
+	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"
+	// byWindlass is the value of a pause or a deferral that is a hold.
+	byWindlass = "windlass"
+)
+
+// Judge checks the invariants of docs/laws.md at each write of Windlass to one management cluster, and at each refresh of its nodes. It
+// reads that cluster and the nodes, and of the hub only the retries that users have requested.
+type Judge struct {
+	// Closed returns what forbids a start at this instant, such as a closed window or a Freeze; empty if nothing does.
+	Closed func(Start) string
+	// Violations has a line for each, which names the invariant.
+	Violations []string
+
+	env    *Env
+	server string
+	// written is the last version that Windlass has written to each object.
+	written map[types.UID]writtenVersion
+}
+
+// Start is a write or a refresh with which Windlass makes a machine start its upgrade.
+type Start struct {
+	// Rollout is the name of the one that has claimed the cluster.
+	Cluster, Rollout, Version string
+}
+
+type writtenVersion struct {
+	version, holder string
+	at              time.Time
+}
+
+// StartJudge starts the judge of a management cluster. It wraps OnRefresh. A fork needs a judge of its own.
+func (e *Env) StartJudge(managementCluster string) *Judge {
+	j := &Judge{env: e, server: managementCluster, Closed: func(Start) string { return "" }, written: map[types.UID]writtenVersion{}}
+	mc, next := e.members[managementCluster], e.OnRefresh
+	mc.judge = j
+	e.members[managementCluster] = mc
+	e.OnRefresh = func(node, target string) {
+		j.refresh(node, target)
+		next(node, target)
+	}
+	return j
+}
+
+// judged makes a write by Windlass to an object, and shows it to the judge. A late write takes effect after its timeout.
+func (e *Env) judged(k key, late bool, write func() error) error {
+	j := e.members[k.server].judge
+	before, found := e.objects.get(k).(*unstructured.Unstructured)
+	if j == nil || j.env != e || !found {
+		return write()
+	}
+	was := j.view(cmp.Or(before.GetLabels()[clusterNameLabel], k.name))
+	err := write()
+	if after := e.objects.get(k); after != client.Object(before) {
+		next, _ := after.(*unstructured.Unstructured)
+		j.write(judgedWrite{before, cmp.Or(next, before), was, j.view(was.name)}, late)
+	}
+	return err
+}
+
+// judgedWrite is an object and its cluster before and after a write.
+type judgedWrite struct {
+	before, after *unstructured.Unstructured
+	was, is       clusterView
+}
+
+// finding is the text of a violation; empty if there is none.
+type finding struct {
+	invariant int
+	text      string
+}
+
+func (j *Judge) report(effect string, all ...finding) {
+	for _, f := range all {
+		if f.text != "" {
+			j.Violations = append(j.Violations, fmt.Sprintf("invariant %d: at %s %s: %s", f.invariant, j.env.Clock.Now().Format(time.TimeOnly), effect, f.text))
+		}
+	}
+}
+
+func (j *Judge) write(w judgedWrite, late bool) {
+	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
+	j.report(effect, finding{19, w.lowersSpec()}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
+	if late { // only the object itself is locked, so Windlass could not know the state of the others
+		return
+	}
+	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
+		finding{11, w.changesRunningRefresh()})
+	for _, version := range w.starts() {
+		j.start(effect, w.was, version)
+	}
+}
+
+func (j *Judge) refresh(node, target string) {
+	e := j.env
+	cluster, version := e.nodes[node].cluster, e.Releases[target]
+	if cluster.server != j.server || version == "" {
+		return
+	}
+	c, effect := j.view(cluster.name), "node "+node+" is refreshed to "+target
+	j.report(effect, finding{19, c.refreshBreaksVersions(node, version)}, finding{11, c.refreshIsUnsafe(node, target)})
+	if e.members[j.server].Refresh != fleetv1.RefreshProvider { // otherwise the request to the provider was the start
+		j.start(effect, c, version)
+	}
+}
+
+func (j *Judge) start(effect string, c clusterView, version string) {
+	holder, claimed := c.claim()
+	_, rollout, _ := strings.Cut(holder.Rollout, "/")
+	var why string
+	if closed := j.Closed(Start{c.name, rollout, version}); closed != "" {
+		why = "a machine starts although " + closed
+	}
+	j.report(effect, finding{10, why})
+	if c.paused() {
+		j.report(effect, finding{16, "a machine is released for its upgrade while the Cluster is paused"})
+	}
+	if !claimed {
+		j.report(effect, finding{2, "a machine starts without a claim"})
+	}
+}
+
+// rewritesVersion finds an upgrade that writes its version again after another client has reverted it.
+func (j *Judge) rewritesVersion(w judgedWrite) string {
+	version := specVersion(w.after)
+	if version == specVersion(w.before) {
+		return ""
+	}
+	holder, _ := w.was.claim()
+	last := j.written[w.before.GetUID()]
+	j.written[w.before.GetUID()] = writtenVersion{version, holder.String(), j.env.Clock.Now().Truncate(time.Second)}
+	retried := slices.ContainsFunc(List[*fleetv1.RolloutAction](j.env), func(a *fleetv1.RolloutAction) bool {
+		return a.Spec.Verb == fleetv1.VerbRetry && !a.CreationTimestamp.Time.Before(last.at)
+	})
+	if last.version != version || last.holder != holder.String() || retried {
+		return ""
+	}
+	return "another client has reverted " + version + ", and it is written again without a retry"
+}
