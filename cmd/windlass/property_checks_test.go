@@ -32,21 +32,23 @@ func (f *randomFleet) drawChecks() {
 	for _, point := range []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
 		if name := rapid.SampledFrom([]string{"", "workloads", "smoke"}).Draw(f.t, string(point)); name != "" {
 			f.checks = append(f.checks, fleetv1.PolicyCheck{Name: name, At: point})
+			f.note("check %s at %s", name, point)
 		}
 	}
 }
 
-func (f *randomFleet) addCheckEvents(events map[string]func()) {
+func (f *randomFleet) checkEvents() []fleetEvent {
 	if len(f.checks) == 0 {
-		return
+		return nil
 	}
 	set := func(state virtual.Workloads) func() {
-		return func() { pick(f, f.names("Cluster"), func(name string) { f.SetWorkloads(mgmt, name, state) }) }
+		return f.with(f.clusters, func(name string) { f.SetWorkloads(mgmt, name, state) })
 	}
-	for i := range 3 { // as likely as three other events
-		events[fmt.Sprint("break workloads ", i)], events[fmt.Sprint("disconnect workloads ", i)] = set(virtual.WorkloadsBroken), set(virtual.WorkloadsUnreachable)
+	return []fleetEvent{
+		{"break workloads", 6, set(virtual.WorkloadsBroken)},
+		{"disconnect workloads", 6, set(virtual.WorkloadsUnreachable)},
+		{"repair workloads", 2, set(virtual.WorkloadsAvailable)},
 	}
-	events["repair workloads"] = set(virtual.WorkloadsAvailable)
 }
 
 // judgeRun compares a result with the workload cluster, at the instant at which it is written.

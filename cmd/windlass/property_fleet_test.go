@@ -4,9 +4,7 @@
 package main
 
 import (
-	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"pgregory.net/rapid"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -23,115 +20,215 @@ import (
 
 const mgmt = "mgmt"
 
-// randomFleet is a hub with one management cluster, up to three clusters and the policy k8s.
+// randomFleet is a hub with one management cluster, and up to three clusters and policies.
 type randomFleet struct {
 	*virtual.Env
 
-	t       *rapid.T
-	replace bool
-	// targets are those of all rollouts, by name. verified has "<rollout> <cluster>" for each success that was judged.
-	targets  map[string]fleetv1.Target
+	t *rapid.T
+	// replace is the upgrade method. With builds, all clusters run RKE2.
+	replace, builds bool
+	judge           *virtual.Judge
+	stops           stops
+	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
+	rollouts map[string]knownRollout
 	verified map[string]bool
 	lies     []string
 	commands int
-	// checks are those of the policy. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
+	// checks are those of the policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
 	checks   []fleetv1.PolicyCheck
 	provenAt map[string]time.Time
+	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
+	failedAt, movedAt map[string]time.Time
+	repairedAt        time.Time
+	// starts counts the machines and node groups that Windlass has started, and addedPools the pools that owners have added.
+	starts, addedPools int
+}
+
+type knownRollout struct {
+	policy  string
+	target  fleetv1.Target
+	follows bool
 }
 
 // replacedKinds have a control plane of each shape.
 var replacedKinds = []string{virtual.Kubeadm, virtual.Kubeadm, virtual.Talos, virtual.K0s, virtual.Kamaji, virtual.GKE}
 
+// images are those beside the initial one.
+func (f *randomFleet) images() map[string]virtual.Image {
+	return map[string]virtual.Image{
+		"good": {}, "other": {}, "never-boots": {NeverBoots: true}, "old-kubelet": {Kubelet: f.release(virtual.InitialVersion)}, "broken-class": {BrokenClass: true},
+	}
+}
+
+// oneOf draws with equal probabilities, which the generators of rapid do not.
+func oneOf[T any](f *randomFleet, label string, all ...T) T {
+	return all[rapid.Custom(func(t *rapid.T) (n int) {
+		for range 12 {
+			if n *= 2; rapid.Bool().Draw(t, "bit") {
+				n++
+			}
+		}
+		return n * len(all) >> 12
+	}).Draw(f.t, label)]
+}
+
+// oneIn is true once in n draws.
+func (f *randomFleet) oneIn(n int, label string) bool {
+	return oneOf(f, label, append(make([]bool, n-1), true)...)
+}
+
+// pick calls a function with one of some things, if there are any.
+func pick[T any](f *randomFleet, all []T, do func(T)) {
+	if len(all) > 0 {
+		do(oneOf(f, "which", all...))
+	}
+}
+
+// note adds a line to the history of a case.
+func (f *randomFleet) note(format string, args ...any) {
+	f.t.Logf("%s > %s", f.Clock.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
+}
+
 func newRandomFleet(t *rapid.T) *randomFleet {
 	f := &randomFleet{
-		Env: virtual.New(t, fakeapi.Start), t: t, replace: rapid.IntRange(0, 2).Draw(t, "method") > 0,
-		targets: map[string]fleetv1.Target{}, verified: map[string]bool{},
+		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
+		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{},
 	}
-	f.OnChange, f.RefreshTime, f.RestartTime = f.judge, time.Minute, 3*time.Second
+	f.replace = !f.oneIn(3, "in place")
+	f.builds = f.replace && f.oneIn(4, "builds")
+	f.OnChange, f.RefreshTime, f.RestartTime = f.judgeResult, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
 	for _, risk := range []string{"stable", "candidate", "edge"} {
 		f.Releases["channel=1.34/"+risk] = "v1.34.2"
 	}
-	mc := virtual.ManagementCluster{OldPermissions: f.replace && rapid.IntRange(0, 3).Draw(t, "registration") == 3}
-	if !f.replace && rapid.Bool().Draw(t, "provider") {
-		mc.Refresh, mc.ProviderWinsRace = fleetv1.RefreshProvider, rapid.Bool().Draw(t, "provider wins race")
+	mc := virtual.ManagementCluster{OldPermissions: f.replace && f.oneIn(4, "old registration")}
+	if !f.replace && !f.oneIn(3, "k8sd") {
+		mc.Refresh, mc.ProviderWinsRace = fleetv1.RefreshProvider, f.oneIn(2, "provider wins race")
 	}
+	f.note("management cluster %+v", mc)
 	f.AddManagementCluster(mgmt, mc)
-	for name, image := range map[string]virtual.Image{
-		"good": {}, "other": {}, "never-boots": {NeverBoots: true}, "old-kubelet": {Kubelet: virtual.InitialVersion}, "broken-class": {BrokenClass: true},
-	} {
-		f.AddImage(mgmt, name, image)
+	f.judge = f.StartJudge(mgmt)
+	f.judge.Closed = f.closed
+	for _, name := range []string{"good", "other", "never-boots", "old-kubelet", "broken-class"} {
+		f.AddImage(mgmt, name, f.images()[name])
 	}
-	for i := range rapid.IntRange(1, 3).Draw(t, "clusters") {
-		c := virtual.Cluster{
-			Name: fmt.Sprint("eu-", i+1), ControlPlane: rapid.SampledFrom([]int{1, 3}).Draw(t, "control plane"),
-			Pools: rapid.SliceOfN(rapid.IntRange(1, 2), 1, 2).Draw(t, "pools"), Class: f.replace && rapid.Bool().Draw(t, "class"),
-		}
-		if i == 1 && rapid.Bool().Draw(t, "newer") {
-			c.Version = "v1.34.0"
-		}
-		if f.replace {
-			c.Kind = rapid.SampledFrom(replacedKinds).Draw(t, "provider")
-		}
-		if f.replace || i == 2 {
-			c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(t, "MachinePools"), rapid.Bool().Draw(t, "with Machines")
-		}
-		f.AddCluster(mgmt, c)
+	for i := range oneOf(f, "clusters", 1, 1, 1, 2, 2, 3) {
+		f.drawCluster(i)
+	}
+	if !f.replace && f.oneIn(2, "slow nodes") {
+		f.slowDown(f.Nodes()...)
 	}
 	f.drawChecks()
+	f.drawStops()
 	f.StartHub()
-	f.createPolicy()
+	for range oneOf(f, "policies", 1, 1, 2) {
+		f.addPolicy()
+	}
 	return f
 }
 
-// drawTarget draws a target with one version, or sometimes with two.
+func (f *randomFleet) drawCluster(i int) {
+	c := virtual.Cluster{
+		Name: fmt.Sprint("eu-", i+1), Version: f.release(virtual.InitialVersion), ControlPlane: oneOf(f, "control plane", 1, 1, 3),
+		Pools: rapid.SliceOfN(rapid.IntRange(1, 2), 1, 2).Draw(f.t, "pools"), Class: f.replace && f.oneIn(2, "class"),
+	}
+	if i == 1 && f.oneIn(2, "newer") {
+		c.Version = f.release("v1.34.0")
+	}
+	if f.builds {
+		c.Kind = virtual.RKE2
+	} else if f.replace {
+		c.Kind = oneOf(f, "provider", replacedKinds...)
+	}
+	if f.replace || i == 2 {
+		c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(f.t, "MachinePools"), f.oneIn(2, "with Machines")
+	}
+	f.note("cluster %+v", c)
+	f.AddCluster(mgmt, c)
+}
+
+// release is the first build of a version.
+func (f *randomFleet) release(version string) string {
+	if f.builds {
+		return version + "+rke2r1"
+	}
+	return version
+}
+
+// versions are those of targets.
+func (f *randomFleet) versions() []string {
+	if f.builds {
+		return []string{"v1.33.9+rke2r1", "v1.33.9+rke2r2", "v1.33.9+rke2r10", "v1.33.4+rke2r2", "v1.34.2+rke2r1"}
+	}
+	return []string{"v1.33.9", "v1.33.9", "v1.33.10", "v1.33.10", "v1.34.2", "v1.34.2", virtual.InitialVersion}
+}
+
+// drawTarget draws a target with one version, with two, or with those of the catalog.
 func (f *randomFleet) drawTarget() fleetv1.Target {
 	t := f.drawVersion()
-	if rapid.IntRange(0, 3).Draw(f.t, "several versions") == 3 {
-		t.Versions, t.Version, t.MinorUpgrade = []string{t.Version, "v1.34.2"}, "", rapid.SampledFrom([]fleetv1.MinorUpgrade{"Allow", "Refuse"}).Draw(f.t, "minor")
-		if t.Channel != nil {
-			t.Channel = new(strings.Replace(*t.Channel, "1.33", "${minor}", 1))
-		}
+	switch shape := oneOf(f, "shape", "one", "one", "one", "one", "several", "follow"); {
+	case strings.HasPrefix(t.Version, "v1.34"):
+		t.MinorUpgrade = fleetv1.MinorUpgradeAllow
+	case shape == "several":
+		t.Versions, t.Version = []string{t.Version, f.release("v1.34.2")}, ""
+		t.MinorUpgrade = oneOf(f, "minor", fleetv1.MinorUpgradeAllow, fleetv1.MinorUpgradeRefuse)
+	case shape == "follow":
+		t.Follow, t.Version = &fleetv1.Follow{Catalog: catalogName}, ""
+		f.createCatalog()
+	}
+	if t.Channel != nil && t.Version == "" {
+		t.Channel = new(strings.Replace(*t.Channel, "1.33", "${minor}", 1))
 	}
 	return t
 }
 
 func (f *randomFleet) drawVersion() fleetv1.Target {
 	if !f.replace {
-		channel := rapid.SampledFrom([]string{"1.33/stable", "1.33/candidate", "1.33/edge"}).Draw(f.t, "channel")
+		channel := oneOf(f, "channel", "1.33/stable", "1.33/candidate", "1.33/edge", "1.34/stable")
 		return fleetv1.Target{Channel: &channel, Version: f.Releases["channel="+channel]}
 	}
 	image := func(of string) string {
-		return rapid.SampledFrom([]string{"good", "good", "other", "", "never-boots", "old-kubelet", "broken-class"}).Draw(f.t, of)
+		if f.oneIn(6, "bad "+of) {
+			return oneOf(f, of, "never-boots", "old-kubelet", "broken-class")
+		}
+		return oneOf(f, of, "good", "good", "other", "")
 	}
 	class := image("class and control plane template")
 	return fleetv1.Target{
-		Version:    rapid.SampledFrom([]string{"v1.33.9", "v1.33.9", "v1.33.10", virtual.InitialVersion}).Draw(f.t, "version"),
+		Version:    oneOf(f, "version", f.versions()...),
 		ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: class, Templates: fleetv1.MachineTemplates{ControlPlane: class, Workers: image("worker template")}},
 	}
 }
 
-func (f *randomFleet) createPolicy() {
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "k8s"}, Spec: fleetv1.RolloutPolicySpec{
-		Target: f.drawTarget(), Clusters: fleetv1.ClusterSelection{All: new(true)}, AnyTime: new(true), Canaries: fleetv1.Canaries{None: new(true)},
-		Waves:   []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(rapid.IntRange(0, 1).Draw(f.t, "maxFailures")))}},
-		Checks:  f.checks,
-		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: 10 * time.Minute}}},
+func (f *randomFleet) policies() (names []string) {
+	for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// addPolicy creates the first of three policies that does not exist. All select all clusters.
+func (f *randomFleet) addPolicy() {
+	free := slices.DeleteFunc([]string{"k8s", "second", "third"}, func(name string) bool { return slices.Contains(f.policies(), name) })
+	if len(free) == 0 {
+		return
+	}
+	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: free[0]}, Spec: fleetv1.RolloutPolicySpec{
+		Target: f.drawTarget(), Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
+		Waves:  []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(oneOf(f, "maxFailures", 0, 1)))}},
+		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)), Calendars: []string{calendarName},
+		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
+		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
 	}}
-	if rapid.Bool().Draw(f.t, "canary") {
+	if f.oneIn(2, "canary") {
 		p.Spec.Canaries = fleetv1.Canaries{Names: []string{"mgmt/shop/eu-1"}}
 	}
 	if !f.replace {
 		p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
 	}
+	f.note("policy %s with priority %d, canaries %v and target %s", p.Name, *p.Spec.Priority, p.Spec.Canaries.Names, targetText(p.Spec.Target))
+	delete(f.stops.pausedAt, p.Name)
 	f.Create(p)
-}
-
-// pick calls a function with one of some things, if there are any.
-func pick[T any](f *randomFleet, all []T, do func(T)) {
-	if len(all) > 0 {
-		do(all[rapid.IntRange(0, len(all)-1).Draw(f.t, "which")])
-	}
 }
 
 func (f *randomFleet) names(kind string) []string {
@@ -142,94 +239,31 @@ func (f *randomFleet) names(kind string) []string {
 	return names
 }
 
-func (f *randomFleet) editPolicy(edit func(*fleetv1.RolloutPolicySpec)) {
-	for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
-		virtual.Edit(f.Env, p.Name, func(p *fleetv1.RolloutPolicy) { edit(&p.Spec) })
-	}
+// clusters are those that are not being moved.
+func (f *randomFleet) clusters() []string {
+	return slices.DeleteFunc(f.names("Cluster"), func(name string) bool { return f.movedAt[name].After(f.Clock.Now()) })
 }
 
-func deleteOne[P client.Object](f *randomFleet) {
-	pick(f, virtual.List[P](f.Env), func(o P) { f.Delete(o) })
-}
-
-// disturb makes one thing happen.
-func (f *randomFleet) disturb() {
-	node := func(edit func(*virtual.Node)) func() {
-		return func() { pick(f, f.Nodes(), func(name string) { f.EditNode(name, edit) }) }
-	}
-	command := func(args ...string) { // it may be refused
-		out, _ := f.windlass(append(args, "--reason=test", "--timeout=1ms")...)
-		f.t.Log(out)
-	}
-	events := map[string]func(){
-		"crash the hub":    f.crashSoon,
-		"stop the hub":     f.StopHub,
-		"start the hub":    func() { f.StartHub() },
-		"disconnect":       func() { f.SetUnreachable(mgmt, "i/o timeout") },
-		"reconnect":        func() { f.SetUnreachable(mgmt, "") },
-		"node not ready":   node(func(n *virtual.Node) { n.NotReady = true }),
-		"change target":    func() { f.editPolicy(func(s *fleetv1.RolloutPolicySpec) { s.Target = f.drawTarget() }) },
-		"pause or unpause": func() { f.editPolicy(func(s *fleetv1.RolloutPolicySpec) { s.Paused = !s.Paused }) },
-		"delete rollout":   func() { deleteOne[*fleetv1.Rollout](f) },
-		"delete upgrade":   func() { deleteOne[*fleetv1.ClusterUpgrade](f) },
-		"delete cluster":   func() { pick(f, f.names("Cluster"), func(name string) { f.RemoveCluster(mgmt, name) }) },
-		"recreate policy":  func() { deleteOne[*fleetv1.RolloutPolicy](f); f.createPolicy() },
-		"freeze":           func() { command("freeze", "--all") },
-		"skip":             func() { pick(f, f.names("Cluster"), func(name string) { command("skip", "k8s", name) }) },
-		"retry":            func() { command("retry", "k8s", "--failed") },
-		"resume":           func() { command("resume", "k8s") },
-		"cancel":           func() { command("cancel", "k8s") },
-		"restart":          func() { command("restart", "k8s") },
-	}
-	if f.replace {
-		events["block a drain"] = node(func(n *virtual.Node) { n.DisruptionBudget = "web" })
-		events["add a hook"] = func() {
-			pick(f, f.names("Cluster"), func(name string) { f.Annotate(mgmt, "Cluster", name, map[string]string{virtual.HookAnnotation: ""}) })
-		}
-		events["revert a version"] = func() {
-			kind := rapid.SampledFrom(replacedKinds).Draw(f.t, "kind")
-			pick(f, f.names(kind), func(name string) { f.SetField(mgmt, kind, name, virtual.InitialVersion, "spec", "version") })
-		}
-		events["start another rollout"] = func() {
-			pick(f, f.names("MachineDeployment"), func(name string) {
-				f.SetField(mgmt, "MachineDeployment", name, f.Clock.Now().Format(time.RFC3339), "spec", "rollout", "after")
-			})
-		}
-	} else {
-		events["fail refreshes"] = node(func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
-		events["fail one refresh"] = node(func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails, virtual.Succeeds} })
-	}
-	f.addCheckEvents(events)
-	events[rapid.SampledFrom(slices.Sorted(maps.Keys(events))).Draw(f.t, "event")]()
-}
-
-func (f *randomFleet) crashSoon() {
-	at := f.Points + rapid.IntRange(1, 40).Draw(f.t, "points")
-	f.AtPoint = func(p virtual.Point) {
-		if f.Points == at {
-			p.Process.Kill()
-		}
-	}
-}
-
-// repair ends all faults, pauses and freezes. A bad image stays bad.
+// repair ends all faults, moves, pauses and freezes, and opens the calendar. A bad image stays bad, and a blocked release blocked.
 func (f *randomFleet) repair() {
+	for _, at := range f.movedAt {
+		f.Run(max(at.Sub(f.Clock.Now()), 0))
+	}
+	f.note("repair")
+	f.repairedAt = f.Clock.Now()
 	f.SetUnreachable(mgmt, "")
+	f.ClearWriteTimeouts(mgmt)
 	for _, name := range f.Nodes() {
 		f.EditNode(name, func(n *virtual.Node) { n.Outcomes, n.NotReady, n.DisruptionBudget = nil, false, "" })
 	}
 	for _, name := range f.names("Cluster") {
 		f.Annotate(mgmt, "Cluster", name, nil, virtual.HookAnnotation)
+		f.Owner(mgmt, name).SetPaused(false)
 	}
 	for name := range f.provenAt {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 	}
-	for _, freeze := range virtual.List[*fleetv1.Freeze](f.Env) {
-		if err := f.Operator().Delete(context.Background(), freeze); err != nil {
-			f.t.Fatal(err)
-		}
-	}
-	f.editPolicy(func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
+	f.endStops()
 	if f.Hub == nil {
 		f.StartHub()
 	}

@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -51,6 +52,65 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 		}
 	}
 	return problems
+}
+
+// VersionRange returns the oldest and the newest version that a cluster runs or requests. In-place upgrades leave the specs behind, so
+// only kubelets count for the oldest.
+func (e *Env) VersionRange(managementCluster, name string) (oldest, newest string) {
+	c := e.view(managementCluster, name)
+	all := c.kubelets(c.nodes())
+	for _, g := range c.groups {
+		all = append(all, cmp.Or(specVersion(c.object), g.version()), g.version())
+	}
+	return all[0], slices.MaxFunc(all, CompareVersions)
+}
+
+// Obstacle returns why a cluster cannot be upgraded to a target as it is; empty if it is healthy and the target is feasible. Holds of
+// Windlass are no obstacle.
+func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) string {
+	c := e.view(managementCluster, name)
+	switch oldest, newest := e.VersionRange(managementCluster, name); {
+	case CompareVersions(newest, target.Version) > 0:
+		return "it has the newer version " + newest
+	case MinorsAhead(target.Version, oldest) > 1:
+		return "it would skip a minor version from " + oldest
+	case target.Channel != nil && CompareVersions(e.Releases["channel="+*target.Channel], target.Version) < 0:
+		return "the channel has an older version"
+	}
+	for _, g := range c.groups {
+		if problem := c.obstacleIn(g, target); problem != "" {
+			return g.object.GetName() + " " + problem
+		}
+	}
+	return ""
+}
+
+func (c clusterView) obstacleIn(g *group, target fleetv1.Target) string {
+	images := []string{g.template(), text(c.object, "spec", "topology", "classRef", "name")}
+	if target.ClusterAPI != nil {
+		images = append(images, wantedImage(c.object, g, target.ClusterAPI))
+		if specVersion(c.object) != "" {
+			images = append(images, target.ClusterAPI.ClusterClass)
+		}
+	}
+	for _, m := range g.machines {
+		images = append(images, c.env.nodes[m.GetName()].Image)
+	}
+	switch {
+	case g.isMachinePool() && target.Channel != nil:
+		return "cannot be upgraded in place"
+	case slices.ContainsFunc(g.machines, func(m *unstructured.Unstructured) bool { return !g.ready(m) }):
+		return "has a node that is not ready"
+	case slices.ContainsFunc(images, c.isBadImage):
+		return "has or would get a bad image"
+	}
+	return ""
+}
+
+func (c clusterView) isBadImage(name string) bool {
+	template, class := c.env.Object(c.server, templateKind.Kind, name), c.env.Object(c.server, classKind.Kind, name)
+	return template != nil && (flag(template, "spec", "neverBoots") || text(template, "spec", "kubelet") != "") ||
+		class != nil && specVersion(c.object) != "" && flag(class, "spec", "broken")
 }
 
 func wantedImage(cluster *unstructured.Unstructured, g *group, t *fleetv1.ClusterAPITarget) string {

@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// settleTime is how long after the repair a cluster may still fail because of a fault.
+const settleTime = machineTimeout + 5*time.Minute
+
+func (f *randomFleet) unfinished() []*fleetv1.Rollout {
+	return slices.DeleteFunc(virtual.List[*fleetv1.Rollout](f.Env), func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt != nil })
+}
+
+// finish is an operator who does nothing but run the commands that windlass status lists: first the first one, then the others.
+func (f *randomFleet) finish() {
+	tried := map[string]int{}
+	for range 60 {
+		ways := f.awaitWays()
+		if len(ways) == 0 {
+			return
+		}
+		command := slices.MinFunc(ways, func(a, b string) int { return tried[a] - tried[b] })
+		tried[command]++
+		before := f.progress()
+		f.runCommand(command)
+		if !f.RunUntil(2*time.Hour, func() bool { return !maps.Equal(before, f.progress()) }) {
+			f.violates("dead end", "%s has no effect", command)
+		}
+	}
+	f.violates("dead end", "the rollouts do not finish after these commands: %v", tried)
+}
+
+// awaitWays waits until status lists commands, and returns none when all rollouts have ended.
+func (f *randomFleet) awaitWays() []string {
+	ended := func() bool { return len(f.unfinished()) == 0 }
+	for until := f.Clock.Now().Add(48 * time.Hour); f.Clock.Now().Before(until); {
+		f.Run(time.Minute)
+		f.RunUntil(settleTime, ended)
+		f.checkJudges()
+		f.checkStops()
+		if ended() {
+			return nil
+		}
+		if ways := f.ways(); len(ways) > 0 {
+			return ways
+		}
+	}
+	f.violates("dead end", "rollout %s does not finish, and no action is required", f.unfinished()[0].Name)
+	return nil
+}
+
+// checkStops requires that a healthy cluster reaches a feasible target. That the operator could cancel or skip it is no excuse.
+func (f *randomFleet) checkStops() {
+	if first := f.needlessStops(); len(first) > 0 {
+		f.Run(2 * time.Hour)
+		f.checkJudges()
+		for _, cu := range f.needlessStops() {
+			if slices.ContainsFunc(first, func(was *fleetv1.ClusterUpgrade) bool { return was.UID == cu.UID }) {
+				f.violates("needless stop", "%s is %s with %s, although nothing is wrong with %s: %s",
+					cu.Name, cu.Status.Phase, cu.Status.Reason, cu.Spec.Cluster.Name, cu.Status.Message)
+			}
+		}
+	}
+}
+
+func (f *randomFleet) needlessStops() (all []*fleetv1.ClusterUpgrade) {
+	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+			cluster := f.Object(mgmt, "Cluster", cu.Spec.Cluster.Name)
+			if cu.Spec.Rollout.UID == ro.UID && f.stopped(ro, cu) && cluster != nil && cluster.GetUID() == cu.Spec.Cluster.UID &&
+				f.Obstacle(mgmt, cluster.GetName(), ro.Spec.Target) == "" && len(f.NotAtTarget(mgmt, cluster.GetName(), ro.Spec.Target)) > 0 {
+				all = append(all, cu)
+			}
+		}
+	}
+	return all
+}
+
+// stopped reports whether an upgrade has stopped since the repair, for a reason of its own.
+func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	switch ended := ro.Status.EndedAt; {
+	case ro.Status.Phase == fleetv1.RolloutCancelled, ro.Status.Phase == fleetv1.RolloutSuperseded:
+		return false
+	case ended != nil && f.Clock.Since(ended.Time) > 3*time.Hour:
+		return false
+	case cu.Status.Phase == fleetv1.UpgradeFailed:
+		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime
+	case ended != nil:
+		return cu.Status.Phase == fleetv1.UpgradeDeferred
+	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonPlanIncomplete:
+		return false
+	}
+	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && cu.Status.Reason != policy.ReasonCanaryDeferred
+}
+
+// progress is the phase of each rollout and of each cluster.
+func (f *randomFleet) progress() map[string]string {
+	all := map[string]string{}
+	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+		all[ro.Name] = fmt.Sprint(ro.Status.Phase, ro.Status.ResumedAt)
+	}
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		all[cu.Name] = fmt.Sprint(cu.Status.Phase, cu.Status.Retries)
+	}
+	return all
+}
+
+func (f *randomFleet) needs() []report.Need {
+	in, err := report.Load(context.Background(), f.Operator(), virtual.Namespace)
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	r, err := report.Build(in, f.Clock.Now())
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	return r.Needs()
+}
+
+// ways returns the commands that status lists for the unfinished rollouts and that change something.
+func (f *randomFleet) ways() []string {
+	var commands []string
+	for _, need := range f.needs() {
+		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return strings.Contains(need.What, ro.Name) })
+		for _, way := range need.Next {
+			reads := strings.HasPrefix(way.Command, "windlass status") || strings.HasPrefix(way.Command, "windlass plan") ||
+				strings.HasPrefix(way.Command, "kubectl get")
+			if open && !reads {
+				commands = append(commands, way.Command)
+			}
+		}
+	}
+	return commands
+}
+
+var applyCommand = regexp.MustCompile(`^echo '(.*)' \| kubectl --context=… apply --server-side --field-manager=(\S+) -f -$`)
+
+// runCommand runs a command that status has listed, which must be accepted.
+func (f *randomFleet) runCommand(command string) {
+	f.note("$ %s", command)
+	if apply := applyCommand.FindStringSubmatch(command); apply != nil {
+		o := &unstructured.Unstructured{}
+		err := o.UnmarshalJSON([]byte(apply[1]))
+		if err == nil {
+			err = f.Client(mgmt).Patch(context.Background(), o, client.RawPatch(types.ApplyPatchType, []byte(apply[1])), client.FieldOwner(apply[2]))
+		}
+		if err != nil {
+			f.violates("dead end", "%s fails: %v", command, err)
+		}
+		return
+	}
+	if out, code := f.windlass(strings.Fields(command)[1:]...); code != 0 {
+		f.violates("dead end", "%s is refused: %s", command, out)
+	}
+}
+
+func (f *randomFleet) windlass(args ...string) (string, int) {
+	var out bytes.Buffer
+	f.commands++
+	code := outside{
+		connect: func(*rest.Config) (client.WithWatch, error) { return f.Operator(), nil },
+		now:     f.Clock.Now, suffix: func() string { return fmt.Sprint(f.commands) },
+	}.run(context.Background(), append([]string{"windlass"}, args...), &out, &out)
+	return out.String(), code
+}
