@@ -24,8 +24,12 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// settleTime is how long after the repair a cluster may still fail because of a fault.
-const settleTime = machineTimeout + 5*time.Minute
+const (
+	// settleTime is how long after the repair a cluster may still fail because of a fault.
+	settleTime = machineTimeout + 5*time.Minute
+	// longestWait has room for the catch-up of two rollouts, and for progress deadlines.
+	longestWait = 3 * catchUp
+)
 
 func (f *randomFleet) unfinished() []*fleetv1.Rollout {
 	return slices.DeleteFunc(virtual.List[*fleetv1.Rollout](f.Env), func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt != nil })
@@ -53,7 +57,7 @@ func (f *randomFleet) finish() {
 // awaitWays waits until status lists commands, and returns none when all rollouts have ended.
 func (f *randomFleet) awaitWays() []string {
 	ended := func() bool { return len(f.unfinished()) == 0 }
-	for until := f.Clock.Now().Add(48 * time.Hour); f.Clock.Now().Before(until); {
+	for until := f.Clock.Now().Add(longestWait); f.Clock.Now().Before(until); {
 		f.Run(time.Minute)
 		f.RunUntil(settleTime, ended)
 		f.checkJudges()
@@ -70,8 +74,10 @@ func (f *randomFleet) awaitWays() []string {
 }
 
 // checkStops requires that a healthy cluster reaches a feasible target. That the operator could cancel or skip it is no excuse.
+// Cluster API refuses a new version while pools lack the previous one, so the operator first releases the holds that status lists.
 func (f *randomFleet) checkStops() {
 	if first := f.needlessStops(); len(first) > 0 {
+		f.releaseHolds()
 		f.Run(2 * time.Hour)
 		f.checkJudges()
 		for _, cu := range f.needlessStops() {
@@ -151,6 +157,19 @@ func (f *randomFleet) ways() []string {
 		}
 	}
 	return commands
+}
+
+// releaseHolds runs the commands that status lists for holds.
+func (f *randomFleet) releaseHolds() {
+	var done []string
+	for _, need := range f.needs() {
+		for _, way := range need.Next {
+			if applyCommand.MatchString(way.Command) && !slices.Contains(done, way.Command) {
+				done = append(done, way.Command)
+				f.runCommand(way.Command)
+			}
+		}
+	}
 }
 
 var applyCommand = regexp.MustCompile(`^echo '(.*)' \| kubectl --context=… apply --server-side --field-manager=(\S+) -f -$`)

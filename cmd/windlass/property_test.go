@@ -108,13 +108,7 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 func (f *randomFleet) checkLeftovers() {
 	f.Run(time.Hour)
 	f.checkJudges()
-	for _, need := range f.needs() {
-		for _, way := range need.Next {
-			if applyCommand.MatchString(way.Command) {
-				f.runCommand(way.Command)
-			}
-		}
-	}
+	f.releaseHolds()
 	if left := f.Leftovers(mgmt); len(left) > 0 {
 		f.violates("left behind", "status does not list:\n%s", strings.Join(left, "\n"))
 	}
