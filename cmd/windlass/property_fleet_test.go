@@ -216,7 +216,7 @@ func (f *randomFleet) addPolicy() {
 	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: free[0]}, Spec: fleetv1.RolloutPolicySpec{
 		Target: f.drawTarget(), Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves:  []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(oneOf(f, "maxFailures", 0, 1)))}},
-		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)), Calendars: []string{calendarName},
+		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)),
 		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
 		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
 	}}
@@ -228,6 +228,7 @@ func (f *randomFleet) addPolicy() {
 	}
 	f.note("policy %s with priority %d, canaries %v and target %s", p.Name, *p.Spec.Priority, p.Spec.Canaries.Names, targetText(p.Spec.Target))
 	delete(f.stops.pausedAt, p.Name)
+	f.stops.restrict(p)
 	f.Create(p)
 }
 
@@ -244,7 +245,7 @@ func (f *randomFleet) clusters() []string {
 	return slices.DeleteFunc(f.names("Cluster"), func(name string) bool { return f.movedAt[name].After(f.Clock.Now()) })
 }
 
-// repair ends all faults, moves, pauses and freezes, and opens the calendar. A bad image stays bad, and a blocked release blocked.
+// repair ends all faults, moves, pauses and freezes, and removes the calendar. A bad image stays bad, and a blocked release blocked.
 func (f *randomFleet) repair() {
 	for _, at := range f.movedAt {
 		f.Run(max(at.Sub(f.Clock.Now()), 0))

@@ -18,14 +18,14 @@ const (
 	calendarName, catalogName = "windows", "upstream"
 	// noticeTime is how long the hub may take to see an edit.
 	noticeTime = 5 * time.Second
-	// windowLength leaves room for a control plane of three machines.
-	windowLength = 45 * time.Minute
+	// closedTime is the time between two daily windows.
+	closedTime = 30 * time.Minute
 )
 
 // stops is the test's own record of what forbids starts.
 type stops struct {
-	// opensAt is the minute of each hour at which a window opens; negative if the calendar is always open.
-	opensAt    int
+	// closesAt is when the first window closes; zero if the policies have no calendar.
+	closesAt   time.Time
 	exclusions []exclusion
 	// pausedAt is by policy, and blockedAt by version.
 	pausedAt, blockedAt map[string]time.Time
@@ -41,7 +41,7 @@ func (f *randomFleet) closed(s virtual.Start) string {
 	switch {
 	case slices.ContainsFunc(virtual.List[*fleetv1.Freeze](f.Env), func(o *fleetv1.Freeze) bool { return seen(o.CreationTimestamp.Time) }):
 		return "a Freeze is in force"
-	case f.stops.opensAt >= 0 && time.Duration((now.Minute()+60-f.stops.opensAt)%60)*time.Minute >= windowLength:
+	case !now.Before(f.stops.closesAt) && now.Before(f.stops.closesAt.Add(closedTime)):
 		return "the window is closed"
 	case slices.ContainsFunc(f.stops.exclusions, func(e exclusion) bool { return seen(e.createdAt) && !now.Before(e.from) && now.Before(e.to) }):
 		return "the calendar excludes this time"
@@ -53,24 +53,28 @@ func (f *randomFleet) closed(s virtual.Start) string {
 	return ""
 }
 
-// drawStops gives a quarter of the fleets a window in each hour.
+// drawStops gives a third of the fleets a calendar. Its window is closed at first, or closes during the events.
 func (f *randomFleet) drawStops() {
-	f.stops = stops{opensAt: -1, pausedAt: map[string]time.Time{}, blockedAt: map[string]time.Time{}}
-	if f.oneIn(4, "windows") {
-		f.stops.opensAt = oneOf(f, "opens at", 0, 5, 28, 33, 48)
-		f.note("a window of %s opens at minute %d", windowLength, f.stops.opensAt)
+	f.stops = stops{pausedAt: map[string]time.Time{}, blockedAt: map[string]time.Time{}}
+	if f.oneIn(3, "calendar") {
+		f.stops.closesAt = f.Clock.Now().Add(oneOf[time.Duration](f, "closes in", -25, 13, 18, 35, 600) * time.Minute)
+		f.note("the window closes at %s for %s", f.stops.closesAt.Format(time.TimeOnly), closedTime)
+		f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: calendarName}, Spec: f.stops.calendar()})
 	}
-	f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: calendarName}, Spec: f.stops.calendar()})
+}
+
+// restrict gives a policy the calendar, if there is one.
+func (s stops) restrict(p *fleetv1.RolloutPolicy) {
+	if p.Spec.Calendars, p.Spec.AnyTime = []string{calendarName}, nil; s.closesAt.IsZero() {
+		p.Spec.Calendars, p.Spec.AnyTime = nil, new(true)
+	}
 }
 
 func (s stops) calendar() fleetv1.MaintenanceCalendarSpec {
-	schedule, length := "0 0 * * *", 25*time.Hour
-	if s.opensAt >= 0 {
-		schedule, length = fmt.Sprintf("%d * * * *", s.opensAt), windowLength
-	}
-	spec := fleetv1.MaintenanceCalendarSpec{
-		Windows: []fleetv1.CalendarWindow{{Schedule: new(fleetv1.Schedule(schedule)), Duration: &metav1.Duration{Duration: length}}},
-	}
+	opens := s.closesAt.Add(closedTime)
+	spec := fleetv1.MaintenanceCalendarSpec{Windows: []fleetv1.CalendarWindow{{
+		Schedule: new(fleetv1.Schedule(fmt.Sprintf("%d %d * * *", opens.Minute(), opens.Hour()))), Duration: &metav1.Duration{Duration: 24*time.Hour - closedTime},
+	}}}
 	moment := func(t time.Time) *fleetv1.CalendarMoment { return new(fleetv1.CalendarMoment(t.Format(time.RFC3339))) }
 	for _, e := range s.exclusions {
 		spec.Exclusions = append(spec.Exclusions, fleetv1.CalendarExclusion{From: moment(e.from), To: moment(e.to)})
@@ -78,21 +82,19 @@ func (s stops) calendar() fleetv1.MaintenanceCalendarSpec {
 	return spec
 }
 
-func (f *randomFleet) writeCalendar() {
-	virtual.Edit(f.Env, calendarName, func(c *fleetv1.MaintenanceCalendar) { c.Spec = f.stops.calendar() })
-}
-
 func (f *randomFleet) stopEvents() []fleetEvent {
 	events := []fleetEvent{
 		{"freeze", 3, func() { f.command("freeze", "--all") }},
 		{"thaw", min(len(virtual.List[*fleetv1.Freeze](f.Env)), 1) * 4, func() { deleteOne[*fleetv1.Freeze](f) }},
 		{"pause or unpause a policy", 2, f.with(f.policies, func(name string) { f.pausePolicy(name, f.stops.pausedAt[name].IsZero()) })},
-		{"close the window", 3, func() {
+	}
+	if !f.stops.closesAt.IsZero() {
+		events = append(events, fleetEvent{"close the window", 6, func() {
 			from := f.Clock.Now().Truncate(time.Second).Add(oneOf(f, "in", 0, time.Minute, 12*time.Minute))
 			f.note("  from %s", from.Format(time.TimeOnly))
 			f.stops.exclusions = append(f.stops.exclusions, exclusion{f.Clock.Now(), from, from.Add(20 * time.Minute)})
-			f.writeCalendar()
-		}},
+			virtual.Edit(f.Env, calendarName, func(c *fleetv1.MaintenanceCalendar) { c.Spec = f.stops.calendar() })
+		}})
 	}
 	if len(virtual.List[*fleetv1.VersionCatalog](f.Env)) == 0 {
 		return events
@@ -158,9 +160,9 @@ func (f *randomFleet) endStops() {
 	for _, freeze := range virtual.List[*fleetv1.Freeze](f.Env) {
 		f.Delete(freeze)
 	}
+	f.stops.closesAt, f.stops.exclusions = time.Time{}, nil
 	for _, name := range f.policies() {
 		f.pausePolicy(name, false)
+		virtual.Edit(f.Env, name, f.stops.restrict)
 	}
-	f.stops.opensAt, f.stops.exclusions = -1, nil
-	f.writeCalendar()
 }
