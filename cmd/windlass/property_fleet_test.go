@@ -33,6 +33,7 @@ type randomFleet struct {
 	rollouts map[string]knownRollout
 	verified map[string]bool
 	lies     []string
+	writes   map[writePeriod]int
 	commands int
 	// checks are those of the policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
 	checks   []fleetv1.PolicyCheck
@@ -92,11 +93,11 @@ func (f *randomFleet) note(format string, args ...any) {
 func newRandomFleet(t *rapid.T) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
-		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{},
+		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
 	}
 	f.replace = !f.oneIn(3, "in place")
 	f.builds = f.replace && f.oneIn(4, "builds")
-	f.OnChange, f.RefreshTime, f.RestartTime = f.judgeResult, time.Minute, 3*time.Second
+	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
 	for _, risk := range []string{"stable", "candidate", "edge"} {
 		f.Releases["channel=1.34/"+risk] = "v1.34.2"

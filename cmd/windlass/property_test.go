@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -60,6 +61,42 @@ func (f *randomFleet) violates(invariant, format string, args ...any) {
 	f.t.Fatalf("%s: %s\nat %s windlass status prints:\n%s", invariant, fmt.Sprintf(format, args...), f.Clock.Now().Format(time.TimeOnly), status)
 }
 
+// observe is called after each write by any client.
+func (f *randomFleet) observe(before, after client.Object) {
+	switch o := after.(type) {
+	case nil:
+		return
+	case *fleetv1.Rollout:
+		if before == nil {
+			follows := slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
+				return p.Name == o.Spec.Policy.Name && p.Spec.Target.Follow != nil
+			})
+			f.rollouts[o.Name] = knownRollout{o.Spec.Policy.Name, o.Spec.Target, follows}
+		}
+	case *fleetv1.ClusterUpgrade:
+		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
+			f.failedAt[o.Name] = f.Clock.Now()
+		}
+	}
+	f.judgeResult(before, after)
+	f.countWrite(after)
+}
+
+// writePeriod is an object in one period of five minutes.
+type writePeriod struct {
+	object types.UID
+	start  time.Time
+}
+
+// countWrite finds controllers that keep writing an object (invariant 18). A loop is expensive, so the case ends at once.
+func (f *randomFleet) countWrite(o client.Object) {
+	const most = 150
+	period := writePeriod{o.GetUID(), f.Clock.Now().Truncate(5 * time.Minute)}
+	if f.writes[period]++; f.writes[period] == most {
+		f.After(0, func() { f.violates("invariant 18", "%s is written %d times within five minutes", period.object, most) })
+	}
+}
+
 // judgeResult compares each claim of success with the management cluster and the nodes, at the instant at which it is written.
 func (f *randomFleet) judgeResult(before, after client.Object) {
 	verify := func(rollout, cluster string, target fleetv1.Target) {
@@ -70,12 +107,6 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 	}
 	switch o := after.(type) {
 	case *fleetv1.Rollout:
-		if before == nil {
-			follows := slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
-				return p.Name == o.Spec.Policy.Name && p.Spec.Target.Follow != nil
-			})
-			f.rollouts[o.Name] = knownRollout{o.Spec.Policy.Name, o.Spec.Target, follows}
-		}
 		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step { // a step has only some clusters
 			for _, c := range f.Objects(mgmt, "Cluster") {
 				planned := func(cu *fleetv1.ClusterUpgrade) bool {
@@ -90,8 +121,6 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
 			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name, f.rollouts[o.Spec.Rollout.Name].target)
 			f.judgeChecks(o)
-		} else if is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
-			f.failedAt[o.Name] = f.Clock.Now()
 		}
 	case *fleetv1.CheckRun:
 		f.judgeRun(before, o)
