@@ -62,12 +62,17 @@ func (f *randomFleet) faults() []fleetEvent {
 	return []fleetEvent{
 		{"crash the hub", 2, f.crashSoon},
 		{"stop the hub", 1, f.StopHub},
-		{"start the hub", 2, func() { f.StartHub() }},
-		{"disconnect", 1, func() { f.SetUnreachable(mgmt, "i/o timeout") }},
-		{"reconnect", 1, func() { f.SetUnreachable(mgmt, "") }},
+		{"start the hub", 2, func() { f.StartHub(); f.stops.disturbedAt = f.Clock.Now() }},
+		{"disconnect", 1, func() { f.setUnreachable("i/o timeout") }},
+		{"reconnect", 1, func() { f.setUnreachable("") }},
 		{"node not ready", 1, f.withNode(func(n *virtual.Node) { n.NotReady = true })},
 		{"time out a write", 4, f.timeOutWrite},
 	}
+}
+
+func (f *randomFleet) setUnreachable(err string) {
+	f.stops.unreachable, f.stops.disturbedAt = err != "", f.Clock.Now()
+	f.SetUnreachable(mgmt, err)
 }
 
 func (f *randomFleet) crashSoon() {
@@ -75,6 +80,7 @@ func (f *randomFleet) crashSoon() {
 	f.AtPoint = func(p virtual.Point) {
 		if f.Points == at {
 			f.note("the hub crashes %s", p.Text)
+			f.stops.disturbedAt = f.Clock.Now()
 			p.Process.Kill()
 		}
 	}
@@ -87,6 +93,7 @@ func (f *randomFleet) timeOutWrite() {
 	timeout.Matches = func(w virtual.Write) bool {
 		if skipped--; skipped < 0 {
 			f.note("504 (delay %s, dropped %t) for %+v", timeout.Delay, timeout.Dropped, w)
+			f.stops.disturbedAt = f.Clock.Now()
 		}
 		return skipped < 0
 	}

@@ -253,7 +253,7 @@ func (f *randomFleet) repair() {
 	}
 	f.note("repair")
 	f.repairedAt = f.Clock.Now()
-	f.SetUnreachable(mgmt, "")
+	f.setUnreachable("")
 	f.ClearWriteTimeouts(mgmt)
 	for _, name := range f.Nodes() {
 		f.EditNode(name, func(n *virtual.Node) { n.Outcomes, n.NotReady, n.DisruptionBudget = nil, false, "" })

@@ -29,6 +29,9 @@ type stops struct {
 	exclusions []exclusion
 	// pausedAt is by policy, and blockedAt by version.
 	pausedAt, blockedAt map[string]time.Time
+	// The hub cannot hold a pool while the management cluster is unreachable, or right after a restart or a failed request.
+	unreachable bool
+	disturbedAt time.Time
 }
 
 type exclusion struct{ createdAt, from, to time.Time }
@@ -39,6 +42,7 @@ func (f *randomFleet) closed(s virtual.Start) string {
 	now, ro := f.Clock.Now(), f.rollouts[s.Rollout]
 	seen := func(at time.Time) bool { return !at.IsZero() && now.Sub(at) >= noticeTime }
 	switch {
+	case s.Unheld && (f.Hub == nil || f.stops.unreachable || now.Sub(f.stops.disturbedAt) < time.Minute):
 	case slices.ContainsFunc(virtual.List[*fleetv1.Freeze](f.Env), func(o *fleetv1.Freeze) bool { return seen(o.CreationTimestamp.Time) }):
 		return "a Freeze is in force"
 	case !now.Before(f.stops.closesAt) && now.Before(f.stops.closesAt.Add(closedTime)):

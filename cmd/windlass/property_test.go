@@ -135,7 +135,8 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 
 // checkLeftovers runs the commands that status lists for holds. Nothing may be left after that.
 func (f *randomFleet) checkLeftovers() {
-	f.Run(time.Hour)
+	f.Run(machineTimeout)
+	f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
 	f.checkJudges()
 	f.releaseHolds()
 	if left := f.Leftovers(mgmt); len(left) > 0 {

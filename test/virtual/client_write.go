@@ -298,6 +298,7 @@ func (e *Env) create(server string, o client.Object) {
 	if created := o.GetCreationTimestamp(); created.IsZero() {
 		o.SetCreationTimestamp(metav1.NewTime(e.Clock.Now().Truncate(time.Second)))
 	}
+	e.judgeCreation(k, o)
 	e.put(k, o)
 }
 

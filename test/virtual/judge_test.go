@@ -114,6 +114,7 @@ var forgeries = map[string]struct {
 	"a worker's refresh first":   {forge: func(f forger) { f.refresh("eu-md-1", "channel=next") }, want: "19"},
 
 	"closed: a version":           {forge: func(f forger) { f.closeWindow(); f.controlPlane(newVersion) }, want: "10"},
+	"closed: no hold":             {forge: func(f forger) { f.workers(newVersion); f.closeWindow(); f.Run(time.Hour) }, want: "10"},
 	"closed: a refresh":           {forge: func(f forger) { f.closeWindow(); f.refresh("eu-cp-1", "channel=a") }, want: "10"},
 	"closed: a held pool's spec":  {forge: func(f forger) { f.closeWindow(); f.hold(); f.workers(newVersion) }},
 	"closed: a hold is lifted":    {forge: func(f forger) { f.closeWindow(); f.hold(); f.workers(newVersion); f.release() }, want: "10"},

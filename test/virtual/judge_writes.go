@@ -48,6 +48,8 @@ type Judge struct {
 type Start struct {
 	// Rollout is the name of the one that has claimed the cluster.
 	Cluster, Rollout, Version string
+	// Unheld means that Cluster API starts the next worker by itself, since Windlass has not held its MachineDeployment.
+	Unheld bool
 }
 
 type writtenVersion struct {
@@ -132,17 +134,39 @@ func (j *Judge) refresh(node, target string) {
 
 func (j *Judge) start(effect string, c clusterView, version string) {
 	holder, claimed := c.claim()
-	_, rollout, _ := strings.Cut(holder.Rollout, "/")
-	var why string
-	if closed := j.Closed(Start{c.name, rollout, version}); closed != "" {
-		why = "a machine starts although " + closed
-	}
-	j.report(effect, finding{10, why})
+	j.report(effect, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: version})})
 	if c.paused() {
 		j.report(effect, finding{16, "a machine is released for its upgrade while the Cluster is paused"})
 	}
 	if !claimed {
 		j.report(effect, finding{2, "a machine starts without a claim"})
+	}
+}
+
+func (j *Judge) whyClosed(holder claim, s Start) string {
+	_, s.Rollout, _ = strings.Cut(holder.Rollout, "/")
+	if closed := j.Closed(s); closed != "" {
+		return "a machine starts although " + closed
+	}
+	return ""
+}
+
+// judgeCreation shows the judge a Machine with which Cluster API replaces a worker for the upgrade that has the claim.
+func (e *Env) judgeCreation(k key, o client.Object) {
+	j := e.members[k.server].judge
+	if j == nil || j.env != e || k.kind != "Machine" {
+		return
+	}
+	c, pool := j.view(o.GetLabels()[clusterNameLabel]), e.Object(k.server, "MachineDeployment", groupOf(k.name))
+	holder, claimed := c.claim()
+	if pool == nil || !claimed {
+		return
+	}
+	wanted, replaces := c.goals()[pool.GetName()]
+	replicas, _, _ := unstructured.NestedInt64(pool.Object, "spec", "replicas")
+	last := cmp.Or(j.written[c.object.GetUID()], j.written[pool.GetUID()])
+	if surge := len(c.nodesOf(pool.GetName())) > int(replicas); surge && replaces && last.version == wanted.version && last.holder == holder.String() {
+		j.report("Cluster API creates "+k.name, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: wanted.version, Unheld: true})})
 	}
 }
 
