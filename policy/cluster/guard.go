@@ -42,14 +42,16 @@ func (s snapshot) overtaken() (Step, bool) {
 }
 
 // awaitsWrite reports whether a node group cannot reach the target without a further write, or the engine is still to refresh a machine.
+// An upgrade that has started only follows a pool to which another client has given a newer patch.
 func (s snapshot) awaitsWrite(o Owner) bool {
-	if !o.Present || o.Deleting || o.done() {
+	switch {
+	case !o.Present, o.done():
 		return false
+	case !s.createsMachines():
+		return o.needsRefresh()
 	}
-	if s.createsMachines() {
-		return !o.granted() && (o.open() || o.needsRefresh())
-	}
-	return o.needsRefresh()
+	started := slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() })
+	return o.Replacement.Spec == SpecOutdated || !o.granted() && (o.open() || o.needsRefresh()) && (o.Held || !started)
 }
 
 // newerThanTarget describes the part of a node group that its target would downgrade; empty if there is none.
