@@ -107,7 +107,7 @@ rules:
   resources: [machinepools]
   verbs: [get, patch]
 - apiGroups: [bootstrap.cluster.x-k8s.io]
-  resources: [ck8sconfigtemplates, k0sworkerconfigtemplates, kthreesconfigtemplates, rke2configtemplates] # to find a pinned version
+  resources: [ck8sconfigtemplates, k0sworkerconfigtemplates, kthreesconfigtemplates, k0sworkerconfigs, kthreesconfigs] # to find a pinned version
   verbs: [get]
 ---
 # The kubeconfig and node token of each workload cluster, to drain nodes and call k8sd.

@@ -33,6 +33,9 @@ const (
 	topologyPoolLabel = "topology." + Group + "/deployment-name"
 	// topologyMachinePoolLabel is the same for a MachinePool.
 	topologyMachinePoolLabel = "topology." + Group + "/pool-name"
+	// PendingHooksAnnotation of a Cluster lists the lifecycle hooks that have not passed yet.
+	PendingHooksAnnotation = "runtime." + Group + "/pending-hooks"
+
 	// DeferAnnotation on a pool in spec.topology, with any value, keeps it at its version.
 	DeferAnnotation = "topology." + Group + "/defer-upgrade"
 	// DeferredByWindlass is its value where Windlass has set it.

@@ -8,6 +8,8 @@ import "k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 // MachinePoolKind is the kind of a MachinePool.
 const MachinePoolKind = "MachinePool"
 
+const replicasManagedBy = Group + "/replicas-managed-by"
+
 // MachinePool is a group of workers that the infrastructure provider upgrades. It need not have Machines.
 type MachinePool struct {
 	Meta
@@ -19,6 +21,12 @@ type MachinePool struct {
 	Kubelets map[string]int32
 	// Running means that all desired Nodes have joined.
 	Running bool
+	// Autoscaled means that the cloud decides its size, whatever Replicas is.
+	Autoscaled bool
+	// Nodes are the names of its Nodes.
+	Nodes []string
+	// Bootstrap and Infrastructure are the objects that configure its instances.
+	Bootstrap, Infrastructure Ref
 	// SpecNotObserved and GitOpsManager are as in MachineDeployment.
 	SpecNotObserved bool
 	GitOpsManager   string
@@ -34,6 +42,15 @@ func ParseMachinePool(u *unstructured.Unstructured) MachinePool {
 		Meta: metaOf(u), Version: o.text("spec", "template", "spec", "version"), Replicas: o.count("spec", "replicas"),
 		StatusReplicas: orZero(o.count("status", "replicas")), ReadyNodes: o.readyNodes(), Kubelets: map[string]int32{},
 		Running: o.text("status", "phase") == "Running", SpecNotObserved: o.specNotObserved(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
+	}
+	p.Bootstrap, p.Infrastructure = o.ref(bootstrapRef...), o.ref("spec", "template", "spec", "infrastructureRef")
+	// Pools of GKE autoscale by default, and their provider does not set the annotation.
+	manager, managed := p.Annotations[replicasManagedBy]
+	p.Autoscaled = managed && manager != "false" || p.Infrastructure.Kind == "GCPManagedMachinePool"
+	refs, _ := sliceAt(u.Object, "status", "nodeRefs")
+	for _, ref := range refs {
+		fields, _ := ref.(map[string]any)
+		p.Nodes = append(p.Nodes, object{fields}.text("name"))
 	}
 	versions, _ := sliceAt(u.Object, "status", "versions")
 	for _, entry := range versions {

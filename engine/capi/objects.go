@@ -5,6 +5,8 @@ package capi
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -75,6 +77,28 @@ type TopologyStatus struct {
 	Reason, Message string
 }
 
+// BlockingHook returns the part of the message that names a lifecycle hook which blocks the upgrade; empty if there is none. From
+// Cluster API 1.12 on, that has no reason of its own.
+func (s TopologyStatus) BlockingHook() string {
+	for line := range strings.Lines(s.Message) {
+		if strings.Contains(line, "blocking") {
+			return strings.TrimSuffix(strings.Trim(line, " *\n"), ".")
+		}
+	}
+	return ""
+}
+
+// Upgrading reports whether Cluster API considers the upgrade of a node group to be in progress.
+func (s TopologyStatus) Upgrading(group string) bool {
+	for line := range strings.Lines(s.Message) {
+		names, _, upgrading := strings.Cut(line, " upgrading to version")
+		if upgrading && slices.Contains(strings.Fields(strings.ReplaceAll(names, ",", " ")), group) {
+			return true
+		}
+	}
+	return false
+}
+
 // Failed reports whether Cluster API cannot apply the topology.
 func (s TopologyStatus) Failed() bool {
 	return s.Reason == "ReconcileFailed" || s.Reason == "ClusterClassNotReconciled"
@@ -136,8 +160,15 @@ type ControlPlane struct {
 	External, NotReady, Updating bool
 	// OnDelete is as in MachineDeployment.
 	OnDelete bool
-	// Pinned is a field that makes new machines ignore the version; empty if none is set.
+	// Pinned is a field that takes precedence over the version, or conflicts with it; empty if none is set.
 	Pinned string
+	// Problem is the first of its provider's conditions that is False.
+	Problem Problem
+	// UpdatesInPlace means that k0s restarts the existing machines with a new version, and Recreates that it replaces them. The API
+	// server sets one of the two.
+	UpdatesInPlace, Recreates bool
+	// Preinstalled means that new machines take k0s from their image.
+	Preinstalled bool
 }
 
 // MachineDeployment is a pool of workers.
@@ -148,6 +179,10 @@ type MachineDeployment struct {
 	StatusReplicas, ReadyReplicas int32
 	// RollingOut is the condition of that name. Unknown if not reported.
 	RollingOut Status
+	// UpToDateReplicas is the number of machines with the current spec. Nil if not reported.
+	UpToDateReplicas *int32
+	// Bootstrap is the template of its machines' bootstrap configs.
+	Bootstrap Ref
 	// SpecNotObserved: the controller has not processed the latest spec yet.
 	SpecNotObserved bool
 	// SpecPaused: spec.paused is true, so that Cluster API replaces none of its machines by newer ones.
@@ -230,7 +265,9 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 		Template: o.template(provider.Templates...), StatusVersion: o.statusVersion(provider),
 		External: o.is(true, "status", "externalManagedControlPlane"), NotReady: o.is(false, "status", "ready"),
 		Updating: provider.Updating != "" && o.condition(provider.Updating) == True,
-		OnDelete: o.onDelete(), Pinned: PinnedSnap(u, "spec", "spec"),
+		OnDelete: o.onDelete(), Pinned: PinnedVersion(u), Problem: o.problem(provider),
+		UpdatesInPlace: o.text(k0sStrategy...) == "InPlace", Recreates: strings.HasPrefix(o.text(k0sStrategy...), "Recreate"),
+		Preinstalled: Preinstalled(u),
 	}
 }
 
@@ -240,16 +277,18 @@ func ParseMachineDeployment(u *unstructured.Unstructured) MachineDeployment {
 	paused, _, _ := unstructured.NestedBool(u.Object, "spec", "paused")
 	return MachineDeployment{
 		Meta: metaOf(u), Cluster: clusterOf(u), Version: o.text("spec", "template", "spec", "version"),
-		Replicas:        o.count("spec", "replicas"),
-		StatusReplicas:  orZero(o.count("status", "replicas")),
-		ReadyReplicas:   orZero(o.count("status", "readyReplicas")),
-		RollingOut:      o.condition("RollingOut"),
-		SpecNotObserved: o.specNotObserved(u.GetGeneration()),
-		SpecPaused:      paused,
-		OnDelete:        o.onDelete(),
-		DeletesFirst:    o.deletesFirst(),
-		GitOpsManager:   gitOpsManager(u),
-		Template:        o.template([]string{"spec", "template", "spec", "infrastructureRef"}),
+		Replicas:         o.count("spec", "replicas"),
+		StatusReplicas:   orZero(o.count("status", "replicas")),
+		ReadyReplicas:    orZero(o.count("status", "readyReplicas")),
+		RollingOut:       o.condition("RollingOut"),
+		SpecNotObserved:  o.specNotObserved(u.GetGeneration()),
+		SpecPaused:       paused,
+		UpToDateReplicas: o.countOr([]string{"status", "upToDateReplicas"}, []string{"status", "updatedReplicas"}),
+		Bootstrap:        o.ref(bootstrapRef...),
+		OnDelete:         o.onDelete(),
+		DeletesFirst:     o.deletesFirst(),
+		GitOpsManager:    gitOpsManager(u),
+		Template:         o.template([]string{"spec", "template", "spec", "infrastructureRef"}),
 	}
 }
 

@@ -4,6 +4,7 @@
 package capi
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -35,8 +36,19 @@ type Provider struct {
 	PatchAdvice  string
 	// Updating is a condition that is True during an upgrade.
 	Updating string
+	// Conditions of a hosted control plane must not be False.
+	Conditions []HealthCondition
+	// LimitedVersions means that the provider offers only some versions, and accepts the others in the spec.
+	LimitedVersions bool
 	// Tested says how the tests of Windlass cover the provider.
 	Tested string
+}
+
+// HealthCondition is a condition of a control plane.
+type HealthCondition struct {
+	Type string
+	// Failure is its reason when the provider cannot apply the spec, as opposed to being busy with it; empty if it has none.
+	Failure string
 }
 
 // Build is the form of a version's suffix. The zero value accepts any suffix that belongs to no other distribution.
@@ -83,19 +95,26 @@ var (
 			Name: "Talos", Group: ControlPlaneGroup, Kinds: []string{"TalosControlPlane"},
 			Templates: append([][]string{{"spec", "infrastructureTemplate"}}, contractTemplates...), Tested: scripted,
 		},
-		{Name: "Kamaji", Group: ControlPlaneGroup, Kinds: []string{"KamajiControlPlane"}, Hosted: true, Tested: scripted},
+		{
+			Name: "Kamaji", Group: ControlPlaneGroup, Kinds: []string{"KamajiControlPlane"}, Hosted: true, LimitedVersions: true,
+			// Kamaji reports errors as Pending, and waits as Failed.
+			Conditions: []HealthCondition{{"TenantControlPlaneCreated", "Pending"}, {Type: "KamajiControlPlaneIsReady"}}, Tested: scripted,
+		},
 		{
 			Name: "EKS", Group: ControlPlaneGroup, Kinds: []string{"AWSManagedControlPlane"}, Hosted: true, Build: Build{None: true},
 			ChoosesPatch: true, PatchAdvice: "AWS applies patches itself, so select it only for minor upgrades",
-			Updating: "EKSControlPlaneUpdating", Tested: modelled,
+			Updating: "EKSControlPlaneUpdating", Conditions: []HealthCondition{{"EKSControlPlaneReady", "EKSControlPlaneReconciliationFailed"}},
+			Tested: modelled,
 		},
 		{
 			Name: "AKS", Group: InfrastructureGroup, Kinds: []string{"AzureManagedControlPlane", "AzureASOManagedControlPlane"}, Hosted: true,
-			Build: Build{None: true}, Tested: modelled,
+			Build: Build{None: true}, LimitedVersions: true,
+			Conditions: []HealthCondition{{"ManagedClusterRunning", "Failed"}, {"Ready", "Failed"}}, Tested: modelled,
 		},
 		{
 			Name: "GKE", Group: InfrastructureGroup, Kinds: []string{"GCPManagedControlPlane"}, Hosted: true, Build: Build{None: true},
-			Updating: "GKEControlPlaneUpdating", Tested: scripted,
+			LimitedVersions: true, Updating: "GKEControlPlaneUpdating",
+			Conditions: []HealthCondition{{"GKEControlPlaneReady", "GKEControlPlaneError"}}, Tested: scripted,
 		},
 	}
 )
@@ -111,6 +130,20 @@ func ProviderOf(kind string) Provider {
 		}
 	}
 	return Provider{Name: strings.TrimSuffix(kind, "ControlPlane"), Group: ControlPlaneGroup, Templates: contractTemplates}
+}
+
+// SupportsControlPlane reports whether Cluster API's contract, or the table of providers, says where a kind has its version.
+func SupportsControlPlane(group, kind string) bool {
+	return group == ControlPlaneGroup || group == ProviderOf(kind).Group
+}
+
+// Complete returns a version as it is written: with the suffix that the provider would otherwise add, after a warning.
+func (p Provider) Complete(text string) string {
+	v, err := version.Parse(text)
+	if err != nil || !p.Build.Optional {
+		return text
+	}
+	return strings.TrimSuffix(text, v.Build()) + "+" + cmp.Or(v.Build(), p.Build.First)[1:]
 }
 
 // Version returns a version in the form of the distribution: the same one if it has that form already.

@@ -4,6 +4,7 @@
 package capi
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -158,6 +159,37 @@ const topologyReconciled, deleting = "TopologyReconciled", "Deleting"
 
 const onDelete = "OnDelete"
 
+var (
+	k0sStrategy  = []string{"spec", "updateStrategy"}
+	aksChannel   = []string{"spec", "autoUpgradeProfile", "upgradeChannel"}
+	bootstrapRef = []string{"spec", "template", "spec", "bootstrap", "configRef"}
+)
+
+// Problem is a condition with the status False. The zero value means that there is none.
+type Problem struct {
+	// Message has its type, reason and message.
+	Message string
+	// Failure means that the provider cannot apply the spec.
+	Failure bool
+}
+
+func (o object) problem(p Provider) (first Problem) {
+	for _, want := range p.Conditions {
+		c := o.findCondition(want.Type)
+		if c.text("status") != string(False) {
+			continue
+		}
+		found := Problem{Message: "its condition " + want.Type + " is False", Failure: want.Failure != "" && c.text("reason") == want.Failure}
+		if detail := cmp.Or(c.message(), c.text("reason")); detail != "" {
+			found.Message += ": " + strings.Join(strings.Fields(detail), " ")
+		}
+		if first.Message == "" || found.Failure && !first.Failure {
+			first = found
+		}
+	}
+	return first
+}
+
 // strategyFields are where the contracts and providers have the type of a rollout strategy.
 var strategyFields = [][]string{{"spec", "rollout", "strategy", "type"}, {"spec", "strategy", "type"}, {"spec", "rolloutStrategy", "type"}}
 
@@ -173,6 +205,11 @@ func (o object) is(value bool, path ...string) bool {
 
 func (o object) statusVersion(p Provider) string {
 	reported := o.text("status", "version")
+	// AKS copies status.version from the spec. It measures the other field, for as long as automatic upgrades are enabled.
+	measured, channel := o.text("status", "autoUpgradeVersion"), o.text(aksChannel...)
+	if measured != "" && (version.Newer(measured, reported) || !slices.Contains([]string{"", "none", "node-image"}, channel)) {
+		reported = measured
+	}
 	if p.ChoosesPatch {
 		reported = version.MinorOf(reported)
 	}
@@ -188,17 +225,6 @@ func fullVersion(text string) string {
 		text += ".0"
 	}
 	return "v" + strings.TrimPrefix(text, "v")
-}
-
-// PinnedSnap returns the field with which a Canonical Kubernetes config at a path selects its snap regardless of the version; empty if
-// it has none.
-func PinnedSnap(u *unstructured.Unstructured, config ...string) string {
-	for _, name := range [...]string{"channel", "revision", "localPath"} {
-		if path := append(slices.Clip(config), name); strings.HasPrefix(u.GetKind(), "CK8s") && (object{u.Object}).text(path...) != "" {
-			return strings.Join(path, ".")
-		}
-	}
-	return ""
 }
 
 // message returns the message of a condition, shortened to a length that fits into a status.

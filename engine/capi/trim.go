@@ -18,6 +18,7 @@ var keptFields = [...][]string{
 	{"spec", "machineTemplate", "spec", "infrastructureRef"},
 	{"spec", "paused"},
 	{"spec", "replicas"},
+	bootstrapRef,
 	{"spec", "template", "spec", "infrastructureRef"},
 	{"spec", "template", "spec", "version"},
 	{"spec", "topology", "class"},
@@ -40,9 +41,15 @@ var keptFields = [...][]string{
 var keptControlPlaneFields = [...][]string{
 	{"spec", "infrastructureTemplate"},
 	{"spec", "machineTemplate", "infrastructureTemplate"},
+	aksChannel,
+	k0sStrategy,
+	{"spec", "controlPlaneVersion"},
+	{"spec", "k0sConfigSpec", "downloadURL"},
+	{"spec", "k0sConfigSpec", "preInstalledK0s"},
 	{"spec", "spec", "channel"},
 	{"spec", "spec", "localPath"},
 	{"spec", "spec", "revision"},
+	{"status", "autoUpgradeVersion"},
 	{"status", "externalManagedControlPlane"},
 	{"status", "ready"},
 	{"status", "version"},
@@ -65,9 +72,7 @@ func Trim(obj any) (any, error) {
 	}
 	small := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
 	o := object{u.Object}
-	if u.GetKind() == MachinePoolKind {
-		put(small, int64(o.readyNodes()), readyNodesField...)
-	}
+	keepSummaries(small, u)
 	for _, path := range strategyFields {
 		if o.text(path...) == onDelete {
 			put(small, onDelete, path...)
@@ -80,7 +85,7 @@ func Trim(obj any) (any, error) {
 	}
 	for _, path := range [...][]string{{"status", "conditions"}, {"status", "v1beta2", "conditions"}} {
 		if list, is := sliceAt(u.Object, path...); is {
-			put(small, trimConditions(list), path...)
+			put(small, append(trimConditions(list), problems(list, u.GetKind())...), path...)
 		}
 	}
 	for _, path := range [...][]string{poolsOfTopology, machinePoolsOfTopology} {
@@ -90,6 +95,37 @@ func Trim(obj any) (any, error) {
 	}
 	u.Object = small
 	return u, nil
+}
+
+// keepSummaries keeps the little that is read of large fields.
+func keepSummaries(small map[string]any, u *unstructured.Unstructured) {
+	if u.GetKind() == MachinePoolKind {
+		put(small, int64(object{u.Object}.readyNodes()), readyNodesField...)
+		var refs []any
+		for _, name := range ParseMachinePool(u).Nodes {
+			refs = append(refs, map[string]any{"name": name})
+		}
+		put(small, refs, "status", "nodeRefs")
+	}
+	if pinned := embeddedVersion(u); pinned != "" {
+		embedded := asoVersions[u.GetKind()]
+		put(small, []any{map[string]any{"kind": embedded.kind, "spec": map[string]any{embedded.field: pinned}}}, "spec", "resources")
+	}
+}
+
+// problems keeps the conditions of a control plane that its provider's entry in the table names, if they are False.
+func problems(all []any, kind string) (small []any) {
+	if !strings.HasSuffix(kind, "ControlPlane") {
+		return nil
+	}
+	for _, want := range ProviderOf(kind).Conditions {
+		for _, c := range all {
+			if fields, _ := c.(map[string]any); fields["type"] == want.Type && fields["status"] == string(False) {
+				small = append(small, map[string]any{"type": want.Type, "status": string(False), "reason": fields["reason"], "message": object{fields}.message()})
+			}
+		}
+	}
+	return small
 }
 
 func fieldsToKeep(u *unstructured.Unstructured) [][]string {

@@ -104,6 +104,9 @@ func SpecFits(spec, want string) bool {
 	if fits := Fits(spec, want); !fits || least.build == "" || got.Compare(least) > 0 {
 		return fits
 	}
+	if got.build == "" { // k0s then installs its first build
+		return strings.TrimLeft(least.build, "+-") == "k0s.0"
+	}
 	name, numbers := splitBuild(got.build)
 	wantName, wantNumbers := splitBuild(least.build)
 	return name == wantName && slices.CompareFunc(numbers, wantNumbers, compareDigits) >= 0
