@@ -8,7 +8,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "3"
+    fleet.windlass.dev/revision: "4"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -1031,7 +1031,7 @@ spec:
                   singleControlPlane:
                     description: |-
                       singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
-                      fleet.windlass.dev/allow-single-control-plane).
+                      fleet.windlass.dev/allow-single-control-plane). With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
                     enum:
                     - Refuse
                     - Allow
@@ -1320,17 +1320,16 @@ spec:
               reason: FieldValueForbidden
               rule: '!has(self.calendars) || !has(self.anyTime)'
             - fieldPath: .upgrade
-              message: 'spec.upgrade: order, maxConcurrentMachines, drain, singleControlPlane,
-                managedTopology, progressDeadline, machine.maxAttempts and machine.backoff
-                apply only to in-place upgrades; omit them with target.clusterAPI,
-                where machine.timeout is the longest time in which no machine is replaced'
+              message: 'spec.upgrade: order, maxConcurrentMachines, drain, managedTopology,
+                progressDeadline, machine.maxAttempts and machine.backoff apply only
+                to in-place upgrades; omit them with target.clusterAPI, where machine.timeout
+                is the longest time in which no machine is replaced'
               reason: FieldValueForbidden
               rule: '!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade)
                 || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines)
-                || has(self.upgrade.drain) || has(self.upgrade.singleControlPlane)
-                || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline)
-                || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts)
-                || has(self.upgrade.machine.backoff)))'
+                || has(self.upgrade.drain) || has(self.upgrade.managedTopology) ||
+                has(self.upgrade.progressDeadline) || has(self.upgrade.machine) &&
+                (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))'
             - fieldPath: .checks
               message: 'spec.checks: each of waves must be canaries or the name of
                 a wave, for example waves: [canaries]'

@@ -17,7 +17,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=cu,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=3"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=4"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.rollout.name`
 // +kubebuilder:selectablefield:JSONPath=`.spec.wave`
@@ -300,6 +300,13 @@ func (u *ClusterUpgrade) TriedAgain() bool { return u.Spec.Retries > u.Status.Re
 
 // LeftOut reports whether a user skipped the failed cluster, and its status does not show that yet.
 func (u *ClusterUpgrade) LeftOut() bool { return u.Spec.Skip && u.Status.Phase == UpgradeFailed }
+
+// Contradicted reports whether a source contradicts the target of a node group whose machines are upgraded.
+func (u *ClusterUpgrade) Contradicted() bool {
+	return slices.ContainsFunc(u.Status.Owners, func(o OwnerProgress) bool {
+		return slices.ContainsFunc(o.Evidence, func(e Evidence) bool { return e.Contradiction != "" })
+	})
+}
 
 // GaveUp reports whether a machine has ended without the target of its owner, or is the one for which the upgrade failed.
 func (u *ClusterUpgrade) GaveUp(m MachineProgress) bool {

@@ -183,6 +183,12 @@ type OwnerProgress struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Runs string `json:"runs,omitempty"`
+	// evidence lists the sources that confirm or contradict the target, once the machines of the node group are upgraded.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=5
+	Evidence []Evidence `json:"evidence,omitempty"`
+
 	// previousRelease is the release annotation that was removed from the node group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -197,6 +203,20 @@ type OwnerProgress struct {
 	// phase of the node group, with the values of a ClusterUpgrade's phase.
 	// +optional
 	Phase UpgradePhase `json:"phase,omitempty"`
+}
+
+// Evidence is the result of one source about a node group.
+type Evidence struct {
+	// source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer or Nodes in the workload cluster.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=32
+	Source string `json:"source"`
+
+	// contradiction describes how the source differs from the target. It is absent if the source confirms the target.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Contradiction string `json:"contradiction,omitempty"`
 }
 
 // MachineProgress is how far a machine is.

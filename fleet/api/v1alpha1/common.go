@@ -60,6 +60,9 @@ const (
 	// HoldAnnotation holds a reason, which defers the upgrade for at most `deferral.max`.
 	// +windlass:annotation=users;Cluster
 	HoldAnnotation = "fleet.windlass.dev/hold"
+	// ExcludeAnnotation holds `true` to leave a node group out of health checks and upgrades, such as hosts that never join the cluster.
+	// +windlass:annotation=users;MachineDeployment, MachinePool
+	ExcludeAnnotation = "fleet.windlass.dev/exclude"
 	// AllowSingleControlPlaneAnnotation holds `true` if API downtime is acceptable, for `singleControlPlane: AllowMarked`.
 	// +windlass:annotation=users;Cluster
 	AllowSingleControlPlaneAnnotation = "fleet.windlass.dev/allow-single-control-plane"

@@ -39,6 +39,11 @@ const (
 	SingleControlPlaneAllowMarked SingleControlPlane = "AllowMarked"
 )
 
+// Allows reports whether such a cluster is upgraded. marked means that it has AllowSingleControlPlaneAnnotation.
+func (s SingleControlPlane) Allows(marked bool) bool {
+	return s == SingleControlPlaneAllow || s == SingleControlPlaneAllowMarked && marked
+}
+
 // ManagedTopology selects whether a cluster with a ClusterClass is upgraded in place.
 // +kubebuilder:validation:Enum=Refuse;Allow
 type ManagedTopology string
@@ -110,7 +115,7 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.hostedTimeout: must be a duration from 1s to 8760h, for example 2h"
 	HostedTimeout *metav1.Duration `json:"hostedTimeout,omitempty"`
 	// singleControlPlane is Refuse (default), Allow, or AllowMarked (only Clusters with the annotation
-	// fleet.windlass.dev/allow-single-control-plane).
+	// fleet.windlass.dev/allow-single-control-plane). With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
 	// +optional
 	SingleControlPlane SingleControlPlane `json:"singleControlPlane,omitempty"`
 	// managedTopology: Refuse (default) or Allow. After an upgrade in place Cluster API 1.14 and newer refuse every other

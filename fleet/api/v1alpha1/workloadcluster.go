@@ -11,7 +11,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=wc,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=3"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=4"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.managementCluster`
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.status.path`
@@ -251,7 +251,12 @@ type OwnerStatus struct {
 	// onDelete is true if its rollout strategy replaces only machines that are deleted.
 	// +optional
 	OnDelete bool `json:"onDelete,omitempty"`
-	// pinned is a field that makes its new machines ignore the version.
+	// restartsInPlace is true for a control plane of one or two machines that its provider upgrades without a surge, which costs the quorum.
+	// +optional
+	RestartsInPlace bool `json:"restartsInPlace,omitempty"`
+
+	// pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
+	// windlass inventory sets it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Pinned string `json:"pinned,omitempty"`

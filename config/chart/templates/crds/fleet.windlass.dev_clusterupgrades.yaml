@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "3"
+    fleet.windlass.dev/revision: "4"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -869,6 +869,32 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    evidence:
+                      description: evidence lists the sources that confirm or contradict
+                        the target, once the machines of the node group are upgraded.
+                      items:
+                        description: Evidence is the result of one source about a
+                          node group.
+                        properties:
+                          contradiction:
+                            description: contradiction describes how the source differs
+                              from the target. It is absent if the source confirms
+                              the target.
+                            maxLength: 512
+                            type: string
+                          source:
+                            description: source is Kubelets, Status or ProviderVersion
+                              in the management cluster, or APIServer or Nodes in
+                              the workload cluster.
+                            maxLength: 32
+                            minLength: 1
+                            type: string
+                        required:
+                        - source
+                        type: object
+                      maxItems: 5
+                      type: array
+                      x-kubernetes-list-type: atomic
                     grantedAt:
                       description: grantedAt is when its upgrade was last requested.
                       format: date-time

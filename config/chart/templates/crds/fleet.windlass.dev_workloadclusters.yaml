@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "3"
+    fleet.windlass.dev/revision: "4"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -302,8 +302,9 @@ spec:
                     minimum: 0
                     type: integer
                   pinned:
-                    description: pinned is a field that makes its new machines ignore
-                      the version.
+                    description: |-
+                      pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
+                      windlass inventory sets it.
                     maxLength: 128
                     type: string
                   previousTemplate:
@@ -322,6 +323,11 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  restartsInPlace:
+                    description: restartsInPlace is true for a control plane of one
+                      or two machines that its provider upgrades without a surge,
+                      which costs the quorum.
+                    type: boolean
                   version:
                     description: version is the version of new machines.
                     maxLength: 128
@@ -570,8 +576,9 @@ spec:
                       minimum: 0
                       type: integer
                     pinned:
-                      description: pinned is a field that makes its new machines ignore
-                        the version.
+                      description: |-
+                        pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
+                        windlass inventory sets it.
                       maxLength: 128
                       type: string
                     previousTemplate:
@@ -590,6 +597,11 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    restartsInPlace:
+                      description: restartsInPlace is true for a control plane of
+                        one or two machines that its provider upgrades without a surge,
+                        which costs the quorum.
+                      type: boolean
                     version:
                       description: version is the version of new machines.
                       maxLength: 128
