@@ -238,7 +238,7 @@ var (
 	ReasonChangedByOther = declare(OfCluster, "ChangedByOther", ByPerson,
 		"another client reverts the hub's annotations or version; the message names the field manager", ReleasesSlot, ShowsAtWork)
 	ReasonVersionRefused = declare(OfCluster, "VersionRefused", ByPerson,
-		"Cluster API rejects the version, or a machine template does not exist", ReleasesSlot)
+		"Cluster API rejects the version, or the upgrade could not work or be verified; the message has the cause", ReleasesSlot)
 	ReasonCheckBlocked = declare(OfCluster, "CheckBlocked", ByEvent,
 		"a `BeforeCluster` check fails or has no result; the cluster continues when it passes", ReleasesSlot)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
@@ -278,7 +278,7 @@ var (
 		"`target.version` is not in the form of its distribution; the message has the right one")
 	ReasonPatchIgnored  = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch upgrade, which its provider would ignore")
 	ReasonVersionPinned = declare(OfIneligible, "VersionPinned", ByPerson,
-		"its configuration selects a snap, which takes precedence over the version: remove that field, or upgrade it in place")
+		"a field of its configuration takes precedence over the version, or conflicts with it; the message names the field")
 	ReasonTemplatesDiffer = declare(OfIneligible, "TemplatesDiffer", ByPerson,
 		"its MachineDeployments have different machine templates and would get the same one: use `${pool}` or `mergePools`")
 	ReasonOtherArchitecture = declare(OfIneligible, "OtherArchitecture", NoWait,
@@ -316,6 +316,9 @@ var (
 		"a node group does not have its desired number of machines", ReleasesSlot)
 	ReasonMachineNotProven = declare(OfUpgrade, "MachineNotProven", ByEvent,
 		"a refreshed machine is not verified yet: it is unhealthy, or has an older kubelet", ReleasesSlot)
+	ReasonNotVerified = declare(OfUpgrade, "NotVerified", ByEvent,
+		"the machines of a node group are upgraded, but [other evidence](concepts.md#verification) contradicts the target, or none confirms it. "+
+			"The cluster fails at its progress deadline")
 	ReasonConfirming = declare(OfUpgrade, "Confirming", AtInstant,
 		"all machines are verified, and are checked once more")
 	ReasonChecking     = declare(OfUpgrade, "Checking", ByEvent, "a check before or after the upgrade has not passed yet")

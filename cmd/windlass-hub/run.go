@@ -112,7 +112,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	authors := &approval.Authors{Hub: hub, Live: live}
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
 	upgrades := &upgrade.Reconciler{
-		Hub: hub, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite,
+		Hub: hub, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite, Outbound: o.outbound,
 		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 	}
 	rollouts := &rollout.Reconciler{

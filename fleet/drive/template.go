@@ -46,29 +46,45 @@ func (m Member) MissingTemplate(ctx context.Context, owners []Owner) (string, er
 	return "", nil
 }
 
+// Config reads a bootstrap config or an infrastructure object. It returns nil if the object or its kind does not exist.
+func (m Member) Config(ctx context.Context, namespace string, ref capi.Ref) (*unstructured.Unstructured, error) {
+	var o *unstructured.Unstructured
+	mapping, err := m.Client.RESTMapper().RESTMapping(schema.GroupKind{Group: ref.Group, Kind: ref.Kind})
+	if err == nil {
+		o = capi.Object(mapping.GroupVersionKind)
+		err = m.Live.Get(ctx, types.NamespacedName{Namespace: namespace, Name: ref.Name}, o)
+	}
+	switch {
+	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+		return nil, nil //nolint:nilnil // it does not exist
+	case err != nil:
+		return nil, fmt.Errorf("reading %s/%s: %w", ref.Kind, ref.Name, err)
+	}
+	return o, nil
+}
+
 // PinnedSnap returns the bootstrap template of a pool and its field that selects a snap regardless of the version. The field is empty if
 // there is none, or if the registration is too old to read it.
+//
+// Deprecated: use Config and capi.PinnedVersion.
 func (m Member) PinnedSnap(ctx context.Context, pool Owner) (template, field string, err error) {
 	o := capi.Object(pool.GVK)
 	if err := m.Live.Get(ctx, pool.Key(), o); err != nil {
 		return "", "", fmt.Errorf("reading %s %s: %w", pool.GVK.Kind, pool.Key(), err)
 	}
-	ref, _, _ := unstructured.NestedStringMap(o.Object, "spec", "template", "spec", "bootstrap", "configRef")
-	if ref["kind"] != "CK8sConfigTemplate" {
+	ref := capi.ParseMachineDeployment(o).Bootstrap
+	if ref.Kind != "CK8sConfigTemplate" {
 		return "", "", nil
 	}
-	mapping, err := m.Client.RESTMapper().RESTMapping(schema.GroupKind{Group: "bootstrap." + capi.Group, Kind: ref["kind"]})
-	if err == nil {
-		o = capi.Object(mapping.GroupVersionKind)
-		err = m.Live.Get(ctx, types.NamespacedName{Namespace: pool.Namespace, Name: ref["name"]}, o)
-	}
-	switch template = ref["kind"] + "/" + ref["name"]; {
-	case apierrors.IsForbidden(err), apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+	ref.Group = "bootstrap." + capi.Group
+	switch config, err := m.Config(ctx, pool.Namespace, ref); {
+	case config != nil:
+		return ref.Kind + "/" + ref.Name, capi.PinnedVersion(config), nil
+	case apierrors.IsForbidden(err):
 		return "", "", nil
-	case err != nil:
-		return "", "", fmt.Errorf("reading %s: %w", template, err)
+	default:
+		return "", "", err
 	}
-	return template, capi.PinnedSnap(o, "spec", "template", "spec"), nil
 }
 
 // withTemplate adds the name of a machine template to a change of its owner's spec.

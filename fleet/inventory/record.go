@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -91,7 +92,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 			s.Pools = append(s.Pools, ownerStatus(&w, o))
 		}
 	}
-	if s.ControlPlane != nil && !w.TopologyApplied() {
+	if s.ControlPlane != nil && (!w.TopologyApplied() || evidence.Hook(&w) != "") {
 		s.ControlPlane.Outdated = max(s.ControlPlane.Outdated, 1) // the class in its spec may not be that of its machines
 	}
 	s.Holds, s.GitOpsManager = holds(w), fleetv1.BoundTo(maxManager, w.GitOpsManager())
@@ -103,6 +104,9 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 
 // maxManager is the longest name of a field manager.
 const maxManager = 128
+
+// maxPinned is the longest text of OwnerStatus.Pinned.
+const maxPinned = 128
 
 // holds returns the objects on which Windlass has a hold. Those of an upgrade in progress are left out, since they come and go.
 func holds(w member.World) []fleetv1.Hold {
@@ -160,9 +164,13 @@ func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 		release[known(protocol.OnMachine.Read(m.Annotations).Release)]++
 		architecture[known(m.Architecture)]++
 	}
+	if evidence.Lagging(w, o) {
+		outdated = max(outdated, 1)
+	}
 	return fleetv1.OwnerStatus{
 		Kind: o.GVK.Kind, Name: o.Name, Version: o.Version, Replicas: ptr.Deref(o.Replicas, 0), Ready: o.ReadyReplicas, Outdated: outdated,
-		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name), Hosted: o.Hosted(), OnDelete: o.OnDelete, Pinned: o.Pinned,
+		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name), Hosted: o.Hosted(), OnDelete: o.OnDelete,
+		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), RestartsInPlace: o.RestartsInPlace,
 		PreviousTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.PreviousTemplate()),
 		ByRelease:        counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
 	}

@@ -35,6 +35,7 @@ func Snapshot(
 			return nil, err
 		}
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
+		store.findPins(w.Owners)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)
@@ -89,11 +90,23 @@ func index(objects []*unstructured.Unstructured) (s store, kinds capi.Kinds, clu
 		case slices.Contains(kinds.ControlPlanes, gvk), slices.Contains(kinds.OtherControlPlanes, gvk):
 		case slices.Contains(capi.DefaultControlPlanes(), gvk.GroupKind()):
 			kinds.ControlPlanes = append(kinds.ControlPlanes, gvk)
-		default:
+		case capi.SupportsControlPlane(gvk.Group, gvk.Kind):
 			kinds.OtherControlPlanes = append(kinds.OtherControlPlanes, gvk)
 		}
 	}
 	return s, kinds, clusters
+}
+
+// findPins names the configs of workers that pin a version. A hub reads them only before it upgrades a cluster.
+func (s store) findPins(groups []workload.NodeGroup) {
+	for i, g := range groups {
+		for _, ref := range g.Configs {
+			config := s.byName[storeKey{schema.GroupKind{Group: ref.Group, Kind: ref.Kind}, g.Namespace, ref.Name}]
+			if config != nil && capi.PinnedVersion(config) != "" {
+				groups[i].Pinned = capi.PinnedVersion(config) + " of " + ref.Kind + "/" + ref.Name
+			}
+		}
+	}
 }
 
 // Get returns a control plane.

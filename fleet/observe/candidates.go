@@ -44,6 +44,18 @@ func (inv Inventory) startedAt() map[string]time.Time {
 	return all
 }
 
+// contradicted has the names of the WorkloadClusters in which an upgrade found evidence against a version. The inventory does not have
+// all sources.
+func (inv Inventory) contradicted(target string) map[string]bool {
+	all := map[string]bool{}
+	for _, cu := range inv.Upgrades {
+		if cu.Contradicted() && len(cu.Spec.Owners) > 0 && cu.Spec.Owners[0].Version == target {
+			all[cu.Spec.WorkloadCluster.Name] = true
+		}
+	}
+	return all
+}
+
 // PlanInput collects everything that the plan of a policy depends on. The error names the invalid field.
 func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inventory) (plan.Input, error) {
 	match, err := newMatcher(spec)
@@ -65,7 +77,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		}
 		in.Waves = append(in.Waves, w)
 	}
-	selected, started := map[string]bool{}, inv.startedAt()
+	selected, started, contradicted := map[string]bool{}, inv.startedAt(), inv.contradicted(target.Version)
 	for _, wc := range inv.Clusters {
 		mc, path := inv.Members[wc.Spec.ManagementCluster], wc.Path()
 		if mc == nil || !match.selects(wc, mc, path) {
@@ -76,6 +88,10 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)
 		if at, found := started[wc.Name]; found && !fleetv1.Instant(wc.Status.ObservedTime).After(at) {
 			c.AtTarget, c.Kubelets = false, nil
+		}
+		c.AtTarget = c.AtTarget && !contradicted[wc.Name]
+		if c.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed); !c.AllowSingleControlPlane {
+			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, in.Target))
 		}
 		c.DrainNotPermitted = settings.Drain != nil && !drains(mc)
 		in.Candidates = append(in.Candidates, c)
@@ -238,7 +254,7 @@ func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bo
 	}
 	for _, o := range OwnersOf(wc, order) {
 		if !hasRelease(o, t) ||
-			!all(o.ByKubelet, func(kubelet string) bool { return version.Fits(kubelet, t.Version) }) ||
+			!all(o.ByKubelet, func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) }) ||
 			(version.OnlyMinor(t.Version) && len(o.ByKubelet) > 1) {
 			return false
 		}

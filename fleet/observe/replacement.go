@@ -6,6 +6,7 @@ package observe
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -55,13 +56,35 @@ func pinnedVersion(r replacement) policy.Waiting {
 	if cp := r.ControlPlane; cp.Pinned != "" {
 		return refusal(policy.ReasonVersionPinned, "%s", PinnedMessage(cp.Kind+"/"+cp.Name, cp.Pinned))
 	}
+	for _, o := range r.Pools {
+		if field, object, found := strings.Cut(o.Pinned, " of "); found {
+			return refusal(policy.ReasonVersionPinned, "%s", PinnedMessage(object, field))
+		}
+	}
 	return policy.Waiting{}
 }
 
-// PinnedMessage says that a field of an object makes new machines ignore their version.
+// PinnedMessage says that a field of an object, given as Kind/name, takes precedence over the version or conflicts with it.
 func PinnedMessage(object, field string) string {
-	return fmt.Sprintf("%s of %s takes precedence over the version, and could downgrade new machines: remove that field, or upgrade the "+
-		"cluster in place, with target.channel", field, object)
+	problem := "takes precedence over the version, so new machines would not get the target: remove that field"
+	switch kind, _, _ := strings.Cut(object, "/"); {
+	case strings.HasPrefix(kind, "CK8s"):
+		problem = "takes precedence over the version, and could downgrade new machines: remove that field, or upgrade the cluster in place, with target.channel"
+	case strings.HasPrefix(kind, "GCP"):
+		problem = "is set, and with spec.version beside it the provider would reject every later update: move its value to spec.version"
+	case strings.HasPrefix(kind, "AzureASO"):
+		problem = "would conflict with the new version, and the provider would stop reconciling: remove that field"
+	}
+	return field + " of " + object + " " + problem
+}
+
+// restartsInPlace returns the refusal of a cluster whose control plane would lose its quorum, because its provider does not surge.
+func restartsInPlace(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Waiting {
+	if cp := s.ControlPlane; cp != nil && cp.RestartsInPlace && t.Traits().CreatesMachines && NewTemplate(s, *cp, t) == "" {
+		return refusal(policy.ReasonSingleControlPlane, "%s/%s has updateStrategy InPlace and fewer than 3 machines, so it would be unavailable "+
+			"during the upgrade: set upgrade.singleControlPlane: Allow", cp.Kind, cp.Name)
+	}
+	return policy.Waiting{}
 }
 
 func ignoredPatch(r replacement) policy.Waiting {

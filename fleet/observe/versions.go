@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -24,18 +25,23 @@ type FleetVersion struct {
 	// Catalog is empty if none has releases of this minor version and distribution.
 	Catalog string `json:"catalog,omitempty"`
 	// Newest is the newest release of the minor version that is not blocked. PatchesBehind is the difference of the patch numbers, or 1
-	// for a later build.
+	// for a later build. Both are unset if Version has no patch.
 	Newest        string    `json:"newest,omitempty"`
 	PatchesBehind int       `json:"patchesBehind"`
 	Blocked       bool      `json:"blocked,omitempty"`
 	EndOfLife     time.Time `json:"endOfLife,omitzero"`
 }
 
-// OldestKubelet returns the oldest version that a machine of a cluster runs; empty if none is known.
+// OldestKubelet returns the oldest version that a machine of a cluster runs; empty if none is known. It has no patch if it is that of a
+// hosted control plane whose provider does not report one.
 func OldestKubelet(wc *fleetv1.WorkloadCluster) (oldest string) {
 	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
 		for _, v := range o.ByKubelet {
-			if minorNumber(v.Name) >= 0 && (oldest == "" || version.CompareReleases(v.Name, oldest) < 0) {
+			if o.Hosted && capi.ProviderOf(o.Kind).ChoosesPatch {
+				v.Name = version.MinorOf(v.Name)
+			}
+			older := oldest == "" || version.CompareReleases(v.Name, oldest) < 0 || version.OnlyMinor(oldest) && !version.LaterMinor(v.Name, oldest)
+			if minorNumber(v.Name) >= 0 && older {
 				oldest = v.Name
 			}
 		}
@@ -89,7 +95,7 @@ func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) Flee
 	}
 	v.Catalog, v.Blocked = c.Name, c.Blocks(v.Version)
 	v.EndOfLife, _ = time.Parse(time.DateOnly, c.EndOfLife(version.MinorOf(v.Version)))
-	if i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return related(seen) && !c.Blocks(seen.Version) }); i >= 0 {
+	if i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return related(seen) && !c.Blocks(seen.Version) }); i >= 0 && !version.OnlyMinor(v.Version) {
 		v.Newest = c.Status.Versions[i].Version
 	}
 	if v.Newest != "" && version.CompareReleases(v.Newest, v.Version) > 0 {

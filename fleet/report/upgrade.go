@@ -33,6 +33,8 @@ type Input struct {
 	Claimed bool
 	// States are the protocol states of the machines, by name.
 	States map[string]string
+	// Evidence is that of the node groups, by their IDs.
+	Evidence map[string][]fleetv1.Evidence
 	// Seen means that the management cluster was read. If not, owners and machines keep their last status.
 	Seen bool
 }
@@ -165,7 +167,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 		p := fleetv1.OwnerProgress{
 			Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
 			GrantedAt: owners[o.ID()].GrantedAt, ClearedAt: owners[o.ID()].ClearedAt,
-			PreviousRelease: previous[o.ID()].PreviousRelease,
+			PreviousRelease: previous[o.ID()].PreviousRelease, Evidence: in.Evidence[o.ID()],
 		}
 		delete(previous, o.ID())
 		if o.Gone {
@@ -287,9 +289,9 @@ func ownerPhase(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.UpgradePhase {
 	switch {
 	case failed:
 		return fleetv1.UpgradeFailed
-	case p.Done == p.Total && p.Total == int32(o.Replicas):
+	case p.Done == p.Total && p.Total == int32(o.Replicas) && o.Unverified == "":
 		return fleetv1.UpgradeSucceeded
-	case o.InProgress():
+	case o.InProgress(), o.Unverified != "" && p.GrantedAt != nil:
 		return fleetv1.UpgradeProgressing
 	default:
 		return fleetv1.UpgradePending

@@ -37,6 +37,8 @@ type Reach struct {
 	ProviderAbsent bool
 	// EngineAbsent means that windlass-engine should run there, and does not.
 	EngineAbsent bool
+	// WorkloadAccess means that the hub may read its workload clusters.
+	WorkloadAccess bool
 	// Hub is the ID of this hub if its engine works there; empty if an agent does.
 	Hub string
 }
@@ -50,6 +52,9 @@ type snapshot struct {
 	method method.Method
 	checks hubobserve.Checks
 	runs   []*fleetv1.CheckRun
+	// evidence is that of each node group, by its ID. workloadRead means that a read of the workload cluster was attempted for it.
+	evidence     map[string][]fleetv1.Evidence
+	workloadRead bool
 }
 
 // holdOf converts the reason why the rollout holds a cluster.
@@ -114,6 +119,7 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
 		remaining := w.WithoutDeletedPools()
 		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(remaining.Health())
+		_, s.Observation.WithoutNodes = remaining.WithoutNodes()
 		s.Observation.OtherKubelets = s.otherKubelets()
 	}
 	s.Observation = s.method.Observe(s.Upgrade)
@@ -163,12 +169,12 @@ func (s *snapshot) otherKubelets() map[cluster.Role][]string {
 			planned = append(planned, g)
 		}
 	}
-	for _, g := range s.State.Owners {
+	for _, g := range slices.Concat(s.State.Owners, s.State.Excluded) {
 		if role := cluster.Role(method.Planned(g, "", "").Role); g.Summary != nil && !slices.ContainsFunc(planned, func(p member.Owner) bool { return p.ID() == g.ID() }) {
 			versions[role] = slices.AppendSeq(versions[role], maps.Keys(g.Summary.Versions))
 		}
 	}
-	for _, m := range s.State.Machines {
+	for _, m := range slices.Concat(s.State.Machines, s.State.ExcludedMachines) {
 		if slices.ContainsFunc(planned, func(g member.Owner) bool { return g.Owns(m) }) {
 			continue
 		}

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
@@ -48,8 +49,13 @@ type Reconciler struct {
 	MayWrite func() error
 	// RateLimit limits status writes.
 	RateLimit *ratelimit.Limiter[types.UID]
+	// Outbound limits the addresses of workload clusters.
+	Outbound outbound.Rules
+	// Connect replaces the connections to workload clusters in simulations. It is nil in the hub.
+	Connect func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
 
-	memory memory
+	memory    memory
+	workloads workloadReader
 	// stopping counts the stops that are being written, and latestStop is the last one of any upgrade.
 	stopping   atomic.Int32
 	latestStop atomic.Pointer[writtenStop]
@@ -100,7 +106,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	return result, err
 }
 
-// step decides, reports and acts, in this order: a crash in between is visible, and the step is repeated.
+// step reads, decides, reports and acts, in this order: a crash in between is visible, and the step is repeated.
 func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	cu := known.newest(stored)
 	s, err := r.readMember(ctx, cu)
@@ -110,11 +116,19 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 	if s.reach.Connecting {
 		return reconcile.Result{RequeueAfter: connectDelay}, nil
 	}
-	now := r.Clock.Now()
-	if pending := s.migrations(now); len(pending) > 0 {
+	if pending := s.migrations(r.Clock.Now()); len(pending) > 0 {
 		return migrate(ctx, s.Writer, pending)
 	}
+	if errors.Is(r.addWorkloadEvidence(ctx, s), errBusy) {
+		return reconcile.Result{RequeueAfter: retryDelay}, nil
+	}
 	s.markUnconfirmed(known)
+	return r.act(ctx, s, stored, known)
+}
+
+// act takes the step that follows from a snapshot.
+func (r *Reconciler) act(ctx context.Context, s *snapshot, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
+	cu, now := s.Object, r.Clock.Now()
 	l := s.decide(now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
@@ -135,7 +149,7 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 	result, refused, err := r.apply(ctx, l.Step, s)
 	known.recordWrite(l.Step, cu.Status, status, refused, err)
 	if err == nil {
-		result.RequeueAfter = ratelimit.Soonest(result.RequeueAfter, later)
+		result.RequeueAfter = ratelimit.Soonest(ratelimit.Soonest(result.RequeueAfter, later), s.nextWorkloadRead(l.Step))
 	}
 	return result, err
 }
@@ -227,6 +241,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	err := r.readChecks(ctx, s, ro, r.Clock.Now())
 	if w.Present && err == nil {
 		s.Observation, err = s.method.Inspect(ctx, s.Upgrade)
+		s.addEvidence()
 	}
 	return s, err
 }
@@ -235,7 +250,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 func (s *snapshot) decide(now time.Time) report.Input {
 	l := report.Input{
 		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
-		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0,
+		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0, Evidence: s.evidence,
 		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
 	for _, machine := range s.State.Machines {
@@ -247,7 +262,7 @@ func (s *snapshot) decide(now time.Time) report.Input {
 // reachOf decides whether a management cluster may be read, and written to upgrade its clusters in this way.
 func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, replaced *fleetv1.ClusterAPITarget) Reach {
 	readOnly := mc.WhyReadOnly(replaced)
-	reach := Reach{Access: readOnly == ""}
+	reach := Reach{Access: readOnly == "", WorkloadAccess: mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)}
 	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 	switch {
 	case mc.UID == "":

@@ -56,7 +56,15 @@ func (s snapshot) nothingToRefresh() policy.Waiting {
 	if !found || o.open() || o.needsRefresh() {
 		return policy.Waiting{}
 	}
+	return o.notStarted()
+}
+
+// notStarted is the wait of a cluster that has not started because of a node group in which there is nothing to upgrade.
+func (o Owner) notStarted() policy.Waiting {
 	step := o.notProven()
+	if step.Reason == policy.ReasonNotVerified { // no deadline would end that
+		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, NeedsPerson: true}
+	}
 	return policy.Waiting{Reason: step.Reason, Message: step.Message}
 }
 
@@ -135,5 +143,7 @@ func (s snapshot) notHealthy() policy.Waiting {
 		return waiting(policy.ReasonClusterUnhealthy, "%s", cmp.Or(health.Message, "the cluster is not healthy"))
 	case Unknown:
 	}
-	return waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
+	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
+	w.NeedsPerson = s.WithoutNodes && s.Phase == policy.Deferred
+	return w
 }

@@ -21,7 +21,8 @@ var confirmRules = [...]func(snapshot) (Step, bool){
 	awaitChecks,
 }
 
-// awaitTopology waits until Cluster API has applied the topology. Before that, node groups look done with their old ClusterClass.
+// awaitTopology waits until Cluster API has applied the topology, and its lifecycle hooks have passed. Before that, node groups look done
+// with their old ClusterClass.
 func awaitTopology(s snapshot) (Step, bool) {
 	return s.Replacement.awaitTopology(), s.Replacement.TopologyPending
 }
@@ -56,7 +57,7 @@ func (s snapshot) confirm() Step {
 	}
 	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllProven: true}
 	done := Step{
-		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: "every machine was verified in two reads", AllProven: true,
+		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: s.verified(), AllProven: true,
 		Versions: s.turn.versions(),
 	}
 	if !slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
@@ -64,4 +65,12 @@ func (s snapshot) confirm() Step {
 		done.Message += "; another client upgraded it, so it is no evidence for other clusters"
 	}
 	return s.cleanUp(during, done)
+}
+
+// verified is the message of a cluster that has succeeded.
+func (s snapshot) verified() string {
+	if s.Evidence == "" {
+		return "every machine was verified in two reads"
+	}
+	return "verified in two reads; " + s.Evidence
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // failure returns the step for a cluster that has failed.
@@ -14,8 +15,14 @@ func (s snapshot) failure() (Step, bool) {
 	if step, failed := s.failedCheck(); failed {
 		return step, true
 	}
-	_, unfinished := s.turn.next() // otherwise it is being confirmed
+	next, unfinished := s.turn.next() // otherwise it is being confirmed
 	timedOut := s.ProgressDeadline > 0 && s.Worked.At(s.now) >= s.ProgressDeadline && s.workAllowed()
+	if timedOut && unfinished && next.Upgraded() {
+		return Step{
+			Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: next.ID(),
+			Message: "not verified after " + text.Duration(s.ProgressDeadline) + ": " + next.Unverified,
+		}, true
+	}
 	return s.rules().failure(s, timedOut && (unfinished || s.Replacement.TopologyPending))
 }
 
@@ -43,6 +50,6 @@ func (s snapshot) recovered() Step {
 		return step
 	}
 	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.turn.versions(), true
-	step.Message = "every machine was verified in two reads; the cluster reached the target after it had failed: " + s.Message
+	step.Message = s.verified() + "; the cluster reached the target after it had failed: " + s.Message
 	return step
 }

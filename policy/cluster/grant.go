@@ -28,7 +28,7 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 		step = progressing(policy.ReasonWindowUnknown, "computing the start deadline for %s", o.ID())
 	case !o.needsRefresh() && !o.open():
 		if step = o.notProven(); !s.begun {
-			return s.wait(policy.Waiting{Reason: step.Reason, Message: step.Message})
+			return s.wait(o.notStarted())
 		}
 	default:
 		if step, waits := s.checkBefore(); waits {

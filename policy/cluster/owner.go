@@ -64,6 +64,8 @@ type Owner struct {
 	Machines []Machine
 	// Summary is set instead for a group that is verified as a whole.
 	Summary *Summary
+	// Unverified says which source contradicts the target, or that none confirms it; empty if the evidence is sufficient.
+	Unverified string
 	// Health of the owner itself.
 	Health Verdict
 	// RefreshAgain: each of its machines must be refreshed by this upgrade (refreshedAfter), and may still carry a release
@@ -173,7 +175,10 @@ func (o Owner) lacksMachines() bool {
 }
 
 // done: all its machines are there and proven, and the engine has taken its target off.
-func (o Owner) done() bool {
+func (o Owner) done() bool { return o.Upgraded() && o.Unverified == "" }
+
+// Upgraded reports whether the method has nothing more to do for a node group. Only then is other evidence considered.
+func (o Owner) Upgraded() bool {
 	if !o.Present || o.Deleting || o.open() || o.RefreshAgain || o.Health.Status == False {
 		return false
 	}
@@ -204,9 +209,11 @@ func (o Owner) InProgress() bool { return o.Ours && o.open() }
 // needsRefresh: a machine of it must be refreshed once more, does not carry the target, or carries it with an older
 // kubelet (law 3).
 func (o Owner) needsRefresh() bool {
-	return o.RefreshAgain || o.has(func(m Machine) bool {
-		return m.Release != o.Target || !version.Fits(m.Kubelet, o.Version)
-	})
+	want := o.Version
+	if o.AnyPatch {
+		want = version.MinorOf(want)
+	}
+	return o.RefreshAgain || o.has(func(m Machine) bool { return m.Release != o.Target || !version.Fits(m.Kubelet, want) })
 }
 
 // has reports whether a machine of it is so.

@@ -66,6 +66,8 @@ func (o Owner) notProven() Step {
 	machine, busy := o.inFlight()
 	unproven, found := find(o.Machines, func(m Machine) bool { return !m.Proven.Good() })
 	switch {
+	case o.Upgraded() && o.Unverified != "":
+		return progressing(policy.ReasonNotVerified, "%s", o.Unverified)
 	case o.Summary != nil && !o.Summary.Verdict.Good():
 		return progressing(policy.ReasonMachineNotProven, "%s", o.Summary.Verdict.Message)
 	case busy:

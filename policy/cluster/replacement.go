@@ -49,7 +49,7 @@ func (replacement) conflict(s snapshot) policy.Waiting {
 	}
 	for _, o := range s.all {
 		r := o.Replacement
-		stuck := !r.StuckSince.IsZero() && !s.now.Before(r.StuckSince.Add(s.ProgressDeadline))
+		stuck := r.Stalled || !r.StuckSince.IsZero() && !s.now.Before(r.StuckSince.Add(s.ProgressDeadline))
 		if r.RollsOut && !o.Held && !stuck && !(r.ChangesVersion && o.HasVersion) {
 			return waiting(policy.ReasonForeignUpgrade, "Cluster API is already replacing the machines of %s, in a rollout that this upgrade "+
 				"did not start", o.ID())
@@ -156,6 +156,8 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	setting := "machine.timeout"
 	if s.Replacement.Hosted {
 		setting = "hostedTimeout"
+	} else if n := s.Replacement.PoolNodes; n > 1 {
+		setting += fmt.Sprintf(" for each of %d nodes", n)
 	}
 	return Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,

@@ -7,7 +7,8 @@ import "time"
 
 // Replacement is the state of a cluster whose machines Cluster API replaces.
 type Replacement struct {
-	// TopologyPending means that Cluster API has not applied the current spec.topology to the node groups.
+	// TopologyPending means that Cluster API has not applied the current spec.topology to the node groups, or that a lifecycle hook
+	// has not passed.
 	TopologyPending bool
 	// PoolsCoOwned means that DisownPools is due.
 	PoolsCoOwned bool
@@ -23,6 +24,8 @@ type Replacement struct {
 	Blocker Blocker
 	// Hosted means that ProgressDeadline is that of a control plane without Nodes.
 	Hosted bool
+	// PoolNodes is the size of a MachinePool without Machines that is in progress, by which ProgressDeadline was multiplied; otherwise 0.
+	PoolNodes int
 	// LastProgressAt is when a machine was last verified, as stored.
 	LastProgressAt time.Time
 }
@@ -52,6 +55,8 @@ type GroupReplacement struct {
 	Gap Gap
 	// HoldMustStay means that its hold must not be removed, since the Cluster is paused.
 	HoldMustStay bool
+	// Stalled means that its provider reports that it does not apply the current spec.
+	Stalled bool
 	// StuckSince is when the oldest new machine was created that has no Node or the wrong kubelet; zero if there is none.
 	StuckSince time.Time
 }

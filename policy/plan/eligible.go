@@ -85,7 +85,7 @@ func ineligible(reason, format string, args ...any) eligibility {
 func (j checker) checkMachines(c *Candidate) eligibility {
 	wanted := j.Target.Architecture
 	switch {
-	case j.Order != policy.WorkersOnly && c.ControlPlaneReplicas <= 2 && !j.AllowSingleControlPlane:
+	case j.Order != policy.WorkersOnly && c.ControlPlaneReplicas <= 2 && !j.AllowSingleControlPlane && !c.AllowSingleControlPlane:
 		return ineligible(policy.ReasonSingleControlPlane, "the control plane would be unavailable while a machine of it is "+
 			"upgraded, and singleControlPlane is Refuse")
 	case c.FailedBefore:

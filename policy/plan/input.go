@@ -36,6 +36,8 @@ type Candidate struct {
 	Kubelets map[string]string
 	// ControlPlaneReplicas is how many control plane machines it has.
 	ControlPlaneReplicas int
+	// AllowSingleControlPlane is as in Input, for this cluster alone.
+	AllowSingleControlPlane bool
 	// Unsupported says why it cannot be upgraded in place. Empty: it can.
 	Unsupported string
 	// Refusal is why its provider cannot carry out this target; without a reason it can.

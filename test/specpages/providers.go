@@ -29,7 +29,16 @@ func writeProviders(file string) error {
 			form += ", suffix optional"
 		}
 		if !p.Hosted {
-			template, proof = "`"+strings.Join(p.Templates[0], ".")+"`", "kubelets, or without any `status.version`"
+			template, proof = "`"+strings.Join(p.Templates[0], ".")+"`", "kubelets"
+		}
+		switch {
+		case p.Name == "k0s":
+			proof += "; without any, [`status.version` or `/version`](#k0s)"
+		case p.Kinds == nil:
+			proof += "; without any, `status.version`"
+		}
+		for _, c := range p.Conditions {
+			proof += ", `" + c.Type + "`"
 		}
 		kinds := cmp.Or(strings.Join(p.Kinds, ", "), "any other")
 		fmt.Fprintf(&table, "| %s | %s | %s | %s | %s | %s |\n", cmp.Or(p.Name, "other"), kinds, form, template, proof, cmp.Or(p.Tested, "model only"))

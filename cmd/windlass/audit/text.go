@@ -43,8 +43,8 @@ func (r Report) Text(w io.Writer) error {
 // page is the text while it is written.
 type page struct {
 	text strings.Builder
-	// usual are the versions of most clusters of a wave, which are not repeated for each.
-	usual string
+	// usual and usualEvidence are the versions and the verification of most clusters of a wave, which are not repeated for each.
+	usual, usualEvidence string
 }
 
 func (p *page) wrap(first, others, text string) {

@@ -15,7 +15,7 @@ import (
 // wave writes the title of a wave: how many clusters it had, from which version to which, and who approved it.
 func (p *page) wave(r Report, name string) {
 	n, ineligible := 0, true
-	p.usual = ""
+	p.usual, p.usualEvidence = "", ""
 	for _, c := range r.Clusters {
 		if c.Wave != name {
 			continue
@@ -23,7 +23,7 @@ func (p *page) wave(r Report, name string) {
 		n++
 		ineligible = ineligible && c.Result == fleetv1.UpgradeIneligible
 		if p.usual == "" && c.Result == fleetv1.UpgradeSucceeded {
-			p.usual = versions(c)
+			p.usual, p.usualEvidence = versions(c), c.Message
 		}
 	}
 	text := fmt.Sprintf("WAVE %s: %s", name, format.Plural(n, "cluster"))
@@ -39,6 +39,9 @@ func (p *page) wave(r Report, name string) {
 	}
 	p.text.WriteString("\n")
 	p.wrap("", indent, text)
+	if p.usualEvidence != "" {
+		p.wrap(indent, indent, "Unless noted: "+p.usualEvidence)
+	}
 	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, "STARTED", "ENDED", "RESULT", "CLUSTER")
 }
 
@@ -69,6 +72,8 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	}
 	if c.Result != fleetv1.UpgradeSucceeded {
 		notes = append(notes, strings.Trim(c.Reason+": "+strings.TrimPrefix(c.Message, c.Name+": "), ": "))
+	} else if c.Message != p.usualEvidence {
+		notes = append(notes, c.Message)
 	}
 	notes = slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 	if len(notes) > 0 {

@@ -34,6 +34,7 @@ var form = template.Must(template.New("policy").Parse(text))
 
 // draft is what the template is filled with.
 type draft struct {
+	Provider        capi.Provider
 	Name, Namespace string
 	// Members, Labels and Kubelets are what there is, counted.
 	Members, Labels, Kubelets string
@@ -151,7 +152,7 @@ func (d *draft) aim(objects *files.Objects, provider capi.Provider, runs version
 	}
 	for later := range 2 {
 		if !inPlace { // which patches there are is not known, but the first of the next minor version is one
-			later, d.Version = 1, runs.Minor(1)+".0"+provider.Build.First
+			later, d.Version, d.Provider = 1, runs.Minor(1)+".0"+provider.Build.First, provider
 		}
 		d.Name = prefix + "-" + strings.ReplaceAll(minor(later), ".", "-")
 		d.Channel, d.Next, d.Minor = minor(later)+"-classic/stable", minor(later+1)+"-classic/stable", later > 0

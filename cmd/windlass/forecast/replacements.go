@@ -104,7 +104,7 @@ var replacementWarnings = [...]struct {
 		func(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 			return capi.ProviderOf(wc.Status.ControlPlane.Kind).ChoosesPatch && !version.Fits(version.MinorOf(t.Version)+".0", t.Version)
 		},
-		"the provider chooses the patch version, and the upgrade fails if its kubelets are older than the target; a target that ends in .0 avoids that",
+		"the provider chooses the patch version, so only the minor version is verified",
 	},
 }
 

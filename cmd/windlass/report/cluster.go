@@ -60,7 +60,7 @@ func (x *index) recorded(cu *fleetv1.ClusterUpgrade) *fleetv1.WorkloadCluster {
 
 // atTarget reports whether a cluster whose upgrade did not succeed is healthy at the target now, or at a newer version.
 func (x *index) atTarget(cu *fleetv1.ClusterUpgrade, c Cluster) bool {
-	if c.Phase == string(fleetv1.UpgradeSucceeded) || c.Healthy != string(metav1.ConditionTrue) {
+	if c.Phase == string(fleetv1.UpgradeSucceeded) || c.Healthy != string(metav1.ConditionTrue) || cu.Contradicted() {
 		return false
 	}
 	return allReached(cu, c) && (!observe.Traits(cu).CreatesMachines || hasBuild(cu, x.recorded(cu)))
@@ -90,7 +90,7 @@ func allReached(cu *fleetv1.ClusterUpgrade, c Cluster) bool {
 func reached(o Owner, want fleetv1.UpgradeOwner, versionTells bool) bool {
 	refreshed := !slices.ContainsFunc(o.ByRelease, func(release Count) bool { return release.Name != want.Target })
 	return !slices.ContainsFunc(o.ByKubelet, func(kubelet Count) bool {
-		there := version.Fits(kubelet.Name, want.Version) && (refreshed || versionTells)
+		there := version.KubeletFits(kubelet.Name, want.Version) && (refreshed || versionTells)
 		return !there && !version.LaterMinor(kubelet.Name, want.Version)
 	})
 }

@@ -84,7 +84,9 @@ func (ro Rollout) waysAfterHalt(resume string) []Way {
 	switch {
 	case failed && (byFailure || refused && reason != policy.ReasonCanaryRemoved):
 		ways = append(ways, retry(ro))
-	case byFailure && slices.ContainsFunc(ro.clusters(), func(c Cluster) bool { return c.Wave == fleetv1.WaveCanaries && c.Phase == string(fleetv1.UpgradeIneligible) }):
+	case byFailure && slices.ContainsFunc(ro.clusters(), func(c Cluster) bool {
+		return c.Wave == fleetv1.WaveCanaries && c.Phase == string(fleetv1.UpgradeIneligible)
+	}):
 		resume = "Continue with the other canaries:"
 	case byFailure:
 		resume = "The failed clusters have recovered. Continue:"

@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -92,6 +93,21 @@ func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, clust
 	}
 	o.Replicas, o.Health = int(ptr.Deref(g.Replicas, 1)), Verdict(g.Health) // one is the API server's default
 	return g, o
+}
+
+// Subject returns a node group as package evidence needs it.
+func (u *Upgrade) Subject(g workload.NodeGroup, p fleetv1.UpgradeOwner) evidence.Subject {
+	target := u.Object.Spec.ClusterAPI
+	s := evidence.Subject{State: &u.State, Group: g, Version: p.Version, Replaced: target != nil}
+	if s.Replaced {
+		s.NewTemplate = p.PreviousTemplate != "" || u.State.Cluster.Class != "" && target.ClusterClass != ""
+	}
+	return s
+}
+
+// AllowsSingleControlPlane reports whether a control plane may be upgraded that loses its quorum when one machine is down.
+func (u Upgrade) AllowsSingleControlPlane() bool {
+	return u.Object.Spec.Upgrade.SingleControlPlane.Allows(u.State.Cluster.Annotations[fleetv1.AllowSingleControlPlaneAnnotation] == "true")
 }
 
 // Progress returns the stored progress of a node group.

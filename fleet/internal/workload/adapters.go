@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -60,7 +61,10 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 	}
 	if cp.Name != "" && w.hasNoNodes(cp) {
 		w.summarizeControlPlane(cp)
+	} else if cp.Name != "" {
+		w.markOutdated(cp)
 	}
+	w.exclude()
 	return w, nil
 }
 
@@ -70,7 +74,59 @@ func (w *ClusterState) addControlPlane(gvk schema.GroupVersionKind, cp capi.Cont
 		ReadyReplicas: cp.ReadyReplicas, Health: cp.Health(), Template: cp.Template, SpecNotObserved: cp.SpecNotObserved,
 		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(), OnDelete: cp.OnDelete, Pinned: cp.Pinned,
 		Unavailable: cp.Available == capi.False, StatusReplicas: cp.StatusReplicas,
+		Problem: cp.Problem, StatusVersion: cp.StatusVersion, Pending: pendingControlPlane(cp), Recreates: cp.Recreates,
+		Preinstalled: cp.Preinstalled, RestartsInPlace: cp.UpdatesInPlace && ptr.Deref(cp.Replicas, 1) <= 2,
 	})
+}
+
+func pendingControlPlane(cp capi.ControlPlane) string {
+	switch {
+	case cp.Updating:
+		return "its provider reports an update in progress"
+	case cp.UpToDateReplicas != nil && cp.Replicas != nil && *cp.UpToDateReplicas != *cp.Replicas:
+		return fmt.Sprintf("%d of %d replicas are up to date", *cp.UpToDateReplicas, *cp.Replicas)
+	case cp.SpecUpToDate == capi.False:
+		return "its condition MachinesSpecUpToDate is False"
+	case cp.RollingOut == capi.True:
+		return "its condition RollingOut is True"
+	}
+	return ""
+}
+
+// markOutdated applies the counter of a control plane to machines that do not report whether they are up to date, as with k3s. The
+// oldest are replaced first. k3s omits the counter while it is zero.
+func (w *ClusterState) markOutdated(cp capi.ControlPlane) {
+	outdated := cp.StatusReplicas - ptr.Deref(cp.UpToDateReplicas, 0)
+	if cp.UpToDateReplicas == nil && cp.SpecUpToDate != capi.False {
+		return
+	}
+	var own []*capi.Machine
+	for i, m := range w.Machines {
+		if m.ControlPlane && m.NodeName != "" {
+			own = append(own, &w.Machines[i])
+		}
+	}
+	slices.SortStableFunc(own, func(a, b *capi.Machine) int { return a.Created.Compare(b.Created) })
+	for _, m := range own[:max(0, min(int(outdated), len(own)))] {
+		m.SpecUpToDate = cmp.Or(m.SpecUpToDate, capi.False)
+	}
+}
+
+func pendingMachineDeployment(md capi.MachineDeployment) string {
+	switch {
+	case md.Paused: // its status is not updated
+		return ""
+	case ptr.Deref(md.UpToDateReplicas, md.StatusReplicas) < md.StatusReplicas:
+		return fmt.Sprintf("%d of %d replicas are up to date", *md.UpToDateReplicas, md.StatusReplicas)
+	case md.ReadyReplicas < md.StatusReplicas:
+		return fmt.Sprintf("%d of %d replicas are ready", md.ReadyReplicas, md.StatusReplicas)
+	}
+	return ""
+}
+
+// pinnable keeps the references whose kinds can pin a version.
+func pinnable(refs ...capi.Ref) []capi.Ref {
+	return slices.DeleteFunc(refs, func(ref capi.Ref) bool { return !capi.CanPin(ref.Kind) })
 }
 
 func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
@@ -79,6 +135,7 @@ func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
 		Meta: md.Meta, GVK: o.GroupVersionKind(), Version: md.Version, Replicas: md.Replicas,
 		ReadyReplicas: md.ReadyReplicas, Health: capi.Verdict{Status: capi.True}, SpecPaused: md.SpecPaused, Template: md.Template,
 		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager, DeletesFirst: md.DeletesFirst,
+		Pending: pendingMachineDeployment(md), Configs: pinnable(md.Bootstrap),
 	})
 }
 

@@ -24,6 +24,9 @@ type ClusterState struct {
 	Owners []NodeGroup
 	// Machines leaves out those of a control plane without Nodes.
 	Machines []capi.Machine
+	// Excluded are the node groups with fleetv1.ExcludeAnnotation, and ExcludedMachines their machines. Neither are in the lists above.
+	Excluded         []NodeGroup
+	ExcludedMachines []capi.Machine
 	// MachinePoolsUnread means that the hub may not list MachinePools.
 	MachinePoolsUnread bool
 }
@@ -59,8 +62,19 @@ type NodeGroup struct {
 	Unavailable bool
 	// StatusReplicas is how many machines a control plane had when it wrote its conditions.
 	StatusReplicas int32
-	// Pinned as in capi.ControlPlane.
-	Pinned string
+	// Pinned and Problem as in capi.ControlPlane.
+	Pinned  string
+	Problem capi.Problem
+	// Configs are the bootstrap config and the infrastructure pool of workers, if their kinds can pin a version.
+	Configs []capi.Ref
+	// RestartsInPlace means that the provider upgrades a control plane of one or two machines without a surge.
+	RestartsInPlace bool
+	// Recreates and Preinstalled as in capi.ControlPlane.
+	Recreates, Preinstalled bool
+	// StatusVersion is the version that the provider of a control plane reports.
+	StatusVersion string
+	// Pending is how the counters or conditions of the group show that not all its machines are up to date and ready; empty if they do not.
+	Pending string
 	// Summary is set for a group that is verified as a whole: a MachinePool, or a control plane without Nodes.
 	Summary *Summary
 }
@@ -69,12 +83,14 @@ type NodeGroup struct {
 type Summary struct {
 	// Versions counts the kubelets of a MachinePool. A control plane counts as one.
 	Versions map[string]int32
-	// Busy says what the provider has not finished, apart from those versions; empty if nothing.
-	Busy string
 	// Unverifiable says why no upgrade of the group could be verified; empty if one can.
 	Unverifiable string
 	// Oldest is when the oldest machine of a control plane was created; zero if it has none.
 	Oldest time.Time
+	// Nodes are the names of a MachinePool's Nodes.
+	Nodes []string
+	// Stalled means that the provider of a control plane reports that it is not upgrading it.
+	Stalled bool
 }
 
 // Hosted reports whether it is a control plane without Nodes.
@@ -99,15 +115,20 @@ func (w *ClusterState) Kubelets(o NodeGroup) map[string]int32 {
 	return count
 }
 
+// KubeletFor returns the version that a node must run at least for the version in a spec.
+func (w *ClusterState) KubeletFor(spec string) string {
+	if w.Provider().ChoosesPatch {
+		return version.MinorOf(spec)
+	}
+	return spec
+}
+
 // Behind counts the replicas of a summarized group that run an older version than its spec has.
 func (w *ClusterState) Behind(o NodeGroup) (n int32) {
 	if o.Summary == nil || o.Version == "" {
 		return 0
 	}
-	want := o.Version
-	if w.Provider().ChoosesPatch {
-		want = version.MinorOf(want)
-	}
+	want := w.KubeletFor(o.Version)
 	for runs, count := range o.Summary.Versions {
 		if runs != "" && !o.Runs(runs, want) && !version.LaterMinor(runs, want) {
 			n += count
@@ -160,8 +181,7 @@ func (w *ClusterState) NotInPlace() string {
 // Unaccounted says which part of the cluster cannot be verified; empty if there is none. Such a cluster never succeeds.
 func (w *ClusterState) Unaccounted() string {
 	if len(w.Owners) == 0 || !w.Owners[0].ControlPlane {
-		ref := w.Cluster.ControlPlaneRef
-		return fmt.Sprintf("control plane %s %s.%s does not exist, or the hub may not read it", ref.Name, ref.Kind, ref.Group)
+		return missingControlPlane(w.Cluster.ControlPlaneRef)
 	}
 	if why := w.unreadPools(); why != "" {
 		return why
@@ -183,16 +203,27 @@ func (w *ClusterState) Unaccounted() string {
 	return ""
 }
 
+func missingControlPlane(ref capi.Ref) string {
+	switch {
+	case ref.Kind == "":
+		return "the Cluster has no spec.controlPlaneRef"
+	case !capi.SupportsControlPlane(ref.Group, ref.Kind):
+		return fmt.Sprintf("control planes of kind %s.%s are not supported, only those of the API group %s and those of AKS and GKE",
+			ref.Kind, ref.Group, capi.ControlPlaneGroup)
+	}
+	return fmt.Sprintf("control plane %s %s.%s does not exist, or the hub may not read it", ref.Name, ref.Kind, ref.Group)
+}
+
 // unreadPools says that the cluster has MachinePools that were not read; empty if it has none.
 func (w *ClusterState) unreadPools() string {
 	const advice = ", and the hub may not list MachinePools: run windlass register again"
-	others := w.Cluster.DesiredWorkers
-	for _, o := range w.Owners[1:] {
+	others, workers := w.Cluster.DesiredWorkers, slices.Concat(w.Owners[1:], w.Excluded)
+	for _, o := range workers {
 		others -= ptr.Deref(o.Replicas, 0)
 	}
 	for _, p := range w.Cluster.Pools {
 		switch {
-		case !p.MachinePool || slices.ContainsFunc(w.Owners, func(o NodeGroup) bool { return w.Cluster.Pool(o.Meta) == p }):
+		case !p.MachinePool || slices.ContainsFunc(workers, func(o NodeGroup) bool { return w.Cluster.Pool(o.Meta) == p }):
 		case w.MachinePoolsUnread:
 			return p.Name + " in the Cluster's spec.topology is a MachinePool" + advice
 		default:
@@ -216,6 +247,9 @@ func (w *ClusterState) Health() capi.Verdict {
 	}
 	for _, m := range w.Machines {
 		worst = worse(worst, m.Health())
+	}
+	if g, found := w.WithoutNodes(); found && !worst.Good() {
+		worst.Message += "; " + exclusionAdvice(g)
 	}
 	return worst
 }

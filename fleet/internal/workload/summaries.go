@@ -32,14 +32,13 @@ func (w *ClusterState) summarizeControlPlane(cp capi.ControlPlane) {
 	s := &Summary{Versions: map[string]int32{cp.StatusVersion: 1}}
 	for _, m := range w.MachinesOf(*g) {
 		if s.Oldest = policy.Earlier(s.Oldest, m.Created); m.Deleting || g.Outdated(m) {
-			s.Busy = "machine " + m.Name + " is not replaced yet"
+			g.Pending = "machine " + m.Name + " is not replaced yet"
 		}
 	}
-	switch {
-	case cp.Updating:
-		s.Busy = "its provider reports an update in progress"
-	case cp.Replicas != nil && ptr.Deref(cp.UpToDateReplicas, *cp.Replicas) != *cp.Replicas:
-		s.Busy = fmt.Sprintf("%d of %d replicas are up to date", *cp.UpToDateReplicas, *cp.Replicas)
+	s.Stalled = cp.Problem.Failure || w.Provider().Updating != "" && !cp.Updating
+	// After its release 2.1.0, k0s counts only machines with a Node as ready.
+	if cp.External && !w.Provider().Hosted && cp.ReadyReplicas == 0 && cp.Available == capi.True && w.Provider().Kinds != nil {
+		cp.ReadyReplicas, cp.NotReady = cp.StatusReplicas, false
 	}
 	g.Summary, g.Health, g.Replicas, g.ReadyReplicas = s, hostedHealth(cp), new(int32(1)), 0
 	if g.Health.Good() {
@@ -50,6 +49,8 @@ func (w *ClusterState) summarizeControlPlane(cp capi.ControlPlane) {
 
 func hostedHealth(cp capi.ControlPlane) capi.Verdict {
 	switch health := cp.Health(); {
+	case cp.Problem.Message != "":
+		return capi.Verdict{Status: capi.False, Message: "control plane " + cp.Name + " is not ready: " + cp.Problem.Message}
 	case health.Status == capi.False:
 		return health
 	case cp.NotReady, cp.Available == capi.False:
@@ -67,7 +68,11 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 	pool := capi.ParseMachinePool(o)
 	g := NodeGroup{
 		Meta: pool.Meta, GVK: o.GroupVersionKind(), Version: pool.Version, Replicas: pool.Replicas, ReadyReplicas: pool.ReadyNodes,
-		SpecNotObserved: pool.SpecNotObserved, GitOpsManager: pool.GitOpsManager, Summary: &Summary{Versions: pool.Kubelets},
+		SpecNotObserved: pool.SpecNotObserved, GitOpsManager: pool.GitOpsManager, Summary: &Summary{Versions: pool.Kubelets, Nodes: pool.Nodes},
+		Configs: pinnable(pool.Bootstrap, pool.Infrastructure),
+	}
+	if pool.Autoscaled {
+		g.Replicas, pool.Running = &pool.StatusReplicas, pool.ReadyNodes == pool.StatusReplicas
 	}
 	if machines := w.MachinesOf(g); len(machines) > 0 {
 		g.Summary.Versions, g.ReadyReplicas = map[string]int32{}, 0
@@ -78,7 +83,7 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 		}
 	} else if len(pool.Kubelets) == 0 && pool.StatusReplicas > 0 && pool.Running && w.Cluster.Connected != capi.False {
 		g.Summary.Unverifiable = fmt.Sprintf("MachinePool %s has no Machines and reports no kubelet versions, so its upgrade cannot be "+
-			"verified; that requires Cluster API 1.14 or newer", pool.Name)
+			"verified; only Cluster API 1.14 and newer report them", pool.Name)
 	}
 	g.Health = w.poolHealth(g, pool.StatusReplicas)
 	w.Owners = append(w.Owners, g)

@@ -62,16 +62,46 @@ func (l *lister) listAll(ctx context.Context) error {
 		}
 	}
 	for _, kind := range append(controlPlaneKinds(l.objects), schema.GroupKind{Group: capi.Group, Kind: "MachinePool"}) {
-		mapping, err := l.client.RESTMapper().RESTMapping(kind)
-		if err == nil {
-			err = l.list(ctx, mapping.GroupVersionKind)
-		}
-		switch {
-		case apierrors.IsForbidden(err):
-			l.notes = append(l.notes, fmt.Sprintf("you may not list %s objects, so their clusters are reported as unsupported", kind.Kind))
-		case err != nil && !meta.IsNoMatchError(err):
+		if err := l.listOptional(ctx, kind, "their clusters are reported as unsupported"); err != nil {
 			return err
 		}
+	}
+	return l.listConfigs(ctx)
+}
+
+// listConfigs lists the kinds that workers refer to and that can pin a version.
+func (l *lister) listConfigs(ctx context.Context) error {
+	var kinds []schema.GroupKind
+	for _, o := range l.objects {
+		if !isKind(o, "MachineDeployment") && !isKind(o, capi.MachinePoolKind) {
+			continue
+		}
+		workers := capi.ParseMachinePool(o) // both kinds have the same template
+		for _, ref := range [...]capi.Ref{workers.Bootstrap, workers.Infrastructure} {
+			if kind := (schema.GroupKind{Group: ref.Group, Kind: ref.Kind}); capi.CanPin(ref.Kind) && !slices.Contains(kinds, kind) {
+				kinds = append(kinds, kind)
+			}
+		}
+	}
+	for _, kind := range kinds {
+		if err := l.listOptional(ctx, kind, "versions that they pin are not found"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// listOptional lists a kind if it is served, and notes the consequence if that is forbidden.
+func (l *lister) listOptional(ctx context.Context, kind schema.GroupKind, consequence string) error {
+	mapping, err := l.client.RESTMapper().RESTMapping(kind)
+	if err == nil {
+		err = l.list(ctx, mapping.GroupVersionKind)
+	}
+	switch {
+	case apierrors.IsForbidden(err):
+		l.notes = append(l.notes, fmt.Sprintf("you may not list %s objects, so %s", kind.Kind, consequence))
+	case !meta.IsNoMatchError(err):
+		return err
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ package builtin
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"reflect"
@@ -14,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
+	"k8s.io/apimachinery/pkg/version"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,6 +29,8 @@ type Cluster struct {
 
 	// Metrics returns the text of /metrics of one API server.
 	Metrics func(context.Context) ([]byte, error)
+	// Version returns the version of one API server.
+	Version func(context.Context) (string, error)
 	// Close closes the connections.
 	Close func()
 }
@@ -68,6 +72,14 @@ func Connect(config *rest.Config) (*Cluster, error) {
 		Client: c,
 		Metrics: func(ctx context.Context) ([]byte, error) {
 			return paths.RESTClient().Get().AbsPath("/metrics").SetHeader("Accept", "text/plain").DoRaw(ctx)
+		},
+		Version: func(ctx context.Context) (string, error) {
+			var info version.Info
+			body, err := paths.RESTClient().Get().AbsPath("/version").DoRaw(ctx)
+			if err == nil {
+				err = json.Unmarshal(body, &info)
+			}
+			return info.GitVersion, err
 		},
 		Close: func() { utilnet.CloseIdleConnectionsFor(connections.Transport) },
 	}, nil

@@ -6,10 +6,15 @@ package replace
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 const correctImage = "correct target.clusterAPI in the policy"
@@ -21,15 +26,16 @@ var machineRules = [...]func(group, capi.Machine) cluster.Blocker{
 
 // findBlocker returns what Cluster API is waiting for. Its conditions have no reason of their own for a blocking hook or for a
 // PodDisruptionBudget, so these are recognized by their messages.
-func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
+func findBlocker(state *workload.ClusterState, rolling []group) cluster.Blocker {
+	c := state.Cluster
 	if c.Topology.Failed() {
 		return cluster.Blocker{
 			Cause:  "Cluster API cannot reconcile the topology: " + oneLine(c.Topology.Message),
 			Advice: "Fix the ClusterClass, or set another one in target.clusterAPI.clusterClass",
 		}
 	}
-	if hook := lineWith(c.Topology.Message, "blocking"); hook != "" {
-		return cluster.Blocker{Cause: "a lifecycle hook blocks the upgrade: " + hook, Advice: "Complete or remove that hook"}
+	if b := cmp.Or(textComparison(state, rolling), blockingHook(state, rolling)); b.Cause != "" {
+		return b
 	}
 	for _, rule := range machineRules {
 		for _, g := range rolling {
@@ -42,7 +48,7 @@ func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
 		}
 	}
 	for _, g := range rolling {
-		if b := cmp.Or(unhealthyEtcdCluster(g), summaryBlocker(g)); b.Cause != "" {
+		if b := cmp.Or(unhealthyEtcdCluster(g), statusBlocker(g)); b.Cause != "" {
 			return b
 		}
 	}
@@ -50,6 +56,45 @@ func findBlocker(c capi.Cluster, rolling []group) cluster.Blocker {
 		return cluster.Blocker{Cause: "Cluster API has not reconciled the topology", Advice: "Check that its controllers are running", Routine: true}
 	}
 	return cluster.Blocker{}
+}
+
+// blockingHook is routine for a hook that Cluster API may not have called yet.
+func blockingHook(state *workload.ClusterState, rolling []group) cluster.Blocker {
+	switch hook := evidence.Hook(state); {
+	case state.Cluster.Topology.BlockingHook() != "":
+		return cluster.Blocker{Cause: "a lifecycle hook blocks the upgrade: " + oneLine(hook), Advice: "Complete or remove that hook"}
+	case hook != "" && len(rolling) == 0:
+		return cluster.Blocker{Cause: hook, Advice: "Check the condition TopologyReconciled of the Cluster", Routine: true}
+	}
+	return cluster.Blocker{}
+}
+
+// textComparison applies while a node group or a hook waits for a pool that Cluster API never considers upgraded.
+func textComparison(state *workload.ClusterState, rolling []group) cluster.Blocker {
+	waits := slices.ContainsFunc(rolling, func(g group) bool { return !g.observed.HasVersion }) || len(rolling) == 0 && evidence.Hook(state) != ""
+	if cause := neverFinishes(state); waits && cause != "" {
+		return cluster.Blocker{Cause: cause, Advice: neverFinishesAdvice, ActionRequired: true}
+	}
+	return cluster.Blocker{}
+}
+
+const neverFinishesAdvice = "Use a release of Cluster API that fixes its issue 14086, or a node image whose kubelet reports exactly that version"
+
+// neverFinishes describes a pool that has its version, and that Cluster API reports as upgrading all the same; empty if there is none.
+func neverFinishes(state *workload.ClusterState) string {
+	for _, g := range state.Owners {
+		kubelets := slices.Sorted(maps.Keys(state.Kubelets(g)))
+		other := slices.IndexFunc(kubelets, func(runs string) bool { return runs != g.Version })
+		older := slices.ContainsFunc(kubelets, func(runs string) bool {
+			return !version.KubeletFits(runs, state.KubeletFor(g.Version))
+		})
+		if other >= 0 && !older && !g.ControlPlane && !state.Cluster.Topology.Stale && state.Cluster.Topology.Upgrading(g.Name) &&
+			!slices.ContainsFunc(state.MachinesOf(g), g.Outdated) {
+			return fmt.Sprintf("Cluster API compares kubelet %s of %s with %s as text, so it never considers that pool upgraded, and does not "+
+				"continue in a cluster with a ClusterClass", kubelets[other], g.ID(), g.Version)
+		}
+	}
+	return ""
 }
 
 // unhealthyEtcdCluster is routine while the control plane is available or scales. Whenever a member joins or leaves, kubeadm reports etcd

@@ -72,25 +72,22 @@ func (g group) unable() string {
 	return ""
 }
 
-// cannotWork repeats the checks of the plan before the first write, since the cluster may have changed. It also reads the bootstrap
-// templates, which the inventory does not have.
+// cannotWork repeats the checks of the plan before the first write, since the cluster may have changed. Before each write it reads the
+// configs of the node groups, which the inventory does not have.
 func cannotWork(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
-	if slices.ContainsFunc(u.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() }) {
-		return "", nil
-	}
-	target := observe.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
-	if w := observe.ReplacementRefusal(new(inventory.Status("", u.State.WithoutDeletedPools())), target); w.Reason != "" {
-		return w.Message, nil
+	if !slices.ContainsFunc(u.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() }) {
+		target := observe.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
+		if w := observe.ReplacementRefusal(new(inventory.Status("", u.State.WithoutDeletedPools())), target); w.Reason != "" {
+			return w.Message, nil
+		}
 	}
 	for _, g := range outdated {
-		if !u.State.Owners[0].InPlace || g.ControlPlane {
-			continue
+		if why, err := g.ignoresVersion(ctx); err != nil || why != "" {
+			return why, err
 		}
-		if object, field, err := u.Writer.PinnedSnap(ctx, g.writable()); err != nil {
-			return "", err
-		} else if field != "" {
-			return observe.PinnedMessage(object, field), nil
-		}
+	}
+	if cause := neverFinishes(&u.State); cause != "" && !outdated[0].versionWritten() {
+		return cause + ". " + neverFinishesAdvice, nil
 	}
 	return "", nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy"
@@ -27,7 +28,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	remaining := u.State.WithoutDeletedPools()
 	o.Replacement = cluster.Replacement{
 		// Releasing holds after the verification makes the topology stale once more, without any effect on machines.
-		TopologyPending: o.Together && (c.Topology.Failed() || c.Topology.Stale && o.ProvenSince.IsZero()),
+		TopologyPending: o.Together && (c.Topology.Failed() || c.Topology.Stale && o.ProvenSince.IsZero() || evidence.Hook(&u.State) != ""),
 		PoolsCoOwned:    c.PoolsCoOwned,
 		Reminder:        reminder(c),
 		StableHealth:    method.Verdict(remaining.StableHealth()),
@@ -37,9 +38,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	for _, p := range u.Groups {
 		g := newGroup(u, p)
 		o.Owners = append(o.Owners, g.observed)
-		if g.Hosted() && g.observed.Replacement.Spec != cluster.SpecApplied {
-			o.ProgressDeadline, o.Replacement.Hosted = u.Object.Spec.Upgrade.TimeoutOfHosted(), true
-		}
+		g.adjustLimits(&o)
 		if o.Replacement.Reverted == "" && g.reverted() {
 			o.Replacement.Reverted = g.ID()
 		}
@@ -47,11 +46,28 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 			rolling = append(rolling, g)
 		}
 	}
-	o.Replacement.Blocker = findBlocker(c, rolling)
+	o.Replacement.Blocker = findBlocker(&u.State, rolling)
 	if len(rolling) > 0 {
 		o.Replacement.Obstruction = rolling[0].obstruction()
 	}
 	return o
+}
+
+// adjustLimits applies the settings that depend on the shape of a node group.
+func (g group) adjustLimits(o *cluster.Observation) {
+	u := g.upgrade
+	if g.RestartsInPlace && g.newTemplate().Name == "" {
+		o.AllowSingleControlPlane = u.AllowsSingleControlPlane()
+	}
+	switch {
+	case g.Hosted() && g.observed.Replacement.Spec != cluster.SpecApplied:
+		o.ProgressDeadline, o.Replacement.Hosted = u.Object.Spec.Upgrade.TimeoutOfHosted(), true
+	case o.Replacement.Hosted, g.Summary == nil, len(u.State.MachinesOf(g.NodeGroup)) > 0:
+	case g.observed.Replacement.Spec == cluster.SpecRollingOut && g.observed.HasVersion && g.observed.Replicas > o.Replacement.PoolNodes:
+		// Its provider may report nothing until it has replaced all nodes, as that of EKS does.
+		o.Replacement.PoolNodes = g.observed.Replicas
+		o.ProgressDeadline = u.Observation.ProgressDeadline * time.Duration(g.observed.Replicas)
+	}
 }
 
 // group is a planned node group. A group that no longer exists has only the field observed.
@@ -103,7 +119,7 @@ func (g group) specState(written bool) (state cluster.SpecState, ours bool) {
 	switch {
 	case !written:
 		return cluster.SpecOutdated, false
-	case applied && verified(o), !started && o.Replacement.Idle && !o.Held:
+	case applied && verified(o) && g.contradiction() == "", !started && o.Replacement.Idle && !o.Held:
 		return cluster.SpecApplied, false
 	}
 	return cluster.SpecRollingOut, started
@@ -183,7 +199,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(),
 	}
 	if g.Summary != nil {
-		r.RollsOut, r.ChangesVersion = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0
+		r.RollsOut, r.ChangesVersion, r.Stalled = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0, g.Summary.Stalled
 		return r
 	}
 	for _, m := range g.machines {
@@ -201,7 +217,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 
 // hasWrongKubelet reports whether an up-to-date machine runs an older version than its spec has.
 func (g group) hasWrongKubelet(m capi.Machine) bool {
-	return !g.Outdated(m) && m.KubeletVersion != "" && m.Version != "" && !version.Fits(m.KubeletVersion, m.Version) &&
+	return !g.Outdated(m) && m.KubeletVersion != "" && m.Version != "" && !version.KubeletFits(m.KubeletVersion, g.upgrade.State.KubeletFor(m.Version)) &&
 		!version.LaterMinor(m.KubeletVersion, m.Version)
 }
 
@@ -210,7 +226,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 		m.SpecUpToDate = capi.False // it has the spec that is about to change
 	}
 	o := g.observed
-	is := cluster.Machine{Name: m.Name, Proven: method.Verdict(verify(m, o.Version)), Kubelet: m.KubeletVersion, Architecture: m.Architecture}
+	is := cluster.Machine{Name: m.Name, Proven: method.Verdict(g.verify(m)), Kubelet: m.KubeletVersion, Architecture: m.Architecture}
 	current := version.SpecFits(m.Version, o.Version) && m.SpecUpToDate != capi.False
 	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
 	case current:
@@ -223,9 +239,9 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 }
 
 // verify checks that Cluster API has created a machine for the target, and that it is healthy.
-func verify(m capi.Machine, expected string) capi.Verdict {
-	switch {
-	case !version.SpecFits(m.Version, expected), !version.Fits(m.KubeletVersion, expected):
+func (g group) verify(m capi.Machine) capi.Verdict {
+	switch expected := g.observed.Version; {
+	case !version.SpecFits(m.Version, expected), !version.KubeletFits(m.KubeletVersion, g.upgrade.State.KubeletFor(expected)):
 		return capi.Verdict{Status: capi.False, Message: fmt.Sprintf("machine %s has version %s and runs kubelet %q, expected %s", m.Name,
 			m.Version, m.KubeletVersion, expected)}
 	case m.SpecUpToDate == capi.False:

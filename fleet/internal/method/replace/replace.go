@@ -168,7 +168,7 @@ func (g group) writable() drive.Owner {
 
 // wanted is what to write. A version that is newer than the target stays, since none is ever lowered.
 func (g group) wanted() drive.Version {
-	v := drive.Version{Version: g.observed.Version, Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
+	v := drive.Version{Version: g.upgrade.State.Provider().Complete(g.observed.Version), Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
 	if g.versionWritten() { // only the image changes
 		v.Version = cmp.Or(g.upgrade.State.Cluster.TopologyVersion, g.Version)
 	}

@@ -4,39 +4,31 @@
 package replace
 
 import (
-	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // summarize verifies a group by what its provider reports.
 func (g group) summarize(written bool) *cluster.Summary {
-	want := g.expectedVersion()
+	want := g.upgrade.Subject(g.NodeGroup, g.planned).Expected()
 	s := &cluster.Summary{Versions: slices.Sorted(maps.Keys(g.Summary.Versions))}
-	var behind string
-	for _, runs := range s.Versions {
-		switch n := int(g.Summary.Versions[runs]); {
-		case g.Runs(runs, want):
-			s.Verified += n
-		case g.ControlPlane:
-			behind = fmt.Sprintf("%s reports version %q, expected %s", g.ID(), runs, want)
-		case behind == "":
-			behind = fmt.Sprintf("%s has %s with kubelet %q, expected %s", g.ID(), text.Count(n, "node"), runs, want)
+	for runs, n := range g.Summary.Versions {
+		if g.Runs(runs, want) {
+			s.Verified += int(n)
 		}
 	}
-	switch {
+	switch contradiction := g.contradiction(); {
 	case !written || !g.observed.HasVersion:
 		s.Verified, s.Verdict = 0, pending(g.ID()+" does not have the target in its spec yet")
-	case behind != "":
-		s.Verdict = pending(behind)
-	case g.Summary.Busy != "":
-		s.Verdict = pending(g.ID() + ": " + g.Summary.Busy)
+	case contradiction != "":
+		s.Verdict = pending(contradiction)
 	case g.predatesTemplate(g.Summary.Oldest):
 		s.Verdict = pending(g.ID() + " has a machine of its previous template")
 	default:
@@ -48,16 +40,9 @@ func (g group) summarize(written bool) *cluster.Summary {
 	return s
 }
 
-// expectedVersion is the version that the nodes must reach. A pool keeps a newer version in its spec, and is replaced until it has that.
-func (g group) expectedVersion() string {
-	switch want := g.observed.Version; {
-	case g.ControlPlane && g.upgrade.State.Provider().ChoosesPatch:
-		return version.MinorOf(want)
-	case !g.ControlPlane && version.Newer(g.Version, want):
-		return g.Version
-	default:
-		return want
-	}
+// contradiction returns what the management cluster shows against the target of the group; empty if nothing.
+func (g group) contradiction() string {
+	return evidence.Contradiction(evidence.Collect(g.upgrade.Subject(g.NodeGroup, g.planned), nil))
 }
 
 func pending(message string) cluster.Verdict {
@@ -75,14 +60,28 @@ func (g group) upgradedByProvider() bool {
 	return false
 }
 
-// summaryBlocker describes a group that is not verified.
-func summaryBlocker(g group) cluster.Blocker {
-	if g.Summary == nil || g.observed.Summary.Verdict.Good() {
+// statusBlocker describes a group that is not verified for another reason than one of its machines.
+func statusBlocker(g group) cluster.Blocker {
+	b := cluster.Blocker{Advice: "Check the conditions of " + g.ID() + " and the log of its provider", Routine: true}
+	switch {
+	case g.Summary == nil && verified(g.observed):
+		b.Cause = g.contradiction()
+	case g.Summary == nil || g.observed.Summary.Verdict.Good():
+	case g.Problem.Failure:
+		b.Cause, b.Routine, b.ActionRequired = "the provider cannot upgrade "+g.ID()+": "+oneLine(g.Problem.Message), false, true
+		b.Advice = "Fix that cause, or set target.version to a version that the provider offers"
+	default:
+		b.Cause = g.observed.Summary.Verdict.Message
+	}
+	switch {
+	case b.Cause == "":
 		return cluster.Blocker{}
+	case g.GVK.Kind == capi.MachinePoolKind:
+		b.Advice = "Check its infrastructure object: its node image must follow the version, and it must replace outdated instances"
+	case g.Problem.Message != "" && !g.Problem.Failure && !strings.Contains(b.Cause, g.Problem.Message):
+		b.Cause += "; " + g.Problem.Message
+	case g.Hosted() && b.Routine && g.upgrade.State.Provider().LimitedVersions:
+		b.Advice = "Check that the provider offers this version; the conditions and events of " + g.ID() + " have details"
 	}
-	advice := "Check the conditions of " + g.ID() + " and the log of its provider"
-	if g.GVK.Kind == capi.MachinePoolKind {
-		advice = "Check its infrastructure object: its node image must follow the version, and it must replace outdated instances"
-	}
-	return cluster.Blocker{Cause: g.observed.Summary.Verdict.Message, Advice: advice, Routine: true}
+	return b
 }

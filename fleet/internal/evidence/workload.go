@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package evidence
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Workload has the versions that a workload cluster reports.
+type Workload struct {
+	// APIServer is the result of /version.
+	APIServer string
+	// Nodes are sorted by name.
+	Nodes []Node
+}
+
+// Node is a Node with the version of its kubelet.
+type Node struct {
+	Name, Kubelet string
+	// Pool is the MachinePool that Cluster API has annotated it with, if any.
+	Pool string
+}
+
+func apiServer(s Subject) finding {
+	switch {
+	case s.Workload == nil, !s.Group.ControlPlane:
+		return finding{}
+	case !version.KubeletFits(s.Workload.APIServer, s.Expected()):
+		return contradicts("the API server of the workload cluster reports version %q, expected %s", s.Workload.APIServer, s.Expected())
+	}
+	return finding{confirms: true}
+}
+
+func nodes(s Subject) (f finding) {
+	if s.Workload == nil {
+		return f
+	}
+	own := nodesOf(s.State.MachinesOf(s.Group), s.Group)
+	for _, n := range s.Workload.Nodes {
+		if !own(n) {
+			continue
+		}
+		if !version.KubeletFits(n.Kubelet, s.Expected()) {
+			return contradicts("Node %s of %s runs kubelet %q, expected %s", n.Name, s.Group.ID(), n.Kubelet, s.Expected())
+		}
+		f.confirms = true
+	}
+	return f
+}
+
+// nodesOf returns a function that reports whether a Node belongs to one of some machines or MachinePools.
+func nodesOf(machines []capi.Machine, groups ...workload.NodeGroup) func(Node) bool {
+	names, pools := map[string]bool{}, map[string]bool{}
+	for _, m := range machines {
+		names[m.NodeName] = true
+	}
+	for _, g := range groups {
+		if g.GVK.Kind == capi.MachinePoolKind {
+			pools[g.Name] = true
+			for _, name := range g.Summary.Nodes {
+				names[name] = true
+			}
+		}
+	}
+	return func(n Node) bool { return names[n.Name] || pools[n.Pool] }
+}
+
+// Unmanaged returns the Nodes that Cluster API does not know, such as those of Karpenter.
+func (w *Workload) Unmanaged(state *workload.ClusterState) []Node {
+	if w == nil {
+		return nil
+	}
+	managed := nodesOf(slices.Concat(state.Machines, state.ExcludedMachines), slices.Concat(state.Owners, state.Excluded)...)
+	return slices.DeleteFunc(slices.Clone(w.Nodes), managed)
+}

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// exclude moves the node groups that their owner has excluded out of the state. One that has a request or a hold of Windlass stays
+// until that is removed.
+func (w *ClusterState) exclude() {
+	w.Owners = slices.DeleteFunc(w.Owners, func(g NodeGroup) bool {
+		inUse := g.Annotations[protocol.HolderKey] != "" || g.Annotations[ReplacingKey] != "" || w.HoldOn(g).Any()
+		if g.ControlPlane || g.Annotations[fleetv1.ExcludeAnnotation] != "true" || inUse {
+			return false
+		}
+		w.Excluded, w.ExcludedMachines = append(w.Excluded, g), append(w.ExcludedMachines, w.MachinesOf(g)...)
+		w.Machines = slices.DeleteFunc(w.Machines, g.Owns)
+		return true
+	})
+}
+
+// WithoutNodes returns a group of workers that has machines, none of which has a Node.
+func (w *ClusterState) WithoutNodes() (NodeGroup, bool) {
+	for _, g := range w.Owners {
+		joined := func(m capi.Machine) bool { return g.Owns(m) && m.NodeName != "" }
+		if !g.ControlPlane && ptr.Deref(g.Replicas, 1) > 0 && !slices.ContainsFunc(w.Machines, joined) && slices.ContainsFunc(w.Machines, g.Owns) {
+			return g, true
+		}
+	}
+	return NodeGroup{}, false
+}
+
+func exclusionAdvice(g NodeGroup) string {
+	return fmt.Sprintf("if the machines of %s are not meant to join the cluster, exclude it in the management cluster: kubectl annotate %s %s "+
+		"-n %s %s=true", g.ID(), strings.ToLower(g.GVK.Kind), g.Name, g.Namespace, fleetv1.ExcludeAnnotation)
+}

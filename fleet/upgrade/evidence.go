@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// workloadInterval is how often a workload cluster is read while an upgrade waits for it. It is not watched.
+const workloadInterval = 30 * time.Second
+
+const noWorkloadAccess = "the hub may not read the workload cluster: allow that with windlass register --workload-access Read"
+
+// addEvidence applies the evidence of the management cluster, and what is stored of the workload cluster.
+func (s *snapshot) addEvidence() {
+	if s.reach.WorkloadAccess {
+		s.weigh(nil, "")
+	} else {
+		s.weigh(nil, noWorkloadAccess)
+	}
+}
+
+// addWorkloadEvidence reads the workload cluster if the next step depends on it. The only error is errBusy.
+func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *snapshot) error {
+	if !s.reach.WorkloadAccess || !s.State.Present || !s.needsWorkload() {
+		return nil
+	}
+	w, err := r.workloads.get(s.State.Cluster.UID, r.Clock.Now, func() (*evidence.Workload, error) { return r.readWorkload(ctx, s) })
+	switch {
+	case errors.Is(err, errBusy):
+		return err
+	case err != nil:
+		s.weigh(nil, "the workload cluster could not be read: "+fleetv1.BoundTo(200, err.Error()))
+	default:
+		s.countWorkloadVersions(w)
+		s.weigh(w, "")
+	}
+	s.workloadRead = true
+	return nil
+}
+
+// needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits for what was read there.
+func (s *snapshot) needsWorkload() bool {
+	o := s.Observation
+	unfinished := slices.ContainsFunc(o.Owners, func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() })
+	switch {
+	case cluster.Final(o.Phase):
+		return mayRecover(s.Object) && !unfinished
+	case o.Intent == policy.Withdraw:
+		return false
+	case waitsForWorkload(o.Reason):
+		return true
+	case o.Intent == policy.Run:
+		return !slices.ContainsFunc(o.Owners, func(g cluster.Owner) bool { return g.InProgress() && !g.Held })
+	}
+	return !unfinished
+}
+
+// waitsForWorkload reports whether a wait may depend on the workload cluster.
+func waitsForWorkload(reason string) bool {
+	return slices.Contains([]string{policy.ReasonNotVerified, policy.ReasonMachineNotProven, policy.ReasonSkewTooWide, policy.ReasonVersionRefused}, reason)
+}
+
+// nextWorkloadRead is when to reconcile again for the sake of the workload cluster; 0 if that is not needed.
+func (s *snapshot) nextWorkloadRead(step cluster.Step) time.Duration {
+	if s.workloadRead && waitsForWorkload(step.Reason) {
+		return workloadInterval
+	}
+	return 0
+}
+
+// countWorkloadVersions makes the guard consider what only the workload cluster knows.
+func (s *snapshot) countWorkloadVersions(w *evidence.Workload) {
+	o := &s.Observation
+	for _, n := range w.Unmanaged(&s.State) {
+		o.OtherKubelets[cluster.Workers] = append(o.OtherKubelets[cluster.Workers], n.Kubelet)
+	}
+	for i, g := range o.Owners {
+		if g.Role == cluster.ControlPlane && g.Summary != nil {
+			o.Owners[i].SpecVersions = append(g.SpecVersions, w.APIServer)
+		}
+	}
+}
+
+// weigh applies the evidence to the node groups whose machines are upgraded. w is nil unless the workload cluster was just read; unread
+// is why it cannot be read, if that is known.
+func (s *snapshot) weigh(w *evidence.Workload, unread string) {
+	o := &s.Observation
+	s.evidence = map[string][]fleetv1.Evidence{}
+	var all []fleetv1.Evidence
+	for i := range o.Owners {
+		g := &o.Owners[i]
+		group, found := s.State.Group(g.ID())
+		if !found || g.Gone {
+			continue
+		}
+		subject, earlier := s.Subject(group, s.Groups[i]), s.earlierEvidence(*g)
+		if subject.Workload = w; !g.Upgraded() {
+			s.evidence[g.ID()] = slices.DeleteFunc(earlier, func(e fleetv1.Evidence) bool { return e.Contradiction == "" })
+			s.refuseUnverifiable(*g, subject, unread)
+			continue
+		}
+		s.evidence[g.ID()] = evidence.Collect(subject, earlier)
+		if g.Unverified = subject.Unverified(s.evidence[g.ID()]); g.Unverified != "" && unread != "" {
+			g.Unverified += "; " + unread
+		}
+		all = append(all, s.evidence[g.ID()]...)
+	}
+	o.Evidence = evidence.Summary(&s.State, all, w, unread)
+}
+
+// earlierEvidence returns the stored results of the workload cluster, for as long as the hub may read it again.
+func (s *snapshot) earlierEvidence(g cluster.Owner) []fleetv1.Evidence {
+	return slices.DeleteFunc(slices.Clone(s.Progress(g).Evidence), func(e fleetv1.Evidence) bool {
+		return !evidence.FromWorkload(e) || !s.reach.WorkloadAccess
+	})
+}
+
+// refuseUnverifiable keeps a node group from getting a target that no source could confirm.
+func (s *snapshot) refuseUnverifiable(g cluster.Owner, subject evidence.Subject, unread string) {
+	if subject.NeedsWorkload() && unread != "" && g.Replacement.Spec == cluster.SpecOutdated {
+		s.Observation.Refused = cmp.Or(s.Observation.Refused, subject.Unverified(nil)+", so its upgrade could not be verified; "+unread)
+	}
+}

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+)
+
+const (
+	workloadTimeout = 10 * time.Second
+	// workloadReaders is half of the controller's workers, so that unreachable workload clusters never delay a stop.
+	workloadReaders = 2
+	// A result is reused for less than cluster.ConfirmAfter, so that the second read is a new one.
+	workloadResultTTL, workloadErrorTTL = 5 * time.Second, 30 * time.Second
+)
+
+// errBusy means that a workload cluster cannot be read yet. It is not a result.
+var errBusy = errors.New("too many workload clusters are being read")
+
+// workloadReader limits the reads of workload clusters.
+type workloadReader struct {
+	mu      sync.Mutex
+	running int
+	recent  map[types.UID]workloadResult
+}
+
+type workloadResult struct {
+	workload *evidence.Workload
+	err      error
+	expires  time.Time
+}
+
+// get returns a recent result for a cluster, or calls read.
+func (w *workloadReader) get(cluster types.UID, now func() time.Time, read func() (*evidence.Workload, error)) (*evidence.Workload, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	maps.DeleteFunc(w.recent, func(_ types.UID, r workloadResult) bool { return !now().Before(r.expires) })
+	if r, found := w.recent[cluster]; found {
+		return r.workload, r.err
+	}
+	if w.running >= workloadReaders {
+		return nil, errBusy
+	}
+	workload, err := w.unlocked(read)
+	r := workloadResult{workload, err, now().Add(workloadResultTTL)}
+	if err != nil {
+		r.expires = now().Add(workloadErrorTTL)
+	}
+	if w.recent == nil {
+		w.recent = map[types.UID]workloadResult{}
+	}
+	w.recent[cluster] = r
+	return workload, err
+}
+
+func (w *workloadReader) unlocked(read func() (*evidence.Workload, error)) (*evidence.Workload, error) {
+	w.running++
+	w.mu.Unlock()
+	defer func() {
+		w.mu.Lock()
+		w.running--
+	}()
+	return read()
+}
+
+// readWorkload reads the versions of the API server and of all Nodes.
+func (r *Reconciler) readWorkload(ctx context.Context, s *snapshot) (*evidence.Workload, error) {
+	ctx, cancel := context.WithTimeout(ctx, workloadTimeout)
+	defer cancel()
+	c, err := r.connect(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	defer c.Close()
+	w := &evidence.Workload{}
+	if w.APIServer, err = c.Version(ctx); err != nil {
+		return nil, fmt.Errorf("reading /version: %w", err)
+	}
+	err = builtin.Each(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) error {
+		node := evidence.Node{Name: n.Name, Kubelet: n.Status.NodeInfo.KubeletVersion}
+		if n.Annotations[capi.Group+"/owner-kind"] == capi.MachinePoolKind {
+			node.Pool = n.Annotations[capi.Group+"/owner-name"]
+		}
+		w.Nodes = append(w.Nodes, node)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(w.Nodes, func(a, b evidence.Node) int { return cmp.Compare(a.Name, b.Name) })
+	return w, nil
+}
+
+func (r *Reconciler) connect(ctx context.Context, s *snapshot) (*builtin.Cluster, error) {
+	if r.Connect != nil {
+		return r.Connect(s.Object)
+	}
+	cfg, err := builtin.Kubeconfig(ctx, s.Writer.Live, s.State.Cluster.Key(), r.Outbound)
+	if err != nil {
+		return nil, err
+	}
+	return builtin.Connect(cfg)
+}
