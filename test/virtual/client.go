@@ -160,7 +160,10 @@ func (*apiClient) GroupVersionKindFor(o runtime.Object) (schema.GroupVersionKind
 // RESTMapper knows the kinds that the hub looks up.
 func (*apiClient) RESTMapper() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion(), configKind.GroupVersion()})
-	mapper.Add(configKind, meta.RESTScopeNamespace)
+	for _, kind := range bootstrapKinds {
+		mapper.Add(configKind.GroupVersion().WithKind(kind), meta.RESTScopeNamespace)
+	}
+	mapper.Add(templateKind.GroupVersion().WithKind("AzureASOManagedMachinePool"), meta.RESTScopeNamespace)
 	mapper.Add(templateKind, meta.RESTScopeNamespace)
 	return mapper
 }

@@ -96,6 +96,9 @@ func (e *Env) reconcileCluster(k key) time.Duration {
 }
 
 func (e *Env) setStatus(server string, o *unstructured.Unstructured, status fields) {
+	if e.Distort != nil {
+		e.Distort(o.GetKind(), o.GetName(), status)
+	}
 	if !reflect.DeepEqual(o.Object["status"], status) {
 		e.edit(keyOf(server, o), func(o *unstructured.Unstructured) { o.Object["status"] = status })
 	}

@@ -51,6 +51,8 @@ type Settings struct {
 	NoScaling bool
 	// Releases are the versions that targets install.
 	Releases map[string]string
+	// Distort changes the status that Cluster API or a provider is about to write, if it is set.
+	Distort func(kind, name string, status map[string]any)
 	// User is the name under which Operator is authenticated.
 	User string
 }

@@ -149,6 +149,10 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 	if model.template != "" {
 		e.must(unstructured.SetNestedField(cp.Object, initialTemplate(), strings.Split("spec."+model.template, ".")...))
 	}
+	if kind.Kind == K0s { // which only the workload cluster can verify
+		e.must(unstructured.SetNestedField(cp.Object, "Recreate", "spec", "updateStrategy"))
+		e.SetWorkloads(managementCluster, c.Name, WorkloadsAvailable)
+	}
 	e.addGroup(managementCluster, c.Name, cp)
 	workers := fields{}
 	for _, of := range []struct {
@@ -205,9 +209,17 @@ func (e *Env) AddMachinePool(managementCluster, cluster, name string, replicas i
 
 // PinWorkers gives a MachineDeployment a CK8sConfigTemplate of its name that selects a snap.
 func (e *Env) PinWorkers(managementCluster, pool, field, value string) {
-	e.create(managementCluster, object(configKind, pool, nil, fields{"template": fields{"spec": fields{field: value}}}))
-	e.SetField(managementCluster, "MachineDeployment", pool, fields{"kind": configKind.Kind, "name": pool}, "spec", "template", "spec", "bootstrap", "configRef")
+	e.SetBootstrap(managementCluster, pool, configKind.Kind, fields{field: value})
 }
+
+// SetBootstrap gives a MachineDeployment a bootstrap template of its name, of one of bootstrapKinds.
+func (e *Env) SetBootstrap(managementCluster, pool, kind string, config map[string]any) {
+	e.create(managementCluster, object(configKind.GroupVersion().WithKind(kind), pool, nil, fields{"template": fields{"spec": config}}))
+	ref := fields{"apiGroup": configKind.Group, "kind": kind, "name": pool}
+	e.SetField(managementCluster, "MachineDeployment", pool, ref, "spec", "template", "spec", "bootstrap", "configRef")
+}
+
+var bootstrapKinds = []string{configKind.Kind, "K0sWorkerConfigTemplate", "KThreesConfigTemplate"}
 
 // RemoveCluster deletes a cluster with all its objects at once.
 func (e *Env) RemoveCluster(managementCluster, name string) {

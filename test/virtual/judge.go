@@ -30,6 +30,9 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 		}
 	}
 	atLeast := func(object, what, got string) {
+		if got == target.Version+"+k0s.0" { // which k0s installs for a version without a suffix
+			return
+		}
 		if _, err := utilversion.ParseSemantic(got); err != nil || CompareVersions(got, target.Version) <= 0 { // a newer version will do; the same one must have the same build
 			want(object, what, got, target.Version)
 		}

@@ -21,13 +21,14 @@ const (
 	Kubeadm   = "KubeadmControlPlane"
 	RKE2      = "RKE2ControlPlane"
 	K3s       = "KThreesControlPlane"
-	// K0s runs on machines without a kubelet.
+	// K0s runs on machines without a kubelet, with the update strategy Recreate.
 	K0s       = "K0sControlPlane"
 	K0smotron = "K0smotronControlPlane"
 	Talos     = "TalosControlPlane"
 	Kamaji    = "KamajiControlPlane"
 	EKS       = "AWSManagedControlPlane"
 	AKS       = "AzureManagedControlPlane"
+	AKSByASO  = "AzureASOManagedControlPlane"
 	GKE       = "GCPManagedControlPlane"
 	// UnknownHosted is a hosted control plane that Windlass does not know.
 	UnknownHosted = "ExampleControlPlane"
@@ -55,6 +56,7 @@ var providerModels = map[string]providerModel{
 	Talos:     {template: "infrastructureTemplate", silent: true},
 	K0smotron: {}, Kamaji: {}, UnknownHosted: {}, EKS: {cloud: true},
 	AKS: {cloud: true, group: templateKind.Group}, GKE: {cloud: true, group: templateKind.Group},
+	AKSByASO: {cloud: true, group: templateKind.Group},
 }
 
 func controlPlaneKind(kind string) schema.GroupVersionKind {
@@ -114,6 +116,11 @@ func (g *group) controlPlaneStatus(status fields) {
 	switch kind {
 	case GKE, EKS:
 		reported = strings.TrimPrefix(reported, "v")
+	case K3s: // it omits the counter at zero
+		status["conditions"] = []any{condition("MachinesSpecUpToDate", len(old) == 0, "", "")}
+		if len(current) > 0 {
+			status["updatedReplicas"] = int64(len(current))
+		}
 	case K0s, K0smotron:
 		status["updatedReplicas"], status["externalManagedControlPlane"] = int64(len(current)), true
 		delete(status, "observedGeneration")

@@ -59,10 +59,10 @@ func (f *fixture) recorded() fleetv1.RecordedCluster {
 
 func TestEachProviderIsUpgradedInOrderAndRecorded(t *testing.T) {
 	t.Parallel()
-	builds := map[string]string{virtual.RKE2: "+rke2r1", virtual.K3s: "+k3s1", virtual.K0smotron: "+k0s.0"}
+	builds := map[string]string{virtual.RKE2: "+rke2r1", virtual.K3s: "+k3s1", virtual.K0s: "+k0s.0", virtual.K0smotron: "+k0s.0"}
 	kinds := []string{virtual.UnknownHosted}
 	for _, p := range capi.Providers() {
-		kinds = append(kinds, p.Kinds[0])
+		kinds = append(kinds, p.Kinds...)
 	}
 	for _, kind := range kinds {
 		for _, class := range []bool{false, true} {
@@ -240,8 +240,8 @@ func TestAGroupWithoutMachinesFailsWithItsCause(t *testing.T) {
 			func(f *fixture) {
 				f.AddImage(mgmt, "old", virtual.Image{Kubelet: virtual.InitialVersion})
 				f.SetField(mgmt, "MachinePool", "eu-mp", "old", "spec", "template", "spec", "infrastructureRef", "name")
-			}, 30 * time.Minute,
-			`\[MachinePool/eu-mp\]: no progress for 30m \(machine.timeout\): MachinePool/eu-mp has 2 nodes with kubelet "v1.33.4".*node image`,
+			}, time.Hour,
+			`\[MachinePool/eu-mp\]: no progress for 1h \(machine.timeout for each of 2 nodes\): MachinePool/eu-mp has 2 nodes with kubelet "v1.33.4".*node image`,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

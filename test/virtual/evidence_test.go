@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+type status = map[string]any
+
+// distort changes the status of the objects of a kind whose names have a prefix, whenever it is written.
+func (f *fixture) distort(kind, prefix string, change func(status)) {
+	f.Distort = func(k, name string, s status) {
+		if k == kind && strings.HasPrefix(name, prefix) {
+			change(s)
+		}
+	}
+	f.reconcileModel()
+}
+
+func (f *fixture) undistort() {
+	f.Distort = nil
+	f.reconcileModel()
+}
+
+func (f *fixture) reconcileModel() {
+	f.Annotate(mgmt, "Cluster", "eu", map[string]string{"example.com/changed": time.Duration(f.Revision()).String()})
+	f.SettleModels()
+}
+
+func withField(name string, value any) func(status) { return func(s status) { s[name] = value } }
+
+// withCondition puts a condition before the others, where it hides one of the same type.
+func withCondition(kind, is, reason, message string) func(status) {
+	return func(s status) {
+		others, _ := s["conditions"].([]any)
+		s["conditions"] = slices.Insert(others, 0, any(status{"type": kind, "status": is, "reason": reason, "message": message}))
+	}
+}
+
+// signals returns each way in which one source can contradict the target of a cluster of a provider.
+func signals(p capi.Provider, kind, old string) map[string]func(*fixture) {
+	of := func(kind, prefix string, change func(status)) func(*fixture) {
+		return func(f *fixture) { f.distort(kind, prefix, change) }
+	}
+	inWorkload := func(name string) func(*fixture) {
+		return func(f *fixture) { f.ReportInWorkload(mgmt, "eu", name, old) }
+	}
+	kubelet := func(version string) func(status) { return withField("nodeInfo", status{"kubeletVersion": version}) }
+	hook := func(reason, message string) func(*fixture) {
+		return of("Cluster", "eu", withCondition("TopologyReconciled", "False", reason, message))
+	}
+	all := map[string]func(*fixture){
+		"kubelet of a worker":        of("Machine", "eu-md", kubelet(old)),
+		"worker not ready":           of("Machine", "eu-md", withCondition("NodeReady", "False", "", "")),
+		"worker not up to date":      of("Machine", "eu-md", withCondition("UpToDate", "False", "NotUpToDate", "")),
+		"pool not up to date":        of("MachineDeployment", "eu", withField("upToDateReplicas", int64(0))),
+		"pool not ready":             of("MachineDeployment", "eu", withField("readyReplicas", int64(0))),
+		"pool not observed":          of("MachineDeployment", "eu", withField("observedGeneration", int64(0))),
+		"kubelet of a MachinePool":   of("MachinePool", "eu", withField("versions", []any{status{"version": old, "replicas": int64(1)}})),
+		"status.version":             of(kind, "eu", withField("version", old)),
+		"control plane unavailable":  of(kind, "eu", withCondition("Available", "False", "", "")),
+		"control plane not observed": of(kind, "eu", withField("observedGeneration", int64(0))),
+		"MachinesSpecUpToDate":       of(kind, "eu", withCondition("MachinesSpecUpToDate", "False", "RollingUpdateInProgress", "")),
+		"RollingOut":                 of(kind, "eu", withCondition("RollingOut", "True", "", "")),
+		"hook":                       hook("ClusterUpgrading", "Cluster is upgrading\n  * Following hooks are blocking upgrade: AfterClusterUpgrade"),
+		"hook before 1.12":           hook("LifecycleHookBlocking", `hook "AfterWorkersUpgrade" is blocking`),
+		"hook that was not called yet": func(f *fixture) {
+			f.Annotate(mgmt, "Cluster", "eu", map[string]string{capi.PendingHooksAnnotation: "AfterClusterUpgrade"})
+			hook("ClusterUpgrading", "Cluster is upgrading")(f)
+		},
+		"/version":              inWorkload(virtual.APIServer),
+		"Node of a worker":      inWorkload("eu-md-2"),
+		"Node of a MachinePool": inWorkload("eu-mp-2"),
+	}
+	for _, c := range p.Conditions {
+		all[c.Type] = of(kind, "eu", withCondition(c.Type, "False", "Creating", ""))
+	}
+	if p.Updating != "" {
+		all[p.Updating] = of(kind, "eu", withCondition(p.Updating, "True", "", ""))
+	}
+	if !slices.Contains([]string{virtual.EKS, virtual.AKS, virtual.AKSByASO, virtual.GKE}, kind) {
+		all["control plane not up to date"] = of(kind, "eu", withField("updatedReplicas", int64(0)))
+		all["control plane not ready"] = of(kind, "eu", withField("readyReplicas", int64(0)))
+	}
+	if p.Hosted || kind == virtual.K0s || kind == virtual.UnknownHosted {
+		all["status.ready"] = of(kind, "eu", withField("ready", false))
+	} else {
+		all["kubelet of the control plane"], all["Node of the control plane"] = of("Machine", "eu-cp", kubelet(old)), inWorkload("eu-cp-2")
+	}
+	if p.Build.First != "" && !p.Build.Optional {
+		all["build of a worker"] = of("Machine", "eu-md", kubelet("v1.34.0"+p.Build.First))
+		all["build of the control plane"] = of("Machine", "eu-cp", kubelet("v1.34.0"+p.Build.First))
+	}
+	return all
+}
+
+func TestNoProviderIsVerifiedWhileOneSourceContradictsTheTarget(t *testing.T) {
+	t.Parallel()
+	kinds := []string{virtual.UnknownHosted}
+	for _, p := range capi.Providers() {
+		kinds = append(kinds, p.Kinds...)
+	}
+	for _, kind := range kinds {
+		t.Run(kind, func(t *testing.T) {
+			t.Parallel()
+			p := capi.ProviderOf(kind)
+			old, secondBuild := "v1.33.4"+p.Build.First, strings.TrimRight(p.Build.First, "01")+map[bool]string{true: "2"}[p.Build.First != ""]
+			f := newFixture(t, virtual.ManagementCluster{},
+				virtual.Cluster{Name: "eu", Kind: kind, Version: old, ControlPlane: 1, Pools: []int{1}, MachinePools: []int{1}, Class: true})
+			f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+			f.apply(to("v1.34.0" + secondBuild))
+			f.RunUntil(time.Hour, func() bool { return f.started("-mp") > 0 })
+			f.StopHub()
+			f.Run(5 * time.Minute)
+			for name, contradict := range signals(p, kind, old) {
+				f := crashPoint{state: *f}.fork(t)
+				contradict(f)
+				f.StartHub()
+				if f.RunUntil(3*time.Minute, func() bool { return f.upgrade("eu").Status.ProvenSince != nil }) {
+					t.Errorf("%s: %s", name, f.state("eu"))
+				}
+				for _, reported := range []string{virtual.APIServer, "eu-cp-2", "eu-md-2", "eu-mp-2"} {
+					f.ReportInWorkload(mgmt, "eu", reported, "")
+				}
+				f.undistort()
+				if !f.RunUntil(2*time.Minute, func() bool { return f.upgrade("eu").Status.Phase == fleetv1.UpgradeSucceeded }) {
+					t.Errorf("%s has ended: %s", name, f.state("eu"))
+				}
+			}
+		})
+	}
+}
+
+func TestAKubeletOfThePreviousBuildIsNamed(t *testing.T) {
+	t.Parallel()
+	const old, target = "v1.33.4+rke2r1", "v1.33.4+rke2r2"
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.RKE2, Version: old, ControlPlane: 1})
+	f.AddImage(mgmt, "air-gapped", virtual.Image{Kubelet: old})
+	f.apply(withTemplates(target, fleetv1.MachineTemplates{ControlPlane: "air-gapped"}))
+	f.await(time.Hour, "eu", `^Failed .*machine eu-cp-2 was created for v1.33.4\+rke2r2 but runs kubelet v1.33.4\+rke2r1`)
+	f.request("cancel", fleetv1.VerbCancel)
+	f.Run(time.Minute)
+	f.request("restart", fleetv1.VerbRestart)
+	f.Run(time.Minute)
+	if plan := f.rollout().Status.Plan; plan == nil || plan.AtTarget > 0 {
+		t.Errorf("the next plan is %+v", plan)
+	}
+}
+
+func TestANewClusterClassIsNotVerifiedWhileK3sCountsOutdatedMachines(t *testing.T) {
+	t.Parallel()
+	const version = "v1.33.4+k3s1"
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.K3s, Version: version, ControlPlane: 3, Class: true})
+	f.NoScaling = true
+	f.apply(fleetv1.Target{Version: version, ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: "good"}})
+	f.Run(10 * time.Minute)
+	f.await(0, "eu", "^Progressing Upgrading .*0 of 3 done")
+	f.NoScaling = false
+	f.reconcileModel()
+	f.wantUpgradedOnce()
+}
+
+func TestAContradictionInTheWorkloadClusterOutlastsAnOutageAndARestart(t *testing.T) {
+	t.Parallel()
+	for name, target := range map[string]fleetv1.Target{"in place": inPlace(), "by replacement": to("v1.34.0")} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{1}})
+			f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+			f.ReportInWorkload(mgmt, "eu", virtual.APIServer, virtual.InitialVersion)
+			f.apply(target)
+			f.await(time.Hour, "eu", `^Progressing NotVerified .*API server .* reports version "v1.33.4"`)
+			f.SetWorkloads(mgmt, "eu", virtual.WorkloadsUnreachable)
+			f.StartHub()
+			f.await(6*time.Hour, "eu", `^Failed ProgressDeadlineExceeded .*reports version "v1.33.4".*could not be read`)
+			if n := f.started("-md"); n > 0 {
+				t.Errorf("%d workers were upgraded after a control plane that is not verified", n)
+			}
+		})
+	}
+}
+
+func TestTheResultNamesItsEvidence(t *testing.T) {
+	t.Parallel()
+	const kubelets, provider = "verified in two reads; evidence: kubelet versions in the management cluster", ", the control plane's status.version"
+	const onlyProvider = "; only its provider reports the control plane's version, and Nodes that Cluster API does not manage were not checked, because "
+	for name, c := range map[string]struct {
+		kind      string
+		workloads virtual.Workloads
+		want      string
+	}{
+		"kubelets": {virtual.Kubeadm, "", kubelets},
+		"only the provider": {
+			virtual.AKS, "", kubelets + provider + onlyProvider + "the hub may not read the workload cluster: allow that with windlass register --workload-access Read",
+		},
+		"an unreachable cluster": {
+			virtual.AKS, virtual.WorkloadsUnreachable, kubelets + provider + onlyProvider + "the workload cluster could not be read: the workload cluster is unreachable",
+		},
+		"the workload cluster": {
+			virtual.AKS, virtual.WorkloadsAvailable,
+			kubelets + provider + ", the API server's /version, Nodes; not upgraded: 1 Node that Cluster API does not manage: karpenter-1 (v1.32.1)",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: c.kind, ControlPlane: 1, Pools: []int{1}})
+			if f.ReportInWorkload(mgmt, "eu", "karpenter-1", "v1.32.1"); c.workloads != "" {
+				f.SetWorkloads(mgmt, "eu", c.workloads)
+			}
+			f.apply(to(newVersion))
+			f.wantSuccess()
+			if diff := cmp.Diff([]string{c.want, c.want}, []string{f.upgrade("eu").Status.Message, f.recorded().Message}); diff != "" {
+				t.Errorf("status and record (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestNodesThatClusterAPIDoesNotManageCountForVersionSkew(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kamaji, ControlPlane: 1})
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+	f.ReportInWorkload(mgmt, "eu", "joined-by-hand", "v1.30.5")
+	f.apply(to("v1.34.0"))
+	f.Run(time.Hour)
+	f.await(0, "eu", "^Deferred SkewTooWide .*workers at v1.30.5")
+	f.ReportInWorkload(mgmt, "eu", "joined-by-hand", "v1.33.4")
+	f.wantUpgradedOnce()
+}
+
+func TestK0sWithoutKubeletsIsReplacedOnlyIfItsAPIServerCanBeRead(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.K0s, ControlPlane: 1})
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsUnreachable)
+	f.apply(to(newVersion))
+	f.await(time.Hour, "eu", "^Deferred VersionRefused .*only copies a spec, so its upgrade could not be verified; the workload cluster could not be read")
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+	f.await(time.Hour, "eu", "^Progressing Upgrading")
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsUnreachable)
+	f.Run(10 * time.Minute)
+	f.await(0, "eu", "^Progressing NotVerified .*only copies a spec")
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+	f.wantUpgradedOnce()
+}
