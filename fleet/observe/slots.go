@@ -30,11 +30,11 @@ func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred)
 }
 
-// PredictionAnnotation holds the last generation in which only the prediction changed.
+// PredictionAnnotation holds the last generation in which only the prediction or the reason for waiting changed.
 // +windlass:annotation=Windlass;ClusterUpgrade
 const PredictionAnnotation = "fleet.windlass.dev/predicted-generation"
 
-// NeverAsked reports whether the cluster was never asked to start: apart from the prediction its spec has not changed.
+// NeverAsked reports whether the cluster was not asked to start since it was planned, or since it last released its slot.
 func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Spec.Intent != fleetv1.IntentWait {
 		return false

@@ -173,9 +173,15 @@ func (r *Reconciler) writePrediction(ctx context.Context, cu *fleetv1.ClusterUpg
 	next := cu.DeepCopy()
 	next.Spec.Predicted = p
 	if observe.NeverAsked(cu) {
-		metav1.SetMetaDataAnnotation(&next.ObjectMeta, observe.PredictionAnnotation, strconv.FormatInt(cu.Generation+1, 10))
+		keepSlotFree(next)
 	}
 	return r.patchUpgrade(ctx, cu, next)
+}
+
+// keepSlotFree records that the next change of a waiting upgrade's spec is only information. Otherwise the upgrade would count as in
+// progress until its status has that generation.
+func keepSlotFree(next *fleetv1.ClusterUpgrade) {
+	metav1.SetMetaDataAnnotation(&next.ObjectMeta, observe.PredictionAnnotation, strconv.FormatInt(next.Generation+1, 10))
 }
 
 // predictionChanged reports whether a prediction differs enough to be written again.

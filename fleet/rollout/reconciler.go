@@ -318,6 +318,9 @@ func (r *Reconciler) writeSpec(ctx context.Context, cu *fleetv1.ClusterUpgrade, 
 		// One empty entry turns field tracking off, which makes each of the many writes that follow cheaper for the API server.
 		next.ManagedFields = []metav1.ManagedFieldsEntry{{}}
 	}
+	if spec.Intent == fleetv1.IntentWait && cu.Spec.Intent == fleetv1.IntentWait && spec.Retries == cu.Spec.Retries && !observe.InFlight(cu) {
+		keepSlotFree(next)
+	}
 	return r.patchUpgrade(ctx, cu, next)
 }
 

@@ -54,9 +54,7 @@ func TestAPolicyDoesNotUndoTheUpgradeOfAnother(t *testing.T) {
 			f.Releases["channel=1.34/stable"], f.Releases["channel=1.33/edge"] = "v1.34.2", "v1.33.10"
 			f.StopHub()
 			f.apply(c.later, noCanaries)
-			other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "first"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
-			other.Spec.Target, other.Spec.Priority = c.first, new(int32(10))
-			f.Create(other)
+			f.createFirst(c.first)
 			f.StartHub()
 			f.Run(2 * time.Hour)
 
@@ -110,4 +108,29 @@ func TestAControlPlaneThatWasSetBackDoesNotSkipAMinorVersion(t *testing.T) {
 	f.Run(time.Hour)
 	f.Delete(freeze)
 	f.await(time.Hour, "eu", "^Deferred SkewTooWide .*is at v1.32.8")
+}
+
+func TestClustersThatWaitForAnotherPolicyAreNotWrittenInALoop(t *testing.T) {
+	t.Parallel()
+	kubeadm := func(name string) virtual.Cluster {
+		return virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1}
+	}
+	f := newFixture(t, virtual.ManagementCluster{}, kubeadm("eu"), kubeadm("us"))
+	f.StopHub()
+	f.apply(to(newVersion), noCanaries)
+	f.createFirst(to("v1.33.10"))
+	f.StartHub()
+	f.Run(time.Minute)
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		if cu.Generation > 5 {
+			t.Errorf("after a minute, %s has generation %d", cu.Name, cu.Generation)
+		}
+	}
+}
+
+// createFirst copies the policy, with another target and a higher priority.
+func (f *fixture) createFirst(target fleetv1.Target) {
+	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "first"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other.Spec.Target, other.Spec.Priority = target, new(int32(10))
+	f.Create(other)
 }
