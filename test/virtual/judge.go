@@ -131,7 +131,10 @@ func wantedImage(cluster *unstructured.Unstructured, g *group, t *fleetv1.Cluste
 // Leftovers returns what Windlass has written to a management cluster or for checks that still has an effect, each as "<kind> <name>: <what>".
 // Annotations that only record the result of a refresh, or why pools have different templates, are not included.
 func (e *Env) Leftovers(managementCluster string) []string {
-	records := []string{"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request"}
+	records := []string{
+		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
+		fleetv1.AllowSingleControlPlaneAnnotation, fleetv1.ExcludeAnnotation, // which only users write
+	}
 	effects := []string{"cluster.x-k8s.io/paused", "cluster.x-k8s.io/skip-remediation", "v1beta2.k8sd.io/in-place-upgrade-to"}
 	all := e.checkLeftovers()
 	add := func(kind, name, what string) { all = append(all, kind+" "+name+": "+what) }
