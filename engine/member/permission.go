@@ -13,13 +13,19 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-var errClusterDeleting = errors.New("the cluster is being deleted")
+var (
+	errClusterDeleting = errors.New("the cluster is being deleted")
+	errCopied          = errors.New("the permission was given to another Cluster object, before a move or a restore")
+)
 
 // StartBefore returns until when machines of a cluster may begin. Zero without an error: there is no permission. In a
 // cluster that is being deleted none may, however long that takes.
 func StartBefore(c capi.Cluster) (time.Time, error) {
 	if c.Deleting {
 		return time.Time{}, errClusterDeleting
+	}
+	if protocol.CopiedClaim(c.Annotations, string(c.UID)) {
+		return time.Time{}, errCopied
 	}
 	text, found := c.Annotations[protocol.StartBeforeKey]
 	if !found {

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // ClaimKey holds the only ClusterUpgrade that may change the cluster, as JSON: `v`, `hub`, `rollout`, `uid`, `cluster`,
@@ -61,6 +62,14 @@ func ClaimOf(c capi.Cluster) (Claim, bool, error) {
 		return Claim{}, false, nil
 	}
 	return claim, true, nil
+}
+
+// CopiedClaimOf returns the claim that a Cluster has from another Cluster object; zero if it has none.
+func CopiedClaimOf(c capi.Cluster) (claim Claim) {
+	if protocol.CopiedClaim(c.Annotations, string(c.UID)) && json.Unmarshal([]byte(c.Annotations[ClaimKey]), &claim) == nil {
+		return claim
+	}
+	return Claim{}
 }
 
 // By describes the holder of the claim for messages.

@@ -57,7 +57,11 @@ func (m Member) TakeClaim(ctx context.Context, seen capi.Cluster, now time.Time)
 	case found:
 		return nil
 	}
-	return m.patch(ctx, m.Kinds.Cluster, c.Meta, set(ClaimKey, newClaim(m.Holder, c.UID, now)))
+	write := set(ClaimKey, newClaim(m.Holder, c.UID, now))
+	if protocol.CopiedClaim(c.Annotations, string(c.UID)) {
+		write[protocol.StartBeforeKey] = nil // or the new claim would make it valid
+	}
+	return m.patch(ctx, m.Kinds.Cluster, c.Meta, write)
 }
 
 // SetPermission allows the engine to start machines until a time. A time in the past ends the permission.

@@ -93,6 +93,9 @@ func cleanUp(ctx context.Context, s *snapshot, now time.Time) (reconcile.Result,
 	}
 	s.Writer.Unclaimed = s.Object.UID == obsoleteHolds
 	if seen.Claim.State == cluster.ClaimNone && !s.Writer.Unclaimed {
+		if seen.Paused { // as during a move; the end of the pause is an event
+			return reconcile.Result{RequeueAfter: orphanInterval}, nil
+		}
 		return retryAfter(retryDelay, s.Writer.TakeClaim(ctx, s.State.Cluster, now))
 	}
 	u := method.Upgrade{State: s.State, Writer: s.Writer, Observation: cluster.Observation{Reachable: true, Access: true, Present: true, Claim: seen.Claim}}
@@ -115,7 +118,7 @@ func retryAfter(d time.Duration, err error) (reconcile.Result, error) {
 func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w member.World) (types.UID, error) {
 	known, _ := o.clearing.Load(req)
 	for _, uid := range leftoverUpgrades(o.Upgrades.HubID, w) {
-		alive, cached, err := o.isAlive(ctx, uid)
+		alive, cached, err := o.isAlive(ctx, uid, w.Cluster.UID)
 		switch {
 		case err != nil:
 			return "", err
@@ -155,12 +158,16 @@ func (o *Orphans) exists(ctx context.Context, uid types.UID) (bool, error) {
 	return slices.ContainsFunc(list.Items, func(cu metav1.PartialObjectMetadata) bool { return cu.UID == uid }), nil
 }
 
-// isAlive reports whether an upgrade may still write: the cache contains it, and its Rollout has not ended.
-func (o *Orphans) isAlive(ctx context.Context, uid types.UID) (alive, cached bool, err error) {
+// isAlive reports whether an upgrade may still write: the cache contains it, and its Rollout has not ended. With the UID of a Cluster, it
+// must also be the upgrade of that one, and not of the original from which it was moved or restored.
+func (o *Orphans) isAlive(ctx context.Context, uid, cluster types.UID) (alive, cached bool, err error) {
 	list, err := objects.List[fleetv1.ClusterUpgrade](ctx, o.Upgrades.Hub, client.MatchingFields{uidField: string(uid)},
 		client.UnsafeDisableDeepCopy)
 	if err != nil || len(list) == 0 {
 		return false, false, err
+	}
+	if cluster != "" && list[0].Spec.Cluster.UID != cluster {
+		return false, true, nil
 	}
 	ended, err := o.Upgrades.rolloutEnded(ctx, list[0])
 	return !ended, true, err
@@ -180,6 +187,9 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 	claim, claimed, err := drive.ClaimOf(w.Cluster)
 	if claimed && err == nil && claim.Hub == hub {
 		add(claim.UID)
+	}
+	if copied := drive.CopiedClaimOf(w.Cluster); copied.Hub == hub {
+		add(copied.UID)
 	}
 	add(markedBy(hub, w.Cluster.Annotations))
 	for _, o := range w.Owners {

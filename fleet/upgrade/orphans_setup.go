@@ -18,6 +18,7 @@ import (
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/member"
@@ -61,7 +62,8 @@ func (o *Orphans) atCluster(
 	ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	req := member.Request(name, member.ClusterKey(object))
-	if o.isClearing(req) || workload.HasHold(object) || o.namesUnknownUpgrade(ctx, object) {
+	copied := protocol.CopiedClaim(object.GetAnnotations(), string(object.GetUID()))
+	if o.isClearing(req) || workload.HasHold(object) || copied || o.namesUnknownUpgrade(ctx, object) {
 		return []mcreconcile.Request{req}
 	}
 	return nil
@@ -70,7 +72,7 @@ func (o *Orphans) atCluster(
 // namesUnknownUpgrade reports whether an object names an upgrade of this hub that no longer writes anything itself.
 func (o *Orphans) namesUnknownUpgrade(ctx context.Context, object client.Object) bool {
 	for _, uid := range upgradesNamedBy(o.Upgrades.HubID, object) {
-		if alive, _, err := o.isAlive(ctx, uid); !alive && err == nil {
+		if alive, _, err := o.isAlive(ctx, uid, ""); !alive && err == nil {
 			return true
 		}
 	}

@@ -134,3 +134,19 @@ func (f *fixture) createFirst(target fleetv1.Target) {
 	other.Spec.Target, other.Spec.Priority = target, new(int32(10))
 	f.Create(other)
 }
+
+func TestAnInPlaceUpgradeDoesNotContinueInAMovedCluster(t *testing.T) {
+	t.Parallel()
+	for _, refresh := range []fleetv1.Refresh{fleetv1.RefreshK8sd, fleetv1.RefreshProvider} {
+		f := newFixture(t, virtual.ManagementCluster{Refresh: refresh}, virtual.Cluster{Name: "eu", ControlPlane: 3})
+		f.apply(inPlace())
+		f.RunUntil(time.Minute, func() bool { return f.refreshes() == 1 })
+		if _, err := f.Owner(mgmt, "eu").Move(mgmt, time.Second); err != nil {
+			t.Fatal(err)
+		}
+		f.Run(2 * time.Hour)
+		if n, left := f.refreshes(), f.Leftovers(mgmt); n != 1 || len(left) > 0 {
+			t.Errorf("%s: %d refreshes, want 1; left behind: %q", refresh, n, left)
+		}
+	}
+}
