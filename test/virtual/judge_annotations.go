@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -86,10 +87,31 @@ func specWithoutHolds(o *unstructured.Unstructured) fields {
 }
 
 func (w judgedWrite) disturbsPausedCluster() string {
-	if w.was.paused() && w.additions() != "" {
+	if w.was.paused() && w.additions() != "" && !w.onlyStopsOrRecords() {
 		return "it " + w.additions() + " while the Cluster is paused"
 	}
 	return ""
+}
+
+// onlyStopsOrRecords reports whether a write adds nothing but a hold, the end of the permission, or the result of a call to k8sd.
+func (w judgedWrite) onlyStopsOrRecords() bool {
+	set, _ := w.changedAnnotations()
+	e := w.is.env
+	other := func(key string) bool {
+		switch key {
+		case pausedKey, "windlass.dev/held":
+			return w.after.GetKind() != "MachineDeployment"
+		case "windlass.dev/start-before":
+			until, err := time.Parse(time.RFC3339, w.after.GetAnnotations()[key])
+			return err != nil || until.After(e.Clock.Now())
+		case "windlass.dev/attempt", "windlass.dev/in-place-upgrade-change-id", "windlass.dev/in-place-upgrade-status":
+			calls := e.nodes[w.after.GetName()].Requests
+			return len(calls) == 0 || e.Clock.Since(calls[len(calls)-1].At) > k8sdTimeout
+		}
+		return true
+	}
+	return deleting(w.after) == deleting(w.before) && reflect.DeepEqual(specWithoutHolds(w.before), specWithoutHolds(w.after)) &&
+		!slices.ContainsFunc(set, other)
 }
 
 func (w judgedWrite) takesClaim() string {

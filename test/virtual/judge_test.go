@@ -81,6 +81,12 @@ func (f forger) closeWindow() { f.judge.Closed = func(virtual.Start) string { re
 
 func (f forger) pause() { f.Owner(mgmt, "eu").SetPaused(true) }
 
+func (f forger) permit(d time.Duration) {
+	f.set("Cluster", "eu", "windlass.dev/start-before", f.Clock.Now().Add(d).Format(time.RFC3339))
+}
+
+func (f forger) recordAttempt() { f.set("Machine", "eu-cp-1", "windlass.dev/attempt", "{}") }
+
 // refresh has the provider refresh a protected node.
 func (f forger) refresh(node, target string) {
 	f.Annotate(mgmt, "Machine", node, map[string]string{skipKey: "", "windlass.dev/skip-remediation": "set"})
@@ -120,9 +126,14 @@ var forgeries = map[string]struct {
 	"closed: a hold is lifted":    {forge: func(f forger) { f.closeWindow(); f.hold(); f.workers(newVersion); f.release() }, want: "10"},
 	"closed: an idle pool's hold": {forge: func(f forger) { f.closeWindow(); f.hold(); f.release() }},
 
-	"paused: a removal":        {forge: func(f forger) { f.pause(); f.remove("Cluster", "eu", claimKey) }},
-	"paused: an annotation":    {forge: func(f forger) { f.pause(); f.hold() }, want: "16"},
-	"paused: a hold is lifted": {forge: func(f forger) { f.hold(); f.workers(newVersion); f.pause(); f.release() }, want: "16"},
+	"paused: a removal":          {forge: func(f forger) { f.pause(); f.remove("Cluster", "eu", claimKey) }},
+	"paused: a new hold":         {forge: func(f forger) { f.pause(); f.hold() }},
+	"paused: a held pool's spec": {forge: func(f forger) { f.pause(); f.hold(); f.workers(newVersion) }, want: "16"},
+	"paused: no permission":      {forge: func(f forger) { f.pause(); f.permit(0) }},
+	"paused: a permission":       {forge: func(f forger) { f.pause(); f.permit(time.Hour) }, want: "16"},
+	"paused: a call's result":    {forge: func(f forger) { f.refresh("eu-cp-1", "channel=a"); f.pause(); f.recordAttempt() }},
+	"paused: a new attempt":      {forge: func(f forger) { f.pause(); f.recordAttempt() }, want: "16"},
+	"paused: a hold is lifted":   {forge: func(f forger) { f.hold(); f.workers(newVersion); f.pause(); f.release() }, want: "16"},
 	"moved: a hold is lifted before the Machines arrive": {forge: func(f forger) {
 		f.hold()
 		f.workers(newVersion)
