@@ -90,7 +90,7 @@ test: binaries ## Run the unit, architecture and integration tests, and print wh
 .PHONY: test-oldest
 test-oldest: export KUBERNETES_VERSION ?= 1.30
 test-oldest: export KUBEBUILDER_ASSETS :=
-test-oldest: controller-manager ## Run the API suite and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
+test-oldest: controller-manager ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
 	@go run ./test/summary -timeout 25m ./test/integration/api
 	go test -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
 

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # RBAC cannot limit a patch to annotations: permission to patch a pool also allows scaling it to zero. This policy rejects every
-# other change by the hub and the engine. The hub tests it and reports the WriteConfined condition of the ManagementCluster. It
-# requires Kubernetes 1.30 or newer.
+# other change by the hub and the engine, and every downgrade. The hub tests it and reports the WriteConfined condition of the
+# ManagementCluster. It requires Kubernetes 1.30 or newer.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -93,6 +93,33 @@ spec:
       (variables.levels[0].size() != 3 || variables.changeable[1][0] in variables.levels[1][1]) &&
       [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k] == variables.levels[1 - o][i][k])))
+  # Versions are ordered as in policy/version, without CEL's semver library, which Kubernetes 1.30 lacks and which ignores builds.
+  # Each of these lists has the old and the new value.
+  - name: versions # empty if absent
+    expression: >-
+      [oldObject, object].map(o, string((request.resource.resource == "clusters" ? o.?spec.?topology.?version :
+      request.resource.group == "cluster.x-k8s.io" ? o.?spec.?template.?spec.?version : o.?spec.?version).orValue("")))
+  - name: comparable
+    expression: 'variables.versions.all(v, v.matches("^v?[0-9]+[.][0-9]+([.][0-9]+)?([-+].*)?$") && !v.matches("[0-9]{21}"))'
+  - name: releases # v1.33.9 of v1.33.9-rc.1+rke2r2
+    expression: 'variables.versions.map(v, v.find("^v?[0-9.]+"))'
+  - name: preReleases # -rc.1
+    expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size()).find("^-(alpha|beta|rc)[0-9A-Za-z.-]*"))'
+  - name: builds # +rke2r2
+    expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size() + variables.preReleases[i].size()))'
+  - name: distributions # rke and r; k0s uses + and - alike
+    expression: 'variables.builds.map(b, b.findAll("[A-Za-z]+"))'
+  - name: ranks # of the release, the pre-release and the build: text that sorts like them, with numbers padded to 20 digits
+    expression: >-
+      [0, 1].map(i, [variables.releases[i].replace("v", "") + (variables.releases[i].split(".").size() == 2 ? ".0" : ""),
+      variables.preReleases[i] == "" ? "stable" : variables.preReleases[i], variables.builds[i]].map(part,
+      part.findAll("[0-9]+|[A-Za-z]+").map(t, t.matches("^[0-9]") ? ("00000000000000000000" + t).substring(t.size()) : t).join(".")))
+  - name: downgrades # no build is lower than any, and the builds of different distributions have no order
+    expression: >-
+      variables.ranks[0][0] != variables.ranks[1][0] ? variables.ranks[1][0] < variables.ranks[0][0] :
+      variables.ranks[0][1] != variables.ranks[1][1] ? variables.ranks[1][1] < variables.ranks[0][1] :
+      variables.ranks[1][2] < variables.ranks[0][2] &&
+      (variables.builds[1] == "" || variables.distributions[0] == variables.distributions[1])
   validations:
   - expression: variables.others.size() == 0
     reason: Forbidden
@@ -105,6 +132,13 @@ spec:
       (!(k in object.metadata) || object.metadata[k] == oldObject.metadata[k]))
     reason: Forbidden
     message: Windlass may change only annotations, and nothing else of an object; a webhook that sets defaults in the same write counts, too
+  - expression: variables.versions[0] in ["", variables.versions[1]] || variables.comparable && !variables.downgrades
+    reason: Invalid # the hub takes Forbidden for a missing permission
+    message: Windlass may not downgrade
+    messageExpression: >-
+      variables.versions[1] == "" ? "Windlass may not remove the version " + variables.versions[0] :
+      variables.comparable ? "Windlass may not downgrade from " + variables.versions[0] + " to " + variables.versions[1] :
+      "Windlass may not change the version from " + variables.versions[0] + " to " + variables.versions[1] + ", which cannot be compared"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -164,6 +164,15 @@ spec:
     message: Windlass may change only annotations, and nothing else of an object;
       a webhook that sets defaults in the same write counts, too
     reason: Forbidden
+  - expression: variables.versions[0] in ["", variables.versions[1]] || variables.comparable
+      && !variables.downgrades
+    message: Windlass may not downgrade
+    messageExpression: 'variables.versions[1] == "" ? "Windlass may not remove the
+      version " + variables.versions[0] : variables.comparable ? "Windlass may not
+      downgrade from " + variables.versions[0] + " to " + variables.versions[1] :
+      "Windlass may not change the version from " + variables.versions[0] + " to "
+      + variables.versions[1] + ", which cannot be compared"'
+    reason: Invalid
   variables:
   - expression: '"annotations" in oldObject.metadata ? oldObject.metadata.annotations
       : {}'
@@ -231,6 +240,32 @@ spec:
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k]
       == variables.levels[1 - o][i][k])))
     name: onlyVersions
+  - expression: '[oldObject, object].map(o, string((request.resource.resource == "clusters"
+      ? o.?spec.?topology.?version : request.resource.group == "cluster.x-k8s.io"
+      ? o.?spec.?template.?spec.?version : o.?spec.?version).orValue("")))'
+    name: versions
+  - expression: variables.versions.all(v, v.matches("^v?[0-9]+[.][0-9]+([.][0-9]+)?([-+].*)?$")
+      && !v.matches("[0-9]{21}"))
+    name: comparable
+  - expression: variables.versions.map(v, v.find("^v?[0-9.]+"))
+    name: releases
+  - expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size()).find("^-(alpha|beta|rc)[0-9A-Za-z.-]*"))'
+    name: preReleases
+  - expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size()
+      + variables.preReleases[i].size()))'
+    name: builds
+  - expression: variables.builds.map(b, b.findAll("[A-Za-z]+"))
+    name: distributions
+  - expression: '[0, 1].map(i, [variables.releases[i].replace("v", "") + (variables.releases[i].split(".").size()
+      == 2 ? ".0" : ""), variables.preReleases[i] == "" ? "stable" : variables.preReleases[i],
+      variables.builds[i]].map(part, part.findAll("[0-9]+|[A-Za-z]+").map(t, t.matches("^[0-9]")
+      ? ("00000000000000000000" + t).substring(t.size()) : t).join(".")))'
+    name: ranks
+  - expression: 'variables.ranks[0][0] != variables.ranks[1][0] ? variables.ranks[1][0]
+      < variables.ranks[0][0] : variables.ranks[0][1] != variables.ranks[1][1] ? variables.ranks[1][1]
+      < variables.ranks[0][1] : variables.ranks[1][2] < variables.ranks[0][2] && (variables.builds[1]
+      == "" || variables.distributions[0] == variables.distributions[1])'
+    name: downgrades
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
