@@ -45,6 +45,9 @@ func (o Observation) next(now time.Time) Step {
 
 // Sent decides what to do after a refresh request. err has one of the classes of package k8sd.
 func Sent(o Observation, changeID string, err error, now time.Time) Step {
+	if err != nil && !k8sd.IsUnknown(err) && o.Attempt.From == o.KubeletVersion {
+		o.Attempt.From = "" // no change was started, so a version that appears before the next attempt is not its result
+	}
 	switch {
 	case err == nil:
 		s := write(member.Patch{
@@ -84,6 +87,8 @@ func (o Observation) requested(now time.Time) Step {
 		return o.refuse(now, a, err)
 	case a.Quarantined && a.Count >= o.plan().MaxAttempts:
 		return wait(Quarantined)
+	case o.Revoked != "" && !o.continuesRevoked():
+		return wait(OldChangeRunning)
 	case o.NodeName == "":
 		return wait(NoNode)
 	case o.KubeletVersion == "":
@@ -99,6 +104,15 @@ func (o Observation) requested(now time.Time) Step {
 	return o.send(now, target, a)
 }
 
+// continuesRevoked reports whether the next attempt retries the revoked request. Any other request must wait for it, because the
+// provider would report its change as that of the new one.
+func (o Observation) continuesRevoked() bool { return o.Revoked == o.Marks.To && o.currentAttempt().Count > 0 }
+
+// willRetry reports whether another attempt is going to take over the change of the revoked request.
+func (o Observation) willRetry(now time.Time) bool {
+	return o.continuesRevoked() && !o.Attempt.Quarantined && !o.Withdrawn && o.permitted(now)
+}
+
 // recoverAttempt handles an attempt that was recorded, and whose change was not.
 func (o Observation) recoverAttempt(now time.Time) Step {
 	switch {
@@ -108,6 +122,8 @@ func (o Observation) recoverAttempt(now time.Time) Step {
 		return write(member.Patch{protocol.AttemptKey: a.Format()})
 	case o.Requested: // the provider's annotations will show the result
 		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
+	case o.Marks.Release != "" && !o.versionReached(): // the node may have left it, even if its version stays the same
+		return write(member.Patch{keys.Release: nil})
 	}
 	return o.decideByVersion(now, "the response of k8sd to the refresh request was lost")
 }

@@ -39,6 +39,8 @@ type Observation struct {
 	Requested bool
 	// NoRequest means that refreshes are requested on the Machine, and that it has no such request.
 	NoRequest bool
+	// Revoked is the target of a revoked request that the provider may still be carrying out. Empty: there is none.
+	Revoked string
 	// Foreign: somebody asked other controllers to upgrade the machine, or their change is still on it.
 	Foreign bool
 	// StartBefore is the end of the permission on the cluster. Zero: no permission. StartBeforeErr: it cannot be
@@ -123,7 +125,7 @@ const (
 	Undecided Reason = "Undecided"
 	// NotShown: the change is done, but the node does not report the new version yet.
 	NotShown Reason = "NotShown"
-	// OldChangeRunning: the change of a failed attempt is still running.
+	// OldChangeRunning: the change of a failed attempt is still running, or that of a revoked request may be.
 	OldChangeRunning Reason = "OldChangeRunning"
 )
 

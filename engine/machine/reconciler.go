@@ -45,9 +45,9 @@ type Refresher interface {
 	TakeBack(ctx context.Context, m capi.Machine, over bool) (capi.Meta, error)
 }
 
-// viaProvider is a Refresher that writes its request on the Machine, for a provider that may repeat a failed refresh by itself.
+// viaProvider is a Refresher that writes its request on the Machine, for a provider that may still act on it after its removal.
 type viaProvider interface {
-	FollowRepeat(ctx context.Context, m capi.Machine) (wrote bool, recheck time.Time, err error)
+	FollowRevoked(ctx context.Context, m capi.Machine, retries bool) (wrote bool, recheck time.Time, err error)
 }
 
 // Reconciler upgrades the machines of one management cluster.
@@ -83,7 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	var repeatEnds time.Time
 	if provider, is := r.Refresher.(viaProvider); is && !o.Paused {
 		var wrote bool
-		if wrote, repeatEnds, err = provider.FollowRepeat(ctx, seen); wrote {
+		if wrote, repeatEnds, err = provider.FollowRevoked(ctx, seen, o.willRetry(r.now())); wrote {
 			again, err := member.RetryIfStale(err)
 			return reconcile.Result{RequeueAfter: again}, err
 		}
@@ -133,6 +133,9 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	if _, is := r.Refresher.(viaProvider); is {
 		theirs := protocol.Provider.Read(m.Annotations)
 		o.NoRequest = !theirs.HasTo && (!o.Requested || theirs.Release != o.Marks.To) || theirs.To == protocol.PollOnly
+		if request := protocol.ParseRequest(m.Annotations[protocol.RequestKey]); !request.RepeatUntil.IsZero() {
+			o.Revoked = request.Target
+		}
 	}
 	_, o.Managed = m.Annotations[protocol.HolderKey]
 	if r.Spread != nil {

@@ -25,8 +25,12 @@ type Request struct {
 	Release string `json:"release,omitempty"`
 	// Again: a refresh of before was given up while it may have been running. K8sd refuses another one until it has ended.
 	Again bool `json:"again,omitzero"`
-	// RepeatUntil is set while the provider may be repeating a failed refresh by itself, and says how long that is waited for. Repeated
-	// means that it has reported such a refresh.
+	// Superseded means that an earlier request for another target never finished, so a new kubelet version may be its result.
+	Superseded bool `json:"superseded,omitzero"`
+	// From is the kubelet version to which Release applies, while Release is restored on the machine and RepeatUntil is set.
+	From string `json:"from,omitempty"`
+	// RepeatUntil is set while the provider may be refreshing the machine although the request was revoked: it was still waiting for
+	// k8sd, or has repeated a failed refresh. It is the end of the wait for that. Repeated means that it has reported the change.
 	RepeatUntil time.Time `json:"repeatUntil,omitzero"`
 	Repeated    bool      `json:"repeated,omitzero"`
 }
@@ -59,7 +63,17 @@ func Foreign(annotations map[string]string) bool {
 // but cannot start another one.
 const PollOnly = "windlass-poll-only"
 
-// RepeatUntil returns how long a refresh that the provider may have repeated is waited for; zero if there is none.
+// RepeatUntil returns until when the refresh of a revoked request is waited for; zero if there is none.
 func RepeatUntil(annotations map[string]string) time.Time {
-	return ParseRequest(annotations[RequestKey]).RepeatUntil
+	r := ParseRequest(annotations[RequestKey])
+	if r.RepeatUntil.IsZero() || r.Repeated || !Provider.Read(annotations).ChangeOpen() {
+		return r.RepeatUntil
+	}
+	plan, _ := ParsePlan(annotations[PlanKey]) // an unreadable one has the default timeout
+	return r.RepeatUntil.Add(time.Duration(plan.WithDefaults().Timeout))
+}
+
+// ChangeOpen reports whether the provider has started a change that has not failed, and has not recorded its release yet.
+func (m Marks) ChangeOpen() bool {
+	return m.ChangeID != "" && (m.Status == StatusInProgress || m.Status == StatusDone)
 }

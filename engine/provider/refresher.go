@@ -6,7 +6,8 @@
 // node group.
 //
 // They send a refresh that failed again within 50 to 100 ms, for as long as the request stands. So a request is taken back
-// as soon as its failure is seen; a refresh that they have sent meanwhile goes on, and is followed to its end.
+// as soon as its failure is seen; a refresh that they have sent meanwhile goes on, and is followed to its end. So is one for which k8sd
+// answers only after its request was revoked.
 package provider
 
 import (
@@ -36,7 +37,10 @@ var theirs, ours = protocol.Provider, protocol.OnMachine
 // askTries bounds how often a request is written again after a conflict: the status of a machine is written often.
 const askTries = 5
 
-var errNotOurs = errors.New("the machine is no longer part of this upgrade")
+var (
+	errNotOurs        = errors.New("the machine is no longer part of this upgrade")
+	errVersionChanged = errors.New("the kubelet version changed before the request was written")
+)
 
 // Refresher asks the existing controllers of one member.
 type Refresher struct{ Member member.Member }
@@ -44,7 +48,6 @@ type Refresher struct{ Member member.Member }
 // Refresh asks for one refresh, in one patch with all that the request changes on the machine: a controller that sees a
 // second change before its own cache shows what it has written sends a second refresh.
 func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
-	attempt := m.Annotations[protocol.AttemptKey]
 	var err error
 	for range askTries {
 		_, err = r.Member.Annotate(ctx, r.Member.Kinds.Machine, m.Meta, ask(m.Annotations, t.String()))
@@ -55,8 +58,8 @@ func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Targe
 		if readErr != nil {
 			return "", &k8sd.Error{Class: k8sd.NotSent, Err: readErr}
 		}
-		if !found || again.UID != m.UID || again.Annotations[protocol.AttemptKey] != attempt || protocol.Foreign(again.Annotations) {
-			return "", &k8sd.Error{Class: k8sd.NotSent, Err: errNotOurs}
+		if err := stillValid(m, again, found); err != nil {
+			return "", &k8sd.Error{Class: k8sd.NotSent, Err: err}
 		}
 		m = again
 	}
@@ -68,6 +71,18 @@ func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Targe
 		return "", &k8sd.Error{Class: k8sd.NotSent, Err: err}
 	}
 	return "", &k8sd.Error{Class: k8sd.Unknown, Err: err}
+}
+
+// stillValid returns an error if the decision to refresh a machine does not apply to its current state.
+func stillValid(decided, current capi.Machine, found bool) error {
+	switch {
+	case !found, current.UID != decided.UID, protocol.Foreign(current.Annotations),
+		current.Annotations[protocol.AttemptKey] != decided.Annotations[protocol.AttemptKey]:
+		return errNotOurs
+	case current.KubeletVersion != decided.KubeletVersion:
+		return errVersionChanged
+	}
+	return nil
 }
 
 // ask returns the request. A change that the controllers repeated after an earlier attempt of this upgrade is kept, so that it is
@@ -82,8 +97,9 @@ func ask(annotations map[string]string, target string) member.Patch {
 	if marks.Release == protocol.PollOnly {
 		marks.Release = ""
 	}
+	request.Superseded = request.Superseded || requested && request.Target != target
 	request.Target, request.Release = target, cmp.Or(marks.Release, request.Release)
-	request.RepeatUntil, request.Repeated = time.Time{}, false
+	request.RepeatUntil, request.Repeated, request.From = time.Time{}, false, ""
 	if unfinished && !follow { // it may still run, and may have changed the node
 		request.Again, request.Release = true, ""
 	}
@@ -134,7 +150,7 @@ func (r Refresher) said(ctx context.Context, m capi.Machine, since time.Time) st
 }
 
 // TakeBack removes the request, if it is still the one that was seen: the value decides and not the resourceVersion, which
-// the status of a machine changes all the time. Where no refresh has begun the machine gets its release back.
+// the status of a machine changes all the time. If no change was reported, the machine gets its release back until one is.
 func (r Refresher) TakeBack(ctx context.Context, m capi.Machine, over bool) (capi.Meta, error) {
 	operations := takeBack(m.Annotations, over, r.Member.Clock.Now())
 	if len(operations) == 0 {
@@ -180,6 +196,11 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 	if marks.LastFailed != "" { // their orchestrator of pools would never go on beside it
 		operations = append(operations, operation{Op: "remove", Path: path(theirs.LastFailed)})
 	}
+	next := request
+	next.Again = givenUp(request, marks, over)
+	if asked && maySend(marks, over) {
+		next.RepeatUntil = now.Add(revokedWait(annotations)).UTC()
+	}
 	switch nothing := marks.HasChangeID && marks.ChangeID == ""; {
 	case over && marks.HasChangeID || nothing:
 		operations = append(operations, operation{Op: "remove", Path: path(theirs.ChangeID)})
@@ -188,20 +209,20 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 		}
 	case asked && !marks.HasChangeID && marks.LastFailed == "" && request.Release != "":
 		operations = append(operations, operation{"add", path(theirs.Release), request.Release})
+		attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // without a version the release is removed again
+		next.From = attempt.From
 	}
-	if next := takenBack(request, marks, over, now); next != request {
+	if next != request {
 		operations = append(operations, operation{"add", path(protocol.RequestKey), next.Format()})
 	}
 	return operations
 }
 
-// takenBack records on a request what may still happen after it was removed.
-func takenBack(request protocol.Request, marks protocol.Marks, over bool, now time.Time) protocol.Request {
-	request.Again = givenUp(request, marks, over)
-	if marks.HasTo && marks.To == request.Target && marks.LastFailed != "" && !over {
-		request.RepeatUntil = now.Add(repeatWithin).UTC()
-	}
-	return request
+// maySend reports whether the provider may be sending a refresh while its request is revoked, or has sent one that must be followed.
+func maySend(marks protocol.Marks, over bool) bool {
+	nothingToDo := marks.HasChangeID && marks.ChangeID == ""
+	timedOut := over && marks.ChangeOpen()
+	return !nothingToDo && !timedOut
 }
 
 // givenUp reports whether a refresh that was given up may still be running. That ends when another one has begun, since

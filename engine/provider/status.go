@@ -35,8 +35,8 @@ func status(m capi.Machine, a protocol.Attempt, now time.Time) k8sd.Status {
 	case !marks.HasTo:
 		return unasked(m, a, plan)
 	case began && marks.Status == protocol.StatusInProgress && waited >= time.Duration(plan.Timeout):
-		return k8sd.Status{} // it may have ended unseen: the version of the node decides
-	case began && (marks.Status == protocol.StatusInProgress || marks.Status == protocol.StatusDone):
+		return overdue(m, plan)
+	case marks.ChangeOpen():
 		return k8sd.Status{Status: running, ChangeID: marks.ChangeID} // where it is done the release is about to be written
 	case marks.LastFailed != "", marks.Status == protocol.StatusFailed, began: // a status that nobody knows is a failure, too
 		return ended("")
@@ -44,14 +44,25 @@ func status(m capi.Machine, a protocol.Attempt, now time.Time) k8sd.Status {
 	return notBegun(m, plan, waited)
 }
 
+// versionCounts reports whether a new kubelet version can only be the result of a change that was started for this target.
+func versionCounts(m capi.Machine) bool {
+	return !protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Superseded && ours.Read(m.Annotations).ChangeID != protocol.ChangeAsked
+}
+
+// overdue is a change that is still in progress at its deadline.
+func overdue(m capi.Machine, p protocol.Plan) k8sd.Status {
+	if protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Superseded {
+		return ended("the refresh did not finish within " + text.Duration(time.Duration(p.Timeout)))
+	}
+	return k8sd.Status{} // it may have ended unseen: the version of the node decides
+}
+
 // unasked is a refresh that is not asked for any more: it is done, or was taken back.
 func unasked(m capi.Machine, a protocol.Attempt, p protocol.Plan) k8sd.Status {
 	marks := theirs.Read(m.Annotations)
 	arrived := p.ExpectedVersion != "" && m.KubeletVersion != a.From && version.Fits(m.KubeletVersion, p.ExpectedVersion)
-	// While no change of this request was seen, an earlier refresh may have changed the version.
-	earlier := protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Again && ours.Read(m.Annotations).ChangeID == protocol.ChangeAsked
 	switch {
-	case marks.Status == protocol.StatusDone && (marks.HasChangeID || marks.Release == a.Target), arrived && !earlier:
+	case marks.Status == protocol.StatusDone && (marks.HasChangeID || marks.Release == a.Target), arrived && versionCounts(m):
 		return k8sd.Status{Status: k8sd.StatusDone, Completed: true}
 	case !a.FailedAt.IsZero():
 		return ended("") // taken back since it failed
