@@ -133,6 +133,7 @@ func (s *Simulator) refresh(n *node, w http.ResponseWriter, r *http.Request) {
 		fail(w, http.StatusBadRequest, err.Error())
 		return
 	}
+	s.awaitStore(n)
 	id, step := s.begin(n, target)
 	switch {
 	case step.fault != nil:
@@ -141,6 +142,22 @@ func (s *Simulator) refresh(n *node, w http.ResponseWriter, r *http.Request) {
 		reset(r)
 	default:
 		reply(w, changeID{ChangeID: id})
+	}
+}
+
+// awaitStore blocks while the node's next step delays its answer.
+func (s *Simulator) awaitStore(n *node) {
+	s.mu.Lock()
+	gate := s.standard.answers
+	if len(n.script) > 0 {
+		gate = n.script[0].answers
+	}
+	s.mu.Unlock()
+	if gate != nil {
+		select {
+		case <-gate:
+		case <-s.ctx().Done():
+		}
 	}
 }
 

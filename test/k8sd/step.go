@@ -28,6 +28,7 @@ type Step struct {
 	lag       time.Duration
 	fault     *Fault
 	opened    <-chan struct{}
+	answers   <-chan struct{}
 	awaitPoll bool
 }
 
@@ -57,6 +58,10 @@ func Refused(f Fault) Step { return Step{fault: &f} }
 
 // LosingReply begins the refresh and resets the connection instead of answering.
 func (s Step) LosingReply() Step { s.loseReply = true; return s }
+
+// AnsweringAfter starts the change and answers only when gate is closed, as when the store is slow. The change starts even if the caller
+// has given up by then.
+func (s Step) AnsweringAfter(gate <-chan struct{}) Step { s.answers = gate; return s }
 
 // Restarting makes k8sd answer 503 for d after the refresh has ended, as while its database starts.
 func (s Step) Restarting(d time.Duration) Step { s.outage = d; return s }

@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -97,6 +98,36 @@ var _ = Describe("refresh: Provider", func() {
 		Expect(world.Hub.Create(ctx, policyFor(raced))).To(Succeed())
 		phase(ctx, raced, fleetv1.RolloutSucceeded)
 		node, err := world.Node(path, bad)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(world.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
+	}, SpecTimeout(5*time.Minute))
+
+	It("law 3: does not take a change that k8sd reports late for that of the next target", func(ctx SpecContext) {
+		const name, slow, firstChannel = "late", "eu-1-cp-0", "1.33-classic/beta"
+		world.World.Sim().Release("channel="+firstChannel, nextVersion)
+		path := clusterFor(ctx, name, through)
+		gate := make(chan struct{})
+		script(path, slow, k8sd.Done(0).AnsweringAfter(gate))
+		p := policyFor(name)
+		p.Spec.Target.Channel = new(firstChannel)
+		Expect(world.Hub.Create(ctx, p)).To(Succeed())
+		annotations := func() map[string]string {
+			m, err := world.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool { return m.Name == slow })
+			Expect(err).NotTo(HaveOccurred())
+			return m.Annotations
+		}
+		Eventually(annotations).WithContext(ctx).Should(HaveKey(keys.To))
+
+		before := p.DeepCopy()
+		p.Spec.Target = policyFor(name).Spec.Target
+		Expect(world.Hub.Patch(ctx, p, client.MergeFrom(before))).To(Succeed())
+		Eventually(annotations).WithContext(ctx).ShouldNot(HaveKeyWithValue(keys.To, "channel="+firstChannel))
+		Consistently(annotations).WithContext(ctx).WithTimeout(2 * time.Second).
+			Should(And(HaveKey(clusterv1.MachineSkipRemediationAnnotation), Not(HaveKey(keys.To))))
+		close(gate)
+
+		phase(ctx, name, fleetv1.RolloutSucceeded)
+		node, err := world.Node(path, slow)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(world.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
 	}, SpecTimeout(5*time.Minute))
