@@ -43,6 +43,8 @@ func benchmarkCluster(b *testing.B, s shape) {
 		spec := build.Cluster("shop", "eu").Pool("a", int32(s.workers)).At("v1.33.4")
 		if s.controlPlane > 0 {
 			spec = spec.ControlPlane(int32(s.controlPlane))
+		} else {
+			spec = spec.At("v1.34.0") // workers alone can only get a new patch
 		}
 		w, m := world(b, nil, spec)
 		w.Sim().Default(k8sd.Done(benchRefresh))

@@ -147,7 +147,7 @@ func (o Observation) releaseCordon(s Step, now time.Time) Step {
 // keepsCordon reports whether the node stays cordoned while its machine waits for this reason.
 func (o Observation) keepsCordon(r Reason) bool {
 	switch r {
-	case Quarantined, NotPermitted, Withdrawn, ForeignUpgrade, NothingToDo:
+	case Quarantined, NotPermitted, Withdrawn, ForeignUpgrade, VersionRefused, NothingToDo:
 		return false
 	case BackingOff, NoNode, NoVersion:
 		return !o.Drain.Record.Failed

@@ -89,14 +89,9 @@ func (o Observation) requested(now time.Time) Step {
 		return wait(Quarantined)
 	case o.Revoked != "" && !o.continuesRevoked():
 		return wait(OldChangeRunning)
-	case o.NodeName == "":
-		return wait(NoNode)
-	case o.KubeletVersion == "":
-		return wait(NoVersion)
-	case now.Before(o.retryAt(a)):
-		return waitUntil(BackingOff, o.retryAt(a))
-	case !o.permitted(now): // each attempt needs the permission, not only the first (law 10)
-		return wait(NotPermitted)
+	}
+	if step, waits := o.notYet(now, a); waits {
+		return step
 	}
 	if step, draining := o.drain(now, a); draining {
 		return o.recheckPermission(step)
@@ -104,13 +99,32 @@ func (o Observation) requested(now time.Time) Step {
 	return o.send(now, target, a)
 }
 
+// notYet returns a wait if a valid request cannot be carried out now.
+func (o Observation) notYet(now time.Time, a protocol.Attempt) (Step, bool) {
+	switch {
+	case o.NodeName == "":
+		return wait(NoNode), true
+	case o.KubeletVersion == "":
+		return wait(NoVersion), true
+	case o.VersionRefused:
+		return waitUntil(VersionRefused, now.Add(versionCheckInterval)), true
+	case now.Before(o.retryAt(a)):
+		return waitUntil(BackingOff, o.retryAt(a)), true
+	case !o.permitted(now): // each attempt needs the permission, not only the first (law 10)
+		return wait(NotPermitted), true
+	}
+	return Step{}, false
+}
+
 // continuesRevoked reports whether the next attempt retries the revoked request. Any other request must wait for it, because the
 // provider would report its change as that of the new one.
-func (o Observation) continuesRevoked() bool { return o.Revoked == o.Marks.To && o.currentAttempt().Count > 0 }
+func (o Observation) continuesRevoked() bool {
+	return o.Revoked == o.Marks.To && o.currentAttempt().Count > 0
+}
 
 // willRetry reports whether another attempt is going to take over the change of the revoked request.
 func (o Observation) willRetry(now time.Time) bool {
-	return o.continuesRevoked() && !o.Attempt.Quarantined && !o.Withdrawn && o.permitted(now)
+	return o.continuesRevoked() && !o.Attempt.Quarantined && !o.Withdrawn && !o.VersionRefused && o.permitted(now)
 }
 
 // recoverAttempt handles an attempt that was recorded, and whose change was not.

@@ -49,6 +49,8 @@ type Observation struct {
 	StartBeforeErr error
 	// NodeName and KubeletVersion of the machine's node. Empty: not known.
 	NodeName, KubeletVersion string
+	// VersionRefused: the versions of the machine or of its control plane do not allow the refresh.
+	VersionRefused bool
 	// Deleting: the machine is being deleted. Paused: the machine or its cluster is paused.
 	Deleting, Paused bool
 	// Spread lengthens the pause before the next attempt. It is in [0, 1); 1 would add spreadShare of the pause.
@@ -101,6 +103,8 @@ const (
 	NoNode Reason = "NoNode"
 	// NoVersion: the node's kubelet version is not known yet.
 	NoVersion Reason = "NoVersion"
+	// VersionRefused: the refresh would be a downgrade or violate the version skew. The node group reports the details.
+	VersionRefused Reason = "VersionRefused"
 	// NotPermitted: the hub's permission to begin machines is missing or has ended. A machine that failed is not tried again
 	// either.
 	NotPermitted Reason = "NotPermitted"

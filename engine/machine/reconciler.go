@@ -10,10 +10,12 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/guard"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -31,6 +33,8 @@ const (
 	failureReasonTimeout = 5 * time.Second
 	// retractAfter is how long a request to the existing controllers stays in any case.
 	retractAfter = 10 * time.Second
+	// versionCheckInterval is how often a refused refresh is checked again, since other machines do not trigger that.
+	versionCheckInterval = 30 * time.Second
 )
 
 // Refresher refreshes machines, through k8sd on their nodes or through the existing controllers.
@@ -153,12 +157,24 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	}
 	o.Paused = o.Paused || !found || c.IsPaused() // a missing cluster counts as paused
 	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
+	if o.VersionRefused, err = r.versionRefused(ctx, r.Member.Cache, m, o); err != nil {
+		return Observation{}, err
+	}
 	o.Withdrawn, err = r.withdrawn(ctx, r.Member.Cache, m, c)
 	return o, err
 }
 
-// check reads the cluster and the owner again, without the cache: pause, permission and request must be valid when
-// the refresh is sent (laws 9 and 11). The machine needs no check: recording the attempt fails if it has changed.
+// versionRefused applies the version guard to a machine that waits for its next attempt.
+func (r *Reconciler) versionRefused(ctx context.Context, from client.Reader, m capi.Machine, o Observation) (bool, error) {
+	if !o.Marks.HasTo || o.Marks.InFlight(o.Attempt) || o.Plan.ExpectedVersion == "" {
+		return false, nil
+	}
+	cluster, err := r.Member.Machines(ctx, from, clusterOf(m))
+	return guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, cluster).Reason != "", err
+}
+
+// check reads the cluster, the owner and the other machines again, without the cache: pause, permission, request and versions must be
+// valid when the refresh is sent (laws 9, 11 and 19). The machine needs no check: recording the attempt fails if it has changed.
 func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) error {
 	c, found, err := r.Member.Cluster(ctx, r.Member.Live, clusterOf(m))
 	if err != nil {
@@ -169,8 +185,11 @@ func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) e
 	if o.Withdrawn, err = r.withdrawn(ctx, r.Member.Live, m, c); err != nil {
 		return err
 	}
+	if o.VersionRefused, err = r.versionRefused(ctx, r.Member.Live, m, o); err != nil {
+		return err
+	}
 	if Next(o, r.now()).Action != Send || !r.mayStart(m) {
-		return fmt.Errorf("refreshing machine %s: the request was withdrawn from its cluster or node group: %w", m.Key(), member.ErrStale)
+		return fmt.Errorf("refreshing machine %s: its cluster or node group no longer allows that: %w", m.Key(), member.ErrStale)
 	}
 	return nil
 }

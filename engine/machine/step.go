@@ -50,7 +50,7 @@ func (o Observation) doneEvent() member.Event {
 func (o Observation) finish() Step {
 	p := member.Patch{
 		keys.Status: protocol.StatusDone, keys.Release: o.sentTarget(), keys.ChangeID: nil,
-		keys.LastFailed: nil, protocol.AttemptKey: nil, protocol.RequestKey: nil,
+		keys.LastFailed: nil, protocol.AttemptKey: nil, protocol.RequestKey: nil, protocol.ClearedReleaseKey: nil,
 	}
 	if o.Marks.To == o.sentTarget() {
 		p[keys.To] = nil

@@ -306,6 +306,7 @@ func TestC115_AWithdrawnOwnerLeavesNothingAndCanBeAskedAgainAtOnce(t *testing.T)
 			same(t, "lock", "", w.holder())
 
 			w.grant(name)
+			w.controlPlaneRuns(map[string]string{"cp": newVersion, "a": "v1.35.0"}[name])
 			w.annotate(name, map[string]string{keys.To: other, protocol.PlanKey: `{"expectedVersion":"v1.35"}`})
 			w.settle(name)
 			same(t, "marked next", []string{name + "-0"}, w.marked())

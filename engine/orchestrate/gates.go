@@ -6,6 +6,8 @@ package orchestrate
 import (
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/guard"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
@@ -121,6 +123,28 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 
 // hasQuorum reports whether some of all members are a majority.
 func hasQuorum(some, all int) bool { return 2*some > all }
+
+// checkVersions returns a wait if the version guard refuses the refresh of a machine.
+func (o Observation) checkVersions(m Machine) (Step, bool) {
+	refusal := guard.Check(m.Machine, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
+	if refusal.Reason == "" {
+		return Step{}, false
+	}
+	return wait(Reason(refusal.Reason), "%s", refusal.Message), true
+}
+
+// versionRefused reports why the machine reconciler does not refresh a machine that was already selected.
+func versionRefused(o Observation, _ time.Time) (Step, bool) {
+	for _, m := range o.Machines {
+		if !m.Marked() || m.Deleting || m.InFlight || !m.Marks.HasTo {
+			continue
+		}
+		if step, refused := o.checkVersions(m); refused {
+			return step, true
+		}
+	}
+	return Step{}, false
+}
 
 // retryNotPermitted says that a machine which failed is not tried again for now: each attempt needs the permission.
 func retryNotPermitted(o Observation, now time.Time) (Step, bool) {

@@ -196,6 +196,10 @@ func TestNoMachineBeginsWhere(t *testing.T) {
 			w.shows("a-0", "v1.35.0")
 			w.shows("a-1", "v1.35.0")
 		}},
+		"the workers would be newer than a control plane machine": {"a", orchestrate.VersionSkew, func(w *world) {
+			w.shows("cp-2", oldVersion)
+		}},
+		"the control plane would skip a minor": {"cp", orchestrate.VersionSkew, func(w *world) { w.shows("cp-2", "v1.32.7") }},
 		"a control plane node is cordoned": {"cp", orchestrate.NodeCordoned, func(w *world) {
 			w.nodes = &nodes{cordoned: map[string]bool{"node-cp-2": true}}
 		}},

@@ -17,7 +17,7 @@ import (
 func (o *Observation) SetMachines(owner Owner, machines []capi.Machine) {
 	machines = slices.Clone(machines)
 	slices.SortFunc(machines, func(a, b capi.Machine) int { return strings.Compare(a.Name, b.Name) })
-	o.Machines, o.ControlPlaneBusy = nil, ""
+	o.Machines, o.ClusterMachines, o.ControlPlaneBusy = nil, machines, ""
 	for _, m := range machines {
 		switch busy := member.Busy(m); {
 		case owner.Owns(o.Subject, m):

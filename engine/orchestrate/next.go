@@ -27,6 +27,7 @@ var requestedRules = [...]rule{
 	showProgress,        // show on the owner that the upgrade is in progress
 	rollingOut,          // wait while the owner replaces its machines
 	done,                // finish when all machines are proven
+	versionRefused,      // report a selected machine whose refresh the versions no longer allow
 	retryNotPermitted,   // wait for the permission to try a machine again
 	inFlight,            // wait while the maximum number of machines is busy
 	notProven,           // wait until earlier machines are healthy and proven
@@ -105,10 +106,10 @@ func begin(o Observation, now time.Time) Step {
 
 // cannotBegin returns a wait if this machine cannot begin, though its owner allows it.
 func (o Observation) cannotBegin(m Machine, now time.Time) Step {
+	if step, refused := o.checkVersions(m); refused {
+		return step
+	}
 	switch h := m.Health(); {
-	case version.LaterMinor(m.KubeletVersion, o.Plan.ExpectedVersion):
-		return wait(WouldDowngrade, "machine %s runs %s, which is newer than %s", m.Name, m.KubeletVersion,
-			o.Plan.ExpectedVersion)
 	case !h.Good():
 		return wait(MachineUnhealthy, "%s", h.Message)
 	case m.Cordoned:

@@ -38,6 +38,8 @@ type Observation struct {
 	Waiting protocol.Waiting
 	// Machines of the owner, in the order in which they are upgraded.
 	Machines []Machine
+	// ClusterMachines are the machines of all node groups of the cluster.
+	ClusterMachines []capi.Machine
 	// ControlPlaneAsked is the name of the cluster's control plane if an upgrade of it is requested. Only set for
 	// workers.
 	ControlPlaneAsked string
@@ -139,8 +141,10 @@ const (
 	ForeignUpgrade Reason = "ForeignUpgrade"
 	// RolloutRunning: the owner is replacing its machines. We wait until that is over.
 	RolloutRunning Reason = "RolloutRunning"
-	// WouldDowngrade: a machine has a later minor version than the expected one. It is never refreshed.
-	WouldDowngrade Reason = "WouldDowngrade"
+	// WouldDowngrade: a machine runs a newer version than the target is known to install. It is not refreshed.
+	WouldDowngrade Reason = protocol.WaitingWouldDowngrade
+	// VersionSkew: a control plane would skip a minor version, or a worker would be newer than its control plane.
+	VersionSkew Reason = protocol.WaitingVersionSkew
 	// NodeCordoned: a node is cordoned, so its machine, or any machine of its control plane, cannot begin.
 	NodeCordoned Reason = "NodeCordoned"
 	// ProxyMissing means that a worker has no k8sd-proxy pod.

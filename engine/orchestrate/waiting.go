@@ -17,7 +17,7 @@ func isShown(r Reason) bool {
 	case NothingToDo, Withdrawing, MachineInFlight, Deleting, Paused:
 		return false
 	case Invalid, MachineQuarantined, AskedByHand, ForeignUpgrade, RolloutRunning, MachineDeleting, MachineNotProven,
-		MachineUnhealthy, MachinesMissing, WouldDowngrade, NotReady, SingleControlPlane, NoQuorum, ControlPlaneInFlight,
+		MachineUnhealthy, MachinesMissing, WouldDowngrade, VersionSkew, NotReady, SingleControlPlane, NoQuorum, ControlPlaneInFlight,
 		NotPermitted, NodeCordoned, NodesUnknown, ProxyMissing, Locked:
 		return true
 	}

@@ -214,11 +214,28 @@ func (w *world) annotate(name string, set map[string]string, remove ...string) {
 	w.Annotate(kindOf(name), name, set, remove...)
 }
 
-// grant requests an upgrade of an owner, with permission for an hour.
+// grant requests an upgrade of an owner, with permission for an hour. A pool that is upgraded alone needs a control plane that
+// already has the version.
 func (w *world) grant(name string) {
 	w.t.Helper()
+	if name != "cp" && !keys.Read(w.get("cp").GetAnnotations()).HasTo {
+		w.controlPlaneRuns(newVersion)
+	}
 	w.annotate(name, map[string]string{keys.To: target, protocol.PlanKey: plan, protocol.HolderKey: "hub/1"})
 	w.annotate("eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(w.Clock.Now().Add(time.Hour))})
+}
+
+func (w *world) controlPlaneRuns(version string) {
+	w.t.Helper()
+	machines, err := w.Member().Machines(w.t.Context(), w.Client, types.NamespacedName{Namespace: "shop", Name: "eu"})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	for _, m := range machines {
+		if m.ControlPlane {
+			w.shows(m.Name, version)
+		}
+	}
 }
 
 // begins acts like the upgrader: the refresh of a machine was accepted.

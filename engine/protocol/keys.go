@@ -36,6 +36,10 @@ const (
 	// unknown.
 	// +windlass:annotation=Windlass;Machine
 	RequestKey = "windlass.dev/provider-request"
+	// ClearedReleaseKey holds the release that was removed for `refreshedAfter` from a machine with a newer patch than the target's
+	// version. It shows that the refresh is no downgrade.
+	// +windlass:annotation=Windlass;Machine
+	ClearedReleaseKey = "windlass.dev/cleared-release"
 )
 
 // SkipRemediationSet is the value of SkipRemediationKey.

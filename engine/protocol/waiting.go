@@ -18,6 +18,12 @@ type Waiting struct {
 // WaitingInvalid is the reason of an owner whose target or plan cannot be read.
 const WaitingInvalid = "Invalid"
 
+// Reasons of a node group with a machine whose version does not allow the refresh.
+const (
+	WaitingWouldDowngrade = "WouldDowngrade"
+	WaitingVersionSkew    = "VersionSkew"
+)
+
 // ParseWaiting reads a record; the empty text is the zero value.
 func ParseWaiting(text string) (Waiting, error) {
 	var w Waiting

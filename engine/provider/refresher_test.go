@@ -168,6 +168,38 @@ func TestARequestThatNobodyAnswersIsTakenBackWithTheReleaseOfBefore(t *testing.T
 	same(t, "what is said", "the Canonical Kubernetes providers did not start a refresh within 2m", w.attempt().LastError)
 }
 
+func TestARestoredReleaseIsRemovedIfTheRefreshTakesEffectAfterAll(t *testing.T) {
+	for name, c := range map[string]struct {
+		then func(*world)
+		want string
+	}{
+		"nothing happens":           {func(*world) {}, before},
+		"a change is reported":      {func(w *world) { w.annotate(map[string]string{theirs.Status: "in-progress", theirs.ChangeID: "7"}) }, ""},
+		"there was nothing to do":   {func(w *world) { w.annotate(map[string]string{theirs.Status: "in-progress", theirs.ChangeID: ""}) }, ""},
+		"only the version shows it": {func(w *world) { w.runs(newVersion) }, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","maxAttempts":1}`})
+			w.pass(150*time.Second, 0)
+			c.then(w)
+			w.pass(time.Hour, 0)
+			a := w.machine().GetAnnotations()
+			same(t, "release", c.want, a[theirs.Release])
+			same(t, "still waited for", time.Time{}, protocol.RepeatUntil(a))
+		})
+	}
+}
+
+func TestNoRequestIsWrittenIfTheVersionChangesAfterTheDecision(t *testing.T) {
+	w := newWorld(t, nil)
+	decided := capi.ParseMachine(w.machine())
+	w.runs("v1.35.0")
+	if _, err := w.upgrader.Refresher.Refresh(t.Context(), decided, protocol.Target{Option: protocol.Channel, Value: "1.34"}); err == nil {
+		t.Error("no error")
+	}
+	same(t, "asked", false, theirs.Read(w.machine().GetAnnotations()).HasTo)
+}
+
 func TestLaw10_C115_ARequestIsTakenBackWhenMachinesMayNotBeginAnyMore(t *testing.T) {
 	w := newWorld(t, map[string]string{protocol.HolderKey: "hub/1"})
 	w.away = true

@@ -131,6 +131,9 @@ func leftovers(annotations map[string]string) changes {
 	if of := protocol.OnMachine; of.Read(annotations).State() != protocol.Idle {
 		keys = append(keys, of.To, of.Status, of.ChangeID, of.LastFailed)
 	}
+	if protocol.OnMachine.Read(annotations).Release != "" { // agents of earlier releases do not remove it
+		keys = append(keys, protocol.ClearedReleaseKey)
+	}
 	return remove(keys...)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Retire removes everything from an owner that a provider's controllers would obey: its target, status and release.
@@ -16,13 +17,19 @@ func (m Member) Retire(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, remove(protocol.Provider.OnOwner()...))
 }
 
-// ClearReleases removes the release from an owner and then from its machines, so that they are refreshed again.
+// ClearReleases removes the release from an owner and then from its machines, so that they are refreshed again. A machine that is
+// newer than the plan's version keeps a record of it, without which the engine would refuse the refresh as a downgrade.
 func (m Member) ClearReleases(ctx context.Context, seen capi.Cluster, o Owner, machines []capi.Machine) error {
 	if err := m.patchOwner(ctx, seen, o, remove(protocol.Own.Release)); err != nil {
 		return err
 	}
 	for _, machine := range machines {
-		if err := m.patch(ctx, m.Kinds.Machine, machine.Meta, remove(protocol.OnMachine.Release)); err != nil {
+		write, expected := remove(protocol.OnMachine.Release), o.Plan.ExpectedVersion
+		release := protocol.OnMachine.Read(machine.Annotations).Release
+		if release != "" && expected != "" && !version.OnlyMinor(expected) && version.CompareReleases(machine.KubeletVersion, expected) > 0 {
+			write[protocol.ClearedReleaseKey] = &release
+		}
+		if err := m.patch(ctx, m.Kinds.Machine, machine.Meta, write); err != nil {
 			return err
 		}
 	}

@@ -45,6 +45,9 @@ func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) 
 	case cluster.ReturnRelease:
 		return u.Writer.ReturnRelease(ctx, c, o, previousRelease(u, step.Owner))
 	case cluster.ClearReleases:
+		if i := slices.IndexFunc(u.Groups, func(p fleetv1.UpgradeOwner) bool { return p.Kind == g.GVK.Kind && p.Name == g.Name }); i >= 0 {
+			o.Plan.ExpectedVersion = u.Groups[i].Version
+		}
 		return u.Writer.ClearReleases(ctx, c, o, machinesWithRelease(u, step.Owner))
 	}
 	return fmt.Errorf("unknown action %q", step.Action)

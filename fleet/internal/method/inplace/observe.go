@@ -57,8 +57,11 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	if o.Ours {
 		o.EngineWaits, o.EngineError = parseWaiting(g.Annotations[protocol.WaitingKey])
 	}
+	refused := o.Ours && refusesVersion(g.Annotations[protocol.WaitingKey])
 	for _, machine := range u.State.MachinesOf(g) {
-		o.Machines = append(o.Machines, newMachine(machine, capi.Want{Target: p.Target, Version: p.Version}))
+		m := newMachine(machine, capi.Want{Target: p.Target, Version: p.Version})
+		m.Preparing = m.Preparing && !refused
+		o.Machines = append(o.Machines, m)
 	}
 	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
 		plan.ExpectedVersion = newest // so that the engine refreshes the older machines again
@@ -79,6 +82,12 @@ func parseWaiting(text string) (waiting, wrong string) {
 		return "", w.Message
 	}
 	return strings.TrimSuffix(w.Reason+": "+w.Message, ": "), ""
+}
+
+// refusesVersion reports whether the engine waits for its version guard, so that no attempt is due.
+func refusesVersion(text string) bool {
+	w, _ := protocol.ParseWaiting(text) // an unreadable one has no reason
+	return w.Reason == protocol.WaitingWouldDowngrade || w.Reason == protocol.WaitingVersionSkew
 }
 
 func newMachine(m capi.Machine, want capi.Want) cluster.Machine {

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package guard decides whether the versions in a cluster allow the refresh of one machine (invariant 19). The orchestrator uses it to
+// choose a machine and to report why it waits, and the machine reconciler directly before each refresh.
+package guard
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Refusal explains why a machine must not be refreshed. The zero value allows the refresh.
+type Refusal struct {
+	// Reason is protocol.WaitingWouldDowngrade or protocol.WaitingVersionSkew.
+	Reason, Message string
+}
+
+// Check decides about the refresh of a machine to a target, given all machines of its cluster. Without an expected version nothing is
+// known about the target, and a machine without a kubelet version waits for another reason.
+func Check(m capi.Machine, want capi.Want, cluster []capi.Machine) Refusal {
+	if want.Version == "" || m.KubeletVersion == "" {
+		return Refusal{}
+	}
+	runs, runsErr := version.Parse(m.KubeletVersion)
+	expected, expectedErr := version.Parse(want.Version)
+	switch err := cmp.Or(runsErr, expectedErr); {
+	case err != nil:
+		return downgrade("a downgrade of machine %s cannot be ruled out: %s", m.Name, err)
+	case runs.Minors(expected) > 0:
+		return downgrade("machine %s runs %s, which is newer than %s", m.Name, runs, expected)
+	case newer(m.KubeletVersion, want.Version) && !installsAtLeast(want.Target, m, cluster):
+		return downgrade("machine %s runs %s, which is newer than %s, and no machine has received that version from %s; "+
+			"raise the target's version if it installs %[2]s or later", m.Name, runs, expected, want.Target)
+	}
+	return checkSkew(m, expected, cluster)
+}
+
+// newer reports whether a has a later patch than b, or a later build of the same distribution.
+func newer(a, b string) bool {
+	return !version.OnlyMinor(b) && (version.Newer(a, b) || version.SameDistribution(a, b) && version.CompareReleases(a, b) > 0)
+}
+
+// installsAtLeast reports whether the machine, or another one of its architecture, has received at least its version from the target.
+func installsAtLeast(target string, m capi.Machine, cluster []capi.Machine) bool {
+	return carries(m, target) || slices.ContainsFunc(cluster, func(peer capi.Machine) bool {
+		return peer.Architecture == m.Architecture && carries(peer, target) &&
+			version.Fits(peer.KubeletVersion, m.KubeletVersion) && !newer(m.KubeletVersion, peer.KubeletVersion)
+	})
+}
+
+// carries reports whether the last successful refresh of a machine was to the target, even if its release was removed to repeat that.
+func carries(m capi.Machine, target string) bool {
+	release := protocol.OnMachine.Read(m.Annotations).Release
+	if text, requested := m.Annotations[protocol.RequestKey]; requested {
+		request := protocol.ParseRequest(text)
+		if request.Target != target {
+			return false
+		}
+		release = request.Release
+	}
+	return cmp.Or(release, m.Annotations[protocol.ClearedReleaseKey]) == target
+}
+
+// checkSkew compares the expected version with each control plane machine whose version is known.
+func checkSkew(m capi.Machine, expected version.Version, cluster []capi.Machine) Refusal {
+	for _, other := range slices.Concat([]capi.Machine{m}, cluster) {
+		if !other.ControlPlane {
+			continue
+		}
+		switch runs, err := version.Parse(other.KubeletVersion); {
+		case err != nil:
+		case m.ControlPlane && expected.Minors(runs) > 1:
+			return skew("control plane machine %s runs %s, and cannot skip a minor version to reach %s; upgrade to %s first",
+				other.Name, runs, expected, runs.Minor(1))
+		case !m.ControlPlane && expected.Minors(runs) > 0:
+			return skew("machine %s at %s would be newer than control plane machine %s at %s; upgrade the control plane first",
+				m.Name, expected, other.Name, runs)
+		}
+	}
+	return Refusal{}
+}
+
+func downgrade(format string, args ...any) Refusal {
+	return Refusal{protocol.WaitingWouldDowngrade, fmt.Sprintf(format, args...)}
+}
+
+func skew(format string, args ...any) Refusal {
+	return Refusal{protocol.WaitingVersionSkew, fmt.Sprintf(format, args...)}
+}

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package guard_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/guard"
+	"github.com/windlass-dev/windlass/engine/protocol"
+)
+
+const target, other = "channel=1.33-classic/stable", "channel=1.33-classic/edge"
+
+// worker has annotations as pairs of key and value.
+func worker(kubelet string, annotations ...string) capi.Machine {
+	m := capi.Machine{KubeletVersion: kubelet, Architecture: "amd64"}
+	m.Annotations = map[string]string{}
+	for i := 0; i < len(annotations); i += 2 {
+		m.Annotations[annotations[i]] = annotations[i+1]
+	}
+	return m
+}
+
+func controlPlane(kubelet string) capi.Machine {
+	m := worker(kubelet)
+	m.ControlPlane = true
+	return m
+}
+
+func TestCheck(t *testing.T) {
+	const allowed, downgrade, skew = "", protocol.WaitingWouldDowngrade, protocol.WaitingVersionSkew
+	release, cleared := protocol.OnMachine.Release, protocol.ClearedReleaseKey
+	requested := func(to string) capi.Machine {
+		return worker("v1.33.10", protocol.RequestKey, protocol.Request{Target: to, Release: target}.Format())
+	}
+	arm := worker("v1.33.10", release, target)
+	arm.Architecture = "arm64"
+	one := func(m capi.Machine) []capi.Machine { return []capi.Machine{m} }
+	for name, c := range map[string]struct {
+		machine  capi.Machine
+		expected string
+		peers    []capi.Machine
+		want     string
+	}{
+		"an older patch":                     {worker("v1.33.4"), "v1.33.9", nil, allowed},
+		"the same version":                   {worker("v1.33.9"), "v1.33.9", nil, allowed},
+		"no expected version":                {worker("v1.35.0"), "", nil, allowed},
+		"any patch is expected":              {worker("v1.33.10"), "v1.33", nil, allowed},
+		"an unreadable version":              {worker("latest"), "v1.33.9", nil, downgrade},
+		"a later minor":                      {worker("v1.34.0", release, target), "v1.33", nil, downgrade},
+		"a later patch":                      {worker("v1.33.10"), "v1.33.9", nil, downgrade},
+		"a later build":                      {worker("v1.33.9+k8s10"), "v1.33.9+k8s2", nil, downgrade},
+		"an earlier build":                   {worker("v1.33.9+k8s2"), "v1.33.9+k8s10", nil, allowed},
+		"a build although none is expected":  {worker("v1.33.9+k8s2"), "v1.33.9", nil, allowed},
+		"a later patch from the target":      {worker("v1.33.10", release, target), "v1.33.9", nil, allowed},
+		"a later patch from another target":  {worker("v1.33.10", release, other), "v1.33.9", nil, downgrade},
+		"its release was cleared":            {worker("v1.33.10", cleared, target), "v1.33.9", nil, allowed},
+		"it has got another release since":   {worker("v1.33.10", cleared, target, release, other), "v1.33.9", nil, downgrade},
+		"its release is kept in a request":   {requested(target), "v1.33.9", nil, allowed},
+		"another target was requested since": {requested(other), "v1.33.9", nil, downgrade},
+		"a peer got that patch":              {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", release, target)), allowed},
+		"a peer got a later patch":           {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.11", release, target)), allowed},
+		"a peer got an earlier patch":        {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.9", release, target)), downgrade},
+		"a peer got an earlier build":        {worker("v1.33.10+k8s2"), "v1.33.9", one(worker("v1.33.10+k8s1", release, target)), downgrade},
+		"a peer got it from another target":  {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", release, other)), downgrade},
+		"a peer of another architecture":     {worker("v1.33.10"), "v1.33.9", one(arm), downgrade},
+		"a control plane, one minor":         {controlPlane("v1.32.1"), "v1.33.9", nil, allowed},
+		"a control plane, two minors":        {controlPlane("v1.31.1"), "v1.33", nil, skew},
+		"a control plane with an older peer": {controlPlane("v1.32.1"), "v1.33.9", one(controlPlane("v1.31.1")), skew},
+		"a worker, three minors":             {worker("v1.30.1"), "v1.33.9", one(controlPlane("v1.33.1")), allowed},
+		"a worker before its control plane":  {worker("v1.32.1"), "v1.33.9", []capi.Machine{controlPlane("v1.33.9"), controlPlane("v1.32.1")}, skew},
+		"a control plane machine is booting": {worker("v1.32.1"), "v1.33.9", []capi.Machine{controlPlane(""), controlPlane("v1.33.9")}, allowed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := guard.Check(c.machine, capi.Want{Target: target, Version: c.expected}, c.peers)
+			if diff := cmp.Diff(c.want, got.Reason); diff != "" {
+				t.Errorf("%s (-want +got):\n%s", got.Message, diff)
+			}
+		})
+	}
+}
