@@ -103,7 +103,7 @@ func cordonedNodes(t *testing.T, c *env.Cluster, machines []string) []string {
 func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
 	g := NewWithT(t)
 	w, m := world(t, nil)
-	c, err := m.Cluster(t.Context(), build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.33.4"))
+	c, err := m.Cluster(t.Context(), build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.34.0"))
 	g.Expect(err).NotTo(HaveOccurred())
 	cl := connected(t, agent(t, m))
 	kinds, err := capi.Discover(cl.GetRESTMapper(), capi.DefaultControlPlanes())

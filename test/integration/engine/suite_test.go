@@ -29,7 +29,7 @@ import (
 const (
 	oldTarget, oldVersion     = "channel=1.33-classic/old", "v1.33.4"
 	theirTarget, theirVersion = "channel=1.33-classic/stable", "v1.33.9"
-	ourTarget, ourVersion     = "channel=1.34-classic/stable", "v1.34.1"
+	ourTarget, ourVersion     = "channel=1.33-classic/candidate", "v1.33.10"
 )
 
 const (
