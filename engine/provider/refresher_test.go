@@ -168,14 +168,14 @@ func TestARequestThatNobodyAnswersIsTakenBackWithTheReleaseOfBefore(t *testing.T
 	same(t, "what is said", "the Canonical Kubernetes providers did not start a refresh within 2m", w.attempt().LastError)
 }
 
-func TestARestoredReleaseIsRemovedIfTheRefreshTakesEffectAfterAll(t *testing.T) {
+func TestARestoredReleaseIsCorrectedIfTheRefreshTakesEffectAfterAll(t *testing.T) {
 	for name, c := range map[string]struct {
 		then func(*world)
 		want string
 	}{
 		"nothing happens":           {func(*world) {}, before},
 		"a change is reported":      {func(w *world) { w.annotate(map[string]string{theirs.Status: "in-progress", theirs.ChangeID: "7"}) }, ""},
-		"there was nothing to do":   {func(w *world) { w.annotate(map[string]string{theirs.Status: "in-progress", theirs.ChangeID: ""}) }, ""},
+		"there was nothing to do":   {func(w *world) { w.annotate(map[string]string{theirs.Status: "in-progress", theirs.ChangeID: ""}) }, target},
 		"only the version shows it": {func(w *world) { w.runs(newVersion) }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

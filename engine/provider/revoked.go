@@ -81,7 +81,8 @@ func endRevoked(request protocol.Request, marks protocol.Marks, kubelet string) 
 	}
 	switch {
 	case marks.Release == protocol.PollOnly, marks.HasChangeID && marks.ChangeID == "": // it succeeded, or there was nothing to do
-		request.Release, p[theirs.Release] = request.Target, nil
+		p[theirs.Release], p[protocol.RequestKey] = request.Target, nil
+		return p
 	case marks.ChangeOpen(), marks.Release != "" && kubelet != request.From:
 		request.Release, p[theirs.Release] = "", nil
 	}

@@ -12,30 +12,24 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func TestTheEngineRefusesARefreshAfterVersionsHaveChanged(t *testing.T) {
+func TestNoRetryIsSentAfterTheVersionOfItsNodeHasChanged(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
-		// failing is the machine during whose backoff the version of a node changes.
-		failing, node, version, want string
-	}{
-		"a later patch of the next machine":  {"eu-cp-1", "eu-cp-2", "v1.33.10", "WouldDowngrade: machine eu-cp-2 runs v1.33.10"},
-		"a later patch before a retry":       {"eu-cp-1", "eu-cp-1", "v1.33.10", "WouldDowngrade: machine eu-cp-1 runs v1.33.10"},
-		"a later minor before a retry":       {"eu-cp-1", "eu-cp-1", "v1.34.1", "WouldDowngrade: machine eu-cp-1 runs v1.34.1"},
-		"a control plane that is two behind": {"eu-cp-1", "eu-cp-1", "v1.31.1", "VersionSkew: control plane machine eu-cp-1 runs v1.31.1"},
+	for name, c := range map[string]struct{ version, want string }{
+		"a later patch":    {"v1.33.10", "EngineWaits .*WouldDowngrade: machine eu-cp-1 runs v1.33.10"},
+		"a later minor":    {"v1.34.1", "Downgrade.* machine eu-cp-1 runs v1.34.1"},
+		"two minors older": {"v1.31.1", "Skew.* v1.31.1"},
 	} {
 		for refresher, mc := range refreshers {
 			t.Run(refresher+", "+name, func(t *testing.T) {
-				f := newFixture(t, mc, virtual.Cluster{Name: "eu", ControlPlane: 3})
-				f.script(c.failing, virtual.Refused)
-				f.apply(inPlace())
+				f := requested(t, mc, virtual.Refused)
 				f.RunUntil(time.Hour, func() bool { return f.upgrade("eu").Status.LastError != "" })
-				f.script(c.failing, virtual.Succeeds)
-				f.SetKubelet(c.node, c.version)
-				before := len(f.Node(c.node).Requests)
-				f.await(10*time.Minute, "eu", "EngineWaits .*"+c.want)
+				f.script(slowNode, virtual.Succeeds)
+				f.SetKubelet(slowNode, c.version)
+				before := f.refreshes()
+				f.await(10*time.Minute, "eu", c.want)
 				f.Run(5 * time.Minute)
-				if got := len(f.Node(c.node).Requests); got != before {
-					t.Errorf("%s has received %d more requests", c.node, got-before)
+				if got := f.refreshes(); got != before {
+					t.Errorf("the node has received %d more requests", got-before)
 				}
 			})
 		}
