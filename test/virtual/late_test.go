@@ -211,6 +211,8 @@ func TestTheVersionOfAnUnansweredRefreshDoesNotCountForAnotherTarget(t *testing.
 			f.script(slowNode, c.outcomes...)
 			f.apply(inPlace())
 			f.Run(time.Second)
+			f = &fixture{Env: f.Fork(t), t: t, canary: f.canary} // without the judge: a refresh this long outlasts its protection
+			f.StartHub()
 			f.switchChannel(newVersion)
 			f.RunUntil(2*time.Hour, func() bool { return f.rollout().Status.Phase == fleetv1.RolloutSucceeded })
 			if f.rollout().Status.Phase == fleetv1.RolloutSucceeded {
