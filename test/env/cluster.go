@@ -64,7 +64,13 @@ func (m *Management) makeCluster(ctx context.Context, c *Cluster, spec build.Clu
 	if err != nil {
 		return err
 	}
-	for _, s := range c.secrets(tokens, owners) {
+	address := c.Server
+	if m.WorkloadAccess {
+		if address, err = c.ownAddress(ctx); err != nil {
+			return err
+		}
+	}
+	for _, s := range c.secrets(address, tokens, owners) {
 		if err := m.Client.Create(ctx, s); err != nil {
 			return err
 		}
@@ -118,7 +124,7 @@ func (m *Management) createAll(
 	return created, nil
 }
 
-func (c *Cluster) secrets(tokens map[string][]byte, owners map[types.UID]metav1.OwnerReference) []*corev1.Secret {
+func (c *Cluster) secrets(address *Server, tokens map[string][]byte, owners map[types.UID]metav1.OwnerReference) []*corev1.Secret {
 	secret := func(suffix string, data map[string][]byte) *corev1.Secret {
 		return &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{
@@ -135,7 +141,7 @@ func (c *Cluster) secrets(tokens map[string][]byte, owners map[types.UID]metav1.
 		}
 	}
 	return []*corev1.Secret{
-		secret("-kubeconfig", map[string][]byte{"value": c.Server.Kubeconfig()}), token,
+		secret("-kubeconfig", map[string][]byte{"value": address.Kubeconfig()}), token,
 	}
 }
 

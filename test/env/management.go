@@ -20,6 +20,8 @@ type Management struct {
 
 	// CAPIVersion is the version of cluster.x-k8s.io that it serves: v1beta2, or v1beta1 of an older member.
 	CAPIVersion string
+	// WorkloadAccess makes the API servers of new clusters report the version of their simulated control plane, as the hub expects.
+	WorkloadAccess bool
 
 	world   *World
 	dialect dialect

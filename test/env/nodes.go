@@ -156,6 +156,7 @@ func nodeObject(m *clusterv1.Machine, name string, kubeletPort int) *corev1.Node
 		}
 	}
 	labels := map[string]string{corev1.LabelHostname: name, corev1.LabelArchStable: "amd64", corev1.LabelOSStable: "linux"}
+	labels[clusterv1.ClusterNameLabel] = m.Spec.ClusterName
 	if _, ok := m.Labels[clusterv1.MachineControlPlaneLabel]; ok {
 		labels["node-role.kubernetes.io/control-plane"] = ""
 	}

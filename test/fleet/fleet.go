@@ -124,6 +124,7 @@ func watching(s *env.Server, add func(*runtime.Scheme) error) (client.WithWatch,
 
 // populate makes the clusters of a member, registers it and starts its agent.
 func (f *Fleet) populate(ctx context.Context, m Member) error {
+	f.Members[m.Name].WorkloadAccess = m.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 	for _, spec := range m.Clusters {
 		if _, err := f.AddCluster(ctx, m.Name, spec); err != nil {
 			return err

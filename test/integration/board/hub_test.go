@@ -48,7 +48,7 @@ func startHub() *fleet.Fleet {
 		return build.Cluster("shop", name).ControlPlane(3).Pool("blue", 2).Release("channel=1.33-classic/old")
 	}
 	prod := func(name string) build.ClusterSpec { return cluster(name).Label("tier", "prod") }
-	f, err := fleet.Start(ctx, GinkgoWriter, fleet.Member{Name: member, Refresh: fleetv1.RefreshK8sd, Clusters: []build.ClusterSpec{
+	f, err := fleet.Start(ctx, GinkgoWriter, fleet.Member{Name: member, Refresh: fleetv1.RefreshK8sd, WorkloadAccess: fleetv1.WorkloadAccessRead, Clusters: []build.ClusterSpec{
 		prod("canary"), prod("web-1"), prod("web-2"), prod("db").Annotate(fleetv1.HoldAnnotation, hostile), cluster("lab-1"), cluster("lab-2"),
 	}})
 	Expect(err).NotTo(HaveOccurred())
@@ -60,8 +60,6 @@ func startHub() *fleet.Fleet {
 	Expect(err).NotTo(HaveOccurred())
 	failure := k8sd.Error(200*time.Millisecond, "disk full: "+hostile)
 	Expect(f.World.Sim().Script(node, failure, failure)).To(Succeed())
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: member}}
-	Expect(f.Hub.Patch(ctx, mc, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"workloadAccess":"Read"}}`)))).To(Succeed())
 	for _, o := range configuration() {
 		o.SetNamespace(env.HubNamespace)
 		Expect(f.Hub.Create(ctx, o)).To(Succeed())
