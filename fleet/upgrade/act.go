@@ -23,9 +23,6 @@ func (s *snapshot) carryOut(ctx context.Context, step cluster.Step, now time.Tim
 	case cluster.ReleaseClaim:
 		return s.Writer.ReleaseClaim(ctx, s.State.Cluster)
 	case cluster.GrantOwner:
-		if err := s.guard(ctx, step, now); err != nil {
-			return err
-		}
 		return s.method.Start(ctx, s.Upgrade, group)
 	case cluster.WithdrawOwner:
 		return s.method.Stop(ctx, s.Upgrade, group)

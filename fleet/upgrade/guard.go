@@ -6,29 +6,42 @@ package upgrade
 import (
 	"context"
 	"fmt"
-	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// guard reads the cluster without the cache before a node group gets its target, and returns drive.ErrStale unless the versions still
-// allow that. The resourceVersion of the write covers only the object that is written, not its machines or the other node groups.
-func (s *snapshot) guard(ctx context.Context, step cluster.Step, now time.Time) error {
+// applyGuarded is apply, unless the step gives a node group its target and the current versions no longer allow that.
+func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *snapshot) (result reconcile.Result, refused bool, err error) {
+	if step.Action != cluster.GrantOwner {
+		return r.apply(ctx, step, s)
+	}
+	current, err := s.readUncached(ctx)
+	if err != nil {
+		return reconcile.Result{}, true, err
+	}
+	if why := current.Guard(step.Owner, r.Clock.Now()); why != "" {
+		log.FromContext(ctx).Info("the cluster has changed since the decision", "change", why)
+		return reconcile.Result{RequeueAfter: retryDelay}, true, nil
+	}
+	return r.apply(ctx, step, s)
+}
+
+// readUncached observes the cluster as it is now. The resourceVersion of a write covers only the object that is written, not its
+// machines or the other node groups.
+func (s *snapshot) readUncached(ctx context.Context) (cluster.Observation, error) {
 	key, object := s.State.Cluster.Key(), capi.Object(s.Writer.Kinds.Cluster)
 	if err := s.Writer.Live.Get(ctx, key, object); err != nil {
-		return fmt.Errorf("reading cluster %s: %w", key, err)
+		return cluster.Observation{}, fmt.Errorf("reading cluster %s: %w", key, err)
 	}
 	state, err := workload.Read(ctx, s.Writer.Live, s.Writer.Kinds, capi.ParseCluster(object))
 	if err != nil {
-		return err
+		return cluster.Observation{}, err
 	}
 	state.MachinePoolsUnread = s.State.MachinePoolsUnread
-	current := observe(s.Object, s.reach, s.Writer.View(state), s.Writer).Observation
-	if why := current.Guard(step.Owner, now); why != "" {
-		return fmt.Errorf("%s: %w", why, drive.ErrStale)
-	}
-	return nil
+	return observe(s.Object, s.reach, s.Writer.View(state), s.Writer).Observation, nil
 }

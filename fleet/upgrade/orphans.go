@@ -188,15 +188,15 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 	if claimed && err == nil && claim.Hub == hub {
 		add(claim.UID)
 	}
-	if copied := drive.CopiedClaimOf(w.Cluster); copied.Hub == hub {
-		add(copied.UID)
-	}
 	add(markedBy(hub, w.Cluster.Annotations))
 	for _, o := range w.Owners {
 		add(markedBy(hub, o.Annotations))
 	}
 	for _, m := range w.Machines {
 		add(markedBy(hub, m.Annotations))
+	}
+	if copied := drive.CopiedClaimOf(w.Cluster); copied.Hub == hub {
+		add(copied.UID)
 	}
 	if !claimed && (slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools()) {
 		add(obsoleteHolds)

@@ -235,7 +235,8 @@ func TestLaw4AnUpgradeMissingOnlyInTheCacheIsNotDeleted(t *testing.T) {
 		var objects []client.Object
 		for _, uid := range uids {
 			meta := metav1.ObjectMeta{Namespace: "x", Name: string(uid), UID: uid}
-			objects = append(objects, &fleetv1.ClusterUpgrade{ObjectMeta: meta})
+			spec := fleetv1.ClusterUpgradeSpec{Cluster: fleetv1.ObjectRef{UID: "uid-eu-1"}}
+			objects = append(objects, &fleetv1.ClusterUpgrade{ObjectMeta: meta, Spec: spec})
 		}
 		return fakeapi.Hub(t, objects...).WithIndex(&fleetv1.ClusterUpgrade{}, uidField,
 			func(o client.Object) []string { return []string{string(o.GetUID())} }).Build()

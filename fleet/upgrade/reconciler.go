@@ -146,7 +146,7 @@ func (r *Reconciler) act(ctx context.Context, s *snapshot, stored *fleetv1.Clust
 			return reconcile.Result{}, err
 		}
 	}
-	result, refused, err := r.apply(ctx, l.Step, s)
+	result, refused, err := r.applyGuarded(ctx, l.Step, s)
 	known.recordWrite(l.Step, cu.Status, status, refused, err)
 	if err == nil {
 		result.RequeueAfter = ratelimit.Soonest(ratelimit.Soonest(result.RequeueAfter, later), s.nextWorkloadRead(l.Step))

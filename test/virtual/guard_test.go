@@ -150,3 +150,19 @@ func TestAnInPlaceUpgradeDoesNotContinueInAMovedCluster(t *testing.T) {
 		}
 	}
 }
+
+func TestAClusterThatChangesBetweenTheDecisionAndTheWriteIsNotDowngraded(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1})
+	f.AtPoint = func(virtual.Point) {
+		if owners := f.upgrade("eu").Status.Owners; len(owners) > 0 && owners[0].GrantedAt != nil && f.NodeState("eu-cp-1").Kubelet != "v1.34.1" {
+			f.SetKubelet("eu-cp-1", "v1.34.1")
+			f.SetField(mgmt, "Machine", "eu-cp-1", "v1.34.1", "status", "nodeInfo", "kubeletVersion") // the control plane stays as it was read
+		}
+	}
+	f.apply(to(newVersion))
+	f.await(time.Minute, "eu", "^Ineligible Downgrade .*machine eu-cp-1 runs v1.34.1")
+	if f.Run(time.Hour); len(f.Created) > 0 {
+		t.Errorf("new machines: %q", f.Created)
+	}
+}
