@@ -15,7 +15,7 @@ import (
 )
 
 var descriptions = [...]struct{ source, text string }{
-	{Kubelets, "kubelet versions in the management cluster"},
+	{Kubelets, "kubelet versions"},
 	{ProviderVersion, "the control plane's status.version"},
 	{APIServer, "the API server's /version"},
 	{Nodes, "Nodes"},

@@ -42,7 +42,7 @@ func TestEtcdBlocksOnlyIfAReplacementDoesNotExplainIt(t *testing.T) {
 			if c.surge {
 				g.machines = append(g.machines, capi.Machine{Meta: capi.Meta{Name: "cp-2"}, NodeName: "cp-2", NodeReady: capi.True, NodeHealthy: capi.True})
 			}
-			b := findBlocker(capi.Cluster{}, []group{g})
+			b := findBlocker(&workload.ClusterState{}, []group{g})
 			if diff := cmp.Diff(c.want, outcome{b.Cause, b.Machine, b.Routine}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
