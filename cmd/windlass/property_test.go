@@ -139,6 +139,10 @@ func (f *randomFleet) checkLeftovers() {
 	f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
 	f.checkJudges()
 	f.releaseHolds()
+	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
+	if left := f.Leftovers(mgmt); len(f.movedAt) > 0 && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
+		f.Run(24 * time.Hour) // the hub has lost a cluster that was moved, so only its TTL removes a Job there
+	}
 	if left := f.Leftovers(mgmt); len(left) > 0 {
 		f.violates("left behind", "status does not list:\n%s", strings.Join(left, "\n"))
 	}
