@@ -85,8 +85,6 @@ func (s snapshot) mayBeFromTarget(o Owner, m Machine) bool {
 	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.has(asNew) })
 }
 
-func (s snapshot) createsMachines() bool { return s.Replaced || s.Method.Traits().CreatesMachines }
-
 // versionSkew is the wait of a cluster whose next node group would skip a minor version, or get too far from the others.
 func (s snapshot) versionSkew() policy.Waiting {
 	next, _ := s.turn.next()

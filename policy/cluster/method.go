@@ -53,3 +53,6 @@ func (o *Observation) rules() methodRules {
 	}
 	return inPlace{}
 }
+
+// createsMachines is that trait of the observation's method.
+func (o *Observation) createsMachines() bool { return o.Replaced || o.Method.Traits().CreatesMachines }

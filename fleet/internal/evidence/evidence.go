@@ -28,8 +28,8 @@ type Subject struct {
 	State   *workload.ClusterState
 	Group   workload.NodeGroup
 	Version string
-	// Replaced means that Cluster API upgrades it. Otherwise its spec and its status keep the old version.
-	Replaced bool
+	// NewMachines means that Cluster API replaces its machines. Otherwise its spec and its status keep the old version.
+	NewMachines bool
 	// NewTemplate means that this upgrade changes its machine template, or names a ClusterClass.
 	NewTemplate bool
 	// Workload is nil unless the workload cluster was read.
@@ -95,7 +95,7 @@ func (s Subject) NeedsWorkload() bool {
 // Expected is the version that the nodes must run. A pool keeps a newer version in its spec, and is replaced until it has that.
 func (s Subject) Expected() string {
 	switch g := s.Group; {
-	case !s.Replaced:
+	case !s.NewMachines:
 		return s.Version
 	case g.GVK.Kind == capi.MachinePoolKind && version.Newer(g.Version, s.Version):
 		return s.State.KubeletFor(g.Version)

@@ -42,7 +42,7 @@ func providerVersion(s Subject) finding {
 		fits = version.SpecFits
 	}
 	switch {
-	case !s.Replaced, !g.ControlPlane, g.StatusVersion == "" && !g.Hosted():
+	case !s.NewMachines, !g.ControlPlane, g.StatusVersion == "" && !g.Hosted():
 		return finding{}
 	case !fits(g.StatusVersion, s.Expected()):
 		return contradicts("%s reports version %q, expected %s", g.ID(), g.StatusVersion, s.Expected())
@@ -55,7 +55,7 @@ func status(s Subject) finding {
 	switch g := s.Group; {
 	case g.Health.Status == capi.False:
 		return contradicts("%s", g.Health.Message)
-	case s.Replaced && Lagging(s.State, g):
+	case s.NewMachines && Lagging(s.State, g):
 		return contradicts("%s: %s", g.ID(), g.Pending)
 	}
 	return finding{}

@@ -97,10 +97,9 @@ func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, clust
 
 // Subject returns a node group as package evidence needs it.
 func (u *Upgrade) Subject(g workload.NodeGroup, p fleetv1.UpgradeOwner) evidence.Subject {
-	target := u.Object.Spec.ClusterAPI
-	s := evidence.Subject{State: &u.State, Group: g, Version: p.Version, Replaced: target != nil}
-	if s.Replaced {
-		s.NewTemplate = p.PreviousTemplate != "" || u.State.Cluster.Class != "" && target.ClusterClass != ""
+	s := evidence.Subject{State: &u.State, Group: g, Version: p.Version, NewMachines: u.Observation.Method.Traits().CreatesMachines}
+	if s.NewMachines {
+		s.NewTemplate = p.PreviousTemplate != "" || u.State.Cluster.Class != "" && u.Object.Spec.ClusterAPI.ClusterClass != ""
 	}
 	return s
 }

@@ -29,7 +29,7 @@ import (
 
 // What the machines run at first, and what they are asked for.
 const (
-	oldVersion      = "v1.34.3"
+	oldVersion      = "v1.35.0"
 	target, version = "channel=1.35-classic/stable", "v1.35.1"
 )
 
