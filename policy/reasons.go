@@ -217,7 +217,7 @@ var (
 		"its management cluster has `access: ReadOnly`, or the hub lacks an RBAC permission there", ReleasesSlot)
 	ReasonClaimedByOther = declare(OfCluster, "ClaimedByOther", ByEvent, "another rollout or hub is upgrading it", ReleasesSlot)
 	ReasonClusterPaused  = declare(OfCluster, "ClusterPaused", ByPerson,
-		"the Cluster is paused; the hub only removes its own annotations", ReleasesSlot)
+		"the Cluster is paused; the hub starts nothing there, and lifts no hold", ReleasesSlot)
 	ReasonClusterDeleting  = declare(OfCluster, "ClusterDeleting", ByEvent, "the Cluster is being deleted", ReleasesSlot)
 	ReasonClusterUnhealthy = declare(OfCluster, "ClusterUnhealthy", ByEvent, "the cluster is unhealthy", ReleasesSlot)
 	ReasonHealthUnknown    = declare(OfCluster, "HealthUnknown", ByEvent,

@@ -155,7 +155,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	if err != nil {
 		return Observation{}, err
 	}
-	o.Paused = o.Paused || !found || c.IsPaused() // a missing cluster counts as paused
+	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta) // a missing cluster counts as paused
 	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
 	if o.VersionRefused, err = r.versionRefused(ctx, r.Member.Cache, m, o); err != nil {
 		return Observation{}, err
@@ -180,7 +180,7 @@ func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) e
 	if err != nil {
 		return err
 	}
-	o.Paused = o.Paused || !found || c.IsPaused()
+	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta)
 	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
 	if o.Withdrawn, err = r.withdrawn(ctx, r.Member.Live, m, c); err != nil {
 		return err

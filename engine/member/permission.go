@@ -13,19 +13,13 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-var (
-	errClusterDeleting = errors.New("the cluster is being deleted")
-	errCopied          = errors.New("the permission was given to another Cluster object, before a move or a restore")
-)
+var errClusterDeleting = errors.New("the cluster is being deleted")
 
 // StartBefore returns until when machines of a cluster may begin. Zero without an error: there is no permission. In a
 // cluster that is being deleted none may, however long that takes.
 func StartBefore(c capi.Cluster) (time.Time, error) {
 	if c.Deleting {
 		return time.Time{}, errClusterDeleting
-	}
-	if protocol.CopiedClaim(c.Annotations, string(c.UID)) {
-		return time.Time{}, errCopied
 	}
 	text, found := c.Annotations[protocol.StartBeforeKey]
 	if !found {
@@ -34,9 +28,17 @@ func StartBefore(c capi.Cluster) (time.Time, error) {
 	return protocol.ParseStartBefore(text)
 }
 
+// Suspended reports whether the engine must leave a node group or a machine alone. That is so in a paused cluster, and for a request
+// that was copied with its cluster, until a hub has claimed the copy.
+func Suspended(c capi.Cluster, o capi.Meta) bool {
+	return c.IsPaused() || o.Annotations[protocol.HolderKey] != "" && isCopy(c)
+}
+
+func isCopy(c capi.Cluster) bool { return protocol.CopiedClaim(c.Annotations, string(c.UID)) }
+
 // PermissionChanged reports whether the pause, the deletion or the permission of a Cluster has changed.
 func PermissionChanged(before, after *unstructured.Unstructured) bool {
 	a, b := capi.ParseCluster(before), capi.ParseCluster(after)
-	return a.IsPaused() != b.IsPaused() || a.Deleting != b.Deleting ||
+	return a.IsPaused() != b.IsPaused() || a.Deleting != b.Deleting || isCopy(a) != isCopy(b) ||
 		a.Annotations[protocol.StartBeforeKey] != b.Annotations[protocol.StartBeforeKey]
 }

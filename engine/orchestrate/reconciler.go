@@ -104,7 +104,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	}
 	s := snapshot{cluster: c, Observation: Observation{
 		Subject: subject, Marks: protocol.Own.Read(subject.Annotations),
-		Paused: subject.Paused || c.IsPaused(), Waiting: readWaiting(subject), SnapFolders: r.Member.SnapFolders,
+		Paused: subject.Paused || member.Suspended(c, subject.Meta), Waiting: readWaiting(subject), SnapFolders: r.Member.SnapFolders,
 	}}
 	s.Plan, s.PlanErr = protocol.ParsePlan(subject.Annotations[protocol.PlanKey])
 	if _, planned := subject.Annotations[protocol.PlanKey]; !planned {
