@@ -106,7 +106,7 @@ func (w Wave) refusesResume(reason string) bool {
 		return slices.ContainsFunc(w.Clusters, func(c Cluster) bool { return slices.Contains(phases, policy.ClusterPhase(c.Phase)) })
 	}
 	switch {
-	case w.Phase != string(fleetv1.WaveHalted), w.Succeeded > 0:
+	case w.Phase != string(fleetv1.WaveHalted), has(policy.Succeeded): // w.Succeeded includes failed clusters that are at the target now
 		return false
 	case w.Canary:
 		return has(policy.Failed, policy.Removed, policy.Ineligible)
