@@ -24,8 +24,9 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var _ = It("gets clusters through a freeze, a bad image, a hook and a broken ClusterClass, upgrades a mixed fleet, and climbs two minor versions", func(ctx SpecContext) {
-	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, upgradeAMixedFleet, climbTwoMinors)
+var _ = It("gets clusters through faults and changes by their owners, upgrades a mixed fleet, and climbs two minor versions", func(ctx SpecContext) {
+	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, upgradeAMixedFleet, climbTwoMinors,
+		removeAPoolAndSkipAVersion, freezeAPoolWithoutSurge)
 }, SpecTimeout(12*time.Minute))
 
 func freezeDuringADrain(ctx context.Context) {
@@ -33,11 +34,7 @@ func freezeDuringADrain(ctx context.Context) {
 	start(ctx, frozen, fleetv1.ClusterAPITarget{})
 	await(ctx, frozen, "Progressing .* 2 of 3 done")
 	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, frozen).Should(Equal(drainingSecond))
-	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: frozen},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{frozen}}, By: "admin", Reason: "test", Reference: "CHG1"},
-	}
-	Expect(hub.Hub.Create(ctx, freeze)).To(Succeed())
+	freeze := freezePolicy(ctx, frozen)
 	Eventually(pools).WithContext(ctx).WithArguments(frozen).Should(ConsistOf(held()))
 	release()
 	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, frozen).Should(Equal(oneLeft))

@@ -45,6 +45,9 @@ const (
 	badImage  = "bad-image"
 	hooked    = "hooked"
 	reclassed = "reclassed"
+	// Their owners change these during their upgrades.
+	skipping  = "skipping"
+	surgeless = "surgeless"
 )
 
 // A hub, and a management cluster with these clusters. Written once.
@@ -62,7 +65,7 @@ var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
 	format.TruncatedDiff = false
 	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(6 * time.Minute) // on a busy machine, with six scenarios at once
+	SetDefaultEventuallyTimeout(6 * time.Minute) // on a busy machine, with eight scenarios at once
 	SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
 	SetDefaultConsistentlyPollingInterval(250 * time.Millisecond)
 	ctx, cancel := context.WithTimeout(context.Background(), time.Hour) // the binaries may have to be built
@@ -82,6 +85,8 @@ var _ = BeforeSuite(func() {
 		{Name: climbing, Workers: 1, Version: "v1.32.3"},
 		{Name: frozen, Workers: 3},
 		{Name: badImage},
+		{Name: skipping, ClusterClass: true, Workers: 1},
+		{Name: surgeless, Workers: 2},
 		{Name: hooked, ClusterClass: true, Workers: 1},
 		{Name: reclassed, ClusterClass: true},
 		{Name: classy, ClusterClass: true, Workers: 3},

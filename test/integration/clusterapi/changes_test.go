@@ -1,0 +1,204 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package clusterapi_test
+
+import (
+	"context"
+	"encoding/json"
+	"encoding/pem"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admission/v1"
+	registrationv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	apitypes "k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+func removeAPoolAndSkipAVersion(ctx context.Context) {
+	const next = "v1.34.4"
+	annotate := func(key, value string) {
+		patch(ctx, stack.Client, clusterKind, skipping, skipping, `{"metadata":{"annotations":{"`+key+`":`+value+`}}}`)
+	}
+	Expect(applyAsFlux(ctx, skipping, `,"spec":{"topology":{"workers":{"machineDeployments":[{"name":"extra","class":"worker","replicas":0}]}}}`)).To(Succeed())
+	Eventually(pools).WithContext(ctx).WithArguments(skipping).Should(HaveLen(2))
+	annotate(virtual.HookAnnotation, `""`)
+	start(ctx, skipping, fleetv1.ClusterAPITarget{})
+	await(ctx, skipping, "Progressing "+policy.ReasonReplacementBlocked)
+
+	By("removing a deferred pool by server-side apply")
+	Expect(deferred(ctx, skipping)).To(ConsistOf("md", "extra"))
+	Eventually(applyAsFlux).WithContext(ctx).WithArguments(skipping, "").WithTimeout(30 * time.Second).Should(Succeed())
+	Expect(deferred(ctx, skipping)).To(ConsistOf("md"))
+	Eventually(pools).WithContext(ctx).WithArguments(skipping).Should(HaveLen(1))
+
+	By("changing the target when only the control plane has the first one")
+	stop := freezePolicy(ctx, skipping)
+	await(ctx, skipping, "Holding")
+	annotate(virtual.HookAnnotation, "null")
+	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, skipping).Should(
+		HavePrefix("control plane v1.34.3, worker v1.33.4, topology False MachineDeploymentsUpgradeDeferred"))
+	editPolicy(ctx, skipping, `{"target":{"version":"`+next+`"}}`)
+	await(ctx, skipping, "Skipped")
+	Expect(hub.Hub.Delete(ctx, stop)).To(Succeed())
+	await(ctx, skipping, `\w+ `+policy.ReasonVersionRefused+": an earlier upgrade to "+after+" stopped .*"+capi.SkipVersionCheckAnnotation+"=")
+	annotate(capi.SkipVersionCheckAnnotation, `""`)
+	await(ctx, skipping, "Progressing .*"+capi.SkipVersionCheckAnnotation+"-$")
+	annotate(capi.SkipVersionCheckAnnotation, "null")
+	await(ctx, skipping, "Succeeded")
+	Expect(stack.Kubelets(ctx, skipping)).To(HaveEach(next))
+	Expect(pools(ctx, skipping)).To(ConsistOf(HaveField("Annotations", HaveKeyWithValue(clusterv1.RevisionAnnotation, "2"))), "one rollout")
+}
+
+func freezeAPoolWithoutSurge(ctx context.Context) {
+	patch(ctx, stack.Client, poolKind, surgeless, surgeless+"-md", `{"spec":{"rollout":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}}`)
+	extra := addEmptyPool(ctx, surgeless)
+	drain := blockDrains(ctx, surgeless)
+	timeouts := timeOutVersionWrites(ctx, surgeless, 3)
+	makeTemplate(ctx, surgeless, "slow", "10s")
+	start(ctx, surgeless, fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{Workers: "slow"}})
+
+	By("deleting a pool during the control plane, whose version is written after three timeouts")
+	Eventually(machines).WithContext(ctx).WithArguments(surgeless).Should(ContainElement(after))
+	Expect(timeouts.Load()).To(BeNumerically(">", 3))
+	Expect(stack.Client.Delete(ctx, extra)).To(Succeed())
+
+	By("freezing the other pool while its first machine drains")
+	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, surgeless).Should(HaveSuffix("deleting"))
+	stop := freezePolicy(ctx, surgeless)
+	Eventually(pools).WithContext(ctx).WithArguments(surgeless).Should(ConsistOf(held()))
+	drain()
+	const refilled = "control plane v1.34.3, worker v1.33.4, worker v1.34.3"
+	Eventually(summary).WithContext(ctx).WithArguments(stack.Client, surgeless).Should(Equal(refilled))
+	Expect(pools(ctx, surgeless)).To(ConsistOf(held()))
+	arriveWithoutMachines(ctx, surgeless)
+	Expect(summary(ctx, stack.Client, surgeless)).To(Equal(refilled))
+	Expect(hub.Hub.Delete(ctx, stop)).To(Succeed())
+	awaitSuccess(ctx, surgeless)
+}
+
+// arriveWithoutMachines copies a Cluster and its held pool to another namespace, as clusterctl move does before it copies the Machines.
+func arriveWithoutMachines(ctx context.Context, name string) {
+	const target = "arriving"
+	Expect(stack.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: target}})).To(Succeed())
+	arrive := func(kind schema.GroupVersionKind, object string) *unstructured.Unstructured {
+		o := capi.Object(kind)
+		Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: name, Name: object}, o)).To(Succeed())
+		managers, err := json.Marshal(o.GetManagedFields())
+		Expect(err).NotTo(HaveOccurred())
+		o.SetNamespace(target)
+		o.SetResourceVersion("")
+		o.SetOwnerReferences(nil)
+		Expect(unstructured.SetNestedField(o.Object, kind == clusterKind, "spec", "paused")).To(Succeed())
+		Expect(stack.Client.Create(ctx, o)).To(Succeed())
+		patch(ctx, stack.Client, kind, target, object, `{"metadata":{"managedFields":`+string(managers)+`}}`)
+		return o
+	}
+	cluster, pool := arrive(clusterKind, name), arrive(poolKind, name+"-md")
+	Consistently(pools).WithContext(ctx).WithArguments(target).WithTimeout(5 * time.Second).Should(ConsistOf(held()))
+
+	Expect(stack.Client.Delete(ctx, pool)).To(Succeed())
+	Eventually(pools).WithContext(ctx).WithArguments(target).Should(ConsistOf(Not(held())), "the hold would block this deletion")
+	Expect(stack.Client.Delete(ctx, cluster)).To(Succeed())
+	for _, o := range []*unstructured.Unstructured{pool, cluster} {
+		patch(ctx, stack.Client, o.GroupVersionKind(), target, o.GetName(), `{"metadata":{"finalizers":null}}`)
+	}
+	Eventually(recorded).WithContext(ctx).ShouldNot(ContainElement(HaveField("Spec.Cluster.Namespace", target)))
+}
+
+// applyAsFlux makes a server-side apply of a Cluster with some more JSON fields.
+func applyAsFlux(ctx context.Context, name, fields string) error {
+	body := fmt.Appendf(nil, `{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"namespace":%q,"name":%[1]q}%s}`, name, fields)
+	return stack.Client.Patch(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name}},
+		client.RawPatch(apitypes.ApplyPatchType, body), client.FieldOwner("kustomize-controller"))
+}
+
+func freezePolicy(ctx context.Context, name string) *fleetv1.Freeze {
+	GinkgoHelper()
+	freeze := &fleetv1.Freeze{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{Policies: []string{name}}, By: "admin", Reason: "test", Reference: "CHG1"},
+	}
+	Expect(hub.Hub.Create(ctx, freeze)).To(Succeed())
+	return freeze
+}
+
+// addEmptyPool adds a MachineDeployment without machines, and waits until the inventory has it.
+func addEmptyPool(ctx context.Context, name string) *clusterv1.MachineDeployment {
+	GinkgoHelper()
+	existing, err := pools(ctx, name)
+	Expect(err).NotTo(HaveOccurred())
+	pool := &clusterv1.MachineDeployment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: name + "-extra"},
+		Spec:       clusterv1.MachineDeploymentSpec{ClusterName: name, Replicas: new(int32(0))},
+	}
+	pool.Spec.Template.Spec = existing[0].Spec.Template.Spec
+	Expect(stack.Client.Create(ctx, pool)).To(Succeed())
+	Eventually(recorded).WithContext(ctx).Should(ContainElement(HaveField("Status.Pools", ContainElement(HaveField("Name", pool.Name)))))
+	return pool
+}
+
+// blockDrains keeps all workers of a cluster from being deleted.
+func blockDrains(ctx context.Context, name string) (release func()) {
+	GinkgoHelper()
+	list := &clusterv1.MachineList{}
+	Expect(stack.Client.List(ctx, list, client.InNamespace(name), client.HasLabels{clusterv1.MachineDeploymentNameLabel})).To(Succeed())
+	setHook := func(value string) {
+		for _, m := range list.Items {
+			patch(ctx, stack.Client, machineKind, name, m.Name,
+				`{"metadata":{"annotations":{"`+clusterv1.PreDrainDeleteHookAnnotationPrefix+`/test":`+value+`}}}`)
+		}
+	}
+	setHook(`""`)
+	return func() { setHook("null") }
+}
+
+// timeOutVersionWrites ends the first changes of a control plane's version with 504, through a webhook. It returns the count of attempts.
+func timeOutVersionWrites(ctx context.Context, namespace string, times int32) *atomic.Int32 {
+	GinkgoHelper()
+	var attempts atomic.Int32
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		defer GinkgoRecover()
+		var review admissionv1.AdmissionReview
+		Expect(json.NewDecoder(r.Body).Decode(&review)).To(Succeed())
+		review.Response = &admissionv1.AdmissionResponse{UID: review.Request.UID, Allowed: attempts.Add(1) > times}
+		if !review.Response.Allowed {
+			review.Response.Result = &apierrors.NewTimeoutError("request did not complete", 0).ErrStatus
+		}
+		Expect(json.NewEncoder(w).Encode(review)).To(Succeed())
+	}))
+	DeferCleanup(server.Close)
+	config := &registrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Webhooks: []registrationv1.ValidatingWebhook{{
+		Name: "timeout.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(registrationv1.SideEffectClassNone),
+		ClientConfig: registrationv1.WebhookClientConfig{
+			URL: &server.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
+		},
+		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
+		Rules: []registrationv1.RuleWithOperations{{
+			Operations: []registrationv1.OperationType{registrationv1.Update},
+			Rule:       registrationv1.Rule{APIGroups: []string{controlPlaneKind.Group}, APIVersions: []string{"*"}, Resources: []string{"*"}},
+		}},
+		MatchConditions: []registrationv1.MatchCondition{{Name: "version", Expression: "!request.dryRun && object.spec.version != oldObject.spec.version"}},
+	}}}
+	Expect(stack.Client.Create(ctx, config)).To(Succeed())
+	DeferCleanup(func(ctx SpecContext) error { return stack.Client.Delete(ctx, config) }, NodeTimeout(time.Minute))
+	return &attempts
+}
