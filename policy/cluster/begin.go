@@ -62,8 +62,8 @@ func (s snapshot) nothingToRefresh() policy.Waiting {
 // notStarted is the wait of a cluster that has not started because of a node group in which there is nothing to upgrade.
 func (o Owner) notStarted() policy.Waiting {
 	step := o.notProven()
-	if step.Reason == policy.ReasonNotVerified { // no deadline would end that
-		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, NeedsPerson: true}
+	if !policy.ReasonIs(step.Reason, policy.ReleasesSlot) { // before the start, no deadline would end that
+		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, NeedsPerson: step.Reason == policy.ReasonNotVerified}
 	}
 	return policy.Waiting{Reason: step.Reason, Message: step.Message}
 }

@@ -213,7 +213,7 @@ func (o Owner) needsRefresh() bool {
 	if o.AnyPatch {
 		want = version.MinorOf(want)
 	}
-	return o.RefreshAgain || o.has(func(m Machine) bool { return m.Release != o.Target || !version.Fits(m.Kubelet, want) })
+	return o.RefreshAgain || o.has(func(m Machine) bool { return m.Release != o.Target || !version.KubeletFits(m.Kubelet, want) })
 }
 
 // has reports whether a machine of it is so.

@@ -61,13 +61,17 @@ func signals(p capi.Provider, kind, old string) map[string]func(*fixture) {
 		return of("Cluster", "eu", withCondition("TopologyReconciled", "False", reason, message))
 	}
 	all := map[string]func(*fixture){
-		"kubelet of a worker":        of("Machine", "eu-md", kubelet(old)),
-		"worker not ready":           of("Machine", "eu-md", withCondition("NodeReady", "False", "", "")),
-		"worker not up to date":      of("Machine", "eu-md", withCondition("UpToDate", "False", "NotUpToDate", "")),
-		"pool not up to date":        of("MachineDeployment", "eu", withField("upToDateReplicas", int64(0))),
-		"pool not ready":             of("MachineDeployment", "eu", withField("readyReplicas", int64(0))),
-		"pool not observed":          of("MachineDeployment", "eu", withField("observedGeneration", int64(0))),
-		"kubelet of a MachinePool":   of("MachinePool", "eu", withField("versions", []any{status{"version": old, "replicas": int64(1)}})),
+		"kubelet of a worker":      of("Machine", "eu-md", kubelet(old)),
+		"worker not ready":         of("Machine", "eu-md", withCondition("NodeReady", "False", "", "")),
+		"worker not up to date":    of("Machine", "eu-md", withCondition("UpToDate", "False", "NotUpToDate", "")),
+		"pool not up to date":      of("MachineDeployment", "eu", withField("upToDateReplicas", int64(0))),
+		"pool not ready":           of("MachineDeployment", "eu", withField("readyReplicas", int64(0))),
+		"pool not observed":        of("MachineDeployment", "eu", withField("observedGeneration", int64(0))),
+		"kubelet of a MachinePool": of("MachinePool", "eu", withField("versions", []any{status{"version": old, "replicas": int64(1)}})),
+		"surge of a MachinePool": of("MachinePool", "eu", func(s status) {
+			s["replicas"], s["deprecated"] = int64(2), status{"v1beta1": status{"readyReplicas": int64(2)}}
+			s["versions"].([]any)[0].(status)["replicas"] = int64(2)
+		}),
 		"status.version":             of(kind, "eu", withField("version", old)),
 		"control plane unavailable":  of(kind, "eu", withCondition("Available", "False", "", "")),
 		"control plane not observed": of(kind, "eu", withField("observedGeneration", int64(0))),
@@ -149,6 +153,9 @@ func TestAKubeletOfThePreviousBuildIsNamed(t *testing.T) {
 	f.AddImage(mgmt, "air-gapped", virtual.Image{Kubelet: old})
 	f.apply(withTemplates(target, fleetv1.MachineTemplates{ControlPlane: "air-gapped"}))
 	f.await(time.Hour, "eu", `^Failed .*machine eu-cp-2 was created for v1.33.4\+rke2r2 but runs kubelet v1.33.4\+rke2r1`)
+	f.request("retry", fleetv1.VerbRetry, "eu")
+	f.await(time.Minute, "eu", "^Progressing")
+	f.await(time.Hour, "eu", "^Failed")
 	f.request("cancel", fleetv1.VerbCancel)
 	f.Run(time.Minute)
 	f.request("restart", fleetv1.VerbRestart)

@@ -74,6 +74,9 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 	if pool.Autoscaled {
 		g.Replicas, pool.Running = &pool.StatusReplicas, pool.ReadyNodes == pool.StatusReplicas
 	}
+	if want := ptr.Deref(g.Replicas, 1); pool.StatusReplicas > want {
+		g.Pending = fmt.Sprintf("it has %d instances instead of %d", pool.StatusReplicas, want)
+	}
 	if machines := w.MachinesOf(g); len(machines) > 0 {
 		g.Summary.Versions, g.ReadyReplicas = map[string]int32{}, 0
 		for _, m := range machines {
