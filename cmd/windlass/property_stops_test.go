@@ -106,7 +106,7 @@ func (f *randomFleet) stopEvents() []fleetEvent {
 	return append(events,
 		fleetEvent{"publish a release", 6, f.with(f.versions, func(v string) {
 			f.editCatalog(func(all []fleetv1.ListedVersion) []fleetv1.ListedVersion {
-				if slices.Contains(f.listed(), v) {
+				if slices.Contains(f.listed(), v) || !f.replace && v == f.Releases["channel=1.33/edge"] { // which the other channels lack
 					return all
 				}
 				return append(all, fleetv1.ListedVersion{Version: v})

@@ -40,7 +40,10 @@ func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
 		}
 		f.Run(oneOf(f, "until the repair", 0, 5*time.Minute, 5*time.Minute, time.Hour))
 		f.repair()
-		f.finish()
+		for more := true; more; more = len(f.unfinished()) > 0 { // a policy may start its next step
+			f.finish()
+			f.Run(machineTimeout)
+		}
 		f.checkLeftovers()
 	})
 }
@@ -135,7 +138,6 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 
 // checkLeftovers runs the commands that status lists for holds. Nothing may be left after that.
 func (f *randomFleet) checkLeftovers() {
-	f.Run(machineTimeout)
 	f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
 	f.checkJudges()
 	f.releaseHolds()
