@@ -175,7 +175,9 @@ func (f *randomFleet) drawTarget() fleetv1.Target {
 		t.MinorUpgrade = oneOf(f, "minor", fleetv1.MinorUpgradeAllow, fleetv1.MinorUpgradeRefuse)
 	case shape == "follow":
 		t.Follow, t.Version = &fleetv1.Follow{Catalog: catalogName}, ""
-		f.createCatalog()
+		if f.createCatalog(); t.Channel != nil {
+			t.Channel = new("1.33/edge") // the hub cannot know that another one is older than a release of the catalog
+		}
 	}
 	if t.Channel != nil && t.Version == "" {
 		t.Channel = new(strings.Replace(*t.Channel, "1.33", "${minor}", 1))

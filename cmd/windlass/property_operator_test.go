@@ -111,13 +111,26 @@ func (f *randomFleet) needlessStops() (all []*fleetv1.ClusterUpgrade) {
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
 		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
 			cluster := f.Object(mgmt, "Cluster", cu.Spec.Cluster.Name)
-			if cu.Spec.Rollout.UID == ro.UID && f.stopped(ro, cu) && cluster != nil && cluster.GetUID() == cu.Spec.Cluster.UID &&
+			if cu.Spec.Rollout.UID == ro.UID && f.stopped(ro, cu) && !f.asksOperator(cu) && cluster != nil && cluster.GetUID() == cu.Spec.Cluster.UID &&
 				f.Obstacle(mgmt, cluster.GetName(), ro.Spec.Target) == "" && len(f.NotAtTarget(mgmt, cluster.GetName(), ro.Spec.Target)) > 0 {
 				all = append(all, cu)
 			}
 		}
 	}
 	return all
+}
+
+// asksOperator reports whether an upgrade has stopped for a decision that the hub leaves to the operator: whether to overwrite an image
+// that another rollout has written since it failed, or whether a pool that its owner has added gets the template of the others.
+func (f *randomFleet) asksOperator(cu *fleetv1.ClusterUpgrade) bool {
+	if cu.Status.Reason == policy.ReasonChangedByOther {
+		return cu.Status.Retries > 0 && slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(other *fleetv1.ClusterUpgrade) bool {
+			return other.UID != cu.UID && other.Spec.Cluster == cu.Spec.Cluster && slices.ContainsFunc(other.Status.Owners, func(o fleetv1.OwnerProgress) bool {
+				return slices.ContainsFunc(cu.Status.Owners, func(own fleetv1.OwnerProgress) bool { return own.GrantedAt.Before(o.GrantedAt) })
+			})
+		})
+	}
+	return strings.Contains(cu.Status.Message, "-added") && strings.Contains(cu.Status.Message, "have different machine templates")
 }
 
 // stopped reports whether an upgrade has stopped since the repair, for a reason of its own.
