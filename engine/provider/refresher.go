@@ -16,6 +16,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"strings"
 	"time"
 
@@ -67,10 +68,10 @@ func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Targe
 	switch {
 	case err == nil:
 		return protocol.ChangeAsked, nil
-	case errors.Is(err, member.ErrStale), errors.As(err, &answered):
+	case errors.Is(err, member.ErrStale), errors.As(err, &answered) && answered.Status().Code < http.StatusInternalServerError:
 		return "", &k8sd.Error{Class: k8sd.NotSent, Err: err}
 	}
-	return "", &k8sd.Error{Class: k8sd.Unknown, Err: err}
+	return "", &k8sd.Error{Class: k8sd.Unknown, Err: err} // a write that ends with a timeout or a server error may have taken effect
 }
 
 // stillValid returns an error if the decision to refresh a machine does not apply to its current state.

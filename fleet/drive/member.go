@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -118,8 +119,7 @@ func (m Member) Settle(ctx context.Context, seen capi.Cluster, owners []Owner, m
 	return m.patch(ctx, m.Kinds.Cluster, c.Meta, remove(protocol.StartBeforeKey))
 }
 
-// leftovers are the annotations to remove from a machine that is not being refreshed. A request to a provider's
-// controllers stays: they may still refresh the machine.
+// leftovers are the annotations to remove from a machine that is not being refreshed.
 func leftovers(annotations map[string]string) changes {
 	keys := []string{protocol.PlanKey, protocol.HolderKey, protocol.AttemptKey}
 	if _, ours := annotations[protocol.SkipRemediationKey]; ours {
@@ -134,7 +134,20 @@ func leftovers(annotations map[string]string) changes {
 	if protocol.OnMachine.Read(annotations).Release != "" { // agents of earlier releases do not remove it
 		keys = append(keys, protocol.ClearedReleaseKey)
 	}
-	return remove(keys...)
+	write := remove(keys...)
+	maps.Copy(write, unrevokedRequest(annotations))
+	return write
+}
+
+// unrevokedRequest removes a request to the provider that the engine has not revoked in time, as in a paused cluster. Without the
+// engine's annotations beside it, it would count as that of another client for ever.
+func unrevokedRequest(annotations map[string]string) changes {
+	theirs, request := protocol.Provider, protocol.ParseRequest(annotations[protocol.RequestKey])
+	marks := theirs.Read(annotations)
+	if _, ours := annotations[protocol.Own.To]; !ours || request.Target == "" || marks.To != request.Target {
+		return nil
+	}
+	return remove(theirs.To, theirs.Status, theirs.ChangeID, theirs.LastFailed)
 }
 
 // HasLeftovers reports whether Settle would write to a machine.
