@@ -42,7 +42,19 @@ func leftoversOf(o *unstructured.Unstructured) leftovers {
 	if paused, _, _ := unstructured.NestedBool(o.Object, "spec", "paused"); paused && drive.WasPaused(capi.Meta{Annotations: annotations}) {
 		l.paths, l.names = append(l.paths, "/spec/paused"), append(l.names, "hold")
 	}
-	pools, _, _ := unstructured.NestedSlice(o.Object, "spec", "topology", "workers", "machineDeployments")
+	l.addDeferrals(o, "machineDeployments")
+	l.addDeferrals(o, "machinePools")
+	slices.Sort(l.names)
+	l.names = slices.Compact(l.names)
+	if o.GetKind() == "Machine" && len(l.paths) > 0 {
+		l.warnings = warnings(annotations)
+	}
+	return l
+}
+
+// addDeferrals adds the holds on one list of pools in the topology of a Cluster.
+func (l *leftovers) addDeferrals(o *unstructured.Unstructured, list string) {
+	pools, _, _ := unstructured.NestedSlice(o.Object, "spec", "topology", "workers", list)
 	for i, item := range pools {
 		pool, _ := item.(map[string]any)
 		if by, _, _ := unstructured.NestedString(pool, "metadata", "annotations", capi.DeferAnnotation); by == capi.DeferredByWindlass {
@@ -54,16 +66,10 @@ func leftoversOf(o *unstructured.Unstructured) leftovers {
 					path = "/metadata"
 				}
 			}
-			l.paths = append(l.paths, fmt.Sprintf("/spec/topology/workers/machineDeployments/%d%s", i, path))
+			l.paths = append(l.paths, fmt.Sprintf("/spec/topology/workers/%s/%d%s", list, i, path))
 			l.names = append(l.names, fmt.Sprintf("hold of %v", pool["name"]))
 		}
 	}
-	slices.Sort(l.names)
-	l.names = slices.Compact(l.names)
-	if o.GetKind() == "Machine" && len(l.paths) > 0 {
-		l.warnings = warnings(annotations)
-	}
-	return l
 }
 
 // isOurs reports whether Windlass has written an annotation.

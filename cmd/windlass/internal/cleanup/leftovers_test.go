@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cleanup
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+func TestDeferralsOfBothKindsOfPoolsAreRemoved(t *testing.T) {
+	const deferred = `{"name": "a", "metadata": {"annotations": {"topology.cluster.x-k8s.io/defer-upgrade": "windlass"}}}`
+	cluster := &unstructured.Unstructured{}
+	err := cluster.UnmarshalJSON([]byte(`{"kind": "Cluster", "spec": {"topology": {"workers": {
+		"machineDeployments": [` + deferred + `], "machinePools": [{"name": "b"}, ` + deferred + `]}}}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []string{"/spec/topology/workers/machineDeployments/0/metadata", "/spec/topology/workers/machinePools/1/metadata"}
+	if diff := cmp.Diff(want, leftoversOf(cluster).paths); diff != "" {
+		t.Errorf("paths (-want +got):\n%s", diff)
+	}
+}
