@@ -88,6 +88,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 		switch {
 		case o.ControlPlane:
 			s.ControlPlane = new(ownerStatus(&w, o))
+		case o.Deleting: // it needs no upgrade, and must not make its cluster ineligible
 		case len(s.Pools) < fleetv1.MaxPools && !slices.ContainsFunc(s.Pools, func(p fleetv1.OwnerStatus) bool { return p.Name == o.Name }):
 			s.Pools = append(s.Pools, ownerStatus(&w, o))
 		}

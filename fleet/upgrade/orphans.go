@@ -134,7 +134,7 @@ func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w mem
 		o.clearing.Store(req, uid)
 		return uid, nil
 	}
-	if slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Any() }) {
+	if slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Any() || g.PreviousTemplate() != "" }) {
 		o.clearing.Store(req, types.UID("")) // any change of the cluster may make them obsolete
 	} else {
 		o.clearing.Delete(req)
@@ -198,10 +198,16 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 	if copied := drive.CopiedClaimOf(w.Cluster); copied.Hub == hub {
 		add(copied.UID)
 	}
-	if !claimed && (slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools()) {
+	if !claimed && hasObsoleteAnnotations(w) {
 		add(obsoleteHolds)
 	}
 	return all
+}
+
+// hasObsoleteAnnotations reports whether something that an upgrade has left on purpose is no longer needed.
+func hasObsoleteAnnotations(w member.World) bool {
+	_, record := w.ObsoleteTemplateRecord()
+	return slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools() || record && !w.Cluster.IsPaused()
 }
 
 // markedBy is the upgrade of this hub that the annotations of an object name; empty if there is none.

@@ -63,7 +63,8 @@ func (o *Orphans) atCluster(
 ) []mcreconcile.Request {
 	req := member.Request(name, member.ClusterKey(object))
 	copied := protocol.CopiedClaim(object.GetAnnotations(), string(object.GetUID()))
-	if o.isClearing(req) || workload.HasHold(object) || copied || o.namesUnknownUpgrade(ctx, object) {
+	if o.isClearing(req) || workload.HasHold(object) || copied || object.GetAnnotations()[workload.PreviousTemplateKey] != "" ||
+		o.namesUnknownUpgrade(ctx, object) {
 		return []mcreconcile.Request{req}
 	}
 	return nil

@@ -188,6 +188,28 @@ func TestARetryDoesNotOverwriteAnImageThatWasCorrectedByHand(t *testing.T) {
 	}
 }
 
+func TestARetryAfterChangedByOtherOverwritesTheImage(t *testing.T) {
+	t.Parallel()
+	withAndWithoutClass(t, virtual.ManagementCluster{}, func(f *fixture) {
+		f.AddImage(mgmt, "other", virtual.Image{})
+		f.EditNode("eu-cp-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
+		f.apply(replaceWith("good"))
+		f.await(2*time.Hour, "eu", "^Failed")
+		f.EditNode("eu-cp-1", func(n *virtual.Node) { n.DisruptionBudget = "" })
+		if f.Object(mgmt, "Cluster", "eu").Object["spec"].(map[string]any)["topology"] != nil {
+			f.SetField(mgmt, "Cluster", "eu", "other", "spec", "topology", "classRef", "name")
+		} else {
+			f.SetField(mgmt, virtual.Kubeadm, "eu-cp", "other", "spec", "machineTemplate", "spec", "infrastructureRef", "name")
+		}
+		f.Run(time.Hour)
+		f.request("first", fleetv1.VerbRetry, "eu")
+		f.await(time.Minute, "eu", "^Failed ChangedByOther .*then run windlass retry")
+		f.Run(time.Minute)
+		f.request("second", fleetv1.VerbRetry, "eu")
+		f.wantSuccess()
+	})
+}
+
 func TestAFreezeStopsAPoolWhileAMachineDrains(t *testing.T) {
 	t.Parallel()
 	withAndWithoutClass(t, virtual.ManagementCluster{}, func(f *fixture) {

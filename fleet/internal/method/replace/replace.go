@@ -115,7 +115,7 @@ func marks(u method.Upgrade, o capi.Meta) bool {
 
 // unmark removes the upgrade's annotation from one object, and reports whether there was one.
 func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
-	if g, found := obsoleteTemplateRecord(u.State); found {
+	if g, found := u.State.ObsoleteTemplateRecord(); found {
 		return true, u.Writer.ForgetTemplate(ctx, u.State.Cluster, writable(g))
 	}
 	objects := []drive.Owner{{Meta: u.State.Cluster.Meta, GVK: u.Writer.Kinds.Cluster}}
@@ -128,18 +128,6 @@ func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 		}
 	}
 	return false, nil
-}
-
-// obsoleteTemplateRecord returns a MachineDeployment that records its previous template although all have the same one again.
-func obsoleteTemplateRecord(state workload.ClusterState) (workload.NodeGroup, bool) {
-	pools := slices.DeleteFunc(slices.Clone(state.Owners), func(g workload.NodeGroup) bool { return g.ControlPlane || g.Summary != nil || g.Deleting })
-	for _, g := range pools {
-		differs := func(other workload.NodeGroup) bool { return other.Template.Name != g.Template.Name }
-		if _, has := g.Annotations[workload.PreviousTemplateKey]; has && (g.PreviousTemplate() == "" || !slices.ContainsFunc(pools, differs)) {
-			return g, true
-		}
-	}
-	return workload.NodeGroup{}, false
 }
 
 // release removes one hold from a pool.
