@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -42,6 +43,9 @@ func (f *randomFleet) disturb() {
 	e := oneOf(f, "event", weighted...)
 	f.note("%s", e.name)
 	e.do()
+	if slices.ContainsFunc(slices.Concat(f.ownerEvents(), f.methodEvents()), func(other fleetEvent) bool { return other.name == e.name }) {
+		f.Run(ratelimit.Interval) // a plan reads the inventory, which takes that long to show a change of a cluster
+	}
 }
 
 // with returns an event that is about one of some names.
