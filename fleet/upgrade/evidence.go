@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/policy"
@@ -51,8 +52,7 @@ func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *snapshot) error
 
 // needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits for what was read there.
 func (s *snapshot) needsWorkload() bool {
-	o := s.Observation
-	unfinished := slices.ContainsFunc(o.Owners, func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() })
+	o, unfinished := s.Observation, s.unfinished()
 	switch {
 	case cluster.Final(o.Phase):
 		return mayRecover(s.Object) && !unfinished
@@ -117,6 +117,21 @@ func (s *snapshot) weigh(w *evidence.Workload, unread string) {
 		all = append(all, s.evidence[g.ID()]...)
 	}
 	o.Evidence = evidence.Summary(&s.State, all, w, unread)
+	s.requireAllMachines()
+}
+
+// requireAllMachines keeps a cluster from succeeding while it has machines that belong to no node group, or pools that cannot be read.
+func (s *snapshot) requireAllMachines() {
+	owners := s.Observation.Owners
+	if i := slices.IndexFunc(owners, func(g cluster.Owner) bool { return !g.Gone }); i >= 0 && !s.unfinished() {
+		remaining := s.State.WithoutDeletedPools()
+		remaining.Machines = slices.DeleteFunc(slices.Clone(remaining.Machines), func(m capi.Machine) bool { return m.Deleting })
+		owners[i].Unverified = cmp.Or(owners[i].Unverified, remaining.Unaccounted())
+	}
+}
+
+func (s *snapshot) unfinished() bool {
+	return slices.ContainsFunc(s.Observation.Owners, func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() })
 }
 
 // earlierEvidence returns the stored results of the workload cluster, for as long as the hub may read it again.

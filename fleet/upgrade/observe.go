@@ -119,7 +119,8 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
 		remaining := w.WithoutDeletedPools()
 		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(remaining.Health())
-		_, s.Observation.WithoutNodes = remaining.WithoutNodes()
+		_, withoutNodes := remaining.WithoutNodes()
+		s.Observation.HealthNeedsAction = withoutNodes || remaining.Unaccounted() != ""
 		s.Observation.OtherKubelets = s.otherKubelets()
 	}
 	s.Observation = s.method.Observe(s.Upgrade)

@@ -136,14 +136,14 @@ func upgradedByOthers(machine string) policy.Waiting {
 // notHealthy: nothing begins in a cluster that is not known to be healthy.
 func (s snapshot) notHealthy() policy.Waiting {
 	health := s.rules().health(s)
+	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
 	switch health.Status {
 	case True:
 		return policy.Waiting{}
 	case False:
-		return waiting(policy.ReasonClusterUnhealthy, "%s", cmp.Or(health.Message, "the cluster is not healthy"))
+		w = waiting(policy.ReasonClusterUnhealthy, "%s", cmp.Or(health.Message, "the cluster is not healthy"))
 	case Unknown:
 	}
-	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
-	w.NeedsPerson = s.WithoutNodes && s.Phase == policy.Deferred
+	w.NeedsPerson = s.HealthNeedsAction && s.Phase == policy.Deferred
 	return w
 }

@@ -88,7 +88,9 @@ func (s snapshot) mayBeFromTarget(o Owner, m Machine) bool {
 // versionSkew is the wait of a cluster whose next node group would skip a minor version, or get too far from the others.
 func (s snapshot) versionSkew() policy.Waiting {
 	next, _ := s.turn.next()
-	return s.skewOf(next)
+	w := s.skewOf(next)
+	w.NeedsPerson = w.Reason == policy.ReasonSkewTooWide && s.Phase == policy.Deferred
+	return w
 }
 
 func (s snapshot) skewOf(next Owner) policy.Waiting {

@@ -104,8 +104,9 @@ type Observation struct {
 	Deferral Deferral
 	// Health of the cluster as a whole.
 	Health Verdict
-	// WithoutNodes means that none of the machines of a pool has a Node. They may not be meant to get one.
-	WithoutNodes bool
+	// HealthNeedsAction means that it is unlikely to become healthy by itself: no machine of a pool has a Node, or a part of it is not
+	// supported.
+	HealthNeedsAction bool
 	// Evidence names the sources that have verified it, and what they do not cover.
 	Evidence string
 	// StartBefore is the permission on it now: no machine begins at or after it. Zero: none.

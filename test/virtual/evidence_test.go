@@ -240,6 +240,9 @@ func TestNodesThatClusterAPIDoesNotManageCountForVersionSkew(t *testing.T) {
 	f.apply(to("v1.34.0"))
 	f.Run(time.Hour)
 	f.await(0, "eu", "^Deferred SkewTooWide .*workers at v1.30.5")
+	if until := f.upgrade("eu").Status.Until; until != fleetv1.UntilAct {
+		t.Errorf("it waits until %q", until)
+	}
 	f.ReportInWorkload(mgmt, "eu", "joined-by-hand", "v1.33.4")
 	f.wantUpgradedOnce()
 }
@@ -257,4 +260,21 @@ func TestK0sWithoutKubeletsIsReplacedOnlyIfItsAPIServerCanBeRead(t *testing.T) {
 	f.await(0, "eu", "^Progressing NotVerified .*only copies a spec")
 	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
 	f.wantUpgradedOnce()
+}
+
+func TestAMachineThatLosesItsNodeGroupDuringAnUpgradePreventsItsSuccess(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
+	f.apply(to(newVersion))
+	f.awaitStart("-md-") // the last node group: no health check follows
+	stray := f.AddMachine(mgmt, "eu", "eu-md")
+	f.SetField(mgmt, "Machine", stray, "none", "spec", "group")
+	f.SetField(mgmt, "Machine", stray, status{capi.ClusterNameLabel: "eu"}, "metadata", "labels")
+	f.Run(time.Hour)
+	f.await(0, "eu", "^Deferred ClusterUnhealthy .*machine "+stray+" belongs to no MachineDeployment")
+	if until := f.upgrade("eu").Status.Until; until != fleetv1.UntilAct {
+		t.Errorf("until is %q, want %q", until, fleetv1.UntilAct)
+	}
+	f.RemoveObject(mgmt, "Machine", stray)
+	f.await(time.Hour, "eu", "^Succeeded")
 }
