@@ -43,13 +43,29 @@ func freezeDuringADrain(ctx context.Context) {
 	awaitSuccess(ctx, frozen)
 }
 
+// correctABadImage also overtakes a patch that another policy has planned, and that Cluster API would accept as a downgrade.
 func correctABadImage(ctx context.Context) {
+	const overtaken = "overtaken"
+	freeze := freezePolicy(ctx, overtaken)
+	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: overtaken},
+		Spec: fleetv1.RolloutPolicySpec{
+			Target:   fleetv1.Target{Version: "v1.33.10", ClusterAPI: &fleetv1.ClusterAPITarget{}},
+			Clusters: fleetv1.ClusterSelection{Names: []string{path(badImage)}}, Canaries: fleetv1.Canaries{None: new(true)},
+			Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+		},
+	})).To(Succeed())
+	Eventually(upgrades).WithContext(ctx).WithArguments(overtaken).Should(ConsistOf(HavePrefix(badImage + " Pending")))
 	makeTemplate(ctx, badImage, "bad", "24h")
 	makeTemplate(ctx, badImage, "good", "0s")
 	start(ctx, badImage, fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "bad"}})
 	Eventually(machines).WithContext(ctx).WithArguments(badImage).Should(ContainElement(after))
 	editPolicy(ctx, badImage, `{"target":{"clusterAPI":{"templates":{"controlPlane":"good"}}}}`)
 	awaitSuccess(ctx, badImage)
+
+	Expect(hub.Hub.Delete(ctx, freeze)).To(Succeed())
+	Eventually(upgrades).WithContext(ctx).WithArguments(overtaken).Should(ConsistOf(HavePrefix(badImage + " Ineligible " + policy.ReasonDowngrade)))
+	Expect(machines(ctx, badImage)).To(HaveEach(after))
 }
 
 // cancelBehindAHook ends with the command that windlass status lists for a hold.
