@@ -70,6 +70,7 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 	elsewhere := canaryHalted()
 	elsewhere.Rollouts[0].Status.Waves[0].Succeeded, elsewhere.Rollouts[0].Status.Waves[0].Failed = 1, 0
+	elsewhere.ClusterUpgrades[0].Status = succeeded("mgmt-a", "eu-1", "canaries", 1).status
 	for name, tc := range map[string]struct {
 		in     report.Input
 		phase  fleetv1.RolloutPhase
