@@ -210,13 +210,13 @@ func (a *action) resume() Outcome {
 	case a.Blocked != "":
 		return refuse("%s: cancel the rollout, or unblock the version", a.Blocked)
 	}
-	w := a.wave()
-	switch {
-	case nothingProven(a.snapshot) != nil && w.succeeded == 0 && w.failed > 0:
+	switch w := a.wave(); {
+	case w == nil || w.succeeded > 0:
+	case nothingProven(a.snapshot) != nil && w.failed > 0:
 		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths(func(c *Cluster) bool { return c.Phase == Failed }))
-	case w != nil && w.Canary && w.succeeded == 0 && w.failed == 0 && w.gone > 0:
+	case w.Canary && w.failed == 0 && w.gone > 0:
 		return refuse("no canary has succeeded: cancel the rollout, and choose another canary than %s", w.paths((*Cluster).lost))
-	case w != nil && w.Canary && w.succeeded == 0 && w.failed > 0:
+	case w.Canary && w.failed > 0:
 		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).lost))
 	}
 	return Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}

@@ -28,10 +28,10 @@ type fleetEvent struct {
 func (f *randomFleet) wait() {
 	if starts := f.starts; f.oneIn(2, "after a start") {
 		f.RunUntil(10*time.Minute, func() bool { return f.starts > starts })
-		f.Run(oneOf[time.Duration](f, "seconds", 0, 5, 20, 50) * time.Second)
+		f.Run(time.Duration(oneOf(f, "seconds", 0, 5, 20, 50)) * time.Second)
 		return
 	}
-	f.Run(oneOf[time.Duration](f, "seconds", 0, 20, 100, 170, 400, 1000) * time.Second)
+	f.Run(time.Duration(oneOf(f, "seconds", 0, 20, 100, 170, 400, 1000)) * time.Second)
 }
 
 // disturb makes one thing happen.

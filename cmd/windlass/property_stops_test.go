@@ -61,7 +61,7 @@ func (f *randomFleet) closed(s virtual.Start) string {
 func (f *randomFleet) drawStops() {
 	f.stops = stops{pausedAt: map[string]time.Time{}, blockedAt: map[string]time.Time{}}
 	if f.oneIn(3, "calendar") {
-		f.stops.closesAt = f.Clock.Now().Add(oneOf[time.Duration](f, "closes in", -25, 13, 18, 35, 600) * time.Minute)
+		f.stops.closesAt = f.Clock.Now().Add(time.Duration(oneOf(f, "closes in", -25, 13, 18, 35, 600)) * time.Minute)
 		f.note("the window closes at %s for %s", f.stops.closesAt.Format(time.TimeOnly), closedTime)
 		f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: calendarName}, Spec: f.stops.calendar()})
 	}

@@ -202,13 +202,13 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 	if asked && maySend(marks, over) {
 		next.RepeatUntil = now.Add(revokedWait(annotations)).UTC()
 	}
-	switch nothing := marks.HasChangeID && marks.ChangeID == ""; {
-	case over && marks.HasChangeID || nothing:
+	switch {
+	case changeEnded(marks, over):
 		operations = append(operations, operation{Op: "remove", Path: path(theirs.ChangeID)})
 		if marks.Status != "" {
 			operations = append(operations, operation{Op: "remove", Path: path(theirs.Status)})
 		}
-	case asked && !marks.HasChangeID && marks.LastFailed == "" && request.Release != "":
+	case asked && untried(marks) && request.Release != "":
 		operations = append(operations, operation{"add", path(theirs.Release), request.Release})
 		attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // without a version the release is removed again
 		next.From = attempt.From
@@ -218,6 +218,14 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 	}
 	return operations
 }
+
+// changeEnded reports whether the Machine names a change that is over, or one that had nothing to do.
+func changeEnded(marks protocol.Marks, over bool) bool {
+	return marks.HasChangeID && (over || marks.ChangeID == "")
+}
+
+// untried reports whether the provider has recorded neither a change nor a failure.
+func untried(marks protocol.Marks) bool { return !marks.HasChangeID && marks.LastFailed == "" }
 
 // maySend reports whether the provider may be sending a refresh while its request is revoked, or has sent one that must be followed.
 func maySend(marks protocol.Marks, over bool) bool {

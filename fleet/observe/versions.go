@@ -95,10 +95,11 @@ func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) Flee
 	}
 	v.Catalog, v.Blocked = c.Name, c.Blocks(v.Version)
 	v.EndOfLife, _ = time.Parse(time.DateOnly, c.EndOfLife(version.MinorOf(v.Version)))
-	if i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return related(seen) && !c.Blocks(seen.Version) }); i >= 0 && !version.OnlyMinor(v.Version) {
-		v.Newest = c.Status.Versions[i].Version
+	i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return related(seen) && !c.Blocks(seen.Version) })
+	if i < 0 || version.OnlyMinor(v.Version) {
+		return v
 	}
-	if v.Newest != "" && version.CompareReleases(v.Newest, v.Version) > 0 {
+	if v.Newest = c.Status.Versions[i].Version; version.CompareReleases(v.Newest, v.Version) > 0 {
 		v.PatchesBehind = max(1, patchNumber(v.Newest)-patchNumber(v.Version))
 	}
 	return v

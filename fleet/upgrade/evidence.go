@@ -87,7 +87,7 @@ func (s *snapshot) countWorkloadVersions(w *evidence.Workload) {
 	}
 	for i, g := range o.Owners {
 		if g.Role == cluster.ControlPlane && g.Summary != nil {
-			o.Owners[i].SpecVersions = append(g.SpecVersions, w.APIServer)
+			o.Owners[i].SpecVersions = append(o.Owners[i].SpecVersions, w.APIServer)
 		}
 	}
 }

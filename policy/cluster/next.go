@@ -114,6 +114,11 @@ func (s snapshot) next() Step {
 	if step, failed := s.failure(); failed {
 		return s.cleanUp(step, step)
 	}
+	return s.followIntent()
+}
+
+// followIntent is the step of an upgrade that has neither ended nor failed.
+func (s snapshot) followIntent() Step {
 	during := Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: "stopping the upgrade"}
 	switch s.Intent {
 	case policy.Run, policy.Hold:

@@ -163,7 +163,8 @@ func (rc *rolloutCluster) carryOut(step cluster.Step) {
 		rc.model().stop(rc)
 	case cluster.Settle:
 		rc.granted, rc.startBefore = 0, time.Time{}
-	case cluster.None, cluster.ClearReleases, cluster.RetireOwner, cluster.ReturnRelease, cluster.DeleteMachine: // never needed here
+	case cluster.None, cluster.ClearReleases, cluster.RetireOwner, cluster.ReturnRelease, cluster.DeleteMachine,
+		cluster.RefillPool, cluster.DisownPools: // never needed here
 	}
 }
 

@@ -36,7 +36,7 @@ func CompareVersions(a, b string) int {
 
 // MinorsAhead is the number of minor versions by which a is newer than b.
 func MinorsAhead(a, b string) int {
-	return int(utilversion.MustParseSemantic(a).Minor()) - int(utilversion.MustParseSemantic(b).Minor()) //nolint:gosec // small numbers
+	return int(utilversion.MustParseSemantic(a).Minor()) - int(utilversion.MustParseSemantic(b).Minor())
 }
 
 func (w judgedWrite) lowersSpec() string {

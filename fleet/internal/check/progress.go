@@ -34,14 +34,7 @@ func awaitsJob(s *fleetv1.CheckRunStatus) bool { return s.Job != nil && !s.Job.C
 func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, now time.Time) fleetv1.CheckRunStatus {
 	was, at := &run.Status, run.Spec.At
 	now = now.Truncate(time.Second)
-	started, since := cmp.Or(fleetv1.Instant(was.StartedAt), now), now
-	switch gap := now.Sub(cmp.Or(fleetv1.Instant(was.ObservedAt), now)); {
-	case gap > maxGap && awaitsJob(was): // checkJob needs the earliest time at which the Job may have been created
-	case gap > maxGap:
-		started = started.Add(gap)
-	case was.Result == next.Result:
-		since = cmp.Or(fleetv1.Instant(was.Since), now)
-	}
+	started, since := carriedTimes(was, next.Result, now)
 	if next.Job != nil && (was.Job == nil || *was.Job != *next.Job) || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
 		started = now
 	}
@@ -56,6 +49,19 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 	}
 	next.Running = next.Running && !next.Done
 	return next
+}
+
+// carriedTimes returns when a run started and since when it has had a result. Time in which it was not evaluated does not count.
+func carriedTimes(was *fleetv1.CheckRunStatus, result fleetv1.CheckResult, now time.Time) (started, since time.Time) {
+	started, since = cmp.Or(fleetv1.Instant(was.StartedAt), now), now
+	switch gap := now.Sub(cmp.Or(fleetv1.Instant(was.ObservedAt), now)); {
+	case gap > maxGap && awaitsJob(was): // checkJob needs the earliest time at which the Job may have been created
+	case gap > maxGap:
+		started = started.Add(gap)
+	case was.Result == result:
+		since = cmp.Or(fleetv1.Instant(was.Since), now)
+	}
+	return started, since
 }
 
 // isFinal reports whether a run is not evaluated again. throughout means that it has had its result for its whole timeout.
