@@ -42,7 +42,8 @@ func TestAPolicyDoesNotUndoTheUpgradeOfAnother(t *testing.T) {
 		"a patch":                {virtual.Cluster{Kind: virtual.Kubeadm}, to("v1.33.10"), to("v1.33.9"), "Succeeded UpgradedElsewhere"},
 		"the image of a patch":   {virtual.Cluster{Kind: virtual.Kubeadm}, to("v1.33.10"), newerWithOldImage, refused},
 		"the image of a build": {
-			virtual.Cluster{Kind: virtual.RKE2, Version: "v1.33.4+rke2r1"}, to("v1.33.4+rke2r10"),
+			virtual.Cluster{Kind: virtual.RKE2, Version: "v1.33.4+rke2r1"},
+			to("v1.33.4+rke2r10"),
 			withTemplates("v1.33.4+rke2r9", newerWithOldImage.ClusterAPI.Templates), refused,
 		},
 		"a minor version in place": {virtual.Cluster{}, fromChannel("1.34/stable", "v1.34.2"), inPlace(), refused},

@@ -78,7 +78,8 @@ func TestAControlPlaneThatAVersionWouldBreakIsIneligible(t *testing.T) {
 	}{
 		"GKE": {virtual.GKE, "controlPlaneVersion", "1.33.4", "VersionPinned.*spec.controlPlaneVersion .*move its value to spec.version"},
 		"AKS by ASO": {
-			virtual.AKSByASO, "resources", []any{status{"kind": "ManagedCluster", "spec": status{"kubernetesVersion": "1.33.4"}}},
+			virtual.AKSByASO, "resources",
+			[]any{status{"kind": "ManagedCluster", "spec": status{"kubernetesVersion": "1.33.4"}}},
 			"VersionPinned.*kubernetesVersion of AzureASOManagedControlPlane/eu-cp",
 		},
 		"a URL of k0s":        {virtual.K0s, "k0sConfigSpec", status{"downloadURL": "https://example.com/k0s"}, "VersionPinned.*downloadURL"},
