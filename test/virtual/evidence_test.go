@@ -278,3 +278,16 @@ func TestAMachineThatLosesItsNodeGroupDuringAnUpgradePreventsItsSuccess(t *testi
 	f.RemoveObject(mgmt, "Machine", stray)
 	f.await(time.Hour, "eu", "^Succeeded")
 }
+
+// Cluster API lists the last hooks as pending from the start of an upgrade, and calls them after the last machine.
+func TestAHeldPoolContinuesWhileTheLastHooksArePending(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, Class: true, ControlPlane: 1, Pools: []int{3}})
+	f.apply(to(newVersion))
+	f.awaitStart("-md-")
+	f.Annotate(mgmt, "Cluster", "eu", map[string]string{capi.PendingHooksAnnotation: "AfterClusterUpgrade,AfterWorkersUpgrade"})
+	freeze := f.freeze()
+	f.await(time.Hour, "eu", "^Holding Frozen")
+	f.Delete(freeze)
+	f.wantUpgradedOnce()
+}

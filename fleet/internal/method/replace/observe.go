@@ -27,12 +27,10 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	}
 	remaining := u.State.WithoutDeletedPools()
 	o.Replacement = cluster.Replacement{
-		// Releasing holds after the verification makes the topology stale once more, without any effect on machines.
-		TopologyPending: o.Together && (c.Topology.Failed() || c.Topology.Stale && o.ProvenSince.IsZero() || evidence.Hook(&u.State) != ""),
-		PoolsCoOwned:    c.PoolsCoOwned,
-		Reminder:        reminder(c),
-		StableHealth:    method.Verdict(remaining.StableHealth()),
-		LastProgressAt:  fleetv1.Instant(u.Object.Status.LastProgressAt),
+		PoolsCoOwned:   c.PoolsCoOwned,
+		Reminder:       reminder(c),
+		StableHealth:   method.Verdict(remaining.StableHealth()),
+		LastProgressAt: fleetv1.Instant(u.Object.Status.LastProgressAt),
 	}
 	var rolling []group
 	for _, p := range u.Groups {
@@ -46,11 +44,28 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 			rolling = append(rolling, g)
 		}
 	}
+	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
 	o.Replacement.Blocker = findBlocker(&u.State, rolling)
 	if len(rolling) > 0 {
 		o.Replacement.Obstruction = rolling[0].obstruction()
 	}
 	return o
+}
+
+// topologyPending reports whether the upgrade must wait for Cluster API to reconcile spec.topology, or for a lifecycle hook.
+func topologyPending(state *workload.ClusterState, o *cluster.Observation) bool {
+	topology := state.Cluster.Topology
+	switch {
+	case !o.Together:
+		return false
+	case topology.Failed(), topology.BlockingHook() != "":
+		return true
+	case topology.Stale && o.ProvenSince.IsZero(): // releasing holds after the verification makes it stale again, without any effect
+		return true
+	}
+	// The last hooks are pending during the whole upgrade. Waiting for them before a held pool continues would never end.
+	unfinished := func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() }
+	return !slices.ContainsFunc(o.Owners, unfinished) && evidence.Hook(state) != ""
 }
 
 // adjustLimits applies the settings that depend on the shape of a node group.
