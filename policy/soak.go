@@ -118,8 +118,15 @@ func (s *snapshot) measureSoaks() {
 	}
 }
 
-// checkPoll is how often a soak that awaits the last results of its checks is decided: an unchanged result causes no event.
-const checkPoll = 2 * time.Second
+// nextCheckPoll returns when a soak that awaits the last results of its checks is decided again: an unchanged result causes no event.
+// Results that are more than a minute late may never come, as in a cancelled rollout, and each poll writes the status.
+func nextCheckPoll(soakEnd, now time.Time) time.Time {
+	interval := 2 * time.Second
+	if now.Sub(soakEnd) >= time.Minute {
+		interval = 20 * time.Second
+	}
+	return now.Truncate(interval).Add(interval)
+}
 
 // soak is how far a soak of this length is, from the clock that was stored.
 func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
@@ -143,7 +150,7 @@ func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
 			return soak{clock: clock, until: until, awaited: awaited}
 		}
 		if !h.checkedAt.IsZero() && h.checkedAt.Before(until) {
-			m.recheckAt(m.now.Truncate(checkPoll).Add(checkPoll))
+			m.recheckAt(nextCheckPoll(until, m.now))
 			return soak{clock: clock, until: until, awaitsChecks: true}
 		}
 	}

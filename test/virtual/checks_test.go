@@ -212,6 +212,27 @@ func TestFinallyRunsAfterACancellationAndIsOnlyReported(t *testing.T) {
 	g.wantCleanEnd()
 }
 
+func TestACancelledRolloutDoesNotKeepPollingTheChecksOfItsSoak(t *testing.T) {
+	t.Parallel()
+	f := checkedFleet(t, inPlace(), at(fleetv1.Soak, "workloads"), at(fleetv1.Finally, "workloads"))
+	f.edit(noCanaries)
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].SoakDuration, s.Waves[0].MaxConcurrency = minutes(2), nil })
+	f.await(time.Hour, "rest", "^Progressing")
+	f.RemoveCluster(mgmt, "rest") // so that Finally takes its whole timeout
+	f.Run(time.Minute)
+	f.request("stop", fleetv1.VerbCancel)
+	f.Run(3 * time.Minute)
+	writes := 0
+	f.OnChange = func(_, after client.Object) {
+		if _, is := after.(*fleetv1.Rollout); is {
+			writes++
+		}
+	}
+	if f.Run(3 * time.Minute); writes > 15 {
+		t.Errorf("the rollout was written %d times in three minutes", writes)
+	}
+}
+
 func TestACrashNeverRunsAJobTwice(t *testing.T) {
 	t.Parallel()
 	points := []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally}
