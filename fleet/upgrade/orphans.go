@@ -199,6 +199,9 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 		add(copied.UID)
 	}
 	if !claimed && hasObsoleteAnnotations(w) {
+		if w.Cluster.IsPaused() { // the others need a claim, which is not taken before the pause ends
+			return []types.UID{obsoleteHolds}
+		}
 		add(obsoleteHolds)
 	}
 	return all
