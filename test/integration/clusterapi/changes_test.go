@@ -60,9 +60,11 @@ func removeAPoolAndSkipAVersion(ctx context.Context) {
 	await(ctx, skipping, "Skipped")
 	Expect(hub.Hub.Delete(ctx, stop)).To(Succeed())
 	await(ctx, skipping, `\w+ `+policy.ReasonVersionRefused+": an earlier upgrade to "+after+" stopped .*"+capi.SkipVersionCheckAnnotation+"=")
+	drain := blockDrains(ctx, skipping) // so that the upgrade cannot end between two polls
 	annotate(capi.SkipVersionCheckAnnotation, `""`)
 	await(ctx, skipping, "Progressing .*"+capi.SkipVersionCheckAnnotation+"-$")
 	annotate(capi.SkipVersionCheckAnnotation, "null")
+	drain()
 	await(ctx, skipping, "Succeeded")
 	Expect(stack.Kubelets(ctx, skipping)).To(HaveEach(next))
 	Expect(pools(ctx, skipping)).To(ConsistOf(HaveField("Annotations", HaveKeyWithValue(clusterv1.RevisionAnnotation, "2"))), "one rollout")
