@@ -124,7 +124,7 @@ func (w judgedWrite) takesClaim() string {
 
 func (w judgedWrite) lacksClaim() string {
 	holder, claimed := w.is.claim()
-	if (!claimed || holder.Hub != HubID) && w.additions() != "" {
+	if (!claimed || holder.Hub != HubID) && w.additions() != "" && !w.followsRevokedRequest() {
 		return "it " + w.additions() + " without a claim"
 	}
 	set, _ := w.changedAnnotations()
@@ -134,6 +134,16 @@ func (w judgedWrite) lacksClaim() string {
 		}
 	}
 	return ""
+}
+
+// followsRevokedRequest reports whether a write only follows a refresh that was requested earlier, and records its result.
+func (w judgedWrite) followsRevokedRequest() bool {
+	const request, to, release = "windlass.dev/provider-request", "v1beta2.k8sd.io/in-place-upgrade-to", "v1beta2.k8sd.io/in-place-upgrade-release"
+	set, _ := w.changedAnnotations()
+	other := func(key string) bool {
+		return key != request && key != release && (key != to || w.after.GetAnnotations()[to] != "windlass-poll-only")
+	}
+	return strings.Contains(w.before.GetAnnotations()[request], `"repeatUntil"`) && !slices.ContainsFunc(set, other)
 }
 
 // running returns the target of the refresh that a node is carrying out; empty if there is none.
