@@ -216,7 +216,9 @@ func TestACancelledRolloutDoesNotKeepPollingTheChecksOfItsSoak(t *testing.T) {
 	t.Parallel()
 	f := checkedFleet(t, inPlace(), at(fleetv1.Soak, "workloads"), at(fleetv1.Finally, "workloads"))
 	f.edit(noCanaries)
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].SoakDuration, s.Waves[0].MaxConcurrency = minutes(2), nil })
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Waves[0].SoakDuration, s.Waves[0].MaxConcurrency = minutes(2), nil
+	})
 	f.await(time.Hour, "rest", "^Progressing")
 	f.RemoveCluster(mgmt, "rest") // so that Finally takes its whole timeout
 	f.Run(time.Minute)
