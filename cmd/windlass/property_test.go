@@ -110,7 +110,8 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 	}
 	switch o := after.(type) {
 	case *fleetv1.Rollout:
-		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step { // a step has only some clusters
+		// A step has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
+		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step && !f.stops.unreachable {
 			for _, c := range f.Objects(mgmt, "Cluster") {
 				planned := func(cu *fleetv1.ClusterUpgrade) bool {
 					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()
