@@ -36,7 +36,13 @@ func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *snapshot) error
 	if !s.reach.WorkloadAccess || !s.State.Present || !s.needsWorkload() {
 		return nil
 	}
-	w, err := r.workloads.get(s.State.Cluster.UID, r.Clock.Now, func() (*evidence.Workload, error) { return r.readWorkload(ctx, s) })
+	key := workloadKey{cluster: s.State.Cluster.UID}
+	for _, g := range s.Observation.Owners {
+		if g.Upgraded() {
+			key.upgraded++
+		}
+	}
+	w, err := r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.readWorkload(ctx, s) })
 	switch {
 	case errors.Is(err, errBusy):
 		return err

@@ -36,7 +36,13 @@ var errBusy = errors.New("too many workload clusters are being read")
 type workloadReader struct {
 	mu      sync.Mutex
 	running int
-	recent  map[types.UID]workloadResult
+	recent  map[workloadKey]workloadResult
+}
+
+// workloadKey includes the number of upgraded node groups, since a result from before the last one finished would contradict it.
+type workloadKey struct {
+	cluster  types.UID
+	upgraded int
 }
 
 type workloadResult struct {
@@ -46,10 +52,10 @@ type workloadResult struct {
 }
 
 // get returns a recent result for a cluster, or calls read.
-func (w *workloadReader) get(cluster types.UID, now func() time.Time, read func() (*evidence.Workload, error)) (*evidence.Workload, error) {
+func (w *workloadReader) get(cluster workloadKey, now func() time.Time, read func() (*evidence.Workload, error)) (*evidence.Workload, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	maps.DeleteFunc(w.recent, func(_ types.UID, r workloadResult) bool { return !now().Before(r.expires) })
+	maps.DeleteFunc(w.recent, func(_ workloadKey, r workloadResult) bool { return !now().Before(r.expires) })
 	if r, found := w.recent[cluster]; found {
 		return r.workload, r.err
 	}
@@ -62,7 +68,7 @@ func (w *workloadReader) get(cluster types.UID, now func() time.Time, read func(
 		r.expires = now().Add(workloadErrorTTL)
 	}
 	if w.recent == nil {
-		w.recent = map[types.UID]workloadResult{}
+		w.recent = map[workloadKey]workloadResult{}
 	}
 	w.recent[cluster] = r
 	return workload, err

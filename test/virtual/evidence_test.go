@@ -10,9 +10,11 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -290,4 +292,18 @@ func TestAHeldPoolContinuesWhileTheLastHooksArePending(t *testing.T) {
 	f.await(time.Hour, "eu", "^Holding Frozen")
 	f.Delete(freeze)
 	f.wantUpgradedOnce()
+}
+
+func TestAResultFromBeforeANodeGroupFinishedDoesNotContradictIt(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{1}})
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+	f.RefreshTime, f.RestartTime = time.Millisecond, time.Millisecond
+	f.OnChange = func(_, after client.Object) {
+		if cu, is := after.(*fleetv1.ClusterUpgrade); is && cu.Status.Reason == policy.ReasonNotVerified {
+			t.Errorf("it is not verified: %s", cu.Status.Message)
+		}
+	}
+	f.apply(inPlace())
+	f.wantSuccess()
 }
