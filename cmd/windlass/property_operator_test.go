@@ -77,7 +77,7 @@ func (f *randomFleet) awaitWays() []string {
 }
 
 // waitsForBrokenCluster returns a rollout that waits for the recovery of a cluster which another rollout has given an image that never
-// boots. Somebody could repair that cluster, so the wait needs no action.
+// boots. Its owner can repair that cluster, so the wait requires no action.
 func (f *randomFleet) waitsForBrokenCluster() *fleetv1.Rollout {
 	for _, ro := range f.unfinished() {
 		w := ro.Status.Waiting

@@ -6,7 +6,7 @@
 // node group.
 //
 // They send a refresh that failed again within 50 to 100 ms, for as long as the request stands. So a request is taken back
-// as soon as its failure is seen; a refresh that they have sent meanwhile goes on, and is followed to its end. So is one for which k8sd
+// as soon as its failure is seen. The engine tracks a refresh that was sent in the meantime until it finishes, and also one that k8sd
 // answers only after its request was revoked.
 package provider
 

@@ -72,7 +72,7 @@ func (e *Env) takeTimeout(server string, w Write) (WriteTimeout, bool) {
 	return t, true
 }
 
-// timeOut carries out a write whose result nobody receives.
+// timeOut simulates a write that returns a timeout to its client.
 func (e *Env) timeOut(t WriteTimeout, do func()) error {
 	switch {
 	case t.Dropped:
