@@ -83,6 +83,10 @@ type NodeGroup struct {
 type Summary struct {
 	// Versions counts the kubelets of a MachinePool. A control plane counts as one.
 	Versions map[string]int32
+	// Busy is NodeGroup.Pending of a control plane. Other modules can reach it through member.Owner.
+	//
+	// Deprecated: Use NodeGroup.Pending.
+	Busy string
 	// Unverifiable says why no upgrade of the group could be verified; empty if one can.
 	Unverifiable string
 	// Oldest is when the oldest machine of a control plane was created; zero if it has none.
