@@ -166,7 +166,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 	for _, o := range in.Owners {
 		p := fleetv1.OwnerProgress{
 			Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
-			GrantedAt: owners[o.ID()].GrantedAt, ClearedAt: owners[o.ID()].ClearedAt,
+			GrantedAt: owners[o.ID()].GrantedAt, ClearedAt: owners[o.ID()].ClearedAt, TemplateSince: owners[o.ID()].TemplateSince,
 			PreviousRelease: previous[o.ID()].PreviousRelease, Evidence: in.Evidence[o.ID()],
 		}
 		delete(previous, o.ID())
@@ -209,7 +209,10 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 func recordGrant(p *fleetv1.OwnerProgress, o cluster.Owner, step cluster.Step, at metav1.Time) {
 	switch {
 	case step.Action == cluster.GrantOwner && step.Owner == o.ID():
-		p.GrantedAt = &at
+		p.GrantedAt, p.TemplateSince = &at, fleetv1.WholeSeconds(o.Replacement.TemplateSince)
+		if o.Replacement.ChangesTemplate {
+			p.TemplateSince = &at
+		}
 		if o.RefreshAgain {
 			p.ClearedAt = &at // no machine has a release any more
 		}

@@ -14,7 +14,7 @@ import (
 // and cannot read from the cluster.
 func OnlyProgress(before, after fleetv1.ClusterUpgradeStatus) bool {
 	sameReleases := func(a, b fleetv1.OwnerProgress) bool {
-		return a.PreviousRelease == b.PreviousRelease && a.ClearedAt.Equal(b.ClearedAt)
+		return a.PreviousRelease == b.PreviousRelease && a.ClearedAt.Equal(b.ClearedAt) && a.TemplateSince.Equal(b.TemplateSince)
 	}
 	return goesWell(before) && goesWell(after) && before.ObservedGeneration == after.ObservedGeneration &&
 		before.StartedAt.Equal(after.StartedAt) && before.LastError == after.LastError && after.Attempts <= max(1, before.Attempts) &&
@@ -39,7 +39,7 @@ func Refused(before, after fleetv1.ClusterUpgradeStatus) fleetv1.ClusterUpgradeS
 	after.Rewrites, after.Owners = min(before.Rewrites, after.Rewrites), slices.Clone(after.Owners)
 	for _, was := range before.Owners {
 		if i := slices.IndexFunc(after.Owners, func(o fleetv1.OwnerProgress) bool { return o.Kind == was.Kind && o.Name == was.Name }); i >= 0 {
-			after.Owners[i].GrantedAt = was.GrantedAt
+			after.Owners[i].GrantedAt, after.Owners[i].TemplateSince = was.GrantedAt, was.TemplateSince
 		}
 	}
 	return after

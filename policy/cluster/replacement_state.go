@@ -51,6 +51,10 @@ type GroupReplacement struct {
 	RollsOut, ChangesVersion bool
 	// Idle means that Cluster API would replace no machine of it without a hold.
 	Idle bool
+	// ChangesTemplate means that the next write changes the machine template of a control plane.
+	ChangesTemplate bool
+	// TemplateSince is the earliest time at which a control plane can have got the template of the target; zero if it keeps its template.
+	TemplateSince time.Time
 	// Gap is set for a pool with maxSurge 0.
 	Gap Gap
 	// HoldMustStay means that its hold must not be removed, since the Cluster is paused.

@@ -945,6 +945,12 @@ spec:
                         status.machines.
                       maxLength: 512
                       type: string
+                    templateSince:
+                      description: |-
+                        templateSince is the earliest time at which a control plane can have got the machine template of the target. Older machines are
+                        outdated, unless their provider reports otherwise.
+                      format: date-time
+                      type: string
                     total:
                       description: total machines.
                       format: int32

@@ -200,6 +200,10 @@ type OwnerProgress struct {
 	// grantedAt is when its upgrade was last requested.
 	// +optional
 	GrantedAt *metav1.Time `json:"grantedAt,omitempty"`
+	// templateSince is the earliest time at which a control plane can have got the machine template of the target. Older machines are
+	// outdated, unless their provider reports otherwise.
+	// +optional
+	TemplateSince *metav1.Time `json:"templateSince,omitempty"`
 	// phase of the node group, with the values of a ClusterUpgrade's phase.
 	// +optional
 	Phase UpgradePhase `json:"phase,omitempty"`

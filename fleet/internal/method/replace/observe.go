@@ -168,10 +168,23 @@ func (g group) specFits() bool {
 // clockSkew is how far the clock of a management cluster may be behind that of the hub.
 const clockSkew = time.Minute
 
-// predatesTemplate reports whether a control plane machine was created before this upgrade changed its template. Not all providers
+// predatesTemplate reports whether a control plane machine was created before its template was changed. Not all providers
 // report which machines are outdated.
 func (g group) predatesTemplate(created time.Time) bool {
-	return g.ControlPlane && g.planned.PreviousTemplate != "" && !created.IsZero() && created.Add(clockSkew).Before(g.observed.GrantedAt)
+	return !created.IsZero() && created.Add(clockSkew).Before(g.templateSince())
+}
+
+// templateSince is the value of GroupReplacement.TemplateSince. If another client has set the template, it did so after the planning.
+func (g group) templateSince() time.Time {
+	switch stored := g.upgrade.Progress(g.observed).TemplateSince; {
+	case stored != nil:
+		return stored.Time
+	case !g.ControlPlane || g.planned.PreviousTemplate == "" || g.newTemplate().Name != "":
+		return time.Time{}
+	case !g.observed.GrantedAt.IsZero(): // by a release that did not store templateSince
+		return g.observed.GrantedAt
+	}
+	return g.upgrade.Object.CreationTimestamp.Time
 }
 
 // imageWritten reports whether the group has the ClusterClass or the machine template of the target.
@@ -212,6 +225,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	r := cluster.GroupReplacement{
 		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
 		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(),
+		ChangesTemplate: g.ControlPlane && g.newTemplate().Name != "", TemplateSince: g.templateSince(),
 	}
 	if g.Summary != nil {
 		r.RollsOut, r.ChangesVersion, r.Stalled = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0, g.Summary.Stalled
