@@ -81,7 +81,7 @@ type TopologyStatus struct {
 // Cluster API 1.12 on, that has no reason of its own.
 func (s TopologyStatus) BlockingHook() string {
 	for line := range strings.Lines(s.Message) {
-		if strings.Contains(line, "blocking") {
+		if strings.Contains(line, "hooks are blocking") || strings.Contains(line, `" is blocking`) {
 			return strings.TrimSuffix(strings.Trim(line, " *\n"), ".")
 		}
 	}
