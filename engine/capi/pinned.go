@@ -12,13 +12,15 @@ import (
 
 // pinningFields are the fields, by kind, that take precedence over the version of a node group or conflict with it.
 var pinningFields = map[string][]string{
-	"CK8sControlPlane":        {"spec.spec.channel", "spec.spec.revision", "spec.spec.localPath"},
-	"CK8sConfigTemplate":      {"spec.template.spec.channel", "spec.template.spec.revision", "spec.template.spec.localPath"},
+	"CK8sControlPlane":        {"spec.spec.channel", "spec.spec.revision", "spec.spec.localPath", "spec.spec.version"},
+	"CK8sConfigTemplate":      {"spec.template.spec.channel", "spec.template.spec.revision", "spec.template.spec.localPath", "spec.template.spec.version"},
 	"K0sControlPlane":         {"spec.k0sConfigSpec.downloadURL"},
 	"K0sWorkerConfigTemplate": {"spec.template.spec.version", "spec.template.spec.downloadURL"},
 	"K0sWorkerConfig":         {"spec.version", "spec.downloadURL"},
+	"KThreesControlPlane":     {"spec.kthreesConfigSpec.version"},
 	"KThreesConfigTemplate":   {"spec.template.spec.version"},
 	"KThreesConfig":           {"spec.version"},
+	"AWSManagedMachinePool":   {"spec.amiVersion", "spec.awsLaunchTemplate.ami.id"},
 	"GCPManagedControlPlane":  {"spec.controlPlaneVersion"},
 }
 

@@ -253,9 +253,13 @@ func (o object) deletion(deleted bool) string {
 
 // specUpToDate reads a machine's condition UpToDate. Since v1.12 Cluster API sets it to False with the reason
 // Updating if the node's version differs from spec.version. The owner then reports RollingOut but replaces nothing.
+// k0s sets it to True before an update by an extension has finished.
 func (o object) specUpToDate() Status {
+	if o.condition("Updating") == True || o.has("metadata", "annotations", "in-place-updates.internal.cluster.x-k8s.io/update-in-progress") {
+		return False
+	}
 	s, reason := o.conditionAndReason("UpToDate")
-	if s == False && reason == reasonUpdating && o.condition("Updating") != True {
+	if s == False && reason == reasonUpdating {
 		return True
 	}
 	return s

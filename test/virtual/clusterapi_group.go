@@ -220,6 +220,9 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 	if providerModels[g.object.GetKind()].silent {
 		conditions = nil
 	}
+	if node.Kubelet != "" {
+		status["phase"] = "Provisioned"
+	}
 	if node.Kubelet != "" && g.object.GetKind() != K0s {
 		if !g.outdated(m) && node.Kubelet != text(m, "spec", "version") {
 			upToDate["status"], upToDate["reason"] = "False", "Updating"

@@ -104,6 +104,10 @@ func signals(p capi.Provider, kind, old string) map[string]func(*fixture) {
 	} else {
 		all["kubelet of the control plane"], all["Node of the control plane"] = of("Machine", "eu-cp", kubelet(old)), inWorkload("eu-cp-2")
 	}
+	if kind == virtual.K0s {
+		all["update by an extension"] = of("Machine", "eu-cp", withCondition("Updating", "True", "", ""))
+		all["controller not provisioned"] = of("Machine", "eu-cp", withField("phase", "Provisioning"))
+	}
 	if p.Build.First != "" && !p.Build.Optional {
 		all["build of a worker"] = of("Machine", "eu-md", kubelet("v1.34.0"+p.Build.First))
 		all["build of the control plane"] = of("Machine", "eu-cp", kubelet("v1.34.0"+p.Build.First))

@@ -116,6 +116,8 @@ func (g *group) controlPlaneStatus(status fields) {
 	switch kind {
 	case GKE, EKS:
 		reported = strings.TrimPrefix(reported, "v")
+	case Talos:
+		status["conditions"] = []any{condition("MachinesSpecUpToDate", len(old) == 0, "", "")}
 	case K3s: // it omits the counter at zero
 		status["conditions"] = []any{condition("MachinesSpecUpToDate", len(old) == 0, "", "")}
 		if len(current) > 0 {

@@ -59,6 +59,7 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 			a.add(&w, &list.Items[i])
 		}
 	}
+	w.correctStatus(&cp)
 	if cp.Name != "" && w.hasNoNodes(cp) {
 		w.summarizeControlPlane(cp)
 	} else if cp.Name != "" {
@@ -94,10 +95,10 @@ func pendingControlPlane(cp capi.ControlPlane) string {
 }
 
 // markOutdated applies the counter of a control plane to machines that do not report whether they are up to date, as with k3s. The
-// oldest are replaced first. k3s omits the counter while it is zero.
+// oldest are replaced first. k3s omits the counter while it is zero, and Talos has none.
 func (w *ClusterState) markOutdated(cp capi.ControlPlane) {
 	outdated := cp.StatusReplicas - ptr.Deref(cp.UpToDateReplicas, 0)
-	if cp.UpToDateReplicas == nil && cp.SpecUpToDate != capi.False {
+	if cp.UpToDateReplicas == nil && (cp.SpecUpToDate != capi.False || w.Provider().Name == "Talos") {
 		return
 	}
 	var own []*capi.Machine

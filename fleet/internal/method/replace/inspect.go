@@ -82,8 +82,10 @@ func cannotWork(ctx context.Context, u method.Upgrade, outdated []group) (string
 		}
 	}
 	for _, g := range outdated {
-		if why, err := g.ignoresVersion(ctx); err != nil || why != "" {
-			return why, err
+		for _, check := range [...]func(context.Context) (string, error){g.ignoresVersion, g.hazard} {
+			if why, err := check(ctx); err != nil || why != "" {
+				return why, err
+			}
 		}
 	}
 	if cause := neverFinishes(&u.State); cause != "" && !outdated[0].versionWritten() {
