@@ -522,10 +522,11 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      by, bypass, clusters, reason, reference, rollout, until, verb"'
+      by, bypass, clusters, countAsVerified, reason, reference, rollout, until, verb"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["by", "bypass", "clusters", "reason",
-      "reference", "rollout", "until", "verb"]), "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["by", "bypass", "clusters", "countAsVerified",
+      "reason", "reference", "rollout", "until", "verb"]), "\"" + k + "\"").join(",
+      ")
     name: spec
 ---
 apiVersion: admissionregistration.k8s.io/v1

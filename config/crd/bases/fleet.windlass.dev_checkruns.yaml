@@ -48,7 +48,7 @@ spec:
       openAPIV3Schema:
         description: |-
           CheckRun is one run of a Check and its result. The hub creates it before it evaluates anything, and deletes it when the rollout has
-          ended. Deleting it earlier runs the check again.
+          ended, unless it has a baseline that is still needed. Deleting it earlier runs the check again.
         properties:
           apiVersion:
             description: |-
@@ -136,6 +136,11 @@ spec:
                 description: recordsBaseline is true if the run only records the state
                   with which builtin Workloads compares later.
                 type: boolean
+              revision:
+                description: revision is the number of the Check's revision in the
+                  status of the Rollout. No other content is evaluated.
+                format: int32
+                type: integer
               rollout:
                 description: rollout that the run belongs to.
                 properties:
@@ -224,9 +229,40 @@ spec:
                     x-kubernetes-list-type: atomic
                   newest:
                     description: newest is the creation time of the newest workload.
-                      Later ones are not judged.
+                      Later ones count only if they have the name of one in workloads.
                     format: date-time
                     type: string
+                  workloads:
+                    description: workloads have the Pods of each workload. Beyond
+                      3,000, fully available Deployments and StatefulSets are left
+                      out.
+                    items:
+                      description: WorkloadPods counts the Pods of a Deployment, StatefulSet
+                        or DaemonSet.
+                      properties:
+                        available:
+                          description: available Pods.
+                          format: int32
+                          type: integer
+                        desired:
+                          description: desired Pods.
+                          format: int32
+                          type: integer
+                        kind:
+                          description: kind of the workload.
+                          maxLength: 16
+                          type: string
+                        name:
+                          description: name as <namespace>/<name>.
+                          maxLength: 320
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    maxItems: 3000
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               done:
                 description: done is true if the result is final.

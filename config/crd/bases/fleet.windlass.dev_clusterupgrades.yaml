@@ -395,6 +395,10 @@ spec:
                     maxLength: 128
                     type: string
                 type: object
+              recheck:
+                description: recheck is true if the cluster was at the target at planning,
+                  and had not passed the checks after its last upgrade.
+                type: boolean
               retries:
                 description: retries counts the Retry actions for the cluster. Each
                   one resets its attempts.

@@ -115,6 +115,11 @@ spec:
                 x-kubernetes-validations:
                 - message: 'spec.clusters: must not be empty, for example [mgmt-a/shop/eu-1]'
                   rule: size(self) > 0
+              countAsVerified:
+                description: |-
+                  countAsVerified lets the version count as verified for follow.after, although this action overrides checks that have not passed.
+                  Approvers of later policies see that. Only with Promote, Skip and UpgradeNow.
+                type: boolean
               reason:
                 description: reason is shown to other users.
                 maxLength: 1024
@@ -202,18 +207,25 @@ spec:
               message: 'spec.bypass: can only be set with UpgradeNow'
               reason: FieldValueForbidden
               rule: '!has(self.verb) || self.verb == ''UpgradeNow'' || !has(self.bypass)'
+            - fieldPath: .countAsVerified
+              message: 'spec.countAsVerified: can only be set with Promote, Skip and
+                UpgradeNow'
+              reason: FieldValueForbidden
+              rule: '!has(self.verb) || self.verb in [''Promote'', ''Skip'', ''UpgradeNow'']
+                || !has(self.countAsVerified)'
             - message: a RolloutAction cannot be changed, since it is applied once;
                 create another one
-              rule: has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout)
-                || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb)
-                && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters)
-                == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters
-                == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until)
-                || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass)
-                && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by)
-                == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) &&
-                has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason
-                == oldSelf.reason) && has(self.reference) == has(oldSelf.reference)
+              rule: (has(self.countAsVerified) && self.countAsVerified) == (has(oldSelf.countAsVerified)
+                && oldSelf.countAsVerified) && has(self.rollout) == has(oldSelf.rollout)
+                && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb)
+                == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb)
+                && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters)
+                || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until)
+                && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass)
+                == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass)
+                && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by ==
+                oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason)
+                || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference)
                 && (!has(self.reference) || self.reference == oldSelf.reference)
           status:
             description: status is the result. It is absent until the action is carried

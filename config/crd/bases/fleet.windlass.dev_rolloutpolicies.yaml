@@ -1550,6 +1550,32 @@ spec:
                 description: target as the annotations carry it, such as channel=1.33-classic/stable.
                 maxLength: 330
                 type: string
+              unverified:
+                description: unverified lists the last versions whose rollout succeeded
+                  only because checks were overridden. They do not count for follow.after.
+                items:
+                  description: VerifiedVersion is a version whose Rollout has succeeded
+                    and has upgraded a cluster.
+                  properties:
+                    at:
+                      description: at is when the Rollout ended.
+                      format: date-time
+                      type: string
+                    caveat:
+                      description: caveat names a check that did not pass.
+                      maxLength: 512
+                      type: string
+                    version:
+                      description: version, such as v1.34.2.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - at
+                  - version
+                  type: object
+                maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
               verified:
                 description: verified are the last versions that its Rollouts have
                   verified, for policies that follow this one.
@@ -1560,6 +1586,10 @@ spec:
                     at:
                       description: at is when the Rollout ended.
                       format: date-time
+                      type: string
+                    caveat:
+                      description: caveat names a check that did not pass.
+                      maxLength: 512
                       type: string
                     version:
                       description: version, such as v1.34.2.

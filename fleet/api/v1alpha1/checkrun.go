@@ -6,7 +6,7 @@ package v1alpha1
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // CheckRun is one run of a Check and its result. The hub creates it before it evaluates anything, and deletes it when the rollout has
-// ended. Deleting it earlier runs the check again.
+// ended, unless it has a baseline that is still needed. Deleting it earlier runs the check again.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -53,6 +53,9 @@ type CheckRunSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Check string `json:"check,omitempty"`
+	// revision is the number of the Check's revision in the status of the Rollout. No other content is evaluated.
+	// +optional
+	Revision int32 `json:"revision,omitempty"`
 	// builtin runs a built-in check without a Check object.
 	// +optional
 	Builtin Builtin `json:"builtin,omitempty"`
@@ -122,6 +125,8 @@ const (
 	MaxFindings = 20
 	// MaxBaselineExceptions is the number of unavailable workloads and cordoned nodes that a baseline can hold.
 	MaxBaselineExceptions = 2000
+	// MaxBaselineWorkloads is the number of workloads that a baseline lists.
+	MaxBaselineWorkloads = 3000
 	// MaxAPIServers is the number of API server processes whose counters a run remembers.
 	MaxAPIServers = 5
 )
@@ -209,9 +214,9 @@ type CheckJob struct {
 	Created bool `json:"created,omitempty"`
 }
 
-// Baseline is the state of a workload cluster before its upgrade.
+// Baseline is the last good state of a workload cluster before its upgrade.
 type Baseline struct {
-	// newest is the creation time of the newest workload. Later ones are not judged.
+	// newest is the creation time of the newest workload. Later ones count only if they have the name of one in workloads.
 	// +optional
 	Newest *metav1.Time `json:"newest,omitempty"`
 	// exceptions are hashes of the workloads that were unavailable and of the nodes that were cordoned.
@@ -220,6 +225,29 @@ type Baseline struct {
 	// +kubebuilder:validation:MaxItems=2000
 	// +kubebuilder:validation:items:MaxLength=16
 	Exceptions []string `json:"exceptions,omitempty"`
+	// workloads have the Pods of each workload. Beyond 3,000, fully available Deployments and StatefulSets are left out.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=3000
+	Workloads []WorkloadPods `json:"workloads,omitempty"`
+}
+
+// WorkloadPods counts the Pods of a Deployment, StatefulSet or DaemonSet.
+type WorkloadPods struct {
+	// kind of the workload.
+	// +required
+	// +kubebuilder:validation:MaxLength=16
+	Kind string `json:"kind"`
+	// name as <namespace>/<name>.
+	// +required
+	// +kubebuilder:validation:MaxLength=320
+	Name string `json:"name"`
+	// available Pods.
+	// +optional
+	Available int32 `json:"available,omitempty"`
+	// desired Pods.
+	// +optional
+	Desired int32 `json:"desired,omitempty"`
 }
 
 // APIServerSample counts the writes to removed APIs in one API server process.

@@ -140,6 +140,9 @@ type ClusterUpgradeSpec struct {
 	// canary: it is one of the canaries.
 	// +required
 	Canary bool `json:"canary"`
+	// recheck is true if the cluster was at the target at planning, and had not passed the checks after its last upgrade.
+	// +optional
+	Recheck bool `json:"recheck,omitempty"`
 	// position in the plan, from 0.
 	// +required
 	// +kubebuilder:validation:Minimum=0

@@ -270,6 +270,13 @@ type RolloutStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	Checks []PolicyCheck `json:"checks,omitempty"`
+	// checkHistory lists the edits and failures of the checks.
+	// +optional
+	CheckHistory CheckHistory `json:"checkHistory,omitempty,omitzero"`
+	// caveat is set if the policy in follow.after has verified the version although a check did not pass.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Caveat string `json:"caveat,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

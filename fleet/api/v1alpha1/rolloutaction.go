@@ -97,7 +97,8 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Retry', 'Skip', 'UpgradeNow'] || !has(self.clusters)`,message="spec.clusters: can only be set with Retry, Skip and UpgradeNow: other verbs apply to the whole rollout",fieldPath=".clusters",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.until)`,message="spec.until: can only be set with UpgradeNow",fieldPath=".until",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.bypass)`,message="spec.bypass: can only be set with UpgradeNow",fieldPath=".bypass",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="a RolloutAction cannot be changed, since it is applied once; create another one"
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Promote', 'Skip', 'UpgradeNow'] || !has(self.countAsVerified)`,message="spec.countAsVerified: can only be set with Promote, Skip and UpgradeNow",fieldPath=".countAsVerified",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`(has(self.countAsVerified) && self.countAsVerified) == (has(oldSelf.countAsVerified) && oldSelf.countAsVerified) && has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="a RolloutAction cannot be changed, since it is applied once; create another one"
 type RolloutActionSpec struct {
 	// rollout is the name of the Rollout, in this namespace.
 	// +optional
@@ -131,6 +132,10 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:MaxItems=4
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.bypass: must not be empty, for example [Calendar]; omit it to bypass nothing"
 	Bypass []Bypass `json:"bypass,omitempty"`
+	// countAsVerified lets the version count as verified for follow.after, although this action overrides checks that have not passed.
+	// Approvers of later policies see that. Only with Promote, Skip and UpgradeNow.
+	// +optional
+	CountAsVerified bool `json:"countAsVerified,omitempty"`
 	// reason is shown to other users.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

@@ -62,6 +62,11 @@ type RolloutPolicyStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=60
 	Verified []VerifiedVersion `json:"verified,omitempty"`
+	// unverified lists the last versions whose rollout succeeded only because checks were overridden. They do not count for follow.after.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Unverified []VerifiedVersion `json:"unverified,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

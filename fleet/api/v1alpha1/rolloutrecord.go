@@ -175,6 +175,13 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Freezes []RecordedFreeze `json:"freezes,omitempty"`
+	// checkHistory lists the edits and failures of the checks.
+	// +optional
+	CheckHistory CheckHistory `json:"checkHistory,omitempty,omitzero"`
+	// caveat is set if the policy in follow.after has verified the version although a check did not pass.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Caveat string `json:"caveat,omitempty"`
 	// clusters in plan order. Clusters that were at the target already are only counted, in plan.
 	// +optional
 	// +listType=atomic

@@ -105,6 +105,10 @@ type VerifiedVersion struct {
 	// at is when the Rollout ended.
 	// +required
 	At metav1.Time `json:"at"`
+	// caveat names a check that did not pass.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Caveat string `json:"caveat,omitempty"`
 }
 
 // IneligibleClusters are selected clusters to which no version of a policy can be applied.

@@ -477,6 +477,131 @@ spec:
                 maxItems: 20
                 type: array
                 x-kubernetes-list-type: atomic
+              caveat:
+                description: caveat is set if the policy in follow.after has verified
+                  the version although a check did not pass.
+                maxLength: 512
+                type: string
+              checkHistory:
+                description: checkHistory lists the edits and failures of the checks.
+                properties:
+                  editCount:
+                    description: editCount counts all edits since the plan was committed.
+                    format: int32
+                    type: integer
+                  edits:
+                    description: edits are the last 100 of them.
+                    items:
+                      description: CheckEdit is a change of a Check, or of its use
+                        in the policy.
+                      properties:
+                        check:
+                          description: check is the name of the Check.
+                          maxLength: 63
+                          type: string
+                        message:
+                          description: message describes the change.
+                          maxLength: 512
+                          type: string
+                        time:
+                          description: time at which the hub saw it.
+                          format: date-time
+                          type: string
+                      required:
+                      - check
+                      - time
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  failures:
+                    description: failures are up to 100 occasions on which a check
+                      did not pass. Those after an upgrade that no pass has followed
+                      take precedence.
+                    items:
+                      description: CheckFailure is an occasion on which a check failed,
+                        had no data, or was bypassed.
+                      properties:
+                        acceptedBy:
+                          description: acceptedBy is the author of an action with
+                            countAsVerified that has overridden it.
+                          maxLength: 256
+                          type: string
+                        at:
+                          description: at is its point.
+                          maxLength: 16
+                          type: string
+                        cluster:
+                          description: cluster as <management cluster>/<namespace>/<name>.
+                            It is absent for a whole wave.
+                          maxLength: 360
+                          type: string
+                        message:
+                          description: message has the value or the cause.
+                          maxLength: 160
+                          type: string
+                        name:
+                          description: name of the Check.
+                          maxLength: 63
+                          type: string
+                        passedLater:
+                          description: passedLater is true once the check has passed
+                            in that cluster.
+                          type: boolean
+                        result:
+                          description: result is Passed, Failed or Unknown.
+                          enum:
+                          - Passed
+                          - Failed
+                          - Unknown
+                          type: string
+                        time:
+                          description: time of the first evaluation with this result,
+                            or of the action.
+                          format: date-time
+                          type: string
+                      required:
+                      - at
+                      - name
+                      - result
+                      - time
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  revisions:
+                    description: revisions identify the current content of each Check
+                      of the rollout.
+                    items:
+                      description: CheckRevision identifies the content of a Check
+                        during a rollout.
+                      properties:
+                        check:
+                          description: check is the name of the Check.
+                          maxLength: 63
+                          type: string
+                        generation:
+                          description: generation of the Check. It is absent while
+                            the Check does not exist.
+                          format: int64
+                          type: integer
+                        hash:
+                          description: hash of the spec that it last had.
+                          maxLength: 64
+                          type: string
+                        number:
+                          description: number increases with each change, also with
+                            one that restores earlier content. Only runs of this revision
+                            count.
+                          format: int32
+                          type: integer
+                      required:
+                      - check
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               checks:
                 description: checks are those of the policy. They stay when it is
                   deleted or gets another target.
