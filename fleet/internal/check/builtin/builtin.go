@@ -26,6 +26,10 @@ type Request struct {
 	Spec fleetv1.CheckRunSpec
 	// Baseline is the state before the upgrade. Without one, Workloads requires every workload to be available.
 	Baseline *fleetv1.Baseline
+	// Unchecked means that an earlier upgrade may have damaged the cluster, so that a new baseline must not be worse than Baseline.
+	Unchecked bool
+	// Passing means that the previous evaluation has passed.
+	Passing bool
 	// APIServers are the samples of the previous evaluation.
 	APIServers []fleetv1.APIServerSample
 	Now        time.Time

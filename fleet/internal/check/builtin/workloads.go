@@ -16,13 +16,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -30,8 +30,13 @@ import (
 type subject struct {
 	fleetv1.Finding
 
-	// created is set only for workloads.
-	created time.Time
+	// The other fields are set only for workloads.
+	pods      fleetv1.WorkloadPods
+	created   time.Time
+	namespace string
+	selector  *metav1.LabelSelector
+	// starting counts the Pods that count as available for now.
+	starting int32
 }
 
 func (s subject) hash() string {
@@ -48,40 +53,20 @@ func workloads(ctx context.Context, c *Cluster, r Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if subjects = append(subjects, nodes...); r.Spec.RecordsBaseline {
-		return baselineOf(subjects)
+	subjects = append(subjects, nodes...)
+	before := newBaseline(r.Baseline, subjects)
+	if r.Spec.RecordsBaseline {
+		return before.next(subjects, r.Unchecked)
 	}
-	return compare(subjects, r.Baseline), nil
-}
-
-func baselineOf(subjects []subject) (Result, error) {
-	b, newest := &fleetv1.Baseline{}, time.Time{}
-	for _, s := range subjects {
-		if newest = policy.Later(newest, s.created); s.Problem != "" {
-			b.Exceptions = append(b.Exceptions, s.hash())
+	for i, s := range subjects {
+		// Only a soak that has passed tolerates new Pods. Directly after an upgrade all are new.
+		if r.Spec.At == fleetv1.Soak && r.Passing && s.pods.Available > 0 && before.regression(s) != "" {
+			if subjects[i].starting, err = startingPods(ctx, c, s, r.Now); err != nil {
+				return Result{}, err
+			}
 		}
 	}
-	if len(b.Exceptions) > fleetv1.MaxBaselineExceptions {
-		return Result{}, fmt.Errorf("%d workloads and nodes are unavailable, and at most %d can be recorded", len(b.Exceptions), fleetv1.MaxBaselineExceptions)
-	}
-	result := NewResult(fleetv1.CheckPassed, "recorded the state before the upgrade, with %s", text.Count(len(b.Exceptions), "existing problem"))
-	b.Newest, result.Baseline = fleetv1.WholeSeconds(newest), b
-	return result, nil
-}
-
-func compare(subjects []subject, b *fleetv1.Baseline) Result {
-	var findings []fleetv1.Finding
-	available := 0
-	for _, s := range subjects {
-		switch {
-		case b != nil && (s.created.After(fleetv1.Instant(b.Newest)) || slices.Contains(b.Exceptions, s.hash())):
-		case s.Problem != "":
-			findings = append(findings, s.Finding)
-		case !s.created.IsZero():
-			available++
-		}
-	}
-	return Judge(findings, text.Count(available, "workload")+" available")
+	return before.compare(subjects), nil
 }
 
 func readWorkloads(ctx context.Context, c client.Reader) ([]subject, error) {
@@ -90,30 +75,64 @@ func readWorkloads(ctx context.Context, c client.Reader) ([]subject, error) {
 		enough := d.Status.AvailableReplicas > 0 && slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
 			return c.Type == appsv1.DeploymentAvailable && c.Status == corev1.ConditionTrue
 		})
-		return workload("Deployment", d, d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1), enough)
+		return workload("Deployment", d, d.Spec.Selector, d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1), enough)
 	})
 	if err != nil {
 		return nil, err
 	}
 	sets, err := all(ctx, c, &appsv1.StatefulSetList{}, func(s *appsv1.StatefulSet) subject {
-		return workload("StatefulSet", s, s.Status.AvailableReplicas, ptr.Deref(s.Spec.Replicas, 1), false)
+		return workload("StatefulSet", s, s.Spec.Selector, s.Status.AvailableReplicas, ptr.Deref(s.Spec.Replicas, 1), false)
 	})
 	if err != nil {
 		return nil, err
 	}
 	daemons, err := all(ctx, c, &appsv1.DaemonSetList{}, func(d *appsv1.DaemonSet) subject {
-		return workload("DaemonSet", d, d.Status.NumberAvailable, d.Status.DesiredNumberScheduled, false)
+		return workload(daemonSet, d, d.Spec.Selector, d.Status.NumberAvailable, d.Status.DesiredNumberScheduled, false)
 	})
-	return slices.Concat(deployments, sets, daemons), err
+	return slices.DeleteFunc(slices.Concat(daemons, sets, deployments), func(s subject) bool { return s.Object == "" }), err
 }
 
-func workload(kind string, o client.Object, available, desired int32, enough bool) subject {
-	s := subject{fleetv1.Finding{Object: Name(kind, o)}, o.GetCreationTimestamp().Time}
-	if available < desired && !enough && o.GetDeletionTimestamp().IsZero() {
+// workload returns the zero value for one that is being deleted.
+func workload(kind string, o client.Object, selector *metav1.LabelSelector, available, desired int32, enough bool) subject {
+	if !o.GetDeletionTimestamp().IsZero() {
+		return subject{}
+	}
+	s := subject{
+		Finding: fleetv1.Finding{
+			Object: Name(kind, o), Fix: fmt.Sprintf("find the cause with kubectl -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
+		},
+		pods:    fleetv1.WorkloadPods{Kind: kind, Name: client.ObjectKeyFromObject(o).String(), Available: available, Desired: desired},
+		created: o.GetCreationTimestamp().Time, namespace: o.GetNamespace(), selector: selector,
+	}
+	if available < desired && !enough {
 		s.Problem = fmt.Sprintf("has %d of %s available", available, text.Count(desired, "Pod"))
-		s.Fix = fmt.Sprintf("find the cause with kubectl -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName())
 	}
 	return s
+}
+
+// startupTime is how long a new Pod may be unavailable during a soak.
+const startupTime = 5 * time.Minute
+
+// startingPods counts the new Pods of a workload that have not failed, up to a tenth of the desired ones, or one.
+func startingPods(ctx context.Context, c client.Reader, s subject, now time.Time) (n int32, err error) {
+	selector, err := metav1.LabelSelectorAsSelector(s.selector)
+	if err != nil {
+		return 0, fmt.Errorf("reading the selector of %s: %w", s.Object, err)
+	}
+	restarted := func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }
+	err = Each(ctx, c, &corev1.PodList{}, func(p *corev1.Pod) error {
+		failed := p.Status.Phase == corev1.PodFailed || slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), restarted)
+		if now.Sub(p.CreationTimestamp.Time) < startupTime && !failed {
+			n++
+		}
+		return nil
+	}, client.InNamespace(s.namespace), client.MatchingLabelsSelector{Selector: selector})
+	return min(n, max(1, s.pods.Desired/10)), err
+}
+
+// removedByAutoscaler reports whether a taint is that of a node which Cluster Autoscaler or Karpenter is removing.
+func removedByAutoscaler(t corev1.Taint) bool {
+	return t.Key == "ToBeDeletedByClusterAutoscaler" || t.Key == "karpenter.sh/disrupted"
 }
 
 // k8sdUpgrades track the upgrade of the features of Canonical Kubernetes, such as its network, which follows that of the last node.
@@ -123,7 +142,7 @@ func readNodes(ctx context.Context, c client.Reader) ([]subject, error) {
 	versions := map[string]bool{}
 	nodes, err := all(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) (s subject) {
 		versions[n.Status.NodeInfo.KubeletVersion] = true
-		if s.Object = Name("Node", n); n.Spec.Unschedulable {
+		if s.Object = Name("Node", n); n.Spec.Unschedulable && !slices.ContainsFunc(n.Spec.Taints, removedByAutoscaler) {
 			s.Problem, s.Fix = "is cordoned", "kubectl uncordon "+n.Name
 		}
 		return s
