@@ -45,6 +45,9 @@ func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
 		if len(given) >= w.Approvals {
 			why.Message += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", w.MinApprovalsOf, needed)
 		}
+		if f.Caveat != "" {
+			why.Message += "; warning: " + f.Caveat
+		}
 	}
 	return given, why
 }

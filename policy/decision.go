@@ -88,6 +88,8 @@ type WaveState struct {
 	DeadlineStoppedAt time.Time
 	// Closed: it is complete. The caller stores when that was first so.
 	Closed bool
+	// Soaking means that it is closed, and that its soak is not over.
+	Soaking bool
 }
 
 // Missed is an opening that has passed without a start in a wave whose clusters wait.

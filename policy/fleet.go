@@ -66,6 +66,8 @@ type Fleet struct {
 	RequestedBy string
 	// RequesterOptional: approvals count without RequestedBy, as they did when a rollout of storage format 1 was planned.
 	RequesterOptional bool
+	// Caveat is what approvers must know about how an earlier policy has verified the version; usually empty.
+	Caveat string
 	// RequestedBefore are those who requested an earlier version of it. Their approvals do not count either.
 	RequestedBefore []string
 	// Blocked says why its version must not be installed; empty if it may.

@@ -232,7 +232,7 @@ func (s *snapshot) waveState(i int, phase Phase) WaveState {
 		state.Approved = len(state.ApprovedBy)
 	}
 	if i < s.current {
-		state.SoakClock, state.SoakUntil = w.soak.clock, w.soak.until
+		state.SoakClock, state.SoakUntil, state.Soaking = w.soak.clock, w.soak.until, !w.soak.over
 	}
 	if i == s.current && w.Deadline > 0 {
 		clock := w.deadlineClock(s.hours)

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -90,6 +91,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 			c.AtTarget, c.Kubelets = false, nil
 		}
 		c.AtTarget = c.AtTarget && !contradicted[wc.Name]
+		c.Unchecked = unchecked(wc, spec.Checks)
 		if c.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed); !c.AllowSingleControlPlane {
 			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, in.Target))
 		}
@@ -99,6 +101,12 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	in.AbsentNames = absentNames(spec, selected)
 	return in, nil
+}
+
+// unchecked reports whether a cluster has not passed the checks after its last upgrade, and a policy has such checks.
+func unchecked(wc *fleetv1.WorkloadCluster, rules []fleetv1.PolicyCheck) bool {
+	_, marked := wc.Annotations[fleetv1.UncheckedAnnotation]
+	return marked && slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return history.AfterUpgrade(r.At) })
 }
 
 // drains reports whether nodes of a management cluster can be drained. An agent always has the permissions for that.

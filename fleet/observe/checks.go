@@ -27,7 +27,12 @@ type Checks struct {
 	Runs  map[string]*fleetv1.CheckRun
 	// Verified identifies the verified machines of the cluster for which OfUpgrade is called.
 	Verified string
+
+	// passed has the AfterCluster checks that were edited, and have passed in their current revision.
+	passed map[checkOfUpgrade]bool
 }
+
+type checkOfUpgrade struct{ check, upgrade string }
 
 // NewChecks indexes Checks and CheckRuns.
 func NewChecks(ro *fleetv1.Rollout, rules []fleetv1.PolicyCheck, checks []*fleetv1.Check, runs []*fleetv1.CheckRun) Checks {
@@ -38,10 +43,18 @@ func NewChecks(ro *fleetv1.Rollout, rules []fleetv1.PolicyCheck, checks []*fleet
 	for _, check := range checks {
 		c.Specs[check.Name] = &check.Spec
 	}
+	c.passed = map[checkOfUpgrade]bool{}
 	for _, run := range runs {
 		c.Runs[run.Name] = run
+		if s := &run.Spec; s.Revision > 0 && s.At == fleetv1.AfterCluster && run.Status.Result == fleetv1.CheckPassed && s.Revision == c.revision(s.Check) {
+			c.passed[checkOfUpgrade{s.Check, s.ClusterUpgrade}] = true
+		}
 	}
 	return c
+}
+
+func (c Checks) revision(check string) int32 {
+	return c.Rollout.Status.CheckHistory.Revision(check).Number
 }
 
 // CheckRules returns the checks of the policy. A rollout that it has superseded or that has outlived it keeps those that it last had.
@@ -73,6 +86,9 @@ func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.Cluste
 		s.ClusterUpgrade, s.WorkloadCluster, s.Cluster, s.From = cu.Name, cu.Spec.WorkloadCluster.Name, new(cu.Spec.Cluster), cu.Spec.From
 		s.NoDrain = NoDrain(cu)
 	}
+	if n := c.revision(rule.Name); n > 0 && rule.At != fleetv1.Finally { // which decides nothing, and must not run twice
+		run.Spec.Revision, attempt = n, fmt.Sprint(attempt, " revision ", n)
+	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %s", owner, wave, rule.At, rule.Name, attempt))
 	run.Name += fmt.Sprintf("-%x", sum[:5])
 	return run
@@ -102,9 +118,7 @@ func attemptOf(cu *fleetv1.ClusterUpgrade) string {
 // starts and each machine that is verified, so that no earlier result counts (invariant 24). The time of the last progress covers a
 // machine that is verified again, and Verified one that was replaced between two reads.
 func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.CheckRun {
-	u := cu.Spec.Urgent
-	bypassed := u != nil && slices.Contains(u.Bypass, fleetv1.BypassChecks) && cmp.Or(fleetv1.Instant(cu.Status.StartedAt), now).Before(u.Until.Time)
-	if len(c.Rules) == 0 || bypassed {
+	if len(c.Rules) == 0 || bypassesChecks(cu, now) {
 		return nil
 	}
 	var granted time.Time
@@ -125,10 +139,29 @@ func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.
 	return append(runs, c.at(fleetv1.AfterCluster, cu, attempt)...)
 }
 
+func bypassesChecks(cu *fleetv1.ClusterUpgrade, now time.Time) bool {
+	u := cu.Spec.Urgent
+	return u != nil && slices.Contains(u.Bypass, fleetv1.BypassChecks) && cmp.Or(fleetv1.Instant(cu.Status.StartedAt), now).Before(u.Until.Time)
+}
+
+// duringSoak returns the soak runs of a cluster. They include the AfterCluster checks that were edited or added after it had succeeded.
+func (c Checks) duringSoak(cu *fleetv1.ClusterUpgrade) []*fleetv1.CheckRun {
+	attempt := fmt.Sprint(fleetv1.Instant(c.Rollout.Status.ResumedAt).Unix())
+	runs := c.at(fleetv1.Soak, cu, attempt)
+	for _, rule := range c.Rules {
+		outdated := rule.At == fleetv1.AfterCluster && c.revision(rule.Name) > 0 && !c.passed[checkOfUpgrade{rule.Name, cu.Name}]
+		listed := func(run *fleetv1.CheckRun) bool { return run.Spec.Check == rule.Name }
+		if outdated && rule.AppliesTo(cu.Spec.Wave) && !bypassesChecks(cu, fleetv1.Instant(cu.Status.EndedAt)) && !slices.ContainsFunc(runs, listed) {
+			runs = append(runs, c.newRun(fleetv1.PolicyCheck{Name: rule.Name, At: fleetv1.Soak}, cu.Spec.Wave, cu, attempt))
+		}
+	}
+	return runs
+}
+
 // afterEnd returns the runs of a cluster during its soak, which start anew when a halted rollout is resumed, and its Finally runs.
 func (c Checks) afterEnd(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
 	if cu.Status.Phase == fleetv1.UpgradeSucceeded {
-		runs = c.at(fleetv1.Soak, cu, fmt.Sprint(fleetv1.Instant(c.Rollout.Status.ResumedAt).Unix()))
+		runs = c.duringSoak(cu)
 	}
 	if (cu.Status.Starts > 0 || cu.Status.StartedAt != nil) && !cu.TriedAgain() {
 		runs = append(runs, c.at(fleetv1.Finally, cu, attemptOf(cu))...)
@@ -251,6 +284,9 @@ func checkSettings(h Hub) (all []plan.CheckSettings) {
 		s := plan.CheckSettings{Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves}
 		if spec := c.Specs[rule.Name]; spec != nil {
 			s.Hash = plan.ContentHash(spec)
+		}
+		if n := c.revision(rule.Name); n > 0 { // restoring a Check must not restore the approvals from before its edit
+			s.Hash += fmt.Sprint(".", n)
 		}
 		all = append(all, s)
 	}

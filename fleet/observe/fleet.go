@@ -115,6 +115,7 @@ func Fleet(h Hub) policy.Fleet {
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves)
 	b.addChecks(&f)
+	f.Caveat = h.caveat()
 	f.Digest, _ = Terms(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
 	return f

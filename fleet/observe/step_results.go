@@ -8,10 +8,8 @@ import (
 	"fmt"
 	"slices"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // ineligible names the clusters that no Rollout includes or reports.
@@ -39,20 +37,4 @@ func (s Series) ineligible(clusters []plan.Candidate, steps []*step) (messages [
 	}
 	slices.Sort(messages)
 	return messages
-}
-
-// Verified adds to the verified versions of a policy those of its Rollouts that have succeeded and have upgraded a cluster.
-func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
-	verified := slices.Clone(p.Status.Verified)
-	for _, ro := range slices.SortedFunc(slices.Values(rollouts), func(a, b *fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) }) {
-		s, v := &ro.Status, ro.Spec.Target.Version
-		if len(s.Proven) > 0 && version.Newer(s.Proven[0].Version, v) || len(s.Proven) > 0 && version.OnlyMinor(v) {
-			v = s.Proven[0].Version // which its channel has installed
-		}
-		known := slices.ContainsFunc(verified, func(old fleetv1.VerifiedVersion) bool { return old.Version == v })
-		if ro.Spec.Policy.UID == p.UID && s.Phase == fleetv1.RolloutSucceeded && s.EndedAt != nil && s.Done > 0 && !known && !version.OnlyMinor(v) {
-			verified = append(verified, fleetv1.VerifiedVersion{Version: v, At: *s.EndedAt})
-		}
-	}
-	return verified[max(0, len(verified)-fleetv1.MaxVerified):]
 }

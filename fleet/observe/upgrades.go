@@ -57,7 +57,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	for _, w := range p.Waves {
 		for _, placed := range w.Clusters {
 			cu := upgradeOf(h, inv, byID[placed.ID], w.Name)
-			cu.Spec.Canary, cu.Spec.Position = w.Canary, int32(placed.Position)
+			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
 		}

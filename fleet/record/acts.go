@@ -23,6 +23,7 @@ func describe(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutStat
 	r.Policy, r.Target, r.Version = ro.Spec.Policy.Name, observe.Text(ro.Spec.Target), ro.Spec.Target.Version
 	r.Settings, r.Digest, r.Action = s.Settings, s.Digest, ro.Spec.Action
 	r.Phase, r.Plan, r.Waves, r.Actions = s.Phase, s.Plan, s.Waves, s.Actions
+	r.CheckHistory, r.Caveat = s.CheckHistory, s.Caveat
 	r.Done, r.Failed, r.Deferred = s.Done, s.Failed, s.Deferred
 	r.CreatedAt, r.StartedAt, r.EndedAt = instant(ro.CreationTimestamp.Time), s.StartedAt, s.EndedAt
 	if c := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition); c != nil {

@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -81,7 +82,6 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	slices.SortFunc(mine, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
 	})
-	const maxCheckMessage = 160
 	runs := map[string][]*fleetv1.CheckRun{}
 	for _, run := range h.CheckRuns {
 		runs[run.Spec.ClusterUpgrade] = append(runs[run.Spec.ClusterUpgrade], run)
@@ -91,7 +91,7 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 		c := cluster(cu)
 		for _, run := range observe.Latest(h.Rollout.Status.Checks, slices.Concat(runs[cu.Name], runs[""]), cu) {
 			c.Checks = append(c.Checks, fleetv1.RecordedCheck{
-				Name: run.Spec.Check, At: run.Spec.At, Result: run.Status.Result, Message: fleetv1.BoundTo(maxCheckMessage, run.Status.Message),
+				Name: run.Spec.Check, At: run.Spec.At, Result: run.Status.Result, Message: fleetv1.BoundTo(history.MaxMessage, run.Status.Message),
 			})
 		}
 		list = append(list, c)

@@ -28,7 +28,8 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
 		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Steps: d.Steps, Verified: observe.Verified(p, series.Rollouts),
-		Behind: &fleetv1.ClustersBehind{},
+		Unverified: observe.Unverified(p, series.Rollouts),
+		Behind:     &fleetv1.ClustersBehind{},
 	}
 	if f := p.Spec.Target.Follow; f != nil {
 		s.Target = "follow=" + f.Catalog

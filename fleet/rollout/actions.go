@@ -74,7 +74,8 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if refusal != "" {
 		return nil, r.answer(ctx, a, fleetv1.ActionRefused, refusal, now)
 	}
-	o := policy.Act(fleetFor(h, a), policy.Action{
+	f := fleetFor(h, a)
+	o := policy.Act(f, policy.Action{
 		Name: a.Name, Verb: policy.Verb(a.Spec.Verb), Clusters: a.Spec.Clusters,
 	}, now)
 	if o.Refused {
@@ -85,7 +86,11 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if a.Spec.Verb == fleetv1.VerbRestart {
 		o.Message, err = r.createRestarted(ctx, policyOfName(h), h.Rollout.Spec.Target, restartNumber(h, a), a)
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
-		err = r.writeStatus(ctx, h.Rollout, report.Acted(h.Rollout, a, o, now))
+		failures, remark := overrideChecks(h, f, a, o, now)
+		o.Message += remark
+		status := report.Acted(h.Rollout, a, o, now)
+		status.CheckHistory.Failures = failures
+		err = r.writeStatus(ctx, h.Rollout, status)
 	}
 	if taken, is := errors.AsType[*restartedError](err); is {
 		return nil, r.answer(ctx, a, fleetv1.ActionRefused, taken.Error(), now)

@@ -6,11 +6,13 @@ package rollout
 import (
 	"context"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -19,7 +21,7 @@ import (
 
 // readChecks reads Checks and CheckRuns if the rollout has checks.
 func (r *Reconciler) readChecks(ctx context.Context, h *observe.Hub) (err error) {
-	if len(h.CheckRules()) == 0 {
+	if len(h.CheckRules())+len(h.Rollout.Status.Checks) == 0 {
 		return nil
 	}
 	if h.Checks, err = objects.Shared[fleetv1.Check](ctx, r.Hub, h.Rollout.Namespace); err != nil {
@@ -29,15 +31,72 @@ func (r *Reconciler) readChecks(ctx context.Context, h *observe.Hub) (err error)
 	return err
 }
 
-// storeChecks copies the checks of the policy into the status, where the controller of upgrades reads them. That comes before any
-// decision, so no cluster starts without them. It reports whether they had changed.
+// storeChecks copies the checks of the policy and their revisions into the status, where other controllers read them. That comes before
+// any decision, so no cluster starts without them, and no edit is evaluated before it is recorded. It reports whether they had changed.
 func (r *Reconciler) storeChecks(ctx context.Context, h observe.Hub) (bool, error) {
-	if equality.Semantic.DeepEqual(h.CheckRules(), h.Rollout.Status.Checks) {
+	stored := &h.Rollout.Status
+	if len(h.CheckRules())+len(stored.Checks) == 0 {
 		return false, nil
 	}
-	status := *h.Rollout.Status.DeepCopy()
-	status.Checks = h.CheckRules()
+	status := history.WithChecks(stored, h.CheckRules(), h.Checks, r.Clock.Now())
+	if equality.Semantic.DeepEqual(status.Checks, stored.Checks) && slices.Equal(status.CheckHistory.Revisions, stored.CheckHistory.Revisions) {
+		return false, nil
+	}
+	status.CheckHistory.Failures = checkFailures(h)
 	return true, r.writeStatus(ctx, h.Rollout.DeepCopy(), status)
+}
+
+// checkFailures returns the stored failures together with the current results.
+func checkFailures(h observe.Hub) []fleetv1.CheckFailure {
+	if len(h.CheckRuns) == 0 {
+		return h.Rollout.Status.CheckHistory.Failures
+	}
+	paths := map[string]string{}
+	for _, cu := range h.Upgrades {
+		paths[cu.Name] = cu.Path()
+	}
+	var results []policy.Check
+	for _, run := range h.CheckRuns {
+		s := &run.Spec
+		if path, found := paths[s.ClusterUpgrade]; s.Rollout != nil && s.Rollout.UID == h.Rollout.UID && !s.RecordsBaseline && (found || s.ClusterUpgrade == "") {
+			results = append(results, observe.RunState(run, path))
+		}
+	}
+	return history.WithResults(h.Rollout.Status.CheckHistory.Failures, results)
+}
+
+// overrideChecks returns the failures after an action, and what its author must know about them.
+func overrideChecks(h observe.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o policy.Outcome, now time.Time) (all []fleetv1.CheckFailure, remark string) {
+	var paths []string
+	var bypassed []policy.Check
+	for i := range f.Clusters {
+		if c := &f.Clusters[i]; c.Wave >= 0 {
+			if checks, overrides := overridden(c, f.Waves[c.Wave].Name, h.CheckRules(), a, o); overrides {
+				paths, bypassed = append(paths, c.Path), append(bypassed, checks...)
+			}
+		}
+	}
+	after := &fleetv1.CheckHistory{Failures: history.WithAction(checkFailures(h), a, paths, bypassed, now)}
+	if slices.ContainsFunc(paths, func(path string) bool { return history.Unverified(after, path) != "" }) {
+		remark = "; a check has not passed, so the version does not count as verified for follow.after"
+	}
+	return after.Failures, remark
+}
+
+// overridden reports whether the rollout no longer waits for the checks of a cluster after an action, and returns those without a result.
+func overridden(c *policy.Cluster, wave string, rules []fleetv1.PolicyCheck, a *fleetv1.RolloutAction, o policy.Outcome) (checks []policy.Check, is bool) {
+	switch named := slices.Contains(a.Spec.Clusters, c.Path); {
+	case slices.Contains(o.Waves, wave):
+		return slices.DeleteFunc(slices.Clone(c.Checks), func(k policy.Check) bool { return k.At != policy.DuringSoak || !k.Pending() }), true
+	case !named || !slices.Contains(a.Spec.Bypass, fleetv1.BypassChecks):
+		return nil, named && a.Spec.Verb == fleetv1.VerbSkip
+	}
+	for _, rule := range rules {
+		if rule.At == fleetv1.AfterCluster && rule.AppliesTo(wave) {
+			checks = append(checks, policy.Check{Name: rule.Name, At: policy.AfterCluster, Cluster: c.Path})
+		}
+	}
+	return checks, true
 }
 
 // requestChecks asks for the runs that a decision waits for, and stops the others.
@@ -49,7 +108,7 @@ func (r *Reconciler) requestChecks(ctx context.Context, h observe.Hub, d policy.
 }
 
 func rolloutOfRun(_ context.Context, run *fleetv1.CheckRun) []reconcile.Request {
-	if run.Spec.Rollout == nil || runs.IsOfUpgrade(run) {
+	if run.Spec.Rollout == nil || runs.IsOfUpgrade(run) && run.Status.Result != fleetv1.CheckFailed { // a failure is recorded at once
 		return nil
 	}
 	return []reconcile.Request{request(run.Namespace, run.Spec.Rollout.Name)}

@@ -270,6 +270,7 @@ func (r *PolicyReconciler) report(
 	if ro != nil {
 		setEffectiveValues(&s, ro)
 		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, observe.Verified(p, []*fleetv1.Rollout{ro})
+		s.Unverified = observe.Unverified(p, []*fleetv1.Rollout{ro})
 	}
 	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, s)
 	return client.IgnoreNotFound(err)

@@ -180,6 +180,9 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	}
 	status := r.status(h, f, d, now)
 	next := policy.Earlier(policy.Earlier(d.Recheck, r.confirmHealth(ctx, ro, d, now)), report.AnnounceWave(&status, f, d, now))
+	if err := r.markUnchecked(ctx, h, d, &status); err != nil {
+		return reconcile.Result{}, err
+	}
 	if err := r.record(ctx, h, status); err != nil {
 		return reconcile.Result{}, err
 	}
@@ -191,9 +194,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := cmp.Or(r.writeSpecs(ctx, piece(others)), r.requestChecks(ctx, h, d)); err != nil {
 		return reconcile.Result{}, err
 	}
-	onlyDetails := status.Phase == ro.Status.Phase && status.Wave == ro.Status.Wave && status.EndedAt == nil &&
-		slices.Equal(status.RequestedBy, ro.Status.RequestedBy) // who may not approve
-	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetails {
+	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetails(&ro.Status, &status) {
 		return reconcile.Result{RequeueAfter: wait}, nil // the intents are written; details may wait
 	}
 	if err := r.reportStatus(ctx, ro, status, f, d); err != nil {
@@ -206,9 +207,16 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.RequeueAt(next, now), again)}, err
 }
 
+// onlyDetails reports whether a status may be written later. Requesters and failed checks could not be derived again.
+func onlyDetails(was, is *fleetv1.RolloutStatus) bool {
+	return is.Phase == was.Phase && is.Wave == was.Wave && is.EndedAt == nil && slices.Equal(is.RequestedBy, was.RequestedBy) &&
+		len(is.CheckHistory.Failures) == len(was.CheckHistory.Failures)
+}
+
 // status is the new status of the Rollout after a decision.
 func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) fleetv1.RolloutStatus {
 	s := report.Rollout(h.Rollout, f, d, now)
+	s.CheckHistory.Failures, s.Caveat = checkFailures(h), f.Caveat
 	digest, covered := observe.Terms(h, f)
 	s.Digest, s.Settings = digest, ""
 	if digest == "" {

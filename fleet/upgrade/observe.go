@@ -86,6 +86,7 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 		NotAfter:         fleetv1.Instant(cu.Spec.NotAfter),
 		NotAfterFor:      endRole(cu),
 		NotAfterPool:     cu.Spec.NotAfterPool,
+		Recheck:          cu.Spec.Recheck,
 		Order:            policy.Order(cu.Spec.Upgrade.Order),
 		NotBefore:        fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter),
 		ProgressDeadline: duration(cu.Spec.Upgrade.ProgressDeadline, 0),

@@ -60,7 +60,11 @@ func (s snapshot) confirm() Step {
 		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: s.verified(), AllProven: true,
 		Versions: s.turn.versions(),
 	}
-	if !slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
+	switch {
+	case slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.GrantedAt.IsZero() }):
+	case s.Recheck:
+		done.Message += "; it was already at the target, and was planned for its checks"
+	default:
 		done.Reason = policy.ReasonUpgradedElsewhere
 		done.Message += "; another client upgraded it, so it is no evidence for other clusters"
 	}

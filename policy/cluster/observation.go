@@ -27,6 +27,8 @@ type Observation struct {
 	Order policy.Order
 	// AllowSingleControlPlane as in plan.Input.
 	AllowSingleControlPlane bool
+	// Recheck as in plan.Cluster.
+	Recheck bool
 	// NotBefore is when the first machine may begin; zero: at any time.
 	NotBefore time.Time
 	// ProgressDeadline is how long work may be allowed without a machine that ends; 0: no deadline.

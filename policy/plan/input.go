@@ -24,6 +24,8 @@ type Candidate struct {
 	WaveMatches []int
 	// AtTarget: every machine is proven at the target, so it needs no upgrade.
 	AtTarget bool
+	// Unchecked means that it has not passed the checks after its last upgrade. It is then planned even if it is AtTarget.
+	Unchecked bool
 	// Known: versions, architectures and replicas below have been read. If they have not, the whole plan waits (law 3).
 	Known bool
 	// ControlPlaneVersions and WorkerVersions are the distinct kubelet versions of its machines ("v1.33.4").

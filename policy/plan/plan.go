@@ -71,6 +71,8 @@ type Cluster struct {
 	ID, Path, Member string
 	// Position in the rollout, from 1.
 	Position int
+	// Recheck means that it is at the target, and is planned only for its checks.
+	Recheck bool `json:",omitzero"`
 }
 
 // Ineligible is a cluster that cannot have the target.
@@ -186,7 +188,7 @@ func (p *planner) addCanaries(canaries []*entry) error {
 			if p.plan.Proven == nil {
 				p.plan.Proven = map[string]string{}
 			}
-			if e.AtTarget && version.Newer(kubelet, p.plan.Proven[architecture]) {
+			if e.AtTarget && !e.Unchecked && version.Newer(kubelet, p.plan.Proven[architecture]) {
 				p.plan.Proven[architecture] = kubelet
 			}
 		}
@@ -218,7 +220,7 @@ func (p *planner) add(wave Wave, spec WaveSpec, index int, taken []*entry) {
 	for _, e := range taken {
 		e.wave = index
 	}
-	eligible, aside := split(taken, func(e *entry) bool { return e.eligibility.reason == "" && !e.AtTarget })
+	eligible, aside := split(taken, func(e *entry) bool { return e.eligibility.reason == "" && (!e.AtTarget || e.Unchecked) })
 	for _, e := range aside {
 		if v := e.eligibility; v.reason != "" {
 			p.plan.Ineligible = append(p.plan.Ineligible, Ineligible{e.ID, e.Path, v.reason, e.Path + ": " + v.message})
@@ -230,7 +232,7 @@ func (p *planner) add(wave Wave, spec WaveSpec, index int, taken []*entry) {
 	wave.MaxConcurrency, wave.MaxFailures = spec.Counts(wave.Planned)
 	for _, e := range inPlanOrder(eligible) {
 		p.placed++
-		wave.Clusters = append(wave.Clusters, Cluster{ID: e.ID, Path: e.Path, Member: e.Member, Position: p.placed})
+		wave.Clusters = append(wave.Clusters, Cluster{ID: e.ID, Path: e.Path, Member: e.Member, Position: p.placed, Recheck: e.AtTarget})
 		if e.eligibility.skew != "" {
 			p.plan.Skewed = append(p.plan.Skewed, e.Path+": "+e.eligibility.skew)
 		}

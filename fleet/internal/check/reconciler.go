@@ -134,7 +134,7 @@ func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Dura
 	case run.Spec.Rollout == nil && now.Before(fleetv1.Instant(s.ObservedAt).Add(keepManual)):
 		return s.ObservedAt.Add(keepManual).Sub(now), nil
 	}
-	return 0, objects.Delete(ctx, r.Hub, run)
+	return r.deleteRun(ctx, run)
 }
 
 // demand is whether something waits for the result of a run.
@@ -183,6 +183,9 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 	}
 	var result builtin.Result
 	s, err := readSubject(ctx, r.Hub, run)
+	if err == nil && s.edited(ro) {
+		return errBusy
+	}
 	if err == nil {
 		result, err = r.evaluate(ctx, s, now)
 	}

@@ -9,14 +9,12 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 // subject is a run with its Check and its cluster.
@@ -92,27 +90,11 @@ func (s subject) variable(name string) (string, error) {
 	return value, nil
 }
 
-// baseline returns the last state that was recorded before the upgrade of the cluster started, if there is one.
-func (s subject) baseline(ctx context.Context, hub client.Reader) (*fleetv1.Baseline, error) {
-	spec, cu := &s.run.Spec, &fleetv1.ClusterUpgrade{}
-	if spec.ClusterUpgrade == "" || spec.At == fleetv1.BeforeCluster || spec.At == fleetv1.BeforeWave {
-		return nil, nil //nolint:nilnil // there is none
+// edited reports whether the Check has other content than the revision of the run. The Rollout then requests a new run.
+func (s subject) edited(ro *fleetv1.Rollout) bool {
+	if ro == nil || s.run.Status.Job != nil || s.run.Spec.At == fleetv1.Finally {
+		return false
 	}
-	if err := hub.Get(ctx, client.ObjectKey{Namespace: s.run.Namespace, Name: spec.ClusterUpgrade}, cu); client.IgnoreNotFound(err) != nil {
-		return nil, err
-	}
-	var granted time.Time
-	for _, o := range cu.Status.Owners {
-		granted = policy.Earlier(granted, fleetv1.Instant(o.GrantedAt))
-	}
-	others, err := runs.OfUpgrade(ctx, hub, s.run.Namespace, spec.ClusterUpgrade)
-	last := &fleetv1.CheckRunStatus{}
-	for _, other := range others {
-		at := fleetv1.Instant(other.Status.ObservedAt)
-		if other.Status.Baseline != nil && other.Spec.WorkloadCluster == spec.WorkloadCluster && at.After(fleetv1.Instant(last.ObservedAt)) &&
-			(granted.IsZero() || !at.After(granted)) {
-			last = &other.Status
-		}
-	}
-	return last.Baseline, err
+	r := ro.Status.CheckHistory.Revision(s.run.Spec.Check)
+	return r.Number != s.run.Spec.Revision || r.Hash != plan.ContentHash(s.spec)
 }

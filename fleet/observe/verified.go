@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/history"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Verified adds to the verified versions of a policy those of its Rollouts that have succeeded with a cluster, unless checks were
+// overridden without countAsVerified.
+func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
+	verified := slices.Clone(p.Status.Verified)
+	for _, ro := range succeeded(p, rollouts) {
+		if h := &ro.Status.CheckHistory; history.Unverified(h, "") == "" && findVersion(verified, reached(ro)).Version == "" {
+			verified = append(verified, verification(ro, history.Caveat(h)))
+		}
+	}
+	return verified[max(0, len(verified)-fleetv1.MaxVerified):]
+}
+
+// Unverified returns the last versions that Verified leaves out because of their checks.
+func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
+	const kept = 10
+	all, verified := slices.Clone(p.Status.Unverified), Verified(p, rollouts)
+	for _, ro := range succeeded(p, rollouts) {
+		all = slices.DeleteFunc(all, func(v fleetv1.VerifiedVersion) bool { return v.Version == reached(ro) })
+		if why := history.Unverified(&ro.Status.CheckHistory, ""); why != "" && findVersion(verified, reached(ro)).Version == "" {
+			all = append(all, verification(ro, fmt.Sprintf("%s. To check it again, run windlass restart %s -n %s --reason=…", why, ro.Name, ro.Namespace)))
+		}
+	}
+	return all[max(0, len(all)-kept):]
+}
+
+// succeeded returns the Rollouts of a policy that have brought a cluster to a known version, the oldest first.
+func succeeded(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []*fleetv1.Rollout {
+	sorted := slices.SortedFunc(slices.Values(rollouts), func(a, b *fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
+	return slices.DeleteFunc(sorted, func(ro *fleetv1.Rollout) bool {
+		s := &ro.Status
+		return ro.Spec.Policy.UID != p.UID || s.Phase != fleetv1.RolloutSucceeded || s.EndedAt == nil || s.Done == 0 || version.OnlyMinor(reached(ro))
+	})
+}
+
+// reached is the target version of a Rollout, or the newer one that its channel has installed.
+func reached(ro *fleetv1.Rollout) string {
+	v, proven := ro.Spec.Target.Version, ro.Status.Proven
+	if len(proven) > 0 && (version.Newer(proven[0].Version, v) || version.OnlyMinor(v)) {
+		return proven[0].Version
+	}
+	return v
+}
+
+func verification(ro *fleetv1.Rollout, caveat string) fleetv1.VerifiedVersion {
+	return fleetv1.VerifiedVersion{Version: reached(ro), At: *ro.Status.EndedAt, Caveat: fleetv1.BoundTo(fleetv1.MaxText, caveat)}
+}
+
+func findVersion(all []fleetv1.VerifiedVersion, v string) fleetv1.VerifiedVersion {
+	if i := slices.IndexFunc(all, func(other fleetv1.VerifiedVersion) bool { return other.Version == v }); i >= 0 {
+		return all[i]
+	}
+	return fleetv1.VerifiedVersion{}
+}
+
+// caveat is the value of RolloutStatus.Caveat. Once stored, it outlasts edits of the policies.
+func (h Hub) caveat() string {
+	if h.Rollout.Status.Caveat != "" || h.Policy == nil || h.Policy.Spec.Target.Follow == nil {
+		return h.Rollout.Status.Caveat
+	}
+	for _, p := range h.Policies {
+		if v := findVersion(p.Status.Verified, h.Rollout.Spec.Target.Version); p.Name == h.Policy.Spec.Target.Follow.After && v.Caveat != "" {
+			return fleetv1.BoundTo(fleetv1.MaxText, fmt.Sprintf("when policy %s verified %s, %s", p.Name, v.Version, v.Caveat))
+		}
+	}
+	return ""
+}
