@@ -82,7 +82,8 @@ func actionCommands(o *options) []*cobra.Command {
 		},
 		{
 			fleetv1.VerbRestart, "Start a rollout of the same target again, after the last one has ended",
-			"The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target.",
+			"The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target\n" +
+				"or have not passed their checks.",
 			"proxy repaired",
 		},
 		{
@@ -117,6 +118,9 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 	case fleetv1.VerbResume, fleetv1.VerbPromote:
 		digestFlag(command.Flags())
 	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart:
+	}
+	if verb == fleetv1.VerbPromote || verb == fleetv1.VerbSkip || verb == fleetv1.VerbUpgradeNow {
+		command.Flags().BoolVar(&a.CountAsVerified, "count-as-verified", false, "Let the version count for follow.after although checks have not passed")
 	}
 	return acting(o, &command, reason, func(ctx context.Context, p *act.Person, args []string) (err error) {
 		a.Rollout, a.Clusters = args[0], args[1:]

@@ -26,6 +26,8 @@ type Action struct {
 	Until time.Time
 	// Bypass is what UpgradeNow does not wait for: calendar, freeze, deferral or checks.
 	Bypass []string
+	// CountAsVerified as in the spec of a RolloutAction.
+	CountAsVerified bool
 }
 
 // Command is the name of a verb on the command line.
@@ -62,7 +64,7 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 		ObjectMeta: p.meta(Command(a.Verb), ro.Name),
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: ro.Name, Verb: a.Verb, Clusters: named, Until: fleetv1.WholeSeconds(a.Until), Bypass: bypass,
-			Reason: p.Reason, Reference: p.Reference, By: by,
+			Reason: p.Reason, Reference: p.Reference, By: by, CountAsVerified: a.CountAsVerified,
 		},
 	}
 	of := "rollout " + ro.Name

@@ -144,6 +144,12 @@ func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv
 		p.item("and %d more; %s status %s lists all", more, p.Program, ro.Spec.Policy.Name)
 	}
 	p.say("Settings: %s.", settings(ro, wave))
+	if ro.Status.Caveat != "" {
+		p.say("Warning: %s.", ro.Status.Caveat)
+	}
+	for _, e := range ro.Status.CheckHistory.Edits {
+		p.say("At %s, check %s %s.", e.Time.UTC().Format("2006-01-02 15:04 MST"), e.Check, e.Message)
+	}
 	return p.showChanges(ctx, ro, wave)
 }
 

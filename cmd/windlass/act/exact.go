@@ -73,6 +73,9 @@ func (p *Person) exactly(ctx context.Context, a Action, ro *fleetv1.Rollout, clu
 	if a.Verb == fleetv1.VerbUpgradeNow {
 		return nil, nil // it names its clusters, and has flags of its own
 	}
+	if a.CountAsVerified {
+		args = append(args, "--count-as-verified")
+	}
 	if !hasDigest(a.Verb) {
 		return args, nil
 	}

@@ -30,6 +30,7 @@ func (r Report) Text(w io.Writer) error {
 	p.approvals(r.Approvals)
 	p.actions(r.Actions)
 	p.freezes(r.Freezes)
+	p.checks(r.CheckHistory)
 	for i, c := range r.Clusters {
 		if i == 0 || c.Wave != r.Clusters[i-1].Wave {
 			p.wave(r, c.Wave)
@@ -72,6 +73,7 @@ func (p *page) head(r Report) {
 		change = strings.TrimSpace(change + " requested by " + r.RequestedBy)
 	}
 	p.row("change", change)
+	p.row("warning", r.Caveat)
 	if r.Action != "" {
 		p.row("restart", "by RolloutAction "+r.Action)
 	}
