@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -25,10 +24,7 @@ func (f *randomFleet) drawChecks() {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 		f.provenAt[name] = time.Time{}
 	}
-	f.Create(
-		&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
-		&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}},
-	)
+	f.setChecks(false)
 	for _, point := range []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
 		if name := rapid.SampledFrom([]string{"", "workloads", "smoke"}).Draw(f.t, string(point)); name != "" {
 			f.checks = append(f.checks, fleetv1.PolicyCheck{Name: name, At: point})
@@ -42,13 +38,14 @@ func (f *randomFleet) checkEvents() []fleetEvent {
 		return nil
 	}
 	set := func(state virtual.Workloads) func() {
-		return f.with(f.clusters, func(name string) { f.SetWorkloads(mgmt, name, state) })
+		return f.with(f.clusters, func(name string) { f.setWorkloads(name, state) })
 	}
-	return []fleetEvent{
+	return append(f.editorEvents(), []fleetEvent{
+		{"break the canary during its upgrade", 25, f.breakCanary},
 		{"break workloads", 6, set(virtual.WorkloadsBroken)},
 		{"disconnect workloads", 6, set(virtual.WorkloadsUnreachable)},
 		{"repair workloads", 2, set(virtual.WorkloadsAvailable)},
-	}
+	}...)
 }
 
 // judgeRun compares a result with the workload cluster, at the instant at which it is written.

@@ -36,8 +36,13 @@ func (f *randomFleet) wait() {
 
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
+	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents()))
+}
+
+// happen draws one of some events.
+func (f *randomFleet) happen(events []fleetEvent) {
 	var weighted []fleetEvent
-	for _, e := range slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents()) {
+	for _, e := range events {
 		weighted = append(weighted, slices.Repeat([]fleetEvent{e}, e.weight)...)
 	}
 	e := oneOf(f, "event", weighted...)

@@ -38,6 +38,9 @@ type randomFleet struct {
 	// checks are those of the policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
 	checks   []fleetv1.PolicyCheck
 	provenAt map[string]time.Time
+	canary   canaryState
+	// jobKeepers are the hubs, or nil, that were running when a CheckRun was deleted before its Job.
+	jobKeepers []*virtual.Hub
 	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
 	failedAt, movedAt map[string]time.Time
 	repairedAt        time.Time
@@ -265,7 +268,10 @@ func (f *randomFleet) repair() {
 		f.Owner(mgmt, name).SetPaused(false)
 	}
 	for name := range f.provenAt {
-		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
+		f.setWorkloads(name, virtual.WorkloadsAvailable)
+	}
+	if len(f.checks) > 0 {
+		f.setChecks(false)
 	}
 	f.endStops()
 	if f.Hub == nil {

@@ -110,6 +110,9 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 	}
 	switch o := after.(type) {
 	case *fleetv1.Rollout:
+		if was, is := before.(*fleetv1.Rollout); is {
+			f.judgeWaveStart(was, o)
+		}
 		// A step has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
 		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step && !f.stops.unreachable {
 			for _, c := range f.Objects(mgmt, "Cluster") {
@@ -143,8 +146,8 @@ func (f *randomFleet) checkLeftovers() {
 	f.checkJudges()
 	f.releaseHolds()
 	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
-	if left := f.Leftovers(mgmt); len(f.movedAt) > 0 && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
-		f.Run(24 * time.Hour) // the hub has lost a cluster that was moved, so only its TTL removes a Job there
+	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
+		f.Run(24 * time.Hour) // only its TTL removes the Job of a moved cluster, or of a run that was deleted before a restart of the hub
 	}
 	if left := f.Leftovers(mgmt); len(left) > 0 {
 		f.violates("left behind", "status does not list:\n%s", strings.Join(left, "\n"))

@@ -125,10 +125,14 @@ func (e *Env) expireJob(k key, job *batchv1.Job) time.Duration {
 	return max(left, 0)
 }
 
-// checkLeftovers returns the CheckRuns and the Jobs that exist.
+// checkLeftovers returns the CheckRuns and the Jobs that exist, except for the baselines of clusters that have not passed their checks.
 func (e *Env) checkLeftovers() (all []string) {
+	baselines := map[string]bool{}
+	for _, wc := range List[*fleetv1.WorkloadCluster](e) {
+		baselines[wc.Annotations[fleetv1.UncheckedAnnotation]] = true
+	}
 	e.objects.each(func(k key, _ client.Object) {
-		if k.kind == "Job" || k.kind == "CheckRun" {
+		if k.kind == "Job" || k.kind == "CheckRun" && !baselines[k.name] {
 			all = append(all, k.kind+" "+k.name+": exists")
 		}
 	})
