@@ -139,6 +139,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	if err != nil {
 		return false, 0, err
 	}
+	w.WorkloadAccess = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 	status := Status(mc.Name, w)
 	if status.ClaimedBy == "" && wc.Status.ClaimedBy != "" && slices.ContainsFunc(upgrades, isEnding) {
 		return false, ratelimit.Interval, nil

@@ -35,6 +35,7 @@ func Snapshot(
 			return nil, err
 		}
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
+		w.WorkloadAccess = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 		store.findPins(w.Owners)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))

@@ -14,7 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// countKubelets counts the machines of a cluster, in all and by version. Nodes of a MachinePool count without a Machine.
+// countKubelets counts the machines of a cluster, in all and by version. Nodes of a MachinePool count without a Machine, unless the
+// hub has no way to verify them.
 func countKubelets(w member.World) (machines int32, byVersion map[string]int32) {
 	byVersion = map[string]int32{}
 	for _, m := range w.Machines {
@@ -22,7 +23,7 @@ func countKubelets(w member.World) (machines int32, byVersion map[string]int32) 
 	}
 	machines = int32(len(w.Machines))
 	for _, o := range w.Owners {
-		if o.Summary == nil || slices.ContainsFunc(w.Machines, o.Owns) {
+		if o.Summary == nil || o.NeedsNodes() && !w.WorkloadAccess || slices.ContainsFunc(w.Machines, o.Owns) {
 			continue
 		}
 		for runs, n := range o.Summary.Versions {

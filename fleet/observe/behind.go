@@ -29,7 +29,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 		}
 	}
 	left := Inventory{Members: inv.Members}
-	for _, wc := range inv.Clusters {
+	for _, wc := range h.withVerifiedPools(inv).Clusters {
 		if cu := upgrades[fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}]; !h.comes(wc, cu) && needsUpgrade(wc, cu, h) {
 			left.Clusters = append(left.Clusters, wc)
 		}
@@ -68,6 +68,19 @@ func (h Hub) Input(inv Inventory) (plan.Input, error) {
 // the last one of the policy. Clusters that the last rollout of this target failed with, or that were left out, are not
 // taken again.
 func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
+	in, err := h.behindInput(h.withVerifiedPools(inv))
+	if err != nil {
+		return in, err
+	}
+	// A rollout that is needed anyway verifies all pools without versions again. Otherwise historyLimit would delete their last
+	// upgrades, and each catch-up would cause another one.
+	if p, err := plan.Make(in); err == nil && p.Patch+p.Minor > 0 {
+		return h.behindInput(inv)
+	}
+	return in, nil
+}
+
+func (h Hub) behindInput(inv Inventory) (plan.Input, error) {
 	in, err := h.PlanInput(inv)
 	if err != nil {
 		return in, err

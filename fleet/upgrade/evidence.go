@@ -36,24 +36,36 @@ func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *snapshot) error
 	if !s.reach.WorkloadAccess || !s.State.Present || !s.needsWorkload() {
 		return nil
 	}
-	key := workloadKey{cluster: s.State.Cluster.UID}
-	for _, g := range s.Observation.Owners {
-		if g.Upgraded() {
-			key.upgraded++
-		}
-	}
-	w, err := r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.readWorkload(ctx, s) })
+	w, err := r.workloadOf(ctx, s)
 	switch {
 	case errors.Is(err, errBusy):
 		return err
 	case err != nil:
-		s.weigh(nil, "the workload cluster could not be read: "+fleetv1.BoundTo(200, err.Error()))
+		s.weigh(nil, unreadable(err))
 	default:
 		s.countWorkloadVersions(w)
 		s.weigh(w, "")
 	}
 	s.workloadRead = true
 	return nil
+}
+
+// workloadOf returns a recent read of the workload cluster. A snapshot has at most one.
+func (r *Reconciler) workloadOf(ctx context.Context, s *snapshot) (*evidence.Workload, error) {
+	if s.workloadRead {
+		return s.poolNodes.workload, s.poolNodes.err
+	}
+	key := workloadKey{cluster: s.State.Cluster.UID}
+	for _, g := range s.Observation.Owners {
+		if g.Upgraded() {
+			key.upgraded++
+		}
+	}
+	return r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.readWorkload(ctx, s) })
+}
+
+func unreadable(err error) string {
+	return "the workload cluster could not be read: " + fleetv1.BoundTo(200, err.Error())
 }
 
 // needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits for what was read there.
@@ -79,7 +91,7 @@ func waitsForWorkload(reason string) bool {
 
 // nextWorkloadRead is when to reconcile again for the sake of the workload cluster; 0 if that is not needed.
 func (s *snapshot) nextWorkloadRead(step cluster.Step) time.Duration {
-	if s.workloadRead && waitsForWorkload(step.Reason) {
+	if s.workloadRead && (waitsForWorkload(step.Reason) || s.awaitsPoolNodes()) {
 		return workloadInterval
 	}
 	return 0

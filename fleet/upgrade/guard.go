@@ -43,5 +43,5 @@ func (s *snapshot) readUncached(ctx context.Context) (cluster.Observation, error
 		return cluster.Observation{}, err
 	}
 	state.MachinePoolsUnread = s.State.MachinePoolsUnread
-	return observe(s.Object, s.reach, s.Writer.View(state), s.Writer).Observation, nil
+	return observe(s.Object, s.reach, s.poolNodes.workload.Complete(s.Writer.View(state)), s.Writer).Observation, nil
 }

@@ -55,6 +55,8 @@ type snapshot struct {
 	// evidence is that of each node group, by its ID. workloadRead means that a read of the workload cluster was attempted for it.
 	evidence     map[string][]fleetv1.Evidence
 	workloadRead bool
+	// poolNodes is the read of the workload cluster for MachinePools that report no versions; zero if there was none.
+	poolNodes workloadResult
 }
 
 // holdOf converts the reason why the rollout holds a cluster.
@@ -75,6 +77,7 @@ func endRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
 func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *snapshot {
+	w.WorkloadAccess = reach.WorkloadAccess
 	s := &snapshot{reach: reach, method: registry.For(cu), Upgrade: method.Upgrade{
 		Object: cu, Groups: owners(cu, w), State: w, Writer: d,
 		Engine: method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},

@@ -110,6 +110,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	cu := known.newest(stored)
 	s, err := r.readMember(ctx, cu)
+	if errors.Is(err, errBusy) {
+		return reconcile.Result{RequeueAfter: retryDelay}, nil
+	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -237,11 +240,18 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 			reach.Ready, reach.Message = false, err.Error()
 		}
 	}
-	s := observe(cu, reach, d.View(w), d)
-	err := r.readChecks(ctx, s, ro, r.Clock.Now())
+	s, err := r.withPoolNodes(ctx, observe(cu, reach, d.View(w), d))
+	if err != nil {
+		return nil, err
+	}
+	if err := r.markAbandoned(ctx, s); err != nil {
+		return nil, err
+	}
+	err = r.readChecks(ctx, s, ro, r.Clock.Now())
 	if w.Present && err == nil {
 		s.Observation, err = s.method.Inspect(ctx, s.Upgrade)
 		s.addEvidence()
+		s.refuseUnreadPools()
 	}
 	return s, err
 }
@@ -306,8 +316,8 @@ func ineligibleStep(why *fleetv1.Ineligible) cluster.Step {
 func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *snapshot) (result reconcile.Result, refused bool, err error) {
 	now := r.Clock.Now()
 	switch {
-	case step.Action == cluster.None && (s.Observation.Refused != "" || s.Observation.Replacement.Blocker.ActionRequired):
-		return reconcile.Result{RequeueAfter: askAgain}, false, nil // no event says that a request would be accepted now
+	case step.Action == cluster.None && (s.Observation.Refused != "" || s.Observation.Replacement.Blocker.ActionRequired || s.awaitsProvider(step)):
+		return reconcile.Result{RequeueAfter: ratelimit.Soonest(askAgain, step.Wait(now))}, false, nil // no event says that a request would be accepted now
 	case step.Action == cluster.None:
 		return reconcile.Result{RequeueAfter: min(step.Wait(now), ratelimit.MaxRequeue)}, false, nil
 	}

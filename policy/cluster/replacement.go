@@ -51,8 +51,12 @@ func (replacement) conflict(s snapshot) policy.Waiting {
 		r := o.Replacement
 		stuck := r.Stalled || !r.StuckSince.IsZero() && !s.now.Before(r.StuckSince.Add(s.ProgressDeadline))
 		if r.RollsOut && !o.Held && !stuck && !(r.ChangesVersion && o.HasVersion) {
-			return waiting(policy.ReasonForeignUpgrade, "Cluster API is already replacing the machines of %s, in a rollout that this upgrade "+
+			w := waiting(policy.ReasonForeignUpgrade, "Cluster API is already replacing the machines of %s, in a rollout that this upgrade "+
 				"did not start", o.ID())
+			if o.Role == ControlPlane && o.Summary != nil && !s.Together {
+				w.Message += "; if its provider does not offer that version, set its spec.version to " + o.Version
+			}
+			return w
 		}
 	}
 	return policy.Waiting{}

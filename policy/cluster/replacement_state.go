@@ -59,7 +59,7 @@ type GroupReplacement struct {
 	Gap Gap
 	// HoldMustStay means that its hold must not be removed, since the Cluster is paused.
 	HoldMustStay bool
-	// Stalled means that its provider reports that it does not apply the current spec.
+	// Stalled means that its provider reports that it does not apply the current spec, or that an earlier upgrade gave up waiting for it.
 	Stalled bool
 	// StuckSince is when the oldest new machine was created that has no Node or the wrong kubelet; zero if there is none.
 	StuckSince time.Time

@@ -89,16 +89,20 @@ func (g *group) machineKind() string {
 // machinePoolStatus has the counters that Cluster API copies from the spec, beside the ones that mean something.
 func (g *group) machinePoolStatus(status fields) {
 	kubelets := map[string]int64{}
+	var nodeRefs []any
 	for _, m := range g.machines {
 		if kubelet := g.node(m).Kubelet; kubelet != "" {
 			kubelets[kubelet]++
+			nodeRefs = append(nodeRefs, fields{"name": m.GetName()})
 		}
 	}
 	var versions []any
 	for _, v := range slices.Sorted(maps.Keys(kubelets)) {
 		versions = append(versions, fields{"version": v, "replicas": kubelets[v]})
 	}
-	if !flag(g.object, "spec", "reportsNoVersions") {
+	if flag(g.object, "spec", "reportsNoVersions") {
+		status["nodeRefs"] = nodeRefs
+	} else {
 		status["versions"] = versions
 	}
 	status["deprecated"] = fields{"v1beta1": fields{"readyReplicas": status["readyReplicas"]}}

@@ -50,7 +50,7 @@ func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedClust
 			if g.isControlPlane() && apiServer == "" {
 				apiServer = n.Status.NodeInfo.KubeletVersion
 			}
-			if g.isMachinePool() {
+			if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // which has nodeRefs instead
 				n.Annotations = map[string]string{"cluster.x-k8s.io/owner-kind": "MachinePool", "cluster.x-k8s.io/owner-name": g.object.GetName()}
 			}
 			if n.Status.NodeInfo.KubeletVersion != "" && !g.isHosted() && g.object.GetKind() != K0s {

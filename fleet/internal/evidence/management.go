@@ -26,6 +26,9 @@ func kubelets(s Subject) finding {
 	if s.Group.Hosted() {
 		return finding{}
 	}
+	if n := s.Group.UnreadNodes(); n > 0 {
+		return contradicts("%s has %s that could not be read in the workload cluster", s.Group.ID(), text.Count(n, "Node"))
+	}
 	counts := s.State.Kubelets(s.Group)
 	for _, runs := range slices.Sorted(maps.Keys(counts)) {
 		if !version.KubeletFits(runs, s.Expected()) {

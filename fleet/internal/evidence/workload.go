@@ -70,6 +70,36 @@ func nodesOf(machines []capi.Machine, groups ...workload.NodeGroup) func(Node) b
 	return func(n Node) bool { return names[n.Name] || pools[n.Pool] }
 }
 
+// Complete returns a state in which the MachinePools that report no versions have those of their Nodes.
+func (w *Workload) Complete(state workload.ClusterState) workload.ClusterState {
+	if w != nil {
+		state.Owners, state.Excluded = w.withKubelets(state.Owners), w.withKubelets(state.Excluded)
+	}
+	return state
+}
+
+func (w *Workload) withKubelets(groups []workload.NodeGroup) []workload.NodeGroup {
+	groups = slices.Clone(groups)
+	for i, g := range groups {
+		if !g.NeedsNodes() {
+			continue
+		}
+		summary, own, missing := *g.Summary, nodesOf(nil, g), g.UnreadNodes()
+		summary.Versions = map[string]int32{}
+		for _, n := range w.Nodes {
+			if own(n) {
+				summary.Versions[n.Kubelet]++
+				missing--
+			}
+		}
+		if missing > 0 {
+			summary.Versions[""] += int32(missing)
+		}
+		groups[i].Summary = &summary
+	}
+	return groups
+}
+
 // Unmanaged returns the Nodes that Cluster API does not know, such as those of Karpenter.
 func (w *Workload) Unmanaged(state *workload.ClusterState) []Node {
 	if w == nil {

@@ -29,6 +29,8 @@ type ClusterState struct {
 	ExcludedMachines []capi.Machine
 	// MachinePoolsUnread means that the hub may not list MachinePools.
 	MachinePoolsUnread bool
+	// WorkloadAccess means that the hub may read the workload cluster.
+	WorkloadAccess bool
 }
 
 // NodeGroup is a control plane, a MachineDeployment or a MachinePool.
@@ -87,8 +89,10 @@ type Summary struct {
 	//
 	// Deprecated: Use NodeGroup.Pending.
 	Busy string
-	// Unverifiable says why no upgrade of the group could be verified; empty if one can.
+	// Unverifiable says why no upgrade of the group could be verified without workload access; empty if one can.
 	Unverifiable string
+	// FromNodes means that only the workload cluster has the versions of a MachinePool. Until it is read, they are empty in Versions.
+	FromNodes bool
 	// Oldest is when the oldest machine of a control plane was created; zero if it has none.
 	Oldest time.Time
 	// Nodes are the names of a MachinePool's Nodes.
@@ -99,6 +103,17 @@ type Summary struct {
 
 // Hosted reports whether it is a control plane without Nodes.
 func (o NodeGroup) Hosted() bool { return o.ControlPlane && o.Summary != nil }
+
+// NeedsNodes reports whether it is a MachinePool whose versions only the workload cluster has.
+func (o NodeGroup) NeedsNodes() bool { return o.Summary != nil && o.Summary.FromNodes }
+
+// UnreadNodes counts the instances of such a pool whose Node was not read or not found.
+func (o NodeGroup) UnreadNodes() int {
+	if !o.NeedsNodes() {
+		return 0
+	}
+	return int(o.Summary.Versions[""])
+}
 
 // Provider is that of the cluster's control plane.
 func (w *ClusterState) Provider() capi.Provider {
@@ -195,7 +210,7 @@ func (w *ClusterState) Unaccounted() string {
 		if kinds[o.Name] != "" {
 			return fmt.Sprintf("a %s and a %s are both named %s, which is not supported", kinds[o.Name], o.GVK.Kind, o.Name)
 		}
-		if kinds[o.Name] = o.GVK.Kind; o.Summary != nil && o.Summary.Unverifiable != "" {
+		if kinds[o.Name] = o.GVK.Kind; o.Summary != nil && o.Summary.Unverifiable != "" && !w.WorkloadAccess {
 			return o.Summary.Unverifiable
 		}
 	}

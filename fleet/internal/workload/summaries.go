@@ -85,11 +85,15 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 				g.ReadyReplicas++
 			}
 		}
-	} else if len(pool.Kubelets) == 0 && pool.StatusReplicas > 0 && pool.Running && w.Cluster.Connected != capi.False {
-		g.Summary.Unverifiable = fmt.Sprintf("MachinePool %s has no Machines and reports no kubelet versions, so its upgrade cannot be "+
-			"verified; only Cluster API 1.14 and newer report them", pool.Name)
+	} else if len(pool.Kubelets) == 0 && pool.StatusReplicas > 0 {
+		// Cluster API reports none before 1.14, or if the provider announces Machines and creates none, as that of GKE does.
+		g.Summary.FromNodes, g.Summary.Versions = true, map[string]int32{"": pool.StatusReplicas}
 	}
 	g.Health = w.poolHealth(g, pool.StatusReplicas)
+	if g.NeedsNodes() && (g.Health.Good() || pool.Running && w.Cluster.Connected != capi.False) {
+		g.Summary.Unverifiable = fmt.Sprintf("MachinePool %s has no Machines and reports no kubelet versions, so only its Nodes can verify "+
+			"an upgrade: allow reading them with windlass register --workload-access Read", pool.Name)
+	}
 	w.Owners = append(w.Owners, g)
 }
 

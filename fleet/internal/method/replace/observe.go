@@ -229,6 +229,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	}
 	if g.Summary != nil {
 		r.RollsOut, r.ChangesVersion, r.Stalled = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0, g.Summary.Stalled
+		r.Idle = r.Idle && (g.UnreadNodes() == 0 || !g.granted())
 		return r
 	}
 	for _, m := range g.machines {

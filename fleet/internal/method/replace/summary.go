@@ -24,6 +24,9 @@ func (g group) summarize(written bool) *cluster.Summary {
 			s.Verified += int(n)
 		}
 	}
+	if g.UnreadNodes() > 0 { // the end of an outage is no progress
+		s.Verified = max(s.Verified, int(g.upgrade.Progress(g.observed).Done))
+	}
 	switch contradiction := g.contradiction(); {
 	case !written || !g.observed.HasVersion:
 		s.Verified, s.Verdict = 0, pending(g.ID()+" does not have the target in its spec yet")
@@ -76,6 +79,8 @@ func statusBlocker(g group) cluster.Blocker {
 	switch {
 	case b.Cause == "":
 		return cluster.Blocker{}
+	case g.UnreadNodes() > 0:
+		b.Advice = "Check that the hub can read the workload cluster, and that the Nodes in status.nodeRefs of the pool exist"
 	case g.GVK.Kind == capi.MachinePoolKind:
 		b.Advice = "Check its infrastructure object: its node image must follow the version, and it must replace outdated instances"
 	case g.Problem.Message != "" && !g.Problem.Failure && !strings.Contains(b.Cause, g.Problem.Message):
