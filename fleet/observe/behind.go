@@ -92,6 +92,7 @@ func (h Hub) behindInput(inv Inventory) (plan.Input, error) {
 	failed := h.failedBefore()
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
+		in.Candidates[i].Unchecked = false // each catch-up would repeat a check that an operator has overridden
 	}
 	return in, nil
 }

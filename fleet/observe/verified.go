@@ -18,7 +18,8 @@ import (
 func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
 	verified := slices.Clone(p.Status.Verified)
 	for _, ro := range succeeded(p, rollouts) {
-		if h := &ro.Status.CheckHistory; history.Unverified(h, "") == "" && findVersion(verified, reached(ro)).Version == "" {
+		overridden := ro.Spec.Behind && findVersion(p.Status.Unverified, reached(ro)).Version != "" // a catch-up does not repeat those checks
+		if h := &ro.Status.CheckHistory; !overridden && history.Unverified(h, "") == "" && findVersion(verified, reached(ro)).Version == "" {
 			verified = append(verified, verification(ro, history.Caveat(h)))
 		}
 	}
@@ -30,9 +31,10 @@ func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1
 	const kept = 10
 	all, verified := slices.Clone(p.Status.Unverified), Verified(p, rollouts)
 	for _, ro := range succeeded(p, rollouts) {
+		why := cmp.Or(history.Unverified(&ro.Status.CheckHistory, ""), findVersion(all, reached(ro)).Caveat)
 		all = slices.DeleteFunc(all, func(v fleetv1.VerifiedVersion) bool { return v.Version == reached(ro) })
-		if why := history.Unverified(&ro.Status.CheckHistory, ""); why != "" && findVersion(verified, reached(ro)).Version == "" {
-			all = append(all, verification(ro, fmt.Sprintf("%s. To check it again, run windlass restart %s -n %s --reason=…", why, ro.Name, ro.Namespace)))
+		if why != "" && findVersion(verified, reached(ro)).Version == "" {
+			all = append(all, verification(ro, why))
 		}
 	}
 	return all[max(0, len(all)-kept):]
