@@ -29,7 +29,7 @@ func Hub(t testing.TB, objects ...client.Object) *fake.ClientBuilder {
 	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithStatusSubresource(
 		&fleetv1.ManagementCluster{}, &fleetv1.WorkloadCluster{}, &fleetv1.RolloutPolicy{}, &fleetv1.Rollout{},
 		&fleetv1.ClusterUpgrade{}, &fleetv1.MaintenanceCalendar{}, &fleetv1.Freeze{}, &fleetv1.Approval{},
-		&fleetv1.RolloutAction{}, &fleetv1.CheckRun{}, &fleetv1.VersionCatalog{},
+		&fleetv1.RolloutAction{}, &fleetv1.Check{}, &fleetv1.CheckRun{}, &fleetv1.VersionCatalog{},
 	).WithIndex(&fleetv1.ManagementCluster{}, "status.clusterID", func(o client.Object) []string {
 		return []string{o.(*fleetv1.ManagementCluster).Status.ClusterID}
 	})

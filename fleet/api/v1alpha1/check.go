@@ -14,12 +14,14 @@ import (
 // Check is a test that RolloutPolicies of its namespace run before and after upgrades. Its result is Passed, Failed or Unknown.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
 // +kubebuilder:resource:categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
 // +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=4"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Builtin",type=string,JSONPath=`.spec.builtin`
 // +kubebuilder:printcolumn:name="Timeout",type=string,JSONPath=`.spec.timeout`
+// +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule=`size(self.metadata.name) <= 63`,message="metadata.name: must be at most 63 characters, for example error-rate",fieldPath=".metadata"
 type Check struct {
@@ -30,6 +32,25 @@ type Check struct {
 	// spec defines the test.
 	// +required
 	Spec CheckSpec `json:"spec"`
+	// status reports whether the spec is valid.
+	// +optional
+	Status CheckStatus `json:"status,omitempty,omitzero"`
+}
+
+// CheckStatus reports whether a Check is valid. Its results are in CheckRuns.
+type CheckStatus struct {
+	// conditions: Ready (the spec is valid; otherwise the message names the field, and each result is Unknown).
+	// +optional
+	// +listType=map
+	// +listMapKey=type
+	// +kubebuilder:validation:MaxItems=16
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
+	// observedGeneration is the generation that this status is about.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// Unreadable lists the values that could not be decoded. It is not stored.
+	Unreadable string `json:"-"`
 }
 
 // CheckList is a list of Checks.
@@ -47,10 +68,19 @@ type CheckList struct {
 // CheckSpec defines a test.
 //
 // +kubebuilder:validation:XValidation:rule=`[has(self.builtin), has(self.objects), has(self.prometheus), has(self.job), has(self.webhook)].filter(given, given).size() == 1`,message="spec: exactly one of builtin, objects, prometheus, job and webhook is required, for example builtin: Workloads"
+// +kubebuilder:validation:XValidation:rule=`!has(self.exemptBudgets) || has(self.builtin) && self.builtin == 'DisruptionBudgets'`,message="spec.exemptBudgets: applies to one builtin only, for example builtin: DisruptionBudgets",fieldPath=".exemptBudgets"
 type CheckSpec struct {
 	// builtin is Workloads, DisruptionBudgets, Webhooks or RemovedAPIs.
 	// +optional
 	Builtin Builtin `json:"builtin,omitempty"`
+	// exemptBudgets lists PodDisruptionBudgets that do not fail builtin DisruptionBudgets, as <namespace>/<name>. An asterisk matches any
+	// part of either. A drain still respects them.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=50
+	// +kubebuilder:validation:items:MaxLength=317
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[-a-z0-9*]+/[-a-z0-9.*]+$')`,message="spec.exemptBudgets[]: must be <namespace>/<name>, for example kafka/events-*"
+	ExemptBudgets []string `json:"exemptBudgets,omitempty"`
 	// objects requires an expression to hold for Kubernetes objects.
 	// +optional
 	Objects *ObjectsCheck `json:"objects,omitempty"`
@@ -167,11 +197,11 @@ type ObjectsCheck struct {
 	Expression string `json:"expression"`
 }
 
-// PrometheusCheck is an instant query with bounds. An empty result, NaN and warnings are Unknown.
+// PrometheusCheck is an instant query with bounds. An empty result, NaN, partial data and warnings are Unknown.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.min) || has(self.max)`,message="prometheus: min or max is required, for example max: '0.01'"
 type PrometheusCheck struct {
-	// secretRef names a Secret with the key url, and optionally token and ca.crt.
+	// secretRef names a Secret with the key url, and optionally token, headers and ca.crt.
 	// +required
 	SecretRef SecretRef `json:"secretRef"`
 	// query is PromQL. Inside its strings, ${cluster.name}, ${cluster.namespace}, ${cluster.labels.KEY}, ${managementCluster}, ${wave} and
@@ -209,7 +239,7 @@ type JobCheck struct {
 
 // WebhookCheck posts to an endpoint. Only status 200 with {"result": "Passed"} or {"result": "Failed"} decides.
 type WebhookCheck struct {
-	// secretRef names a Secret with the key url, and optionally token and ca.crt.
+	// secretRef names a Secret with the key url, and optionally token, headers and ca.crt.
 	// +required
 	SecretRef SecretRef `json:"secretRef"`
 }

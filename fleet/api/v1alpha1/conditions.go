@@ -155,7 +155,7 @@ const (
 
 // Reasons of a MaintenanceCalendar; InvalidReason and UnknownFieldReason are others.
 const (
-	// AcceptedReason means that the calendar is valid.
+	// AcceptedReason means that the calendar or the Check is valid.
 	// +windlass:reason=controls
 	AcceptedReason = "Accepted"
 )

@@ -75,6 +75,13 @@ func (s *ClusterUpgradeStatus) UnmarshalJSON(data []byte) error {
 }
 
 // UnmarshalJSON implements json.Unmarshaler, and never fails.
+func (s *CheckStatus) UnmarshalJSON(data []byte) error {
+	type plain CheckStatus
+	s.Unreadable = salvage("status", data, (*plain)(s))
+	return nil
+}
+
+// UnmarshalJSON implements json.Unmarshaler, and never fails.
 func (s *FreezeStatus) UnmarshalJSON(data []byte) error {
 	type plain FreezeStatus
 	s.Unreadable = salvage("status", data, (*plain)(s))
