@@ -233,6 +233,7 @@ rules:
   resources:
   - approvals/status
   - checkruns/status
+  - checks/status
   - clusterupgrades/status
   - freezes/status
   - maintenancecalendars/status

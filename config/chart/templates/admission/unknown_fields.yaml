@@ -64,7 +64,7 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      builtin, job, objects, prometheus, timeout, webhook"'
+      builtin, exemptBudgets, job, objects, prometheus, timeout, webhook"'
   - expression: variables.spec_job == ""
     messageExpression: '"spec.job: unknown field " + variables.spec_job + "; known
       fields: cronJob, in"'
@@ -91,8 +91,8 @@ spec:
     messageExpression: '"spec.webhook.secretRef: unknown field " + variables.spec_webhook_secretRef
       + "; known fields: name"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["builtin", "job", "objects", "prometheus",
-      "timeout", "webhook"]), "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["builtin", "exemptBudgets", "job",
+      "objects", "prometheus", "timeout", "webhook"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.job) ? dyn(object.spec.job).map(k, !(k in ["cronJob",
       "in"]), "\"" + k + "\"").join(", ") : ""'

@@ -27,6 +27,9 @@ spec:
     - jsonPath: .spec.timeout
       name: Timeout
       type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -65,6 +68,20 @@ spec:
                 - Webhooks
                 - RemovedAPIs
                 type: string
+              exemptBudgets:
+                description: |-
+                  exemptBudgets lists PodDisruptionBudgets that do not fail builtin DisruptionBudgets, as <namespace>/<name>. An asterisk matches any
+                  part of either. A drain still respects them.
+                items:
+                  maxLength: 317
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'spec.exemptBudgets[]: must be <namespace>/<name>, for
+                      example kafka/events-*'
+                    rule: self.matches('^[-a-z0-9*]+/[-a-z0-9.*]+$')
+                maxItems: 50
+                type: array
+                x-kubernetes-list-type: set
               job:
                 description: job requires a Job to complete.
                 properties:
@@ -211,7 +228,7 @@ spec:
                     type: string
                   secretRef:
                     description: secretRef names a Secret with the key url, and optionally
-                      token and ca.crt.
+                      token, headers and ca.crt.
                     properties:
                       name:
                         description: name of the Secret.
@@ -245,7 +262,7 @@ spec:
                 properties:
                   secretRef:
                     description: secretRef names a Secret with the key url, and optionally
-                      token and ca.crt.
+                      token, headers and ca.crt.
                     properties:
                       name:
                         description: name of the Secret.
@@ -267,6 +284,82 @@ spec:
                 webhook is required, for example builtin: Workloads'
               rule: '[has(self.builtin), has(self.objects), has(self.prometheus),
                 has(self.job), has(self.webhook)].filter(given, given).size() == 1'
+            - fieldPath: .exemptBudgets
+              message: 'spec.exemptBudgets: applies to one builtin only, for example
+                builtin: DisruptionBudgets'
+              rule: '!has(self.exemptBudgets) || has(self.builtin) && self.builtin
+                == ''DisruptionBudgets'''
+          status:
+            description: status reports whether the spec is valid.
+            properties:
+              conditions:
+                description: 'conditions: Ready (the spec is valid; otherwise the
+                  message names the field, and each result is Unknown).'
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              observedGeneration:
+                description: observedGeneration is the generation that this status
+                  is about.
+                format: int64
+                type: integer
+            type: object
         required:
         - spec
         type: object
@@ -276,4 +369,5 @@ spec:
           rule: size(self.metadata.name) <= 63
     served: true
     storage: true
-    subresources: {}
+    subresources:
+      status: {}
