@@ -22,8 +22,10 @@ type Queue[R comparable] struct {
 	mu      sync.Mutex
 	busy    int
 	members map[string]*memberQueue[R]
-	// called are requests that have waited, and for which a worker is reserved.
-	called sets.Set[R]
+	// These maps have the management cluster for which a request is counted. Called requests have waited, and have a worker reserved.
+	called, running map[R]string
+	// waiting has the requests that are in the list of any management cluster.
+	waiting sets.Set[R]
 }
 
 // memberQueue holds the requests for one management cluster.
@@ -32,20 +34,22 @@ type memberQueue[R comparable] struct {
 	busy int
 	// waiting requests, each once: first those that have waited longest.
 	waiting []R
-	known   sets.Set[R]
 }
 
 // New wraps a queue. memberOf returns the management cluster of a request. admit reports whether one that has some workers already gets
-// another, given its own and all busy workers.
+// another, given its own and all busy workers. The result of memberOf may change while a request waits or runs.
 func New[R comparable](queue workqueue.TypedRateLimitingInterface[R], memberOf func(R) string, admit func(own, all int) bool) *Queue[R] {
-	return &Queue[R]{TypedRateLimitingInterface: queue, memberOf: memberOf, admit: admit, members: map[string]*memberQueue[R]{}, called: sets.New[R]()}
+	return &Queue[R]{
+		TypedRateLimitingInterface: queue, memberOf: memberOf, admit: admit, members: map[string]*memberQueue[R]{},
+		waiting: sets.New[R](), called: map[R]string{}, running: map[R]string{},
+	}
 }
 
 // Get returns the next request whose management cluster is below its share of the workers.
 func (q *Queue[R]) Get() (R, bool) {
 	for {
 		req, shutdown := q.TypedRateLimitingInterface.Get()
-		if shutdown || q.begin(req) {
+		if shutdown || q.begin(req, q.memberOf(req)) {
 			return req, shutdown
 		}
 		q.TypedRateLimitingInterface.Done(req)
@@ -54,30 +58,33 @@ func (q *Queue[R]) Get() (R, bool) {
 
 // Done marks a request as worked on, and calls the next ones of its management cluster.
 func (q *Queue[R]) Done(req R) {
+	called := q.end(req) // before another worker can get the same request
 	q.TypedRateLimitingInterface.Done(req)
-	for _, next := range q.end(q.memberOf(req)) {
+	for _, next := range called {
 		q.Add(next)
 	}
 }
 
 // begin takes a worker for a request; false: it has to wait.
-func (q *Queue[R]) begin(req R) bool {
+func (q *Queue[R]) begin(req R, name string) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.called.Has(req) {
-		q.called.Delete(req)
+	if reserved, is := q.called[req]; is {
+		delete(q.called, req)
+		q.running[req] = reserved
 		return true
 	}
-	m := q.members[q.memberOf(req)]
+	m := q.members[name]
 	if m == nil {
-		m = &memberQueue[R]{known: sets.New[R]()}
-		q.members[q.memberOf(req)] = m
+		m = &memberQueue[R]{}
+		q.members[name] = m
 	}
 	if q.take(m) {
+		q.running[req] = name
 		return true
 	}
-	if !m.known.Has(req) {
-		m.known.Insert(req)
+	if !q.waiting.Has(req) {
+		q.waiting.Insert(req)
 		m.waiting = append(m.waiting, req)
 	}
 	return false
@@ -94,17 +101,19 @@ func (q *Queue[R]) take(m *memberQueue[R]) bool {
 }
 
 // end frees a worker. It returns the requests that have waited and may begin now.
-func (q *Queue[R]) end(name string) []R {
+func (q *Queue[R]) end(req R) []R {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	name := q.running[req]
+	delete(q.running, req)
 	m := q.members[name]
 	m.busy--
 	q.busy--
 	var next []R
 	for len(m.waiting) > 0 && q.take(m) {
 		next = append(next, m.waiting[0])
-		m.known.Delete(m.waiting[0])
-		q.called.Insert(m.waiting[0])
+		q.waiting.Delete(m.waiting[0])
+		q.called[m.waiting[0]] = name
 		m.waiting = m.waiting[1:]
 	}
 	if m.busy == 0 {
