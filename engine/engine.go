@@ -109,6 +109,15 @@ func (o Options) withDefaults() Options {
 	if o.Jitter == nil {
 		o.Jitter = rand.Float64
 	}
+	if o.Logger.GetSink() == nil {
+		o.Logger = log.Log.WithName("engine")
+	}
+	return o
+}
+
+// forSite adds the default clients for the workload clusters of a site.
+func (o Options) forSite(s Site) Options {
+	o.Outbound = o.Outbound.ForWorkloadsOf(s.Connection)
 	if o.K8sd == nil {
 		o.K8sd = func(r client.Reader) machine.Refresher {
 			return k8sd.Refresher{Client: k8sd.New(k8sd.Options{Reader: r, Clock: o.Clock, Outbound: o.Outbound})}
@@ -118,9 +127,6 @@ func (o Options) withDefaults() Options {
 		o.Drain = func(r client.Reader, mayWrite func() error) Drainer {
 			return drain.New(drain.Options{Reader: r, MayWrite: mayWrite, Outbound: o.Outbound})
 		}
-	}
-	if o.Logger.GetSink() == nil {
-		o.Logger = log.Log.WithName("engine")
 	}
 	return o
 }

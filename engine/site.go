@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
@@ -33,6 +34,8 @@ type Site struct {
 	Name string
 	// Cluster is started by the caller. Its cache must be able to read Kinds, and its scheme must know the core kinds.
 	Cluster cluster.Cluster
+	// Connection is that of a remote site. Connections to its workload clusters inherit its proxy. It is nil in an agent.
+	Connection *rest.Config
 	// Kinds of Cluster API that it serves.
 	Kinds capi.Kinds
 	// Provider: the controllers that are there refresh the machines. The engine then needs no rights but to read Kinds and
@@ -95,7 +98,8 @@ func (e *Engine) reconcilers(s Site) (*machine.Reconciler, *orchestrate.Reconcil
 		Cache: s.Cluster.GetCache(), Live: s.Cluster.GetAPIReader(), Writer: member.Gate(s.Cluster.GetClient(), e.opts.MayWrite),
 		Kinds: s.Kinds, Clock: e.opts.Clock, SnapFolders: e.opts.SnapFolders,
 	}
-	drainer := e.opts.Drain(m.Live, e.opts.MayWrite)
+	clients := e.opts.forSite(s)
+	drainer := clients.Drain(m.Live, e.opts.MayWrite)
 	machines := &machine.Reconciler{
 		Pace: &machine.Pace{Jitter: e.opts.Jitter}, Spread: machine.Spread, Drainer: drainer, Hub: e.opts.Hub, MayStart: s.MayStart,
 	}
@@ -104,7 +108,7 @@ func (e *Engine) reconcilers(s Site) (*machine.Reconciler, *orchestrate.Reconcil
 	if s.Provider {
 		machines.Refresher = provider.Refresher{Member: m}
 	} else {
-		nodes := e.opts.K8sd(m.Live)
+		nodes := clients.K8sd(m.Live)
 		if c, ok := nodes.(interface{ Close() }); ok {
 			closeNodes = c.Close
 		}

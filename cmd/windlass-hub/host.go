@@ -54,7 +54,7 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 		clock:    clock.RealClock{}, logger: logger,
 	}
 	site := engine.Site{
-		Name: string(name), Cluster: cl, Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, MayWork: g.isOpen,
+		Name: string(name), Cluster: cl, Connection: cl.GetConfig(), Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, MayWork: g.isOpen,
 		MayStart: func(key client.ObjectKey) bool { return h.upgrades.MayStart(ctx, name, key, h.rollouts.Current) },
 	}
 	last := "" // a member that is silent for days is worth one line

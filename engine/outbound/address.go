@@ -17,6 +17,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"k8s.io/client-go/rest"
 )
 
 // Rules say which servers may be connected to. The zero value is the strictest.
@@ -25,6 +27,8 @@ type Rules struct {
 	Allow []netip.Prefix
 	// Insecure allows http, and servers whose certificate is not checked.
 	Insecure bool
+	// Management is the connection whose proxy kubeconfigs inherit, if any. See ForWorkloadsOf.
+	Management *rest.Config
 }
 
 // The flags that set the rules. Messages name them.

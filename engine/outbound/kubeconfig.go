@@ -41,6 +41,9 @@ func (r Rules) Config(kubeconfig []byte) (*rest.Config, error) {
 	cfg.Dial, cfg.DisableCompression = r.Dial, true
 	cfg.ContentType = runtime.ContentTypeJSON // the limits of answers are for JSON
 	cfg.Wrap(limit)
+	if r.Management != nil {
+		inheritProxy(cfg, r.Management)
+	}
 	return cfg, nil
 }
 

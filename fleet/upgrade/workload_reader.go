@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+	"github.com/windlass-dev/windlass/fleet/member"
 )
 
 const (
@@ -116,7 +117,11 @@ func (r *Reconciler) connect(ctx context.Context, s *snapshot) (*builtin.Cluster
 	if r.Connect != nil {
 		return r.Connect(s.Object)
 	}
-	cfg, err := builtin.Kubeconfig(ctx, s.Writer.Live, s.State.Cluster.Key(), r.Outbound)
+	m, connected := r.Members.Member(member.Name(s.Object.Namespace, s.Object.Spec.ManagementCluster))
+	if !connected {
+		return nil, fmt.Errorf("management cluster %s is not connected", s.Object.Spec.ManagementCluster)
+	}
+	cfg, err := builtin.Kubeconfig(ctx, s.Writer.Live, s.State.Cluster.Key(), r.Outbound.ForWorkloadsOf(m.Cluster.GetConfig()))
 	if err != nil {
 		return nil, err
 	}
