@@ -4,15 +4,20 @@
 package builtin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -37,18 +42,20 @@ func disruptionBudgets(ctx context.Context, c *Cluster, r Request) (Result, erro
 		byNamespace[b.Namespace] = append(byNamespace[b.Namespace], b)
 	}
 	var findings []fleetv1.Finding
+	var stale string
 	for _, namespace := range slices.Sorted(maps.Keys(byNamespace)) {
 		pods, err := evictedPods(ctx, c, namespace)
 		if err != nil {
 			return Result{}, err
 		}
-		findings = append(findings, judgeBudgets(byNamespace[namespace], pods)...)
+		found, outdated := judgeBudgets(byNamespace[namespace], pods, r.ExemptBudgets)
+		findings, stale = append(findings, found...), cmp.Or(stale, outdated)
 	}
-	stale := slices.IndexFunc(budgets, func(b *policyv1.PodDisruptionBudget) bool { return b.Status.ObservedGeneration < b.Generation })
-	if stale >= 0 && len(findings) == 0 {
-		return Result{}, fmt.Errorf("the status of %s is not up to date", Name("PodDisruptionBudget", budgets[stale]))
+	result := Judge(findings, text.Count(len(budgets), "PodDisruptionBudget")+" checked")
+	if stale != "" && result.Result == fleetv1.CheckPassed {
+		return Result{}, fmt.Errorf("the status of %s is not up to date", stale)
 	}
-	return Judge(findings, text.Count(len(budgets), "PodDisruptionBudget")+" checked"), nil
+	return result, nil
 }
 
 // evictedPods returns the Pods that a drain evicts and for which the API server consults budgets.
@@ -67,47 +74,74 @@ func evictedPods(ctx context.Context, c client.Reader, namespace string) (pods [
 }
 
 // judgeBudgets judges the budgets of one namespace. disruptionsAllowed alone is wrong both ways: it is 0 without Pods, and positive for
-// overlapping budgets.
-func judgeBudgets(budgets []*policyv1.PodDisruptionBudget, pods []pod) (findings []fleetv1.Finding) {
-	first := make([]string, len(pods))
+// overlapping budgets. stale names a budget that cannot be judged yet.
+func judgeBudgets(budgets []*policyv1.PodDisruptionBudget, pods []pod, exemptions []string) (findings []fleetv1.Finding, stale string) {
+	selectedBy := make([]string, len(pods))
 	for _, b := range budgets {
-		selector, err := metav1.LabelSelectorAsSelector(b.Spec.Selector)
-		if err != nil {
-			continue // it selects nothing for the API server either
+		selected, name, exempt := selectedPods(b, pods), Name("PodDisruptionBudget", b), isExempt(b, exemptions)
+		if len(selected) == 0 {
+			continue
 		}
-		f, selected, ready := fleetv1.Finding{Object: Name("PodDisruptionBudget", b)}, 0, 0
-		for i, p := range pods {
-			if !selector.Matches(p.labels) {
-				continue
-			}
-			if selected++; p.ready {
-				ready++
-			}
-			if first[i] != "" {
-				f.Problem, f.Fix = "selects the same Pods as "+first[i]+", so they can never be evicted", "delete one of the two, or make their selectors disjoint"
-			}
-			first[i] = b.Name
+		f, outdated := blocked(b, pods, slices.ContainsFunc(selected, func(i int) bool { return pods[i].ready }))
+		if exempt {
+			f.Warning, f.Fix, outdated, selected = true, "none is required: the Check exempts it", false, nil
 		}
-		if f.Problem == "" && selected > 0 {
-			f.Problem, f.Fix = blocked(b, ready)
+		for _, i := range selected {
+			if selectedBy[i] != "" {
+				f = fleetv1.Finding{
+					Problem: "selects the same Pods as " + selectedBy[i] + ", so they can never be evicted",
+					Fix:     "delete one of the two, or make their selectors disjoint",
+				}
+			}
+			selectedBy[i] = b.Name
 		}
-		if f.Problem != "" {
+		if outdated {
+			stale = cmp.Or(stale, name)
+		}
+		if f.Object = name; f.Problem != "" {
 			findings = append(findings, f)
 		}
 	}
-	return findings
+	return findings, stale
 }
 
-// blocked says why a budget that selects Pods refuses evictions; empty if it does not.
-func blocked(b *policyv1.PodDisruptionBudget, ready int) (problem, fix string) {
-	s, always := &b.Status, b.Spec.UnhealthyPodEvictionPolicy != nil && *b.Spec.UnhealthyPodEvictionPolicy == policyv1.AlwaysAllow
-	switch {
-	case s.ObservedGeneration < b.Generation, s.DisruptionsAllowed > 0, ready == 0 && always:
-		return "", ""
-	case s.CurrentHealthy >= s.ExpectedPods:
-		return fmt.Sprintf("never allows an eviction: it requires %d of %s", s.DesiredHealthy, text.Count(s.ExpectedPods, "Pod")),
-			"add a replica, or set maxUnavailable: 1"
+// selectedPods returns indexes of pods. An invalid selector selects nothing for the API server either.
+func selectedPods(b *policyv1.PodDisruptionBudget, pods []pod) (selected []int) {
+	selector, err := metav1.LabelSelectorAsSelector(b.Spec.Selector)
+	for i, p := range pods {
+		if err == nil && selector.Matches(p.labels) {
+			selected = append(selected, i)
+		}
 	}
-	return fmt.Sprintf("allows no eviction now: %d of %s ready, %d required", s.CurrentHealthy, text.Count(s.ExpectedPods, "Pod"), s.DesiredHealthy),
-		"repair the Pods that are not ready; if none is ready, unhealthyPodEvictionPolicy: AlwaysAllow also helps"
+	return selected
+}
+
+func isExempt(b *policyv1.PodDisruptionBudget, patterns []string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		matches, _ := path.Match(pattern, b.Namespace+"/"+b.Name) // an invalid pattern exempts nothing
+		return matches
+	})
+}
+
+// blocked reports why a budget that selects Pods refuses evictions. The finding has no problem if it does not. pods are all of its namespace.
+func blocked(b *policyv1.PodDisruptionBudget, pods []pod, anyReady bool) (f fleetv1.Finding, outdated bool) {
+	const wholeNumber = "use a whole number in minAvailable, below the number of Pods, instead of maxUnavailable or a percentage"
+	s, needsScale := &b.Status, b.Spec.MinAvailable == nil || b.Spec.MinAvailable.Type == intstr.String
+	allowed := ptr.Deref(meta.FindStatusCondition(s.Conditions, policyv1.DisruptionAllowedCondition), metav1.Condition{})
+	switch {
+	case !anyReady && ptr.Deref(b.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow:
+	case allowed.Reason == policyv1.SyncFailedReason: // the controller then never updates observedGeneration
+		f.Problem, f.Fix = "allows no eviction, because its status cannot be computed (SyncFailed): "+allowed.Message, wholeNumber
+	case s.ObservedGeneration < b.Generation:
+		return fleetv1.Finding{Problem: "has a status that is not up to date", Fix: "if that lasts, check kube-controller-manager", Warning: true}, true
+	case s.DisruptionsAllowed > 0:
+	case s.ExpectedPods == 0 && needsScale:
+		f.Problem, f.Fix = "never allows an eviction: no controller reports how many of its Pods are expected", wholeNumber
+	case s.CurrentHealthy >= s.ExpectedPods:
+		f = requiresAllPods(b, pods)
+	default:
+		f.Problem = fmt.Sprintf("allows no eviction now: %d of %s ready, %d required", s.CurrentHealthy, text.Count(s.ExpectedPods, "Pod"), s.DesiredHealthy)
+		f.Fix = "repair the Pods that are not ready; if none is ready, unhealthyPodEvictionPolicy: AlwaysAllow also helps"
+	}
+	return f, false
 }

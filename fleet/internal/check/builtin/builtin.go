@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -32,7 +33,9 @@ type Request struct {
 	Passing bool
 	// APIServers are the samples of the previous evaluation.
 	APIServers []fleetv1.APIServerSample
-	Now        time.Time
+	// ExemptBudgets are the patterns of the Check.
+	ExemptBudgets []string
+	Now           time.Time
 }
 
 // Evaluate evaluates a built-in check. An error means that its result is unknown.
@@ -64,7 +67,7 @@ func oneLine(s string) string {
 
 // Unknown is the result of an evaluation that has failed.
 func Unknown(err error) Result {
-	if errors.Is(err, context.DeadlineExceeded) {
+	if _, namesServer := errors.AsType[*url.Error](err); !namesServer && errors.Is(err, context.DeadlineExceeded) {
 		return NewResult(fleetv1.CheckUnknown, "the request timed out")
 	}
 	return NewResult(fleetv1.CheckUnknown, "%v", err)
