@@ -9,18 +9,30 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 )
+
+// CheckProblems validates a Check without a hub. It returns the errors that the hub would report in its Ready condition.
+func CheckProblems(spec *fleetv1.CheckSpec) []string { return check.Problems(spec) }
 
 // Preflight evaluates a built-in check without a hub. It reads the kubeconfig of spec.Cluster from its management cluster. That may
 // point to the loopback interface, as those of local test clusters do.
 func Preflight(ctx context.Context, management client.Reader, spec fleetv1.CheckRunSpec, now func() time.Time) fleetv1.CheckRunStatus {
+	return PreflightThrough(ctx, management, nil, spec, now)
+}
+
+// PreflightThrough is Preflight through the proxy of the connection to the management cluster, if that has one.
+func PreflightThrough(
+	ctx context.Context, management client.Reader, connection *rest.Config, spec fleetv1.CheckRunSpec, now func() time.Time,
+) fleetv1.CheckRunStatus {
 	rules := outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}
-	cfg, err := builtin.Kubeconfig(ctx, management, spec.Cluster.Key(), rules)
+	cfg, err := builtin.Kubeconfig(ctx, management, spec.Cluster.Key(), rules.ForWorkloadsOf(connection))
 	if err != nil {
 		return builtin.Unknown(err)
 	}

@@ -6,22 +6,24 @@ package check
 import (
 	"context"
 	"encoding/pem"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/prometheus/common/model"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -119,10 +121,17 @@ func TestResponses(t *testing.T) {
 		{true, 200, fmt.Sprintf(vector, `"warnings": ["`+private+`"],`, "0.7"), "Unknown: the response has warnings, so it may be incomplete"},
 		{true, 200, `{"status": "success", "data": {"resultType": "vector", "result": [null]}}`, "Unknown: " + errNotPrometheus.Error()},
 		{true, 200, `{"status": "success", "data": {"resultType": "vector", "result": [{"metric": {}}]}}`, "Unknown: " + errNotPrometheus.Error()},
+		{true, 200, fmt.Sprintf(vector, `"warnings": ["PromQL info: no counter"], "isPartial": false,`, "0.7"), "Passed: 2 series are from 0.5 to 0.7"},
+		{true, 200, fmt.Sprintf(vector, `"warnings": ["PromQL info: a", "PromQL warning: b"],`, "0.7"), "Unknown: the response has warnings, so it may be incomplete"},
+		{true, 200, fmt.Sprintf(vector, `"isPartial": true,`, "0.7"), "Unknown: the response is marked as partial, so it may be incomplete"},
+		{true, 400, `{"status": "error", "errorType": "bad_data", "error": "parse error"}`, "Unknown: the query was rejected with the error type bad_data: parse error"},
+		{true, 422, `{"status": "error", "errorType": "422", "error": "cannot parse"}`, "Unknown: the query was rejected with the error type 422: cannot parse"},
+		{true, 500, `{"status": "error", "error": "` + private + `"}`, "Unknown: the server returned status 500"},
+		{true, 401, private, "Unknown: the server returned status 401; check the keys token and headers of the Secret: Mimir requires the header X-Scope-OrgID"},
 		{true, 403, `{"errorType": "` + private + `"}`, "Unknown: the server returned status 403"},
 	} {
 		server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if r.Header.Get("Authorization") != "Bearer secret" {
+			if r.Header.Get("Authorization") != "Bearer secret" || r.Header.Get("X-Scope-OrgID") != "shop" {
 				t.Errorf("the request has the headers %v", r.Header)
 			}
 			w.Header().Set("Location", "/elsewhere")
@@ -130,7 +139,8 @@ func TestResponses(t *testing.T) {
 			_, _ = io.WriteString(w, c.body)
 		}))
 		e, err := newEndpoint(&corev1.Secret{Data: map[string][]byte{
-			"url": []byte(server.URL + "\n"), "token": []byte("secret\n"), "ca.crt": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
+			"headers": []byte("X-Scope-OrgID: shop"),
+			"url":     []byte(server.URL + "\n"), "token": []byte("secret\n"), "ca.crt": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
 		}}, outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}})
 		if err != nil {
 			t.Fatal(err)
@@ -198,19 +208,59 @@ func TestObjects(t *testing.T) {
 	}
 }
 
-func TestATargetThatHangsDelaysNoOther(t *testing.T) {
-	var l limits
-	var nest func(depth int) error
-	nest = func(depth int) error {
-		if depth < perTarget {
-			return l.within("slow", func() error { return nest(depth + 1) })
+func TestHeaders(t *testing.T) {
+	for name, c := range map[string]struct{ scheme, headers, token, want string }{
+		"a tenant over http": {"http", "x-scope-orgid: a|b\r\n\n", "", "map[X-Scope-Orgid:[a|b]]"},
+		"a key over http":    {"http", "X-Key: private", "", "an http URL would send the credential in clear text"},
+		"a key and a token":  {"https", "X-Key: a:b", "t", "map[Authorization:[Bearer t] X-Key:[a:b]]"},
+		"no name":            {"https", "A: b\nprivate", "", "line 2 of the key headers must be <name>: <value>"},
+		"a reserved name":    {"https", "host: private", "", "line 1 of the key headers must not set host"},
+		"two authorizations": {"https", "Authorization: private", "t", "the key token and the header Authorization are mutually exclusive"},
+	} {
+		e, err := newEndpoint(&corev1.Secret{Data: map[string][]byte{
+			"url": []byte(c.scheme + "://mimir.example.com"), "headers": []byte(c.headers), "token": []byte(c.token),
+		}}, outbound.Rules{})
+		got := fmt.Sprint(e.headers)
+		if err != nil {
+			got = err.Error()
 		}
-		if err := l.within("slow", func() error { return nil }); !errors.Is(err, errBusy) {
-			t.Errorf("one more evaluation than the limit: %v", err)
+		if !strings.HasPrefix(got, c.want) || strings.Contains(got, "private") {
+			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}
-		return l.within("other", func() error { return nil })
 	}
-	if err := nest(0); err != nil || len(l.running) > 0 {
-		t.Errorf("%v; still counted: %v", err, l.running)
+}
+
+func TestSwappedBoundsAreUnknown(t *testing.T) {
+	got := describe(judgeSeries(model.Vector{{Value: 3}}, &fleetv1.PrometheusCheck{Min: "5", Max: "1"}))
+	if diff := cmp.Diff("Unknown: prometheus.min: 5 is above max 1, so no value can pass; swap them, or remove one", got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestReadyCondition(t *testing.T) {
+	const objects, query = "objects: {apiVersion: v1, kind: Pod, ", "prometheus: {max: '10', "
+	for spec, want := range map[string]string{
+		"builtin: Workloads":                             "True Accepted $",
+		"biultin: Workloads":                             "False UnknownField .*biultin",
+		objects + "expression: object.spec.hostNetwork}": "True Accepted $",
+		objects + "expression: object.a => 2}":           "False Invalid spec.objects.expression: column 10: Syntax error",
+		objects + "expression: self.a}":                  "False Invalid spec.objects.expression: column 1: undeclared reference",
+		objects + "expression: size(object.a)}":          "False Invalid spec.objects.expression: has the type int",
+		objects + "expression: 'true', selector: {matchExpressions: [{key: a, operator: Is}]}}":                                                "False Invalid spec.objects.selector: ",
+		"objects: {apiVersion: a/b/c, expression: 'true'}":                                                                                     "False Invalid spec.objects.apiVersion: ",
+		query + `min: '9', query: 'up{a="${cluster.name}${cluster.namespace}${cluster.labels.a.io/b}${managementCluster}${wave}${version}"}'}`: "True Accepted $",
+		query + `min: '1e1', query: up}`:                    "True Accepted $",
+		query + `min: '11', query: 'up{a="${a}${a}${b}"}'}`: `False Invalid spec.prometheus.query: .{a}[^;]*; spec.prometheus.query: .{b}[^;]*; spec.prometheus.min: 11`,
+		query + `query: 'up{a="${cluster.labels.}"}'}`:      "False Invalid spec.prometheus.query: .* must end with the key of a label",
+		query + `query: 'up{a=${wave}}'}`:                   "False Invalid spec.prometheus.query: a placeholder must be inside a string",
+	} {
+		var s fleetv1.CheckSpec
+		if err := yaml.Unmarshal([]byte(spec), &s); err != nil {
+			t.Fatal(spec, err)
+		}
+		c := readyCondition(&s)
+		if got := fmt.Sprint(c.Status, " ", c.Reason, " ", c.Message); !regexp.MustCompile("^" + want).MatchString(got) {
+			t.Errorf("%s: %s, want %s", spec, got, want)
+		}
 	}
 }

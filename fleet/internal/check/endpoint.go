@@ -25,10 +25,10 @@ const maxResponse = 1 << 20
 
 // endpoint is a URL with its credential. Both come from one Secret, so that the author of a Check cannot send a token elsewhere.
 type endpoint struct {
-	url   *url.URL
-	token string
-	roots *x509.CertPool
-	rules outbound.Rules
+	url     *url.URL
+	headers http.Header
+	roots   *x509.CertPool
+	rules   outbound.Rules
 }
 
 func newEndpoint(secret *corev1.Secret, rules outbound.Rules) (endpoint, error) {
@@ -36,9 +36,12 @@ func newEndpoint(secret *corev1.Secret, rules outbound.Rules) (endpoint, error) 
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
 		return endpoint{}, errors.New("the key url must hold an http or https URL, for example https://prometheus.example.com")
 	}
-	e := endpoint{url: u, token: strings.TrimSpace(string(secret.Data["token"])), rules: rules}
-	if u.Scheme == "http" && (e.token != "" || u.User != nil) && !rules.Insecure {
-		return e, errors.New("an http URL would send the credential in clear text; use https")
+	e := endpoint{url: u, rules: rules}
+	if e.headers, err = readHeaders(secret); err != nil {
+		return e, err
+	}
+	if u.Scheme == "http" && (mayHoldCredential(e.headers) || u.User != nil) && !rules.Insecure {
+		return e, errors.New("an http URL would send the credential in clear text; use https, or no token and no other headers than X-Scope-OrgID and Thanos-Tenant")
 	}
 	if address, err := netip.ParseAddr(u.Hostname()); err == nil { // the dialler does not see it behind a proxy
 		if err := rules.Check(address); err != nil {
@@ -59,9 +62,8 @@ func (e endpoint) post(ctx context.Context, to *url.URL, contentType, body strin
 	if err != nil {
 		return 0, nil, errors.New("the URL is not valid")
 	}
-	if req.Header.Set("Content-Type", contentType); e.token != "" {
-		req.Header.Set("Authorization", "Bearer "+e.token)
-	}
+	req.Header = e.headers.Clone()
+	req.Header.Set("Content-Type", contentType)
 	c := http.Client{
 		Transport: &http.Transport{
 			DialContext: e.rules.Dial, Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true, DisableCompression: true,

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -42,7 +41,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 	case spec.Webhook != nil:
 		err = r.atEndpoint(ctx, s, spec.Webhook.SecretRef, func(e endpoint) error { return keep(checkWebhook(ctx, e, s)) })
 	default:
-		request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, Now: now}
+		request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, ExemptBudgets: spec.ExemptBudgets, Now: now}
 		request.Spec.Builtin, request.Unchecked, request.Passing = spec.Builtin, s.unchecked(), s.run.Status.Result == fleetv1.CheckPassed
 		if request.Baseline, err = s.baseline(ctx, r.Hub); err == nil {
 			err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
@@ -62,7 +61,7 @@ func (r *Reconciler) atEndpoint(ctx context.Context, s subject, ref fleetv1.Secr
 	if err != nil {
 		return fmt.Errorf("in Secret %s: %w", ref.Name, err)
 	}
-	return r.limits.within(e.url.String(), func() error { return do(e) })
+	return do(e)
 }
 
 // inCluster connects to the workload cluster or to its management cluster for one call, if the registration allows that.
@@ -85,14 +84,12 @@ func (r *Reconciler) inCluster(ctx context.Context, s subject, in fleetv1.CheckL
 	case !member.Accepted(mc) || state != member.Ready:
 		return fmt.Errorf("management cluster %s is not ready", mc.Name)
 	}
-	return r.limits.within(string(name), func() error {
-		c, err := r.connect(ctx, m, s, in)
-		if err != nil {
-			return err
-		}
-		defer c.Close()
-		return do(&builtin.Cluster{Client: leaderClient{c.Client, r.MayWrite}, Metrics: c.Metrics})
-	})
+	c, err := r.connect(ctx, m, s, in)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	return do(&builtin.Cluster{Client: leaderClient{c.Client, r.MayWrite}, Metrics: c.Metrics})
 }
 
 func (r *Reconciler) connect(ctx context.Context, m member.Member, s subject, in fleetv1.CheckLocation) (*builtin.Cluster, error) {
@@ -102,7 +99,7 @@ func (r *Reconciler) connect(ctx context.Context, m member.Member, s subject, in
 	case in == fleetv1.InManagement:
 		return builtin.Connect(m.Cluster.GetConfig())
 	}
-	cfg, err := builtin.Kubeconfig(ctx, m.Cluster.GetAPIReader(), s.cluster.Spec.Cluster.Key(), r.Outbound)
+	cfg, err := builtin.Kubeconfig(ctx, m.Cluster.GetAPIReader(), s.cluster.Spec.Cluster.Key(), r.Outbound.ForWorkloadsOf(m.Cluster.GetConfig()))
 	if err != nil {
 		return nil, err
 	}
@@ -124,34 +121,5 @@ func (c leaderClient) Create(ctx context.Context, o client.Object, opts ...clien
 	return c.Client.Create(ctx, o, opts...)
 }
 
-// perTarget limits the evaluations at a time for each management cluster and each URL.
-const perTarget = 8
-
 // errBusy means that an evaluation cannot start yet. It is not a result.
 var errBusy = errors.New("the evaluation must wait")
-
-// limits never blocks, so a target that hangs occupies no more workers than its limit.
-type limits struct {
-	mu      sync.Mutex
-	running map[string]int
-}
-
-func (l *limits) within(target string, do func() error) error {
-	defer l.add(target, -1)
-	if l.add(target, 1) > perTarget {
-		return errBusy
-	}
-	return do()
-}
-
-func (l *limits) add(target string, n int) int {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.running == nil {
-		l.running = map[string]int{}
-	}
-	if l.running[target] += n; l.running[target] == 0 {
-		delete(l.running, target)
-	}
-	return l.running[target]
-}

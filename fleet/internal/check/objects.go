@@ -42,7 +42,14 @@ func compile(expression string) (cel.Program, error) {
 		first := issues.Errors()[0]
 		return nil, fmt.Errorf("objects.expression: column %d: %s", first.Location.Column()+1, first.Message)
 	}
-	return env.Program(ast, cel.InterruptCheckFrequency(100))
+	if result := ast.OutputType(); !result.IsAssignableType(cel.BoolType) {
+		return nil, fmt.Errorf("objects.expression: has the type %s, and must be true or false, for example object.status.phase == 'Ready'", result)
+	}
+	program, err := env.Program(ast, cel.InterruptCheckFrequency(100))
+	if err != nil {
+		return nil, fmt.Errorf("objects.expression: %w", err)
+	}
+	return program, nil
 }
 
 // holds evaluates an expression. Its errors have no value of the object.

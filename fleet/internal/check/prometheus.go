@@ -14,6 +14,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/prometheus/common/model"
 
@@ -24,6 +25,8 @@ import (
 type queryResponse struct {
 	Status    string   `json:"status"`
 	ErrorType string   `json:"errorType"`
+	Error     string   `json:"error"`
+	IsPartial bool     `json:"isPartial"` // of VictoriaMetrics
 	Warnings  []string `json:"warnings"`
 	Data      struct {
 		ResultType string          `json:"resultType"`
@@ -49,19 +52,40 @@ func checkPrometheus(ctx context.Context, e endpoint, spec *fleetv1.PrometheusCh
 	return judgeSeries(series, spec)
 }
 
+// failure returns an error unless the response has complete data. It quotes only errors of the query API: other texts may be private.
+func (r *queryResponse) failure(status int) error {
+	const maxError = 300
+	errorTypes := []string{
+		"bad_data", "execution", "timeout", "canceled", "unavailable", "internal",
+		strconv.Itoa(status), // VictoriaMetrics
+	}
+	switch {
+	case r.Status == "error" && slices.Contains(errorTypes, r.ErrorType):
+		return fmt.Errorf("the query was rejected with the error type %s: %s", r.ErrorType, fleetv1.BoundTo(maxError, r.Error))
+	case status == http.StatusUnauthorized:
+		return errors.New("the server returned status 401; check the keys token and headers of the Secret: Mimir requires the header X-Scope-OrgID")
+	case status != http.StatusOK:
+		return fmt.Errorf("the server returned status %d", status)
+	case r.Status != "success":
+		return errNotPrometheus
+	case r.IsPartial:
+		return errors.New("the response is marked as partial, so it may be incomplete")
+	case slices.ContainsFunc(r.Warnings, func(w string) bool { return !strings.HasPrefix(w, "PromQL info:") }):
+		return errors.New("the response has warnings, so it may be incomplete")
+	}
+	return nil
+}
+
 func readSeries(status int, data []byte) (series model.Vector, err error) {
 	var r queryResponse
 	var scalar model.Scalar
 	malformed := json.Unmarshal(data, &r) != nil
+	if err := r.failure(status); err != nil {
+		return nil, err
+	}
 	switch kind := r.Data.ResultType; {
-	case slices.Contains([]string{"bad_data", "execution", "timeout", "canceled", "unavailable", "internal"}, r.ErrorType):
-		return nil, fmt.Errorf("the query was rejected with the error type %s; try it in Prometheus", r.ErrorType)
-	case status != http.StatusOK:
-		return nil, fmt.Errorf("the server returned status %d", status)
-	case malformed || r.Status != "success":
+	case malformed:
 		return nil, errNotPrometheus
-	case len(r.Warnings) > 0:
-		return nil, errors.New("the response has warnings, so it may be incomplete")
 	case kind == "matrix":
 		return nil, errors.New("the query returns a range; use an instant query, for example max_over_time(errors[5m])")
 	case kind == "scalar" && json.Unmarshal(r.Data.Result, &scalar) == nil:
@@ -74,13 +98,24 @@ func readSeries(status int, data []byte) (series model.Vector, err error) {
 
 func isEmpty(s *model.Sample) bool { return s == nil || s.Timestamp == 0 }
 
+func bounds(spec *fleetv1.PrometheusCheck) (lowest, highest float64, err error) {
+	lowest, errMin := strconv.ParseFloat(cmp.Or(spec.Min, "-Inf"), 64)
+	highest, errMax := strconv.ParseFloat(cmp.Or(spec.Max, "+Inf"), 64)
+	switch {
+	case errMin != nil || errMax != nil || spec.Min+spec.Max == "":
+		err = fmt.Errorf("prometheus: min %q and max %q must include a number, for example max: '0.01'", spec.Min, spec.Max)
+	case lowest > highest:
+		err = fmt.Errorf("prometheus.min: %s is above max %s, so no value can pass; swap them, or remove one", spec.Min, spec.Max)
+	}
+	return lowest, highest, err
+}
+
 // judgeSeries judges every series. One that is out of bounds counts before one that has no number.
 func judgeSeries(series model.Vector, spec *fleetv1.PrometheusCheck) (builtin.Result, error) {
 	const maxLabels = 120
-	lowest, errMin := strconv.ParseFloat(cmp.Or(spec.Min, "-Inf"), 64)
-	highest, errMax := strconv.ParseFloat(cmp.Or(spec.Max, "+Inf"), 64)
-	if errMin != nil || errMax != nil || spec.Min+spec.Max == "" {
-		return builtin.Result{}, fmt.Errorf("prometheus: min %q and max %q must include a number, for example max: '0.01'", spec.Min, spec.Max)
+	lowest, highest, err := bounds(spec)
+	if err != nil {
+		return builtin.Result{}, err
 	}
 	var findings []fleetv1.Finding
 	var values []float64

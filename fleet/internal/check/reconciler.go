@@ -40,8 +40,7 @@ import (
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=checkruns/status,verbs=patch
 
 const (
-	workers = 16 * perTarget
-	// retryDelay is how soon a run is tried again that is over a limit, or that has changed since it was read.
+	// retryDelay is how soon a run is tried again whose management cluster is still connecting, or that has changed since it was read.
 	retryDelay = time.Second
 	// keepManual is how long a manual run is kept after its result.
 	keepManual = 10 * time.Minute
@@ -63,14 +62,16 @@ type Reconciler struct {
 	// Connect replaces the connections to clusters in simulations. It is nil in the hub.
 	Connect func(*fleetv1.WorkloadCluster, fleetv1.CheckLocation) (*builtin.Cluster, error)
 
-	limits limits
-	jobs   knownJobs
+	jobs knownJobs
 	// notified has the time of the last notification by rollout and check.
 	notified sync.Map
 }
 
-// Setup adds the controller to the hub's manager.
+// Setup adds the controllers of Checks and CheckRuns to the hub's manager.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
+	if err := objects.NewController(mgr, "check", "check", 1).For(&fleetv1.Check{}).Complete(watchdog.Track("check", reconcile.Func(r.reportValidity))); err != nil {
+		return err
+	}
 	changed := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		was, is := &e.ObjectOld.(*fleetv1.Rollout).Status, &e.ObjectNew.(*fleetv1.Rollout).Status
 		return !was.EndedAt.Equal(is.EndedAt) || !slices.EqualFunc(was.Checks, is.Checks, func(a, b fleetv1.PolicyCheck) bool { return a.Name == b.Name })
@@ -81,6 +82,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		})
 	})
 	return objects.NewController(mgr, "checkrun", "checkRun", workers).
+		WithOptions(r.controllerOptions()).
 		For(&fleetv1.CheckRun{}).
 		Watches(&fleetv1.Rollout{}, ofRollout, builder.WithPredicates(changed)).
 		Complete(watchdog.Track("checkrun", r))
