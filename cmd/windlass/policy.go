@@ -15,6 +15,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -27,7 +29,8 @@ func policyCommand(o *options) *cobra.Command {
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
 		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
 			"the rest. A mixed fleet gets one policy for each distribution.\n" +
-			"It reads the hub, or the inventory in -f. Nothing is created. Review its plan, then apply it.",
+			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +
+			"With workload access, temporary CheckRuns test whether the hub reaches each cluster. Nothing else is created.",
 		Example: "  windlass policy new -f fleet.yaml > policy.yaml\n  windlass policy new > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args:    onePolicy,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -35,8 +38,18 @@ func policyCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			text, err := draft.Policy(objects, namespace, strings.Join(args, ""), o.now())
-			if err != nil {
+			text, err := draft.ProbedPolicy(objects, namespace, strings.Join(args, ""), o.now(), func(clusters []*fleetv1.WorkloadCluster) error {
+				err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
+				if len(paths) == 0 {
+					err = o.probeWorkloads(c, clusters)
+				}
+				if err != nil {
+					// A comment keeps the YAML valid if both streams are redirected.
+					c.PrintErrln("# Warning: the check of workloads is commented out:", format.Line(err.Error()))
+				}
+				return err
+			})
+			if err := cmp.Or(err, c.Context().Err()); err != nil {
 				return err
 			}
 			_, err = io.WriteString(c.OutOrStdout(), text)
@@ -46,6 +59,18 @@ func policyCommand(o *options) *cobra.Command {
 	generate.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File with the output of windlass inventory -o yaml, or - for standard input")
 	command.AddCommand(generate)
 	return command
+}
+
+// probeWorkloads implements draft.Probe.
+func (o *options) probeWorkloads(c *cobra.Command, clusters []*fleetv1.WorkloadCluster) error {
+	hub, namespace, err := o.oneNamespace(c)
+	if err != nil {
+		return err
+	}
+	progress := progressOn(c.ErrOrStderr())
+	progress("Testing whether the hub reaches the clusters")
+	defer progress("")
+	return trial.Probe(c.Context(), hub, namespace, o.suffix(), clusters)
 }
 
 // draftInput reads an inventory and its namespace from files, or else from the hub.

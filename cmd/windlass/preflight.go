@@ -10,7 +10,6 @@ import (
 	"sync"
 
 	"github.com/spf13/cobra"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
@@ -67,7 +66,7 @@ func preflightCommand(o *options) *cobra.Command {
 func (p *preflight) runs(clusters []*fleetv1.WorkloadCluster, where string) (runs []*trial.Run, err error) {
 	clusters, err = p.selected(clusters, where)
 	for _, wc := range clusters {
-		runs = append(runs, trial.Readiness(wc, fleetv1.CheckRunSpec{To: p.to})...)
+		runs = append(runs, trial.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, "")...)
 	}
 	return runs, err
 }
@@ -97,37 +96,55 @@ func (p *preflight) runsOfPolicy(objects *files.Objects, policy, namespace strin
 	if err != nil {
 		return nil, err
 	}
-	specs := map[string]fleetv1.CheckRunSpec{}
+	specs, budgets := map[string]fleetv1.CheckRunSpec{}, map[string]string{}
 	for _, r := range rollouts {
+		checks := r.Hub.RolloutChecks()
 		for _, cu := range r.Hub.Upgrades {
 			if cu.Spec.Ineligible == nil {
 				specs[cu.Spec.WorkloadCluster.Name] = fleetv1.CheckRunSpec{To: cmp.Or(p.to, r.Hub.Rollout.Spec.Target.Version), NoDrain: observe.NoDrain(cu)}
+				budgets[cu.Spec.WorkloadCluster.Name] = budgetsCheck(checks, cu.Spec.Wave)
 			}
 		}
 	}
 	planned := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return specs[wc.Name].To == "" })
 	planned, err = p.selected(planned, "the plan of policy "+policy)
 	for _, wc := range planned {
-		runs = append(runs, trial.Readiness(wc, specs[wc.Name])...)
+		runs = append(runs, trial.Readiness(wc, specs[wc.Name], budgets[wc.Name])...)
 	}
 	return runs, err
 }
 
+// budgetsCheck returns the name of the first Check of a wave that exempts budgets, if there is one.
+func budgetsCheck(checks observe.Checks, wave string) string {
+	for _, rule := range checks.Rules {
+		if spec := checks.Specs[rule.Name]; spec != nil && len(spec.ExemptBudgets) > 0 && rule.AppliesTo(wave) {
+			return rule.Name
+		}
+	}
+	return ""
+}
+
 func (p *preflight) direct(c *cobra.Command) error {
 	var sources []survey.Source
-	var connections []func() (client.Client, error)
+	var connections []func() trial.Management
 	for i, name := range p.contexts {
 		if !slices.Contains(p.contexts[:i], name) {
-			connect := sync.OnceValues(p.connectTo(member{context: name, kubeconfig: p.kubeconfig}))
-			sources, connections = append(sources, survey.Context(name, p.namespaces, connect)), append(connections, connect)
+			m := member{context: name, kubeconfig: p.kubeconfig}
+			connect := sync.OnceValues(p.connectTo(m))
+			sources = append(sources, survey.Context(name, p.namespaces, connect))
+			connections = append(connections, func() (to trial.Management) { // one that has failed has no clusters
+				to.Reader, _ = connect()
+				to.Config, _ = m.config(*p.flags.KubeConfig)
+				return to
+			})
 		}
 	}
 	progress := progressOn(c.ErrOrStderr())
 	progress("Checking clusters")
 	objects, unread := survey.Collect(c.Context(), sources, config.FleetNamespace, p.now())
-	management := map[string]client.Reader{}
+	management := map[string]trial.Management{}
 	for i, name := range survey.Names(sources) {
-		management[name], _ = connections[i]() // one that has failed has no clusters
+		management[name] = connections[i]()
 	}
 	runs, err := p.runs(objects.Clusters, "the inventory")
 	trial.Direct(c.Context(), management, runs, p.now)

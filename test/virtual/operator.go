@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"strings"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -42,10 +43,13 @@ func (c operator) Watch(_ context.Context, _ client.ObjectList, opts ...client.L
 	return watch.NewFake(), nil
 }
 
-// List fails for kinds that the environment does not model, such as CRDs.
+// List fails for kinds that the environment does not model, such as CRDs. A command that polls for its CheckRuns lets the hub work.
 func (c operator) List(ctx context.Context, into client.ObjectList, opts ...client.ListOption) error {
 	if _, err := c.GroupVersionKindFor(into); err != nil {
 		return err
+	}
+	if _, is := into.(*fleetv1.CheckRunList); is && strings.HasPrefix(fmt.Sprint((&client.ListOptions{}).ApplyOptions(opts).LabelSelector), "fleet.windlass.dev/trial=") {
+		c.env.Settle()
 	}
 	return c.apiClient.List(ctx, into, opts...)
 }

@@ -51,13 +51,23 @@ type draft struct {
 	Calendar string
 	// Check is the name of a Check with builtin Workloads; empty if the hub may not read all clusters.
 	Check string
+	// CheckDisabled is a comment with the reason for which the check is commented out; empty if it is not.
+	CheckDisabled string
 }
 
 // Policy writes a policy for each distribution among the clusters of a namespace, which windlass plan accepts as it is. The target is
 // the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
 // policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
-	text, err := policies(objects, namespace, name, now)
+	return ProbedPolicy(objects, namespace, name, now, func([]*fleetv1.WorkloadCluster) error { return nil })
+}
+
+// Probe returns an error unless the hub can run builtin Workloads in each of the clusters.
+type Probe func([]*fleetv1.WorkloadCluster) error
+
+// ProbedPolicy is Policy, but comments out the check of a policy for whose clusters the probe fails.
+func ProbedPolicy(objects *files.Objects, namespace, name string, now time.Time, probe Probe) (string, error) {
+	text, err := policies(objects, namespace, name, now, probe)
 	if check, exists := workloadsCheck(objects); err == nil && !exists && strings.Contains(text, "- {name: "+check+", at: ") {
 		var b strings.Builder
 		err = form.ExecuteTemplate(&b, "check", draft{Namespace: namespace, Check: check})
@@ -68,7 +78,10 @@ func Policy(objects *files.Objects, namespace, name string, now time.Time) (stri
 
 // workloadsCheck returns the name of a Check with builtin Workloads, or a free name for one.
 func workloadsCheck(objects *files.Objects) (name string, exists bool) {
-	if i := slices.IndexFunc(objects.Checks, func(c *fleetv1.Check) bool { return c.Spec.Builtin == fleetv1.BuiltinWorkloads }); i >= 0 {
+	usable := func(c *fleetv1.Check) bool {
+		return c.Spec.Builtin == fleetv1.BuiltinWorkloads && c.Spec.WhyUnknown() == ""
+	}
+	if i := slices.IndexFunc(objects.Checks, usable); i >= 0 {
 		return objects.Checks[i].Name, true
 	}
 	for name = "workloads"; slices.ContainsFunc(objects.Checks, func(c *fleetv1.Check) bool { return c.Name == name }); {
@@ -77,10 +90,10 @@ func workloadsCheck(objects *files.Objects) (name string, exists bool) {
 	return name, false
 }
 
-func policies(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
+func policies(objects *files.Objects, namespace, name string, now time.Time, probe Probe) (string, error) {
 	groups := byDistribution(objects.Clusters)
 	if len(groups) <= 1 {
-		return policyFor(objects, append(groups, distribution{})[0].provider, draft{Namespace: namespace, Name: name}, now)
+		return policyFor(objects, append(groups, distribution{})[0].provider, draft{Namespace: namespace, Name: name}, now, probe)
 	}
 	var texts []string
 	var comments strings.Builder
@@ -90,7 +103,7 @@ func policies(objects *files.Objects, namespace, name string, now time.Time) (st
 		if some.Clusters = g.clusters; name != "" {
 			d.Name = name + "-" + g.name()
 		}
-		if text, err := policyFor(&some, g.provider, d, now); err == nil {
+		if text, err := policyFor(&some, g.provider, d, now, probe); err == nil {
 			texts = append(texts, text)
 		} else {
 			comments.WriteString(format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name, err))))
@@ -104,9 +117,8 @@ func policies(objects *files.Objects, namespace, name string, now time.Time) (st
 }
 
 // policyFor completes the draft for the clusters of one distribution.
-func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time.Time) (string, error) {
+func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time.Time, probe Probe) (string, error) {
 	name, namespace, kubelets := d.Name, d.Namespace, count(objects.Clusters, kubeletsOf)
-	unsupported := func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" }
 	if supported := count(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported), kubeletsOf); len(supported) > 0 {
 		kubelets = supported
 	}
@@ -126,9 +138,6 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	if len(objects.Calendars) > 0 {
 		d.Calendar = objects.Calendars[0].Name
 	}
-	if mayReadWorkloads(objects) {
-		d.Check, _ = workloadsCheck(objects)
-	}
 	if err := d.aim(objects, provider, runs, labels, now); err != nil {
 		return "", err
 	}
@@ -139,8 +148,22 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	if _, err := d.plan(objects, now); err != nil {
 		return "", err
 	}
+	d.addCheck(objects, probe)
 	return d.text()
 }
+
+// addCheck adds the Workloads check if the registrations allow it.
+func (d *draft) addCheck(objects *files.Objects, probe Probe) {
+	if !mayReadWorkloads(objects) {
+		return
+	}
+	d.Check, _ = workloadsCheck(objects)
+	if err := probe(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported)); err != nil {
+		d.CheckDisabled = format.Wrap(format.Width, "  # ", "  # ", format.Line("Enable this check once the hub can run it: "+err.Error()))
+	}
+}
+
+func unsupported(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" }
 
 // aim chooses the target, the name after it, and the canary: one of the clusters that the target suits.
 func (d *draft) aim(objects *files.Objects, provider capi.Provider, runs version.Version, labels []counted, now time.Time) error {

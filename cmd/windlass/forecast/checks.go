@@ -10,11 +10,13 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	fleetinventory "github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// checkWarnings names the checks of the policy whose result would be unknown.
+// checkWarnings names the checks of the policy whose result would be unknown, and all invalid Checks of its namespace.
 func (r *Rollout) checkWarnings() (warnings []string) {
+	warnings = invalidChecks(r.Hub.Checks)
 	specs := r.Hub.RolloutChecks().Specs
 	for _, rule := range r.Policy.Spec.Checks {
 		spec, lacking := specs[rule.Name], map[string]bool{}
@@ -34,6 +36,15 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(warnings)))
+}
+
+func invalidChecks(checks []*fleetv1.Check) (warnings []string) {
+	for _, check := range checks {
+		for _, problem := range fleetinventory.CheckProblems(&check.Spec) {
+			warnings = append(warnings, fmt.Sprintf("Check %s is invalid, so it cannot pass: %s", check.Name, problem))
+		}
+	}
+	return warnings
 }
 
 func (p *printer) checks(rules []fleetv1.PolicyCheck) {

@@ -127,6 +127,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 			trouble = append(trouble, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
 	}
+	p.list("WARNINGS", o.simulatedWarnings())
 	p.list("NOT SUCCEEDED", trouble)
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)
@@ -137,6 +138,16 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+// simulatedWarnings returns the warnings about the checks of the steps whose plan is not printed, each once.
+func (o SeriesSummary) simulatedWarnings() (all []string) {
+	for _, s := range o.Steps {
+		if s.Plan == nil && s.Rollout != nil {
+			all = append(all, s.Rollout.checkWarnings()...)
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
 func (p *printer) list(title string, lines []string) {

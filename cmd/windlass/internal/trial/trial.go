@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -40,10 +41,14 @@ func NewRun(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) *Run {
 	}
 }
 
-// Readiness returns the runs that tell whether a cluster is ready for an upgrade.
-func Readiness(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) (runs []*Run) {
+// Readiness returns the runs that tell whether a cluster is ready for an upgrade. budgets names a Check whose exemptions apply, or is empty.
+func Readiness(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec, budgets string) (runs []*Run) {
 	for _, spec.Builtin = range []fleetv1.Builtin{fleetv1.BuiltinDisruptionBudgets, fleetv1.BuiltinWebhooks, fleetv1.BuiltinRemovedAPIs} {
-		runs = append(runs, NewRun(wc, spec))
+		run := NewRun(wc, spec)
+		if budgets != "" && spec.Builtin == fleetv1.BuiltinDisruptionBudgets {
+			run.spec.Check, run.spec.Builtin = budgets, ""
+		}
+		runs = append(runs, run)
 	}
 	return runs
 }
@@ -52,14 +57,21 @@ func (r *Run) set(s fleetv1.CheckRunStatus) {
 	r.Result, r.Message, r.Findings = s.Result, s.Message, s.Findings
 }
 
+// Management is a client of a management cluster, and its configuration.
+type Management struct {
+	Reader client.Reader
+	Config *rest.Config
+}
+
 // Direct evaluates built-in checks from this process. management has the clients by the name of the management cluster.
-func Direct(ctx context.Context, management map[string]client.Reader, runs []*Run, now func() time.Time) {
+func Direct(ctx context.Context, management map[string]Management, runs []*Run, now func() time.Time) {
 	const atOnce = 12
 	var group errgroup.Group
 	group.SetLimit(atOnce)
 	for _, r := range runs {
 		group.Go(func() error {
-			r.set(inventory.Preflight(ctx, management[r.managementCluster], r.spec, now))
+			m := management[r.managementCluster]
+			r.set(inventory.PreflightThrough(ctx, m.Reader, m.Config, r.spec, now))
 			return nil
 		})
 	}
