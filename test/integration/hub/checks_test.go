@@ -22,6 +22,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -47,6 +48,9 @@ func checks(ctx context.Context, g Gomega) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(world.World.RunControllerManager(ctx, server, "deployment-controller", "replicaset-controller", "job-controller", "disruption-controller",
 		"garbage-collector-controller")).To(Succeed())
+	// The engine, evidence, checks and preflight reach the cluster only if they inherit the proxy.
+	editKubeconfigSecret(ctx, g, world.Members[north].Server.Client, client.ObjectKey{Namespace: checked, Name: "checked-1-kubeconfig"},
+		func(c *clientcmdapi.Cluster) { northProxy.hide(ctx, c) })
 	c := checkedCluster{Gomega: g, workload: server.Client}
 	c.cli, err = world.World.Build(ctx, "windlass")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -55,6 +59,7 @@ func checks(ctx context.Context, g Gomega) {
 	c.guide(ctx)
 	c.queries(ctx)
 	c.objects(ctx)
+	c.validity(ctx)
 	c.jobs(ctx)
 	c.preflight(ctx)
 }
@@ -66,9 +71,9 @@ type checkResult struct {
 
 // windlass runs a command that prints the results of checks.
 func (c checkedCluster) windlass(ctx context.Context, s *env.Server, args ...string) ([]checkResult, int) {
-	kubeconfig := filepath.Join(world.World.Dir(), s.Name, "admin.kubeconfig")
+	kubeconfig := filepath.Join(world.World.Dir(), s.Name, "proxied.kubeconfig")
 	if _, err := os.Stat(kubeconfig); err != nil {
-		c.Expect(os.WriteFile(kubeconfig, s.Kubeconfig(), 0o600)).To(Succeed())
+		c.Expect(os.WriteFile(kubeconfig, editKubeconfig(c, s.Kubeconfig(), northProxy.use), 0o600)).To(Succeed())
 	}
 	command, errs := exec.CommandContext(ctx, c.cli, append(args, "--cluster=checked-1", "-o=json", "--kubeconfig="+kubeconfig)...), &strings.Builder{}
 	command.Stderr = errs
@@ -169,12 +174,13 @@ func (c checkedCluster) queries(ctx context.Context) {
 		`9/0`:                         "2 Failed: the value is +Inf, above the maximum of 0.01",
 		two:                           `2 Failed: {app="bad"} is 0.5, above the maximum of 0.01`,
 		`up[1m]`:                      "1 Unknown: the query returns a range; use an instant query, for example max_over_time(errors[5m])",
-		`up{`:                         "1 Unknown: the query was rejected with the error type bad_data; try it in Prometheus",
 		`0 * up{job=~'${wave}|none'}`: "1 Unknown: the query returns no series",
 		`label_replace(vector(1), "wave", "${wave}", "", "")`: fmt.Sprintf("2 Failed: {wave=%q} is 1, above the maximum of 0.01", hostile),
 	} {
 		c.Expect(c.try(ctx, fmt.Sprintf(`{prometheus: {secretRef: {name: prometheus}, query: %q, max: "0.01"}}`, query), "--wave="+hostile)).To(Equal(want), query)
 	}
+	c.Expect(c.try(ctx, `{prometheus: {secretRef: {name: prometheus}, query: "up{", max: "1"}}`)).To(
+		MatchRegexp("^1 Unknown: the query was rejected with the error type bad_data: .*parse error: unexpected end of input"))
 }
 
 func (c checkedCluster) objects(ctx context.Context) {
@@ -190,6 +196,22 @@ func (c checkedCluster) objects(ctx context.Context) {
 	secrets := &fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "secrets"}}
 	secrets.Spec.Objects = &fleetv1.ObjectsCheck{APIVersion: "v1", Kind: "Secret", Expression: "true"}
 	c.Expect(world.Hub.Create(ctx, secrets)).To(MatchError(ContainSubstring("objects.kind: must not be Secret")))
+}
+
+func (c checkedCluster) validity(ctx context.Context) {
+	check := &fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "typo"}}
+	check.Spec.Objects = &fleetv1.ObjectsCheck{APIVersion: "v1", Kind: "Pod", Expression: "1 => 2"}
+	conditions := func() ([]metav1.Condition, error) {
+		err := world.Hub.Get(ctx, key(check), check)
+		return check.Status.Conditions, err
+	}
+	c.Expect(world.Hub.Create(ctx, check)).To(Succeed())
+	c.Eventually(ctx, conditions).Should(ConsistOf(And(HaveField("Status", metav1.ConditionFalse), HaveField("Message", HavePrefix("spec.objects.expression: ")))))
+	check.Spec.Objects.Expression = "1 >= 2"
+	c.Expect(world.Hub.Update(ctx, check)).To(Succeed())
+	c.Eventually(ctx, conditions).Should(ConsistOf(And(HaveField("Status", metav1.ConditionTrue), HaveField("ObservedGeneration", int64(2)))))
+	check.Spec.ExemptBudgets = []string{"web"}
+	c.Expect(world.Hub.Update(ctx, check)).To(MatchError(And(ContainSubstring("must be <namespace>/<name>"), ContainSubstring("builtin: DisruptionBudgets"))))
 }
 
 func (c checkedCluster) jobs(ctx context.Context) {

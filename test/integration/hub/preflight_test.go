@@ -6,6 +6,7 @@ package hub_test
 import (
 	"context"
 	"fmt"
+	"maps"
 	"strings"
 	"time"
 
@@ -87,8 +88,35 @@ func (c checkedCluster) budgets(ctx context.Context) map[string]string {
 	return want
 }
 
+// budgetsWithoutScale returns the problems of budgets for which the disruption controller cannot count the expected Pods.
+func (c checkedCluster) budgetsWithoutScale(ctx context.Context) map[string]string {
+	want := map[string]string{}
+	for namespace, owned := range map[string]bool{"budget-owned": true, "budget-bare": false} {
+		c.create(ctx, c.workload, `{apiVersion: v1, kind: Namespace, metadata: {name: %s}}`, namespace)
+		owners, budget := "", &policyv1.PodDisruptionBudget{}
+		if owned {
+			owner := c.create(ctx, c.workload, `{apiVersion: v1, kind: ConfigMap, metadata: {name: owner, namespace: %s}}`, namespace)
+			owners = fmt.Sprintf(`{apiVersion: v1, kind: ConfigMap, name: owner, uid: %q, controller: true}`, owner.GetUID())
+		}
+		c.create(ctx, c.workload, `{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: %s, ownerReferences: [%s]}, spec: {containers: [{name: web, image: web}]}}`, namespace, owners)
+		c.setStatus(ctx, &c.pods(ctx, namespace, 1)[0], `{"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}`)
+		b := c.create(ctx, c.workload, `{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b0, namespace: %s}, spec: {selector: {}, maxUnavailable: 1}}`, namespace)
+		c.Eventually(ctx, func() ([]metav1.Condition, error) {
+			err := c.workload.Get(ctx, key(b), budget)
+			return budget.Status.Conditions, err
+		}).Should(ConsistOf(HaveField("Reason", map[bool]string{true: policyv1.SyncFailedReason, false: policyv1.InsufficientPodsReason}[owned])))
+		want["PodDisruptionBudget "+key(b).String()] = map[bool]string{
+			true:  "allows no eviction, because its status cannot be computed (SyncFailed): " + budget.Status.Conditions[0].Message,
+			false: "never allows an eviction: no controller reports how many of its Pods are expected",
+		}[owned]
+	}
+	return want
+}
+
 func (c checkedCluster) preflight(ctx context.Context) {
 	want := c.budgets(ctx)
+	maps.Copy(want, c.budgetsWithoutScale(ctx))
+	c.Expect(c.try(ctx, `{builtin: DisruptionBudgets, exemptBudgets: ["budget-*/b0"]}`)).To(HavePrefix("0 Passed: "))
 	for _, onFailure := range []string{"Fail", "Ignore"} {
 		c.create(ctx, c.workload, `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: %s}, webhooks: [{name: a.example.com,
   failurePolicy: %s, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {namespace: guide, name: gone}},

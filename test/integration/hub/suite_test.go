@@ -62,6 +62,7 @@ var _ = BeforeSuite(func() {
 	)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return world.Close() })
+	DeferCleanup(northProxy.start(ctx, Default, north))
 	for _, member := range []string{north, south} {
 		Expect(rights.ServeManagedControlPlanes(ctx, world.Members[member].Server)).To(Succeed())
 	}
