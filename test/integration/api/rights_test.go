@@ -9,6 +9,8 @@ import (
 	"errors"
 	"io"
 	"os"
+	"slices"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -18,6 +20,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/client-go/discovery"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -117,6 +120,35 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("a member's upgrader to delete machines", "upgrader", asked{"delete", "cluster.x-k8s.io", "machines", ""}),
 		Entry("a member's upgrader to read Secrets", "upgrader", asked{"get", "", "secrets", ""}),
 	)
+
+	DescribeTable("allow no other writes than", func(ctx SpecContext, user string, writable ...string) {
+		served, err := discovery.NewDiscoveryClientForConfigOrDie(config).ServerResourcesForGroupVersion(fleetv1.GroupVersion.String())
+		Expect(err).NotTo(HaveOccurred())
+		Eventually(func(g Gomega) (found []string) {
+			for _, r := range served.APIResources {
+				resource, subresource, _ := strings.Cut(r.Name, "/")
+				if slices.ContainsFunc([]string{"create", "update", "patch", "delete", "deletecollection"}, func(verb string) bool {
+					allowed, err := may(ctx, user, asked{verb, fleetv1.GroupVersion.Group, resource, subresource})
+					g.Expect(err).NotTo(HaveOccurred())
+					return allowed
+				}) {
+					found = append(found, r.Name)
+				}
+			}
+			return found
+		}).Should(ConsistOf(writable))
+		for _, verb := range []string{"get", "list", "watch", "update", "patch"} {
+			Expect(may(ctx, user, asked{verb, "", "secrets", ""})).To(BeFalse(), "%s secrets", verb)
+		}
+	},
+		Entry("none by a viewer", "vera"),
+		Entry("those of an editor", "edith",
+			"rolloutpolicies", "maintenancecalendars", "freezes", "checks", "versioncatalogs", "approvals", "checkruns", "rolloutactions"),
+		Entry("those of an emergency", "erika", "rolloutactions", "freezes"),
+		Entry("those of a registrar", "reggie", "managementclusters"),
+	)
+
+	Describe("for CheckRuns", checkRunSpecs)
 
 	DescribeTable("give the verbs of a RolloutAction", func(ctx SpecContext, user, verb, denied string) {
 		Eventually(may).WithArguments(ctx, user, asked{"create", "fleet.windlass.dev", "rolloutactions", ""}).Should(BeTrue())
