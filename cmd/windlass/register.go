@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/util/cert"
 
 	"github.com/windlass-dev/windlass/cmd/release"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -61,6 +62,7 @@ func registerCommand(o *options) *cobra.Command {
 	}
 	flags := command.Flags()
 	there.flags(flags)
+	there.adoptFlag(flags)
 	flags.StringVar(&there.server, "member-server", "",
 		"Address at which the hub reaches the management cluster. Default: from the existing registration or the kubeconfig")
 	flags.StringVar(&there.caFile, "member-certificate-authority", "",
@@ -120,6 +122,7 @@ func unregisterCommand(o *options) *cobra.Command {
 		},
 	}
 	there.flags(command.Flags())
+	there.adoptFlag(command.Flags())
 	command.Flags().BoolVar(&force, "force", false, "Proceed even while clusters are being upgraded; windlass cleanup removes the "+
 		"remaining annotations")
 	return command
@@ -134,7 +137,14 @@ func oneManagementCluster(c *cobra.Command, args []string) error {
 }
 
 // member says how a person reaches a management cluster. The flags without "member" are about the hub, as everywhere.
-type member struct{ context, kubeconfig, server, caFile string }
+type member struct {
+	context, kubeconfig, server, caFile string
+	adopt                               bool
+}
+
+func (m *member) adoptFlag(flags *pflag.FlagSet) {
+	flags.BoolVar(&m.adopt, "adopt", false, "Confirm that the ServiceAccount of an earlier release, or of a hub at another address, belongs to this registration")
+}
 
 func (m *member) flags(flags *pflag.FlagSet) {
 	flags.StringVar(&m.context, "member-context", "", "The context of your kubeconfig for the management cluster")
@@ -177,6 +187,7 @@ func (o *options) registrar(
 	c *cobra.Command, there member, name string, needsHub bool,
 ) (*register.Person, *fleetv1.ManagementCluster, error) {
 	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: c.Root().CommandPath(), EngineImage: release.EngineImage, Now: o.now}
+	p.Adopt, p.MemberFlags = there.adopt, hint.Flags(c.Flags(), "member-kubeconfig", "member-context")
 	ca, err := there.certificateAuthority()
 	if err != nil {
 		return nil, nil, err
@@ -199,6 +210,11 @@ func (o *options) registrar(
 	if p.Hub.Client, p.Hub.Namespace, err = o.oneNamespace(c); err != nil {
 		return nil, nil, err
 	}
+	hub, err := o.flags.ToRESTConfig()
+	if err != nil {
+		return nil, nil, err
+	}
+	p.HubAddress = hub.Host
 	mc, err := p.Hub.Find(c.Context(), name)
 	return p, mc, explain(err)
 }

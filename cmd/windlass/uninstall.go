@@ -49,6 +49,7 @@ func uninstallCommand(o *options) *cobra.Command {
 func cleanupCommand(o *options) *cobra.Command {
 	var there member
 	var dryRun bool
+	var namespaces []string
 	command := &cobra.Command{
 		Use:   "cleanup --member-context <context>",
 		Short: "Remove all claims, holds, locks and annotations of Windlass from a management cluster",
@@ -73,10 +74,11 @@ func cleanupCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return cleanup.Cleaner{Client: client, Discovery: served, DryRun: dryRun, Out: c.OutOrStdout()}.Run(c.Context())
+			return cleanup.Cleaner{Client: client, Discovery: served, Namespaces: namespaces, DryRun: dryRun, Out: c.OutOrStdout()}.Run(c.Context())
 		},
 	}
 	there.flags(command.Flags())
+	command.Flags().StringSliceVar(&namespaces, "namespaces", nil, "The namespaces to clean, or '*'. Default: all, unless the management cluster has several registrations")
 	command.Flags().BoolVar(&dryRun, "dry-run", false, "Print what would be removed, and change nothing")
 	return command
 }

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # This directory has the hub's ServiceAccount and RBAC permissions in a management cluster. `windlass register` applies the
-# objects that a registration needs, or writes them to a file with --member-out.
+# objects that a registration needs, or writes them to a file with --member-out. It adds a suffix to each name, so that
+# registrations share nothing but the namespace.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -28,7 +28,7 @@ type Difference struct {
 }
 
 // Check compares what a user may do in a namespace with what it has done in any since the API server started. The user must be one
-// of test/env/testdata/audit.yaml.
+// that is listed in test/env/testdata/audit.yaml.
 func Check(ctx context.Context, s *env.Server, user, namespace string) (Difference, error) {
 	cfg := rest.CopyConfig(s.Config)
 	cfg.Impersonate.UserName = user

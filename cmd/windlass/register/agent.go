@@ -11,8 +11,6 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
-
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // Agent says how windlass-engine is deployed in a management cluster.
@@ -62,7 +60,7 @@ func (a Agent) validate() error {
 
 // agent returns the objects of the engine that runs in the management cluster, if there is one.
 func (r Registration) agent() ([]*unstructured.Unstructured, error) {
-	if r.Spec.Access != fleetv1.AccessUpgrade || r.Spec.Engine != fleetv1.EngineAgent {
+	if !r.hasAgent() {
 		return nil, nil
 	}
 	manifests, err := readManifests("engine")

@@ -42,7 +42,7 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 		}
 	}
 	lines = append(lines, token(r, mc, expires))
-	next := "Next: " + program + " policy new generates a starter policy for its clusters (docs/first-policy.md)."
+	next := "Next: " + program + " policy new -n " + mc.Namespace + " generates a starter policy for its clusters (docs/first-policy.md)."
 	if r.Spec.Access != fleetv1.AccessUpgrade {
 		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade."
 	}

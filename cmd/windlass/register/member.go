@@ -40,7 +40,8 @@ type Member struct {
 	// CertificateAuthority is the PEM bundle with which the hub verifies that server; nil: likewise.
 	CertificateAuthority []byte
 
-	kept endpoint
+	kept     endpoint
+	identity Identity
 }
 
 // Address is where the hub reaches the management cluster. It is an error if that is not said and cannot be guessed.
@@ -60,26 +61,6 @@ func (m Member) Address() (string, error) {
 	return m.Config.Host, nil
 }
 
-// check returns an error if the management cluster cannot be reached, is registered under another name, or is not the one that the
-// ManagementCluster stands for.
-func (m Member) check(ctx context.Context, mc *fleetv1.ManagementCluster) error {
-	name := mc.Name
-	user := &corev1.ServiceAccount{}
-	if err := m.Get(ctx, client.ObjectKey{Namespace: system, Name: account}, user); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("reading the management cluster at %s: %w", m.Config.Host, err)
-	}
-	if other := user.Labels[madeFor]; other != "" && other != name {
-		return fmt.Errorf("the management cluster is already registered as %s, according to its ServiceAccount %s/%s; use that name, or "+
-			"run windlass unregister %[1]s with --member-context first", other, system, account)
-	}
-	identity := &corev1.Namespace{}
-	if id := mc.Status.ClusterID; id != "" && m.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, identity) == nil && id != string(identity.UID) {
-		return fmt.Errorf("%s is not the cluster that is registered as %s: its namespace kube-system has UID %s instead of %s; "+
-			"choose another --member-context, or unregister %[2]s first", m.Config.Host, name, identity.UID, id)
-	}
-	return nil
-}
-
 // Allow gives the hub's user in the management cluster what the registration needs, and takes from it what that no longer needs.
 func (m Member) Allow(ctx context.Context, r Registration) error {
 	objects, err := r.MemberObjects()
@@ -97,7 +78,7 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 			return fmt.Errorf("applying %s: %w", key(o), err)
 		}
 	}
-	return m.remove(ctx, r.Name, needed)
+	return m.remove(ctx, r.Identity.label(r.Name), needed)
 }
 
 // lacksPolicies reports whether an error means that the management cluster is older than Kubernetes 1.30, which has admission
@@ -110,8 +91,8 @@ func key(o *unstructured.Unstructured) string {
 	return strings.TrimSpace(o.GetKind() + " " + strings.TrimPrefix(o.GetNamespace()+"/"+o.GetName(), "/"))
 }
 
-// remove deletes what was made for a registration, except this.
-func (m Member) remove(ctx context.Context, name string, except map[string]bool) error {
+// remove deletes the objects with a value of the label madeFor, except the given ones.
+func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
 	for _, kind := range []schema.GroupVersionKind{ // the hub's user is confined to the end
 		appsv1.SchemeGroupVersion.WithKind("Deployment"),
 		networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy"),
@@ -125,10 +106,10 @@ func (m Member) remove(ctx context.Context, name string, except map[string]bool)
 	} {
 		made := &unstructured.UnstructuredList{}
 		made.SetGroupVersionKind(kind)
-		if err := m.List(ctx, made, client.MatchingLabels{madeFor: name}); lacksPolicies(kind, err) {
+		if err := m.List(ctx, made, client.MatchingLabels{madeFor: label}); lacksPolicies(kind, err) {
 			continue
 		} else if err != nil {
-			return fmt.Errorf("listing the objects that were created for %s: %w", name, err)
+			return fmt.Errorf("listing the objects that were created for %s: %w", label, err)
 		}
 		for i := range made.Items {
 			o := &made.Items[i]
@@ -149,12 +130,12 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 	if err != nil {
 		return nil, time.Time{}, err
 	}
-	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: account}}
+	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: m.identity.account()}}
 	token := &authenticationv1.TokenRequest{
 		Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(lasts.Seconds()))},
 	}
 	if err := m.SubResource("token").Create(ctx, user, token); err != nil {
-		return nil, time.Time{}, fmt.Errorf("requesting a token for ServiceAccount %s/%s: %w", system, account, err)
+		return nil, time.Time{}, fmt.Errorf("requesting a token for ServiceAccount %s/%s: %w", system, user.Name, err)
 	}
 	text, err := e.kubeconfig(name, token.Status.Token)
 	return text, token.Status.ExpirationTimestamp.Time, err

@@ -22,9 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -42,6 +40,12 @@ type Person struct {
 	Suffix string
 	// Program is what the person calls this program, for hints.
 	Program string
+	// MemberFlags select the management cluster in printed commands.
+	MemberFlags string
+	// HubAddress distinguishes registrations with the same namespace and name on different hubs. It is empty if it is unknown.
+	HubAddress string
+	// Adopt confirms that objects of an earlier release, or of a hub at another address, belong to this registration.
+	Adopt bool
 	// EngineImage is the image of an agent, if this program knows one.
 	EngineImage string
 	// Connect returns a client, with which a new credential is verified before the hub gets it. Nil: only the hub verifies it.
@@ -79,6 +83,9 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 	if p.Member != nil && o.HubOut == "" {
 		p.Member.kept = p.Hub.keptEndpoint(ctx, old)
 	}
+	if r.Identity, err = p.identify(ctx, old, r, o); err != nil {
+		return err
+	}
 	if err := p.check(ctx, old, r, o); err != nil {
 		return err
 	}
@@ -89,6 +96,7 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 		p.say("Apply it to the management cluster. Then run this command again with --member-context to create the hub's objects.")
 		return nil
 	}
+	p.Member.identity = r.Identity
 	kubeconfig, expires, err := p.Member.Credential(ctx, r.Name, o.TokenDuration)
 	if o.MemberOut != "" && apierrors.IsNotFound(err) {
 		p.say("Apply it to the management cluster. Then run this command again to create the hub's objects, which need a token of the " +
@@ -108,6 +116,7 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
+		state{Account: r.Identity.account()}.writeTo(mc)
 		if err := write(o.HubOut, secret, mc); err != nil {
 			return p.halfDone(r.Name, err)
 		}
@@ -137,7 +146,7 @@ func (p *Person) activate(
 		return nil, err
 	}
 	replaced := ownSecrets(old, append(stateOf(old).Replaced, old.Spec.KubeconfigSecretRef.Name)...)
-	state{Endpoint: e, Agent: r.Agent, Replaced: replaced}.writeTo(mc)
+	state{Endpoint: e, Agent: r.Agent, Account: r.Identity.account(), Replaced: replaced}.writeTo(mc)
 	if err := p.Hub.write(ctx, old, secret, mc); err != nil {
 		return nil, p.halfDone(r.Name, err)
 	}
@@ -149,7 +158,7 @@ func (p *Person) activate(
 		return clusters, p.Hub.deleteReplaced(ctx, mc)
 	case old.UID == "":
 		return nil, fmt.Errorf("%w. The registration is complete, and the hub connects automatically when this is fixed. To change the "+
-			"registration, run this command again; to remove it, run %s unregister %s", err, p.Program, r.Name)
+			"registration, run this command again; to remove it, run %s", err, p.unregisterCommand(r.Name))
 	}
 	if failed := p.Hub.restore(ctx, old, mc, secret); failed != nil {
 		return nil, fmt.Errorf("%w. The previous Secret still exists, but %w", err, failed)
@@ -171,16 +180,6 @@ func (p *Person) warnIfShortened(r Registration, o Options, expires time.Time) {
 
 // check finds out, before anything is changed, what speaks against it.
 func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
-	if p.Member != nil {
-		if _, err := p.Member.endpoint(); err != nil {
-			return err
-		}
-	}
-	if o.MemberOut == "" {
-		if err := p.Member.check(ctx, old); err != nil {
-			return err
-		}
-	}
 	if o.HubOut != "" {
 		return nil
 	}
@@ -215,8 +214,8 @@ func (p *Person) refuse(ctx context.Context, name, because string, exempt func(*
 		more = fmt.Sprintf(" and %d more", n)
 	}
 	return fmt.Errorf("%s of %s being upgraded (%s%s), with annotations that only the hub removes: %s. Wait until the upgrades "+
-		"finish, or cancel their rollouts with %s cancel", format.Plural(len(clusters), "cluster"), name,
-		strings.Join(clusters[:min(len(clusters), shown)], ", "), more, because, p.Program)
+		"finish, or cancel their rollouts with %s cancel <rollout> -n %s", format.Plural(len(clusters), "cluster"), name,
+		strings.Join(clusters[:min(len(clusters), shown)], ", "), more, because, p.Program, p.Hub.Namespace)
 }
 
 // allow makes the management cluster's side, in the cluster or in a file.
@@ -245,7 +244,7 @@ func (p *Person) allow(ctx context.Context, r Registration, file string) error {
 // halfDone adds to an error what exists now.
 func (p *Person) halfDone(name string, err error) error {
 	return fmt.Errorf("%w. Nothing was changed on the hub. The management cluster may be partially configured: run this command again "+
-		"to complete it, or %s unregister %s with the same --member-context to remove it", err, p.Program, name)
+		"to complete it, or remove it with %s", err, p.unregisterCommand(name))
 }
 
 // write writes objects to a file that only its owner may read.
@@ -262,68 +261,6 @@ func write(file string, objects ...any) error {
 		all.Write(text)
 	}
 	return os.WriteFile(file, all.Bytes(), 0o600)
-}
-
-// Unregister takes a registration away: the management cluster's side, if the person says how to reach it, and the hub's. The
-// ManagementCluster goes last, so that the same command completes what was interrupted.
-func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, force bool) error {
-	name := mc.Name
-	if mc.UID == "" && p.Member == nil {
-		return fmt.Errorf("there is no ManagementCluster %s in namespace %s; to remove the objects that register created in the "+
-			"management cluster, add --member-context", name, mc.Namespace)
-	}
-	if !force {
-		if err := p.refuse(ctx, name, "use --force if the management cluster is gone", nil); err != nil {
-			return err
-		}
-	}
-	if err := p.listHolds(ctx, mc); err != nil {
-		return err
-	}
-	if p.Member != nil {
-		if err := p.Member.remove(ctx, name, nil); err != nil {
-			return fmt.Errorf("%w. The hub's objects are unchanged; run this command again", err)
-		}
-		p.say("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
-	}
-	if mc.UID == "" {
-		return nil
-	}
-	current := mc.Spec.KubeconfigSecretRef.Name
-	own := ownSecrets(mc, append(stateOf(mc).Replaced, current)...)
-	if err := p.Hub.deleteSecrets(ctx, append(own, mc.RenewedTokenSecret())...); err != nil {
-		return err
-	}
-	if err := client.IgnoreNotFound(p.Hub.Delete(ctx, mc)); err != nil {
-		return fmt.Errorf("deleting ManagementCluster %s/%s: %w; run this command again", mc.Namespace, name, err)
-	}
-	p.say("Removed ManagementCluster %s/%s from the hub.", mc.Namespace, name)
-	if !slices.Contains(own, current) {
-		p.say("Its Secret %s was not created by %s register, and is kept.", current, p.Program)
-	}
-	if p.Member == nil {
-		until := ""
-		if t := mc.Status.CredentialExpiry; t != nil {
-			until = " until " + day(t.Time)
-		}
-		p.say("The hub's ServiceAccount still exists in the management cluster, and its token is valid%s. To remove them, run %s "+
-			"unregister %s --member-context <context>.", until, p.Program, name)
-	}
-	return nil
-}
-
-// listHolds prints the holds that stay in a management cluster, since the hub forgets them with it.
-func (p *Person) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
-	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
-	for _, wc := range clusters {
-		for _, h := range report.HoldsOf(wc) {
-			if wc.Spec.ManagementCluster == mc.Name {
-				p.say("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
-				_, _ = io.WriteString(p.Out, format.Command("  ", h.Command))
-			}
-		}
-	}
-	return err
 }
 
 // day writes an instant for people.

@@ -139,7 +139,7 @@ func TestRegisteringAgainRenewsTheTokenAndChangesTheRights(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"windlass-system/windlass-member", "windlass-member", "shop/windlass-member-read", "fleet/mgmt-eu-kubeconfig-b", "fleet/mgmt-eu",
+		"windlass-system/windlass-member" + suffix, "windlass-member" + suffix, "shop/windlass-member-read" + suffix, "fleet/mgmt-eu-kubeconfig-b", "fleet/mgmt-eu",
 	}
 	if diff := cmp.Diff(want, w.made()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -183,8 +183,8 @@ func TestTheHubGetsATokenAndNothingOfThePerson(t *testing.T) {
 
 func TestWhatFailsSaysWhatExists(t *testing.T) {
 	for denied, want := range map[string][]string{
-		"Secret":            {"windlass-system/windlass-member", "windlass-member", "windlass-member-read"},
-		"ManagementCluster": {"windlass-system/windlass-member", "windlass-member", "windlass-member-read"},
+		"Secret":            {"windlass-system/windlass-member" + suffix, "windlass-member" + suffix, "windlass-member-read" + suffix},
+		"ManagementCluster": {"windlass-system/windlass-member" + suffix, "windlass-member" + suffix, "windlass-member-read" + suffix},
 	} {
 		w := newWorld(t)
 		w.denies = denied
@@ -244,11 +244,10 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 	}
 }
 
-func TestAManagementClusterHasOneRegistration(t *testing.T) {
-	w := newWorld(t)
-	if _, err := w.register(register.Options{}); err != nil {
-		t.Fatal(err)
-	}
+func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
+	w := newWorld(t, &fleetv1.ManagementCluster{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Status: fleetv1.ManagementClusterStatus{ClusterID: "cluster"},
+	})
 	p, mc, _ := w.person()
 	mc = &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: mc.Namespace, Name: "other"}}
 	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "is already registered as mgmt-eu") {
@@ -268,7 +267,7 @@ func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
 	if _, err := os.Stat(o.HubOut); err == nil || w.made() != nil {
 		t.Errorf("made %q before there is a token", w.made())
 	}
-	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "windlass-member"}}
+	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "windlass-member" + suffix}}
 	if err := w.member.Create(t.Context(), user); err != nil {
 		t.Fatal(err)
 	}
@@ -285,7 +284,7 @@ func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
 			}
 		}
 	}
-	if diff := cmp.Diff([]string{"windlass-system/windlass-member"}, w.made()); diff != "" {
+	if diff := cmp.Diff([]string{"windlass-system/windlass-member" + suffix}, w.made()); diff != "" {
 		t.Errorf("applied (-want +got):\n%s", diff)
 	}
 }

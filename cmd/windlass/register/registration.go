@@ -26,8 +26,10 @@ const (
 	// system is the namespace of the hub's user in a management cluster, and account its ServiceAccount. A role that it always
 	// has is named like it.
 	system, account = "windlass-system", "windlass-member"
-	// madeFor is the label of all that is made for a registration, with its name.
+	// madeFor is the label of all that is made for a registration; see Identity.label.
 	madeFor = "fleet.windlass.dev/registration"
+	// readRole is bound in every namespace of a registration.
+	readRole = "windlass-member-read"
 )
 
 // Registration says what a hub may do in a management cluster.
@@ -42,6 +44,13 @@ type Registration struct {
 	EngineImage string
 	// Agent has the settings of the agent.
 	Agent Agent
+	// Identity names its objects in the management cluster.
+	Identity Identity
+}
+
+// hasAgent reports whether it includes an agent.
+func (r Registration) hasAgent() bool {
+	return r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine == fleetv1.EngineAgent
 }
 
 // hosted reports whether the hub's engine works in the management cluster.
@@ -59,7 +68,7 @@ func (r Registration) readsSecrets() bool {
 
 // roles are those that the hub needs in the namespaces with clusters. config/member/roles.yaml has their rules.
 func (r Registration) roles() []string {
-	roles := []string{"windlass-member-read"}
+	roles := []string{readRole}
 	if r.Spec.Access == fleetv1.AccessUpgrade {
 		roles = append(roles, "windlass-member-upgrade")
 		if r.Spec.Refresher() != fleetv1.RefreshK8sd {
@@ -116,8 +125,8 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 	}
 	objects = slices.Concat(objects, bindings, agent)
 	for _, o := range objects {
-		if o.GetKind() != "Namespace" { // it may have been there, and others may use it
-			o.SetLabels(map[string]string{madeFor: r.Name})
+		if err := r.personalize(o); err != nil {
+			return nil, err
 		}
 	}
 	return objects, nil

@@ -19,6 +19,8 @@ const stateAnnotation = "fleet.windlass.dev/register-state"
 type state struct {
 	Endpoint endpoint `json:"endpoint,omitzero"`
 	Agent    Agent    `json:"agent,omitzero"`
+	// Account is the hub's ServiceAccount in the management cluster. Earlier releases did not record it.
+	Account string `json:"account,omitempty"`
 	// Replaced are Secrets of earlier credentials. They are deleted once the hub has connected with the current one.
 	Replaced []string `json:"replaced,omitempty"`
 }

@@ -32,7 +32,8 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-const name = "mgmt-eu"
+// suffix identifies the registration fleet/mgmt-eu. It must be the same in every release.
+const name, suffix = "mgmt-eu", "-51441c1a921feb96"
 
 // world is a hub and a management cluster with two clusters.
 type world struct {
@@ -71,7 +72,8 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 	if err := errors.Join(corev1.AddToScheme(scheme), rbacv1.AddToScheme(scheme), admissionv1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)
 	}
-	w.member = fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
+	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: "cluster"}}
+	w.member = fake.NewClientBuilder().WithScheme(scheme).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
 	return w
 }
 

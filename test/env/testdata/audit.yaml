@@ -6,11 +6,12 @@ apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
 rules:
-- level: Metadata
-  users:
-  - system:serviceaccount:windlass-system:windlass-member
-  - system:serviceaccount:windlass-system:windlass-engine
 # test/integration/scale counts the hub's writes.
 - level: Metadata
   users: [system:serviceaccount:windlass-system:windlass-hub]
   verbs: [create, patch, delete]
+- level: None
+  users: [system:serviceaccount:windlass-system:windlass-hub]
+# The ServiceAccounts of registrations and agents.
+- level: Metadata
+  userGroups: [system:serviceaccounts:windlass-system]

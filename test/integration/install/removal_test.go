@@ -94,6 +94,7 @@ spec:
 		before := s.leftovers(ctx)
 		Expect(before).To(ContainElements(
 			"Cluster eu-2 fleet.windlass.dev/claim", HavePrefix("ConfigMap eu-2"), "Machine eu-2-cp-0 "+capi.SkipRemediationAnnotation))
+		Expect(s.run(ctx, "windlass cleanup --member-context mgmt-b --namespaces bank")).To(ContainSubstring("left nothing in bank"))
 		Expect(s.run(ctx, "windlass cleanup --member-context mgmt-b --dry-run")).To(ContainSubstring("Nothing was changed"))
 		Expect(s.leftovers(ctx)).To(ConsistOf(before))
 

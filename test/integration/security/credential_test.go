@@ -37,7 +37,7 @@ import (
 )
 
 var _ = Describe("A registration", Ordered, func() {
-	const name = "depot"
+	const name, identity = "depot", "-82c16a9511efd9fd"
 	var member *env.Management
 	var hub register.Hub
 
@@ -118,13 +118,13 @@ var _ = Describe("A registration", Ordered, func() {
 			return asHub.SubResource("token").Create(ctx,
 				&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: account}}, &authenticationv1.TokenRequest{})
 		}
-		Expect(token("windlass-member")).To(Succeed())
+		Expect(token("windlass-member" + identity)).To(Succeed())
 		Expect(token("windlass-engine")).To(MatchError(ContainSubstring("forbidden")))
 
 		p, mc = registrar(ctx, "f")
 		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(false)}))).To(Succeed())
 		Expect(secrets(ctx)).NotTo(ContainElement(mc.RenewedTokenSecret()))
-		Eventually(ctx, func() error { return token("windlass-member") }).Should(MatchError(ContainSubstring("forbidden")))
+		Eventually(ctx, func() error { return token("windlass-member" + identity) }).Should(MatchError(ContainSubstring("forbidden")))
 	}, NodeTimeout(time.Minute))
 
 	It("can switch to k8sd while a cluster waits for providers that do not run", func(ctx SpecContext) {
@@ -168,7 +168,7 @@ var _ = Describe("A registration", Ordered, func() {
 
 		By("restoring the role of an earlier release, and connecting again")
 		role := &rbacv1.ClusterRole{}
-		Expect(member.Client.Get(ctx, client.ObjectKey{Name: "windlass-member-read"}, role)).To(Succeed())
+		Expect(member.Client.Get(ctx, client.ObjectKey{Name: "windlass-member-read" + identity}, role)).To(Succeed())
 		role.Rules[0].Resources = slices.DeleteFunc(role.Rules[0].Resources, func(r string) bool { return r == "machinepools" })
 		role.Rules = slices.DeleteFunc(role.Rules, func(r rbacv1.PolicyRule) bool { return r.APIGroups[0] == capi.InfrastructureGroup })
 		Expect(member.Client.Update(ctx, role)).To(Succeed())

@@ -26,6 +26,9 @@ import (
 	"github.com/windlass-dev/windlass/test/rights"
 )
 
+// officeSuffix identifies the registration fleet/office.
+const officeSuffix = "-cededbcd15ff899e"
+
 var _ = It("registers a management cluster, takes rights back, and leaves nothing of it behind", func(ctx SpecContext) {
 	const name = "office"
 	member, err := world.World.Management(ctx, name)
@@ -62,7 +65,7 @@ var _ = It("registers a management cluster, takes rights back, and leaves nothin
 	Expect(text).NotTo(ContainSubstring("Warning"))
 
 	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
-	Expect(left(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read"))
+	Expect(left(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read" + officeSuffix))
 	Expect(left(ctx, world.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))).To(
 		And(ContainElement("office-kubeconfig-c"), Not(ContainElement("office-kubeconfig-b"))))
 
@@ -98,7 +101,7 @@ func plans(ctx context.Context, name string, member *env.Management) {
 	// The hub asks once more before it takes a cluster for gone.
 	gone := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gone"}}
 	Expect(member.Client.Delete(ctx, gone)).To(Succeed())
-	Eventually(rights.Check).WithArguments(ctx, member.Server, "system:serviceaccount:windlass-system:windlass-member", "shop").
+	Eventually(rights.Check).WithArguments(ctx, member.Server, "system:serviceaccount:windlass-system:windlass-member"+officeSuffix, "shop").
 		WithContext(ctx).Should(BeZero())
 }
 

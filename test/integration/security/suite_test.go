@@ -56,9 +56,15 @@ var _ = BeforeSuite(func() {
 // person is a client of the hub for somebody who holds shipped roles there, in the fleet's namespace, and nothing else.
 func person(ctx context.Context, name string, roles ...string) client.WithWatch {
 	GinkgoHelper()
+	return personIn(ctx, env.HubNamespace, name, roles...)
+}
+
+// personIn is person for another namespace.
+func personIn(ctx context.Context, namespace, name string, roles ...string) client.WithWatch {
+	GinkgoHelper()
 	for _, role := range roles {
 		binding := &rbacv1.RoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, GenerateName: "test-"},
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "test-"},
 			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
 			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: name}},
 		}
@@ -68,7 +74,7 @@ func person(ctx context.Context, name string, roles ...string) client.WithWatch 
 	cfg.Impersonate = rest.ImpersonationConfig{UserName: name}
 	c, err := client.NewWithWatch(cfg, client.Options{Scheme: world.Hub.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
-	Eventually(func() error { return c.List(ctx, &fleetv1.RolloutList{}, client.InNamespace(env.HubNamespace)) }).
+	Eventually(func() error { return c.List(ctx, &fleetv1.RolloutList{}, client.InNamespace(namespace)) }).
 		WithContext(ctx).Should(Succeed()) // until the authorizer has seen the binding
 	return c
 }

@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/lock"
 )
@@ -31,6 +32,8 @@ import (
 type Cleaner struct {
 	Client    client.Client
 	Discovery discovery.DiscoveryInterface
+	// Namespaces limits the cleanup; "*" means all. It is required if the management cluster has several registrations.
+	Namespaces []string
 	// DryRun has the API server check each change without storing it.
 	DryRun bool
 	Out    io.Writer
@@ -46,14 +49,22 @@ func (c Cleaner) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	namespaces, err := c.namespaces(ctx)
+	if err != nil {
+		return err
+	}
 	cleaned := 0
 	for _, gvk := range slices.Concat(kinds.ControlPlanes, []schema.GroupVersionKind{kinds.MachineDeployment, kinds.Machine, lockKind, kinds.Cluster}) {
-		n, err := c.cleanKind(ctx, gvk)
-		if cleaned += n; err != nil {
-			return fmt.Errorf("%w; run this command again to complete the cleanup", err)
+		for _, namespace := range namespaces {
+			n, err := c.cleanKind(ctx, gvk, namespace)
+			if cleaned += n; err != nil {
+				return fmt.Errorf("%w; run this command again to complete the cleanup", err)
+			}
 		}
 	}
 	switch {
+	case cleaned == 0 && namespaces[0] != corev1.NamespaceAll:
+		_, err = fmt.Fprintf(c.Out, "Windlass has left nothing in %s.\n", strings.Join(namespaces, ", "))
 	case cleaned == 0:
 		_, err = fmt.Fprintln(c.Out, "Windlass has left nothing in this management cluster.")
 	case c.DryRun:
@@ -62,6 +73,29 @@ func (c Cleaner) Run(ctx context.Context) error {
 		_, err = fmt.Fprintf(c.Out, "Cleaned %s.\n", format.Plural(cleaned, "object"))
 	}
 	return err
+}
+
+// namespaces returns those to clean. In a shared management cluster there is no default, since other tenants may be upgrading.
+func (c Cleaner) namespaces(ctx context.Context) ([]string, error) {
+	const advice = "specify the namespaces of your clusters, for example --namespaces shop, or --namespaces '*' for all"
+	all := []string{corev1.NamespaceAll}
+	switch {
+	case slices.Contains(c.Namespaces, ""):
+		return nil, errors.New("--namespaces contains an empty name; " + advice)
+	case slices.Contains(c.Namespaces, "*"):
+		return all, nil
+	case len(c.Namespaces) > 0:
+		return c.Namespaces, nil
+	}
+	var accounts corev1.ServiceAccountList
+	if err := c.Client.List(ctx, &accounts, client.InNamespace(config.Namespace)); err != nil {
+		return nil, fmt.Errorf("listing the registrations of the management cluster: %w; %s", err, advice)
+	}
+	hubs := slices.DeleteFunc(accounts.Items, func(sa corev1.ServiceAccount) bool { return !strings.HasPrefix(sa.Name, "windlass-member") })
+	if len(hubs) > 1 {
+		return nil, fmt.Errorf("the management cluster has %d registrations; %s", len(hubs), advice)
+	}
+	return all, nil
 }
 
 var lockKind = corev1.SchemeGroupVersion.WithKind("ConfigMap")
@@ -89,13 +123,13 @@ func (c Cleaner) kinds() (capi.Kinds, error) {
 }
 
 // cleanKind returns how many objects it has cleaned.
-func (c Cleaner) cleanKind(ctx context.Context, gvk schema.GroupVersionKind) (int, error) {
+func (c Cleaner) cleanKind(ctx context.Context, gvk schema.GroupVersionKind, namespace string) (int, error) {
 	list, clean := capi.List(gvk), c.removeLeftovers
 	var selector []client.ListOption
 	if gvk == lockKind {
 		clean, selector = c.deleteLock, []client.ListOption{client.HasLabels{capi.ClusterNameLabel}}
 	}
-	if err := c.Client.List(ctx, list, selector...); err != nil {
+	if err := c.Client.List(ctx, list, append(selector, client.InNamespace(namespace))...); err != nil {
 		return 0, fmt.Errorf("listing %s objects: %w", gvk.Kind, err)
 	}
 	cleaned, errs := 0, []error{}

@@ -109,7 +109,7 @@ func warnings(annotations map[string]string) []string {
 		all = append(all, "its refresh may still be running; check on the node with: snap changes k8s")
 	}
 	if drain, err := protocol.ParseNodeDrain(annotations[protocol.DrainKey]); err == nil && drain.Node != "" {
-		all = append(all, "its node may still be cordoned; in the workload cluster run: kubectl uncordon "+drain.Node)
+		all = append(all, "its node may still be cordoned; in the workload cluster run: kubectl --context=… uncordon "+drain.Node)
 	}
 	return all
 }

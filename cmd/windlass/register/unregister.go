@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package register
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+)
+
+// Unregister takes a registration away: the management cluster's side, if the person says how to reach it, and the hub's. The
+// ManagementCluster goes last, so that the same command completes what was interrupted.
+func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, force bool) error {
+	name := mc.Name
+	if mc.UID == "" && p.Member == nil {
+		return fmt.Errorf("there is no ManagementCluster %s in namespace %s; to remove the objects that register created in the "+
+			"management cluster, add --member-context", name, mc.Namespace)
+	}
+	if !force {
+		if err := p.refuse(ctx, name, "use --force if the management cluster is gone", nil); err != nil {
+			return err
+		}
+	}
+	if err := p.listHolds(ctx, mc); err != nil {
+		return err
+	}
+	if err := p.revoke(ctx, mc); err != nil {
+		return fmt.Errorf("%w. The hub's objects are unchanged; run this command again", err)
+	}
+	if mc.UID == "" {
+		return nil
+	}
+	current := mc.Spec.KubeconfigSecretRef.Name
+	own := ownSecrets(mc, append(stateOf(mc).Replaced, current)...)
+	if err := p.Hub.deleteSecrets(ctx, append(own, mc.RenewedTokenSecret())...); err != nil {
+		return err
+	}
+	if err := client.IgnoreNotFound(p.Hub.Delete(ctx, mc)); err != nil {
+		return fmt.Errorf("deleting ManagementCluster %s/%s: %w; run this command again", mc.Namespace, name, err)
+	}
+	p.say("Removed ManagementCluster %s/%s from the hub.", mc.Namespace, name)
+	if !slices.Contains(own, current) {
+		p.say("Its Secret %s was not created by the register command, and is kept.", current)
+	}
+	p.listRemains(mc, force)
+	return nil
+}
+
+// revoke deletes the objects of a registration in the management cluster, if that can be reached.
+func (p *Person) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+	if p.Member == nil {
+		return nil
+	}
+	o, err := p.readOwnership(ctx, mc, false)
+	if err != nil {
+		return err
+	}
+	id, err := o.identity()
+	if err != nil {
+		return err
+	}
+	for _, label := range slices.Compact([]string{o.fresh.label(mc.Name), id.label(mc.Name)}) { // after --adopt it may have both
+		if err := p.Member.remove(ctx, label, nil); err != nil {
+			return err
+		}
+	}
+	if o.own.Name != "" || o.legacy.Labels[madeFor] == id.label(mc.Name) {
+		p.say("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
+	} else {
+		p.say("The management cluster has no ServiceAccount that was created for %s.", id.Owner)
+	}
+	p.warnOfLegacy(o)
+	return nil
+}
+
+// listRemains prints the commands that remove what Unregister has left in the management cluster.
+func (p *Person) listRemains(mc *fleetv1.ManagementCluster, force bool) {
+	if p.Member == nil {
+		until := ""
+		if t := mc.Status.CredentialExpiry; t != nil {
+			until = " until " + day(t.Time)
+		}
+		p.say("The hub's ServiceAccount still exists in the management cluster, and its token is valid%s. To remove them, run:", until)
+		_, _ = io.WriteString(p.Out, format.Command("  ", p.unregisterCommand(mc.Name)))
+	}
+	if force {
+		command := p.Program + " cleanup " + p.memberFlags()
+		if len(mc.Spec.Namespaces) > 0 {
+			command += " --namespaces=" + strings.Join(mc.Spec.Namespaces, ",")
+		}
+		p.say("If upgrades were interrupted, remove their annotations with:")
+		_, _ = io.WriteString(p.Out, format.Command("  ", command))
+	}
+}
+
+func (p *Person) memberFlags() string { return cmp.Or(p.MemberFlags, "--member-context=…") }
+
+func (p *Person) unregisterCommand(name string) string {
+	return fmt.Sprintf("%s unregister %s -n %s %s", p.Program, name, p.Hub.Namespace, p.memberFlags())
+}
+
+// listHolds prints the holds that stay in a management cluster, since the hub forgets them with it.
+func (p *Person) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
+	for _, wc := range clusters {
+		for _, h := range report.HoldsOf(wc) {
+			if wc.Spec.ManagementCluster == mc.Name {
+				p.say("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
+				_, _ = io.WriteString(p.Out, format.Command("  ", h.Command))
+			}
+		}
+	}
+	return err
+}
