@@ -93,7 +93,7 @@ func refuse(format string, args ...any) Outcome {
 
 // ended refuses what needs a rollout that has not ended.
 func (a *action) ended() Outcome {
-	return refuse("the rollout has ended (%s); windlass restart creates a new one with the same target", a.is.phase)
+	return refuse("the rollout has ended (%s); a restart creates a new one with the same target", a.is.phase)
 }
 
 // next says when clusters of the rollout begin, if that is not in their turn.

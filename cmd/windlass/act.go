@@ -217,7 +217,7 @@ func thawCommand(o *options) *cobra.Command {
 		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("specify one Freeze: %s; kubectl get freezes lists them", c.UseLine())
+				return fmt.Errorf("specify one Freeze: %s; kubectl get freezes -n %s lists them", c.UseLine(), namespaceHint(c))
 			}
 			return nil
 		},

@@ -35,7 +35,8 @@ func boardCommand(o *options) *cobra.Command {
 			}
 			return explain(board.Serve(c.Context(), board.Options{
 				Hub: hub, Namespace: namespace, HubNamespace: hubNamespace, Port: port, Out: c.OutOrStdout(), Now: o.now, Zone: time.Local,
-				Run: func(ctx context.Context, args []string) (string, error) { return o.again(ctx, hub, args) },
+				HubFlags: hubFlags(c),
+				Run:      func(ctx context.Context, args []string) (string, error) { return o.again(ctx, hub, args) },
 				Preview: func(ctx context.Context, args []string) (text string, exact []string, err error) {
 					w := o.outside
 					w.exact = func(args []string) { exact = args }

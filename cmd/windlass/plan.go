@@ -65,7 +65,7 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 		return nil, err
 	}
 	if len(objects.Members) == 0 {
-		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with windlass register mgmt-eu "+
+		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with windlass register mgmt-eu -n %[1]s "+
 			"--member-context=…, or choose another namespace with --namespace or in the policy's metadata", namespace)
 	}
 	if err = list(ctx, hub, namespace, &fleetv1.WorkloadClusterList{}, &objects.Clusters); err != nil {

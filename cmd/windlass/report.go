@@ -21,9 +21,9 @@ func reportCommand(o *options) *cobra.Command {
 		Long: "report prints the record of a rollout: its approvals and actions, when each cluster was upgraded, and\n" +
 			"any upgrade outside a maintenance window. It also works after the rollout and its policy were deleted.",
 		Example: "  windlass report k8s-1-33-7c2f1\n  windlass report k8s-1-33-7c2f1 -o csv > clusters.csv",
-		Args: func(_ *cobra.Command, args []string) error {
+		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return errors.New("specify one rollout; kubectl get rolloutrecords lists those that have ended")
+				return errors.New("specify one rollout; kubectl get rolloutrecords -n " + namespaceHint(c) + " lists those that have ended")
 			}
 			return nil
 		},

@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 )
 
@@ -67,7 +68,7 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 	if err == nil {
 		return exitOK
 	}
-	text := "Error: " + err.Error() + "\n"
+	text := "Error: " + hint.Complete(err.Error(), hubFlags(command)) + "\n"
 	if refused := (*act.RefusedError)(nil); errors.As(err, &refused) || errors.Is(err, act.ErrChanged) { // an answer for people, as those of other acts
 		text = format.Wrap(format.Width, "", "  ", text)
 	}
@@ -93,6 +94,7 @@ func root(name string, w outside) *cobra.Command {
 			"Rollout control commands require --reason, and --dry-run=server previews them.",
 		Version:      release.Describe(),
 		SilenceUsage: true, SilenceErrors: true,
+		PersistentPreRun: completeHints,
 	}
 	if plugin, is := strings.CutPrefix(name, "kubectl-"); is {
 		command.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl " + plugin}

@@ -224,7 +224,7 @@ func TestExitCodesTellErrorsFromFindings(t *testing.T) {
 		"two ends":                           {[]string{"freeze", "--all", "--reason=x", "--for=1h", "--until=2036-01-01"}, exitError, "--until and --for are mutually exclusive"},
 		"an end in the past":                 {[]string{"freeze", "--all", "--reason=x", "--until=2016-01-01"}, exitError, "--until 2016-01-01 is in the past"},
 		"a wave too many":                    {[]string{"approve", "k8s-1-33", "a", "b"}, exitError, "at most one wave"},
-		"no freeze to end":                   {[]string{"thaw"}, exitError, "kubectl get freezes lists them"},
+		"no freeze to end":                   {[]string{"thaw"}, exitError, "kubectl get freezes -n <namespace> lists them"},
 		"a cluster that does not exist":      {[]string{"explain", "eu-1"}, exitError, `there is no cluster "eu-1" in namespace fleet`},
 		"an argument that version cannot do": {[]string{"version", "now"}, exitError, "now"},
 	} {

@@ -31,7 +31,7 @@ func watchCommand(o *options) *cobra.Command {
 			out, bars := terminal(c.OutOrStdout())
 			return explain(live.Watch(c.Context(), hub, live.Options{
 				Namespace: namespace, Policy: strings.Join(args, ""), Out: out, UntilDone: untilDone,
-				Terminal: bars && !plain, Now: o.now, HubNamespace: hubNamespace,
+				Terminal: bars && !plain, Now: o.now, HubNamespace: hubNamespace, HubFlags: hubFlags(c),
 			}))
 		},
 	}

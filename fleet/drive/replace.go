@@ -69,7 +69,7 @@ func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 	case apierrors.IsInvalid(err) && errors.As(err, &refused):
 		return "Cluster API rejected the change: " + refused.Status().Message, nil
 	case apierrors.IsForbidden(err) && errors.As(err, &refused):
-		return "Cluster API rejected the change: " + refused.Status().Message + "; if the hub lacks a permission, run windlass register again", nil
+		return "Cluster API rejected the change: " + refused.Status().Message + "; if the hub lacks a permission, register the management cluster again", nil
 	}
 	return "", err
 }

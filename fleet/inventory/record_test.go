@@ -347,10 +347,10 @@ func TestUnsupportedClusters(t *testing.T) {
 			func(w *member.World) {
 				w.Cluster.Pools, w.MachinePoolsUnread = []capi.TopologyPool{{Name: "spot", MachinePool: true}}, true
 			},
-			"spot in the Cluster's spec.topology is a MachinePool, and the hub may not list MachinePools: run windlass register again",
+			"spot in the Cluster's spec.topology is a MachinePool, and the hub may not list MachinePools: register the management cluster again",
 		},
 		"more workers than it can account for": {
-			counted(5, true), "4 of its workers belong to no MachineDeployment, and the hub may not list MachinePools: run windlass register again",
+			counted(5, true), "4 of its workers belong to no MachineDeployment, and the hub may not list MachinePools: register the management cluster again",
 		},
 		"as many":                          {counted(1, true), ""},
 		"an old count, and no MachinePool": {counted(5, false), ""},

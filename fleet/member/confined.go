@@ -48,7 +48,7 @@ func tryWrites(ctx context.Context, c client.Client, kinds capi.Kinds) (metav1.C
 	case err == nil:
 		is.Status, is.Reason = metav1.ConditionFalse, fleetv1.NotConfinedReason
 		is.Message = "the hub's ServiceAccount may change every field of clusters and machines, but needs only annotations; register the " +
-			"management cluster again, or apply config/member/writes.yaml there"
+			"management cluster again, which installs admission policies for it"
 	case apierrors.IsForbidden(err) && strings.Contains(err.Error(), writesPolicy):
 		is.Status, is.Reason = metav1.ConditionTrue, fleetv1.ConfinedReason
 	default:

@@ -27,7 +27,7 @@ func TestAMemberSaysWhetherItConfinesTheHubsWrites(t *testing.T) {
 			t.Errorf("%v: %s", says(got), text)
 		}
 	}
-	is("False NotConfined", "apply config/member/writes.yaml")
+	is("False NotConfined", "register the management cluster again")
 	s.confined.Store(true)
 	is("True Confined", "")
 	tried := s.tried.Load()

@@ -79,8 +79,8 @@ func TestACredentialIsToBeRenewedTwoWeeksBeforeItsEnd(t *testing.T) {
 	}{
 		"it does not say when it ends": {},
 		"in two weeks and a second":    {expires: new(metav1.NewTime(now.Add(14*24*time.Hour + time.Second)))},
-		"in less":                      {new(metav1.NewTime(now.Add(48 * time.Hour))), "the hub's credential expires on 2026-12-03 00:00 UTC; renew it with windlass register"},
-		"it has ended":                 {new(metav1.NewTime(now.Add(-48 * time.Hour))), "the hub's credential expires on 2026-11-29 00:00 UTC; renew it with windlass register"},
+		"in less":                      {new(metav1.NewTime(now.Add(48 * time.Hour))), "the hub's credential expires on 2026-12-03 00:00 UTC; register the management cluster again to renew it"},
+		"it has ended":                 {new(metav1.NewTime(now.Add(-48 * time.Hour))), "the hub's credential expires on 2026-11-29 00:00 UTC; register the management cluster again to renew it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := fleetv1.ManagementClusterStatus{}

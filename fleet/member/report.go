@@ -128,7 +128,7 @@ func credentialExpires(f findings, now time.Time) *metav1.Condition {
 	switch {
 	case f.renewalError != nil:
 		c := holds(fleetv1.CredentialExpiresCondition, fleetv1.RenewalFailedReason)
-		c.Message = "the hub cannot renew its token: " + stableText(f.renewalError) + "; run windlass register with --renew-token"
+		c.Message = "the hub cannot renew its token: " + stableText(f.renewalError) + "; register the management cluster again with --renew-token"
 		return &c
 	case now.Before(f.renewAt):
 		return nil
@@ -143,7 +143,7 @@ func expiresSoon(end *metav1.Time, now time.Time) *metav1.Condition {
 		return nil
 	}
 	c := holds(fleetv1.CredentialExpiresCondition, fleetv1.ExpiresSoonReason)
-	c.Message = "the hub's credential expires on " + end.UTC().Format("2006-01-02 15:04 UTC") + "; renew it with windlass register"
+	c.Message = "the hub's credential expires on " + end.UTC().Format("2006-01-02 15:04 UTC") + "; register the management cluster again to renew it"
 	return &c
 }
 

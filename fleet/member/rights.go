@@ -179,7 +179,7 @@ func (r *rights) explain() string {
 	if more := len(r.missing) - shown; more > 0 {
 		words = append(words, fmt.Sprintf("and %d more", more))
 	}
-	return fmt.Sprintf(`the hub's ServiceAccount may not %s; run "windlass register" for this management cluster again`, strings.Join(words, ", "))
+	return fmt.Sprintf("the hub's ServiceAccount may not %s; register the management cluster again", strings.Join(words, ", "))
 }
 
 // allowed asks whether the hub has a right in these namespaces; in all, if the list is empty. If not, it returns the

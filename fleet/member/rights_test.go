@@ -33,7 +33,7 @@ func TestAMemberWithoutTheRightsForUpgradesIsStillRead(t *testing.T) {
 	if diff := cmp.Diff(want, says(got)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	const missing = "the hub's ServiceAccount may not patch clusters.cluster.x-k8s.io, list events; run \"windlass register\" for this " +
+	const missing = "the hub's ServiceAccount may not patch clusters.cluster.x-k8s.io, list events; register the " +
 		"management cluster again"
 	if text := message(got, fleetv1.AuthorizedCondition); text != missing {
 		t.Errorf("Authorized says %q", text)
@@ -58,7 +58,7 @@ func TestAMemberThatMayNotBeReadNamesTheRight(t *testing.T) {
 	if diff := cmp.Diff(want, says(got)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	const missing = "the hub's ServiceAccount may not list machines.cluster.x-k8s.io; run \"windlass register\" for this management " +
+	const missing = "the hub's ServiceAccount may not list machines.cluster.x-k8s.io; register the management " +
 		"cluster again"
 	if text := message(got, fleetv1.ReadyCondition); text != missing {
 		t.Errorf("Ready says %q", text)
@@ -71,7 +71,7 @@ func TestAMemberThatMayNotBeReadNamesTheRight(t *testing.T) {
 
 func TestARightIsNeededInEachNamespaceThatIsWatched(t *testing.T) {
 	const everywhere, shop = "create configmaps in ", "create configmaps in shop"
-	const apply = `; run "windlass register" for this management cluster again`
+	const apply = `; register the management cluster again`
 	for name, c := range map[string]struct {
 		namespaces, denied []string
 		says               string

@@ -72,7 +72,7 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 		}
 		say(kind, "Ended", "%s: %d of %d clusters are at the target, %d failed%s", after.Phase, after.Done, after.Total, after.Failed, skipped)
 	case after.Phase == fleetv1.RolloutHalted && before.Phase != fleetv1.RolloutHalted:
-		say(eventWarning, "Halted", "action required, see windlass status: %s", why)
+		say(eventWarning, "Halted", "action required: %s", why)
 	case after.Phase == fleetv1.RolloutAwaitingApproval && moved:
 		say(eventNormal, "ApprovalWanted", "%s", why)
 	}

@@ -42,7 +42,7 @@ func TestWhatPeopleWantToHearIsToldOnce(t *testing.T) {
 		"an approval is wanted":     {before: progressing, after: awaiting, want: []string{"Normal ApprovalWanted: wave early has 0 of 2 approvals"}},
 		"one of two has come":       {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "early", "wave early has 1 of 2 approvals")},
 		"the next wave wants one":   {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "rest", "wave rest"), want: []string{"Normal ApprovalWanted: wave rest"}},
-		"it halts":                  {before: progressing, after: halted, want: []string{"Warning Halted: action required, see windlass status: canary eu-1 has failed"}},
+		"it halts":                  {before: progressing, after: halted, want: []string{"Warning Halted: action required: canary eu-1 has failed"}},
 		"it is still halted":        {before: halted, after: halted},
 		"it succeeds":               {before: progressing, after: ended(fleetv1.RolloutSucceeded), want: []string{"Normal Ended: Succeeded: 2 of 9 clusters are at the target, 1 failed"}},
 		"it is cancelled":           {before: halted, after: ended(fleetv1.RolloutCancelled), want: []string{"Warning Ended: Cancelled: 2 of 9 clusters are at the target, 1 failed"}},

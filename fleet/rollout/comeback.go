@@ -37,9 +37,9 @@ func (r *PolicyReconciler) stoppedBefore(
 	if err != nil || last == nil || last.Spec.Phase != fleetv1.RolloutCancelled {
 		return nil, err
 	}
-	next := "to upgrade anyway: windlass restart " + p.Name
+	next := "to upgrade anyway: windlass restart " + p.Name + " -n " + p.Namespace
 	if slices.ContainsFunc(all, func(ro *fleetv1.Rollout) bool { return ro.UID == last.Spec.Rollout.UID }) {
-		next = "to upgrade anyway: windlass restart " + last.Spec.Rollout.Name
+		next = "to upgrade anyway: windlass restart " + last.Spec.Rollout.Name + " -n " + p.Namespace
 	}
 	return &notReady{string(fleetv1.RolloutCancelled), fmt.Sprintf("an earlier policy of this name had the same target, and "+
 		"its Rollout %s was cancelled at %s; %s", last.Spec.Rollout.Name, fleetv1.UntilText(last.Spec.EndedAt), next)}, nil

@@ -54,7 +54,7 @@ func TestAPolicyThatComesBack(t *testing.T) {
 			if started := len(h.allRollouts()) == 2; started != c.starts {
 				t.Errorf("started: %t", started)
 			}
-			if !c.starts && !(strings.HasPrefix(is, "Cancelled: ") && strings.HasSuffix(is, c.says+old)) {
+			if !c.starts && !(strings.HasPrefix(is, "Cancelled: ") && strings.HasSuffix(is, c.says+old+" -n fleet")) {
 				t.Errorf("it says %s", is)
 			}
 			h.ask("anew", old, fleetv1.VerbRestart)
@@ -83,7 +83,7 @@ func TestAPolicyThatComesBackWithoutItsCancelledRollout(t *testing.T) {
 	h.reconcilePolicy()
 	h.get("k8s", again)
 	c := meta.FindStatusCondition(again.Status.Conditions, fleetv1.ReadyCondition)
-	if len(h.allRollouts()) != 0 || !strings.HasSuffix(c.Message, "; to upgrade anyway: windlass restart k8s") {
+	if len(h.allRollouts()) != 0 || !strings.HasSuffix(c.Message, "; to upgrade anyway: windlass restart k8s -n fleet") {
 		t.Errorf("%d Rollouts: %s", len(h.allRollouts()), c.Message)
 	}
 }

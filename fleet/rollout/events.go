@@ -24,6 +24,9 @@ func (r *Reconciler) reportStatus(
 		return err
 	}
 	for _, e := range report.Changes(before, ro.Status, r.Clock.Now()) {
+		if e.What == "Halted" {
+			e.Message += ". For the next steps, run windlass status " + ro.Spec.Policy.Name + " -n " + ro.Namespace
+		}
 		r.event(ro, e)
 	}
 	if missed := ro.Status.Missed; missed != nil && d.Missed != nil && !equality.Semantic.DeepEqual(missed, before.Missed) {

@@ -247,11 +247,11 @@ func (r *PolicyReconciler) report(
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, why.reason, fleetv1.Bound(why.message)
 	case ro == nil:
 		c.Status, c.Reason = metav1.ConditionFalse, string(fleetv1.RolloutCancelled)
-		c.Message = fmt.Sprintf("Rollout %s was deleted, which cancels it; windlass restart %s starts a new one of the same target",
-			p.Status.Rollout, p.Name)
+		c.Message = fmt.Sprintf("Rollout %s was deleted, which cancels it; windlass restart %s -n %s starts a new one of the same target",
+			p.Status.Rollout, p.Name, p.Namespace)
 	case ro.Status.Phase == fleetv1.RolloutCancelled:
 		c.Status, c.Reason = metav1.ConditionFalse, string(fleetv1.RolloutCancelled)
-		c.Message = fmt.Sprintf("Rollout %s was cancelled; windlass restart %s starts a new one of the same target", ro.Name, p.Name)
+		c.Message = fmt.Sprintf("Rollout %s was cancelled; windlass restart %s -n %s starts a new one of the same target", ro.Name, p.Name, p.Namespace)
 	case ro.Status.Plan != nil && ro.Status.Plan.Total == 0:
 		c.Message = fmt.Sprintf("Rollout %s has nothing to do: %s", ro.Name, atTarget(ro))
 	case ro.Status.Plan != nil:

@@ -143,7 +143,7 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 		return Step{
 			Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
 			Message: cmp.Or(s.ChangedBy, id+" was changed after the hub wrote the target") + ". To keep that change, update spec.target of " +
-				"the policy. To overwrite it, stop that client from managing the field, then run windlass retry",
+				"the policy. To overwrite it, stop that client from managing the field, then retry the cluster",
 		}, true
 	}
 	if !timedOut {
@@ -152,7 +152,7 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	next, found := s.turn.next()
 	b := s.Replacement.Blocker
 	if b.Cause == "" {
-		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster"}
+		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster <name> -n <namespace> --kubeconfig-context=…"}
 	}
 	if found {
 		b.Machine = cmp.Or(b.Machine, next.ID())
@@ -176,7 +176,7 @@ func (replacement) maxRewrites() int { return 1 }
 func (replacement) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
 	for _, o := range s.all {
 		if m, found := find(o.Machines, Machine.unhealthy); found && s.begun && s.Intent == policy.Hold {
-			stop.Message += fmt.Sprintf("; %s, and may not be remediated until %s continues: windlass upgrade-now allows that", m.LastError, o.ID())
+			stop.Message += fmt.Sprintf("; %s, and may not be remediated until %s continues: an upgrade-now action allows that", m.LastError, o.ID())
 			break
 		}
 	}

@@ -89,7 +89,7 @@ func (j checker) checkMachines(c *Candidate) eligibility {
 		return ineligible(policy.ReasonSingleControlPlane, "the control plane would be unavailable while a machine of it is "+
 			"upgraded, and singleControlPlane is Refuse")
 	case c.FailedBefore:
-		return ineligible(policy.ReasonFailedBefore, "it failed or was skipped in an earlier rollout of this target; windlass restart "+
+		return ineligible(policy.ReasonFailedBefore, "it failed or was skipped in an earlier rollout of this target; a restart "+
 			"includes it")
 	case c.DrainNotPermitted:
 		return ineligible(policy.ReasonDrainNotPermitted, "upgrade.drain needs the kubeconfig Secrets of the workload clusters, and the "+

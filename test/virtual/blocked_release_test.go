@@ -62,7 +62,7 @@ func (f *fixture) skipVersionCheck() {
 func TestWorkersSkipAReleaseThatIsBlockedDuringTheControlPlane(t *testing.T) {
 	t.Parallel()
 	f := blockDuring(t, "-cp")
-	f.await(0, "eu", "VersionRefused .*earlier upgrade to v1.33.9 stopped .*straight to v1.33.10.*: kubectl annotate .* eu -n shop "+
+	f.await(0, "eu", "VersionRefused .*earlier upgrade to v1.33.9 stopped .*straight to v1.33.10.*: kubectl --context=… annotate .* eu -n shop "+
 		capi.SkipVersionCheckAnnotation+"=")
 	f.wantWarnings(1)
 	f.skipVersionCheck()

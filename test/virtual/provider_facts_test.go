@@ -235,7 +235,7 @@ func TestAGroupWithoutNodesRequiresActionUntilItIsExcluded(t *testing.T) {
 			})
 			f.apply(target)
 			f.Run(time.Hour)
-			f.await(0, "eu", "^Deferred HealthUnknown .*kubectl annotate machinedeployment eu-md2 -n shop fleet.windlass.dev/exclude=true")
+			f.await(0, "eu", "^Deferred HealthUnknown .*kubectl --context=… annotate machinedeployment eu-md2 -n shop fleet.windlass.dev/exclude=true")
 			if until := f.upgrade("eu").Status.Until; until != fleetv1.UntilAct {
 				t.Errorf("it waits until %q", until)
 			}

@@ -164,7 +164,7 @@ func TestWithoutThePermissionToDeleteAMachineTheOperatorIsAskedTo(t *testing.T) 
 	f.apply(replaceWith("bad"))
 	f.await(2*time.Hour, "eu", "^Failed")
 	f.retarget(replaceWith("good"))
-	f.await(10*time.Minute, "eu", `^Progressing ReplacementBlocked \[eu-cp-4\]: .*kubectl delete machine eu-cp-4 -n shop`)
+	f.await(10*time.Minute, "eu", `^Progressing ReplacementBlocked \[eu-cp-4\]: .*kubectl --context=… delete machine eu-cp-4 -n shop`)
 	if err := f.Client(mgmt).Delete(t.Context(), f.Object(mgmt, "Machine", "eu-cp-4").DeepCopy()); err != nil {
 		t.Fatal(err)
 	}
@@ -203,7 +203,7 @@ func TestARetryAfterChangedByOtherOverwritesTheImage(t *testing.T) {
 		}
 		f.Run(time.Hour)
 		f.request("first", fleetv1.VerbRetry, "eu")
-		f.await(time.Minute, "eu", "^Failed ChangedByOther .*then run windlass retry")
+		f.await(time.Minute, "eu", "^Failed ChangedByOther .*then retry the cluster")
 		f.Run(time.Minute)
 		f.request("second", fleetv1.VerbRetry, "eu")
 		f.wantSuccess()

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -85,6 +86,13 @@ func (p *Person) say(text string, args ...any) {
 	if p.asText() {
 		// If the output is closed, the act is still done.
 		_, _ = io.WriteString(p.Out, format.Wrap(width, "", "  ", fmt.Sprintf(text, args...)))
+	}
+}
+
+// suggest prints a command for the next step.
+func (p *Person) suggest(introduction, command string) {
+	if p.asText() {
+		_, _ = io.WriteString(p.Out, hint.Line(introduction, command))
 	}
 }
 

@@ -148,7 +148,7 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		"a policy without a rollout": {
 			do(act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-34"}), "policy k8s-1-34 has no rollout yet",
 		},
-		"no cluster":        {retry(), "specify the clusters, for example: windlass retry k8s-1-33 eu-1; or use --failed"},
+		"no cluster":        {retry(), "specify the clusters, for example: windlass retry k8s-1-33 eu-1 -n fleet; or use --failed"},
 		"an unknown one":    {retry("us-1"), `there is no cluster "us-1" in rollout k8s-1-33-7c2f1; available: mgmt-a/shop/eu-1`},
 		"one of two":        {retry("eu-3"), `2 clusters are named "eu-3"; specify one of: mgmt-a/shop/eu-3, mgmt-b/shop/eu-3`},
 		"an unknown bypass": {do(act.Action{Rollout: "k8s-1-33", Bypass: []string{"health"}}), "use calendar, freeze, deferral or checks"},

@@ -82,9 +82,9 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	})
 	switch {
 	case done && a.Verb == fleetv1.VerbUpgradeNow:
-		p.say("Check its remaining start conditions with: %s explain %s", p.Program, named[0])
+		p.suggest("Check its remaining start conditions with:", fmt.Sprintf("%s explain %s -n %s", p.Program, named[0], p.Namespace))
 	case done:
-		p.say("Follow it with: %s watch %s", p.Program, ro.Spec.Policy.Name)
+		p.suggest("Follow it with:", fmt.Sprintf("%s watch %s -n %s", p.Program, ro.Spec.Policy.Name, p.Namespace))
 	}
 	return err
 }
@@ -135,7 +135,7 @@ func (p *Person) chosen(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]s
 	case a.Failed:
 		return nil, fmt.Errorf("no cluster of rollout %s has failed", ro.Name)
 	}
-	example := fmt.Sprintf("specify the clusters, for example: %s %s %s eu-1", p.Program, Command(a.Verb), a.Rollout)
+	example := fmt.Sprintf("specify the clusters, for example: %s %s %s eu-1 -n %s", p.Program, Command(a.Verb), a.Rollout, p.Namespace)
 	if a.Verb == fleetv1.VerbRetry {
 		example += "; or use --failed for all that failed"
 	}

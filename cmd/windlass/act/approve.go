@@ -38,8 +38,8 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 		return err
 	}
 	if decision == fleetv1.DecisionRejected && wave.Approvals == nil {
-		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s", wave.Name, p.Program,
-			ro.Spec.Policy.Name)
+		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s -n %s", wave.Name, p.Program,
+			ro.Spec.Policy.Name, p.Namespace)
 	}
 	if err := cmp.Or(p.showWave(ctx, ro, wave), p.checkDigest(ro.Status.Digest)); err != nil {
 		return err
@@ -141,7 +141,7 @@ func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv
 		p.item("%s%s", cu.Path(), when(cu, p.Now))
 	}
 	if more := len(upgrades) - clustersShown; more > 0 {
-		p.item("and %d more; %s status %s lists all", more, p.Program, ro.Spec.Policy.Name)
+		p.item("and %d more; %s status %s -n %s lists all", more, p.Program, ro.Spec.Policy.Name, p.Namespace)
 	}
 	p.say("Settings: %s.", settings(ro, wave))
 	if ro.Status.Caveat != "" {

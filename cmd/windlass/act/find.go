@@ -34,7 +34,7 @@ func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (
 	case err != nil:
 		return nil, err
 	case of.Status.Rollout == "":
-		return nil, fmt.Errorf("policy %s has no rollout yet; windlass status %[1]s shows the reason", name)
+		return nil, fmt.Errorf("policy %s has no rollout yet; windlass status %[1]s -n %[2]s shows the reason", name, p.Namespace)
 	}
 	current, err := p.currentOf(ctx, of, clusters)
 	if err != nil {
@@ -42,8 +42,8 @@ func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (
 	}
 	err = p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: current}, ro)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("rollout %s of policy %s was deleted, which cancels it; %s restart %[2]s starts a new one",
-			current, name, p.Program)
+		return nil, fmt.Errorf("rollout %s of policy %s was deleted, which cancels it; %s restart %[2]s -n %[4]s starts a new one",
+			current, name, p.Program, p.Namespace)
 	}
 	return ro, err
 }

@@ -52,7 +52,7 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 		return p.notHolding(o, held)
 	}
 	if done {
-		p.say("End it with: %s thaw %s --reason …", p.Program, o.Name)
+		p.suggest("End it with:", fmt.Sprintf("%s thaw %s -n %s --reason …", p.Program, o.Name, p.Namespace))
 	}
 	return err
 }
@@ -63,7 +63,7 @@ func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	for _, c := range o.Status.NotHolding {
 		p.item("%s: %s", c.Name, c.Message)
 	}
-	p.say("Keep waiting with: kubectl wait -n %s freeze/%s --for=condition=Holding", o.Namespace, o.Name)
+	p.suggest("Keep waiting with:", fmt.Sprintf("kubectl wait -n %s freeze/%s --for=condition=Holding", o.Namespace, o.Name))
 	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 

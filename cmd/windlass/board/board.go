@@ -28,6 +28,8 @@ type Options struct {
 	Hub client.WithWatch
 	// Namespace of the hub; empty: all. HubNamespace is that of the hub itself, whose Freezes apply to all.
 	Namespace, HubNamespace string
+	// HubFlags select the hub in printed commands. It may be empty.
+	HubFlags string
 	// Port on the loopback address; 0: any that is free.
 	Port int
 	Out  io.Writer

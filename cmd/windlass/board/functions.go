@@ -4,6 +4,7 @@
 package board
 
 import (
+	"cmp"
 	"html/template"
 	"math"
 	"strconv"
@@ -23,25 +24,26 @@ const briefMessage = 260
 // functions are those that the templates call.
 func (b *board) functions() template.FuncMap {
 	return template.FuncMap{
-		"plural":  format.Plural,
-		"patches": patches,
-		"number":  number,
-		"line":    format.Line,
-		"clip":    clip,
-		"count":   countOf,
-		"join":    strings.Join,
-		"whole":   func(message string) []phrase { return b.phrases(math.MaxInt, message) },
-		"brief":   func(message string) []phrase { return b.phrases(briefMessage, message) },
-		"at":      func(t *metav1.Time) *moment { return b.moment(fleetv1.Instant(t)) },
-		"instant": b.moment,
-		"ends":    b.ends,
-		"until":   b.until,
-		"took":    took,
-		"button":  b.button,
-		"mood":    mood,
-		"rollout": rolloutLink,
-		"share":   func(x float64) string { return strconv.FormatFloat(100*x/width, 'f', 2, 64) + "%" },
-		"percent": func(part, whole int) int { return 100 * part / max(1, whole) },
+		"plural":    format.Plural,
+		"patches":   patches,
+		"number":    number,
+		"line":      format.Line,
+		"clip":      clip,
+		"count":     countOf,
+		"join":      strings.Join,
+		"whole":     func(message string) []phrase { return b.phrases(math.MaxInt, message) },
+		"brief":     func(message string) []phrase { return b.phrases(briefMessage, message) },
+		"at":        func(t *metav1.Time) *moment { return b.moment(fleetv1.Instant(t)) },
+		"instant":   b.moment,
+		"ends":      b.ends,
+		"until":     b.until,
+		"took":      took,
+		"button":    b.button,
+		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },
+		"mood":      mood,
+		"rollout":   rolloutLink,
+		"share":     func(x float64) string { return strconv.FormatFloat(100*x/width, 'f', 2, 64) + "%" },
+		"percent":   func(part, whole int) int { return 100 * part / max(1, whole) },
 	}
 }
 

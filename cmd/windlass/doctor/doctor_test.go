@@ -104,7 +104,7 @@ func cluster(managementCluster, name string) *fleetv1.WorkloadCluster {
 func admissionPolicies(t *testing.T) []*admissionv1.ValidatingAdmissionPolicy {
 	t.Helper()
 	var all []*admissionv1.ValidatingAdmissionPolicy
-	for _, file := range []string{"acts", "secrets", "unknown_fields"} {
+	for _, file := range []string{"acts", "checkruns", "secrets", "unknown_fields"} {
 		text, err := config.Files.ReadFile("chart/templates/admission/" + file + ".yaml")
 		if err != nil {
 			t.Fatal(err)
@@ -361,7 +361,7 @@ func TestClustersThatNoPolicyUpgrades(t *testing.T) {
 		{Reason: "ManagedTopology", Message: "it has ClusterClass quick-start", Clusters: []string{"mgmt-a/shop/classy"}},
 		{Reason: "DeferredByOwner", Message: "year-end sale", Clusters: []string{"mgmt-a/shop/held"}},
 		{Reason: "Unsupported", Message: "some workers have no owner", Clusters: []string{"mgmt-a/shop/odd"}},
-		{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Clusters: []string{"mgmt-a/shop/other"}, Command: "windlass policy new"},
+		{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Clusters: []string{"mgmt-a/shop/other"}, Command: "windlass policy new -n fleet"},
 		{Reason: "ClusterPaused", Message: "spec.paused is set", Clusters: []string{"mgmt-a/shop/paused"}},
 		{
 			Reason: "AccessReadOnly", Message: "the hub has read-only access to management cluster mgmt-b",

@@ -25,7 +25,7 @@ func (d *Diagnosis) members(in report.Input) {
 		if in.Namespace != "" {
 			where = "namespace " + in.Namespace + " of the hub has no ManagementCluster; to check all namespaces use -A"
 		}
-		d.toDo("windlass register mgmt-eu --member-context=…", "%s", where)
+		d.toDo("windlass register mgmt-eu -n "+cmp.Or(in.Namespace, config.FleetNamespace)+" --member-context=…", "%s", where)
 		return
 	}
 	ready := 0
@@ -234,7 +234,7 @@ func (f fleet) whyNot(wc *fleetv1.WorkloadCluster) Clusters {
 	case wc.Status.Hold != "":
 		return Clusters{Reason: policy.ReasonDeferredByOwner, Message: wc.Status.Hold}
 	case !f.selected[of]:
-		return Clusters{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Command: "windlass policy new"}
+		return Clusters{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Command: "windlass policy new -n " + wc.Namespace}
 	case cu != nil && cu.Spec.Ineligible != nil:
 		return Clusters{Reason: cu.Spec.Ineligible.Reason, Message: cu.Spec.Ineligible.Message}
 	}

@@ -31,8 +31,8 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 			}
 		}
 		if len(lacking) > 0 {
-			warnings = append(warnings, fmt.Sprintf("Check %s needs windlass register --workload-access %s for %s",
-				rule.Name, needs, policy.JoinNames(slices.Sorted(maps.Keys(lacking)))))
+			warnings = append(warnings, fmt.Sprintf("Check %s needs windlass register <name> -n %s --workload-access %s for %s",
+				rule.Name, r.Hub.Rollout.Namespace, needs, policy.JoinNames(slices.Sorted(maps.Keys(lacking)))))
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(warnings)))

@@ -36,7 +36,7 @@ func (h Hub) Uninstall(ctx context.Context, force bool) error {
 		return err
 	}
 	if len(upgrading) > 0 && running != nil && !force {
-		return fmt.Errorf("clusters are being upgraded in %s: wait until they finish, cancel their rollouts with windlass cancel, or use --force",
+		return fmt.Errorf("clusters are being upgraded in %s: wait until they finish, cancel their rollouts, or use --force",
 			strings.Join(upgrading, ", "))
 	}
 	helm, err := h.helm()
@@ -60,7 +60,7 @@ func (h Hub) Uninstall(ctx context.Context, force bool) error {
 		return err
 	}
 	for _, name := range upgrading {
-		h.say("Upgrades in %s were interrupted. To remove their annotations run: windlass cleanup --member-context <context>", name)
+		h.say("Upgrades in %s were interrupted. To remove their annotations run: windlass cleanup --member-context <context> --namespaces <namespaces>", name)
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -24,6 +25,8 @@ const collectEvents = 100 * time.Millisecond
 
 // Options say what is watched and how it is shown. Out is required.
 type Options struct {
+	// HubFlags select the hub in printed commands. It may be empty.
+	HubFlags string
 	// Namespace of the hub; empty: all. Policy; empty: all.
 	Namespace, Policy string
 	// HubNamespace is Source.HubNamespace.
@@ -78,7 +81,7 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	if err != nil || ctx.Err() != nil {
 		return err
 	}
-	if err := last.Text(format.Escaped{Writer: o.Out}, false); err != nil {
+	if err := last.Text(hint.Writer{Out: format.Escaped{Writer: o.Out}, Flags: o.HubFlags}, false); err != nil {
 		return err
 	}
 	return outcome(last)
@@ -97,7 +100,7 @@ func readable(ctx context.Context, hub client.Reader, o Options) error {
 
 // follow shows reports until the context ends or, with UntilDone, the rollouts end. It returns the last report.
 func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
-	var view screen = lines{out: format.Escaped{Writer: o.Out}}
+	var view screen = lines{out: hint.Writer{Out: format.Escaped{Writer: o.Out}, Flags: o.HubFlags}}
 	if o.Terminal {
 		view = newBars(o.Out)
 	}

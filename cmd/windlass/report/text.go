@@ -269,7 +269,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 	}
 	for _, reason := range reasons {
 		if more := left[reason] - shown; more > 0 {
-			text := fmt.Sprintf("and %d more: %s; windlass status %s lists them", more, reason, ro.Policy)
+			text := fmt.Sprintf("and %d more: %s; windlass status %s -n %s lists them", more, reason, ro.Policy, ro.Namespace)
 			rows = append(rows, format.Row{Above: wrap("  ", "    ", text)})
 		}
 	}
@@ -296,15 +296,25 @@ func (p *page) more(waiting bool) {
 		}
 	}
 	p.text.WriteString("\n")
-	tell := func(command, what string) { p.wrap(fmt.Sprintf("%-28s", command), strings.Repeat(" ", 28), what) }
+	explain, all := "windlass explain <cluster> -n "+p.Namespace, "windlass status --all -n "+p.Namespace
+	if p.Namespace == "" {
+		explain, all = explain+"<namespace>", "windlass status --all -A"
+	}
+	tell := func(command, what string) {
+		if column := len(explain) + 2; column <= format.Width/2 {
+			p.wrap(fmt.Sprintf("%-*s", column, command), strings.Repeat(" ", column), what)
+		} else {
+			p.text.WriteString(format.Command("", command) + wrap("    ", "    ", what))
+		}
+	}
 	if waiting {
-		tell("windlass explain <cluster>", "the start conditions of a waiting cluster")
+		tell(explain, "the start conditions of a waiting cluster")
 	}
 	what := "all clusters and management clusters"
 	if ended > 0 {
 		what += ", and " + format.Plural(ended, "rollout") + " that ended"
 	}
-	tell("windlass status --all", what)
+	tell(all, what)
 }
 
 func (ro Rollout) ended() bool { return report.Ended(fleetv1.RolloutPhase(ro.Phase)) }

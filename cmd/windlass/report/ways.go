@@ -46,7 +46,7 @@ func WaysOn(ro Rollout) []Way {
 	case policy.ReasonVersionBlocked:
 		return []Way{{"Cancel it, and the policy continues with the next release:", act(ro, "cancel")}, {"Or, if it is no longer blocked:", act(ro, "resume")}}
 	case policy.ReasonPlanIncomplete:
-		return []Way{{"Cancel it, then start it again with windlass restart:", act(ro, "cancel")}}
+		return []Way{{"Cancel it, then restart it:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:
 		return approval(ro, ro.waveToApprove())
 	case policy.ReasonFrozen:

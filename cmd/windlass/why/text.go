@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -50,7 +51,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	}
 	for _, name := range c.Behind {
 		p.say("It is behind the target of policy %s, and no rollout is going to upgrade it.", name)
-		p.say("To start a new rollout after the last has ended: %s restart %s --reason …", program, name)
+		p.b.WriteString(hint.Line("To start a new rollout after the last has ended:", fmt.Sprintf("%s restart %s -n %s --reason …", program, name, c.Namespace)))
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
@@ -143,6 +144,6 @@ func (p *page) begun(path, where string, in InRollout, program string) {
 		row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
 	}
 	if s.Phase == fleetv1.UpgradeFailed && in.Rollout.Status.EndedAt == nil {
-		p.say("To retry it: %s retry %s %s --reason …", program, in.Rollout.Spec.Policy.Name, path)
+		p.b.WriteString(hint.Line("To retry it:", fmt.Sprintf("%s retry %s %s -n %s --reason …", program, in.Rollout.Spec.Policy.Name, path, in.Rollout.Namespace)))
 	}
 }

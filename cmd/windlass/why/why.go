@@ -27,6 +27,8 @@ import (
 type Cluster struct {
 	// Path is <management cluster>/<namespace>/<name>.
 	Path string
+	// Namespace of its WorkloadCluster on the hub.
+	Namespace string
 	// Rollouts that upgrade it now; if there is none, the last one that did.
 	Rollouts []InRollout
 	// Behind are the policies that select the cluster, and whose target it does not have.
@@ -71,7 +73,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
-	c := Cluster{Path: path, Rollouts: rollouts(h, path, now), Unread: unread}
+	c := Cluster{Path: path, Namespace: in.Namespace, Rollouts: rollouts(h, path, now), Unread: unread}
 	for _, p := range h.Policies {
 		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) {
 			c.Behind = append(c.Behind, p.Name)

@@ -91,7 +91,8 @@ func (mc *ManagementCluster) WhyReadOnly(replaced *ClusterAPITarget) string {
 	case ready != nil && ready.Reason == UpgradeNotPermittedReason:
 		return ready.Message
 	case replaced != nil && !mc.Spec.ClusterAPI:
-		return "spec.clusterAPI is not true; run windlass register with --cluster-api to allow machine replacement"
+		return "spec.clusterAPI is not true; run windlass register " + mc.Name + " -n " + mc.Namespace +
+			" --member-context=… --cluster-api to allow machine replacement"
 	}
 	return ""
 }

@@ -41,6 +41,6 @@ func (w *ClusterState) WithoutNodes() (NodeGroup, bool) {
 }
 
 func exclusionAdvice(g NodeGroup) string {
-	return fmt.Sprintf("if the machines of %s are not meant to join the cluster, exclude it in the management cluster: kubectl annotate %s %s "+
+	return fmt.Sprintf("if the machines of %s are not meant to join the cluster, exclude it in the management cluster: kubectl --context=… annotate %s %s "+
 		"-n %s %s=true", g.ID(), strings.ToLower(g.GVK.Kind), g.Name, g.Namespace, fleetv1.ExcludeAnnotation)
 }

@@ -235,7 +235,7 @@ func missingControlPlane(ref capi.Ref) string {
 
 // unreadPools says that the cluster has MachinePools that were not read; empty if it has none.
 func (w *ClusterState) unreadPools() string {
-	const advice = ", and the hub may not list MachinePools: run windlass register again"
+	const advice = ", and the hub may not list MachinePools: register the management cluster again"
 	others, workers := w.Cluster.DesiredWorkers, slices.Concat(w.Owners[1:], w.Excluded)
 	for _, o := range workers {
 		others -= ptr.Deref(o.Replicas, 0)

@@ -45,7 +45,7 @@ var _ = Describe("a hub that lacks rights in a management cluster", func() {
 		DeferCleanup(func(ctx SpecContext) { refreshBy(ctx, beside, fleetv1.RefreshK8sd, fleetv1.AvailableReason) })
 		ready := refreshBy(ctx, beside, fleetv1.RefreshProvider, fleetv1.UpgradeNotPermittedReason)
 		Expect(ready.Status).To(Equal(metav1.ConditionTrue))
-		Expect(ready.Message).To(Equal(`the hub's ServiceAccount may not list events; run "windlass register" for this management cluster again`))
+		Expect(ready.Message).To(Equal(`the hub's ServiceAccount may not list events; register the management cluster again`))
 
 		clusterFor(ctx, name, beside)
 		p := policyFor(name)

@@ -142,7 +142,7 @@ func controlPlaneKinds(objects []*unstructured.Unstructured) []schema.GroupKind 
 	return kinds
 }
 
-const dumpCommand = "kubectl get clusters.cluster.x-k8s.io,machinedeployments,machinepools,machines,<control plane resources> -A -o yaml"
+const dumpCommand = "kubectl --context=… get clusters.cluster.x-k8s.io,machinedeployments,machinepools,machines,<control plane resources> -A -o yaml"
 
 // Dump is a source that reads a file or directory with the output of kubectl get.
 func Dump(path string, stdin io.Reader) Source {

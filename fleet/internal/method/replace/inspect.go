@@ -113,7 +113,7 @@ func checkDeletion(ctx context.Context, u method.Upgrade) (cluster.Replacement, 
 		r.Obstruction, r.Blocker = "", cluster.Blocker{
 			Machine: m.Name, ActionRequired: true,
 			Cause:  "outdated machine " + m.Name + " has no Node and blocks its control plane, and the hub may not delete it",
-			Advice: fmt.Sprintf("Run kubectl delete machine %s -n %s in the management cluster, or renew its registration", m.Name, m.Namespace),
+			Advice: fmt.Sprintf("Run kubectl --context=… delete machine %s -n %s in the management cluster, or renew its registration", m.Name, m.Namespace),
 		}
 	}
 	return r, err

@@ -26,7 +26,7 @@ func (g group) ignoresVersion(ctx context.Context) (string, error) {
 		name := ref.Kind + "/" + ref.Name
 		switch config, err := g.upgrade.Writer.Config(ctx, g.Namespace, ref); {
 		case apierrors.IsForbidden(err) && g.changesHiddenBuild():
-			return g.unverifiableBuild("the hub may not check whether " + name + " pins a version: run windlass register again"), nil
+			return g.unverifiableBuild("the hub may not check whether " + name + " pins a version: register the management cluster again"), nil
 		case apierrors.IsForbidden(err), err == nil && config == nil:
 		case err != nil:
 			return "", err

@@ -27,7 +27,7 @@ func refusalOfWrite(ctx context.Context, u method.Upgrade, outdated []group) (st
 	if i := slices.IndexFunc(state.Owners, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }); i >= 0 {
 		return fmt.Sprintf("an earlier upgrade stopped while %s was being upgraded to %s. Cluster API has no safe way to start %s before "+
 			"that pool has finished. Either skip this cluster, or release the hold of that pool alone, which installs %[2]s on its "+
-			"remaining machines even if that version is blocked: windlass status has the command", state.Owners[i].ID(), earlier, next), nil
+			"remaining machines even if that version is blocked: windlass status -n <namespace> has the command", state.Owners[i].ID(), earlier, next), nil
 	}
 	why, err := dryRun(ctx, u, outdated)
 	deferred := func(g workload.NodeGroup) bool { return state.HoldOn(g).Any() && !state.HasTopology(g) }
@@ -51,7 +51,7 @@ func skipsVersionCheck(c capi.Cluster) bool {
 
 // annotateCommand sets the annotation if "=" is appended, and removes it with "-".
 func annotateCommand(c capi.Cluster) string {
-	return fmt.Sprintf("kubectl annotate clusters.%s %s -n %s %s", capi.Group, c.Name, c.Namespace, capi.SkipVersionCheckAnnotation)
+	return fmt.Sprintf("kubectl --context=… annotate clusters.%s %s -n %s %s", capi.Group, c.Name, c.Namespace, capi.SkipVersionCheckAnnotation)
 }
 
 // reminder asks to turn the version check on again, which the hub may not do itself; empty if it is on.
