@@ -210,6 +210,71 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: windlass-checkruns
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: '!authorizer.group("fleet.windlass.dev").resource("checkruns").subresource("status").namespace(request.namespace)
+      .check("patch").allowed()'
+    name: not-by-hub
+  - expression: '!(request.userInfo.username in ["system:kube-controller-manager",
+      "system:serviceaccount:kube-system:namespace-controller", "system:serviceaccount:kube-system:generic-garbage-collector"])'
+    name: not-by-kubernetes
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - fleet.windlass.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      - DELETE
+      resources:
+      - checkruns
+  validations:
+  - expression: '!variables.creates || object.spec.at == "Manual"'
+    messageExpression: '"spec.at: only the hub creates runs at " + object.spec.at
+      + "; use Manual"'
+    reason: Forbidden
+  - expression: '!variables.creates || variables.reservedFields.size() == 0'
+    messageExpression: '"spec." + string(variables.reservedFields[0]) + ": only the
+      hub sets this field; omit it"'
+    reason: Forbidden
+  - expression: '!variables.creates || variables.reservedKeys.all(keys, keys.size()
+      == 0)'
+    messageExpression: '"metadata: only the hub sets " + string((variables.reservedKeys[0]
+      + variables.reservedKeys[1])[0]) + "; omit it"'
+    reason: Forbidden
+  - expression: '!variables.creates || !object.metadata.name.matches("-[0-9a-f]{10}$")'
+    messageExpression: '"metadata.name: " + object.metadata.name + " ends in a hash,
+      like the runs of a rollout; use, for example, manual-1"'
+    reason: Forbidden
+  - expression: request.operation != "UPDATE"
+    message: only the hub changes a CheckRun; delete it to run the check again
+    reason: Forbidden
+  - expression: request.operation != "DELETE" || !has(oldObject.spec.recordsBaseline)
+      || !oldObject.spec.recordsBaseline
+    message: 'spec.recordsBaseline: only the hub deletes a baseline, since the state
+      before the upgrade cannot be recorded again; to repeat a check, delete the run
+      that failed'
+    reason: Forbidden
+  variables:
+  - expression: request.operation == "CREATE"
+    name: creates
+  - expression: dyn(object.spec).filter(k, !(k in ["check", "builtin", "at", "workloadCluster",
+      "cluster", "to", "wave", "noDrain"]))
+    name: reservedFields
+  - expression: dyn(object.metadata)
+    name: metadata
+  - expression: '["labels", "annotations"].map(part, part in variables.metadata ?
+      variables.metadata[part].filter(k, k.startsWith("fleet.windlass.dev/") && k
+      != "fleet.windlass.dev/trial") : [])'
+    name: reservedKeys
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: windlass-hub-secrets
 spec:
   failurePolicy: Fail
@@ -822,6 +887,15 @@ metadata:
   name: windlass-verbs
 spec:
   policyName: windlass-verbs
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: windlass-checkruns
+spec:
+  policyName: windlass-checkruns
   validationActions:
   - Deny
 ---

@@ -167,6 +167,7 @@ rules:
   - unknown-fields.rolloutpolicies.fleet.windlass.dev
   - unknown-fields.versioncatalogs.fleet.windlass.dev
   - windlass-acts
+  - windlass-checkruns
   - windlass-freezes
   - windlass-hub-secrets
   - windlass-verbs
