@@ -122,7 +122,7 @@ func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
 		if minorOf(*c) != minor || !lost[c.ID] && !slices.ContainsFunc(versions, func(v string) bool { return !version.Fits(v, want) }) {
 			return ""
 		}
-		return fmt.Sprintf("it has not completed the step to %s; windlass restart %s includes it", want, previous.Name)
+		return fmt.Sprintf("it has not completed the step to %s; windlass restart %s -n %s includes it", want, previous.Name, previous.Namespace)
 	}
 }
 

@@ -209,7 +209,7 @@ func (s Series) decide(one *step, now time.Time) {
 	case next != "" && why.Reason == "":
 		s.prepare(one, next, false)
 	case cancelled && next == "":
-		one.wait(policy.ReasonStepCancelled, "rollout %s was cancelled; windlass restart %[1]s upgrades to %s again", one.Rollout, one.Version)
+		one.wait(policy.ReasonStepCancelled, "rollout %s was cancelled; windlass restart %[1]s -n %s upgrades to %s again", one.Rollout, s.Policy.Namespace, one.Version)
 	case s.upgradesBehind(one, now):
 		waiting := one.PolicyStep
 		s.prepare(one, one.Version, true)

@@ -124,7 +124,7 @@ func TestTheReportAsTextAndCSV(t *testing.T) {
 
 func TestWhereThereIsNoRecordTheErrorSaysWhatToDo(t *testing.T) {
 	for name, says := range map[string]string{
-		"k8s-1-34-00000": "rollout k8s-1-34-00000 has not ended, so it has no record yet; see windlass status k8s-1-34",
+		"k8s-1-34-00000": "rollout k8s-1-34-00000 has not ended, so it has no record yet; see windlass status k8s-1-34 -n fleet",
 		"k8s-1-33":       "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rollout,
 		"k8s":            "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all",
 	} {

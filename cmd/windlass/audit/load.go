@@ -62,8 +62,8 @@ func absent(ctx context.Context, hub client.Reader, namespace, name string) erro
 	ro := &fleetv1.Rollout{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, ro)
 	if err == nil {
-		return fmt.Errorf("rollout %s has not ended, so it has no record yet; see windlass status %s", name,
-			ro.Spec.Policy.Name)
+		return fmt.Errorf("rollout %s has not ended, so it has no record yet; see windlass status %s -n %s", name,
+			ro.Spec.Policy.Name, namespace)
 	}
 	if !apierrors.IsNotFound(err) {
 		return fmt.Errorf("reading Rollout %s: %w", name, err)

@@ -123,7 +123,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 		kubelets = supported
 	}
 	if len(kubelets) == 0 {
-		return "", fmt.Errorf("the hub has not read any machine in namespace %s yet; run windlass doctor to find the cause", namespace)
+		return "", fmt.Errorf("the hub has not read any machine in namespace %s yet; run windlass doctor -n %[1]s to find the cause", namespace)
 	}
 	runs, err := version.Parse(kubelets[0].name)
 	if err != nil {
@@ -143,7 +143,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	}
 	d.Name = cmp.Or(name, d.Name)
 	if slices.ContainsFunc(objects.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == d.Name }) {
-		return "", fmt.Errorf("namespace %s already has a RolloutPolicy %s; choose another name: windlass policy new <name>", namespace, d.Name)
+		return "", fmt.Errorf("namespace %s already has a RolloutPolicy %s; choose another name: windlass policy new <name> -n %[1]s", namespace, d.Name)
 	}
 	if _, err := d.plan(objects, now); err != nil {
 		return "", err

@@ -113,7 +113,7 @@ func TestWithoutADraftItSaysWhy(t *testing.T) {
 		hub        *files.Objects
 		name, says string
 	}{
-		"no cluster":           {hub(), "", "windlass doctor to find the cause"},
+		"no cluster":           {hub(), "", "windlass doctor -n fleet to find the cause"},
 		"one is not known yet": {hub(cluster("eu-1", "v1.33.4", "unknown", nil), unread), "", "InventoryIncomplete"},
 		"a strange version":    {hub(cluster("eu-1", "new", "unknown", nil)), "", `"new" is not a Kubernetes version`},
 		"the name is taken":    {taken, "", "has a RolloutPolicy k8s-1-33; choose another name: windlass policy new <name>"},

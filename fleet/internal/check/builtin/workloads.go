@@ -99,7 +99,7 @@ func workload(kind string, o client.Object, selector *metav1.LabelSelector, avai
 	}
 	s := subject{
 		Finding: fleetv1.Finding{
-			Object: Name(kind, o), Fix: fmt.Sprintf("find the cause with kubectl -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
+			Object: Name(kind, o), Fix: fmt.Sprintf("find the cause with kubectl --context=… -n %s describe %s %s", o.GetNamespace(), strings.ToLower(kind), o.GetName()),
 		},
 		pods:    fleetv1.WorkloadPods{Kind: kind, Name: client.ObjectKeyFromObject(o).String(), Available: available, Desired: desired},
 		created: o.GetCreationTimestamp().Time, namespace: o.GetNamespace(), selector: selector,
@@ -143,7 +143,7 @@ func readNodes(ctx context.Context, c client.Reader) ([]subject, error) {
 	nodes, err := all(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) (s subject) {
 		versions[n.Status.NodeInfo.KubeletVersion] = true
 		if s.Object = Name("Node", n); n.Spec.Unschedulable && !slices.ContainsFunc(n.Spec.Taints, removedByAutoscaler) {
-			s.Problem, s.Fix = "is cordoned", "kubectl uncordon "+n.Name
+			s.Problem, s.Fix = "is cordoned", "kubectl --context=… uncordon "+n.Name
 		}
 		return s
 	})
@@ -155,7 +155,7 @@ func readNodes(ctx context.Context, c client.Reader) ([]subject, error) {
 	upgrades, err := all(ctx, c, list, func(u *unstructured.Unstructured) (s subject) {
 		phase, _, _ := unstructured.NestedString(u.Object, "status", "phase")
 		if s.Object = Name("Upgrade", u); phase != "Completed" {
-			s.Problem, s.Fix = fmt.Sprintf("of k8sd is in phase %q", phase), "find the cause with kubectl describe upgrades.k8sd.io "+u.GetName()
+			s.Problem, s.Fix = fmt.Sprintf("of k8sd is in phase %q", phase), "find the cause with kubectl --context=… describe upgrades.k8sd.io "+u.GetName()
 		}
 		return s
 	})
