@@ -53,6 +53,9 @@ func Decide(f Fleet, now time.Time) Decision {
 
 // stoppedWait is the wait of a rollout that starts no cluster. A halt requires action, unless a retry may end it.
 func (s *snapshot) stoppedWait(is state) *Waiting {
+	if hold := s.CatalogHold; hold != nil && is.reason == ReasonRetrying {
+		return wait(hold.Reason, "%s", hold.Message)
+	}
 	w := wait(is.reason, "%s", is.message)
 	w.NeedsPerson = w.NeedsPerson || is.phase == PhaseHalted && (is.reason != ReasonRetrying || s.retryBlocked())
 	return w

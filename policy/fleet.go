@@ -72,6 +72,8 @@ type Fleet struct {
 	RequestedBefore []string
 	// Blocked says why its version must not be installed; empty if it may.
 	Blocked string
+	// CatalogHold pauses the rollout while its catalog does not offer its version; nil if it does.
+	CatalogHold *Waiting
 	// CheckRules are the checks of the policy. WaveChecks are the runs before each wave, by its name.
 	CheckRules []CheckRule
 	WaveChecks map[string][]Check

@@ -28,7 +28,7 @@ func (s *snapshot) state() state {
 		deadlineExceeded, // law 13
 		nothingProven,    // law 15
 		finished,         // every wave is complete
-		paused,           // by the policy, or because of an unknown field (law 21)
+		paused,           // by the policy or its catalog, or because of an unknown field (law 21)
 	} {
 		if found := rule(s); found != nil {
 			return *found
@@ -137,6 +137,8 @@ func paused(s *snapshot) *state {
 	switch {
 	case s.UnknownField != "":
 		return &state{PhasePaused, ReasonUnknownField, s.UnknownField}
+	case s.CatalogHold != nil:
+		return &state{PhasePaused, s.CatalogHold.Reason, s.CatalogHold.Message}
 	case s.Paused:
 		return &state{
 			PhasePaused, ReasonPaused,

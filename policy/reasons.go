@@ -176,6 +176,11 @@ var (
 		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended)", Idle)
 	ReasonVersionBlocked = declare(OfRollout, "VersionBlocked", ByPerson,
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
+	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
+		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it", Idle)
+	ReasonCatalogUnavailable = declare(OfRollout, "CatalogUnavailable", ByPerson,
+		"paused: the VersionCatalog is missing or cannot be decoded; apply it again, or cancel the rollout", Idle)
+	ReasonCatalogNotRead  = declare(OfRollout, "CatalogNotRead", ByEvent, "paused: the hub has not read the new or edited VersionCatalog yet", Idle)
 	ReasonWaitingForCheck = declare(OfRollout, "WaitingForCheck", ByEvent,
 		"a `BeforeWave` check has not passed; after its timeout, action is required", Idle)
 	ReasonSoakWaitsForCheck = declare(OfRollout, "SoakWaitsForCheck", ByEvent,
@@ -247,13 +252,14 @@ var (
 
 // Why the next version of a policy with several versions has not started.
 var (
-	ReasonVersionTooNew      = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
-	ReasonVersionNotVerified = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it")
-	ReasonWaitingForStep     = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first")
-	ReasonStepCancelled      = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
-	ReasonNoNewerVersion     = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
-	ReasonCatalogNotReady    = declare(OfStep, "CatalogNotReady", ByPerson,
-		"on the policy: its VersionCatalog has failed for a day, or has no version; known versions are still used")
+	ReasonVersionTooNew       = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
+	ReasonVersionNotVerified  = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it")
+	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent, "the source has not been read since `follow.minAge` passed")
+	ReasonWaitingForStep      = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first")
+	ReasonStepCancelled       = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
+	ReasonNoNewerVersion      = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
+	ReasonCatalogNotReady     = declare(OfStep, "CatalogNotReady", ByPerson,
+		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used")
 )
 
 // Why a cluster is ineligible. Decided at planning; never a failure.

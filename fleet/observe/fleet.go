@@ -26,6 +26,8 @@ type Hub struct {
 	Policy *fleetv1.RolloutPolicy
 	// Catalog is the one that the policy follows, if that exists.
 	Catalog *fleetv1.VersionCatalog
+	// Catalogs of the namespace, among which Relate finds Catalog.
+	Catalogs []*fleetv1.VersionCatalog
 	// Superseded means that the policy has a newer Rollout, or no longer has the version of this step.
 	Superseded bool
 	Members    map[string]*fleetv1.ManagementCluster
@@ -59,12 +61,17 @@ type Hub struct {
 	Compiled *Calendars
 }
 
-// Relate finds the policy of the Rollout among the Policies, and the other Rollouts of that policy.
+// Relate finds the policy of the Rollout among the Policies, and the catalog and the other Rollouts of that policy.
 func (h *Hub) Relate() {
 	own := h.Rollout.Spec.Policy
 	for _, p := range h.Policies {
 		if p.UID == own.UID && p.DeletionTimestamp.IsZero() {
 			h.Policy = p
+		}
+	}
+	for _, c := range h.Catalogs {
+		if h.follows() && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Follow.Catalog {
+			h.Catalog = c
 		}
 	}
 	h.Siblings = map[types.UID]bool{}
@@ -92,6 +99,7 @@ func Fleet(h Hub) policy.Fleet {
 		Cancelled:       !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
 		Superseded:      h.Superseded,
 		Blocked:         h.blocked(),
+		CatalogHold:     h.catalogHold(),
 		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
 		Members:         b.members(),
 		OtherActive:     b.otherActive,

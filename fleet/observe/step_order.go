@@ -41,7 +41,8 @@ func (s Series) mayStart(one, first *step, steps []*step) bool {
 	case first != nil && (one.ready != nil || one.minor > first.minor && climbs):
 		one.wait(policy.ReasonWaitingForStep, "the step to %s must end first", first.Minor)
 	case cancelled >= 0 && climbs:
-		one.wait(policy.ReasonStepCancelled, "rollout %s of an earlier step was cancelled; windlass restart %[1]s -n %s continues", steps[cancelled].Rollout, s.Policy.Namespace)
+		one.wait(policy.ReasonStepCancelled, "rollout %s of an earlier step was cancelled; windlass restart %[1]s -n %s continues",
+			steps[cancelled].Rollout, s.Policy.Namespace)
 	case one.ready == nil:
 		one.Next = ""
 	case s.Policy.Spec.Paused:

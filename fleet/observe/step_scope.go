@@ -122,7 +122,7 @@ func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
 		if minorOf(*c) != minor || !lost[c.ID] && !slices.ContainsFunc(versions, func(v string) bool { return !version.Fits(v, want) }) {
 			return ""
 		}
-		return fmt.Sprintf("it has not completed the step to %s; windlass restart %s -n %s includes it", want, previous.Name, previous.Namespace)
+		return fmt.Sprintf("it has not completed the step to %s; windlass restart %s -n %s includes it", want, previous.Name, h.Policy.Namespace)
 	}
 }
 
@@ -141,22 +141,6 @@ func laterSteps(h Hub) (later []fleetv1.ClusterAPITarget) {
 // onlyNewest reports whether a target installs whatever is the newest release of a minor version.
 func onlyNewest(t fleetv1.Target) bool {
 	return t.Channel != nil && !strings.Contains(*t.Channel, "${version}")
-}
-
-// blocked says why the catalog forbids the version of the Rollout; empty if it does not.
-func (h Hub) blocked() string {
-	if h.Catalog == nil || h.Policy == nil {
-		return ""
-	}
-	own := h.Rollout.Spec.Target.Version
-	if h.Catalog.Blocks(own) {
-		return fmt.Sprintf("VersionCatalog %s blocks %s", h.Catalog.Name, own)
-	}
-	i := slices.IndexFunc(h.Catalog.Status.Versions, func(v fleetv1.SeenVersion) bool { return minorNumber(v.Version) == minorNumber(own) })
-	if i >= 0 && onlyNewest(h.Policy.Spec.Target) && h.Catalog.Blocks(h.Catalog.Status.Versions[i].Version) {
-		return fmt.Sprintf("VersionCatalog %s blocks %s, which the channel now installs", h.Catalog.Name, h.Catalog.Status.Versions[i].Version)
-	}
-	return ""
 }
 
 // countSibling counts an upgrade in progress if it is of another Rollout of the same policy.

@@ -83,6 +83,7 @@ func NextSteps(s Series, now time.Time) Steps {
 		if !one.needed && one.Reason == policy.ReasonStepCancelled {
 			one.wait(policy.ReasonNoNewerVersion, "no cluster needs it")
 		}
+		s.explainExclusion(one)
 		if listed := one.needed || one.Rollout != "" && s.Catalog == nil; listed && len(d.Steps) < fleetv1.MaxSteps {
 			d.Steps, d.Recheck = append(d.Steps, one.PolicyStep), policy.Earlier(d.Recheck, fleetv1.Instant(one.NotBefore))
 		}
@@ -104,6 +105,8 @@ func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
 		return problem(policy.ReasonInvalid, "spec.target.follow.catalog: VersionCatalog %s does not exist; create it, or correct the name", f.Catalog)
 	case f.Catalog != "" && s.Catalog.Spec.WhyUnknown() != "":
 		return problem(policy.ReasonUnknownField, "VersionCatalog %s: %s", f.Catalog, s.Catalog.Spec.WhyUnknown())
+	case f.Catalog != "" && s.Catalog.Status.Unreadable != "":
+		return problem(policy.ReasonCatalogNotReady, "VersionCatalog %s cannot be decoded: %s; delete it and apply it again", f.Catalog, s.Catalog.Status.Unreadable)
 	case f.After != "" && s.After == nil:
 		return problem(policy.ReasonInvalid, "spec.target.follow.after: RolloutPolicy %s does not exist; create it, or correct the name", f.After)
 	case len(in.AbsentCanaries)+len(in.AbsentNames) > 0:
@@ -179,16 +182,13 @@ func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 		return map[bool]string{true: t.Versions[i]}[one.Version == ""], policy.Waiting{}
 	}
 	var releases []plan.Release
-	for _, v := range s.Catalog.Status.Versions {
-		r := plan.Release{Version: v.Version, FirstSeen: v.FirstSeen.Time, Blocked: s.Catalog.Blocks(v.Version)}
+	for _, r := range (followed{s.Policy, s.Catalog}).releases(one.minor) {
 		for _, verified := range cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status.Verified {
-			if verified.Version == v.Version {
+			if verified.Version == r.Version {
 				r.Verified = verified.At.Time
 			}
 		}
-		if minorNumber(v.Version) == one.minor {
-			releases = append(releases, r)
-		}
+		releases = append(releases, r)
 	}
 	if len(releases) == 0 {
 		return "", policy.Waiting{Reason: policy.ReasonNoVersion, Message: fmt.Sprintf("VersionCatalog %s has no release of %s", t.Follow.Catalog, one.Minor)}
@@ -230,7 +230,8 @@ func (s Series) behind(last *fleetv1.Rollout) *fleetv1.ClustersBehind {
 
 func (s Series) upgradesBehind(one *step, now time.Time) bool {
 	asked := s.Policy.Spec.CatchUp != nil && s.Policy.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
-	return asked && one.last != nil && completed(one.Phase) && now.Sub(one.last.Status.EndedAt.Time) >= BehindPause && s.hub(one.last).blocked() == ""
+	return asked && one.last != nil && completed(one.Phase) && now.Sub(one.last.Status.EndedAt.Time) >= BehindPause && s.hub(one.last).blocked() == "" &&
+		s.hub(one.last).catalogHold() == nil
 }
 
 func (s Series) hub(ro *fleetv1.Rollout) Hub {

@@ -24,7 +24,7 @@ type FleetVersion struct {
 	Clusters  []string `json:"clusters"`
 	// Catalog is empty if none has releases of this minor version and distribution.
 	Catalog string `json:"catalog,omitempty"`
-	// Newest is the newest release of the minor version that is not blocked. PatchesBehind is the difference of the patch numbers, or 1
+	// Newest is the newest release of the minor version that is not blocked or withdrawn. PatchesBehind is the difference of the patch numbers, or 1
 	// for a later build. Both are unset if Version has no patch.
 	Newest        string    `json:"newest,omitempty"`
 	PatchesBehind int       `json:"patchesBehind"`
@@ -95,7 +95,9 @@ func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) Flee
 	}
 	v.Catalog, v.Blocked = c.Name, c.Blocks(v.Version)
 	v.EndOfLife, _ = time.Parse(time.DateOnly, c.EndOfLife(version.MinorOf(v.Version)))
-	i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return related(seen) && !c.Blocks(seen.Version) })
+	i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool {
+		return related(seen) && installable(c, seen)
+	})
 	if i < 0 || version.OnlyMinor(v.Version) {
 		return v
 	}
@@ -103,6 +105,10 @@ func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) Flee
 		v.PatchesBehind = max(1, patchNumber(v.Newest)-patchNumber(v.Version))
 	}
 	return v
+}
+
+func installable(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion) bool {
+	return !c.Blocks(v.Version) && (!v.Withdrawn || c.Accepts(v.Version)) && !aheadOfChannel(c, v)
 }
 
 func patchNumber(text string) (patch int) {
@@ -118,9 +124,10 @@ func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []
 		i := slices.IndexFunc(c.Status.Versions, func(old fleetv1.SeenVersion) bool { return old.Version == v })
 		entry := fleetv1.SeenVersion{Version: v, FirstSeen: *fleetv1.WholeSeconds(now), Published: isPublished || seen[v].Published}
 		if i >= 0 {
-			entry.FirstSeen = c.Status.Versions[i].FirstSeen
+			old := c.Status.Versions[i]
+			entry.FirstSeen, entry.Offered, entry.Withdrawn = old.FirstSeen, old.Offered && entry.Published, old.Withdrawn
 		}
-		seen[v] = entry
+		seen[v] = withOffer(entry, published, now)
 	}
 	for _, old := range c.Status.Versions {
 		if old.Published && c.Status.Source == c.Spec.Source {
@@ -139,4 +146,15 @@ func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []
 		return cmp.Or(version.CompareReleases(b.Version, a.Version), strings.Compare(b.Version, a.Version))
 	})
 	return all[:min(len(all), fleetv1.MaxCatalogVersions)]
+}
+
+// withOffer records whether a version is among the newest releases. One that returns after its withdrawal starts to age again.
+func withOffer(v fleetv1.SeenVersion, published []string, now time.Time) fleetv1.SeenVersion {
+	if slices.ContainsFunc(published, func(other string) bool { return version.MinorOf(other) == version.MinorOf(v.Version) }) {
+		v.Offered = slices.Contains(published, v.Version)
+	}
+	if v.Offered && v.Withdrawn {
+		v.Withdrawn, v.FirstSeen = false, *fleetv1.WholeSeconds(now)
+	}
+	return v
 }

@@ -29,7 +29,7 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
 		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Steps: d.Steps, Verified: observe.Verified(p, series.Rollouts),
 		Unverified: observe.Unverified(p, series.Rollouts),
-		Behind:     &fleetv1.ClustersBehind{},
+		Behind:     &fleetv1.ClustersBehind{}, Excluded: series.Excluded(),
 	}
 	if f := p.Spec.Target.Follow; f != nil {
 		s.Target = "follow=" + f.Catalog
@@ -69,7 +69,7 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 	if s.Catalog != nil {
 		c := meta.FindStatusCondition(s.Catalog.Status.Conditions, fleetv1.ReadyCondition)
-		if c != nil && c.Status == metav1.ConditionFalse && (now.Sub(c.LastTransitionTime.Time) >= catalogGrace || len(s.Catalog.Status.Versions) == 0) {
+		if failing(s.Catalog, c) && (now.Sub(c.LastTransitionTime.Time) >= catalogGrace || len(s.Catalog.Status.Versions) == 0) {
 			return policy.Waiting{Reason: policy.ReasonCatalogNotReady, Message: fmt.Sprintf("VersionCatalog %s: %s", s.Catalog.Name, c.Message)}
 		}
 		if c == nil && len(s.Catalog.Status.Versions) == 0 {
@@ -85,4 +85,9 @@ func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 		}
 	}
 	return policy.Waiting{}
+}
+
+// failing reports whether a catalog gets no new releases. It still does after a withdrawal.
+func failing(c *fleetv1.VersionCatalog, ready *metav1.Condition) bool {
+	return ready != nil && ready.Status == metav1.ConditionFalse && (ready.Reason != fleetv1.SourceWentBackwardsReason || c.Status.Failures > 0)
 }

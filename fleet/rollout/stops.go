@@ -71,7 +71,7 @@ func controlsOf(h observe.Hub) string {
 		add(h.Policy)
 	}
 	if h.Catalog != nil {
-		add(h.Catalog)
+		all = append(all, fmt.Sprint(h.Catalog.UID, h.Catalog.ResourceVersion)) // a withdrawal is in its status
 	}
 	for _, o := range h.Freezes {
 		add(o)

@@ -20,6 +20,10 @@ type Release struct {
 	Blocked   bool
 	// Verified is when the policy that is followed has verified it; zero if it has not.
 	Verified time.Time
+	// Confirmed is when its source was last read; zero if it does not depend on a source.
+	Confirmed time.Time
+	// Ahead means that only some architectures have it. It is never a target, but a channel installs it on those.
+	Ahead bool
 }
 
 // Following says which releases a policy takes.
@@ -35,14 +39,17 @@ type Following struct {
 // that waits for. Both are empty if no release is left.
 func (f Following) Next(releases []Release, last string, now time.Time) (next string, why policy.Waiting) {
 	releases = slices.SortedFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
+	var ahead []Release
+	all := releases
+	releases = slices.DeleteFunc(slices.Clone(all), func(r Release) bool { return r.Ahead })
 	if f.OnlyNewest {
-		releases = releases[:min(1, len(releases))]
+		releases, ahead = releases[:min(1, len(releases))], slices.DeleteFunc(all, func(r Release) bool { return !r.Ahead })
 	}
 	for _, r := range releases {
 		if last != "" && version.CompareReleases(r.Version, last) <= 0 {
 			break
 		}
-		switch w := f.wait(r, now); {
+		switch w := f.waitForAll(r, ahead, now); {
 		case w.Reason == "":
 			return r.Version, w
 		case r.Blocked && why.Reason == "":
@@ -52,6 +59,20 @@ func (f Following) Next(releases []Release, last string, now time.Time) (next st
 		}
 	}
 	return next, why
+}
+
+// waitForAll returns the longest wait of a release and of those that its channel installs on other architectures.
+func (f Following) waitForAll(r Release, ahead []Release, now time.Time) policy.Waiting {
+	longest := f.wait(r, now)
+	for _, other := range ahead {
+		w := f.wait(other, now)
+		longer := longest.Reason == "" || !longest.Until.IsZero() && (w.Until.IsZero() || w.Until.After(longest.Until))
+		if w.Reason != "" && longer {
+			longest = w
+			longest.Message += "; the channel installs it on some architectures"
+		}
+	}
+	return longest
 }
 
 func (f Following) wait(r Release, now time.Time) policy.Waiting {
@@ -67,6 +88,11 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 	case now.Before(until):
 		return policy.Waiting{
 			Reason: policy.ReasonVersionTooNew, Until: until, Message: fmt.Sprintf("%s %s less than %s ago (minAge)", r.Version, event, text.Duration(f.MinAge)),
+		}
+	case f.MinAge > 0 && !r.Confirmed.IsZero() && r.Confirmed.Before(until):
+		return policy.Waiting{
+			Reason:  policy.ReasonVersionNotConfirmed,
+			Message: r.Version + " has reached minAge, and starts once its source has been read again, or it has accepted: true in the catalog",
 		}
 	}
 	return policy.Waiting{}

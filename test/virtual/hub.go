@@ -6,6 +6,7 @@ package virtual
 import (
 	"context"
 	"maps"
+	"net/netip"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/approval"
 	"github.com/windlass-dev/windlass/fleet/calendar"
@@ -64,7 +66,7 @@ func (e *Env) StartHub() *Hub {
 	h.local = map[string]reconcile.Reconciler{
 		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
 		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock},
-		"VersionCatalog":      &rollout.Catalogs{Hub: c, Clock: clock},
+		"VersionCatalog":      &rollout.Catalogs{Hub: c, Clock: clock, Outbound: outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}},
 		"Rollout":             h.rollouts,
 		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},
 		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own, Current: h.rollouts.Current},

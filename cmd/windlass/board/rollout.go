@@ -60,6 +60,7 @@ func (b *board) rolloutPage(r *http.Request, s *snapshot) (string, any, error) {
 	h := observe.Hub{
 		Rollout: ro, Policies: inNamespace(s.input.Policies, ro.Namespace), Upgrades: inNamespace(s.input.ClusterUpgrades, ro.Namespace),
 		WorkloadClusters: inNamespace(s.input.WorkloadClusters, ro.Namespace), Members: map[string]*fleetv1.ManagementCluster{}, Compiled: &b.compiled,
+		Catalogs: s.catalogs,
 	}
 	for _, mc := range inNamespace(s.input.ManagementClusters, ro.Namespace) {
 		h.Members[mc.Name] = mc

@@ -71,6 +71,7 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 		d.ToDo = append(d.ToDo, s.Unreadable...)
 		d.members(*s.Fleet)
 		d.clusters(*s.Fleet)
+		d.catalogs(s.Catalogs, s.Fleet.Policies)
 	}
 	return *d
 }

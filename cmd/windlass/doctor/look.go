@@ -20,6 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // program is the name of the hub's Deployment, and of the Lease of the replica that leads.
@@ -29,6 +30,8 @@ const program = "windlass-hub"
 type Seen struct {
 	// Fleet has the hub's objects; it is nil if the cluster does not serve one of their kinds.
 	Fleet *report.Input
+	// Catalogs are the VersionCatalogs of the same namespaces.
+	Catalogs *fleetv1.VersionCatalogList
 	// How the hub is installed.
 	CRDs        *apiextensionsv1.CustomResourceDefinitionList
 	Policies    *admissionv1.ValidatingAdmissionPolicyList
@@ -51,6 +54,9 @@ func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error
 	case err == nil:
 		s.Fleet = &fleet
 		s.findUnreadable(ctx, hub, namespace)
+		if all := (&fleetv1.VersionCatalogList{}); hub.List(ctx, all, client.InNamespace(namespace)) == nil { // findUnreadable has reported an error
+			s.Catalogs = all
+		}
 	case !meta.IsNoMatchError(err):
 		return s, err
 	}

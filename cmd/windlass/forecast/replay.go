@@ -68,6 +68,9 @@ func catalogsAt(objects *files.Objects, namespace string, at time.Time) (all []*
 	for _, c := range within(objects.Catalogs, namespace) {
 		c = c.DeepCopy()
 		c.Status.Versions, c.Status.Source = observe.WithListed(c, nil, at), c.Spec.Source
+		if c.Status.ReadAt != nil { // a forecast assumes that the source keeps its releases
+			c.Status.ReadAt, c.Status.Conditions = nil, nil
+		}
 		all = append(all, c)
 	}
 	return all

@@ -66,7 +66,7 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 	s.inv.Clusters = slices.Clone(s.inv.Clusters)
 	for namespace := p.Namespace; p != nil && s.policy(p.Name) == nil; {
 		own := p.DeepCopy()
-		own.Namespace, own.UID, own.Status = namespace, types.UID(p.Name), fleetv1.RolloutPolicyStatus{Verified: p.Status.Verified}
+		own.Namespace, own.UID, own.Status = namespace, types.UID(p.Name), fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified}
 		s.policies = slices.Insert(s.policies, 0, own)
 		p = named(within(objects.Policies, namespace), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
 	}

@@ -145,7 +145,7 @@ func policyOf(p fleetv1.RolloutPolicy, current string) Policy {
 		Namespace: p.Namespace, Name: p.Name, Target: cmp.Or(p.Status.Target, observe.Text(p.Spec.Target)),
 		Ready: ready, Paused: p.Spec.Paused, Settled: p.Status.ObservedGeneration >= p.Generation, Why: why,
 		Rollout: current, Selected: int(p.Status.Selected), Canaries: int(p.Status.Canaries),
-		Steps: p.Status.Steps, Ineligible: p.Status.Ineligible,
+		Steps: p.Status.Steps, Ineligible: p.Status.Ineligible, Catalog: ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).Catalog,
 		Behind: int(behind.Count), BehindClusters: behind.Clusters,
 		UpgradesBehind: p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade,
 	}

@@ -50,7 +50,7 @@ func (r Report) Needs() []Need {
 			open = append(open, about(ro, r.needsOf(ro))...)
 		}
 	}
-	return slices.Concat(r.needsOfHub(), halted, r.needsOfMembers(), open, r.needsOfPolicies(), ended, r.needsOfHolds())
+	return slices.Concat(r.needsOfHub(), halted, r.needsOfMembers(), open, r.needsOfPolicies(), r.needsOfReleases(), ended, r.needsOfHolds())
 }
 
 func about(ro Rollout, needs []Need) []Need {
@@ -123,9 +123,9 @@ func (r Report) needsOf(ro Rollout) []Need {
 		if !ro.haltNames(failed) {
 			why = append(why, failed...)
 		}
-		needs, failed = append(needs, Need{What: name + " is Halted", Causes: why, Next: WaysOn(ro)}), nil
+		needs, failed = append(needs, Need{What: name + " is Halted", Causes: why, Next: append(r.waysInCatalog(ro), WaysOn(ro)...)}), nil
 	default:
-		needs = append(needs, Need{What: name + " waits", Causes: why, Next: WaysOn(ro)})
+		needs = append(needs, Need{What: name + " waits", Causes: why, Next: append(r.waysInCatalog(ro), WaysOn(ro)...)})
 	}
 	if len(failed) > 0 {
 		needs = append(needs, Need{

@@ -151,6 +151,8 @@ type Policy struct {
 	// Steps and Ineligible are those of a policy with several versions.
 	Steps      []fleetv1.PolicyStep        `json:"steps,omitempty"`
 	Ineligible *fleetv1.IneligibleClusters `json:"ineligible,omitempty"`
+	// Catalog is the VersionCatalog that it follows, if any.
+	Catalog string `json:"catalog,omitempty"`
 }
 
 // Rollout is one execution of a policy.

@@ -45,6 +45,8 @@ func WaysOn(ro Rollout) []Way {
 		return ro.waysAfterHalt("Fix the cause, then repeat the soak:")
 	case policy.ReasonVersionBlocked:
 		return []Way{{"Cancel it, and the policy continues with the next release:", act(ro, "cancel")}, {"Or, if it is no longer blocked:", act(ro, "resume")}}
+	case policy.ReasonVersionWithdrawn, policy.ReasonCatalogUnavailable:
+		return []Way{{"To give up this version, cancel the rollout:", act(ro, "cancel")}}
 	case policy.ReasonPlanIncomplete:
 		return []Way{{"Cancel it, then restart it:", act(ro, "cancel")}}
 	case policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected:

@@ -121,6 +121,11 @@ func read(ctx context.Context, hub client.Reader, where In) (h observe.Hub, err 
 	if h.Freezes, err = objects.List[fleetv1.Freeze](ctx, hub, in); err != nil {
 		return h, err
 	}
+	if slices.ContainsFunc(h.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Target.Follow != nil }) {
+		if h.Catalogs, err = objects.List[fleetv1.VersionCatalog](ctx, hub, in); err != nil {
+			return h, err
+		}
+	}
 	return h, readChecks(ctx, hub, in, &h)
 }
 

@@ -62,6 +62,11 @@ type RolloutPolicyStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=60
 	Verified []VerifiedVersion `json:"verified,omitempty"`
+	// excluded are the blocked and withdrawn versions of the catalog. They stay excluded if that is deleted or replaced.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=600
+	Excluded []ExcludedVersion `json:"excluded,omitempty"`
 	// unverified lists the last versions whose rollout succeeded only because checks were overridden. They do not count for follow.after.
 	// +optional
 	// +listType=atomic

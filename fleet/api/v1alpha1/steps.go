@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // Follow takes the versions of a policy from a VersionCatalog.
@@ -80,6 +81,10 @@ type PolicyStep struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Next string `json:"next,omitempty"`
+	// withdrawn is a newer release that is not started until it is accepted in the catalog.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Withdrawn string `json:"withdrawn,omitempty"`
 	// notBefore is the earliest start of next, if that is known.
 	// +optional
 	NotBefore *metav1.Time `json:"notBefore,omitempty"`
@@ -109,6 +114,22 @@ type VerifiedVersion struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Caveat string `json:"caveat,omitempty"`
+}
+
+// ExcludedVersion is a version that a VersionCatalog has blocked, or that its source has withdrawn.
+type ExcludedVersion struct {
+	// version, such as v1.34.2.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Version string `json:"version"`
+	// catalogUID identifies that catalog. Any other one must accept the version explicitly.
+	// +required
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=64
+	CatalogUID types.UID `json:"catalogUID"`
+	// blocked is false if it was only withdrawn.
+	// +optional
+	Blocked bool `json:"blocked,omitempty"`
 }
 
 // IneligibleClusters are selected clusters to which no version of a policy can be applied.

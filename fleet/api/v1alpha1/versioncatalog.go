@@ -82,7 +82,7 @@ type VersionCatalogSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')`,message="spec.endOfLifeURL: must be an http or https URL without a user or a query, for example https://endoflife.date/api/v1/products/kubernetes"
 	EndOfLifeURL string `json:"endOfLifeURL,omitempty"`
-	// versions adds or blocks releases.
+	// versions adds, blocks or accepts releases.
 	// +optional
 	// +listType=map
 	// +listMapKey=version
@@ -109,6 +109,9 @@ type ListedVersion struct {
 	// blocked keeps policies from following it, and halts its rollouts. A version without a build blocks all its builds.
 	// +optional
 	Blocked bool `json:"blocked,omitempty"`
+	// accepted allows it although the source has withdrawn it, or a deleted catalog has blocked it. blocked takes precedence.
+	// +optional
+	Accepted bool `json:"accepted,omitempty"`
 }
 
 // CatalogMinor is the end of life of a minor version. It is reported, and forces nothing.
@@ -155,6 +158,13 @@ type VersionCatalogStatus struct {
 	// nextReadAt is when the sources are read again.
 	// +optional
 	NextReadAt *metav1.Time `json:"nextReadAt,omitempty"`
+	// readAt is when source was last read successfully.
+	// +optional
+	ReadAt *metav1.Time `json:"readAt,omitempty"`
+	// failures counts the reads that have failed in a row.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Failures int32 `json:"failures,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
@@ -172,6 +182,12 @@ type SeenVersion struct {
 	// published is true if the source has had it, and false if it is only listed.
 	// +optional
 	Published bool `json:"published,omitempty"`
+	// offered is true if the source has it as the newest release of its minor version, for at least one architecture.
+	// +optional
+	Offered bool `json:"offered,omitempty"`
+	// withdrawn is true if the source went back to an older release, and has not offered this one since.
+	// +optional
+	Withdrawn bool `json:"withdrawn,omitempty"`
 }
 
 // Reasons of the condition Ready of a VersionCatalog.
@@ -187,6 +203,11 @@ func (c *VersionCatalog) Blocks(version string) bool {
 	return slices.ContainsFunc(c.Spec.Versions, func(v ListedVersion) bool {
 		return v.Blocked && (v.Version == version || strings.HasPrefix(version, v.Version+"+"))
 	})
+}
+
+// Accepts reports whether a version is listed as accepted.
+func (c *VersionCatalog) Accepts(version string) bool {
+	return slices.ContainsFunc(c.Spec.Versions, func(v ListedVersion) bool { return v.Accepted && v.Version == version })
 }
 
 // EndOfLife returns the date for a minor version such as v1.34; empty if it is not known.

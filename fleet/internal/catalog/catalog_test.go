@@ -36,6 +36,8 @@ func (p pages) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusNotFound)
 	case r.URL.Path == "/k8s" && (r.Header.Get("Snap-Device-Series") != "16" || r.URL.Query().Get("fields") != "revision,version"):
 		w.WriteHeader(http.StatusBadRequest)
+	case body == "403":
+		w.WriteHeader(http.StatusForbidden)
 	case body == "429":
 		w.Header().Set("Retry-After", "7200")
 		w.WriteHeader(http.StatusTooManyRequests)
@@ -118,7 +120,7 @@ func TestEachFormat(t *testing.T) {
 	newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceSnap, URL: "$/k8s"}).want(pages{"/k8s": `{"channel-map": [` + strings.Join([]string{
 		entry("1.33-classic", "stable", "amd64", "v1.33.9"), entry("1.33-classic", "stable", "arm64", "v1.33.8"),
 		entry("1.33-classic", "edge", "amd64", "v1.33.10"), entry("latest", "stable", "amd64", "v1.35.0"),
-	}, ",") + "]}"}, "v1.33.8@1 Available")
+	}, ",") + "]}"}, "v1.33.9@1 v1.33.8@1 Available")
 
 	s := newSource(t, fleetv1.VersionCatalogSpec{
 		EndOfLifeURL: "$/eol", Versions: []fleetv1.ListedVersion{{Version: "v1.32.1"}}, Minors: []fleetv1.CatalogMinor{{Minor: "v1.32", EndOfLife: "2037-01-01"}},
@@ -149,8 +151,8 @@ func TestASourceThatErrsChangesNothing(t *testing.T) {
 	if s.want(channels("v1.34.3+k3s1"), unavailable+"the server returned status 429"); s.requests.Load() != before {
 		t.Error("it was asked before its Retry-After")
 	}
-	s.want(channels("v1.34.1+k3s1"), known+"SourceWentBackwards source K3s went back from v1.34.2+k3s1 to v1.34.1+k3s1, so its whole response is ignored; "+
-		"if v1.34.2+k3s1 was withdrawn, block it in spec.versions")
+	s.want(channels("v1.34.1+k3s1"), known+"SourceWentBackwards source K3s has withdrawn v1.34.2+k3s1; "+
+		"list it in spec.versions with blocked: true or accepted: true")
 	s.object.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.34.2", Blocked: true}}
 	if err := s.Hub.Update(t.Context(), s.object); err != nil {
 		t.Fatal(err)
@@ -169,5 +171,58 @@ func TestNoRequestWithoutASourceOrToALocalAddress(t *testing.T) {
 	local.Outbound.Allow = nil
 	if got := local.read(t.Context(), channels("v1.34.1+k3s1").ServeHTTP); !strings.Contains(got, "the URL is not allowed") || local.requests.Load() > 0 {
 		t.Errorf("%d requests: %s", local.requests.Load(), got)
+	}
+}
+
+func TestAMirrorMayForbidOnlyOldMarkers(t *testing.T) {
+	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes, URL: "$"})
+	s.want(pages{"/stable.txt": "403"}, "SourceUnavailable reading source Kubernetes: stable.txt: the server returned status 403")
+	s.want(pages{"/stable.txt": "v1.34.2", "/stable-1.33.txt": "403", "/stable-1.32.txt": "v1.32.11"}, "v1.34.2@2 v1.32.11@2 Available")
+}
+
+func TestFailedReadsBackOffFromSeconds(t *testing.T) {
+	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceK3s, URL: "$/channels"})
+	var got []float64
+	for _, p := range append(make([]pages, 12), channels("v1.34.1+k3s1"), nil) {
+		s.read(t.Context(), p.ServeHTTP)
+		result, err := s.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.object)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got = append(got, result.RequeueAfter.Seconds())
+	}
+	if diff := cmp.Diff([]float64{5, 10, 20, 40, 80, 160, 320, 640, 1280, 2560, 3600, 3600, 3600, 5}, got); diff != "" {
+		t.Errorf("seconds until the next read (-want +got):\n%s", diff)
+	}
+}
+
+func TestWhichReleasesAreWithdrawn(t *testing.T) {
+	for name, tc := range map[string]struct {
+		// reads are stable.txt and stable-1.33.txt.
+		reads [][2]string
+		want  []string
+	}{
+		"a patch, while another minor version advances": {[][2]string{{"v1.34.1", "v1.33.5"}, {"v1.34.2", "v1.33.4"}}, []string{"v1.33.5"}},
+		"a new minor version":                           {[][2]string{{"v1.34.0", "v1.33.5"}, {"v1.33.5", "v1.33.5"}}, []string{"v1.34.0"}},
+		"also after its successor":                      {[][2]string{{"v1.33.5"}, {"v1.33.4"}, {"v1.33.6"}}, []string{"v1.33.5"}},
+		"also while the source fails":                   {[][2]string{{"v1.33.5"}, {"v1.33.4"}, {"403"}}, []string{"v1.33.5"}},
+		"not one that returns":                          {[][2]string{{"v1.33.5"}, {"v1.33.4"}, {"v1.33.5"}}, nil},
+		"not the oldest minor version":                  {[][2]string{{"v1.34.1", "v1.33.5"}, {"v1.34.1", "403"}}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes, URL: "$"})
+			for _, r := range tc.reads {
+				s.read(t.Context(), pages{"/stable.txt": r[0], "/stable-1.33.txt": r[1]}.ServeHTTP)
+			}
+			var got []string
+			for _, v := range s.object.Status.Versions {
+				if v.Withdrawn {
+					got = append(got, v.Version)
+				}
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
 	}
 }

@@ -7,32 +7,24 @@ package catalog
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
-	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=versioncatalogs,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=versioncatalogs/status,verbs=patch
 
-const interval, maxInterval = time.Hour, 24 * time.Hour
+const minInterval, interval, maxInterval = 5 * time.Second, time.Hour, 24 * time.Hour
 
 // Reconciler keeps VersionCatalogs up to date.
 type Reconciler struct {
@@ -44,34 +36,67 @@ type Reconciler struct {
 	Timeout time.Duration
 }
 
-// Setup adds the controller to the hub's manager.
-func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	return objects.NewController(mgr, "versioncatalog", "catalog", 4).For(&fleetv1.VersionCatalog{}).Complete(watchdog.Track("versioncatalog", r))
-}
-
 // Reconcile reads the sources of a catalog if that is due, or if it was edited.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	c, now := &fleetv1.VersionCatalog{}, r.Clock.Now()
 	if err := r.Hub.Get(ctx, req.NamespacedName, c); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	if wait := fleetv1.Instant(c.Status.NextReadAt).Sub(now); c.Status.ObservedGeneration == c.Generation && (c.Status.NextReadAt == nil || wait > 0) {
-		return reconcile.Result{RequeueAfter: max(wait, 0)}, nil
+	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.Hub, client.InNamespace(c.Namespace))
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	if next := nextRead(c, policies, now); next.IsZero() || next.After(now) {
+		return reconcile.Result{RequeueAfter: max(next.Sub(now), 0)}, nil
 	}
 	read := r.read(ctx, &c.Spec)
 	if ctx.Err() != nil {
 		return reconcile.Result{}, ctx.Err()
 	}
-	_, err := objects.WriteStatus(ctx, r.Hub, c, &c.Status, read.status(c, now), client.MergeFromWithOptimisticLock{})
+	_, err = objects.WriteStatus(ctx, r.Hub, c, &c.Status, read.status(c, now, r.Clock.Now()), client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {
 		err = nil // the event of that change is still to come
 	}
 	return reconcile.Result{}, client.IgnoreNotFound(err)
 }
 
+// nextRead returns when a catalog is due; zero if only an edit makes it so.
+func nextRead(c *fleetv1.VersionCatalog, policies []*fleetv1.RolloutPolicy, now time.Time) time.Time {
+	s := &c.Status
+	switch {
+	case s.ObservedGeneration != c.Generation:
+		return now
+	case c.Spec.Source == "" || c.Spec.WhyUnknown() != "" || s.Failures > 0:
+	case s.ReadAt == nil: // an earlier release has written the status
+		return now
+	default:
+		next := fleetv1.Instant(s.NextReadAt)
+		for _, p := range policies {
+			if age := maxAge(p); age < interval && p.Spec.Target.Follow.Catalog == c.Name {
+				next = policy.Earlier(next, s.ReadAt.Add(age))
+			}
+		}
+		return next
+	}
+	return fleetv1.Instant(s.NextReadAt)
+}
+
+// maxAge returns how old the last read of a policy's catalog may be. A withdrawal matters most just before and during a rollout.
+func maxAge(p *fleetv1.RolloutPolicy) time.Duration {
+	ended := []fleetv1.RolloutPhase{"", fleetv1.RolloutSucceeded, fleetv1.RolloutCompletedWithFailures, fleetv1.RolloutCancelled, fleetv1.RolloutSuperseded}
+	switch {
+	case p.Spec.Target.Follow == nil:
+	case slices.ContainsFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Reason == policy.ReasonVersionNotConfirmed }):
+		return time.Minute
+	case slices.ContainsFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return !slices.Contains(ended, s.Phase) }):
+		return 5 * time.Minute
+	}
+	return interval
+}
+
 // reading is what the sources have answered.
 type reading struct {
-	newest               map[string]string
+	newest               offers
 	minors               []fleetv1.CatalogMinor
 	sourceErr, minorsErr error
 }
@@ -88,49 +113,4 @@ func (r *Reconciler) read(ctx context.Context, spec *fleetv1.VersionCatalogSpec)
 		}
 	}
 	return read
-}
-
-func (read reading) status(c *fleetv1.VersionCatalog, now time.Time) fleetv1.VersionCatalogStatus {
-	s, published := *c.Status.DeepCopy(), slices.Collect(maps.Values(read.newest))
-	ready := metav1.Condition{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, ObservedGeneration: c.Generation, LastTransitionTime: metav1.NewTime(now)}
-	switch backwards := read.backwards(c); {
-	case c.Spec.WhyUnknown() != "":
-		ready.Reason, ready.Message = fleetv1.UnknownFieldReason, fleetv1.Bound(c.Spec.WhyUnknown())
-	case read.sourceErr != nil:
-		published, ready.Reason, ready.Message = nil, fleetv1.SourceUnavailableReason, fmt.Sprintf("reading source %s: %v", c.Spec.Source, read.sourceErr)
-	case backwards != "":
-		published, ready.Reason, ready.Message = nil, fleetv1.SourceWentBackwardsReason, backwards
-	case read.minorsErr != nil:
-		ready.Reason, ready.Message = fleetv1.SourceUnavailableReason, fmt.Sprintf("reading endOfLifeURL: %v", read.minorsErr)
-	default:
-		ready.Status, ready.Reason = metav1.ConditionTrue, fleetv1.AvailableReason
-	}
-	meta.SetStatusCondition(&s.Conditions, ready)
-	s.ObservedGeneration, s.Source, s.Versions, s.NextReadAt = c.Generation, c.Spec.Source, observe.WithListed(c, published, now), nil
-	if read.minorsErr == nil {
-		s.Minors = read.minors
-	}
-	if wait := interval; c.Spec.Source != "" || c.Spec.EndOfLifeURL != "" {
-		if limited, is := errors.AsType[*statusError](errors.Join(read.sourceErr, read.minorsErr)); is {
-			wait = min(max(wait, limited.retryAfter), maxInterval)
-		}
-		s.NextReadAt = fleetv1.WholeSeconds(now.Add(wait))
-	}
-	return s
-}
-
-// backwards describes a release that is older than one that the source has had, or that is of another minor version; empty if there is none.
-func (read reading) backwards(c *fleetv1.VersionCatalog) string {
-	for _, minor := range slices.Sorted(maps.Keys(read.newest)) {
-		v := read.newest[minor]
-		if version.MinorOf(v) != minor {
-			return fmt.Sprintf("source %s has %s as the newest release of %s, so its whole response is ignored", c.Spec.Source, v, minor)
-		}
-		for _, old := range c.Status.Versions {
-			if old.Published && c.Status.Source == c.Spec.Source && version.MinorOf(old.Version) == minor && version.CompareReleases(old.Version, v) > 0 && !c.Blocks(old.Version) {
-				return fmt.Sprintf("source %s went back from %s to %s, so its whole response is ignored; if %[2]s was withdrawn, block it in spec.versions", c.Spec.Source, old.Version, v)
-			}
-		}
-	}
-	return ""
 }

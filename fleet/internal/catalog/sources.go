@@ -44,6 +44,15 @@ type statusError struct {
 
 func (e *statusError) Error() string { return fmt.Sprintf("the server returned status %d", e.code) }
 
+// offers are the newest releases by minor version. A snap channel has one for each architecture.
+type offers map[string][]string
+
+// isMissing reports whether a file does not exist. Object stores answer 403 for that to clients that may not list the bucket.
+func isMissing(err error) bool {
+	status, is := errors.AsType[*statusError](err)
+	return is && (status.code == http.StatusNotFound || status.code == http.StatusForbidden)
+}
+
 // fetcher reads sources. Its errors never quote a response.
 type fetcher struct{ rules outbound.Rules }
 
@@ -91,7 +100,7 @@ func getJSON[T any](ctx context.Context, f fetcher, url string) (value T, err er
 }
 
 // newest returns the newest release of each minor version, as the source has it. It may be of another minor version.
-func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (byMinor map[string]string, err error) {
+func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (byMinor offers, err error) {
 	url := func(standard string) string { return strings.TrimSuffix(cmp.Or(spec.URL, standard), "/") }
 	switch spec.Source {
 	case fleetv1.SourceKubernetes:
@@ -103,20 +112,24 @@ func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (
 	case fleetv1.SourceSnap:
 		byMinor, err = f.snap(ctx, url("https://api.snapcraft.io/v2/snaps/info/k8s")+"?fields=revision,version")
 	}
-	if maps.DeleteFunc(byMinor, func(_, v string) bool { return !release.MatchString(v) }); err == nil && len(byMinor) == 0 {
+	invalid := func(v string) bool { return !release.MatchString(v) }
+	if maps.DeleteFunc(byMinor, func(_ string, all []string) bool { return slices.ContainsFunc(all, invalid) }); err == nil && len(byMinor) == 0 {
 		err = errFormat
 	}
 	return byMinor, err
 }
 
-func (f fetcher) markers(ctx context.Context, base string) (map[string]string, error) {
+func (f fetcher) markers(ctx context.Context, base string) (offers, error) {
 	marker := func(name string) (string, error) {
 		data, err := f.get(ctx, base+"/"+name+".txt")
 		text := strings.TrimSpace(string(data))
 		if err == nil && !release.MatchString(text) {
 			err = errFormat
 		}
-		return text, err
+		if err != nil {
+			return "", fmt.Errorf("%s.txt: %w", name, err)
+		}
+		return text, nil
 	}
 	text, err := marker("stable")
 	if err != nil {
@@ -126,43 +139,43 @@ func (f fetcher) markers(ctx context.Context, base string) (map[string]string, e
 	if err != nil {
 		return nil, errFormat
 	}
-	byMinor := map[string]string{stable.Minor(0): text}
+	byMinor := offers{stable.Minor(0): {text}}
 	for i := 1; i <= olderMinors; i++ {
 		minor := stable.Minor(-i)
 		v, err := marker("stable-" + strings.TrimPrefix(minor, "v"))
-		if status, is := errors.AsType[*statusError](err); err != nil && (!is || status.code != http.StatusNotFound) { // a mirror may lack old ones
+		if err != nil && !isMissing(err) { // a mirror may lack old ones
 			return nil, err
 		}
-		byMinor[minor] = v
+		byMinor[minor] = []string{v}
 	}
 	return byMinor, nil
 }
 
-func (f fetcher) channels(ctx context.Context, url string) (map[string]string, error) {
+func (f fetcher) channels(ctx context.Context, url string) (offers, error) {
 	list, err := getJSON[struct{ Data []struct{ ID, Latest string } }](ctx, f, url)
-	byMinor := map[string]string{}
+	byMinor := offers{}
 	for _, channel := range list.Data {
 		if minorID.MatchString(channel.ID) { // stable and latest have gone back and forth
-			byMinor[channel.ID] = channel.Latest
+			byMinor[channel.ID] = []string{channel.Latest}
 		}
 	}
 	return byMinor, err
 }
 
-// snap returns the version that all architectures of a stable channel have reached.
-func (f fetcher) snap(ctx context.Context, url string) (map[string]string, error) {
+// snap returns the releases of all architectures of each stable channel.
+func (f fetcher) snap(ctx context.Context, url string) (offers, error) {
 	info, err := getJSON[struct {
 		Channels []struct {
 			Channel struct{ Track, Risk string }
 			Version string
 		} `json:"channel-map"`
 	}](ctx, f, url)
-	byMinor := map[string]string{}
+	byMinor := offers{}
 	for _, c := range info.Channels {
 		minor, classic := strings.CutSuffix("v"+c.Channel.Track, "-classic")
 		v := "v" + strings.TrimPrefix(c.Version, "v")
-		if classic && minorID.MatchString(minor) && c.Channel.Risk == "stable" && (byMinor[minor] == "" || version.Newer(byMinor[minor], v)) {
-			byMinor[minor] = v
+		if classic && minorID.MatchString(minor) && c.Channel.Risk == "stable" && !slices.Contains(byMinor[minor], v) {
+			byMinor[minor] = append(byMinor[minor], v)
 		}
 	}
 	return byMinor, err

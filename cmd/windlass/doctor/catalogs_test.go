@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package doctor_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
+	for name, tc := range map[string]struct {
+		catalog string
+		ready   metav1.ConditionStatus
+		want    []doctor.Finding
+	}{
+		"ready": {"upstream", metav1.ConditionTrue, []doctor.Finding{}},
+		"failing": {"upstream", metav1.ConditionFalse, []doctor.Finding{{
+			Message: "VersionCatalog upstream in namespace fleet is not ready: status 503; the next attempt is at 2026-12-01T09:30:00Z",
+			Command: "kubectl edit versioncatalog upstream -n fleet",
+		}}},
+		"missing": {"other", metav1.ConditionTrue, []doctor.Finding{{
+			Message: "policy k8s-1-33 in namespace fleet starts nothing, because VersionCatalog upstream does not exist; apply its manifest",
+			Command: "kubectl apply -n fleet -f …",
+		}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, c := newWorld(t), &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: tc.catalog}}
+			c.Status.Failures, c.Status.NextReadAt = 1, fleetv1.WholeSeconds(now)
+			set(&c.Status.Conditions, fleetv1.ReadyCondition, tc.ready, fleetv1.SourceUnavailableReason, "status 503")
+			w.policy.Spec.Target.Follow, w.more = &fleetv1.Follow{Catalog: "upstream"}, append(w.more, c)
+			if diff := cmp.Diff(tc.want, w.judge(t).ToDo); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

@@ -1,0 +1,240 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// followed decides which versions a policy may install from its catalog, which is nil if it does not exist.
+type followed struct {
+	policy  *fleetv1.RolloutPolicy
+	catalog *fleetv1.VersionCatalog
+}
+
+// unavailable returns why the catalog cannot be used at all; empty if it can.
+func (f followed) unavailable() string {
+	if f.catalog == nil {
+		return "does not exist"
+	}
+	if why := cmp.Or(f.catalog.Spec.WhyUnknown(), f.catalog.Status.Unreadable); why != "" {
+		return "cannot be decoded: " + why
+	}
+	return ""
+}
+
+// inherited reports whether an earlier catalog has blocked a version, or else withdrawn it, and the current one has not accepted it.
+func (f followed) inherited(v string, blocked bool) bool {
+	return slices.ContainsFunc(f.policy.Status.Excluded, func(e fleetv1.ExcludedVersion) bool {
+		matches := e.Blocked == blocked && (e.Version == v || blocked && strings.HasPrefix(v, e.Version+"+"))
+		return matches && (f.unavailable() != "" || e.CatalogUID != f.catalog.UID && !f.catalog.Accepts(v))
+	})
+}
+
+// blocked returns why a version is blocked; empty if it is not.
+func (f followed) blocked(v string) string {
+	switch name := f.policy.Spec.Target.Follow.Catalog; {
+	case f.catalog != nil && f.catalog.Blocks(v):
+		return fmt.Sprintf("VersionCatalog %s blocks %s", name, v)
+	case f.inherited(v, true):
+		return fmt.Sprintf("an earlier VersionCatalog has blocked %s (accepted: true in spec.versions of VersionCatalog %s lifts that)", v, name)
+	}
+	return ""
+}
+
+func (f followed) seen(v string) fleetv1.SeenVersion {
+	if i := slices.IndexFunc(f.catalog.Status.Versions, func(s fleetv1.SeenVersion) bool { return s.Version == v }); i >= 0 {
+		return f.catalog.Status.Versions[i]
+	}
+	return fleetv1.SeenVersion{}
+}
+
+// withdrawn returns why a version counts as withdrawn; empty if it does not.
+func (f followed) withdrawn(v string) string {
+	switch {
+	case f.catalog.Accepts(v):
+	case f.seen(v).Withdrawn:
+		return fmt.Sprintf("the source of VersionCatalog %s has withdrawn %s", f.catalog.Name, v)
+	case f.inherited(v, false):
+		return "the source of an earlier VersionCatalog has withdrawn " + v
+	}
+	return ""
+}
+
+// has reports whether the catalog lists a version, or its current source has published it.
+func (f followed) has(v string) bool {
+	c := f.catalog
+	listed := slices.ContainsFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == v })
+	return listed || f.seen(v).Published && !f.outdated()
+}
+
+// outdated reports whether the status is that of another source, or of an earlier release that did not record what a source withdrew.
+func (f followed) outdated() bool {
+	s := &f.catalog.Status
+	ready := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition)
+	return s.Source != f.catalog.Spec.Source || s.ReadAt == nil && s.Failures == 0 && ready != nil && ready.Reason == fleetv1.SourceWentBackwardsReason
+}
+
+// aheadOfChannel reports whether a snap channel still has an older release for some architecture.
+func aheadOfChannel(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion) bool {
+	return c.Spec.Source == fleetv1.SourceSnap && v.Published && !v.Withdrawn && slices.ContainsFunc(c.Status.Versions, func(other fleetv1.SeenVersion) bool {
+		return other.Offered && minorNumber(other.Version) == minorNumber(v.Version) && version.CompareReleases(other.Version, v.Version) < 0
+	})
+}
+
+// ofMinor returns the versions of a minor version, the newest first.
+func (f followed) ofMinor(minor int) []fleetv1.SeenVersion {
+	return slices.DeleteFunc(slices.Clone(f.catalog.Status.Versions), func(v fleetv1.SeenVersion) bool { return minorNumber(v.Version) != minor })
+}
+
+// inChannel returns the releases that the policy's channel installs now, on any architecture; none if it has no such channel.
+func (f followed) inChannel(minor int) []fleetv1.SeenVersion {
+	if f.catalog == nil || !onlyNewest(f.policy.Spec.Target) {
+		return nil
+	}
+	all := f.ofMinor(minor)
+	if offered := slices.DeleteFunc(slices.Clone(all), func(v fleetv1.SeenVersion) bool { return !v.Offered }); f.catalog.Spec.Source == fleetv1.SourceSnap && len(offered) > 0 {
+		return offered
+	}
+	for _, e := range f.policy.Status.Excluded { // a catalog that omits a release does not take it out of the channel
+		if minorNumber(e.Version) == minor && f.inherited(e.Version, true) && (len(all) == 0 || version.Newer(e.Version, all[0].Version)) {
+			return []fleetv1.SeenVersion{{Version: e.Version}}
+		}
+	}
+	return all[:min(1, len(all))]
+}
+
+// releases returns the candidates of a minor version. Those that must not be installed, for whatever reason, are Blocked.
+func (f followed) releases(minor int) (all []plan.Release) {
+	versions := f.inChannel(minor)
+	if len(versions) == 0 {
+		versions = f.ofMinor(minor)
+	}
+	for _, v := range versions {
+		r := plan.Release{
+			Version: v.Version, FirstSeen: v.FirstSeen.Time, Ahead: aheadOfChannel(f.catalog, v),
+			Blocked: f.blocked(v.Version) != "" || f.withdrawn(v.Version) != "",
+		}
+		if v.Published && !f.catalog.Accepts(v.Version) {
+			r.Confirmed = fleetv1.Instant(f.catalog.Status.ReadAt)
+		}
+		if r.Blocked || f.has(v.Version) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// undecided returns the newest release after last that the catalog does not block, and why it is excluded nevertheless, if it is.
+func (f followed) undecided(minor int, last string) (v, why string) {
+	all := slices.DeleteFunc(append(f.ofMinor(minor), f.inChannel(minor)...), func(v fleetv1.SeenVersion) bool {
+		return f.catalog.Blocks(v.Version) || last != "" && version.CompareReleases(v.Version, last) <= 0
+	})
+	if len(all) == 0 {
+		return "", ""
+	}
+	v = slices.MaxFunc(all, func(a, b fleetv1.SeenVersion) int { return version.CompareReleases(a.Version, b.Version) }).Version
+	return v, cmp.Or(f.blocked(v), f.withdrawn(v))
+}
+
+// explainExclusion reports a release that a step would start, also for clusters that are behind, if a user accepted it.
+func (s Series) explainExclusion(one *step) {
+	if s.Catalog == nil {
+		return
+	}
+	v, why := followed{s.Policy, s.Catalog}.undecided(one.minor, one.Version)
+	if v == "" && completed(one.Phase) && value(one.Behind).Count > 0 && !s.Catalog.Blocks(one.Version) {
+		if hold := value(s.hub(one.last).catalogHold()); hold.Reason == policy.ReasonVersionWithdrawn {
+			v, why = one.Version, hold.Message
+		}
+	}
+	if why == "" {
+		return
+	}
+	if one.Withdrawn = v; one.Reason == policy.ReasonNoNewerVersion || one.Reason == "" && one.Next == "" {
+		one.Next = v
+		one.wait(policy.ReasonVersionWithdrawn, "%s", why)
+	}
+}
+
+// Excluded returns status.excluded of the policy: the blocked and withdrawn versions of its catalog, and those of earlier catalogs on
+// which this one is silent.
+func (s Series) Excluded() []fleetv1.ExcludedVersion {
+	c := s.Catalog
+	if (followed{s.Policy, c}).unavailable() != "" {
+		return s.Policy.Status.Excluded
+	}
+	all := slices.DeleteFunc(slices.Clone(s.Policy.Status.Excluded), func(e fleetv1.ExcludedVersion) bool {
+		return e.CatalogUID == c.UID || c.Accepts(e.Version) || e.Blocked && c.Blocks(e.Version)
+	})
+	for _, v := range c.Spec.Versions {
+		if v.Blocked {
+			all = append(all, fleetv1.ExcludedVersion{Version: v.Version, CatalogUID: c.UID, Blocked: true})
+		}
+	}
+	for _, v := range c.Status.Versions {
+		if v.Withdrawn && !c.Accepts(v.Version) {
+			all = append(all, fleetv1.ExcludedVersion{Version: v.Version, CatalogUID: c.UID})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b fleetv1.ExcludedVersion) int { return version.CompareReleases(b.Version, a.Version) })
+	return all[:min(len(all), fleetv1.MaxCatalogVersions)]
+}
+
+func (h Hub) follows() bool { return h.Policy != nil && h.Policy.Spec.Target.Follow != nil }
+
+// blocked returns why the version of the Rollout is blocked, which halts it; empty if it is not.
+func (h Hub) blocked() string {
+	if !h.follows() {
+		return ""
+	}
+	f, own := followed{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version
+	if why := f.blocked(own); why != "" {
+		return why
+	}
+	for _, v := range f.inChannel(minorNumber(own)) {
+		if why := f.blocked(v.Version); why != "" {
+			return why + ", which the channel now installs"
+		}
+	}
+	return ""
+}
+
+// catalogHold returns why the catalog does not offer the version of the Rollout, which pauses it; nil if it does.
+func (h Hub) catalogHold() *policy.Waiting {
+	if !h.follows() {
+		return nil
+	}
+	f, own, name := followed{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version, "VersionCatalog "+h.Policy.Spec.Target.Follow.Catalog
+	hold := func(reason, why string) *policy.Waiting {
+		return &policy.Waiting{Reason: reason, Message: why + "; no further machine starts"}
+	}
+	switch c := h.Catalog; {
+	case f.unavailable() != "":
+		return hold(policy.ReasonCatalogUnavailable, name+" "+f.unavailable())
+	case c.Accepts(own):
+		return nil
+	case f.withdrawn(own) != "":
+		return hold(policy.ReasonVersionWithdrawn, f.withdrawn(own))
+	case aheadOfChannel(c, f.seen(own)):
+		return hold(policy.ReasonVersionWithdrawn, "the source of "+name+" has withdrawn "+own+" for some architectures")
+	case f.has(own) && f.seen(own).Version != "":
+		return nil
+	case f.outdated() || c.Status.ObservedGeneration != c.Generation:
+		return hold(policy.ReasonCatalogNotRead, name+" has not been read yet")
+	case c.Status.Failures > 0:
+		return hold(policy.ReasonVersionWithdrawn, name+" does not have "+own+", and its last read has failed")
+	}
+	return hold(policy.ReasonVersionWithdrawn, name+" no longer has "+own)
+}
