@@ -208,6 +208,10 @@ var applyCommand = regexp.MustCompile(`^echo '(.*)' \| kubectl --context=… app
 // runCommand runs a command that status has listed, which must be accepted.
 func (f *randomFleet) runCommand(command string) {
 	f.note("$ %s", command)
+	if apply := catalogCommand.FindStringSubmatch(command); apply != nil {
+		f.applyToCatalog(apply[1])
+		return
+	}
 	if apply := applyCommand.FindStringSubmatch(command); apply != nil {
 		o := &unstructured.Unstructured{}
 		err := o.UnmarshalJSON([]byte(apply[1]))

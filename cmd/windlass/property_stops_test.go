@@ -27,8 +27,9 @@ type stops struct {
 	// closesAt is when the first window closes; zero if the policies have no calendar.
 	closesAt   time.Time
 	exclusions []exclusion
-	// pausedAt is by policy, and blockedAt by version.
-	pausedAt, blockedAt map[string]time.Time
+	// pausedAt is by policy.
+	pausedAt map[string]time.Time
+	catalog  catalogHistory
 	// The hub cannot hold a pool while the management cluster is unreachable, or right after a restart or a failed request.
 	unreachable bool
 	disturbedAt time.Time
@@ -51,15 +52,15 @@ func (f *randomFleet) closed(s virtual.Start) string {
 		return "the calendar excludes this time"
 	case seen(f.stops.pausedAt[ro.policy]):
 		return "policy " + ro.policy + " is paused"
-	case ro.follows && seen(f.stops.blockedAt[s.Version]):
-		return "the catalog blocks " + s.Version
+	case ro.follows:
+		return f.catalogForbids(ro, s.Version, seen)
 	}
 	return ""
 }
 
 // drawStops gives a third of the fleets a calendar. Its window is closed at first, or closes during the events.
 func (f *randomFleet) drawStops() {
-	f.stops = stops{pausedAt: map[string]time.Time{}, blockedAt: map[string]time.Time{}}
+	f.stops = stops{pausedAt: map[string]time.Time{}, catalog: newCatalogHistory()}
 	if f.oneIn(3, "calendar") {
 		f.stops.closesAt = f.Clock.Now().Add(time.Duration(oneOf(f, "closes in", -25, 13, 18, 35, 600)) * time.Minute)
 		f.note("the window closes at %s for %s", f.stops.closesAt.Format(time.TimeOnly), closedTime)
@@ -100,26 +101,7 @@ func (f *randomFleet) stopEvents() []fleetEvent {
 			virtual.Edit(f.Env, calendarName, func(c *fleetv1.MaintenanceCalendar) { c.Spec = f.stops.calendar() })
 		}})
 	}
-	if len(virtual.List[*fleetv1.VersionCatalog](f.Env)) == 0 {
-		return events
-	}
-	return append(events,
-		fleetEvent{"publish a release", 6, f.with(f.versions, func(v string) {
-			f.editCatalog(func(all []fleetv1.ListedVersion) []fleetv1.ListedVersion {
-				if slices.Contains(f.listed(), v) || !f.replace && v == f.Releases["channel=1.33/edge"] { // which the other channels lack
-					return all
-				}
-				return append(all, fleetv1.ListedVersion{Version: v})
-			})
-		})},
-		fleetEvent{"block a release", 10, f.with(f.listed, f.block)},
-		fleetEvent{"withdraw a release", 6, f.with(f.listed, func(v string) {
-			delete(f.stops.blockedAt, v)
-			f.editCatalog(func(all []fleetv1.ListedVersion) []fleetv1.ListedVersion {
-				return slices.DeleteFunc(all, func(l fleetv1.ListedVersion) bool { return l.Version == v })
-			})
-		})},
-	)
+	return append(events, f.catalogEvents()...)
 }
 
 func (f *randomFleet) pausePolicy(name string, paused bool) {
@@ -129,38 +111,10 @@ func (f *randomFleet) pausePolicy(name string, paused bool) {
 	virtual.Edit(f.Env, name, func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = paused })
 }
 
-// createCatalog creates the catalog unless it exists. A release of an old minor version keeps it from becoming empty.
-func (f *randomFleet) createCatalog() {
-	if len(virtual.List[*fleetv1.VersionCatalog](f.Env)) == 0 {
-		f.Create(&fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: catalogName}, Spec: fleetv1.VersionCatalogSpec{
-			Versions: []fleetv1.ListedVersion{{Version: f.release("v1.20.0")}, {Version: f.release("v1.33.9")}},
-		}})
-	}
-}
-
-// listed are the releases that concern the fleet.
-func (f *randomFleet) listed() (all []string) {
-	for _, l := range virtual.List[*fleetv1.VersionCatalog](f.Env)[0].Spec.Versions[1:] {
-		all = append(all, l.Version)
-	}
-	return all
-}
-
-func (f *randomFleet) editCatalog(edit func([]fleetv1.ListedVersion) []fleetv1.ListedVersion) {
-	virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) { c.Spec.Versions = edit(c.Spec.Versions) })
-}
-
-func (f *randomFleet) block(version string) {
-	if f.stops.blockedAt[version].IsZero() {
-		f.stops.blockedAt[version] = f.Clock.Now()
-	}
-	f.editCatalog(func(all []fleetv1.ListedVersion) []fleetv1.ListedVersion {
-		all[slices.IndexFunc(all, func(l fleetv1.ListedVersion) bool { return l.Version == version })].Blocked = true
-		return all
-	})
-}
-
 func (f *randomFleet) endStops() {
+	if len(f.stops.catalog.deleted) > 0 {
+		f.createCatalog()
+	}
 	for _, freeze := range virtual.List[*fleetv1.Freeze](f.Env) {
 		f.Delete(freeze)
 	}
