@@ -125,10 +125,14 @@ spec:
                     or a query, for example https://mirror.example.com/release'
                   rule: self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')
               versions:
-                description: versions adds or blocks releases.
+                description: versions adds, blocks or accepts releases.
                 items:
                   description: ListedVersion is a release that a user has listed.
                   properties:
+                    accepted:
+                      description: accepted allows it although the source has withdrawn
+                        it, or a deleted catalog has blocked it. blocked takes precedence.
+                      type: boolean
                     blocked:
                       description: blocked keeps policies from following it, and halts
                         its rollouts. A version without a build blocks all its builds.
@@ -225,6 +229,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              failures:
+                description: failures counts the reads that have failed in a row.
+                format: int32
+                minimum: 0
+                type: integer
               minors:
                 description: minors are those of endOfLifeURL.
                 items:
@@ -260,6 +269,10 @@ spec:
                   is about.
                 format: int64
                 type: integer
+              readAt:
+                description: readAt is when source was last read successfully.
+                format: date-time
+                type: string
               source:
                 description: source from which the versions were read.
                 enum:
@@ -278,6 +291,10 @@ spec:
                       description: firstSeen is when the hub first saw it.
                       format: date-time
                       type: string
+                    offered:
+                      description: offered is true if the source has it as the newest
+                        release of its minor version, for at least one architecture.
+                      type: boolean
                     published:
                       description: published is true if the source has had it, and
                         false if it is only listed.
@@ -286,6 +303,10 @@ spec:
                       description: version, such as v1.34.2.
                       maxLength: 64
                       type: string
+                    withdrawn:
+                      description: withdrawn is true if the source went back to an
+                        older release, and has not offered this one since.
+                      type: boolean
                   required:
                   - firstSeen
                   - version

@@ -617,7 +617,7 @@ spec:
       + "; known fields: endOfLife, minor"'
   - expression: variables.spec_versions_each == ""
     messageExpression: '"spec.versions[]: unknown field " + variables.spec_versions_each
-      + "; known fields: blocked, version"'
+      + "; known fields: accepted, blocked, version"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "minors", "source",
       "url", "versions"]), "\"" + k + "\"").join(", ")
@@ -627,8 +627,8 @@ spec:
       "").join(", ") : ""'
     name: spec_minors_each
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, dyn(e0).map(k,
-      !(k in ["blocked", "version"]), "\"" + k + "\"").join(", ")).filter(s, s !=
-      "").join(", ") : ""'
+      !(k in ["accepted", "blocked", "version"]), "\"" + k + "\"").join(", ")).filter(s,
+      s != "").join(", ") : ""'
     name: spec_versions_each
 ---
 apiVersion: admissionregistration.k8s.io/v1

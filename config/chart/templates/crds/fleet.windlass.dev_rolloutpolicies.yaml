@@ -1422,6 +1422,32 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              excluded:
+                description: excluded are the blocked and withdrawn versions of the
+                  catalog. They stay excluded if that is deleted or replaced.
+                items:
+                  description: ExcludedVersion is a version that a VersionCatalog
+                    has blocked, or that its source has withdrawn.
+                  properties:
+                    blocked:
+                      description: blocked is false if it was only withdrawn.
+                      type: boolean
+                    catalogUID:
+                      description: catalogUID identifies that catalog. Any other one
+                        must accept the version explicitly.
+                      maxLength: 64
+                      type: string
+                    version:
+                      description: version, such as v1.34.2.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - catalogUID
+                  - version
+                  type: object
+                maxItems: 600
+                type: array
+                x-kubernetes-list-type: atomic
               ineligible:
                 description: ineligible are the selected clusters that no step includes.
                 properties:
@@ -1534,6 +1560,11 @@ spec:
                       type: string
                     version:
                       description: version of that Rollout.
+                      maxLength: 64
+                      type: string
+                    withdrawn:
+                      description: withdrawn is a newer release that is not started
+                        until it is accepted in the catalog.
                       maxLength: 64
                       type: string
                   required:
