@@ -146,6 +146,8 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return cu.Status.Phase == fleetv1.UpgradeDeferred
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonPlanIncomplete:
 		return false
+	case cu.Status.Reason == policy.ReasonVersionWithdrawn:
+		return f.stops.catalog.removedAt[ro.Spec.Target.Version].IsZero()
 	}
 	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && cu.Status.Reason != policy.ReasonCanaryDeferred
 }
