@@ -90,7 +90,7 @@ func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.Cluste
 		run.Spec.Revision, attempt = n, fmt.Sprint(attempt, " revision ", n)
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %s", owner, wave, rule.At, rule.Name, attempt))
-	run.Name += fmt.Sprintf("-%x", sum[:5])
+	run.Name += fmt.Sprintf("-%x", sum[:5]) // the admission policy windlass-checkruns reserves such names
 	return run
 }
 

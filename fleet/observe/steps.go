@@ -182,18 +182,19 @@ func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 		return map[bool]string{true: t.Versions[i]}[one.Version == ""], policy.Waiting{}
 	}
 	var releases []plan.Release
+	after := &cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status
 	for _, r := range (followed{s.Policy, s.Catalog}).releases(one.minor) {
-		for _, verified := range cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status.Verified {
-			if verified.Version == r.Version {
-				r.Verified = verified.At.Time
-			}
-		}
+		r.Verified = findVersion(after.Verified, r.Version).At.Time
 		releases = append(releases, r)
 	}
 	if len(releases) == 0 {
 		return "", policy.Waiting{Reason: policy.ReasonNoVersion, Message: fmt.Sprintf("VersionCatalog %s has no release of %s", t.Follow.Catalog, one.Minor)}
 	}
-	return plan.Following{After: t.Follow.After, MinAge: value(t.Follow.MinAge).Duration, OnlyNewest: onlyNewest(t)}.Next(releases, one.Version, now)
+	next, why := plan.Following{After: t.Follow.After, MinAge: value(t.Follow.MinAge).Duration, OnlyNewest: onlyNewest(t)}.Next(releases, one.Version, now)
+	if v := findVersion(after.Unverified, next); v.Caveat != "" && why.Reason == policy.ReasonVersionNotVerified {
+		why.Message += fmt.Sprintf(": %s. To check it again, run windlass restart %s -n %s", v.Caveat, v.Rollout, s.Policy.Namespace)
+	}
+	return next, why
 }
 
 // decide finds out what a step could do by itself.

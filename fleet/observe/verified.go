@@ -59,7 +59,11 @@ func reached(ro *fleetv1.Rollout) string {
 }
 
 func verification(ro *fleetv1.Rollout, caveat string) fleetv1.VerifiedVersion {
-	return fleetv1.VerifiedVersion{Version: reached(ro), At: *ro.Status.EndedAt, Caveat: fleetv1.BoundTo(fleetv1.MaxText, caveat)}
+	v := fleetv1.VerifiedVersion{Version: reached(ro), At: *ro.Status.EndedAt}
+	if caveat != "" {
+		v.Rollout, v.Caveat = ro.Name, fleetv1.BoundTo(fleetv1.MaxText, caveat)
+	}
+	return v
 }
 
 func findVersion(all []fleetv1.VerifiedVersion, v string) fleetv1.VerifiedVersion {

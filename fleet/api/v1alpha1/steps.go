@@ -110,6 +110,10 @@ type VerifiedVersion struct {
 	// at is when the Rollout ended.
 	// +required
 	At metav1.Time `json:"at"`
+	// rollout is the name of that Rollout, if there is a caveat.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Rollout string `json:"rollout,omitempty"`
 	// caveat names a check that did not pass.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

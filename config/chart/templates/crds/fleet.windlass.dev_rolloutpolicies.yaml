@@ -1592,6 +1592,11 @@ spec:
                       description: caveat names a check that did not pass.
                       maxLength: 512
                       type: string
+                    rollout:
+                      description: rollout is the name of that Rollout, if there is
+                        a caveat.
+                      maxLength: 253
+                      type: string
                     version:
                       description: version, such as v1.34.2.
                       maxLength: 64
@@ -1617,6 +1622,11 @@ spec:
                     caveat:
                       description: caveat names a check that did not pass.
                       maxLength: 512
+                      type: string
+                    rollout:
+                      description: rollout is the name of that Rollout, if there is
+                        a caveat.
+                      maxLength: 253
                       type: string
                     version:
                       description: version, such as v1.34.2.
