@@ -87,6 +87,8 @@ func (m Member) endpoint() (endpoint, error) {
 	if kept := m.kept; server == kept.Server && server != m.Config.Host {
 		if kept.Proxied {
 			kept.proxyURL = cmp.Or(kept.proxyURL, e.proxyURL)
+		} else if m.Server != "" { // as at a first registration with that flag
+			kept.Proxied, kept.proxyURL = e.Proxied, e.proxyURL
 		}
 		e = kept
 	}
