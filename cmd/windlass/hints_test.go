@@ -46,7 +46,7 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 		scoped = regexp.MustCompile(` -n | -A\b|^windlass (init|migrate|uninstall|cleanup)|^kubectl delete crd `)
 		// hubResource is what a kubectl command without a context of its own may be about.
 		hubResource = regexp.MustCompile(`^kubectl \w+ (-n \S+ )?(%s|mc|cu|rp|crd|freeze|check|rollout|versioncatalog|secret|rolebinding|deployment/|` +
-			`pods\S* -n (windlass-system|%s$))`)
+			`pods\S* -n (windlass-system|%s$))|^kubectl apply -n %s `)
 		prose = regexp.MustCompile(`^(windlass board printed|kubectl get -o yaml prints)`)
 		count int
 	)
