@@ -14,8 +14,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -28,9 +30,19 @@ import (
 // maxUrgent is how long UpgradeNow may last, and its default.
 const maxUrgent = 24 * time.Hour
 
+// actionRunner applies or refuses RolloutActions.
+type actionRunner struct {
+	hub              client.Client
+	live             client.Reader
+	writer           writer
+	clock            clock.PassiveClock
+	unverifiedAction func(context.Context, *fleetv1.RolloutAction) (string, error)
+	decide           func(context.Context, observe.Hub) (reconcile.Result, error)
+}
+
 // openActions are the actions about a Rollout that have no result yet, the oldest first.
-func (r *Reconciler) openActions(ctx context.Context, rollout types.NamespacedName) ([]*fleetv1.RolloutAction, error) {
-	all, err := objects.List[fleetv1.RolloutAction](ctx, r.Hub, client.InNamespace(rollout.Namespace))
+func openActions(ctx context.Context, hub client.Reader, rollout types.NamespacedName) ([]*fleetv1.RolloutAction, error) {
+	all, err := objects.List[fleetv1.RolloutAction](ctx, hub, client.InNamespace(rollout.Namespace))
 	all = slices.DeleteFunc(all, func(a *fleetv1.RolloutAction) bool {
 		return a.Spec.Rollout != rollout.Name || a.Status.Result != "" || !a.DeletionTimestamp.IsZero()
 	})
@@ -42,11 +54,11 @@ func (r *Reconciler) openActions(ctx context.Context, rollout types.NamespacedNa
 
 // act carries out one action. Its clusters are written first, then the Rollout, which remembers the action, and its own
 // status last. So after a crash anywhere the next try finds what was done before, and does only the rest.
-func (r *Reconciler) act(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) error {
+func (r actionRunner) act(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) error {
 	done := recorded(h.Rollout, a)
 	if done != nil && isRepeat(h.Rollout, a, done) {
 		return r.answer(ctx, a, fleetv1.ActionRefused, fmt.Sprintf("an action with this name and spec was applied at %s; to repeat it, "+
-			"use another name", done.At.UTC().Format(time.RFC3339)), r.Clock.Now())
+			"use another name", done.At.UTC().Format(time.RFC3339)), r.clock.Now())
 	}
 	var err error
 	if done == nil {
@@ -65,8 +77,8 @@ func (r *Reconciler) act(ctx context.Context, h observe.Hub, a *fleetv1.RolloutA
 }
 
 // carryOut does what an action asks for, or refuses it and returns nil.
-func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (*fleetv1.RecordedAction, error) {
-	now := r.Clock.Now()
+func (r actionRunner) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (*fleetv1.RecordedAction, error) {
+	now := r.clock.Now()
 	refusal, err := r.refusal(ctx, h, a)
 	if err != nil {
 		return nil, err
@@ -90,7 +102,7 @@ func (r *Reconciler) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 		o.Message += remark
 		status := report.Acted(h.Rollout, a, o, now)
 		status.CheckHistory.Failures = failures
-		err = r.writeStatus(ctx, h.Rollout, status)
+		err = r.writer.writeStatus(ctx, h.Rollout, status)
 	}
 	if taken, is := errors.AsType[*restartedError](err); is {
 		return nil, r.answer(ctx, a, fleetv1.ActionRefused, taken.Error(), now)
@@ -135,7 +147,7 @@ func fleetFor(h observe.Hub, a *fleetv1.RolloutAction) policy.Fleet {
 }
 
 // refusal says why an action is refused whatever the state of its Rollout; empty: it is not.
-func (r *Reconciler) refusal(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (string, error) {
+func (r actionRunner) refusal(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (string, error) {
 	if why, err := r.unauthorized(ctx, a); why != "" || err != nil {
 		return why, err
 	}
@@ -148,21 +160,21 @@ func (r *Reconciler) refusal(ctx context.Context, h observe.Hub, a *fleetv1.Roll
 	case until.Sub(a.CreationTimestamp.Time) > maxUrgent:
 		return fmt.Sprintf("spec.until: must be at most %s after the action was created, for example %s", text.Duration(maxUrgent),
 			a.CreationTimestamp.Add(maxUrgent).UTC().Format(time.RFC3339)), nil
-	case !r.Clock.Now().Before(until):
+	case !r.clock.Now().Before(until):
 		return "spec.until: has passed", nil
 	}
 	return "", nil
 }
 
 // unauthorized returns why an action cannot be trusted; empty if it can.
-func (r *Reconciler) unauthorized(ctx context.Context, a *fleetv1.RolloutAction) (string, error) {
+func (r actionRunner) unauthorized(ctx context.Context, a *fleetv1.RolloutAction) (string, error) {
 	if why := a.Spec.WhyUnknown(); why != "" {
 		return why, nil
 	}
-	if r.UnverifiedAction == nil {
+	if r.unverifiedAction == nil {
 		return "its author is not verified", nil
 	}
-	return r.UnverifiedAction(ctx, a)
+	return r.unverifiedAction(ctx, a)
 }
 
 // urgentUntil is when UpgradeNow ends.
@@ -174,7 +186,7 @@ func urgentUntil(a *fleetv1.RolloutAction) time.Time {
 }
 
 // actOnClusters writes on the ClusterUpgrades what an action changes, a piece in each turn.
-func (r *Reconciler) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction, ids []string) error {
+func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction, ids []string) error {
 	var wants []desiredSpec
 	for _, cu := range h.Upgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID || !slices.Contains(ids, cu.Name) {
@@ -194,20 +206,20 @@ func (r *Reconciler) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv
 		}
 		wants = append(wants, desiredSpec{cu, spec})
 	}
-	if err := r.writeSpecs(ctx, piece(wants)); err != nil || len(wants) <= pieceSize {
+	if err := r.writer.writeSpecs(ctx, piece(wants)); err != nil || len(wants) <= pieceSize {
 		return err
 	}
 	return errMore
 }
 
 // answer writes the result of an action, once.
-func (r *Reconciler) answer(
+func (r actionRunner) answer(
 	ctx context.Context, a *fleetv1.RolloutAction, result fleetv1.ActionResult, message string, at time.Time,
 ) error {
 	s := fleetv1.RolloutActionStatus{
 		Result: result, Message: fleetv1.Bound(message), At: new(metav1.NewTime(at.Truncate(time.Second))),
 	}
-	_, err := objects.WriteStatus(ctx, r.Hub, a, &a.Status, s, client.MergeFromWithOptimisticLock{})
+	_, err := objects.WriteStatus(ctx, r.hub, a, &a.Status, s, client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {
 		return nil // it was answered, and the cache has not seen that yet
 	}
@@ -248,19 +260,19 @@ func policyOfName(h observe.Hub) *fleetv1.RolloutPolicy {
 }
 
 // answerWithoutRollout answers the actions about a Rollout that does not exist.
-func (r *Reconciler) answerWithoutRollout(ctx context.Context, rollout types.NamespacedName) error {
-	actions, err := r.openActions(ctx, rollout)
+func (r actionRunner) answerWithoutRollout(ctx context.Context, rollout types.NamespacedName) error {
+	actions, err := openActions(ctx, r.hub, rollout)
 	if err != nil || len(actions) == 0 {
 		return err
 	}
-	if err := r.Live.Get(ctx, rollout, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
+	if err := r.live.Get(ctx, rollout, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
 		return err // the cache has not seen it yet
 	}
 	var errs []error
 	for _, a := range actions {
 		result, message, err := r.actWithoutRollout(ctx, a)
 		if err == nil {
-			err = r.answer(ctx, a, result, message, r.Clock.Now())
+			err = r.answer(ctx, a, result, message, r.clock.Now())
 		}
 		errs = append(errs, err)
 	}

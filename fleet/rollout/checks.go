@@ -20,14 +20,14 @@ import (
 )
 
 // readChecks reads Checks and CheckRuns if the rollout has checks.
-func (r *Reconciler) readChecks(ctx context.Context, h *observe.Hub) (err error) {
+func (in inputs) readChecks(ctx context.Context, h *observe.Hub) (err error) {
 	if len(h.CheckRules())+len(h.Rollout.Status.Checks) == 0 {
 		return nil
 	}
-	if h.Checks, err = objects.Shared[fleetv1.Check](ctx, r.Hub, h.Rollout.Namespace); err != nil {
+	if h.Checks, err = objects.Shared[fleetv1.Check](ctx, in.hub, h.Rollout.Namespace); err != nil {
 		return err
 	}
-	h.CheckRuns, err = objects.Shared[fleetv1.CheckRun](ctx, r.Hub, h.Rollout.Namespace)
+	h.CheckRuns, err = objects.Shared[fleetv1.CheckRun](ctx, in.hub, h.Rollout.Namespace)
 	return err
 }
 
@@ -43,7 +43,7 @@ func (r *Reconciler) storeChecks(ctx context.Context, h observe.Hub) (bool, erro
 		return false, nil
 	}
 	status.CheckHistory.Failures = checkFailures(h)
-	return true, r.writeStatus(ctx, h.Rollout.DeepCopy(), status)
+	return true, r.writer().writeStatus(ctx, h.Rollout.DeepCopy(), status)
 }
 
 // checkFailures returns the stored failures together with the current results.
@@ -100,11 +100,11 @@ func overridden(c *policy.Cluster, wave string, rules []fleetv1.PolicyCheck, a *
 }
 
 // requestChecks asks for the runs that a decision waits for, and stops the others.
-func (r *Reconciler) requestChecks(ctx context.Context, h observe.Hub, d policy.Decision) error {
+func (w writer) requestChecks(ctx context.Context, h observe.Hub, d policy.Decision) error {
 	existing := slices.DeleteFunc(slices.Clone(h.CheckRuns), func(run *fleetv1.CheckRun) bool {
 		return run.Spec.Rollout == nil || run.Spec.Rollout.UID != h.Rollout.UID || runs.IsOfUpgrade(run)
 	})
-	return runs.Sync(ctx, r.Hub, observe.RequestedRuns(h, d), existing)
+	return runs.Sync(ctx, w.hub, observe.RequestedRuns(h, d), existing)
 }
 
 func rolloutOfRun(_ context.Context, run *fleetv1.CheckRun) []reconcile.Request {

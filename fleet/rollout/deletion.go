@@ -20,9 +20,16 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
+// finalizer records a Rollout that ends, and deletes the ClusterUpgrades of a deleted one.
+type finalizer struct {
+	hub    client.Client
+	live   client.Reader
+	memory *memories
+}
+
 // release removes the finalizer of a deleted Rollout when none of its upgrades is in flight, or after releaseTimeout:
 // a management cluster that does not answer must not keep the object forever.
-func (r *Reconciler) release(ctx context.Context, ro *fleetv1.Rollout, h observe.Hub, now time.Time) (reconcile.Result, error) {
+func (f finalizer) release(ctx context.Context, ro *fleetv1.Rollout, h observe.Hub, now time.Time) (reconcile.Result, error) {
 	left := ro.DeletionTimestamp.Add(releaseTimeout).Sub(now)
 	var mine []*fleetv1.ClusterUpgrade
 	for _, cu := range h.Upgrades {
@@ -34,27 +41,27 @@ func (r *Reconciler) release(ctx context.Context, ro *fleetv1.Rollout, h observe
 		}
 		mine = append(mine, cu)
 	}
-	if err := r.record(ctx, h, endedBy(ro.Status, now)); err != nil {
+	if err := f.record(ctx, h, endedBy(ro.Status, now)); err != nil {
 		return reconcile.Result{}, err
 	}
-	m := r.remembered(ro)
+	m := f.memory.of(ro)
 	m.toDelete = slices.DeleteFunc(mine, func(cu *fleetv1.ClusterUpgrade) bool { return !cu.DeletionTimestamp.IsZero() })
-	if err := r.deletePiece(ctx, m); err != nil {
+	if err := f.deletePiece(ctx, m); err != nil {
 		return reconcile.Result{}, err
 	}
 	if len(m.toDelete) > 0 {
 		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
 	}
-	return r.removeFinalizer(ctx, ro)
+	return f.removeFinalizer(ctx, ro)
 }
 
-func (r *Reconciler) removeFinalizer(ctx context.Context, base *fleetv1.Rollout) (reconcile.Result, error) {
+func (f finalizer) removeFinalizer(ctx context.Context, base *fleetv1.Rollout) (reconcile.Result, error) {
 	ro := base.DeepCopy()
 	if !controllerutil.RemoveFinalizer(ro, fleetv1.RolloutFinalizer) {
 		return reconcile.Result{}, nil
 	}
 	// The patch replaces the whole list. The lock keeps finalizers that others have added since.
-	err := r.Hub.Patch(ctx, ro, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))
+	err := f.hub.Patch(ctx, ro, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))
 	if apierrors.IsConflict(err) {
 		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
 	}
@@ -63,16 +70,22 @@ func (r *Reconciler) removeFinalizer(ctx context.Context, base *fleetv1.Rollout)
 
 // deleteUpgradesOf deletes the ClusterUpgrades of a Rollout that no longer exists, in pieces. One that has ended has no finalizer, so
 // they outlive it.
-func (r *Reconciler) deleteUpgradesOf(ctx context.Context, key types.NamespacedName) error {
-	all, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, key.Namespace)
+func (f finalizer) deleteUpgradesOf(ctx context.Context, key types.NamespacedName) error {
+	all, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, f.hub, key.Namespace)
 	left := slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Rollout.Name != key.Name || !cu.DeletionTimestamp.IsZero()
 	})
 	if err != nil || len(left) == 0 {
 		return err
 	}
-	if err := r.Live.Get(ctx, key, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
+	if err := f.live.Get(ctx, key, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
 		return err // the cache has not seen the Rollout yet
 	}
-	return cmp.Or(objects.Delete(ctx, r.Hub, piece(left)...), errMore)
+	return cmp.Or(objects.Delete(ctx, f.hub, piece(left)...), errMore)
+}
+
+func (f finalizer) deletePiece(ctx context.Context, m *memory) error {
+	next := piece(m.toDelete)
+	m.toDelete = m.toDelete[len(next):]
+	return objects.Delete(ctx, f.hub, next...)
 }

@@ -20,7 +20,7 @@ func (r *Reconciler) reportStatus(
 	ctx context.Context, ro *fleetv1.Rollout, next fleetv1.RolloutStatus, f policy.Fleet, d policy.Decision,
 ) error {
 	before := *ro.Status.DeepCopy()
-	if err := r.writeStatus(ctx, ro, next); err != nil {
+	if err := r.writer().writeStatus(ctx, ro, next); err != nil {
 		return err
 	}
 	for _, e := range report.Changes(before, ro.Status, r.Clock.Now()) {

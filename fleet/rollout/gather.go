@@ -24,13 +24,13 @@ func (r *Reconciler) gather(ctx context.Context, ro *fleetv1.Rollout) (h observe
 	if current, err = r.readOwnObjects(ctx, &h); err != nil || !current {
 		return h, inv, false, err
 	}
-	if err := r.readPolicies(ctx, &h); err != nil {
+	if err := r.inputs().readPolicies(ctx, &h); err != nil {
 		return h, inv, false, err
 	}
-	if err := cmp.Or(r.readStops(ctx, &h), r.readChecks(ctx, &h)); err != nil {
+	if err := cmp.Or(r.readStops(ctx, &h), r.inputs().readChecks(ctx, &h)); err != nil {
 		return h, inv, false, err
 	}
-	if h.Actions, err = r.openActions(ctx, client.ObjectKeyFromObject(h.Rollout)); err != nil {
+	if h.Actions, err = openActions(ctx, r.Hub, client.ObjectKeyFromObject(h.Rollout)); err != nil {
 		return h, inv, false, err
 	}
 	inv, err = inventory(ctx, r.Hub, ro.Namespace)
@@ -78,21 +78,27 @@ func versioned[T any, P interface {
 	return all, err
 }
 
+// inputs finds the cached objects that a Rollout depends on, and the Rollouts that depend on an object. Any goroutine may use it.
+type inputs struct {
+	hub          client.Reader
+	hubNamespace string
+}
+
 // readPolicies reads the policies, the policy of the Rollout, and the other Rollouts of that policy.
-func (r *Reconciler) readPolicies(ctx context.Context, h *observe.Hub) (err error) {
-	h.Policies, err = objects.List[fleetv1.RolloutPolicy](ctx, r.Hub, client.InNamespace(h.Rollout.Namespace))
+func (in inputs) readPolicies(ctx context.Context, h *observe.Hub) (err error) {
+	h.Policies, err = objects.List[fleetv1.RolloutPolicy](ctx, in.hub, client.InNamespace(h.Rollout.Namespace))
 	h.Relate()
-	return cmp.Or(err, r.readCatalog(ctx, h))
+	return cmp.Or(err, in.readCatalog(ctx, h))
 }
 
 // readHours reads calendars and Freezes.
-func (r *Reconciler) readHours(ctx context.Context, h *observe.Hub) (err error) {
+func (in inputs) readHours(ctx context.Context, h *observe.Hub) (err error) {
 	namespace := client.InNamespace(h.Rollout.Namespace)
-	if h.Calendars, err = objects.List[fleetv1.MaintenanceCalendar](ctx, r.Hub, namespace); err != nil {
+	if h.Calendars, err = objects.List[fleetv1.MaintenanceCalendar](ctx, in.hub, namespace); err != nil {
 		return err
 	}
-	for _, from := range r.freezeNamespaces(h.Rollout.Namespace) {
-		freezes, err := objects.List[fleetv1.Freeze](ctx, r.Hub, client.InNamespace(from))
+	for _, from := range in.freezeNamespaces(h.Rollout.Namespace) {
+		freezes, err := objects.List[fleetv1.Freeze](ctx, in.hub, client.InNamespace(from))
 		if err != nil {
 			return err
 		}
@@ -103,7 +109,7 @@ func (r *Reconciler) readHours(ctx context.Context, h *observe.Hub) (err error) 
 
 // readStops reads what can stop clusters from starting: calendars, Freezes and Approvals.
 func (r *Reconciler) readStops(ctx context.Context, h *observe.Hub) (err error) {
-	if err := r.readHours(ctx, h); err != nil {
+	if err := r.inputs().readHours(ctx, h); err != nil {
 		return err
 	}
 	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, r.Hub, client.InNamespace(h.Rollout.Namespace)); err != nil {
@@ -132,11 +138,11 @@ func (r *Reconciler) verifiedAuthors(ctx context.Context, approvals []*fleetv1.A
 }
 
 // freezeNamespaces are the namespaces whose Freezes apply to a namespace: itself and the hub's own.
-func (r *Reconciler) freezeNamespaces(namespace string) []string {
-	if r.HubNamespace == "" || r.HubNamespace == namespace {
+func (in inputs) freezeNamespaces(namespace string) []string {
+	if in.hubNamespace == "" || in.hubNamespace == namespace {
 		return []string{namespace}
 	}
-	return []string{namespace, r.HubNamespace}
+	return []string{namespace, in.hubNamespace}
 }
 
 func inventory(ctx context.Context, hub client.Reader, namespace string) (inv observe.Inventory, err error) {
@@ -150,4 +156,12 @@ func inventory(ctx context.Context, hub client.Reader, namespace string) (inv ob
 	}
 	inv.Clusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, hub, namespace)
 	return inv, err
+}
+
+// readCatalog reads the VersionCatalog that the policy of a Rollout follows.
+func (in inputs) readCatalog(ctx context.Context, h *observe.Hub) (err error) {
+	if h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
+		h.Catalog, err = optional[fleetv1.VersionCatalog](ctx, in.hub, h.Policy.Namespace, h.Policy.Spec.Target.Follow.Catalog)
+	}
+	return err
 }

@@ -16,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -25,18 +27,26 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// planner takes a new Rollout to its committed plan.
+type planner struct {
+	hub    client.Writer
+	writer writer
+	clock  clock.PassiveClock
+	memory *memories
+}
+
 // plan creates the ClusterUpgrades of a Rollout and then commits the plan. Before the commit each try updates them to
 // the current inventory; after it they stay as they are (law 15). After a crash before the commit, planning starts
 // again.
-func (r *Reconciler) plan(ctx context.Context, h *observe.Hub, inv observe.Inventory) (committed bool, err error) {
+func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventory) (committed bool, err error) {
 	ro := h.Rollout
 	if why := cmp.Or(h.Policy.Spec.WhyUnknown(), ro.Spec.Unreadable); why != "" {
 		h.PlanReason, h.PlanMessage = policy.ReasonUnknownField, why
-		r.remembered(ro).toCreate = nil
+		pl.memory.of(ro).toCreate = nil
 		return false, nil
 	}
-	if m := r.remembered(ro); len(m.toCreate) > 0 {
-		return false, r.createPiece(ctx, m)
+	if m := pl.memory.of(ro); len(m.toCreate) > 0 {
+		return false, pl.createPiece(ctx, m)
 	}
 	if why := missingInventory(inv); why != "" {
 		h.PlanReason, h.PlanMessage = policy.ReasonInventoryIncomplete, why
@@ -58,13 +68,13 @@ func (r *Reconciler) plan(ctx context.Context, h *observe.Hub, inv observe.Inven
 	if err != nil {
 		return false, err
 	}
-	status := report.Committed(ro.Status, p, r.Clock.Now())
-	made, err := r.syncUpgrades(ctx, h, observe.Committed(*h, inv, p, status))
+	status := report.Committed(ro.Status, p, pl.clock.Now())
+	made, err := pl.syncUpgrades(ctx, h, observe.Committed(*h, inv, p, status))
 	if err != nil || made {
 		return false, err
 	}
-	r.remembered(ro).prediction = prediction{}
-	return true, r.writeStatus(ctx, ro, status)
+	pl.memory.of(ro).prediction = prediction{}
+	return true, pl.writer.writeStatus(ctx, ro, status)
 }
 
 // missingInventory says which management clusters have clusters that are not recorded yet.
@@ -95,7 +105,7 @@ func missingInventory(inv observe.Inventory) string {
 
 // syncUpgrades creates and deletes ClusterUpgrades until they match the plan, in pieces. It reports whether anything is
 // left to do: the plan is committed only when a later reconcile finds that they match.
-func (r *Reconciler) syncUpgrades(ctx context.Context, h *observe.Hub, wanted observe.Hub) (bool, error) {
+func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, wanted observe.Hub) (bool, error) {
 	want := map[string]*fleetv1.ClusterUpgrade{}
 	for _, cu := range wanted.Upgrades {
 		if cu.Spec.Rollout.UID == h.Rollout.UID {
@@ -116,22 +126,22 @@ func (r *Reconciler) syncUpgrades(ctx context.Context, h *observe.Hub, wanted ob
 		}
 		delete(want, cu.Name) // a stale one is created again after its deletion
 	}
-	if err := objects.Delete(ctx, r.Hub, piece(stale)...); err != nil || len(want) == 0 {
+	if err := objects.Delete(ctx, pl.hub, piece(stale)...); err != nil || len(want) == 0 {
 		return left, err
 	}
-	m := r.remembered(h.Rollout)
+	m := pl.memory.of(h.Rollout)
 	m.toCreate = slices.SortedFunc(maps.Values(want), func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Compare(a.Spec.Position, b.Spec.Position)
 	})
-	if now := r.Clock.Now(); m.prediction.result == nil || now.Sub(m.prediction.at) >= predictionInterval {
+	if now := pl.clock.Now(); m.prediction.result == nil || now.Sub(m.prediction.at) >= predictionInterval {
 		m.prediction = predict(observe.Fleet(wanted), "", now)
 	}
-	return true, r.createPiece(ctx, m)
+	return true, pl.createPiece(ctx, m)
 }
 
 // createPiece creates the next ClusterUpgrades with their predictions, once these are known. Those that cannot be created are
 // tried again when the plan is compared next.
-func (r *Reconciler) createPiece(ctx context.Context, m *memory) error {
+func (pl planner) createPiece(ctx context.Context, m *memory) error {
 	if !m.prediction.ready() {
 		return nil
 	}
@@ -144,7 +154,7 @@ func (r *Reconciler) createPiece(ctx context.Context, m *memory) error {
 			cu.Spec.Predicted = &p
 		}
 	}
-	return objects.Create(ctx, r.Hub, next...)
+	return objects.Create(ctx, pl.hub, next...)
 }
 
 // sameSpec reports whether a ClusterUpgrade matches the plan. The prediction is not part of the plan.

@@ -74,12 +74,11 @@ func (p *prediction) ready() bool {
 
 // updatePredictions predicts again when something important has changed: the phase, the wave, the settings or a
 // freeze. It writes the predictions that changed, and returns when to run again; 0 means that no run is needed.
-func (r *Reconciler) updatePredictions(
-	ctx context.Context, h observe.Hub, f policy.Fleet, now time.Time,
+func (w writer) updatePredictions(
+	ctx context.Context, h observe.Hub, f policy.Fleet, last *prediction, now time.Time,
 ) (time.Duration, error) {
 	ro := h.Rollout
 	inputs := fmt.Sprint(ro.Status.Phase, ro.Status.Wave, ro.Status.Settings, f.Freezes, len(f.Clusters), f.Paused)
-	last := &r.remembered(ro).prediction
 	switch age := now.Sub(last.at); {
 	case ro.Status.Plan == nil:
 		return 0, nil
@@ -97,7 +96,7 @@ func (r *Reconciler) updatePredictions(
 	if !last.ready() {
 		return nextTurn, nil
 	}
-	left, err := r.writePredictions(ctx, h, last.result)
+	left, err := w.writePredictions(ctx, h, last.result)
 	if err != nil {
 		return 0, err
 	}
@@ -132,7 +131,7 @@ func needsPrediction(h observe.Hub, cu *fleetv1.ClusterUpgrade) bool {
 }
 
 // writePredictions writes the predictions that changed. It returns left when there are more than it may write at once.
-func (r *Reconciler) writePredictions(
+func (w writer) writePredictions(
 	ctx context.Context, h observe.Hub, all map[string]fleetv1.Prediction,
 ) (left bool, err error) {
 	wrote := 0
@@ -151,7 +150,7 @@ func (r *Reconciler) writePredictions(
 			return true, nil
 		}
 		wrote++
-		if err := r.writePrediction(ctx, cu, next); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+		if err := w.writePrediction(ctx, cu, next); client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 			return false, err
 		}
 	}
@@ -169,13 +168,13 @@ func keepStart(cu *fleetv1.ClusterUpgrade, p fleetv1.Prediction) *fleetv1.Predic
 
 // writePrediction writes a prediction. For a cluster that was not asked to start it also records the new generation,
 // so that this write is not mistaken for a start.
-func (r *Reconciler) writePrediction(ctx context.Context, cu *fleetv1.ClusterUpgrade, p *fleetv1.Prediction) error {
+func (w writer) writePrediction(ctx context.Context, cu *fleetv1.ClusterUpgrade, p *fleetv1.Prediction) error {
 	next := cu.DeepCopy()
 	next.Spec.Predicted = p
 	if observe.NeverAsked(cu) {
 		keepSlotFree(next)
 	}
-	return r.patchUpgrade(ctx, cu, next)
+	return w.patchUpgrade(ctx, cu, next)
 }
 
 // keepSlotFree records that the next change of a waiting upgrade's spec is only information. Otherwise the upgrade would count as in

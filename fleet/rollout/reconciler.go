@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -25,7 +26,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -71,7 +71,7 @@ type Reconciler struct {
 
 	fresh    freshness
 	compiled observe.Calendars
-	memory   map[types.NamespacedName]*memory
+	memory   memories
 	// decided has the keys of the Rollouts for which Decided is true.
 	decided sync.Map
 	// applied has, by Rollout, the controls for which the cache has all stops.
@@ -81,13 +81,22 @@ type Reconciler struct {
 	authorsUnknown bool
 }
 
+func (r *Reconciler) inputs() inputs       { return inputs{r.Hub, r.HubNamespace} }
+func (r *Reconciler) writer() writer       { return writer{r.Hub, &r.fresh, r.RateLimit} }
+func (r *Reconciler) planner() planner     { return planner{r.Hub, r.writer(), r.Clock, &r.memory} }
+func (r *Reconciler) finalizer() finalizer { return finalizer{r.Hub, r.Live, &r.memory} }
+
+func (r *Reconciler) actionRunner() actionRunner {
+	return actionRunner{r.Hub, r.Live, r.writer(), r.Clock, r.UnverifiedAction, r.decide}
+}
+
 // Reconcile plans a Rollout that has no plan; for any other it decides which clusters may start. What people ask of it
 // comes first. The status of a Rollout that has ended is never written again.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ro, err := r.read(ctx, req.NamespacedName)
 	if apierrors.IsNotFound(err) {
 		r.forget(req.NamespacedName)
-		return r.again(reconcile.Result{}, cmp.Or(r.answerWithoutRollout(ctx, req.NamespacedName), r.deleteUpgradesOf(ctx, req.NamespacedName)))
+		return r.again(reconcile.Result{}, cmp.Or(r.actionRunner().answerWithoutRollout(ctx, req.NamespacedName), r.finalizer().deleteUpgradesOf(ctx, req.NamespacedName)))
 	}
 	if err != nil {
 		return reconcile.Result{}, err
@@ -104,7 +113,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	ro = h.Rollout
 	if len(h.Actions) > 0 {
-		return r.again(reconcile.Result{}, r.act(ctx, h, h.Actions[0])) // the event of the write triggers the next reconcile
+		return r.again(reconcile.Result{}, r.actionRunner().act(ctx, h, h.Actions[0])) // the event of the write triggers the next reconcile
 	}
 	if ro.Status.EndedAt != nil {
 		return r.afterEnd(ctx, h)
@@ -115,18 +124,18 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if isPlanning(ro) && h.Policy != nil && !h.Superseded {
 		return r.again(r.planAndReport(ctx, h, inv))
 	}
-	r.remembered(ro).toCreate = nil
+	r.memory.of(ro).toCreate = nil
 	return r.again(r.decide(ctx, h))
 }
 
 // planAndReport works on the plan, and says what it waits for unless it is committed then.
 func (r *Reconciler) planAndReport(ctx context.Context, h observe.Hub, inv observe.Inventory) (reconcile.Result, error) {
-	committed, err := r.plan(ctx, &h, inv)
+	committed, err := r.planner().plan(ctx, &h, inv)
 	if err != nil || committed {
 		return reconcile.Result{}, err // the event of the write triggers the next reconcile
 	}
 	result, err := r.decide(ctx, h)
-	if err == nil && len(r.remembered(h.Rollout).toCreate) > 0 {
+	if err == nil && len(r.memory.of(h.Rollout).toCreate) > 0 {
 		err = errMore
 	}
 	return result, err
@@ -150,9 +159,9 @@ func (r *Reconciler) again(result reconcile.Result, err error) (reconcile.Result
 func (r *Reconciler) afterEnd(ctx context.Context, h observe.Hub) (reconcile.Result, error) {
 	if h.Rollout.DeletionTimestamp.IsZero() {
 		r.forget(client.ObjectKeyFromObject(h.Rollout))
-		return r.removeFinalizer(ctx, h.Rollout)
+		return r.finalizer().removeFinalizer(ctx, h.Rollout)
 	}
-	return r.release(ctx, h.Rollout, h, r.Clock.Now())
+	return r.finalizer().release(ctx, h.Rollout, h, r.Clock.Now())
 }
 
 // read reads a Rollout. One without a plan is read live: if its plan is already committed, planning again would delete
@@ -175,15 +184,20 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if len(d.Intents) > 0 {
 		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
 	}
-	if err := r.writeStops(ctx, h, stops, len(others) == 0); err != nil {
+	if key := client.ObjectKeyFromObject(ro); len(stops) == 0 {
+		if r.applied.Store(key, controlsOf(h)); len(others) == 0 {
+			r.decided.Store(key, nil)
+		}
+	}
+	if err := r.writer().writeStops(ctx, h, stops); err != nil {
 		return reconcile.Result{}, err
 	}
 	status := r.status(h, f, d, now)
 	next := policy.Earlier(policy.Earlier(d.Recheck, r.confirmHealth(ctx, ro, d, now)), report.AnnounceWave(&status, f, d, now))
-	if err := r.markUnchecked(ctx, h, d, &status); err != nil {
+	if err := r.writer().markUnchecked(ctx, h, d, &status); err != nil {
 		return reconcile.Result{}, err
 	}
-	if err := r.record(ctx, h, status); err != nil {
+	if err := r.finalizer().record(ctx, h, status); err != nil {
 		return reconcile.Result{}, err
 	}
 	if report.Closes(ro.Status, status) {
@@ -191,7 +205,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 			return reconcile.Result{}, err
 		}
 	}
-	if err := cmp.Or(r.writeSpecs(ctx, piece(others)), r.requestChecks(ctx, h, d)); err != nil {
+	if err := cmp.Or(r.writer().writeSpecs(ctx, piece(others)), r.writer().requestChecks(ctx, h, d)); err != nil {
 		return reconcile.Result{}, err
 	}
 	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetails(&ro.Status, &status) {
@@ -201,9 +215,9 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 		return reconcile.Result{}, err
 	}
 	if !ro.DeletionTimestamp.IsZero() {
-		return r.release(ctx, ro, h, now)
+		return r.finalizer().release(ctx, ro, h, now)
 	}
-	again, err := r.updatePredictions(ctx, h, f, now)
+	again, err := r.writer().updatePredictions(ctx, h, f, &r.memory.of(ro).prediction, now)
 	return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.RequeueAt(next, now), again)}, err
 }
 
@@ -277,31 +291,6 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 	return stops, others
 }
 
-// desiredSpec is a ClusterUpgrade with the spec that it should have.
-type desiredSpec struct {
-	cu   *fleetv1.ClusterUpgrade
-	spec fleetv1.ClusterUpgradeSpec
-}
-
-// writeSpecs writes the spec of each cluster, even if writing another one fails (case C075). A conflict is returned
-// only when there is no other error. After any other error it is unknown whether the write succeeded, so the next
-// decision uses a live list (law 4).
-func (r *Reconciler) writeSpecs(ctx context.Context, wants []desiredSpec) error {
-	var errs []error
-	var stale error
-	for _, w := range wants {
-		err := r.writeSpec(ctx, w.cu, w.spec)
-		switch {
-		case apierrors.IsConflict(err):
-			stale = err
-		case err != nil:
-			errs = append(errs, err)
-			defer r.fresh.invalidate(w.cu.Namespace)
-		}
-	}
-	return cmp.Or(objects.Join(errs...), stale)
-}
-
 // deadlineFor returns the role, and the MachinePool if any, for which notAfter is computed: those that start next.
 func deadlineFor(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) (role fleetv1.OwnerRole, pool string) {
 	if spec.NotAfter == nil {
@@ -315,42 +304,38 @@ func deadlineFor(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.Cluster
 	return spec.NotAfterFor, spec.NotAfterPool
 }
 
-// writeSpec writes the spec of a ClusterUpgrade if it has changed.
-func (r *Reconciler) writeSpec(ctx context.Context, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) error {
-	if equality.Semantic.DeepEqual(spec, cu.Spec) {
-		return nil // nothing has changed
+// controlsOf identifies the versions of the objects with which users stop a rollout.
+func controlsOf(h observe.Hub) string {
+	all := []string{fmt.Sprint(h.Rollout.UID, h.Rollout.DeletionTimestamp.IsZero(), h.Rollout.Status.Phase == fleetv1.RolloutCancelled)}
+	add := func(o client.Object) { all = append(all, fmt.Sprint(o.GetUID(), o.GetGeneration())) }
+	if h.Policy != nil {
+		add(h.Policy)
 	}
-	next := cu.DeepCopy()
-	next.Spec = spec
-	if cu.Spec.Intent == fleetv1.IntentWait && spec.Intent != fleetv1.IntentWait {
-		// One empty entry turns field tracking off, which makes each of the many writes that follow cheaper for the API server.
-		next.ManagedFields = []metav1.ManagedFieldsEntry{{}}
+	if h.Catalog != nil {
+		all = append(all, fmt.Sprint(h.Catalog.UID, h.Catalog.ResourceVersion)) // a withdrawal is in its status
 	}
-	if spec.Intent == fleetv1.IntentWait && cu.Spec.Intent == fleetv1.IntentWait && spec.Retries == cu.Spec.Retries && !observe.InFlight(cu) {
-		keepSlotFree(next)
+	for _, o := range h.Freezes {
+		add(o)
 	}
-	return r.patchUpgrade(ctx, cu, next)
+	for _, o := range h.Calendars {
+		add(o)
+	}
+	for _, o := range h.Actions {
+		add(o)
+	}
+	slices.Sort(all)
+	return strings.Join(all, ",")
 }
 
-// patchUpgrade writes what differs between cu and next, and remembers the write, so that the next decision sees it.
-func (r *Reconciler) patchUpgrade(ctx context.Context, cu, next *fleetv1.ClusterUpgrade) error {
-	if err := r.Hub.Patch(ctx, next, client.MergeFromWithOptions(cu, client.MergeFromWithOptimisticLock{})); err != nil {
-		return fmt.Errorf("writing ClusterUpgrade %s: %w", cu.Name, err)
+// Current reports whether the intents of a Rollout's clusters reflect its policy, Freezes, calendars and actions as the cache has them.
+// Any goroutine may call it.
+func (r *Reconciler) Current(ctx context.Context, rollout types.NamespacedName) bool {
+	applied, found := r.applied.Load(rollout)
+	h := observe.Hub{Rollout: &fleetv1.Rollout{}}
+	if !found || r.Hub.Get(ctx, rollout, h.Rollout) != nil || r.inputs().readPolicies(ctx, &h) != nil || r.inputs().readHours(ctx, &h) != nil {
+		return false
 	}
-	r.fresh.note(next.Namespace, next.UID, next.ResourceVersion)
-	return nil
-}
-
-// writeStatus writes the status if it has changed, and remembers the write, so that the next decision sees it.
-func (r *Reconciler) writeStatus(ctx context.Context, ro *fleetv1.Rollout, s fleetv1.RolloutStatus) error {
-	wrote, err := objects.WriteStatus(ctx, r.Hub, ro, &ro.Status, s)
-	if client.IgnoreNotFound(err) != nil {
-		r.fresh.invalidate(ro.Namespace)
-		return err
-	}
-	if wrote {
-		r.fresh.note(ro.Namespace, ro.UID, ro.ResourceVersion)
-		r.RateLimit.Wrote(ro.UID)
-	}
-	return nil
+	var err error
+	h.Actions, err = openActions(ctx, r.Hub, rollout)
+	return err == nil && applied == controlsOf(h)
 }

@@ -21,18 +21,18 @@ import (
 
 // record creates the record of a Rollout that ends with this status. It must exist before the status is written: a
 // Rollout that has ended is not looked at again.
-func (r *Reconciler) record(ctx context.Context, h observe.Hub, s fleetv1.RolloutStatus) error {
+func (f finalizer) record(ctx context.Context, h observe.Hub, s fleetv1.RolloutStatus) error {
 	if s.EndedAt == nil || h.Rollout.Status.EndedAt != nil {
 		return nil
 	}
-	m, parts := r.remembered(h.Rollout), record.Parts(h, s)
+	m, parts := f.memory.of(h.Rollout), record.Parts(h, s)
 	if m.toRecord == nil {
 		m.toRecord = parts[1:]
 	}
 	if len(m.toRecord) > recordsPerTurn {
-		return cmp.Or(r.recordPiece(ctx, m), errMore)
+		return cmp.Or(f.recordPiece(ctx, m), errMore)
 	}
-	if err := record.Write(ctx, unlessTerminating{r.Hub}, slices.Concat(parts[:1], m.toRecord)); err != nil {
+	if err := record.Write(ctx, unlessTerminating{f.hub}, slices.Concat(parts[:1], m.toRecord)); err != nil {
 		m.toRecord = nil
 		return err
 	}
@@ -41,8 +41,8 @@ func (r *Reconciler) record(ctx context.Context, h observe.Hub, s fleetv1.Rollou
 }
 
 // recordPiece creates the next parts of a record that lacks more than those of one turn.
-func (r *Reconciler) recordPiece(ctx context.Context, m *memory) error {
-	err := objects.Create(ctx, unlessTerminating{r.Hub}, m.toRecord[:recordsPerTurn]...)
+func (f finalizer) recordPiece(ctx context.Context, m *memory) error {
+	err := objects.Create(ctx, unlessTerminating{f.hub}, m.toRecord[:recordsPerTurn]...)
 	if m.toRecord = m.toRecord[recordsPerTurn:]; err != nil {
 		m.toRecord = nil // it is begun again
 	}

@@ -17,14 +17,14 @@ import (
 )
 
 // createRestarted creates the Rollout for a Restart. Its name follows from its number, so that a second attempt creates no second one.
-func (r *Reconciler) createRestarted(
+func (r actionRunner) createRestarted(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64, a *fleetv1.RolloutAction,
 ) (message string, err error) {
 	ro := newRollout(p, target, number)
 	ro.Spec.Action = a.Name
-	if err = r.Hub.Create(ctx, ro); apierrors.IsAlreadyExists(err) {
+	if err = r.hub.Create(ctx, ro); apierrors.IsAlreadyExists(err) {
 		existing := &fleetv1.Rollout{}
-		if err = r.Live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {
+		if err = r.live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {
 			return "", &restartedError{existing}
 		}
 	}
@@ -51,7 +51,7 @@ func restarted(ro *fleetv1.Rollout) string {
 
 // actWithoutRollout returns the result of an action about a Rollout that does not exist. Only Restart is possible. It names the deleted
 // Rollout, or the policy if that has never had one.
-func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAction) (fleetv1.ActionResult, string, error) {
+func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAction) (fleetv1.ActionResult, string, error) {
 	missing := fmt.Sprintf("there is no Rollout %s in namespace %s", a.Spec.Rollout, a.Namespace)
 	if a.Spec.Verb != fleetv1.VerbRestart {
 		return fleetv1.ActionRefused, missing, nil
@@ -59,14 +59,14 @@ func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAc
 	if why, err := r.unauthorized(ctx, a); why != "" || err != nil {
 		return fleetv1.ActionRefused, why, err
 	}
-	rollouts, err := objects.List[fleetv1.Rollout](ctx, r.Live, client.InNamespace(a.Namespace))
+	rollouts, err := objects.List[fleetv1.Rollout](ctx, r.live, client.InNamespace(a.Namespace))
 	if err != nil {
 		return "", "", err
 	}
 	if i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
 		return fleetv1.ActionDone, restarted(rollouts[i]), nil // by an earlier attempt
 	}
-	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.Live, client.InNamespace(a.Namespace))
+	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.live, client.InNamespace(a.Namespace))
 	if err != nil {
 		return "", "", err
 	}
@@ -85,7 +85,7 @@ func (r *Reconciler) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutAc
 }
 
 // restartStep restarts a step without a Rollout, unless it has got one since the status of its policy was written.
-func (r *Reconciler) restartStep(
+func (r actionRunner) restartStep(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
 ) (fleetv1.ActionResult, string, error) {
 	for _, ro := range rollouts {

@@ -39,25 +39,25 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 
 // Setup adds the controller of rollouts to the hub's manager. It has one worker, because rollouts share limits.
 func (r *Reconciler) Setup(mgr ctrl.Manager) error {
-	open := handler.EnqueueRequestsFromMapFunc(r.openRollouts)
+	open := handler.EnqueueRequestsFromMapFunc(r.inputs().openRollouts)
 	edited := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	return objects.NewController(mgr, "rollout", "rollout", 1).
 		For(&fleetv1.Rollout{}).
 		Watches(&fleetv1.RolloutPolicy{}, open).
 		WatchesRawSource(member.Changes(mgr.GetCache(), func(ctx context.Context, mc *fleetv1.ManagementCluster) []reconcile.Request {
-			return r.openRollouts(ctx, mc)
+			return r.inputs().openRollouts(ctx, mc)
 		})).
 		Watches(&fleetv1.MaintenanceCalendar{}, open, edited).
 		Watches(&fleetv1.VersionCatalog{}, open).
 		Watches(&fleetv1.Check{}, open, edited).
 		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(rolloutOfRun), runs.Changed())).
-		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.rolloutsOfFreeze), edited).
-		Watches(&fleetv1.Approval{}, handler.EnqueueRequestsFromMapFunc(r.rolloutOfApproval)).
+		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfFreeze), edited).
+		Watches(&fleetv1.Approval{}, handler.EnqueueRequestsFromMapFunc(rolloutOfApproval)).
 		Watches(&fleetv1.RolloutAction{}, handler.EnqueueRequestsFromMapFunc(rolloutOfAction)).
-		Watches(&fleetv1.WorkloadCluster{}, handler.EnqueueRequestsFromMapFunc(r.unplannedRollouts)).
+		Watches(&fleetv1.WorkloadCluster{}, handler.EnqueueRequestsFromMapFunc(r.inputs().unplannedRollouts)).
 		Watches(&fleetv1.WorkloadCluster{}, open,
 			builder.WithPredicates(relevantChange())).
-		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(r.rolloutsOfUpgrade)).
+		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfUpgrade)).
 		Complete(watchdog.Track("rollout", r))
 }
 
@@ -91,8 +91,8 @@ func (r *PolicyReconciler) policiesOfCalendar(ctx context.Context, o client.Obje
 }
 
 // openRollouts returns requests for the rollouts of a namespace that have not ended.
-func (r *Reconciler) openRollouts(ctx context.Context, o client.Object) []reconcile.Request {
-	return objects.Requests(ctx, r.Hub, o.GetNamespace(), isOpen)
+func (in inputs) openRollouts(ctx context.Context, o client.Object) []reconcile.Request {
+	return objects.Requests(ctx, in.hub, o.GetNamespace(), isOpen)
 }
 
 // isOpen reports whether a rollout has not ended.
@@ -109,15 +109,15 @@ func rolloutOfAction(_ context.Context, o client.Object) []reconcile.Request {
 
 // rolloutsOfFreeze returns requests for the rollouts that a Freeze may stop: in the hub's own namespace it applies to
 // every namespace.
-func (r *Reconciler) rolloutsOfFreeze(ctx context.Context, o client.Object) []reconcile.Request {
-	if o.GetNamespace() != r.HubNamespace {
-		return r.openRollouts(ctx, o)
+func (in inputs) rolloutsOfFreeze(ctx context.Context, o client.Object) []reconcile.Request {
+	if o.GetNamespace() != in.hubNamespace {
+		return in.openRollouts(ctx, o)
 	}
-	return objects.Requests(ctx, r.Hub, "", isOpen)
+	return objects.Requests(ctx, in.hub, "", isOpen)
 }
 
 // rolloutOfApproval returns a request for the rollout that an Approval names.
-func (r *Reconciler) rolloutOfApproval(_ context.Context, o client.Object) []reconcile.Request {
+func rolloutOfApproval(_ context.Context, o client.Object) []reconcile.Request {
 	a, ok := o.(*fleetv1.Approval)
 	if !ok || a.Spec.Rollout == "" {
 		return nil
@@ -135,13 +135,13 @@ func relevantChange() predicate.Predicate {
 }
 
 // unplannedRollouts returns requests for the rollouts without a plan, which depends on the inventory.
-func (r *Reconciler) unplannedRollouts(ctx context.Context, o client.Object) []reconcile.Request {
-	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil })
+func (in inputs) unplannedRollouts(ctx context.Context, o client.Object) []reconcile.Request {
+	return objects.Requests(ctx, in.hub, o.GetNamespace(), func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil })
 }
 
 // rolloutsOfUpgrade returns requests for the rollout of a ClusterUpgrade, and for all that have not ended: they may
 // use a slot that it frees.
-func (r *Reconciler) rolloutsOfUpgrade(ctx context.Context, o client.Object) []reconcile.Request {
+func (in inputs) rolloutsOfUpgrade(ctx context.Context, o client.Object) []reconcile.Request {
 	cu, ok := o.(*fleetv1.ClusterUpgrade)
 	if !ok {
 		return nil
@@ -150,7 +150,7 @@ func (r *Reconciler) rolloutsOfUpgrade(ctx context.Context, o client.Object) []r
 	if cu.Status.Phase == "" && observe.NeverAsked(cu) {
 		return []reconcile.Request{own} // it is only planned
 	}
-	return append(r.openRollouts(ctx, o), own)
+	return append(in.openRollouts(ctx, o), own)
 }
 
 func request(namespace, name string) reconcile.Request {

@@ -129,14 +129,6 @@ func (r *PolicyReconciler) startStep(ctx context.Context, s observe.Series, now 
 	return objects.Create(ctx, r.Hub, ro)
 }
 
-// readCatalog reads the VersionCatalog that the policy of a Rollout follows.
-func (r *Reconciler) readCatalog(ctx context.Context, h *observe.Hub) (err error) {
-	if h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
-		h.Catalog, err = optional[fleetv1.VersionCatalog](ctx, r.Hub, h.Policy.Namespace, h.Policy.Spec.Target.Follow.Catalog)
-	}
-	return err
-}
-
 // followers returns requests for the policies that follow a catalog or another policy.
 func (r *PolicyReconciler) followers(ctx context.Context, o client.Object) []reconcile.Request {
 	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(p *fleetv1.RolloutPolicy) bool {

@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
 // One worker decides about all rollouts, so it works on a large one in turns.
@@ -45,15 +44,18 @@ type memory struct {
 	prediction prediction
 }
 
-func (r *Reconciler) remembered(ro *fleetv1.Rollout) *memory {
+// memories has the memory of each Rollout.
+type memories map[types.NamespacedName]*memory
+
+func (all *memories) of(ro *fleetv1.Rollout) *memory {
 	key := client.ObjectKeyFromObject(ro)
-	if r.memory == nil {
-		r.memory = map[types.NamespacedName]*memory{}
+	if *all == nil {
+		*all = memories{}
 	}
-	if m := r.memory[key]; m == nil || m.uid != ro.UID {
-		r.memory[key] = &memory{uid: ro.UID}
+	if m := (*all)[key]; m == nil || m.uid != ro.UID {
+		(*all)[key] = &memory{uid: ro.UID}
 	}
-	return r.memory[key]
+	return (*all)[key]
 }
 
 func (r *Reconciler) forget(rollout types.NamespacedName) {
@@ -71,15 +73,15 @@ func (r *Reconciler) Decided(rollout types.NamespacedName) bool {
 
 // goOn writes the next piece that an earlier turn has left, without reading the fleet, and returns errMore. nil: the turn is an ordinary one.
 func (r *Reconciler) goOn(ctx context.Context, ro *fleetv1.Rollout) error {
-	m, now := r.remembered(ro), r.Clock.Now()
+	m, now := r.memory.of(ro), r.Clock.Now()
 	switch {
 	case now.Sub(m.looked) >= lookInterval:
 	case len(m.toRecord) > recordsPerTurn:
-		return cmp.Or(r.recordPiece(ctx, m), errMore)
+		return cmp.Or(r.finalizer().recordPiece(ctx, m), errMore)
 	case len(m.toDelete) > 0:
-		return cmp.Or(r.deletePiece(ctx, m), errMore)
+		return cmp.Or(r.finalizer().deletePiece(ctx, m), errMore)
 	case len(m.toCreate) > 0 && isPlanning(ro):
-		return cmp.Or(r.createPiece(ctx, m), errMore)
+		return cmp.Or(r.planner().createPiece(ctx, m), errMore)
 	}
 	m.looked = now
 	return nil
@@ -87,10 +89,4 @@ func (r *Reconciler) goOn(ctx context.Context, ro *fleetv1.Rollout) error {
 
 func isPlanning(ro *fleetv1.Rollout) bool {
 	return ro.Status.Plan == nil && ro.Status.EndedAt == nil && ro.Status.Phase != fleetv1.RolloutCancelled && ro.DeletionTimestamp.IsZero()
-}
-
-func (r *Reconciler) deletePiece(ctx context.Context, m *memory) error {
-	next := piece(m.toDelete)
-	m.toDelete = m.toDelete[len(next):]
-	return objects.Delete(ctx, r.Hub, next...)
 }

@@ -23,7 +23,7 @@ import (
 
 // markUnchecked keeps fleetv1.UncheckedAnnotation current, which outlives the Rollout and its policy. A rollout ends only after all these
 // writes, so a crash repeats them.
-func (r *Reconciler) markUnchecked(ctx context.Context, h observe.Hub, d policy.Decision, s *fleetv1.RolloutStatus) error {
+func (w writer) markUnchecked(ctx context.Context, h observe.Hub, d policy.Decision, s *fleetv1.RolloutStatus) error {
 	if len(s.Checks) == 0 {
 		return nil
 	}
@@ -33,7 +33,7 @@ func (r *Reconciler) markUnchecked(ctx context.Context, h observe.Hub, d policy.
 		if metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.UncheckedAnnotation, change.baseline); change.passed {
 			delete(next.Annotations, fleetv1.UncheckedAnnotation)
 		}
-		if err := r.Hub.Patch(ctx, next, client.MergeFrom(change.cluster)); client.IgnoreNotFound(err) != nil {
+		if err := w.hub.Patch(ctx, next, client.MergeFrom(change.cluster)); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("annotating WorkloadCluster %s: %w", next.Name, err)
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"context"
 	"slices"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -18,12 +20,12 @@ import (
 // markAbandoned marks a hosted control plane or a MachinePool as stalled if it has not reached the version of an earlier upgrade. Some
 // providers report a refused version exactly like an upgrade in progress. The earlier upgrade must have ended: even if it is
 // cancelled, it waits for the provider until its deadline.
-func (r *Reconciler) markAbandoned(ctx context.Context, s *snapshot) error {
+func (s *snapshot) markAbandoned(ctx context.Context, hub client.Reader) error {
 	for i, o := range s.Observation.Owners {
 		if !movesToOtherVersion(o) {
 			continue
 		}
-		upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, s.Object.Namespace)
+		upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, hub, s.Object.Namespace)
 		if err != nil {
 			return err
 		}

@@ -244,7 +244,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	if err != nil {
 		return nil, err
 	}
-	if err := r.markAbandoned(ctx, s); err != nil {
+	if err := s.markAbandoned(ctx, r.Hub); err != nil {
 		return nil, err
 	}
 	err = r.readChecks(ctx, s, ro, r.Clock.Now())
