@@ -93,6 +93,9 @@ func refuse(format string, args ...any) Outcome {
 
 // ended refuses what needs a rollout that has not ended.
 func (a *action) ended() Outcome {
+	if a.is.phase == PhaseSuperseded || a.Superseded || a.Blocked != "" {
+		return refuse("the rollout has ended (%s), and its target is superseded or blocked", a.is.phase)
+	}
 	return refuse("the rollout has ended (%s); a restart creates a new one with the same target", a.is.phase)
 }
 
@@ -178,10 +181,12 @@ func (a *action) skip() Outcome {
 		switch {
 		case c.final() && c.Phase != Failed:
 			return "has ended: it is " + string(c.Phase)
-		case a.canary(c) && !a.canaryLeft():
+		case !a.canary(c) || a.canaryLeft():
+			return ""
+		case c.retriable():
 			return "is the last canary that could still succeed: retry it, or cancel the rollout"
 		}
-		return ""
+		return "is the last canary that could still succeed: wait for it, or cancel the rollout"
 	})
 	if refused != nil {
 		return *refused
@@ -212,12 +217,15 @@ func (a *action) resume() Outcome {
 	}
 	switch w := a.wave(); {
 	case w == nil || w.succeeded > 0:
-	case nothingProven(a.snapshot) != nil && w.failed > 0:
-		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths(func(c *Cluster) bool { return c.Phase == Failed }))
-	case w.Canary && w.failed == 0 && w.gone > 0:
+	case w.Canary && w.paths((*Cluster).retriable) != "":
+		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).retriable))
+	case w.Canary && w.failed+w.gone > 0:
 		return refuse("no canary has succeeded: cancel the rollout, and choose another canary than %s", w.paths((*Cluster).lost))
-	case w.Canary && w.failed > 0:
-		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).lost))
+	case w.failed == 0 || nothingProven(a.snapshot) == nil:
+	case w.paths((*Cluster).retriable) == "":
+		return refuse("the failed clusters of wave %s are being skipped: wait for that, or cancel the rollout", w.Name)
+	default:
+		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths((*Cluster).retriable))
 	}
 	return Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 }
@@ -232,6 +240,9 @@ func (a *action) cancel() Outcome {
 func (a *action) promote() Outcome {
 	switch {
 	case a.is.phase == PhaseHalted:
+		if resume := a.resume(); resume.Refused {
+			return refuse("the rollout is halted, and %s", resume.Message)
+		}
 		return refuse("the rollout is halted: resume it first")
 	case a.is.phase.final():
 		return a.ended()
@@ -255,10 +266,7 @@ func (a *action) promote() Outcome {
 }
 
 func (a *action) restart() Outcome {
-	switch {
-	case a.is.phase == PhaseHalted:
-		return refuse("the rollout is halted and has not ended: retry, resume or cancel it")
-	case !a.is.phase.final():
+	if !a.is.phase.final() {
 		return refuse("the rollout has not ended: it is %s; cancel it first", a.is.phase)
 	}
 	return Outcome{Message: "a new rollout of the same target is planned"}
@@ -267,7 +275,7 @@ func (a *action) restart() Outcome {
 func (a *action) upgradeNow() Outcome {
 	switch {
 	case a.is.phase == PhasePlanning:
-		return refuse("the rollout is being planned: retry when its plan is committed")
+		return refuse("the rollout is being planned: repeat the action when its plan is committed")
 	case a.is.phase == PhaseHalted, a.is.phase.final():
 		return refuse("the rollout is %s: upgrade the clusters with a separate policy (docs/on-call.md)", a.is.phase)
 	}
@@ -293,6 +301,8 @@ func (c *Cluster) phase() ClusterPhase {
 	}
 	return c.Phase
 }
+
+func (c *Cluster) retriable() bool { return c.Phase == Failed && !c.Skip }
 
 // lost: it has ended, and its upgrade was not a success.
 func (c *Cluster) lost() bool {
