@@ -97,9 +97,19 @@ func TestLaw6FailureBudget(t *testing.T) {
 			}),
 			decided{"Halted", "FailureBudgetExceeded", "w1", "", "FailureBudgetExceeded"},
 		},
-		"a wave that proves nothing halts though the budget allows it": {
+		"after a canary, the only cluster of a wave may fail within the budget": {
 			[]int{1, 1, 1},
-			with(sets(done, "Withdraw Failed settled"), failures(1)),
+			with(sets(done, "Withdraw Failed settled", done), failures(1)),
+			decided{"CompletedWithFailures", "FailuresWithinBudget", "", "", ""},
+		},
+		"but not after canaries that were already at the target": {
+			[]int{0, 1, 1},
+			with(sets("Withdraw Failed settled"), failures(1), func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9"} }),
+			decided{"Halted", "NothingProven", "w1", "", "NothingProven"},
+		},
+		"a first wave that proves nothing halts though the budget allows it": {
+			[]int{0, 1, 1},
+			with(sets("Withdraw Failed settled"), failures(1)),
 			decided{"Halted", "NothingProven", "w1", "", "NothingProven"},
 		},
 		"also when its clusters are gone": {

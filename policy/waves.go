@@ -153,12 +153,16 @@ func (s *snapshot) complete() bool {
 
 // passed reports whether a wave is complete although this rollout has upgraded none of its clusters. If some were deferred or upgraded
 // by other means, or all are past the target, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
-// success. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
+// success, and so do failures within maxFailures. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
 func (s *snapshot) passed(w *wave) bool {
-	if w.failed > 0 || !w.ended(s.hours) {
-		return false
+	upgraded := slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.proven > 0 })
+	if ended := w.ended(s.hours); !ended || w.failed > 0 {
+		return ended && upgraded && w.failed <= w.MaxFailures
 	}
-	earlier := len(s.Proven) > 0 || slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.proven > 0 })
+	return s.passedWithoutFailures(w, upgraded || len(s.Proven) > 0)
+}
+
+func (s *snapshot) passedWithoutFailures(w *wave, earlier bool) bool {
 	if w.deferred+w.succeeded == 0 {
 		if w.overtaken == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
 			return true
