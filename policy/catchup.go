@@ -34,7 +34,7 @@ func (s *snapshot) leaveBehind() {
 // caughtUp: no cluster is left in catch-up, or its time is over and nothing is in flight.
 func (s *snapshot) caughtUp() bool {
 	w := &s.waves[s.catchUp]
-	if s.soaking() != nil {
+	if s.soaking() != nil || s.incomplete != nil {
 		return false
 	}
 	return w.settled == w.clusters && w.deferred == 0 || s.catchUpOver(s.moment) != nil && s.slots.taken == 0

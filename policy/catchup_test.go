@@ -266,3 +266,10 @@ func TestLaw17TheEndOfAWaitThatAClusterReportsIsShown(t *testing.T) {
 		})
 	}
 }
+
+func TestARolloutDoesNotSucceedWhileUpgradesOfClosedWavesAreMissing(t *testing.T) {
+	f := build(fleet(1, 1), catchUp, func(f *policy.Fleet) { f.Clusters, f.Waves[0].ClosedAt, f.Waves[1].ClosedAt = nil, noon, noon })
+	if d := policy.Decide(f, noon); d.Ended || d.Waiting == nil || d.Waiting.Reason != policy.ReasonPlanIncomplete {
+		t.Errorf("%s: %s; waiting for %+v", d, d.Message, d.Waiting)
+	}
+}

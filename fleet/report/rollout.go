@@ -50,6 +50,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	}
 	if s.Plan != nil {
 		s.Total = s.Plan.Total
+		keepResults(&s, ro.Status.Waves, s.Total-int32(len(f.Clusters)))
 	}
 	s.Progress = fmt.Sprintf("%d/%d", s.Done, s.Total)
 	s.Waiting, s.Until = waiting(d.Waiting, s.Waiting, at)

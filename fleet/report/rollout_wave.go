@@ -52,6 +52,17 @@ func reportWave(s *fleetv1.RolloutStatus, w policy.Wave, state policy.WaveState,
 	}
 }
 
+// keepResults keeps counting the results of ClusterUpgrades that were deleted.
+func keepResults(s *fleetv1.RolloutStatus, before []fleetv1.WaveStatus, deleted int32) {
+	for i := 0; i < len(before) && deleted > 0; i++ {
+		w := &s.Waves[i]
+		succeeded, failed := max(0, before[i].Succeeded-w.Succeeded), max(0, before[i].Failed-w.Failed)
+		failed = max(0, min(failed, deleted-succeeded)) // the others were retried or skipped
+		w.Succeeded, w.Failed = w.Succeeded+succeeded, w.Failed+failed
+		s.Done, s.Failed, deleted = s.Done+succeeded, s.Failed+failed, deleted-succeeded-failed
+	}
+}
+
 // AnnounceWave notes in the status of a wave that it begins soon, so that people are told once. It returns when to look again;
 // zero: after the next event. What begins within a minute is not worth a message.
 func AnnounceWave(s *fleetv1.RolloutStatus, f policy.Fleet, d policy.Decision, now time.Time) (again time.Time) {

@@ -142,3 +142,34 @@ func TestAnEndedRolloutHasNoFinalizerAndItsUpgradesAreDeletedWithIt(t *testing.T
 		t.Errorf("%d ClusterUpgrades are left; records (-before +after):\n%s", len(h.upgrades()), diff)
 	}
 }
+
+func TestARecordCountsClustersWhoseUpgradesWereDeleted(t *testing.T) {
+	for deleted := 1; deleted <= 3; deleted++ {
+		h, name := started(t)
+		for range 2 {
+			for _, cu := range h.upgrades() {
+				if cu.Spec.Intent == fleetv1.IntentRun {
+					h.succeed(cu.Name)
+				}
+			}
+			h.settle(name)
+		}
+		for _, cu := range h.upgrades()[:deleted] {
+			cu.Finalizers = nil
+			if err := h.live.Update(t.Context(), &cu); err != nil {
+				t.Fatal(err)
+			}
+			h.delete(&cu)
+		}
+		h.settle(name)
+		ro := &fleetv1.Rollout{}
+		h.get(name, ro)
+		h.delete(ro)
+		h.get(name, ro)
+		h.clock.SetTime(ro.DeletionTimestamp.Add(time.Minute))
+		h.settle(name)
+		if got := h.records()[0].Spec; got.Done != 2 || got.Waves[len(got.Waves)-1].Succeeded != 2 {
+			t.Errorf("after %d deletions %d have succeeded, want 2; waves: %+v", deleted, got.Done, got.Waves)
+		}
+	}
+}
