@@ -41,7 +41,12 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s -n %s", wave.Name, p.Program,
 			ro.Spec.Policy.Name, p.Namespace)
 	}
-	if err := cmp.Or(p.showWave(ctx, ro, wave), p.checkDigest(ro.Status.Digest)); err != nil {
+	approvals, err := objects.List[fleetv1.Approval](ctx, p.Hub, client.InNamespace(p.Namespace))
+	if err != nil {
+		return err
+	}
+	approvals = slices.DeleteFunc(approvals, func(a *fleetv1.Approval) bool { return a.Spec.Rollout != ro.Name || a.Spec.Wave != wave.Name })
+	if err := cmp.Or(p.showWave(ctx, ro, wave, approvals), p.checkDigest(ro.Status.Digest)); err != nil {
 		return err
 	}
 	by, err := p.name(ctx)
@@ -63,7 +68,7 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 	_, err = p.submit(ctx, request{
 		kind: "Approval", object: o, list: &fleetv1.ApprovalList{}, role: editor,
 		exact:  []string{does, ro.Name, wave.Name, "--digest=" + ro.Status.Digest},
-		answer: func() (string, error) { return counts(o, wave) },
+		answer: func() (string, error) { return counts(o, wave, approvals) },
 	})
 	return err
 }
@@ -100,7 +105,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 }
 
 // counts is what the hub says about an Approval.
-func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, error) {
+func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fleetv1.Approval) (string, error) {
 	valid := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ValidCondition)
 	switch {
 	case valid == nil:
@@ -118,6 +123,12 @@ func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, error) {
 		given++
 	}
 	text := fmt.Sprintf("Approved by %s: %d of %s.", o.Spec.By, min(given, needed), format.Plural(needed, "approval"))
+	for _, a := range earlier {
+		if a.Spec.Decision == fleetv1.DecisionRejected && a.Spec.By != o.Spec.By && a.Spec.PlanDigest == o.Spec.PlanDigest &&
+			!meta.IsStatusConditionFalse(a.Status.Conditions, fleetv1.ValidCondition) {
+			return fmt.Sprintf("%s No cluster starts until %s, who rejected the wave, approves it or deletes Approval %s.", text, a.Spec.By, a.Name), nil
+		}
+	}
 	if given < needed {
 		return text + " The wave needs more approvals.", nil
 	}
@@ -126,7 +137,7 @@ func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus) (string, error) {
 
 // showWave prints what an approval covers: the clusters of the wave, its settings, and what has changed since an
 // earlier approval.
-func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) error {
+func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus, approvals []*fleetv1.Approval) error {
 	upgrades, err := p.upgrades(ctx, ro)
 	if err != nil {
 		return err
@@ -150,7 +161,12 @@ func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv
 	for _, e := range ro.Status.CheckHistory.Edits {
 		p.say("At %s, check %s %s.", e.Time.UTC().Format("2006-01-02 15:04 MST"), e.Check, e.Message)
 	}
-	return p.showChanges(ctx, ro, wave)
+	for _, a := range approvals {
+		if valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); valid != nil && valid.Reason == fleetv1.DigestChangedReason {
+			p.say("Since %s approved it, %s.", a.Spec.By, valid.Message)
+		}
+	}
+	return nil
 }
 
 // when is the phase of a cluster that has begun, and when another one probably begins.
@@ -202,18 +218,4 @@ func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
 		return text + "; at any time"
 	}
 	return text + "; calendars: " + strings.Join(calendars, ", ")
-}
-
-// showChanges prints what allows more than the plan that somebody approved before, as the hub has found it.
-func (p *Person) showChanges(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) error {
-	approvals, err := objects.List[fleetv1.Approval](ctx, p.Hub, client.InNamespace(p.Namespace))
-	for _, a := range approvals {
-		valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
-		if a.Spec.Rollout != ro.Name || a.Spec.Wave != wave.Name ||
-			valid == nil || valid.Reason != fleetv1.DigestChangedReason {
-			continue
-		}
-		p.say("Since %s approved it, %s.", a.Spec.By, valid.Message)
-	}
-	return err
 }
