@@ -20,7 +20,7 @@ import (
 // workloadInterval is how often a workload cluster is read while an upgrade waits for it. It is not watched.
 const workloadInterval = 30 * time.Second
 
-const noWorkloadAccess = "the hub may not read the workload cluster: register its management cluster with --workload-access Read"
+const noWorkloadAccess = "the hub may not read the workload cluster: register its management cluster with --workload-access Read --namespaces <all namespaces with clusters>"
 
 // addEvidence applies the evidence of the management cluster, and what is stored of the workload cluster.
 func (s *snapshot) addEvidence() {

@@ -214,7 +214,7 @@ func TestTheResultNamesItsEvidence(t *testing.T) {
 	}{
 		"kubelets": {virtual.Kubeadm, "", kubelets},
 		"only the provider": {
-			virtual.AKS, "", kubelets + provider + onlyProvider + "the hub may not read the workload cluster: register its management cluster with --workload-access Read",
+			virtual.AKS, "", kubelets + provider + onlyProvider + "the hub may not read the workload cluster: register its management cluster with --workload-access Read --namespaces <all namespaces with clusters>",
 		},
 		"an unreachable cluster": {
 			virtual.AKS, virtual.WorkloadsUnreachable, kubelets + provider + onlyProvider + "the workload cluster could not be read: the workload cluster is unreachable",

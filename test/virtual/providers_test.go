@@ -120,7 +120,7 @@ func TestAnUpgradeThatCannotWorkIsIneligible(t *testing.T) {
 		},
 		"a MachinePool without versions": {
 			virtual.Kubeadm, "", func(f *fixture) { f.SetField(mgmt, "MachinePool", "eu-mp", true, "spec", "reportsNoVersions") }, to(newVersion),
-			`Unsupported.*MachinePool eu-mp .*register the management cluster with --workload-access Read`,
+			`Unsupported.*MachinePool eu-mp .*register the management cluster with --workload-access Read --namespaces`,
 		},
 		"a build that kubelets do not report": {virtual.Kubeadm, "", nil, to("v1.33.4+vendor.2"), `Unsupported.*only the build of MachinePool eu-mp`},
 		"a MachinePool in place":              {virtual.Canonical, "", nil, inPlace(), `Unsupported.*MachinePool cannot be upgraded in place`},

@@ -74,7 +74,7 @@ func (r *Reconciler) inCluster(ctx context.Context, s subject, in fleetv1.CheckL
 		return err
 	}
 	if !mc.Spec.WorkloadAccess.Allows(needs) {
-		return fmt.Errorf("management cluster %s does not allow it; register it again with --workload-access %s", mc.Name, needs)
+		return fmt.Errorf("management cluster %s does not allow it; register it again with --workload-access %s --namespaces <all namespaces with clusters>", mc.Name, needs)
 	}
 	name := member.Name(mc.Namespace, mc.Name)
 	m, connected := r.Members.Member(name)

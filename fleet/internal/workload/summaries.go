@@ -92,7 +92,7 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 	g.Health = w.poolHealth(g, pool.StatusReplicas)
 	if g.NeedsNodes() && (g.Health.Good() || pool.Running && w.Cluster.Connected != capi.False) {
 		g.Summary.Unverifiable = fmt.Sprintf("MachinePool %s has no Machines and reports no kubelet versions, so only its Nodes can verify "+
-			"an upgrade: to read them, register the management cluster with --workload-access Read", pool.Name)
+			"an upgrade: to read them, register the management cluster with --workload-access Read --namespaces <all namespaces with clusters>", pool.Name)
 	}
 	w.Owners = append(w.Owners, g)
 }
