@@ -12,12 +12,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -43,6 +43,8 @@ type Recorder struct {
 	// A message first waits for the Secret of its namespace, then for each of its chats.
 	namespaces *queues[string]
 	chats      *queues[chat]
+
+	retrying, lastDrop *prometheus.GaugeVec
 }
 
 type message struct {
@@ -57,6 +59,8 @@ type Dial func(ctx context.Context, network, address string) (net.Conn, error)
 func New(recorder events.EventRecorder, secrets client.Reader, dial Dial) *Recorder {
 	r := &Recorder{
 		EventRecorder: recorder, secrets: secrets, clock: clock.RealClock{},
+		retrying: gauge("windlass_notifications_retrying", "Notifications that have failed and are being retried. Later ones wait behind them."),
+		lastDrop: gauge("windlass_notification_last_drop_timestamp_seconds", "When a notification was last dropped."),
 		http: &http.Client{
 			Timeout:       timeout,
 			Transport:     &http.Transport{DialContext: dial, Proxy: http.ProxyFromEnvironment, DisableCompression: true},
@@ -65,6 +69,15 @@ func New(recorder events.EventRecorder, secrets client.Reader, dial Dial) *Recor
 	}
 	r.namespaces, r.chats = newQueues(r.distribute), newQueues(r.deliver)
 	return r
+}
+
+func gauge(name, help string) *prometheus.GaugeVec {
+	return prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name, Help: help}, []string{"namespace"})
+}
+
+// Metrics returns the metrics of failed deliveries.
+func (r *Recorder) Metrics() []prometheus.Collector {
+	return []prometheus.Collector{r.retrying, r.lastDrop}
 }
 
 // Eventf records an event. It never waits.
@@ -80,7 +93,9 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	default:
 		return
 	}
-	r.namespaces.add(in, message{r.clock.Now(), fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)})
+	if !r.namespaces.add(in, message{r.clock.Now(), fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}) {
+		r.drop(in, "the queue is full")
+	}
 }
 
 func truncate(note string) string {
@@ -100,15 +115,24 @@ func (r *Recorder) Start(ctx context.Context) error {
 
 // distribute adds a message to the queue of each chat of its namespace.
 func (r *Recorder) distribute(ctx context.Context, namespace string, m message) {
-	secret := &corev1.Secret{}
-	if err := r.secrets.Get(ctx, client.ObjectKey{Namespace: namespace, Name: SecretName}, secret); client.IgnoreNotFound(err) != nil {
-		log.FromContext(ctx).Error(err, "reading the webhook URLs", "namespace", namespace)
-	}
-	for _, key := range []format{generic, slack, teams} {
-		for address := range strings.FieldsSeq(string(secret.Data[string(key)])) {
-			if !r.chats.add(chat{namespace, address, key.of(address)}, m) {
-				log.FromContext(ctx).Info("a notification was dropped because the queue is full", "namespace", namespace)
+	r.retry(ctx, namespace, m, func(backoff time.Duration) (time.Duration, error) {
+		chats, err := r.chatsOf(ctx, namespace)
+		for _, to := range chats {
+			if !r.chats.add(to, m) {
+				r.drop(namespace, "the queue is full")
 			}
 		}
+		return backoff, err
+	})
+}
+
+func (r *Recorder) chatsOf(ctx context.Context, namespace string) (all []chat, err error) {
+	secret := &corev1.Secret{}
+	err = r.secrets.Get(ctx, client.ObjectKey{Namespace: namespace, Name: SecretName}, secret)
+	for _, key := range []format{generic, slack, teams} {
+		for address := range strings.FieldsSeq(string(secret.Data[string(key)])) {
+			all = append(all, chat{namespace, address, key.of(address)})
+		}
 	}
+	return all, client.IgnoreNotFound(err)
 }

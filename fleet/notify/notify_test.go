@@ -6,10 +6,12 @@ package notify
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -17,10 +19,13 @@ import (
 	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/prometheus/client_golang/prometheus/testutil"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
@@ -37,6 +42,7 @@ type instantClock struct {
 
 func (c instantClock) After(d time.Duration) <-chan time.Time {
 	c.waits <- d
+	c.Step(d)
 	return time.After(0)
 }
 
@@ -53,7 +59,7 @@ func start(t *testing.T, handle func(w http.ResponseWriter, req *http.Request, b
 		Data:       map[string][]byte{"urls": []byte(chat.URL + strings.Join(paths, "\n"+chat.URL))},
 	}
 	r, c := New(events.NewFakeRecorder(100), fakeapi.Hub(t, secret).Build(), new(net.Dialer).DialContext), instantClock{
-		clocktesting.NewFakeClock(noon), make(chan time.Duration, 100),
+		clocktesting.NewFakeClock(noon), make(chan time.Duration, 200),
 	}
 	r.clock, r.http.Transport.(*http.Transport).TLSClientConfig = c, chat.Client().Transport.(*http.Transport).TLSClientConfig
 	ctx, stop := context.WithCancel(t.Context())
@@ -98,13 +104,14 @@ func TestAChatGetsItsMessagesInOrderWhileAnotherNeverAnswers(t *testing.T) {
 
 func TestTemporaryErrorsAreRetried(t *testing.T) {
 	const s = time.Second
+	day := append([]time.Duration{2 * s, 4 * s, 8 * s, 16 * s, 32 * s, 64 * s, 128 * s, 256 * s, 512 * s}, slices.Repeat([]time.Duration{maxRetry}, 95)...)
 	for name, c := range map[string]struct {
 		status, times int
 		retryAfter    string
 		want          []time.Duration
 	}{
 		"a server error":       {http.StatusBadGateway, 2, "", []time.Duration{2 * s, 4 * s}},
-		"one that lasts":       {http.StatusInternalServerError, maxAttempts, "", []time.Duration{2 * s, 4 * s, 8 * s, 16 * s, 32 * s}},
+		"one that lasts":       {http.StatusInternalServerError, len(day) + 1, "", day},
 		"a rate limit":         {http.StatusTooManyRequests, 1, "90", []time.Duration{90 * s}},
 		"one with a date":      {http.StatusTooManyRequests, 1, noon.Add(time.Minute).Format(http.TimeFormat), []time.Duration{60 * s}},
 		"one for years":        {http.StatusTooManyRequests, 1, "99999999999999", []time.Duration{maxRetry}},
@@ -130,6 +137,9 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 			}
 			if diff := cmp.Diff(c.want, waits); diff != "" || requests.Load() != int64(len(c.want)+1) {
 				t.Errorf("%d requests; waits (-want +got):\n%s", requests.Load(), diff)
+			}
+			if dropped := testutil.CollectAndCount(r.lastDrop) > 0; dropped != (c.times > len(c.want)) || testutil.ToFloat64(r.retrying) != 0 {
+				t.Errorf("dropped: %t, still retrying: %v", dropped, testutil.ToFloat64(r.retrying))
 			}
 		})
 	}
@@ -170,6 +180,9 @@ func TestAFullQueueDropsMessagesButNoEvents(t *testing.T) {
 	if queued := len(r.namespaces.waiting["fleet"]); queued != maxWaiting || len(recorded.Events) != 2*maxWaiting {
 		t.Errorf("%d messages and %d events", queued, len(recorded.Events))
 	}
+	if testutil.CollectAndCount(r.lastDrop) != 1 {
+		t.Error("no metric reports the drop")
+	}
 }
 
 func TestTheNoteOfAnEventIsLimitedInBytes(t *testing.T) {
@@ -202,5 +215,44 @@ func TestAnAddressIsNeverLogged(t *testing.T) {
 				t.Error(err)
 			}
 		})
+	}
+}
+
+func TestAFailingChatIsReportedUntilItsURLIsRemoved(t *testing.T) {
+	const address = "https://chat.invalid/s3cr3t"
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: SecretName}, Data: map[string][]byte{"urls": []byte(address)}}
+	hub, recorded := fakeapi.Hub(t, secret).Build(), events.NewFakeRecorder(10)
+	var r *Recorder
+	var retrying []float64
+	r = New(recorded, hub, func(ctx context.Context, _, _ string) (net.Conn, error) {
+		if retrying = append(retrying, testutil.ToFloat64(r.retrying.WithLabelValues("fleet"))); len(retrying) == 3 {
+			return nil, errors.Join(io.EOF, hub.Delete(ctx, secret))
+		}
+		return nil, io.EOF
+	})
+	r.clock = instantClock{clocktesting.NewFakeClock(noon), make(chan time.Duration, 200)}
+	r.deliver(t.Context(), chat{"fleet", address, generic}, message{noon, "text"})
+	if diff := cmp.Diff([]float64{0, 1, 1}, retrying); diff != "" {
+		t.Errorf("the metric at each attempt (-want +got):\n%s", diff)
+	}
+	if len(recorded.Events) != 1 || !strings.HasPrefix(<-recorded.Events, "Warning NotificationFailed ") {
+		t.Error("want one event NotificationFailed")
+	}
+}
+
+func TestAnUnreadableSecretIsReadAgain(t *testing.T) {
+	reads := 0
+	r := New(events.NewFakeRecorder(1), fakeapi.Hub(t).WithInterceptorFuncs(interceptor.Funcs{
+		Get: func(_ context.Context, _ client.WithWatch, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+			if reads++; reads < 3 {
+				return io.EOF
+			}
+			o.(*corev1.Secret).Data = map[string][]byte{"urls": []byte("https://chat.invalid/1")}
+			return nil
+		},
+	}).Build(), nil)
+	r.clock = instantClock{clocktesting.NewFakeClock(noon), make(chan time.Duration, 200)}
+	if r.distribute(t.Context(), "fleet", message{noon, "text"}); len(r.chats.waiting) != 1 {
+		t.Errorf("the message is lost after %d reads", reads)
 	}
 }

@@ -10,16 +10,19 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
 const (
-	maxAttempts = 6
-	// firstRetry doubles after each attempt, unless the chat names a time. maxRetry limits that time.
+	// maxAge is how long after its event a message is retried.
+	maxAge = 24 * time.Hour
+	// firstRetry doubles after each attempt, unless the chat names a time. maxRetry limits both.
 	firstRetry, maxRetry = 2 * time.Second, 15 * time.Minute
 )
 
@@ -29,23 +32,46 @@ type chat struct {
 	format             format
 }
 
-// deliver posts a message, and retries while the error may be temporary.
+// deliver posts a message, unless the chat was removed while it waited.
 func (r *Recorder) deliver(ctx context.Context, to chat, m message) {
-	for attempt := 1; ; attempt++ {
-		retry, err := r.post(ctx, to.address, to.format.body(m), firstRetry<<(attempt-1))
-		if err == nil {
-			return
+	r.retry(ctx, to.namespace, m, func(backoff time.Duration) (time.Duration, error) {
+		if r.clock.Since(m.at) >= firstRetry {
+			if chats, err := r.chatsOf(ctx, to.namespace); err == nil && !slices.Contains(chats, to) {
+				return 0, errors.New("its URL was removed from Secret " + SecretName)
+			}
 		}
-		if retry == 0 || attempt == maxAttempts {
-			log.FromContext(ctx).Info("a notification was not delivered", "namespace", to.namespace, "attempts", attempt, "error", err.Error())
-			return
-		}
+		return r.post(ctx, to.address, to.format.body(m), backoff)
+	})
+}
+
+// retry repeats an attempt, which has the results of post, until it succeeds, its error is permanent or the message is too old.
+func (r *Recorder) retry(ctx context.Context, namespace string, m message, attempt func(backoff time.Duration) (time.Duration, error)) {
+	wait, err := attempt(firstRetry)
+	if err == nil {
+		return
+	}
+	log.FromContext(ctx).Info("sending a notification failed", "namespace", namespace, "error", err.Error())
+	// The error is left out, because it could tell a tenant about the hub's network.
+	r.EventRecorder.Eventf(&corev1.ObjectReference{APIVersion: "v1", Kind: "Secret", Namespace: namespace, Name: SecretName}, nil,
+		corev1.EventTypeWarning, "NotificationFailed", "Notifying", "sending a notification failed: check the webhook URLs; the hub's log has the cause")
+	r.retrying.WithLabelValues(namespace).Inc()
+	defer r.retrying.WithLabelValues(namespace).Dec()
+	for err != nil && wait > 0 && r.clock.Since(m.at) < maxAge {
 		select {
 		case <-ctx.Done():
 			return
-		case <-r.clock.After(retry):
+		case <-r.clock.After(wait):
 		}
+		wait, err = attempt(min(2*wait, maxRetry))
 	}
+	if err != nil {
+		r.drop(namespace, err.Error())
+	}
+}
+
+func (r *Recorder) drop(namespace, cause string) {
+	log.Log.Info("a notification was dropped", "namespace", namespace, "error", cause)
+	r.lastDrop.WithLabelValues(namespace).Set(float64(r.clock.Now().Unix()))
 }
 
 var errAddress = errors.New("Secret " + SecretName + " must hold https URLs, one per line, for example https://chat.example.com/hooks/1") //nolint:staticcheck // a kind
