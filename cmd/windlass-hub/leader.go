@@ -7,11 +7,13 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/watchdog"
+	"github.com/windlass-dev/windlass/fleet/metrics"
 )
 
 // leaderClient returns the constructor of the client with which all controllers write to the hub. It asks mayWrite before
@@ -58,4 +60,24 @@ func (l liveLock) Update(ctx context.Context, r resourcelock.LeaderElectionRecor
 		return err
 	}
 	return l.Interface.Update(ctx, r)
+}
+
+// leaderMetrics serves metrics only while the Lease is current. The manager's Elected channel stays closed after it is lost.
+type leaderMetrics struct {
+	leaseCurrent func() error
+	collectors   []prometheus.Collector
+}
+
+// Describe describes nothing, which makes this an unchecked collector.
+func (leaderMetrics) Describe(chan<- *prometheus.Desc) {}
+
+// Collect collects all metrics, or those of a standby replica.
+func (m leaderMetrics) Collect(to chan<- prometheus.Metric) {
+	if m.leaseCurrent() != nil {
+		(&metrics.Collector{}).Collect(to)
+		return
+	}
+	for _, c := range m.collectors {
+		c.Collect(to)
+	}
 }

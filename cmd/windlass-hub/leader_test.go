@@ -10,11 +10,16 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/lease"
+	"github.com/windlass-dev/windlass/fleet/metrics"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func TestAHubThatMayNotLeadOnlyReads(t *testing.T) {
@@ -58,5 +63,26 @@ func TestAHubThatMayNotLeadOnlyReads(t *testing.T) {
 	}
 	if diff := cmp.Diff([]string{"GET"}, methods); diff != "" {
 		t.Errorf("requests (-want +got):\n%s", diff)
+	}
+}
+
+func TestAFormerLeaderServesTheMetricsOfAStandbyReplica(t *testing.T) {
+	elected := make(chan struct{})
+	close(elected)
+	var lost error
+	registry := prometheus.NewRegistry()
+	registry.MustRegister(leaderMetrics{func() error { return lost }, []prometheus.Collector{
+		&metrics.Collector{Hub: fakeapi.Hub(t).Build(), Elected: elected}, prometheus.NewGauge(prometheus.GaugeOpts{Name: "other"}),
+	}})
+	for _, want := range []map[string]float64{{"windlass_leader": 1, "other": 0}, {"windlass_leader": 0}} {
+		families, err := registry.Gather()
+		got := map[string]float64{}
+		for _, f := range families {
+			got[f.GetName()] = f.GetMetric()[0].GetGauge().GetValue()
+		}
+		if diff := cmp.Diff(want, got); diff != "" || err != nil {
+			t.Errorf("error %v; metrics (-want +got):\n%s", err, diff)
+		}
+		lost = lease.ErrNotRenewed
 	}
 }

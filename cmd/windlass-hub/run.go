@@ -92,7 +92,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
-	if err := controllers(ctx, mgr, members, mayWrite, o); err != nil {
+	if err := controllers(ctx, mgr, members, lock, mayWrite, o); err != nil {
 		return err
 	}
 	err = errors.Join(
@@ -106,7 +106,7 @@ func run(ctx context.Context, o options) error {
 }
 
 // controllers is everything that runs in the hub.
-func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, mayWrite func() error, o options) error {
+func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *lease.Lock, mayWrite func() error, o options) error {
 	local, now := mgr.GetLocalManager(), clock.RealClock{}
 	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
 	authors := &approval.Authors{Hub: hub, Live: live}
@@ -121,7 +121,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		Events: messages, Health: members,
 	}
 	return objects.Join(
-		crmetrics.Registry.Register(&metrics.Collector{Hub: hub, Elected: mgr.Elected()}),
+		crmetrics.Registry.Register(leaderMetrics{lock.MayWrite, append(messages.Metrics(), &metrics.Collector{Hub: hub, Elected: mgr.Elected()})}),
 		local.Add(messages),
 		(&member.Reconciler{
 			Hub: hub, Live: live, Provider: members, Outbound: o.outbound, Clock: now, ProbeInterval: o.probeInterval,
