@@ -110,7 +110,7 @@ func targetMoved(s *snapshot) *state {
 		return nil
 	}
 	// Canaries without Machines report no architecture. The version of a replacement is exact without them.
-	compare := len(s.proven) > 0 || !s.Method.Traits().CreatesMachines
+	compare := len(s.proven) > 0 || !s.Method.Traits().WritesVersion
 	first := map[string]*Cluster{} // canary that has succeeded, by architecture
 	var architectures []string
 	for i := range s.Clusters {

@@ -48,16 +48,12 @@ func Durations(before []fleetv1.RoleDuration, upgrades []*fleetv1.ClusterUpgrade
 	return next
 }
 
-// byMethod tells upgrades in place from those in which Cluster API replaced the machines.
-func byMethod(upgrades []*fleetv1.ClusterUpgrade) (inPlace, replaced []*fleetv1.ClusterUpgrade) {
-	for _, cu := range upgrades {
-		if !observe.Traits(cu).CreatesMachines {
-			inPlace = append(inPlace, cu)
-		} else {
-			replaced = append(replaced, cu)
-		}
+// addDurations adds the machines of each upgrade to the durations of its method.
+func addDurations(s *fleetv1.WorkloadClusterStatus, upgrades []*fleetv1.ClusterUpgrade) {
+	for _, field := range [...]*[]fleetv1.RoleDuration{&s.Durations, &s.Replacements} {
+		otherMethod := func(cu *fleetv1.ClusterUpgrade) bool { return observe.MeasuredDurations(s, cu) != field }
+		*field = Durations(*field, slices.DeleteFunc(slices.Clone(upgrades), otherMethod))
 	}
-	return inPlace, replaced
 }
 
 // measurementsSince returns the machines of a role that ended after a time, sorted by their end. Machines that took

@@ -145,8 +145,8 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 		return false, ratelimit.Interval, nil
 	}
 	status.TimeZone = TimeZone(mc, w.Cluster)
-	inPlace, replaced := byMethod(upgrades)
-	status.Durations, status.Replacements = Durations(wc.Status.Durations, inPlace), Durations(wc.Status.Replacements, replaced)
+	status.Durations, status.Replacements = wc.Status.Durations, wc.Status.Replacements
+	addDurations(&status, upgrades)
 	return r.writeStatus(ctx, wc, status)
 }
 

@@ -114,24 +114,6 @@ func drains(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent || mc.Status.Engine != nil && mc.Status.Engine.Drain
 }
 
-// Target converts the target of a Rollout for package plan.
-func Target(t fleetv1.Target) plan.Target {
-	replaced := cmp.Or(t.ClusterAPI, &fleetv1.ClusterAPITarget{})
-	return plan.Target{
-		Replaces: Method(t.ClusterAPI).Traits().CreatesMachines, ClusterClass: replaced.ClusterClass,
-		ControlPlaneTemplate: replaced.Templates.ControlPlane, WorkerTemplate: replaced.Templates.Workers,
-		MergePools: replaced.Templates.MergePools,
-
-		Text:         Text(t),
-		Version:      t.Version,
-		Architecture: t.Architecture,
-		MinorUpgrade: t.MinorUpgrade == fleetv1.MinorUpgradeAllow,
-		OnMovedHalt:  t.OnMoved != fleetv1.OnMovedContinue,
-
-		RefreshedAfter: fleetv1.Instant(t.RefreshedAfter),
-	}
-}
-
 // Text is the target as it is written into annotations.
 func Text(t fleetv1.Target) string { return t.Text() }
 
@@ -197,7 +179,7 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 	c := plan.Candidate{
 		ID: wc.Name, Member: wc.Spec.ManagementCluster, Unsupported: wc.Status.Unsupported, ClusterClass: wc.Status.ClusterClass,
 	}
-	if t.Traits().UsesEngine {
+	if t.Traits().InstallsSnap {
 		c.Unsupported = cmp.Or(c.Unsupported, wc.Status.NotInPlace)
 	}
 	if wc.Status.ObservedTime == nil || wc.Status.ControlPlane == nil {
@@ -206,7 +188,7 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 	cp := wc.Status.ControlPlane
 	c.ControlPlaneReplicas = int(cp.Replicas)
 	c.ControlPlaneVersions = versionsOf(*cp, t)
-	if !t.Traits().CreatesMachines { // a new machine is of the architecture that its template says
+	if t.Traits().KeepsArchitecture {
 		c.Architectures = architecturesOf(wc)
 	}
 	for _, pool := range wc.Status.Pools {
@@ -245,7 +227,7 @@ func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
 		return err != nil
 	}
 	known := slices.DeleteFunc(names(o.ByKubelet), unreadable)
-	if len(known) < len(o.ByKubelet) && (t.Traits().CreatesMachines || len(known) == 0) && !unreadable(o.Version) {
+	if len(known) < len(o.ByKubelet) && (t.Traits().WritesVersion || len(known) == 0) && !unreadable(o.Version) {
 		return distinct(append(known, o.Version))
 	}
 	return known
@@ -283,7 +265,7 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 // hasRelease reports whether every machine of an owner was last upgraded to the target. Where Cluster API replaces machines the
 // owner's version says that, once all its machines have it.
 func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
-	if t.Traits().CreatesMachines {
+	if t.Traits().WritesVersion {
 		ahead := o.Hosted && all(o.ByKubelet, func(runs string) bool { return version.Newer(runs, t.Version) }) // by a release channel
 		return (version.SpecFits(o.Version, t.Version) || ahead) && o.Outdated == 0
 	}

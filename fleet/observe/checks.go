@@ -96,7 +96,7 @@ func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.Cluste
 
 // NoDrain reports whether an upgrade drains no node.
 func NoDrain(cu *fleetv1.ClusterUpgrade) bool {
-	return Traits(cu).UsesEngine && cu.Spec.Upgrade.Drain == nil
+	return !Traits(cu).AlwaysDrains && cu.Spec.Upgrade.Drain == nil
 }
 
 // at returns the runs of a cluster at one point.

@@ -29,7 +29,7 @@ type replacement struct {
 
 // ReplacementRefusal returns why a target must not be written to a cluster; no reason if it may.
 func ReplacementRefusal(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Waiting {
-	if s.ControlPlane == nil || !t.Traits().CreatesMachines {
+	if s.ControlPlane == nil || !t.Traits().WritesVersion {
 		return policy.Waiting{}
 	}
 	r := replacement{s, capi.ProviderOf(s.ControlPlane.Kind), t}
@@ -80,7 +80,7 @@ func PinnedMessage(object, field string) string {
 
 // restartsInPlace returns the refusal of a cluster whose control plane would lose its quorum, because its provider does not surge.
 func restartsInPlace(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Waiting {
-	if cp := s.ControlPlane; cp != nil && cp.RestartsInPlace && t.Traits().CreatesMachines && NewTemplate(s, *cp, t) == "" {
+	if cp := s.ControlPlane; cp != nil && cp.RestartsInPlace && t.Traits().Surges && NewTemplate(s, *cp, t) == "" {
 		return refusal(policy.ReasonSingleControlPlane, "%s/%s has updateStrategy InPlace and fewer than 3 machines, so it would be unavailable "+
 			"during the upgrade: set upgrade.singleControlPlane: Allow", cp.Kind, cp.Name)
 	}
@@ -173,7 +173,7 @@ func NewTemplate(s *fleetv1.WorkloadClusterStatus, o fleetv1.OwnerStatus, t plan
 
 // ignoreChosenPatches keeps a newer patch from counting as a downgrade where the provider, and not the target, has chosen it.
 func ignoreChosenPatches(c *plan.Candidate, kind string, t plan.Target) {
-	if !t.Traits().CreatesMachines || !capi.ProviderOf(kind).ChoosesPatch {
+	if !t.Traits().WritesVersion || !capi.ProviderOf(kind).ChoosesPatch {
 		return
 	}
 	for _, versions := range [...][]string{c.ControlPlaneVersions, c.WorkerVersions} {

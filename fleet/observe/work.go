@@ -154,7 +154,7 @@ func (e workEstimator) machinesLeft(
 	releases := count(seen.ByRelease, func(name string) bool { return name == o.Target })
 	kubelets := count(seen.ByKubelet, func(name string) bool { return e.fits(name, o.Version) })
 	switch {
-	case !Traits(cu).CreatesMachines:
+	case Traits(cu).InstallsSnap:
 	case version.Fits(seen.Version, o.Version) && !version.SpecFits(seen.Version, o.Version):
 		return seen.Replicas // only the build differs, which kubelets do not show
 	default:
@@ -214,10 +214,8 @@ func (e workEstimator) estimate(
 	case role == fleetv1.RoleControlPlane && wc.Status.ControlPlane != nil && wc.Status.ControlPlane.Hosted:
 		// Measured machines say nothing about it.
 		return cmp.Or(cu.Spec.Upgrade.Machine.Expected, &metav1.Duration{Duration: cu.Spec.Upgrade.TimeoutOfHosted()}).Duration
-	case Traits(cu).CreatesMachines:
-		measured = wc.Status.Replacements
 	default:
-		measured = wc.Status.Durations
+		measured = *MeasuredDurations(&wc.Status, cu)
 	}
 	for _, d := range measured {
 		if d.Role == role && d.Samples >= minClusterSamples && d.P90.Duration > 0 {

@@ -104,7 +104,7 @@ func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.Roll
 
 // mayInstall returns why a target may not be carried out by this hub, whoever asks for it.
 func (r *PolicyReconciler) mayInstall(t fleetv1.Target) error {
-	if !observe.Method(t.ClusterAPI).Traits().UsesEngine {
+	if !observe.Method(t.ClusterAPI).Traits().InstallsSnap {
 		return nil
 	}
 	if _, err := r.SnapFolders.ParseTarget(observe.Text(t)); err != nil {

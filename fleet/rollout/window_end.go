@@ -14,7 +14,7 @@ import (
 
 // windowEnds returns a function for the field windowEnd of an upgrade. Only a method that continues without the hub needs it.
 func windowEnds(f policy.Fleet, now time.Time) func(*fleetv1.ClusterUpgrade) *metav1.Time {
-	if f.Method.Traits().UsesEngine {
+	if f.Method.Traits().NeedsPermission {
 		return func(*fleetv1.ClusterUpgrade) *metav1.Time { return nil }
 	}
 	ends := policy.WindowEnds(f, now)

@@ -38,7 +38,7 @@ func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementClust
 		return false
 	}
 	for _, cu := range list {
-		if !hubobserve.InFlight(cu) || !hubobserve.Traits(cu).UsesEngine {
+		if !hubobserve.InFlight(cu) || !hubobserve.Traits(cu).NeedsPermission {
 			continue
 		}
 		if ended, _ := r.rolloutEnded(ctx, cu); ended {

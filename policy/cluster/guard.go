@@ -41,17 +41,8 @@ func (s snapshot) overtaken() (Step, bool) {
 	return Step{}, false
 }
 
-// awaitsWrite reports whether a node group cannot reach the target without a further write, or the engine is still to refresh a machine.
-// An upgrade that has started only follows a pool to which another client has given a newer patch.
 func (s snapshot) awaitsWrite(o Owner) bool {
-	switch {
-	case !o.Present, o.done():
-		return false
-	case !s.createsMachines():
-		return o.needsRefresh()
-	}
-	started := slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() })
-	return o.Replacement.Spec == SpecOutdated || !o.granted() && (o.open() || o.needsRefresh()) && (o.Held || !started)
+	return o.Present && !o.done() && s.rules().awaitsWrite(s, o)
 }
 
 // newerThanTarget describes the part of a node group that its target would downgrade; empty if there is none.
@@ -60,7 +51,7 @@ func (s snapshot) newerThanTarget(o Owner) string {
 		return version.LaterMinor(current, o.Version) || !o.AnyPatch && version.Downgrades(current, o.Version)
 	}
 	for _, m := range o.Machines {
-		if newer(m.Kubelet) && !s.mayBeFromTarget(o, m) {
+		if newer(m.Kubelet) && !s.rules().mayBeFromTarget(s, o, m) {
 			return fmt.Sprintf("machine %s runs %s", m.Name, m.Kubelet)
 		}
 	}
@@ -71,18 +62,6 @@ func (s snapshot) newerThanTarget(o Owner) string {
 		return fmt.Sprintf("%s has version %s", o.ID(), spec)
 	}
 	return ""
-}
-
-// mayBeFromTarget reports whether the target itself can have installed the newer patch of a machine. A channel installs its latest
-// release, which may be newer than the version of the plan.
-func (s snapshot) mayBeFromTarget(o Owner, m Machine) bool {
-	if s.createsMachines() || version.LaterMinor(m.Kubelet, o.Version) {
-		return false
-	}
-	asNew := func(peer Machine) bool { return peer.Release == o.Target && version.Fits(peer.Kubelet, m.Kubelet) }
-	refreshed := o.Ours && (m.InFlight || m.Attempts > 0)
-	releasesRemoved := s.begun && !s.NotBefore.IsZero() // for refreshedAfter
-	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.has(asNew) })
 }
 
 // versionSkew is the wait of a cluster whose next node group would skip a minor version, or get too far from the others.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Permission is how far ahead machines may start without the hub. It is renewed at half time.
@@ -195,3 +196,16 @@ func (inPlace) nextMachine(s snapshot) string { return s.turn.nextMachine() }
 func (inPlace) awaitUnstoppable(snapshot, Step) (Step, bool) { return Step{}, false }
 
 func (inPlace) stopped(s snapshot) bool { return !s.StartBefore.After(s.now) }
+
+func (inPlace) awaitsWrite(_ snapshot, o Owner) bool { return o.needsRefresh() }
+
+// mayBeFromTarget allows for a channel, whose latest release may be newer than the version of the plan.
+func (inPlace) mayBeFromTarget(s snapshot, o Owner, m Machine) bool {
+	if version.LaterMinor(m.Kubelet, o.Version) {
+		return false
+	}
+	asNew := func(peer Machine) bool { return peer.Release == o.Target && version.Fits(peer.Kubelet, m.Kubelet) }
+	refreshed := o.Ours && (m.InFlight || m.Attempts > 0)
+	releasesRemoved := s.begun && !s.NotBefore.IsZero() // for refreshedAfter
+	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.has(asNew) })
+}

@@ -18,6 +18,10 @@ type methodRules interface {
 	unable(s snapshot) policy.Waiting
 	// health is the health that the start of a node group requires.
 	health(s snapshot) Verdict
+	// awaitsWrite reports whether an unfinished node group cannot reach the target without a further write or refresh.
+	awaitsWrite(s snapshot, o Owner) bool
+	// mayBeFromTarget reports whether the target itself can have installed the newer patch of a machine.
+	mayBeFromTarget(s snapshot, o Owner, m Machine) bool
 
 	// start returns the step for a node group that is next and was not started.
 	start(s snapshot, o Owner) Step
@@ -53,6 +57,3 @@ func (o *Observation) rules() methodRules {
 	}
 	return inPlace{}
 }
-
-// createsMachines is that trait of the observation's method.
-func (o *Observation) createsMachines() bool { return o.Replaced || o.Method.Traits().CreatesMachines }

@@ -292,3 +292,11 @@ func (replacement) stopped(s snapshot) bool {
 		return (o.Ours || !o.GrantedAt.IsZero()) && o.hasTarget() && !o.Held && !o.Replacement.Idle
 	})
 }
+
+// awaitsWrite lets an upgrade that has started follow a pool to which another client has given a newer patch.
+func (replacement) awaitsWrite(s snapshot, o Owner) bool {
+	started := slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() })
+	return o.Replacement.Spec == SpecOutdated || !o.granted() && (o.open() || o.needsRefresh()) && (o.Held || !started)
+}
+
+func (replacement) mayBeFromTarget(snapshot, Owner, Machine) bool { return false }

@@ -18,12 +18,19 @@ const (
 
 // Traits are the properties of a method that other packages depend on.
 type Traits struct {
-	// UsesEngine means that the engine upgrades the machines, within a permission that the hub renews. Otherwise the upgrade continues
-	// until the hub stops it, even while the hub is down.
-	UsesEngine bool
-	// CreatesMachines means that upgraded machines are new ones. The version in a node group's spec is then that of its machines, and
-	// their architecture is that of its template.
-	CreatesMachines bool
+	// Deprecated: these only tell the methods apart. Use the trait that the code depends on.
+	UsesEngine, CreatesMachines bool
+	// NeedsPermission means that machines start only within a permission that the hub renews. Otherwise the upgrade continues until
+	// the hub stops it, even while the hub is down.
+	NeedsPermission bool
+	// InstallsSnap means that the target is a snap release, which k8sd installs and each Machine records in an annotation.
+	InstallsSnap bool
+	// WritesVersion means that the exact version is written to the spec of each node group, whose machines then follow it.
+	WritesVersion bool
+	// KeepsArchitecture means that an upgraded machine has the same architecture as before, and not that of a template.
+	KeepsArchitecture bool
+	// AlwaysDrains means that nodes are drained even without upgrade.drain.
+	AlwaysDrains bool
 	// Surges means that a machine is added before one is removed, so that a control plane of any size keeps its quorum.
 	Surges bool
 	// AtomicControlPlane means that the upgrade of a control plane cannot be stopped once it has started.
@@ -35,8 +42,8 @@ type Traits struct {
 // Traits returns the traits of a method.
 func (n Name) Traits() Traits {
 	return [...]Traits{
-		InPlace: {UsesEngine: true},
-		Replace: {CreatesMachines: true, Surges: true, AtomicControlPlane: true, SupportsClusterClass: true},
+		InPlace: {UsesEngine: true, NeedsPermission: true, InstallsSnap: true, KeepsArchitecture: true},
+		Replace: {CreatesMachines: true, WritesVersion: true, AlwaysDrains: true, Surges: true, AtomicControlPlane: true, SupportsClusterClass: true},
 	}[n]
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/method"
 )
 
 // machineModel simulates the part of a management cluster that upgrades machines.
@@ -24,10 +25,7 @@ type machineModel interface {
 }
 
 func (r *rollout) model() machineModel {
-	if r.fleet.Method.Traits().UsesEngine {
-		return engine{}
-	}
-	return clusterAPI{}
+	return [...]machineModel{method.InPlace: engine{}, method.Replace: clusterAPI{}}[r.fleet.Method]
 }
 
 // engine upgrades machines in place while it has the hub's permission, and gives up on a machine after some attempts.

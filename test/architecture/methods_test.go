@@ -21,7 +21,7 @@ import (
 // traits.
 var registries = []string{
 	"fleet/api/", "fleet/internal/method/registry/", "fleet/observe/method.go", "policy/method/", "policy/cluster/method.go",
-	"policy/plan/method.go", "test/",
+	"policy/plan/method.go", "policy/simulate/method.go", "test/",
 	"cmd/windlass/register/", // its fields of these names are about credentials and permissions
 }
 
@@ -36,6 +36,9 @@ func TestOnlyRegistriesAskForTheUpgradeMethod(t *testing.T) {
 			return skipped(file)
 		case !allowed && strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go"):
 			for _, question := range methodQuestions(t, file, nil) {
+				if strings.HasPrefix(name, "cmd") && (question == "UsesEngine" || question == "CreatesMachines") {
+					continue // the linter reports these deprecated fields
+				}
 				t.Errorf("%s asks for the upgrade method with %s; use method.Traits or the method's interface", name, question)
 			}
 		}
@@ -51,10 +54,10 @@ func TestQuestionsForTheMethodAreFound(t *testing.T) {
 	func f() {
 		_, _ = cu.Spec.ClusterAPI != nil, nil == target.ClusterAPI
 		_, _ = name == method.Replace, method.Of(true)
-		if t.Replaces || o.Replaced {}
+		if t.Replaces || o.Replaced || t.UsesEngine || t.CreatesMachines {}
 		_, _, _ = mc.Spec.ClusterAPI && true, plan.Target{Replaces: true}, strings.Replace
 	}`
-	want := []string{"ClusterAPI", "ClusterAPI", "Replace", "Of", "Replaces", "Replaced"}
+	want := []string{"ClusterAPI", "ClusterAPI", "Replace", "Of", "Replaces", "Replaced", "UsesEngine", "CreatesMachines"}
 	if diff := cmp.Diff(want, methodQuestions(t, "p.go", []byte(source))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -81,7 +84,7 @@ func methodQuestions(t *testing.T, file string, source []byte) (found []string) 
 			}
 		case *ast.SelectorExpr:
 			ofMethod := lastName(n.X) == "method" && slices.Contains([]string{"InPlace", "Replace", "Of"}, n.Sel.Name)
-			if ofMethod || n.Sel.Name == "Replaces" || n.Sel.Name == "Replaced" {
+			if ofMethod || slices.Contains([]string{"Replaces", "Replaced", "UsesEngine", "CreatesMachines"}, n.Sel.Name) {
 				found = append(found, n.Sel.Name)
 			}
 		}
