@@ -171,7 +171,7 @@ func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 	return fleetv1.OwnerStatus{
 		Kind: o.GVK.Kind, Name: o.Name, Version: o.Version, Replicas: ptr.Deref(o.Replicas, 0), Ready: o.ReadyReplicas, Outdated: outdated,
 		MachineTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.Template.Name), Hosted: o.Hosted(), OnDelete: o.OnDelete,
-		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), RestartsInPlace: o.RestartsInPlace,
+		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), PinnedKind: o.PinnedKind, RestartsInPlace: o.RestartsInPlace,
 		PreviousTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.PreviousTemplate()),
 		ByRelease:        counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
 	}

@@ -104,7 +104,7 @@ func (s store) findPins(groups []workload.NodeGroup) {
 		for _, ref := range g.Configs {
 			config := s.byName[storeKey{schema.GroupKind{Group: ref.Group, Kind: ref.Kind}, g.Namespace, ref.Name}]
 			if config != nil && capi.PinnedVersion(config) != "" {
-				groups[i].Pinned = capi.PinnedVersion(config) + " of " + ref.Kind + "/" + ref.Name
+				groups[i].PinnedKind, groups[i].Pinned = ref.Kind, capi.PinnedVersion(config)+" of "+ref.Kind+"/"+ref.Name
 			}
 		}
 	}

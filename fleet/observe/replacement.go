@@ -57,8 +57,8 @@ func pinnedVersion(r replacement) policy.Waiting {
 		return refusal(policy.ReasonVersionPinned, "%s", PinnedMessage(cp.Kind+"/"+cp.Name, cp.Pinned))
 	}
 	for _, o := range r.Pools {
-		if field, object, found := strings.Cut(o.Pinned, " of "); found {
-			return refusal(policy.ReasonVersionPinned, "%s", PinnedMessage(object, field))
+		if o.Pinned != "" {
+			return refusal(policy.ReasonVersionPinned, "%s %s", o.Pinned, pinnedProblem(o.PinnedKind))
 		}
 	}
 	return policy.Waiting{}
@@ -66,16 +66,20 @@ func pinnedVersion(r replacement) policy.Waiting {
 
 // PinnedMessage says that a field of an object, given as Kind/name, takes precedence over the version or conflicts with it.
 func PinnedMessage(object, field string) string {
-	problem := "takes precedence over the version, so new machines would not get the target: remove that field"
-	switch kind, _, _ := strings.Cut(object, "/"); {
+	kind, _, _ := strings.Cut(object, "/")
+	return field + " of " + object + " " + pinnedProblem(kind)
+}
+
+func pinnedProblem(kind string) string {
+	switch {
 	case strings.HasPrefix(kind, "CK8s"):
-		problem = "takes precedence over the version, and could downgrade new machines: remove that field, or upgrade the cluster in place, with target.channel"
+		return "takes precedence over the version, and could downgrade new machines: remove that field, or upgrade the cluster in place, with target.channel"
 	case strings.HasPrefix(kind, "GCP"):
-		problem = "is set, and with spec.version beside it the provider would reject every later update: move its value to spec.version"
+		return "is set, and with spec.version beside it the provider would reject every later update: move its value to spec.version"
 	case strings.HasPrefix(kind, "AzureASO"):
-		problem = "would conflict with the new version, and the provider would stop reconciling: remove that field"
+		return "would conflict with the new version, and the provider would stop reconciling: remove that field"
 	}
-	return field + " of " + object + " " + problem
+	return "takes precedence over the version, so new machines would not get the target: remove that field"
 }
 
 // restartsInPlace returns the refusal of a cluster whose control plane would lose its quorum, because its provider does not surge.

@@ -45,7 +45,10 @@ func Approval(a *fleetv1.Approval, g Gate, now time.Time) (s fleetv1.ApprovalSta
 		LastTransitionTime: metav1.NewTime(now.Truncate(time.Second)),
 	}
 	c.Reason, c.Message = g.refusal(a, now)
+	s.ObservedDigest = ""
 	switch c.Reason {
+	case fleetv1.DigestChangedReason:
+		s.ObservedDigest = g.Rollout.Status.Digest
 	case fleetv1.AuthorUnverifiedReason:
 		c.Status = metav1.ConditionUnknown
 	case "":
@@ -132,7 +135,7 @@ func (g *Gate) digestChanged(a *fleetv1.Approval) string {
 		return text + ": " + strings.Join(wider, "; ")
 	}
 	said := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
-	if said != nil && strings.HasPrefix(said.Message, text+": ") {
+	if said != nil && said.Reason == fleetv1.DigestChangedReason && a.Status.ObservedDigest == digest {
 		return said.Message
 	}
 	return text

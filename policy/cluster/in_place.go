@@ -185,7 +185,7 @@ func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
 func (inPlace) remarks(s snapshot) string {
 	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.Verified() > 0 }
 	behind := func(o Owner) bool { return o.Present && o.Verified() < len(o.Machines) }
-	if !slices.ContainsFunc(s.all, refreshed) || !slices.ContainsFunc(s.all, behind) && s.Order != policy.ControlPlaneOnly {
+	if s.Brief || !slices.ContainsFunc(s.all, refreshed) || !slices.ContainsFunc(s.all, behind) && s.Order != policy.ControlPlaneOnly {
 		return ""
 	}
 	return "; " + policy.PartialUpgradeWarning

@@ -77,6 +77,8 @@ type Observation struct {
 	Access bool
 	// Method of the upgrade.
 	Method method.Name
+	// Brief leaves policy.PartialUpgradeWarning out of messages.
+	Brief bool
 	// Replaced selects method.Replace.
 	//
 	// Deprecated: set Method.

@@ -5,7 +5,6 @@ package simulate
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -77,6 +76,7 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 		rollout: r, sharedCluster: shared, index: index, status: c, planned: c.Work, work: slices.Clone(c.Work),
 		stored: cluster.Observation{
 			Phase: c.Phase, Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
+			Brief: true, // the plan has the warning
 		},
 	}
 	if len(rc.planned) == 0 {
@@ -160,8 +160,7 @@ func (rc *rolloutCluster) checkAgain(at time.Time) {
 // report logs a changed status and sends it to the hub.
 func (rc *rolloutCluster) report(step cluster.Step) {
 	was, status := rc.status, rc.status
-	status.Phase, status.Reason = step.Phase, step.Reason
-	status.Message = strings.TrimSuffix(step.Message, "; "+policy.PartialUpgradeWarning) // the plan says it once
+	status.Phase, status.Reason, status.Message = step.Phase, step.Reason, step.Message
 	status.Until, status.NeedsPerson = step.WaitUntil, step.NeedsPerson
 	status.LastError, status.Settled = step.LastError, step.Settled
 	status.Work, status.Health, status.HealthSince = rc.work, rc.health, rc.healthSince

@@ -128,6 +128,10 @@ type ApprovalStatus struct {
 	// observedGeneration is the generation that this status is about.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+	// observedDigest is the digest of the Rollout's plan while the reason is DigestChanged.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ObservedDigest string `json:"observedDigest,omitempty"`
 	// authorVerified reports whether the API server verified spec.by. Once true, it survives changes of the admission policy
 	// windlass-acts, such as an upgrade of Windlass, as long as that policy stays in force.
 	// +optional

@@ -260,6 +260,10 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Pinned string `json:"pinned,omitempty"`
+	// pinnedKind is the kind of the object that pinned names for workers.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	PinnedKind string `json:"pinnedKind,omitempty"`
 	// byRelease counts machines by the target that they were last refreshed to, most first, at most 20.
 	// +optional
 	// +listType=map
