@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -167,9 +168,4 @@ func decode(code int, text []byte, into any) error {
 }
 
 // truncated limits the length of a text from k8sd.
-func truncated(text string) string {
-	if len(text) <= maxText {
-		return text
-	}
-	return strings.ToValidUTF8(text[:maxText], "") + "..."
-}
+func truncated(s string) string { return text.Truncate(s, maxText+len("..."), "...") }

@@ -4,6 +4,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Watch describes a watch of one kind for a controller. The host sets it up.
@@ -70,11 +72,8 @@ func (m Member) Record(gvk schema.GroupVersionKind, about capi.Meta, happened ..
 	o.SetUID(about.UID)
 	o.SetResourceVersion(about.ResourceVersion)
 	for _, e := range happened {
-		action := e.Action
-		if action == "" {
-			action = defaultAction
-		}
-		m.Events.Eventf(o, m.related(about.Namespace, e.Machine), e.Type, e.Reason, action, "%s", truncated(e.Note))
+		action := cmp.Or(e.Action, defaultAction)
+		m.Events.Eventf(o, m.related(about.Namespace, e.Machine), e.Type, e.Reason, action, "%s", text.Truncate(e.Note, maxNote-1, "..."))
 	}
 }
 
@@ -87,16 +86,4 @@ func (m Member) related(namespace, machine string) runtime.Object {
 	o.SetNamespace(namespace)
 	o.SetName(machine)
 	return o
-}
-
-func truncated(note string) string {
-	if len(note) < maxNote {
-		return note
-	}
-	const ellipsis = "..."
-	end := maxNote - 1 - len(ellipsis)
-	for end > 0 && note[end]&0xC0 == 0x80 { // do not cut inside a character
-		end--
-	}
-	return note[:end] + ellipsis
 }

@@ -5,8 +5,10 @@ package protocol
 
 import "encoding/json"
 
-// claimKey is the annotation with which a hub claims a Cluster.
-const claimKey = "fleet.windlass.dev/claim"
+// ClaimKey holds the only ClusterUpgrade that may change the cluster, as JSON: `v`, `hub`, `rollout`, `uid`, `cluster`,
+// `since`.
+// +windlass:annotation=Windlass;Cluster
+const ClaimKey = "fleet.windlass.dev/claim"
 
 // CopiedClaim reports whether the annotations of a Cluster have a claim that names another Cluster UID, as after clusterctl move or a
 // restore. The other annotations of that upgrade were copied too, and no upgrade controls them.
@@ -14,6 +16,6 @@ func CopiedClaim(annotations map[string]string, clusterUID string) bool {
 	var claim struct {
 		Cluster string `json:"cluster"`
 	}
-	text, found := annotations[claimKey]
+	text, found := annotations[ClaimKey]
 	return found && json.Unmarshal([]byte(text), &claim) == nil && claim.Cluster != "" && claim.Cluster != clusterUID
 }

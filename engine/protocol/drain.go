@@ -3,10 +3,7 @@
 
 package protocol
 
-import (
-	"strings"
-	"time"
-)
+import "time"
 
 const (
 	// DrainKey holds JSON: `node`, `by`, `target`, `since`, `failed`, `blocked`, from before the cordon until the uncordon.
@@ -46,8 +43,6 @@ func ParseNodeDrain(text string) (NodeDrain, error) {
 
 // Format writes the record as its annotation carries it.
 func (d NodeDrain) Format() string {
-	if len(d.Blocked) > maxLastError {
-		d.Blocked = strings.ToValidUTF8(d.Blocked[:maxLastError-3], "") + "..."
-	}
+	d.Blocked = bounded(d.Blocked)
 	return format(d)
 }

@@ -14,10 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// ClaimKey holds the only ClusterUpgrade that may change the cluster, as JSON: `v`, `hub`, `rollout`, `uid`, `cluster`,
-// `since`.
-// +windlass:annotation=Windlass;Cluster
-const ClaimKey = "fleet.windlass.dev/claim"
+// ClaimKey is the annotation with which a hub claims a Cluster.
+const ClaimKey = protocol.ClaimKey
 
 // claimVersion is the only version of the format.
 const claimVersion = 1

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // LastWriter says who else wrote last to a cluster and its owners, for people; empty if nobody is known (law 16). Managed
@@ -28,7 +29,7 @@ func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owne
 		}
 		if e, found := lastEntry(o.GetManagedFields()); found && (text == "" || compareEntries(e, last) > 0) {
 			last = e
-			text = fmt.Sprintf("%q last wrote %s %s at %s", e.Manager, gvk.Kind, meta.Name, writtenAt(e).UTC().Format(time.RFC3339))
+			text = fmt.Sprintf("%q last wrote %s %s at %s", e.Manager, gvk.Kind, meta.Name, fleetv1.Instant(e.Time).UTC().Format(time.RFC3339))
 		}
 		return nil
 	}
@@ -56,7 +57,7 @@ func lastEntry(entries []metav1.ManagedFieldsEntry) (metav1.ManagedFieldsEntry, 
 
 // compareEntries puts those that hold an annotation of ours after the others, then compares their times.
 func compareEntries(a, b metav1.ManagedFieldsEntry) int {
-	return cmp.Or(holdsOurs(a)-holdsOurs(b), writtenAt(a).Compare(writtenAt(b)))
+	return cmp.Or(holdsOurs(a)-holdsOurs(b), fleetv1.Instant(a.Time).Compare(fleetv1.Instant(b.Time)))
 }
 
 // holdsOurs is 1 if a manager has written an annotation that only Windlass writes, else 0.
@@ -69,13 +70,6 @@ func holdsOurs(e metav1.ManagedFieldsEntry) int {
 		return 1
 	}
 	return 0
-}
-
-func writtenAt(e metav1.ManagedFieldsEntry) time.Time {
-	if e.Time == nil {
-		return time.Time{}
-	}
-	return e.Time.Time
 }
 
 // FieldManagers returns the managers other than Windlass that own a field of an object. A reference may be owned as a whole.

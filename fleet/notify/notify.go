@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // SecretName is the Secret with the webhook URLs of a namespace, one per line. A URL often contains a token, so it is never logged.
@@ -83,7 +84,7 @@ func (r *Recorder) Metrics() []prometheus.Collector {
 // Eventf records an event. It never waits.
 func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
 	note = fmt.Sprintf(note, args...)
-	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", truncate(note))
+	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", text.Truncate(strings.ToValidUTF8(note, "?"), maxNote, "…"))
 	var about, in string
 	switch o := regarding.(type) {
 	case *fleetv1.Rollout:
@@ -96,13 +97,6 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	if !r.namespaces.add(in, message{r.clock.Now(), fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}) {
 		r.drop(in, "the queue is full")
 	}
-}
-
-func truncate(note string) string {
-	if note = strings.ToValidUTF8(note, "?"); len(note) <= maxNote {
-		return note
-	}
-	return strings.ToValidUTF8(note[:maxNote-len("…")], "") + "…"
 }
 
 // Start posts messages until ctx ends.

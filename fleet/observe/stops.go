@@ -80,13 +80,7 @@ func (b *builder) approvals() []policy.Approval {
 	return list
 }
 
-// floor and ceil convert an optional time to whole seconds, rounded down and up.
-func floor(t *metav1.Time) time.Time {
-	if t.IsZero() {
-		return time.Time{}
-	}
-	return t.Truncate(time.Second)
-}
+func floor(t *metav1.Time) time.Time { return fleetv1.Instant(t).Truncate(time.Second) }
 
 func ceil(t *metav1.Time) time.Time {
 	at := floor(t)

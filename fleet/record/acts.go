@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -25,7 +24,7 @@ func describe(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutStat
 	r.Phase, r.Plan, r.Waves, r.Actions = s.Phase, s.Plan, s.Waves, s.Actions
 	r.CheckHistory, r.Caveat = s.CheckHistory, s.Caveat
 	r.Done, r.Failed, r.Deferred = s.Done, s.Failed, s.Deferred
-	r.CreatedAt, r.StartedAt, r.EndedAt = instant(ro.CreationTimestamp.Time), s.StartedAt, s.EndedAt
+	r.CreatedAt, r.StartedAt, r.EndedAt = fleetv1.WholeSeconds(ro.CreationTimestamp.Time), s.StartedAt, s.EndedAt
 	if c := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition); c != nil {
 		r.Reason, r.Message = c.Reason, c.Message
 	}
@@ -44,7 +43,7 @@ func approvals(all []*fleetv1.Approval) []fleetv1.RecordedApproval {
 	var list []fleetv1.RecordedApproval
 	for _, a := range all {
 		given := fleetv1.RecordedApproval{
-			Name: a.Name, Wave: a.Spec.Wave, Decision: a.Spec.Decision, By: a.Spec.By, At: instant(a.CreationTimestamp.Time),
+			Name: a.Name, Wave: a.Spec.Wave, Decision: a.Spec.Decision, By: a.Spec.By, At: fleetv1.WholeSeconds(a.CreationTimestamp.Time),
 			PlanDigest: a.Spec.PlanDigest, Reason: a.Spec.Reason, Reference: a.Spec.Reference,
 		}
 		if c := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); c != nil {
@@ -77,7 +76,7 @@ func freezes(h observe.Hub, end time.Time) []fleetv1.RecordedFreeze {
 		}
 		list = append(list, fleetv1.RecordedFreeze{
 			Name: name, Scope: fz.Status.Scope, Effect: cmp.Or(fz.Spec.Effect, fleetv1.FreezeNoNewMachines),
-			From: instant(from), Until: instant(until), By: fz.Spec.By, LiftedBy: fz.Spec.LiftedBy, Reason: fz.Spec.Reason,
+			From: fleetv1.WholeSeconds(from), Until: fleetv1.WholeSeconds(until), By: fz.Spec.By, LiftedBy: fz.Spec.LiftedBy, Reason: fz.Spec.Reason,
 			Reference: fz.Spec.Reference,
 		})
 	}
@@ -86,5 +85,3 @@ func freezes(h observe.Hub, end time.Time) []fleetv1.RecordedFreeze {
 	})
 	return list[max(0, len(list)-fleetv1.MaxRecordedActs):]
 }
-
-func instant(t time.Time) *metav1.Time { return fleetv1.WholeSeconds(t) }

@@ -134,14 +134,7 @@ func setDeadline(s *fleetv1.WaveStatus, w policy.Wave, state policy.WaveState, a
 
 // ceil is a time for a status, rounded up to whole seconds.
 func ceil(t time.Time) *metav1.Time {
-	if t.IsZero() {
-		return nil
-	}
-	whole := t.Truncate(time.Second)
-	if whole.Before(t) {
-		whole = whole.Add(time.Second)
-	}
-	return new(metav1.NewTime(whole))
+	return fleetv1.WholeSeconds(t.Add(time.Second - 1).Truncate(time.Second))
 }
 
 // listDeferred lists the deferred clusters, up to a limit.

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -70,7 +71,7 @@ func unreadable(err error) string {
 
 // needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits for what was read there.
 func (s *snapshot) needsWorkload() bool {
-	o, unfinished := s.Observation, s.unfinished()
+	o, unfinished := s.Observation, method.Unfinished(s.Observation.Owners)
 	switch {
 	case cluster.Final(o.Phase):
 		return mayRecover(s.Object) && !unfinished
@@ -141,15 +142,11 @@ func (s *snapshot) weigh(w *evidence.Workload, unread string) {
 // requireAllMachines keeps a cluster from succeeding while it has machines that belong to no node group, or pools that cannot be read.
 func (s *snapshot) requireAllMachines() {
 	owners := s.Observation.Owners
-	if i := slices.IndexFunc(owners, func(g cluster.Owner) bool { return !g.Gone }); i >= 0 && !s.unfinished() {
+	if i := slices.IndexFunc(owners, func(g cluster.Owner) bool { return !g.Gone }); i >= 0 && !method.Unfinished(s.Observation.Owners) {
 		remaining := s.State.WithoutDeletedPools()
 		remaining.Machines = slices.DeleteFunc(slices.Clone(remaining.Machines), func(m capi.Machine) bool { return m.Deleting })
 		owners[i].Unverified = cmp.Or(owners[i].Unverified, remaining.Unaccounted())
 	}
-}
-
-func (s *snapshot) unfinished() bool {
-	return slices.ContainsFunc(s.Observation.Owners, func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() })
 }
 
 // earlierEvidence returns the stored results of the workload cluster, for as long as the hub may read it again.

@@ -9,6 +9,9 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
@@ -92,7 +95,7 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 		Recheck:          cu.Spec.Recheck,
 		Order:            policy.Order(cu.Spec.Upgrade.Order),
 		NotBefore:        fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter),
-		ProgressDeadline: duration(cu.Spec.Upgrade.ProgressDeadline, 0),
+		ProgressDeadline: ptr.Deref(cu.Spec.Upgrade.ProgressDeadline, metav1.Duration{}).Duration,
 		Worked:           report.Worked(cu.Status),
 		Blocked:          report.Blocked(cu.Status),
 		Claimed:          cu.Status.Claimed,
@@ -139,7 +142,7 @@ func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 	if u := cu.Spec.Urgent; u != nil && slices.Contains(u.Bypass, fleetv1.BypassDeferral) {
 		return 0
 	}
-	return duration(cu.Spec.Upgrade.DeferralMax, fleetv1.DefaultDeferralMax)
+	return ptr.Deref(cu.Spec.Upgrade.DeferralMax, metav1.Duration{Duration: fleetv1.DefaultDeferralMax}).Duration
 }
 
 // owners are the planned owners and the pools that were added later: the upgrade is not done until their machines are

@@ -47,3 +47,11 @@ func Duration(d time.Duration) string {
 func Setting(d time.Duration) string {
 	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
 }
+
+// Truncate limits a text to a number of bytes, including the ellipsis that marks a cut. It never cuts inside a character.
+func Truncate(text string, limit int, ellipsis string) string {
+	if len(text) <= limit {
+		return text
+	}
+	return strings.ToValidUTF8(text[:limit-len(ellipsis)], "") + ellipsis
+}

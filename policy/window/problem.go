@@ -6,6 +6,8 @@ package window
 import (
 	"fmt"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // maxText is the longest text that a problem repeats, in bytes.
@@ -54,9 +56,4 @@ func (p *Problem) at(field string) Problem {
 	return Problem{Field: field, Text: shorten(p.Text), Message: p.Message, Fix: p.Fix}
 }
 
-func shorten(text string) string {
-	if len(text) <= maxText {
-		return text
-	}
-	return strings.ToValidUTF8(text[:maxText], "") + "…"
-}
+func shorten(s string) string { return text.Truncate(s, maxText+len("…"), "…") }

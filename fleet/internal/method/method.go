@@ -7,6 +7,7 @@ package method
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -122,4 +123,9 @@ func (u Upgrade) Progress(o cluster.Owner) fleetv1.OwnerProgress {
 // Verdict converts a verdict for package cluster.
 func Verdict(v capi.Verdict) cluster.Verdict {
 	return cluster.Verdict{Status: cluster.Status(v.Status), Message: v.Message}
+}
+
+// Unfinished reports whether a node group that still exists is not upgraded yet.
+func Unfinished(groups []cluster.Owner) bool {
+	return slices.ContainsFunc(groups, func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() })
 }

@@ -64,8 +64,7 @@ func topologyPending(state *workload.ClusterState, o *cluster.Observation) bool 
 		return true
 	}
 	// The last hooks are pending during the whole upgrade. Waiting for them before a held pool continues would never end.
-	unfinished := func(g cluster.Owner) bool { return !g.Gone && !g.Upgraded() }
-	return !slices.ContainsFunc(o.Owners, unfinished) && evidence.Hook(state) != ""
+	return !method.Unfinished(o.Owners) && evidence.Hook(state) != ""
 }
 
 // adjustLimits applies the settings that depend on the shape of a node group.
