@@ -23,10 +23,8 @@ import (
 // committed never joins it (law 15).
 func Behind(h Hub, inv Inventory) ([]string, error) {
 	upgrades := map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade{}
-	for _, cu := range h.Upgrades {
-		if cu.Spec.Rollout.UID == h.Rollout.UID {
-			upgrades[cu.Spec.WorkloadCluster] = cu
-		}
+	for _, cu := range OwnUpgrades(h) {
+		upgrades[cu.Spec.WorkloadCluster] = cu
 	}
 	left := Inventory{Members: inv.Members}
 	for _, wc := range h.withVerifiedPools(inv).Clusters {

@@ -127,3 +127,8 @@ func Versions(kubelets []string) []string {
 	}
 	return list
 }
+
+// OwnUpgrades returns the ClusterUpgrades of the Rollout, in a new slice.
+func OwnUpgrades(h Hub) []*fleetv1.ClusterUpgrade {
+	return slices.DeleteFunc(slices.Clone(h.Upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != h.Rollout.UID })
+}

@@ -73,12 +73,7 @@ func part(ro *fleetv1.Rollout, number, parts int) *fleetv1.RolloutRecord {
 
 // clusters are the clusters of the rollout in plan order.
 func clusters(h observe.Hub) []fleetv1.RecordedCluster {
-	var mine []*fleetv1.ClusterUpgrade
-	for _, cu := range h.Upgrades {
-		if cu.Spec.Rollout.UID == h.Rollout.UID {
-			mine = append(mine, cu)
-		}
-	}
+	mine := observe.OwnUpgrades(h)
 	slices.SortFunc(mine, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
 	})

@@ -236,7 +236,7 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	for _, other := range h.Rollouts {
 		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID && !other.Spec.Step || observe.Supersedes(other, h.Rollout)
 		if other.Spec.Policy.UID == p.UID && newer && !createdFor(other, a) {
-			return fmt.Sprintf("RolloutPolicy %s has a newer rollout: %s", p.Name, other.Name)
+			return (&restartedError{other}).Error()
 		}
 	}
 	if !observe.Wants(p, h.Rollout.Spec) {

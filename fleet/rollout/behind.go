@@ -4,12 +4,11 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -27,11 +26,8 @@ func (r *PolicyReconciler) behind(ctx context.Context, p *fleetv1.RolloutPolicy,
 		return nil, nil //nolint:nilnil // not known yet
 	}
 	inv, err := inventory(ctx, r.Hub, p.Namespace)
-	if err != nil {
-		return nil, err
-	}
 	h := observe.Hub{Rollout: ro, Policy: p}
-	if h.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, p.Namespace); err != nil {
+	if err := cmp.Or(err, readAll(ctx, r.Hub, p.Namespace, &h.Upgrades)); err != nil {
 		return nil, err
 	}
 	paths, err := observe.Behind(h, inv)
@@ -55,10 +51,7 @@ func (r *PolicyReconciler) upgradeBehind(
 	if err != nil || numberOf(live) != last.Spec.Number {
 		return last, client.IgnoreNotFound(err) // the cache has not seen the newest one yet
 	}
-	if err := r.Hub.Create(ctx, next); err != nil && !apierrors.IsAlreadyExists(err) {
-		return last, fmt.Errorf("creating Rollout %s: %w", next.Name, err)
-	}
-	return next, nil
+	return next, objects.Create(ctx, r.Hub, next)
 }
 
 func (r *PolicyReconciler) mayUpgradeBehind(p *fleetv1.RolloutPolicy, last *fleetv1.Rollout) bool {
@@ -71,14 +64,8 @@ func (r *PolicyReconciler) mayUpgradeBehind(p *fleetv1.RolloutPolicy, last *flee
 // hasClustersBehind reports whether a Rollout for clusters that are behind would upgrade one.
 func (r *PolicyReconciler) hasClustersBehind(ctx context.Context, p *fleetv1.RolloutPolicy, next *fleetv1.Rollout) (bool, error) {
 	inv, err := inventory(ctx, r.Hub, p.Namespace)
-	if err != nil {
-		return false, err
-	}
 	h := observe.Hub{Rollout: next, Policy: p}
-	if h.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, p.Namespace); err != nil {
-		return false, err
-	}
-	if h.Rollouts, err = objects.Shared[fleetv1.Rollout](ctx, r.Hub, p.Namespace); err != nil {
+	if err := cmp.Or(err, readAll(ctx, r.Hub, p.Namespace, &h.Upgrades), readAll(ctx, r.Hub, p.Namespace, &h.Rollouts)); err != nil {
 		return false, err
 	}
 	in, err := observe.BehindInput(h, inv)

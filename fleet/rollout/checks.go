@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -14,21 +15,16 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
-	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // readChecks reads Checks and CheckRuns if the rollout has checks.
-func (in inputs) readChecks(ctx context.Context, h *observe.Hub) (err error) {
+func (in inputs) readChecks(ctx context.Context, h *observe.Hub) error {
 	if len(h.CheckRules())+len(h.Rollout.Status.Checks) == 0 {
 		return nil
 	}
-	if h.Checks, err = objects.Shared[fleetv1.Check](ctx, in.hub, h.Rollout.Namespace); err != nil {
-		return err
-	}
-	h.CheckRuns, err = objects.Shared[fleetv1.CheckRun](ctx, in.hub, h.Rollout.Namespace)
-	return err
+	return cmp.Or(readAll(ctx, in.hub, h.Rollout.Namespace, &h.Checks), readAll(ctx, in.hub, h.Rollout.Namespace, &h.CheckRuns))
 }
 
 // storeChecks copies the checks of the policy and their revisions into the status, where other controllers read them. That comes before

@@ -31,15 +31,9 @@ type finalizer struct {
 // a management cluster that does not answer must not keep the object forever.
 func (f finalizer) release(ctx context.Context, ro *fleetv1.Rollout, h observe.Hub, now time.Time) (reconcile.Result, error) {
 	left := ro.DeletionTimestamp.Add(releaseTimeout).Sub(now)
-	var mine []*fleetv1.ClusterUpgrade
-	for _, cu := range h.Upgrades {
-		if cu.Spec.Rollout.UID != ro.UID {
-			continue
-		}
-		if observe.InFlight(cu) && left > 0 {
-			return reconcile.Result{RequeueAfter: left}, nil
-		}
-		mine = append(mine, cu)
+	mine := observe.OwnUpgrades(h)
+	if left > 0 && slices.ContainsFunc(mine, observe.InFlight) {
+		return reconcile.Result{RequeueAfter: left}, nil
 	}
 	if err := f.record(ctx, h, endedBy(ro.Status, now)); err != nil {
 		return reconcile.Result{}, err

@@ -24,13 +24,7 @@ func (r *Reconciler) gather(ctx context.Context, ro *fleetv1.Rollout) (h observe
 	if current, err = r.readOwnObjects(ctx, &h); err != nil || !current {
 		return h, inv, false, err
 	}
-	if err := r.inputs().readPolicies(ctx, &h); err != nil {
-		return h, inv, false, err
-	}
-	if err := cmp.Or(r.readStops(ctx, &h), r.inputs().readChecks(ctx, &h)); err != nil {
-		return h, inv, false, err
-	}
-	if h.Actions, err = openActions(ctx, r.Hub, client.ObjectKeyFromObject(h.Rollout)); err != nil {
+	if err := cmp.Or(r.inputs().readControls(ctx, &h), r.readApprovals(ctx, &h), r.inputs().readChecks(ctx, &h)); err != nil {
 		return h, inv, false, err
 	}
 	inv, err = inventory(ctx, r.Hub, ro.Namespace)
@@ -67,10 +61,7 @@ func (r *Reconciler) readOwnObjects(ctx context.Context, h *observe.Hub) (curren
 
 // versioned returns the objects of a kind, and adds their resourceVersions to seen. They are only read: copies of a whole fleet for each
 // decision would cost more than the decision.
-func versioned[T any, P interface {
-	*T
-	client.Object
-}](ctx context.Context, c client.Reader, namespace string, seen map[types.UID]string) ([]P, error) {
+func versioned[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, seen map[types.UID]string) ([]P, error) {
 	all, err := objects.Shared[T, P](ctx, c, namespace)
 	for _, o := range all {
 		seen[o.GetUID()] = o.GetResourceVersion()
@@ -84,34 +75,23 @@ type inputs struct {
 	hubNamespace string
 }
 
-// readPolicies reads the policies, the policy of the Rollout, and the other Rollouts of that policy.
-func (in inputs) readPolicies(ctx context.Context, h *observe.Hub) (err error) {
-	h.Policies, err = objects.List[fleetv1.RolloutPolicy](ctx, in.hub, client.InNamespace(h.Rollout.Namespace))
-	h.Relate()
-	return cmp.Or(err, in.readCatalog(ctx, h))
+// readControls reads the objects with which users stop a rollout: actions, policies, calendars, Freezes and the catalog.
+func (in inputs) readControls(ctx context.Context, h *observe.Hub) (err error) {
+	namespace := h.Rollout.Namespace
+	h.Actions, err = openActions(ctx, in.hub, client.ObjectKeyFromObject(h.Rollout))
+	err = cmp.Or(err, appendCopies(ctx, in.hub, namespace, &h.Policies), appendCopies(ctx, in.hub, namespace, &h.Calendars),
+		appendCopies(ctx, in.hub, namespace, &h.Freezes))
+	if err == nil && in.hubNamespace != "" && in.hubNamespace != namespace {
+		err = appendCopies(ctx, in.hub, in.hubNamespace, &h.Freezes)
+	}
+	if h.Relate(); err == nil && h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
+		h.Catalog, err = optional[fleetv1.VersionCatalog](ctx, in.hub, namespace, h.Policy.Spec.Target.Follow.Catalog)
+	}
+	return err
 }
 
-// readHours reads calendars and Freezes.
-func (in inputs) readHours(ctx context.Context, h *observe.Hub) (err error) {
-	namespace := client.InNamespace(h.Rollout.Namespace)
-	if h.Calendars, err = objects.List[fleetv1.MaintenanceCalendar](ctx, in.hub, namespace); err != nil {
-		return err
-	}
-	for _, from := range in.freezeNamespaces(h.Rollout.Namespace) {
-		freezes, err := objects.List[fleetv1.Freeze](ctx, in.hub, client.InNamespace(from))
-		if err != nil {
-			return err
-		}
-		h.Freezes = append(h.Freezes, freezes...)
-	}
-	return nil
-}
-
-// readStops reads what can stop clusters from starting: calendars, Freezes and Approvals.
-func (r *Reconciler) readStops(ctx context.Context, h *observe.Hub) (err error) {
-	if err := r.inputs().readHours(ctx, h); err != nil {
-		return err
-	}
+// readApprovals reads the Approvals of the Rollout.
+func (r *Reconciler) readApprovals(ctx context.Context, h *observe.Hub) (err error) {
 	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, r.Hub, client.InNamespace(h.Rollout.Namespace)); err != nil {
 		return err
 	}
@@ -137,31 +117,29 @@ func (r *Reconciler) verifiedAuthors(ctx context.Context, approvals []*fleetv1.A
 	return verified
 }
 
-// freezeNamespaces are the namespaces whose Freezes apply to a namespace: itself and the hub's own.
-func (in inputs) freezeNamespaces(namespace string) []string {
-	if in.hubNamespace == "" || in.hubNamespace == namespace {
-		return []string{namespace}
-	}
-	return []string{namespace, in.hubNamespace}
-}
-
 func inventory(ctx context.Context, hub client.Reader, namespace string) (inv observe.Inventory, err error) {
 	inv.Members = map[string]*fleetv1.ManagementCluster{}
 	members, err := objects.Shared[fleetv1.ManagementCluster](ctx, hub, namespace)
-	if err != nil {
-		return inv, err
-	}
 	for _, mc := range members {
 		inv.Members[mc.Name] = mc
 	}
-	inv.Clusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, hub, namespace)
+	err = cmp.Or(err, readAll(ctx, hub, namespace, &inv.Clusters))
 	return inv, err
 }
 
-// readCatalog reads the VersionCatalog that the policy of a Rollout follows.
-func (in inputs) readCatalog(ctx context.Context, h *observe.Hub) (err error) {
-	if h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
-		h.Catalog, err = optional[fleetv1.VersionCatalog](ctx, in.hub, h.Policy.Namespace, h.Policy.Spec.Target.Follow.Catalog)
-	}
+type object[T any] interface {
+	*T
+	client.Object
+}
+
+// readAll reads the objects of a kind without copying them.
+func readAll[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, into *[]P) (err error) {
+	*into, err = objects.Shared[T, P](ctx, c, namespace)
+	return err
+}
+
+func appendCopies[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, to *[]P) error {
+	all, err := objects.List[T, P](ctx, c, client.InNamespace(namespace))
+	*to = append(*to, all...)
 	return err
 }

@@ -107,17 +107,12 @@ func missingInventory(inv observe.Inventory) string {
 // left to do: the plan is committed only when a later reconcile finds that they match.
 func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, wanted observe.Hub) (bool, error) {
 	want := map[string]*fleetv1.ClusterUpgrade{}
-	for _, cu := range wanted.Upgrades {
-		if cu.Spec.Rollout.UID == h.Rollout.UID {
-			want[cu.Name] = cu
-		}
+	for _, cu := range observe.OwnUpgrades(wanted) {
+		want[cu.Name] = cu
 	}
 	left := false
 	var stale []*fleetv1.ClusterUpgrade // not in the plan, or not like this
-	for _, cu := range h.Upgrades {
-		if cu.Spec.Rollout.UID != h.Rollout.UID {
-			continue
-		}
+	for _, cu := range observe.OwnUpgrades(*h) {
 		if w := want[cu.Name]; w == nil || !sameSpec(w, cu) {
 			left = true
 			if cu.DeletionTimestamp.IsZero() {

@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
@@ -122,12 +121,12 @@ func (r *PolicyReconciler) next(
 		return nil, nil, nil
 	}
 	if newest == nil && p.Status.Number == 0 {
-		if why, err := r.stoppedBefore(ctx, p, target); why != nil || err != nil {
+		if why, _, err := r.inherited(ctx, p, target); why != nil || err != nil {
 			return nil, why, err
 		}
 	}
-	ro, err := r.createRollout(ctx, p, target, max(numberOf(newest), p.Status.Number)+1)
-	return ro, nil, err
+	ro := newRollout(p, target, max(numberOf(newest), p.Status.Number)+1)
+	return ro, nil, objects.Create(ctx, r.Hub, ro) // a second attempt has the same name
 }
 
 // calendars returns the first calendar of the policy that cannot be used, or nil. With such a calendar the policy is
@@ -173,18 +172,6 @@ func numberOf(ro *fleetv1.Rollout) int64 {
 		return 0
 	}
 	return ro.Spec.Number
-}
-
-// createRollout creates the next Rollout. Its name is derived from the policy, the target and the number, so that a
-// second call creates no second Rollout.
-func (r *PolicyReconciler) createRollout(
-	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64,
-) (*fleetv1.Rollout, error) {
-	ro := newRollout(p, target, number)
-	if err := r.Hub.Create(ctx, ro); err != nil && !apierrors.IsAlreadyExists(err) {
-		return nil, fmt.Errorf("creating Rollout %s: %w", ro.Name, err)
-	}
-	return ro, nil
 }
 
 func newRollout(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) *fleetv1.Rollout {

@@ -332,10 +332,5 @@ func controlsOf(h observe.Hub) string {
 func (r *Reconciler) Current(ctx context.Context, rollout types.NamespacedName) bool {
 	applied, found := r.applied.Load(rollout)
 	h := observe.Hub{Rollout: &fleetv1.Rollout{}}
-	if !found || r.Hub.Get(ctx, rollout, h.Rollout) != nil || r.inputs().readPolicies(ctx, &h) != nil || r.inputs().readHours(ctx, &h) != nil {
-		return false
-	}
-	var err error
-	h.Actions, err = openActions(ctx, r.Hub, rollout)
-	return err == nil && applied == controlsOf(h)
+	return found && r.Hub.Get(ctx, rollout, h.Rollout) == nil && r.inputs().readControls(ctx, &h) == nil && applied == controlsOf(h)
 }

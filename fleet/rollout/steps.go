@@ -6,7 +6,6 @@ package rollout
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -18,7 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
-	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -55,10 +53,8 @@ func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.Rollou
 
 func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPolicy) (s observe.Series, err error) {
 	s.Policy = p
-	if s.Inventory, err = inventory(ctx, r.Hub, p.Namespace); err != nil {
-		return s, err
-	}
-	if s.Inventory.Upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, p.Namespace); err != nil {
+	s.Inventory, err = inventory(ctx, r.Hub, p.Namespace)
+	if err := cmp.Or(err, readAll(ctx, r.Hub, p.Namespace, &s.Inventory.Upgrades)); err != nil {
 		return s, err
 	}
 	if s.Rollouts, err = rolloutsOf(ctx, r.Hub, p); err != nil || p.Spec.Target.Follow == nil {
@@ -72,10 +68,7 @@ func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPol
 }
 
 // optional returns an object; nil if it has no name or does not exist.
-func optional[T any, P interface {
-	*T
-	client.Object
-}](ctx context.Context, c client.Reader, namespace, name string) (o P, err error) {
+func optional[T any, P object[T]](ctx context.Context, c client.Reader, namespace, name string) (o P, err error) {
 	if name == "" {
 		return o, nil
 	}
@@ -86,23 +79,16 @@ func optional[T any, P interface {
 	return found, nil
 }
 
-// inheritCancellation keeps the next step from starting if an earlier policy of the same name had its target, and that was cancelled or
-// has not ended. To delete a policy and to create it again is not a new intent.
+// inheritCancellation keeps the next step from starting if an earlier policy of the same name has stopped it.
 func (r *PolicyReconciler) inheritCancellation(ctx context.Context, s observe.Series, d *observe.Steps) (bool, error) {
 	p, target := s.Policy, d.Start.Target
-	all, err := objects.List[fleetv1.Rollout](ctx, r.Live, client.InNamespace(p.Namespace), client.MatchingLabels{observe.PolicyLabel: p.Name})
-	if err != nil {
-		return false, err
+	why, last, err := r.inherited(ctx, p, target)
+	if why != nil && last == nil {
+		d.Problem = policy.Waiting{Reason: why.reason, Message: why.message}
+		return true, nil
 	}
-	for _, ro := range all {
-		if ro.Spec.Policy.UID != p.UID && ro.Status.EndedAt == nil && sameTarget(ro.Spec.Target, target) {
-			d.Problem = policy.Waiting{Reason: policy.ReasonPlanning, Message: fmt.Sprintf("waiting for Rollout %s, of a deleted policy with this name, to end", ro.Name)}
-			return true, nil
-		}
-	}
-	last, err := record.Last(ctx, r.Live, client.ObjectKeyFromObject(p), target)
 	i := slices.IndexFunc(d.Steps, func(step fleetv1.PolicyStep) bool { return step.Next == target.Version })
-	if err != nil || i < 0 || last == nil || last.Spec.Phase != fleetv1.RolloutCancelled || fleetv1.Instant(last.Spec.CreatedAt).After(p.CreationTimestamp.Time) {
+	if err != nil || i < 0 || last == nil || fleetv1.Instant(last.Spec.CreatedAt).After(p.CreationTimestamp.Time) {
 		return false, err
 	}
 	d.Steps[i].Rollout, d.Steps[i].Version, d.Steps[i].Phase = last.Spec.Rollout.Name, target.Version, fleetv1.RolloutCancelled
