@@ -4,6 +4,7 @@
 package policy
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -155,7 +156,7 @@ func (a *action) retry() Outcome {
 		if c.Phase == Failed {
 			return ""
 		}
-		return "has not failed: it is " + string(c.phase())
+		return "has not failed: it is " + string(cmp.Or(c.Phase, Pending))
 	})
 	if refused != nil {
 		return *refused
@@ -292,14 +293,6 @@ func (a *action) upgradeNow() Outcome {
 		return *refused
 	}
 	return Outcome{Clusters: ids, Message: "next: " + JoinNames(a.affected) + a.next()}
-}
-
-// phase is that of the cluster, also if it has not been reported yet.
-func (c *Cluster) phase() ClusterPhase {
-	if c.Phase == "" {
-		return Pending
-	}
-	return c.Phase
 }
 
 func (c *Cluster) retriable() bool { return c.Phase == Failed && !c.Skip }

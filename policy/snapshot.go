@@ -134,12 +134,7 @@ func (w *wave) paths(which func(*Cluster) bool) string {
 	return JoinNames(paths)
 }
 
-func (c *Cluster) intent() Intent {
-	if c.Intent == "" {
-		return Wait
-	}
-	return c.Intent
-}
+func (c *Cluster) intent() Intent { return cmp.Or(c.Intent, Wait) }
 
 // toSkip: a person left it out, and it has not ended.
 func (c *Cluster) toSkip() bool { return c.Skip && !c.final() }

@@ -68,7 +68,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	}
 	var changes machineChanges
 	if in.Seen {
-		setDeferredSince(&s, step, at)
+		s.DeferredSince = since(step.DeferralCounts, s.DeferredSince, at)
 		changes = setProgress(&s, in, wasUnreachable(cu.Status), at)
 	}
 	restart := len(changes.ended) > 0 || !s.LastProgressAt.Equal(cu.Status.LastProgressAt) ||
@@ -121,24 +121,14 @@ func machineToShow(cu *fleetv1.ClusterUpgrade, in Input) string {
 }
 
 func setTimes(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav1.Time) {
-	switch {
-	case !step.AllProven:
-		s.ProvenSince = nil
-	case s.ProvenSince == nil:
-		s.ProvenSince = &at
-	}
+	s.ProvenSince = since(step.AllProven, s.ProvenSince, at)
 	switch {
 	case step.Starts && s.StartedAt == nil:
 		s.StartedAt = &at
 	case (step.Phase == policy.Pending || step.Phase == policy.Deferred) && step.Settled:
 		s.StartedAt = nil // another upgrade claimed the cluster first, or the slot was released
 	}
-	switch {
-	case !cluster.Final(step.Phase):
-		s.EndedAt = nil
-	case s.EndedAt == nil:
-		s.EndedAt = &at
-	}
+	s.EndedAt = since(cluster.Final(step.Phase), s.EndedAt, at)
 }
 
 // machineChanges are the changes since the last status: whether a machine started, and which have ended.

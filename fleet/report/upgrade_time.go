@@ -4,6 +4,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -190,12 +191,10 @@ func endTime(m fleetv1.MachineProgress) time.Time {
 	return m.EndedAt.Time
 }
 
-// setDeferredSince stores since when the cluster's owner has deferred the upgrade.
-func setDeferredSince(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav1.Time) {
-	switch {
-	case !step.DeferralCounts:
-		s.DeferredSince = nil
-	case s.DeferredSince == nil:
-		s.DeferredSince = &at
+// since returns when a fact became true, given its stored time; nil if it is false.
+func since(holds bool, stored *metav1.Time, now metav1.Time) *metav1.Time {
+	if !holds {
+		return nil
 	}
+	return cmp.Or(stored, &now)
 }

@@ -30,7 +30,7 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 	edited := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	return objects.NewController(mgr, "rolloutpolicy", "policy", 4).
 		For(&fleetv1.RolloutPolicy{}, edited).
-		Watches(&fleetv1.Rollout{}, handler.EnqueueRequestsFromMapFunc(policyOf), builder.WithPredicates(shownOnPolicy())).
+		Watches(&fleetv1.Rollout{}, referenced(func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }), builder.WithPredicates(shownOnPolicy())).
 		Watches(&fleetv1.MaintenanceCalendar{}, handler.EnqueueRequestsFromMapFunc(r.policiesOfCalendar), edited).
 		Watches(&fleetv1.VersionCatalog{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
@@ -52,8 +52,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.Check{}, open, edited).
 		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(rolloutOfRun), runs.Changed())).
 		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfFreeze), edited).
-		Watches(&fleetv1.Approval{}, handler.EnqueueRequestsFromMapFunc(rolloutOfApproval)).
-		Watches(&fleetv1.RolloutAction{}, handler.EnqueueRequestsFromMapFunc(rolloutOfAction)).
+		Watches(&fleetv1.Approval{}, referenced(func(a *fleetv1.Approval) string { return a.Spec.Rollout })).
+		Watches(&fleetv1.RolloutAction{}, referenced(rolloutOfAction)).
 		Watches(&fleetv1.WorkloadCluster{}, handler.EnqueueRequestsFromMapFunc(r.inputs().unplannedRollouts)).
 		Watches(&fleetv1.WorkloadCluster{}, open,
 			builder.WithPredicates(relevantChange())).
@@ -75,12 +75,22 @@ func shownOnPolicy() predicate.Predicate {
 	}}
 }
 
-func policyOf(_ context.Context, o client.Object) []reconcile.Request {
-	ro, ok := o.(*fleetv1.Rollout)
-	if !ok {
+// referenced enqueues the object that another one of its namespace names, unless that name is empty.
+func referenced[T client.Object](name func(T) string) handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
+		if from, is := o.(T); is && name(from) != "" {
+			return []reconcile.Request{request(o.GetNamespace(), name(from))}
+		}
 		return nil
+	})
+}
+
+// rolloutOfAction is the rollout that a RolloutAction names, until the action has a result.
+func rolloutOfAction(a *fleetv1.RolloutAction) string {
+	if a.Status.Result != "" {
+		return ""
 	}
-	return []reconcile.Request{request(ro.Namespace, ro.Spec.Policy.Name)}
+	return a.Spec.Rollout
 }
 
 // policiesOfCalendar returns requests for the policies that name a calendar.
@@ -98,15 +108,6 @@ func (in inputs) openRollouts(ctx context.Context, o client.Object) []reconcile.
 // isOpen reports whether a rollout has not ended.
 func isOpen(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil }
 
-// rolloutOfAction returns a request for the rollout that a RolloutAction names, until the action has a result.
-func rolloutOfAction(_ context.Context, o client.Object) []reconcile.Request {
-	a, ok := o.(*fleetv1.RolloutAction)
-	if !ok || a.Status.Result != "" {
-		return nil
-	}
-	return []reconcile.Request{request(a.Namespace, a.Spec.Rollout)}
-}
-
 // rolloutsOfFreeze returns requests for the rollouts that a Freeze may stop: in the hub's own namespace it applies to
 // every namespace.
 func (in inputs) rolloutsOfFreeze(ctx context.Context, o client.Object) []reconcile.Request {
@@ -114,15 +115,6 @@ func (in inputs) rolloutsOfFreeze(ctx context.Context, o client.Object) []reconc
 		return in.openRollouts(ctx, o)
 	}
 	return objects.Requests(ctx, in.hub, "", isOpen)
-}
-
-// rolloutOfApproval returns a request for the rollout that an Approval names.
-func rolloutOfApproval(_ context.Context, o client.Object) []reconcile.Request {
-	a, ok := o.(*fleetv1.Approval)
-	if !ok || a.Spec.Rollout == "" {
-		return nil
-	}
-	return []reconcile.Request{request(a.Namespace, a.Spec.Rollout)}
 }
 
 // relevantChange filters out changes of a WorkloadCluster that do not affect a committed rollout.

@@ -10,9 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -44,12 +42,10 @@ func (o *Orphans) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		CreateFunc: func(event.TypedCreateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
 		UpdateFunc: func(event.TypedUpdateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
 	}
-	err = c.Watch(source.TypedKind(local.GetCache(), &fleetv1.ClusterUpgrade{},
-		handler.TypedEnqueueRequestsFromMapFunc(clusterOfDeleted), gone))
-	if err != nil {
-		return err
-	}
-	return c.Watch(member.Changes(local.GetCache(), o.clustersOfMember))
+	return objects.Join(
+		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, clusterOfDeleted, gone)),
+		c.Watch(member.Changes(local.GetCache(), o.clustersOfMember)),
+	)
 }
 
 // clusterOfDeleted returns a request for the cluster of a deleted upgrade.

@@ -34,23 +34,18 @@ func Check(m capi.Machine, want capi.Want, cluster []capi.Machine) Refusal {
 		return downgrade("a downgrade of machine %s cannot be ruled out: %s", m.Name, err)
 	case runs.Minors(expected) > 0:
 		return downgrade("machine %s runs %s, which is newer than %s", m.Name, runs, expected)
-	case newer(m.KubeletVersion, want.Version) && !installsAtLeast(want.Target, m, cluster):
+	case version.Downgrades(m.KubeletVersion, want.Version) && !installsAtLeast(want.Target, m, cluster):
 		return downgrade("machine %s runs %s, which is newer than %s, and no machine has received that version from %s; "+
 			"raise the target's version if it installs %[2]s or later", m.Name, runs, expected, want.Target)
 	}
 	return checkSkew(m, expected, cluster)
 }
 
-// newer reports whether a has a later patch than b, or a later build of the same distribution.
-func newer(a, b string) bool {
-	return !version.OnlyMinor(b) && (version.Newer(a, b) || version.SameDistribution(a, b) && version.CompareReleases(a, b) > 0)
-}
-
 // installsAtLeast reports whether the machine, or another one of its architecture, has received at least its version from the target.
 func installsAtLeast(target string, m capi.Machine, cluster []capi.Machine) bool {
 	return carries(m, target) || slices.ContainsFunc(cluster, func(peer capi.Machine) bool {
 		return peer.Architecture == m.Architecture && carries(peer, target) &&
-			version.Fits(peer.KubeletVersion, m.KubeletVersion) && !newer(m.KubeletVersion, peer.KubeletVersion)
+			version.Fits(peer.KubeletVersion, m.KubeletVersion) && !version.Downgrades(m.KubeletVersion, peer.KubeletVersion)
 	})
 }
 
