@@ -311,6 +311,11 @@ spec:
                       windlass inventory sets it.
                     maxLength: 128
                     type: string
+                  pinnedKind:
+                    description: pinnedKind is the kind of the object that pinned
+                      names for workers.
+                    maxLength: 63
+                    type: string
                   previousTemplate:
                     description: previousTemplate is the template that a MachineDeployment
                       shared with the others before an unfinished upgrade changed
@@ -584,6 +589,11 @@ spec:
                         pinned is a field that takes precedence over the version, or conflicts with it. For workers it names its object too, and only
                         windlass inventory sets it.
                       maxLength: 128
+                      type: string
+                    pinnedKind:
+                      description: pinnedKind is the kind of the object that pinned
+                        names for workers.
+                      maxLength: 63
                       type: string
                     previousTemplate:
                       description: previousTemplate is the template that a MachineDeployment

@@ -256,6 +256,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              observedDigest:
+                description: observedDigest is the digest of the Rollout's plan while
+                  the reason is DigestChanged.
+                maxLength: 64
+                type: string
               observedGeneration:
                 description: observedGeneration is the generation that this status
                   is about.
