@@ -130,7 +130,7 @@ type ApprovalStatus struct {
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// observedDigest is the digest of the Rollout's plan while the reason is DigestChanged.
 	// +optional
-	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:MaxLength=128
 	ObservedDigest string `json:"observedDigest,omitempty"`
 	// authorVerified reports whether the API server verified spec.by. Once true, it survives changes of the admission policy
 	// windlass-acts, such as an upgrade of Windlass, as long as that policy stays in force.
