@@ -263,7 +263,7 @@ spec:
               observedDigest:
                 description: observedDigest is the digest of the Rollout's plan while
                   the reason is DigestChanged.
-                maxLength: 64
+                maxLength: 128
                 type: string
               observedGeneration:
                 description: observedGeneration is the generation that this status
