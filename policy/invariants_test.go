@@ -144,7 +144,7 @@ func (w *world) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i 
 	}
 	overdue := wave.DeadlineContinue && wave.Deadline > 0 && wave.DeadlineClock.At(w.now) >= wave.Deadline
 	passed := proven && deferred > 0 && failed+unfinished == 0 // nothing succeeded here, but elsewhere it did
-	passed = passed || upgraded && failed > 0 && unfinished == 0
+	passed = passed || upgraded && failed > 0 && deferred+unfinished == 0
 	switch closes := wave.ClosedAt.IsZero() && d.Waves[i].Closed && !wave.CatchUp && wave.Planned > 0; {
 	case !closes:
 	case succeeded == 0 && !passed, unfinished > 0 && !overdue, wave.Canary && canaries < wave.Planned, failed > wave.MaxFailures:

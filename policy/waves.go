@@ -157,7 +157,7 @@ func (s *snapshot) complete() bool {
 func (s *snapshot) passed(w *wave) bool {
 	upgraded := slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.proven > 0 })
 	if ended := w.ended(s.hours); !ended || w.failed > 0 {
-		return ended && upgraded && w.failed <= w.MaxFailures
+		return ended && upgraded && w.deferred == 0 && w.failed <= w.MaxFailures
 	}
 	return s.passedWithoutFailures(w, upgraded || len(s.Proven) > 0)
 }
