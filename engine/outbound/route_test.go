@@ -47,10 +47,11 @@ func TestAFailedConnectionToAWorkloadClusterNamesItsRoute(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, err = connection.Get(cfg.Host)
-		proxy := ""
+		var proxies []string
 		for range len(used) {
-			proxy += <-used
+			proxies = append(proxies, <-used)
 		}
+		proxy := strings.Join(proxies, "")
 		if got := fmt.Sprint(err); proxy != c.wantProxy || !strings.Contains(got, c.want) || strings.Contains(got, "private") {
 			t.Errorf("%s: through %q: %s; want through %q: %s", name, proxy, got, c.wantProxy, c.want)
 		}

@@ -69,11 +69,7 @@ func (h *Hub) Relate() {
 			h.Policy = p
 		}
 	}
-	for _, c := range h.Catalogs {
-		if h.follows() && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Follow.Catalog {
-			h.Catalog = c
-		}
-	}
+	h.findCatalog()
 	h.Siblings = map[types.UID]bool{}
 	for _, other := range h.Rollouts {
 		if other.UID != h.Rollout.UID && other.Spec.Policy.UID == own.UID {
@@ -83,6 +79,14 @@ func (h *Hub) Relate() {
 	}
 	if p := h.Policy; p != nil && (h.Rollout.Spec.Step || p.Spec.Target.HasSteps()) && p.Spec.WhyUnknown() == "" {
 		h.Superseded = h.Superseded || !Wants(p, h.Rollout.Spec)
+	}
+}
+
+func (h *Hub) findCatalog() {
+	for _, c := range h.Catalogs {
+		if h.follows() && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Follow.Catalog {
+			h.Catalog = c
+		}
 	}
 }
 

@@ -76,9 +76,15 @@ func statusBlocker(g group) cluster.Blocker {
 	default:
 		b.Cause = g.observed.Summary.Verdict.Message
 	}
-	switch {
-	case b.Cause == "":
+	if b.Cause == "" {
 		return cluster.Blocker{}
+	}
+	return g.withAdvice(b)
+}
+
+// withAdvice adapts a blocker to the kind of the group.
+func (g group) withAdvice(b cluster.Blocker) cluster.Blocker {
+	switch {
 	case g.UnreadNodes() > 0:
 		b.Advice = "Check that the hub can read the workload cluster, and that the Nodes in status.nodeRefs of the pool exist"
 	case g.GVK.Kind == capi.MachinePoolKind:
