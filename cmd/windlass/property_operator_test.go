@@ -157,6 +157,9 @@ func (f *randomFleet) progress() map[string]string {
 	all := map[string]string{}
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
 		all[ro.Name] = fmt.Sprint(ro.Status.Phase, ro.Status.ResumedAt)
+		if w := ro.Status.Waiting; w != nil && w.Reason == policy.ReasonVersionBlocked { // it may have been halted before
+			all[ro.Name] += w.Reason
+		}
 	}
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
 		all[cu.Name] = fmt.Sprint(cu.Status.Phase, cu.Status.Retries)
