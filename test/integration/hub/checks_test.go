@@ -57,6 +57,7 @@ func checks(ctx context.Context, g Gomega) {
 	g.Eventually(ctx, func(g Gomega) { recorded(ctx, g, checkedPath) }).Should(Succeed())
 	c.startPrometheus(ctx)
 	c.guide(ctx)
+	c.failureOutlivesItsRollout(ctx)
 	c.queries(ctx)
 	c.objects(ctx)
 	c.validity(ctx)
