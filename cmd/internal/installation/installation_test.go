@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
@@ -23,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/util/yaml"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -184,5 +186,19 @@ func TestMonitor(t *testing.T) {
 				t.Errorf("%v (-want +got):\n%s", err, diff)
 			}
 		})
+	}
+}
+
+// eagerClock ends each wait at once.
+type eagerClock struct{ clock.RealClock }
+
+func (eagerClock) After(time.Duration) <-chan time.Time { return time.After(0) }
+
+func TestARunningHubStopsWhenACRDBecomesOutdated(t *testing.T) {
+	m := &installation.Monitor{Reader: reader(t, nil, nil), Clock: eagerClock{}}
+	m.Check(t.Context())
+	m.Reader = reader(t, dropField, nil)
+	if err := m.Start(t.Context()); err == nil || !strings.Contains(err.Error(), "windlass init") {
+		t.Errorf("got %v, want an error that names the command", err)
 	}
 }

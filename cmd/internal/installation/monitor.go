@@ -89,13 +89,15 @@ func (m *Monitor) AwaitWritable(ctx context.Context) error {
 	return nil
 }
 
-// Start checks the installation until ctx ends.
+// Start checks the installation until ctx ends. It fails when the hub may no longer write, so that the replica gives up its Lease:
+// a leader that does nothing would look healthy to windlass status and to the alerts.
 func (m *Monitor) Start(ctx context.Context) error {
-	for {
-		if !m.checkLater(ctx) {
-			return nil
+	for m.checkLater(ctx) {
+		if err := m.MayWrite(); err != nil {
+			return err
 		}
 	}
+	return nil
 }
 
 // NeedLeaderElection is false: a replica that does not lead reports its readiness too.
