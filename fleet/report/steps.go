@@ -48,7 +48,9 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 			}
 		}
 	}
-	if len(d.Ineligible) > 0 {
+	if climbing(series) { // the next step cannot judge clusters that are between two minor versions
+		s.Ineligible, d.Ineligible = p.Status.Ineligible, nil
+	} else if len(d.Ineligible) > 0 {
 		s.Ineligible = &fleetv1.IneligibleClusters{Count: int32(len(d.Ineligible))}
 		for _, message := range d.Ineligible[:min(len(d.Ineligible), 10)] {
 			s.Ineligible.Messages = append(s.Ineligible.Messages, fleetv1.Bound(message))
@@ -63,6 +65,12 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 	}
 	meta.SetStatusCondition(&s.Conditions, ready)
 	return s
+}
+
+// climbing reports whether a policy that changes minor versions has a step in progress.
+func climbing(s observe.Series) bool {
+	return s.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow &&
+		slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.StartedAt != nil && ro.Status.EndedAt == nil })
 }
 
 // stalled is why a valid policy does not keep its clusters up to date.
