@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -106,9 +107,9 @@ func checkCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			var clusters []*fleetv1.WorkloadCluster
-			if err := list(c.Context(), hub, namespace, &fleetv1.WorkloadClusterList{}, &clusters); err != nil {
-				return err
+			clusters, err := objects.List[fleetv1.WorkloadCluster](c.Context(), hub, client.InNamespace(namespace))
+			if err != nil {
+				return explain(err)
 			}
 			if clusters, err = t.selected(clusters, "namespace "+namespace); err != nil {
 				return err

@@ -75,7 +75,7 @@ func (o *options) diagnosis(c *cobra.Command) (doctor.Diagnosis, error) {
 		return doctor.Diagnosis{}, explain(err)
 	}
 	seen.Clock = clock
-	own := doctor.Own{Version: release.Version}
+	own := doctor.Own{Version: release.Version, HubFlags: hubFlags(c)}
 	if own.CRDs, err = admit.CRDs(); err != nil {
 		return doctor.Diagnosis{}, err
 	}

@@ -36,6 +36,7 @@ func explainCommand(o *options) *cobra.Command {
 			if err != nil {
 				return explain(err)
 			}
+			found.HubFlags = hubFlags(c)
 			return found.Text(c.OutOrStdout(), c.Root().CommandPath())
 		},
 	}

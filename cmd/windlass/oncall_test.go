@@ -58,7 +58,7 @@ var situations = map[string]func(*situation){
 	},
 	"A management cluster is unreachable": func(s *situation) {
 		s.begin(95 * time.Minute)
-		s.SetUnreachable("mgmt-us", "dial tcp 10.0.0.7:6443: i/o timeout")
+		s.SetUnreachable("mgmt-us", virtual.ProbeError("mgmt-us"))
 		s.Run(15 * time.Minute)
 		s.run("status", "explain")
 		s.SetUnreachable("mgmt-us", "")

@@ -28,10 +28,10 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 // options are the flags of every command: which hub, which namespace.
@@ -62,7 +62,7 @@ func (o *options) hub() (client.WithWatch, string, error) {
 	if o.allNamespaces {
 		namespace = ""
 	}
-	config.Wrap(report.RecordServerTime)
+	config.Wrap(hubstate.RecordServerTime)
 	if config.Timeout == 0 { // no --request-timeout
 		config.Wrap(watchdog.Timeouts(30 * time.Second))
 	}

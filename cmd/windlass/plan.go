@@ -8,21 +8,14 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"reflect"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/why"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 // planCommand plans a policy for the clusters of the hub.
@@ -57,53 +50,18 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 		return nil, err
 	}
 	namespace = cmp.Or(namespace, given)
-	objects := &files.Objects{}
-	if err = list(ctx, hub, namespace, &fleetv1.RolloutPolicyList{}, &objects.Policies); err != nil {
-		return nil, err
+	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace})
+	if err = cmp.Or(err, s.Unread["MaintenanceCalendar"], s.Unread["Freeze"]); err != nil {
+		return nil, explain(fmt.Errorf("reading namespace %q: %w", namespace, err))
 	}
-	if err = list(ctx, hub, namespace, &fleetv1.ManagementClusterList{}, &objects.Members); err != nil {
-		return nil, err
-	}
-	if len(objects.Members) == 0 {
+	if len(s.ManagementClusters) == 0 {
 		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with windlass register mgmt-eu -n %[1]s "+
 			"--member-context=…, or choose another namespace with --namespace or in the policy's metadata", namespace)
 	}
-	if err = list(ctx, hub, namespace, &fleetv1.WorkloadClusterList{}, &objects.Clusters); err != nil {
-		return nil, err
+	for _, warning := range s.Warnings() {
+		_, err = io.WriteString(warnings, format.Wrap(format.Width, "", "  ", "Warning: "+warning))
 	}
-	if err = list(ctx, hub, namespace, &fleetv1.MaintenanceCalendarList{}, &objects.Calendars); err != nil {
-		return nil, err
-	}
-	for _, err := range []error{
-		list(ctx, hub, namespace, &fleetv1.CheckList{}, &objects.Checks), list(ctx, hub, namespace, &fleetv1.VersionCatalogList{}, &objects.Catalogs),
-	} {
-		if err != nil && !meta.IsNoMatchError(err) && !apierrors.IsForbidden(err) { // the hub and the user's role may be older than these kinds
-			return nil, err
-		}
-	}
-	for _, from := range slices.Compact([]string{namespace, hubNamespace}) {
-		found := &files.Objects{}
-		err = list(ctx, hub, from, &fleetv1.FreezeList{}, &found.Freezes)
-		if from != namespace && apierrors.IsForbidden(err) {
-			_, err = io.WriteString(warnings, format.Wrap(format.Width, "", "  ", "Warning: "+why.FreezesUnread(from)))
-		}
-		if err != nil {
-			return nil, err
-		}
-		objects.Merge(found)
-	}
-	return objects, nil
-}
-
-// list adds the objects of one kind in a namespace to a list.
-func list[T any](ctx context.Context, hub client.Reader, namespace string, all client.ObjectList, into *[]*T) error {
-	if err := hub.List(ctx, all, client.InNamespace(namespace)); err != nil {
-		return explain(fmt.Errorf("listing %s objects in namespace %q: %w", reflect.TypeFor[T]().Name(), namespace, err))
-	}
-	return meta.EachListItem(all, func(item runtime.Object) error {
-		if object, is := any(item).(*T); is {
-			*into = append(*into, object)
-		}
-		return nil
-	})
+	return &files.Objects{
+		Policies: s.Policies, Members: s.ManagementClusters, Clusters: s.WorkloadClusters, Calendars: s.Calendars, Checks: s.Checks, Catalogs: s.Catalogs, Freezes: s.Freezes,
+	}, err
 }

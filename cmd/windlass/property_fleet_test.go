@@ -22,6 +22,7 @@ const mgmt = "mgmt"
 
 // randomFleet is a hub with one management cluster, and up to three clusters and policies.
 type randomFleet struct {
+	advised advised
 	*virtual.Env
 
 	t *rapid.T

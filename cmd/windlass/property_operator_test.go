@@ -18,7 +18,6 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -167,28 +166,13 @@ func (f *randomFleet) progress() map[string]string {
 	return all
 }
 
-func (f *randomFleet) needs() []report.Need {
-	in, err := report.Load(context.Background(), f.Operator(), virtual.Namespace)
-	if err != nil {
-		f.t.Fatal(err)
-	}
-	r, err := report.Build(in, f.Clock.Now())
-	if err != nil {
-		f.t.Fatal(err)
-	}
-	return r.Needs()
-}
-
-// ways returns the commands that status lists for the unfinished rollouts and that change something.
-func (f *randomFleet) ways() []string {
-	var commands []string
-	for _, need := range f.needs() {
-		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return strings.Contains(need.What, ro.Name) })
-		for _, way := range need.Next {
-			reads := strings.HasPrefix(way.Command, "windlass status") || strings.HasPrefix(way.Command, "windlass plan") ||
-				strings.HasPrefix(way.Command, "kubectl get")
-			if open && !reads {
-				commands = append(commands, way.Command)
+// ways returns the commands that status lists for the unfinished rollouts, and that change something without further input.
+func (f *randomFleet) ways() (commands []string) {
+	for _, item := range f.required() {
+		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return item.Name == ro.Name })
+		for _, step := range item.Steps {
+			if open && (isAction(step) || step.Input != "") {
+				commands = append(commands, step.Command("", ""))
 			}
 		}
 	}
@@ -197,13 +181,9 @@ func (f *randomFleet) ways() []string {
 
 // releaseHolds runs the commands that status lists for holds.
 func (f *randomFleet) releaseHolds() {
-	var done []string
-	for _, need := range f.needs() {
-		for _, way := range need.Next {
-			if applyCommand.MatchString(way.Command) && !slices.Contains(done, way.Command) {
-				done = append(done, way.Command)
-				f.runCommand(way.Command)
-			}
+	for _, item := range f.required() {
+		if item.Hold != nil {
+			f.runCommand(item.Steps[len(item.Steps)-1].Command("", ""))
 		}
 	}
 }
@@ -234,10 +214,14 @@ func (f *randomFleet) runCommand(command string) {
 }
 
 func (f *randomFleet) windlass(args ...string) (string, int) {
+	return f.windlassIn(f.Env, args...)
+}
+
+func (f *randomFleet) windlassIn(e *virtual.Env, args ...string) (string, int) {
 	var out bytes.Buffer
 	f.commands++
 	code := outside{
-		connect: func(*rest.Config) (client.WithWatch, error) { return f.Operator(), nil },
+		connect: func(*rest.Config) (client.WithWatch, error) { return e.Operator(), nil },
 		now:     f.Clock.Now, suffix: func() string { return fmt.Sprint(f.commands) },
 	}.run(context.Background(), append([]string{"windlass"}, args...), &out, &out)
 	return out.String(), code

@@ -56,6 +56,7 @@ func (f *randomFleet) checkJudges() {
 	if len(f.lies) > 0 {
 		f.violates("truth", "%s", strings.Join(f.lies, "\n"))
 	}
+	f.checkAdvice()
 }
 
 func (f *randomFleet) violates(invariant, format string, args ...any) {

@@ -144,7 +144,7 @@ func TestStatusOnlyReadsAndReadsOnlyTheHub(t *testing.T) {
 	}
 	for _, asked := range h.asked {
 		discovery := slices.Contains([]string{"GET /api", "GET /apis", "GET " + group}, asked) || strings.HasPrefix(asked, "GET /apis/coordination.k8s.io/v1")
-		if !discovery && !strings.HasPrefix(asked, "GET "+group+"/namespaces/fleet/") {
+		if !discovery && !strings.HasPrefix(asked, "GET "+group+"/namespaces/fleet/") && asked != "GET "+group+"/namespaces/windlass-system/freezes" {
 			t.Errorf("asked %s", asked)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 // findingError says that a command worked, and found what it was to look for.
@@ -64,15 +65,13 @@ func (o *options) report(c *cobra.Command, policy, hubNamespace string) (report.
 	if err != nil {
 		return report.Report{}, err
 	}
-	in, err := report.Load(c.Context(), hub, namespace)
-	if err == nil {
-		in.Leader, err = report.ReadLeader(c.Context(), hub, hubNamespace)
-	}
+	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.Lease})
 	if err != nil {
 		return report.Report{}, explain(err)
 	}
-	in.Policy = policy
-	return report.Build(in, o.now())
+	r, err := report.Of(s, policy, o.now())
+	r.HubFlags = hubFlags(c)
+	return r, err
 }
 
 func parseTroubles(texts []string) ([]report.Trouble, error) {

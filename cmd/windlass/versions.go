@@ -18,6 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -35,21 +36,18 @@ func versionsCommand(o *options) *cobra.Command {
 			if err = cmp.Or(format.Check(output, "table"), err); err != nil {
 				return err
 			}
-			var clusters []*fleetv1.WorkloadCluster
-			var catalogs []*fleetv1.VersionCatalog
-			if err := list(c.Context(), hub, namespace, &fleetv1.WorkloadClusterList{}, &clusters); err != nil {
-				return err
+			s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
+			if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
+				return explain(err)
 			}
-			if err := list(c.Context(), hub, namespace, &fleetv1.VersionCatalogList{}, &catalogs); err != nil {
-				return err
-			}
-			if catalogs = slices.DeleteFunc(catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(catalog, vc.Name) != vc.Name }); catalog != "" && len(catalogs) == 0 {
+			catalogs := slices.DeleteFunc(s.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(catalog, vc.Name) != vc.Name })
+			if catalog != "" && len(catalogs) == 0 {
 				return errors.New("--catalog " + catalog + " does not exist; kubectl get versioncatalogs -n " + namespace + " lists them")
 			}
 			warn(c.ErrOrStderr(), catalogWarnings(catalogs))
 			all := struct {
 				Versions []observe.FleetVersion `json:"versions"`
-			}{observe.FleetVersions(clusters, catalogs)}
+			}{observe.FleetVersions(s.WorkloadClusters, catalogs)}
 			return format.Print(c.OutOrStdout(), output, all, func(out io.Writer) error {
 				_, err := io.WriteString(out, versionsTable(all.Versions, o.now()))
 				return err

@@ -29,6 +29,9 @@ func TestWhatIsBuiltOnTheMetricsKnowsThem(t *testing.T) {
 			known[strings.Fields(name)[0]] = true
 		}
 	}
+	for _, name := range metricName.FindAllString(read("../notify/notify.go"), -1) {
+		known[name] = true
+	}
 	for _, file := range []string{"config/chart/files/alerts.yaml", "config/chart/files/dashboard.json", "docs/metrics.md"} {
 		text := read("../../" + file)
 		if strings.HasSuffix(file, ".json") && !json.Valid([]byte(text)) {

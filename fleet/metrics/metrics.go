@@ -13,10 +13,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -38,6 +40,7 @@ var (
 	machines = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase    = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
 	person   = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
+	required = metric("actions_required", "Required actions, by the kind of their object.", "kind", "policy", "reason")
 	eta      = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout is expected to complete.", "policy", "rollout")
 	checks   = metric("check_results", "Clusters of a running rollout by the latest result of each check.", "policy", "check", "at", "result")
 	ready    = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
@@ -83,52 +86,14 @@ func (c *Collector) Collect(to chan<- prometheus.Metric) {
 		return
 	}
 	to <- prometheus.MustNewConstMetric(leader, prometheus.GaugeValue, 1)
-	f, err := read(context.Background(), c.Hub)
+	f, err := hubstate.Read(context.Background(), c.Hub, hubstate.Scope{With: hubstate.Rollouts | hubstate.CheckRuns})
 	if err != nil {
 		to <- prometheus.NewInvalidMetric(leader, err)
 		return
 	}
-	for _, m := range f.series() {
+	for _, m := range seriesOf(f) {
 		to <- m
 	}
-}
-
-// fleet is everything that the series are made from. Nothing in it may be changed.
-type fleet struct {
-	members   []*fleetv1.ManagementCluster
-	calendars []*fleetv1.MaintenanceCalendar
-	policies  []*fleetv1.RolloutPolicy
-	rollouts  []*fleetv1.Rollout
-	upgrades  []*fleetv1.ClusterUpgrade
-	checkRuns []*fleetv1.CheckRun
-	catalogs  []*fleetv1.VersionCatalog
-	clusters  []*fleetv1.WorkloadCluster
-}
-
-func read(ctx context.Context, c client.Reader) (f fleet, err error) {
-	if f.members, err = objects.Shared[fleetv1.ManagementCluster](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	if f.calendars, err = objects.Shared[fleetv1.MaintenanceCalendar](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	if f.policies, err = objects.Shared[fleetv1.RolloutPolicy](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	if f.rollouts, err = objects.Shared[fleetv1.Rollout](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	if f.checkRuns, err = objects.Shared[fleetv1.CheckRun](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	if f.catalogs, err = objects.Shared[fleetv1.VersionCatalog](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	if f.clusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, c, metav1.NamespaceAll); err != nil {
-		return f, err
-	}
-	f.upgrades, err = objects.Shared[fleetv1.ClusterUpgrade](ctx, c, metav1.NamespaceAll)
-	return f, err
 }
 
 // series collects metrics.
@@ -145,24 +110,25 @@ func (s *series) at(d *prometheus.Desc, t *metav1.Time, labels ...string) {
 	}
 }
 
-func (f fleet) series() []prometheus.Metric {
+func seriesOf(f *hubstate.State) []prometheus.Metric {
 	var s series
-	for _, mc := range f.members {
+	for _, mc := range f.ManagementClusters {
 		s.member(mc)
 	}
-	for _, mcal := range f.calendars {
+	for _, mcal := range f.Calendars {
 		s.calendar(mcal)
 	}
-	for _, p := range f.policies {
+	for _, p := range f.Policies {
 		if p.Status.Behind != nil {
 			s.add(behind, float64(p.Status.Behind.Count), p.Namespace, p.Name)
 		}
+		if r := newest(f, p); r != nil {
+			s.rollout(f, r)
+			s.checks(r, f.CheckRuns)
+		}
 	}
-	s.versions(f.clusters, f.catalogs)
-	for _, r := range f.newest() {
-		s.rollout(r)
-		s.checks(r, f.checkRuns)
-	}
+	s.versions(f.WorkloadClusters, f.Catalogs)
+	s.required(f)
 	return s
 }
 
@@ -206,52 +172,46 @@ type run struct {
 	upgrades []*fleetv1.ClusterUpgrade
 }
 
-// newest are the last Rollouts of the policies that exist.
-func (f fleet) newest() []*run {
-	type key struct{ namespace, name string }
-	byPolicy, byName := map[key]*run{}, map[key]*run{}
-	for _, p := range f.policies {
-		byPolicy[key{p.Namespace, p.Name}] = &run{}
+// newest returns the last Rollouts of a policy; nil if it has none.
+func newest(f *hubstate.State, p *fleetv1.RolloutPolicy) *run {
+	r := &run{Rollout: f.Latest(p.Namespace, p.Name)}
+	if r.Rollout == nil {
+		return nil
 	}
-	for _, ro := range f.rollouts {
-		r := byPolicy[key{ro.Namespace, ro.Spec.Policy.Name}]
-		if r != nil && (r.Rollout == nil || ro.Spec.Number > r.Spec.Number) {
-			r.Rollout = ro
+	for _, ro := range f.Rollouts {
+		if ro.Namespace == p.Namespace && ro.Spec.Policy.Name == p.Name && f.IsCurrent(ro) {
+			r.current, r.upgrades = append(r.current, ro), append(r.upgrades, f.UpgradesIn(ro)...)
 		}
 	}
-	var all []*run
-	for _, p := range f.policies {
-		if r := byPolicy[key{p.Namespace, p.Name}]; r.Rollout != nil {
-			byName[key{r.Namespace, r.Name}] = r
-			for _, step := range p.Status.Steps {
-				byName[key{r.Namespace, step.Rollout}] = r
-			}
-			all = append(all, r)
-		}
-	}
-	for _, ro := range f.rollouts {
-		if r := byName[key{ro.Namespace, ro.Name}]; r != nil {
-			r.current = append(r.current, ro)
-		}
-	}
-	for _, cu := range f.upgrades {
-		if r := byName[key{cu.Namespace, cu.Spec.Rollout.Name}]; r != nil {
-			r.upgrades = append(r.upgrades, cu)
-		}
-	}
-	return all
+	return r
 }
 
-func (s *series) rollout(r *run) {
+// required adds the items that windlass status lists.
+func (s *series) required(f *hubstate.State) {
+	counts, rollouts := map[[4]string]int{}, map[[4]string]bool{}
+	for _, item := range advice.Required(f, clock.RealClock{}.Now()) {
+		counts[[4]string{item.Namespace, item.Kind, item.Policy, item.Reason}]++
+		if item.Kind == "Rollout" && f.Rollout(item.Namespace, item.Name).Status.EndedAt == nil {
+			rollouts[[4]string{item.Namespace, item.Policy, item.Name, item.Reason}] = true
+		}
+	}
+	for labels, n := range counts {
+		s.add(required, float64(n), labels[:]...)
+	}
+	for labels := range rollouts {
+		s.add(person, 1, labels[:]...)
+	}
+}
+
+func (s *series) rollout(f *hubstate.State, r *run) {
 	of, counts := r.Spec.Policy.Name, map[[2]string]int32{}
 	for _, ro := range r.current {
 		s.add(phase, 1, ro.Namespace, of, ro.Name, string(ro.Status.Phase))
-		if ro.Status.Until == fleetv1.UntilAct && ro.Status.EndedAt == nil {
-			reason := string(ro.Status.Phase)
-			if ro.Status.Waiting != nil {
-				reason = ro.Status.Waiting.Reason
+		for _, cu := range f.UpgradesIn(ro) {
+			if cu.Status.Phase == fleetv1.UpgradeFailed && f.Recovered(ro, cu) {
+				counts[[2]string{cu.Spec.Wave, "failed"}]--
+				counts[[2]string{cu.Spec.Wave, "succeeded"}]++
 			}
-			s.add(person, 1, ro.Namespace, of, ro.Name, reason)
 		}
 		s.at(eta, ro.Status.ETA, ro.Namespace, of, ro.Name)
 		for _, w := range ro.Status.Waves {
@@ -264,7 +224,7 @@ func (s *series) rollout(r *run) {
 		}
 	}
 	for labels, n := range counts {
-		s.add(clusters, float64(n), r.Namespace, of, labels[0], labels[1])
+		s.add(clusters, float64(max(0, n)), r.Namespace, of, labels[0], labels[1])
 	}
 	s.upgrades(r, of)
 }

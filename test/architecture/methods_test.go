@@ -36,9 +36,6 @@ func TestOnlyRegistriesAskForTheUpgradeMethod(t *testing.T) {
 			return skipped(file)
 		case !allowed && strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go"):
 			for _, question := range methodQuestions(t, file, nil) {
-				if strings.HasPrefix(name, "cmd") && (question == "UsesEngine" || question == "CreatesMachines") {
-					continue // the linter reports these deprecated fields
-				}
 				t.Errorf("%s asks for the upgrade method with %s; use method.Traits or the method's interface", name, question)
 			}
 		}

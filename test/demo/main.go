@@ -28,6 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 )
@@ -93,12 +94,11 @@ func finish(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
 
 // status is what `windlass status` shows, to be judged.
 func status(ctx context.Context, f *fleet.Fleet, policy string) (report.Report, error) {
-	in, err := report.Load(ctx, f.Hub, env.HubNamespace)
+	in, err := hubstate.Read(ctx, f.Hub, hubstate.Scope{Namespace: env.HubNamespace, With: hubstate.Rollouts})
 	if err != nil {
 		return report.Report{}, err
 	}
-	in.Policy = policy
-	return report.Build(in, time.Now())
+	return report.Of(in, policy, time.Now())
 }
 
 // expected is what the watch events of a demo are to show.

@@ -12,6 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -35,23 +36,23 @@ func blockDuring(t *testing.T, group string) *fixture {
 // wantWarnings checks that windlass status warns of the blocked version with the command for each hold.
 func (f *fixture) wantWarnings(holds int) {
 	f.t.Helper()
-	in, err := report.Load(f.t.Context(), f.Operator(), virtual.Namespace)
+	in, err := hubstate.Read(f.t.Context(), f.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r, err := report.Build(in, f.Clock.Now())
+	r, err := report.Of(in, "", f.Clock.Now())
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	for _, need := range r.Needs() {
-		for _, way := range need.Next {
-			if strings.Contains(way.Command, fleetv1.HoldFieldManager) && strings.Contains(way.When, "installs v1.33.9, which VersionCatalog upstream blocks") {
+	for _, need := range r.Required {
+		for _, way := range need.Steps {
+			if strings.Contains(way.Command("", ""), fleetv1.HoldFieldManager) && strings.Contains(way.When, "installs v1.33.9, which VersionCatalog upstream blocks") {
 				holds--
 			}
 		}
 	}
 	if holds != 0 {
-		f.t.Errorf("%d warnings are missing in %+v", holds, r.Needs())
+		f.t.Errorf("%d warnings are missing in %+v", holds, r.Required)
 	}
 }
 

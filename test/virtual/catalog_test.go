@@ -18,6 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -86,16 +87,23 @@ func (f *catalogFixture) wantMachines(want int) {
 // wantAdvice checks that the actions which windlass status requires contain each text.
 func (f *catalogFixture) wantAdvice(texts ...string) {
 	f.t.Helper()
-	in, err := report.Load(f.t.Context(), f.Operator(), virtual.Namespace)
+	in, err := hubstate.Read(f.t.Context(), f.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	r, err := report.Build(in, f.Clock.Now())
+	r, err := report.Of(in, "", f.Clock.Now())
 	if err != nil {
 		f.t.Fatal(err)
+	}
+	got := ""
+	for _, item := range r.Required {
+		got += item.What + "\n"
+		for _, step := range item.Steps {
+			got += step.When + " " + step.Command("", "") + "\n"
+		}
 	}
 	for _, text := range texts {
-		if got := fmt.Sprint(r.Needs()); !strings.Contains(got, text) {
+		if !strings.Contains(got, text) {
 			f.t.Errorf("%q is missing in %s", text, got)
 		}
 	}

@@ -156,7 +156,12 @@ func answer(o client.Object) {
 	}
 	switch o := o.(type) {
 	case *fleetv1.RolloutAction:
-		o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: "retried: 2 clusters, 3 machines"}
+		f := policy.Fleet{Committed: true, Stopped: policy.PhaseHalted, Waves: []policy.Wave{{Name: "early"}}}
+		for _, path := range o.Spec.Clusters {
+			f.Clusters = append(f.Clusters, policy.Cluster{ID: path, Path: path, Phase: policy.Failed})
+		}
+		outcome := policy.Act(f, policy.Action{Name: o.Name, Verb: policy.Verb(o.Spec.Verb), Clusters: o.Spec.Clusters}, now)
+		o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: outcome.Message}
 		if o.Spec.Verb == fleetv1.VerbResume {
 			o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionRefused, Message: "the rollout is not halted: it awaits approval"}
 		}

@@ -16,6 +16,7 @@ import (
 
 	commands "github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/fleet/advice"
 )
 
 // verb is a windlass command that the board offers.
@@ -48,38 +49,18 @@ var verbs = map[string]verb{
 	"promote": {
 		"Promote the wave", "The next wave starts earlier. Approvals, calendars and freezes still apply.", "canaries checked, no alerts",
 	},
-	"cancel": {"Cancel the rollout", "No further machine starts. Machines that are being upgraded finish.", "wrong version"},
+	"upgrade-now": {"Upgrade the cluster now", "It is upgraded next, without waiting for what --bypass names.", "the check is wrong"},
+	"cancel":      {"Cancel the rollout", "No further machine starts. Machines that are being upgraded finish.", "wrong version"},
 	"restart": {
 		"Restart the rollout", "The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target.", "proxy repaired",
 	},
 }
 
-var (
-	// name is an argument that names something: a rollout, a wave, a cluster by its path.
-	name = regexp.MustCompile(`^[a-z0-9]([a-z0-9./-]*[a-z0-9])?$`)
-	// flag is one that says what an act is about. No other is taken from a link: --server would lead elsewhere.
-	flag = regexp.MustCompile(`^--(all|failed|(policy|cluster|management-cluster|digest)=[a-z0-9]([a-z0-9./-]*[a-z0-9])?)$`)
-)
+// allowedFlags say what a command is about. No other is taken from a request: --server would lead elsewhere.
+var allowedFlags = []string{"-n", "--all", "--failed", "--policy", "--cluster", "--management-cluster", "--digest", "--bypass", "--for"}
 
-// wordsOf are the words of a command that the board offers, without the program, the reason and a dry run: a page asks for these.
-func wordsOf(command []string) ([]string, error) {
-	var words []string
-	for i, word := range command {
-		switch {
-		case i == 0 && word == "windlass", strings.HasPrefix(word, "--reason="), word == "--dry-run=server":
-		case len(words) == 0 && verbs[word].Title == "":
-			return nil, fmt.Errorf("the dashboard does not support the command %q", word)
-		case !name.MatchString(word) && !flag.MatchString(word) && word != "-n":
-			return nil, fmt.Errorf("the dashboard does not support the argument %q", word)
-		default:
-			words = append(words, word)
-		}
-	}
-	if len(words) == 0 {
-		return nil, errors.New("the request has no command")
-	}
-	return words, nil
-}
+// validName matches the name of a rollout or a wave, and the path of a cluster.
+var validName = regexp.MustCompile(`^[a-z0-9]([a-z0-9./-]*[a-z0-9])?$`)
 
 // act is the confirmation of a command, and then its result.
 type act struct {
@@ -146,19 +127,32 @@ func (b *board) actPage(r *http.Request, _ *snapshot) (string, any, error) {
 	return a.Title, a, nil
 }
 
-func newAct(given []string) (act, error) {
-	words, err := wordsOf(given)
-	if err != nil {
-		return act{}, err
+// newAct validates the arguments in a request.
+func newAct(words []string) (act, error) {
+	if len(words) == 0 {
+		return act{}, errors.New("the request has no command")
+	} else if verbs[words[0]].Title == "" {
+		return act{}, fmt.Errorf("the dashboard does not support the command %q", words[0])
+	}
+	for _, word := range words {
+		flag, value, hasValue := strings.Cut(word, "=")
+		if !validName.MatchString(word) && (!slices.Contains(allowedFlags, flag) || hasValue && !validName.MatchString(value)) {
+			return act{}, fmt.Errorf("the dashboard does not support the argument %q", word)
+		}
 	}
 	return act{verb: verbs[words[0]], Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
 }
 
-func capitalize(verb string) string { return strings.ToUpper(verb[:1]) + verb[1:] }
+func capitalize(verb string) string {
+	return strings.ToUpper(verb[:1]) + strings.ReplaceAll(verb[1:], "-", " ")
+}
 
 func (b *board) writable() error {
 	if b.simulation != nil {
 		return &requestError{http.StatusForbidden, "A simulation is read-only. Add approvals, freezes and failures with --events."}
+	}
+	if l, _ := b.current(); l.broken != "" || l.snapshot != nil && l.report.Hub.Problem() != "" {
+		return &requestError{http.StatusConflict, "The dashboard may be stale, so it runs no commands. Wait for the hub, or use the CLI."}
 	}
 	return nil
 }
@@ -166,13 +160,12 @@ func (b *board) writable() error {
 // button opens the confirmation of a command.
 type button struct{ Verb, Link string }
 
-// button returns nil for a command that the dashboard does not offer.
-func (b *board) button(command string) *button {
-	words, err := wordsOf(strings.Fields(command))
-	if cmp.Or(err, b.writable()) != nil {
+// button returns nil for a step that the dashboard cannot run.
+func (b *board) button(step advice.Step) *button {
+	if step.Tool != "" || verbs[step.Verb].Title == "" || b.writable() != nil {
 		return nil
 	}
-	return &button{capitalize(words[0]), actLink(words)}
+	return &button{capitalize(step.Verb), actLink(step.Words())}
 }
 
 func actLink(words []string) string { return "/act?" + url.Values{"w": words}.Encode() }

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -128,7 +129,7 @@ func (b *board) follow(ctx context.Context, s *live.Source) {
 		})
 	}
 	for s.Next(ctx, show) {
-		b.show(newSnapshot(ctx, s.Input(), s, b.Now()))
+		b.show(newSnapshot(s.Snapshot(ctx), s, b.Now()))
 	}
 }
 
@@ -165,5 +166,17 @@ func (b *board) await(ctx context.Context) (latest, error) {
 		case <-ctx.Done():
 			return l, ctx.Err()
 		}
+	}
+}
+
+// ActionsPage returns a handler for only the page of required actions, which calls read for each request. It runs no commands.
+func ActionsPage(read func() (*hubstate.State, time.Time)) http.HandlerFunc {
+	b := newBoard(Options{Zone: time.UTC}, "")
+	b.Now = func() time.Time { l, _ := b.current(); return l.report.Time.Time }
+	page := b.page("actions.html", b.actionsPage)
+	return func(w http.ResponseWriter, r *http.Request) {
+		state, now := read()
+		b.show(newSnapshot(state, nil, now))
+		page(w, r)
 	}
 }

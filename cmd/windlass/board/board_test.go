@@ -31,6 +31,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -47,13 +49,20 @@ func newTest(t testing.TB, in report.Input, others ...client.Object) (*board, *[
 			return "said", nil
 		},
 	}, "8765")
-	b.show(newSnapshot(t.Context(), in, readerOf(in, others), noon))
+	b.show(snapshotOf(t, in, readerOf(in, others)))
 	return b, &ran
 }
 
+func snapshotOf(t testing.TB, in report.Input, hub client.Reader) *snapshot {
+	s, _ := hubstate.Read(t.Context(), hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: "windlass-system", With: hubstate.Rollouts})
+	s.Leader = in.Leader
+	return newSnapshot(s, hub, noon)
+}
+
 func readerOf(in report.Input, others memory.Reader) memory.Reader {
-	return slices.Concat(others, memory.Append(nil, inNamespace(in.ManagementClusters, "")), memory.Append(nil, inNamespace(in.WorkloadClusters, "")),
-		memory.Append(nil, inNamespace(in.Policies, "")), memory.Append(nil, inNamespace(in.Rollouts, "")), memory.Append(nil, inNamespace(in.ClusterUpgrades, "")))
+	s := in.State()
+	return slices.Concat(others, memory.Append(nil, s.ManagementClusters), memory.Append(nil, s.WorkloadClusters),
+		memory.Append(nil, s.Policies), memory.Append(nil, s.Rollouts), memory.Append(nil, s.ClusterUpgrades))
 }
 
 // ask sends a request, from the board itself unless headers say another thing.
@@ -115,18 +124,19 @@ func TestOtherWebPagesCannotUseTheBoard(t *testing.T) {
 
 func TestOnlyCommandsOfTheBoardAreRun(t *testing.T) {
 	for command, want := range map[string]string{
-		`windlass retry k8s-1-33-7c2f1 --failed -n fleet --reason="…"`:          "retry k8s-1-33-7c2f1 --failed -n fleet",
-		`windlass approve k8s-1-33 rest --dry-run=server -n fleet --reason="…"`: "approve k8s-1-33 rest -n fleet",
-		"windlass freeze --cluster=mgmt-a/shop/eu-1 -n fleet":                   "freeze --cluster=mgmt-a/shop/eu-1 -n fleet",
-		"windlass register mgmt-a -n fleet":                                     "",
-		"kubectl delete ns fleet":                                               "",
-		"windlass retry k8s-1-33 --server=https://evil.example.com":             "",
-		"windlass retry k8s-1-33 --kubeconfig=/tmp/x":                           "",
-		"windlass retry k8s-1-33 --as=admin":                                    "",
-		"windlass --as=admin retry k8s-1-33":                                    "",
-		"windlass":                                                              "",
+		"retry k8s-1-33-7c2f1 --failed -n fleet":             "retry k8s-1-33-7c2f1 --failed -n fleet",
+		"upgrade-now k8s-1-33 eu-1 --bypass=checks --for=8h": "upgrade-now k8s-1-33 eu-1 --bypass=checks --for=8h",
+		"freeze --cluster=mgmt-a/shop/eu-1 -n fleet":         "freeze --cluster=mgmt-a/shop/eu-1 -n fleet",
+		"register mgmt-a -n fleet":                           "",
+		"kubectl delete ns fleet":                            "",
+		"retry k8s-1-33 --server=https://evil.example.com":   "",
+		"retry k8s-1-33 --kubeconfig=/tmp/x":                 "",
+		"retry k8s-1-33 --as=admin":                          "",
+		"--as=admin retry k8s-1-33":                          "",
+		"":                                                   "",
 	} {
-		words, err := wordsOf(strings.Fields(command))
+		a, err := newAct(strings.Fields(command))
+		words := a.Words
 		if got := strings.Join(words, " "); got != want || (err != nil) != (want == "") {
 			t.Errorf("%s: %q, %v", command, got, err)
 		}
@@ -184,6 +194,7 @@ func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
 	}
 	want := map[string]int{
 		"ManagementClusterList": 1, "WorkloadClusterList": 1, "RolloutPolicyList": 1, "RolloutList": 1, "ClusterUpgradeList": 1, "VersionCatalogList": 1,
+		"ApprovalList": 1, "CheckList": 1, "FreezeList": 1, "MaintenanceCalendarList": 1,
 	}
 	if diff := cmp.Diff(want, lists); diff != "" {
 		t.Errorf("lists (-want +got):\n%s", diff)
@@ -232,7 +243,9 @@ func TestAPageStatesWhatItMayNotRead(t *testing.T) {
 			"you may not list Freezes in namespace windlass-system",
 		},
 		"any further kind": {
-			func(client.ObjectList, string) bool { return true },
+			func(list client.ObjectList, _ string) bool {
+				return !regexp.MustCompile(`(Cluster|Policy|Rollout|Upgrade)List$`).MatchString(fmt.Sprintf("%T", list))
+			},
 			[]string{"/", "/fleet", "/versions", rolloutPath, clusterPath("waiting")},
 			"not for you",
 		},
@@ -240,7 +253,7 @@ func TestAPageStatesWhatItMayNotRead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in, others := sample()
 			b, _ := newTest(t, in)
-			b.show(newSnapshot(t.Context(), in, forbidding{readerOf(in, others), c.refuses}, noon))
+			b.show(snapshotOf(t, in, forbidding{readerOf(in, others), c.refuses}))
 			for _, path := range c.paths {
 				if got := strings.Join(visit(t, b, path).texts(".notice"), "\n"); !strings.Contains(got, c.want) {
 					t.Errorf("the notices of %s lack %q: %s", path, c.want, got)
@@ -285,10 +298,12 @@ func TestEachPageSaysThatTheHubIsNotRunning(t *testing.T) {
 func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
 	p := fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod", UID: "p"}}
 	in := report.Input{Namespace: "fleet"}
-	for i, version := range []string{"v1.32.11", "v1.33.7"} {
+	p.Spec.Target.Versions = []string{"v1.32.11", "v1.33.7"}
+	for i, version := range p.Spec.Target.Versions {
 		ro := fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: fmt.Sprint("prod-", i)}}
-		ro.Spec = fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: fleetv1.Target{Version: version}, Number: int64(i + 1), Step: true}
+		ro.Spec = fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: observe.StepTarget(p.Spec.Target, version), Number: int64(i + 1), Step: true}
 		ro.Status = fleetv1.RolloutStatus{
+			Plan:  &fleetv1.RolloutPlan{},
 			Phase: fleetv1.RolloutHalted, Until: fleetv1.UntilAct, Waiting: &fleetv1.Waiting{Reason: "SoakCheckFailed", Message: "check errors failed: the value is 0.5"},
 		}
 		in.Rollouts, p.Status.Steps = append(in.Rollouts, ro), append(p.Status.Steps, fleetv1.PolicyStep{Rollout: ro.Name, Version: version})
@@ -303,5 +318,17 @@ func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
 		if !strings.Contains(page, want) {
 			t.Errorf("%q is missing in:\n%s", want, page)
 		}
+	}
+}
+
+func TestAStaleDashboardRunsNoCommands(t *testing.T) {
+	in, others := sample()
+	b, ran := newTest(t, in, others...)
+	hasButtons := func() bool { return strings.Contains(ask(b, http.MethodGet, "/", nil).Body.String(), "/act?") }
+	before := hasButtons()
+	b.update(func(l *latest) { l.broken = "connection refused" })
+	response := ask(b, http.MethodPost, "/act", url.Values{"w": {"cancel", "prod-1"}, "token": {b.token}, "reason": {"test"}})
+	if !before || hasButtons() || response.Code != http.StatusConflict || len(*ran) > 0 {
+		t.Errorf("buttons before: %v, after: %v; status %d; ran %q", before, hasButtons(), response.Code, *ran)
 	}
 }

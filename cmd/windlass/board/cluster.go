@@ -5,7 +5,6 @@ package board
 
 import (
 	"cmp"
-	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -15,8 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/cmd/windlass/why"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -29,7 +29,7 @@ type clusterView struct {
 	// Condition explains the health; nil for a healthy cluster.
 	Condition *metav1.Condition
 	Labels    map[string]string
-	Commands  []string
+	Commands  []advice.Step
 	// Problem is nil unless it has failed or requires action.
 	Problem   *problem
 	Predicted *fleetv1.Prediction
@@ -67,27 +67,26 @@ func (b *board) clusterPage(r *http.Request, s *snapshot) (string, any, error) {
 	if c == nil {
 		return "", nil, notFound("There is no cluster %s in namespace %s.", path, namespace)
 	}
-	page := clusterView{cluster: c, Labels: c.labels(), Commands: commandsForCluster(c), Preflight: command(namespace, "preflight", "--cluster", path)}
+	preflight := advice.Step{Verb: "preflight", Args: []string{"--cluster", path}, Namespace: namespace}
+	page := clusterView{cluster: c, Labels: c.labels(), Commands: s.stepsForCluster(c), Preflight: preflight.Command("", b.HubFlags), Unread: s.Warnings()}
 	if c.Progress == stateFailed || c.Progress == stateAction {
-		page.Problem = &problemsOf([]*cluster{c}).List[0]
+		page.Problem = &s.problemsOf([]*cluster{c}).List[0]
 		page.Problem.Whole = true
 	}
 	if c.Object != nil && c.Report.Healthy != string(metav1.ConditionTrue) && c.Report.Reachable == string(metav1.ConditionTrue) {
 		page.Condition = meta.FindStatusCondition(c.Object.Status.Conditions, fleetv1.HealthyCondition)
 	}
-	upgrades := slices.DeleteFunc(inNamespace(s.input.ClusterUpgrades, namespace), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Path() != path })
-	var current *fleetv1.ClusterUpgrade
-	if i := slices.IndexFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == rolloutName(c) }); i >= 0 {
-		current = upgrades[i]
-		b.addStart(ctx, s, &page, current)
-	}
 	runs, err := objects.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
+	current := s.upgradeOf(c)
+	if current != nil {
+		b.addStart(s, &page, current, runs)
+	}
 	page.Checks = s.checksOf(c, current, runs)
 	page.Findings = first(findingsOf(c, page.Checks), pageSize)
 	records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
-	page.History = first(historyOf(c, upgrades, records), pageSize/2)
+	page.History = first(historyOf(c, s.UpgradesOf(namespace, path), records), pageSize/2)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
 }
@@ -118,20 +117,29 @@ func (s *snapshot) findCluster(namespace, path string) *cluster {
 	return nil
 }
 
-// commandsForCluster returns the commands for a cluster that has not finished. Those for a problem are part of it.
-func commandsForCluster(c *cluster) []string {
-	freeze := command(c.Namespace, "freeze", "--cluster="+c.Path)
-	switch {
+// upgradeOf returns nil for a cluster that is in no rollout.
+func (s *snapshot) upgradeOf(c *cluster) *fleetv1.ClusterUpgrade {
+	for _, cu := range s.UpgradesOf(c.Namespace, c.Path) {
+		if cu.Spec.Rollout.Name == rolloutName(c) {
+			return cu
+		}
+	}
+	return nil
+}
+
+// stepsForCluster returns the optional steps for a cluster that has not finished. Those for a problem are part of it.
+func (s *snapshot) stepsForCluster(c *cluster) []advice.Step {
+	switch freeze := (advice.Step{Verb: "freeze", Flags: []string{"--cluster=" + c.Path}}); {
 	case c.Progress == stateAction:
-		return []string{freeze}
+		return s.accepted(c.Namespace, freeze)
 	case c.Progress.planned():
-		return []string{command(c.Namespace, "skip", c.Rollout.Name, c.Path), freeze}
+		return s.accepted(c.Namespace, advice.Step{Verb: "skip", Args: []string{c.Rollout.Name}, Clusters: []string{c.Path}}, freeze)
 	}
 	return nil
 }
 
 // addStart adds when an upgrade is expected, and its start conditions.
-func (b *board) addStart(ctx context.Context, s *snapshot, page *clusterView, cu *fleetv1.ClusterUpgrade) {
+func (b *board) addStart(s *snapshot, page *clusterView, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) {
 	phase := policy.ClusterPhase(page.Report.Phase)
 	if page.Rollout.EndedAt != nil || phase.Ended() && phase != policy.Deferred {
 		return
@@ -143,21 +151,15 @@ func (b *board) addStart(ctx context.Context, s *snapshot, page *clusterView, cu
 		page.Conditions = policy.Explain(s.simulated[page.Rollout.Name], cu.Name, b.Now())
 		return
 	}
-	found, err := why.Find(ctx, s.hub, why.In{Namespace: cu.Namespace, HubNamespace: cmp.Or(b.HubNamespace, cu.Namespace)}, page.Path, b.Now())
-	if page.Unread.add(err); found.Unread != "" {
-		page.Unread = append(page.Unread, found.Unread)
-	}
-	for _, in := range found.Rollouts {
-		if in.Rollout.Name == page.Rollout.Name {
-			page.Conditions = in.Conditions
-		}
-	}
+	withRuns := &hubstate.State{Objects: s.Objects}
+	withRuns.CheckRuns = runs
+	page.Conditions = policy.Explain(withRuns.Fleet(s.Rollout(cu.Namespace, page.Rollout.Name)), cu.Name, b.Now())
 }
 
 // checksOf returns the latest run of each check of a cluster's upgrade, which may be nil, and then of each check that a user has run.
 func (s *snapshot) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) (checks []*fleetv1.CheckRun) {
 	if cu != nil {
-		checks = observe.Latest(s.findRollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
+		checks = observe.Latest(s.Rollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
 	}
 	manual := slices.DeleteFunc(slices.Clone(runs), func(run *fleetv1.CheckRun) bool {
 		return c.Object == nil || run.Spec.At != fleetv1.Manual || run.Spec.WorkloadCluster != c.Object.Name || run.Status.ObservedAt == nil

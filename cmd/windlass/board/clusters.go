@@ -188,10 +188,10 @@ func (s *snapshot) filterFields(q url.Values) []field {
 		versions = append(versions, option{Value: v, Label: v})
 	}
 	for _, mc := range s.report.ManagementClusters {
-		members = append(members, option{Value: s.qualify(mc.Namespace, mc.Name), Label: s.qualify(mc.Namespace, mc.Name)})
+		members = append(members, option{Value: s.Qualify(mc.Namespace, mc.Name), Label: s.Qualify(mc.Namespace, mc.Name)})
 	}
 	for _, ro := range s.report.Rollouts {
-		rollouts = append(rollouts, option{Value: ro.Namespace + "/" + ro.Name, Label: s.qualify(ro.Namespace, ro.Name)})
+		rollouts = append(rollouts, option{Value: ro.Namespace + "/" + ro.Name, Label: s.Qualify(ro.Namespace, ro.Name)})
 	}
 	filter := func(name, label string, options []option) field {
 		return newField(name, label, q.Get(name), append([]option{{Label: "All"}}, first(options, maxOptions).List...))

@@ -5,7 +5,6 @@ package board
 
 import (
 	"cmp"
-	"iter"
 	"maps"
 	"net/url"
 	"slices"
@@ -25,6 +24,8 @@ const endOfLifeWarning = 90 * 24 * time.Hour
 
 // fleet is all clusters that exist, with what the pages derive about them.
 type fleet struct {
+	// listed are the clusters that required actions name.
+	listed map[listing]bool
 	// clusters are sorted by path.
 	clusters []*cluster
 	byKey    map[clusterKey]*cluster
@@ -81,14 +82,19 @@ func clusterLink(namespace, path string) string {
 	return (&url.URL{Path: "/cluster/" + namespace + "/" + path}).EscapedPath()
 }
 
+type listing struct {
+	rollout *report.Rollout
+	path    string
+}
+
 func rolloutLink(namespace, name string) string {
 	return "/rollout/" + url.PathEscape(namespace) + "/" + url.PathEscape(name)
 }
 
 func newFleet(s *snapshot, now time.Time) *fleet {
-	objects := inNamespace(s.input.WorkloadClusters, "")
-	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects))}
-	releases := releasesOf(objects, s.catalogs, s.report.Rollouts)
+	objects := s.WorkloadClusters
+	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
+	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts)
 	for _, wc := range objects {
 		key := clusterKey{wc.Namespace, wc.Path()}
 		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key]}
@@ -111,6 +117,11 @@ func newFleet(s *snapshot, now time.Time) *fleet {
 	slices.SortFunc(f.clusters, func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Namespace, b.Namespace))
 	})
+	for _, h := range s.report.Holds {
+		if c := f.byKey[clusterKey{h.Namespace, h.Cluster}]; c.State != stateFailed {
+			c.State = stateAction
+		}
+	}
 	f.rankVersions()
 	return f
 }
@@ -143,8 +154,13 @@ func (f *fleet) addReports(r *report.Report) {
 	}
 	for i := range r.Rollouts {
 		ro := &r.Rollouts[i]
-		for in := range clustersOf(ro) {
-			c, progress := f.byKey[clusterKey{in.Namespace, in.Name}], progressOf(ro, in)
+		for _, item := range ro.Required {
+			for _, cause := range item.Causes {
+				f.listed[listing{ro, cause.Cluster}] = true
+			}
+		}
+		for in := range ro.Clusters {
+			c, progress := f.byKey[clusterKey{in.Namespace, in.Name}], f.progressOf(ro, in)
 			if c != nil && !in.Deleted && (c.Rollout == nil || mattersMore(ro, progress, c)) {
 				c.Report, c.Rollout, c.Progress = in, ro, progress
 			}
@@ -163,27 +179,14 @@ func mattersMore(ro *report.Rollout, progress state, than *cluster) bool {
 	return ro.EndedAt == nil || than.Rollout.EndedAt != nil && than.Rollout.EndedAt.Before(ro.EndedAt)
 }
 
-// clustersOf iterates over the clusters of a rollout, in the order of its plan.
-func clustersOf(ro *report.Rollout) iter.Seq[*report.Cluster] {
-	return func(yield func(*report.Cluster) bool) {
-		for i := range ro.Waves {
-			for k := range ro.Waves[i].Clusters {
-				if !yield(&ro.Waves[i].Clusters[k]) {
-					return
-				}
-			}
-		}
-	}
-}
-
 // in returns the clusters of a rollout in the order of its plan, each with its progress in that rollout.
 func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
-	for in := range clustersOf(ro) {
+	for in := range ro.Clusters {
 		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Health: healthUnknown, Release: &observe.FleetVersion{}, Patch: patchUnknown}
 		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {
 			c = *known
 		}
-		c.Report, c.Rollout, c.Progress = in, ro, progressOf(ro, in)
+		c.Report, c.Rollout, c.Progress = in, ro, f.progressOf(ro, in)
 		all = append(all, &c)
 	}
 	return all

@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -38,6 +39,7 @@ func (b *board) functions() template.FuncMap {
 		"ends":      b.ends,
 		"until":     b.until,
 		"took":      took,
+		"command":   func(s advice.Step) string { return s.Command("", b.HubFlags) },
 		"button":    b.button,
 		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },
 		"mood":      mood,

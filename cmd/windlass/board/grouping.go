@@ -46,7 +46,7 @@ func (s *snapshot) groups(by string) ([]group, error) {
 }
 
 func (s *snapshot) memberGroup(c *cluster) (name string, query []string) {
-	name = s.qualify(c.Namespace, c.Report.ManagementCluster)
+	name = s.Qualify(c.Namespace, c.Report.ManagementCluster)
 	return name, []string{"management-cluster", name}
 }
 
@@ -81,7 +81,7 @@ func (s *snapshot) waveGroups() (groups []group) {
 		ro := &s.report.Rollouts[i]
 		for _, g := range wavesOf(ro, byRollout[ro]) {
 			if len(s.report.Rollouts) > 1 {
-				g.name = s.qualify(ro.Namespace, ro.Name) + ": " + g.name
+				g.name = s.Qualify(ro.Namespace, ro.Name) + ": " + g.name
 			}
 			groups = append(groups, g)
 		}

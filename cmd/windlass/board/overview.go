@@ -9,9 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -29,7 +28,7 @@ type overview struct {
 	Map             tileMap
 	Fields          []field
 	ByVersion       bool
-	// Unread lists why the figures may not reflect the newest releases.
+	// Unread lists why the figures may be incomplete.
 	Unread unread
 }
 
@@ -51,7 +50,7 @@ func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) 
 		return "", nil, err
 	}
 	running, ended := s.rolloutsByEnd()
-	needs := first(s.needs, overviewEntries)
+	needs := first(s.report.Required, overviewEntries)
 	page := overview{
 		Figures: figuresOf(s), Actions: few[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
 		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
@@ -65,22 +64,16 @@ func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) 
 	if page.Figures.Rollouts = len(running); page.ByVersion {
 		of = f.byVersion()
 	}
-	page.Map, page.Unread = newTileMap(groups, of, nil), s.catalogProblems()
+	page.Map, page.Unread = newTileMap(groups, of, nil), s.Warnings()
+	catalogs := slices.DeleteFunc(slices.Clone(s.report.Required), func(item advice.Item) bool { return item.Kind != "VersionCatalog" })
+	for _, c := range first(catalogs, overviewEntries).List {
+		page.Unread = append(page.Unread, "VersionCatalog "+s.Qualify(c.Namespace, c.Name)+" is out of date, so newer releases may exist. See Versions.")
+	}
 	return "Overview", page, nil
 }
 
-func (s *snapshot) catalogProblems() (problems unread) {
-	problems.add(s.catalogError)
-	for _, c := range slices.SortedFunc(slices.Values(s.catalogs), byName) {
-		if meta.IsStatusConditionFalse(c.Status.Conditions, fleetv1.ReadyCondition) {
-			problems = append(problems, "VersionCatalog "+s.qualify(c.Namespace, c.Name)+" is out of date, so newer releases may exist. See Versions.")
-		}
-	}
-	return first(problems, overviewEntries).List
-}
-
 func figuresOf(s *snapshot) figures {
-	f := figures{Actions: len(s.needs)}
+	f := figures{Actions: len(s.report.Required)}
 	count := func(n *int, is bool) {
 		if is {
 			*n++
@@ -107,7 +100,7 @@ type requiredAction struct {
 	// Link leads to its rollout, if it has one.
 	Link   string
 	Causes few[problem]
-	Next   []report.Way
+	Next   []advice.Step
 }
 
 // problem is a failure or a wait in separate fields. Cluster is empty if it is not about one.
@@ -116,7 +109,7 @@ type problem struct {
 	Why                    *report.Why
 	// LastError is empty if the message contains it.
 	LastError string
-	Next      []report.Way
+	Next      []advice.Step
 	// Whole means that long messages are not cut.
 	Whole bool
 }
@@ -130,18 +123,18 @@ func problemOf(c *cluster) problem {
 }
 
 // requiredActions converts needs, each with at most some causes.
-func (s *snapshot) requiredActions(needs []report.Need, causes int) (all []requiredAction) {
+func (s *snapshot) requiredActions(needs []advice.Item, causes int) (all []requiredAction) {
 	for _, n := range needs {
-		a := requiredAction{What: n.What, Next: withoutDryRun(n.Next)}
-		if n.Rollout != "" {
-			a.Link = rolloutLink(n.Namespace, n.Rollout)
+		a := requiredAction{What: n.What, Next: withoutDryRun(n.Steps)}
+		if n.Kind == "Rollout" {
+			a.Link = rolloutLink(n.Namespace, n.Name)
 		}
 		shown := first(n.Causes, causes)
 		a.Causes.More = shown.More + n.More
 		for _, cause := range shown.List {
-			p := problem{Cluster: cause.Cluster, Why: cause.Why}
+			p := problem{Cluster: cause.Cluster, Why: (*report.Why)(cause.Why)}
 			if c := s.fleet().byKey[clusterKey{n.Namespace, cause.Cluster}]; c != nil {
-				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Rollout {
+				if p.Link = c.Link(); c.Rollout != nil && c.Rollout.Name == n.Name {
 					p.Machine = c.Report.Machine
 				}
 			}
@@ -153,12 +146,12 @@ func (s *snapshot) requiredActions(needs []report.Need, causes int) (all []requi
 }
 
 // withFailure adds the fields of the one failed cluster that has halted a rollout. They replace the message of the halt, which has the same facts.
-func (s *snapshot) withFailure(a requiredAction, n report.Need) requiredAction {
+func (s *snapshot) withFailure(a requiredAction, n advice.Item) requiredAction {
 	if len(n.Causes) != 1 || n.Causes[0].Cluster != "" || n.Causes[0].Why == nil ||
 		!slices.Contains([]string{policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded}, n.Causes[0].Why.Reason) {
 		return a
 	}
-	_, ro, err := s.rollout(n.Namespace, n.Rollout)
+	_, ro, err := s.rollout(n.Namespace, n.Name)
 	if err != nil {
 		return a
 	}
@@ -169,12 +162,12 @@ func (s *snapshot) withFailure(a requiredAction, n report.Need) requiredAction {
 }
 
 // withoutDryRun omits the review before an approval, which its dialog shows.
-func withoutDryRun(ways []report.Way) []report.Way {
-	i := slices.IndexFunc(ways, func(w report.Way) bool { return strings.Contains(w.Command, "--dry-run=server") })
-	if i < 0 || i == len(ways)-1 {
-		return ways
+func withoutDryRun(steps []advice.Step) []advice.Step {
+	if len(steps) > 1 && steps[0].Verb == "approve" {
+		steps = slices.Clone(steps[1:])
+		steps[0].When = "Review the wave. " + steps[0].When
 	}
-	return slices.Concat(ways[:i], []report.Way{{When: "Review the wave, then approve it:", Command: ways[i+1].Command}}, ways[i+2:])
+	return steps
 }
 
 // actions is the page of all required actions.
@@ -185,7 +178,7 @@ type actions struct {
 
 func (b *board) actionsPage(r *http.Request, s *snapshot) (string, any, error) {
 	const size, causes = 12, 5
-	needs, p, err := paged(r, s.needs, size)
+	needs, p, err := paged(r, s.report.Required, size)
 	return "Required actions", actions{s.requiredActions(needs, causes), p}, err
 }
 
@@ -215,10 +208,10 @@ func (s *snapshot) summaries(rollouts []*report.Rollout, most int) few[rolloutSu
 	shown := first(rollouts, most)
 	all := few[rolloutSummary]{More: shown.More}
 	for _, ro := range shown.List {
-		object := s.findRollout(ro.Namespace, ro.Name)
+		object := s.Rollout(ro.Namespace, ro.Name)
 		clusters := s.fleet().in(ro)
 		all.List = append(all.List, rolloutSummary{
-			Rollout: ro, Label: s.qualify(ro.Namespace, ro.Policy), Link: rolloutLink(ro.Namespace, ro.Name), Object: object,
+			Rollout: ro, Label: s.Qualify(ro.Namespace, ro.Policy), Link: rolloutLink(ro.Namespace, ro.Name), Object: object,
 			Shares: progressBar(clusters), Stages: first(stagesOf(object, ro, clusters), 2*overviewEntries),
 		})
 	}
@@ -237,7 +230,7 @@ type rollouts struct {
 }
 
 func (b *board) rolloutsPage(r *http.Request, s *snapshot) (string, any, error) {
-	all := inNamespace(s.input.Rollouts, "")
+	all := slices.Clone(s.Rollouts)
 	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {
 		return cmp.Or(compareBools(a.Status.EndedAt != nil, b.Status.EndedAt != nil), b.CreationTimestamp.Compare(a.CreationTimestamp.Time), byName(a, b))
 	})

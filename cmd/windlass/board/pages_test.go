@@ -51,7 +51,7 @@ func TestPages(t *testing.T) {
 			".problem:first-of-type div:not(.step) > dd": {"mgmt-a/shop/failed", "failed-1", "MachineQuarantined: it failed 3 times Last error: disk <b>full</b>"},
 			".problem code": {
 				`windlass retry prod-1 mgmt-a/shop/failed -n fleet --reason="…"`, `windlass skip prod-1 mgmt-a/shop/failed -n fleet --reason="…"`,
-				`windlass skip prod-1 mgmt-a/shop/held -n fleet --reason="…"`,
+				`windlass skip prod-1 mgmt-a/shop/held -n fleet --reason="…"`, "kubectl describe rollout prod-1 -n fleet", // its reason has no row
 			},
 			".pipeline h3": {"canaries Succeeded", "rest Progressing"},
 			".gates li": {
@@ -262,6 +262,15 @@ func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in, _ := sample()
 			in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.Waiting = c.phase, &fleetv1.Waiting{Reason: c.reason}
+			if c.reason == "Soaking" {
+				in.Policies[0].Spec.Canaries.SoakDuration.Duration = 8 * time.Hour
+				in.Rollouts[0].Status.Waves[0].Soak.Until = after(3 * time.Hour)
+				for i := range in.ClusterUpgrades[1:] {
+					in.ClusterUpgrades[i+1].Spec.Intent, in.ClusterUpgrades[i+1].Status = fleetv1.IntentWait, fleetv1.ClusterUpgradeStatus{}
+				}
+			} else {
+				in.Rollouts[0].Status.Until = fleetv1.UntilAct
+			}
 			b, _ := newTest(t, in)
 			page := visit(t, b, rolloutPath)
 			page.expect(t, map[string][]string{".heading .button": c.want})

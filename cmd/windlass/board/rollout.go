@@ -13,9 +13,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // rolloutEntries is how many entries a list on the page of a rollout has.
@@ -28,7 +27,7 @@ type rollout struct {
 	ETA    *metav1.Time
 	Shares []share
 	// Commands are those that make sense now.
-	Commands []string
+	Commands []advice.Step
 	Problems few[problem]
 	Stages   []stage
 	Map      tileMap
@@ -50,29 +49,19 @@ func (b *board) rolloutPage(r *http.Request, s *snapshot) (string, any, error) {
 	}
 	clusters, q := s.fleet().in(reported), url.Values{"rollout": {ro.Namespace + "/" + ro.Name}}
 	page := rollout{
-		Rollout: reported, Shares: progressBar(clusters), Commands: commandsFor(reported), Problems: problemsOf(clusters),
+		Rollout: reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.Warnings(),
 		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: plainTable(unfinished(clusters)),
 		All: link("/clusters", q, "sort", "progress"), HasRecord: ro.Status.EndedAt != nil && s.simulated == nil,
 	}
 	if hasForecast(ro) {
 		page.ETA = ro.Status.ETA
 	}
-	h := observe.Hub{
-		Rollout: ro, Policies: inNamespace(s.input.Policies, ro.Namespace), Upgrades: inNamespace(s.input.ClusterUpgrades, ro.Namespace),
-		WorkloadClusters: inNamespace(s.input.WorkloadClusters, ro.Namespace), Members: map[string]*fleetv1.ManagementCluster{}, Compiled: &b.compiled,
-		Catalogs: s.catalogs,
-	}
-	for _, mc := range inNamespace(s.input.ManagementClusters, ro.Namespace) {
-		h.Members[mc.Name] = mc
-	}
-	h.Calendars, h.Freezes = b.schedules(r.Context(), s, ro.Namespace, &page.Unread)
-	h.Relate()
-	f := observe.Fleet(h)
+	f := s.Fleet(ro)
 	results, err := checkResults(r.Context(), s, ro)
 	page.Unread.add(err)
 	page.Stages = stagesOf(ro, reported, clusters)
 	addGates(page.Stages, ro, f.Waves, results, b.Now())
-	page.Timeline, page.Chart = b.course(ro, f, h.Upgrades)
+	page.Timeline, page.Chart = b.course(ro, f, s.UpgradesIn(ro))
 	records, err := audit.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
 	page.Unread.add(err)
 	page.Earlier = first(slices.DeleteFunc(records, func(other string) bool { return other == ro.Name }), pageSize)
@@ -85,12 +74,12 @@ func hasForecast(ro *fleetv1.Rollout) bool {
 }
 
 // problemsOf returns the clusters that have failed or require action, with their next steps.
-func problemsOf(clusters []*cluster) few[problem] {
+func (s *snapshot) problemsOf(clusters []*cluster) few[problem] {
 	shown := first(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Progress != stateFailed && c.Progress != stateAction }), rolloutEntries)
 	problems := few[problem]{More: shown.More}
 	for _, c := range shown.List {
 		p := problemOf(c)
-		p.Next = withoutDryRun(report.WaysFor(*c.Rollout, *c.Report))
+		p.Next = withoutDryRun(advice.ForCluster(s.State, s.Rollout(c.Namespace, c.Rollout.Name), s.upgradeOf(c), s.report.Time.Time))
 		problems.List = append(problems.List, p)
 	}
 	return problems
@@ -103,27 +92,22 @@ func unfinished(clusters []*cluster) []*cluster {
 	return first(open, rolloutEntries).List
 }
 
-func command(namespace string, words ...string) string {
-	return "windlass " + strings.Join(append(words, "-n", namespace), " ")
-}
-
-// commandsFor returns the commands that a rollout accepts now.
-func commandsFor(ro *report.Rollout) (commands []string) {
-	of := func(verb string) string { return command(ro.Namespace, verb, ro.Name) }
-	switch {
-	case ro.EndedAt != nil:
-		return nil
-	case ro.Phase == string(fleetv1.RolloutHalted):
-		for _, way := range report.WaysOn(*ro) {
-			commands = append(commands, way.Command)
-		}
-		return commands
-	case ro.Phase == string(fleetv1.RolloutAwaitingApproval):
-		commands = []string{of("approve"), of("reject")}
-	case ro.Why.Reason == policy.ReasonSoaking, ro.Why.Reason == policy.ReasonSoakStopped, ro.Why.Reason == policy.ReasonSoakWaitsForCheck:
-		commands = []string{of("promote")}
+// stepsFor returns the steps that a stopped rollout requires, and the optional ones that it accepts now.
+func (s *snapshot) stepsFor(ro *report.Rollout) (steps []advice.Step) {
+	if len(ro.Required) > 0 && ro.Why.Until == fleetv1.UntilAct && ro.EndedAt == nil {
+		steps = slices.Clone(withoutDryRun(ro.Required[0].Steps))
 	}
-	return append(commands, command(ro.Namespace, "freeze", "--policy="+ro.Policy), of("cancel"))
+	if ro.EndedAt != nil || report.Over(ro.Phase) && len(steps) > 0 {
+		return steps
+	}
+	of := func(verb string) advice.Step { return advice.Step{Verb: verb, Args: []string{ro.Name}} }
+	optional := []advice.Step{of("promote"), {Verb: "freeze", Flags: []string{"--policy=" + ro.Policy}}, of("cancel")}
+	if ro.Phase == string(fleetv1.RolloutAwaitingApproval) {
+		optional = slices.Insert(optional, 0, of("reject"))
+	}
+	return append(steps, slices.DeleteFunc(s.accepted(ro.Namespace, optional...), func(o advice.Step) bool {
+		return slices.ContainsFunc(steps, func(required advice.Step) bool { return required.Verb == o.Verb })
+	})...)
 }
 
 // recordPage shows the audit record of a rollout that has ended.

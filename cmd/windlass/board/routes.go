@@ -118,7 +118,7 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 	}
 	f := frame{Section: "/" + section, URL: link(r.URL.EscapedPath(), r.URL.Query()), Namespace: b.Namespace, Broken: l.broken, Token: b.token, Clock: b.clock()}
 	if l.snapshot != nil {
-		f.Namespace, f.Actions, f.NoLeader = l.input.Namespace, len(l.needs), l.report.Hub.Problem()
+		f.Namespace, f.Actions, f.NoLeader = l.Namespace, len(l.report.Required), l.report.Hub.Problem()
 	}
 	return f
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/window"
@@ -48,8 +48,8 @@ func (b *board) moveTo(ctx context.Context, at time.Time) {
 	defer sim.moving.Unlock()
 	at = policy.Later(sim.span.Start, policy.Earlier(at, sim.span.End))
 	state := sim.course.At(at)
-	in, _ := report.Load(ctx, state.Objects, state.Namespace) // reading from memory does not fail
-	s := newSnapshot(ctx, in, state.Objects, at)
+	in, _ := hubstate.Read(ctx, state.Objects, hubstate.Scope{Namespace: state.Namespace, With: hubstate.Rollouts}) // reading from memory does not fail
+	s := newSnapshot(in, state.Objects, at)
 	s.simulated = state.Fleets
 	sim.now.Store(&at)
 	b.show(s)

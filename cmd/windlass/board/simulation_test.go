@@ -26,7 +26,7 @@ func simulated(t *testing.T) *board {
 		Canaries: fleetv1.Canaries{Names: []string{"mgmt-a/shop/waiting"}}, Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 	}}
 	objects := &files.Objects{
-		Policies: []*fleetv1.RolloutPolicy{p}, Members: inNamespace(in.ManagementClusters[:1], ""), Clusters: inNamespace(in.WorkloadClusters[3:5], ""),
+		Policies: []*fleetv1.RolloutPolicy{p}, Members: in.State().ManagementClusters[:1], Clusters: in.State().WorkloadClusters[3:5],
 	}
 	objects.Clusters[1].Status.Hold = ""
 	r, err := forecast.New(objects, "", "", noon)

@@ -4,7 +4,9 @@
 package board
 
 import (
+	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -15,6 +17,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 const maxPageBytes = 300_000
@@ -120,7 +123,7 @@ func BenchmarkPages(b *testing.B) {
 			dashboard, _ := newTest(b, report.Input{})
 			hub, size := readerOf(in, others), 0
 			for b.Loop() {
-				dashboard.show(newSnapshot(b.Context(), in, hub, noon))
+				dashboard.show(snapshotOf(b, in, hub))
 				response := ask(dashboard, http.MethodGet, path, nil)
 				if size = response.Body.Len(); response.Code != http.StatusOK || size > maxPageBytes {
 					b.Fatalf("status %d with %d bytes, at most %d", response.Code, size, maxPageBytes)
@@ -130,5 +133,17 @@ func BenchmarkPages(b *testing.B) {
 				b.Errorf("a page takes %s, which is not less than a second", b.Elapsed()/time.Duration(b.N))
 			}
 		})
+	}
+}
+
+// BenchmarkStatus measures windlass status with the same 5,000 clusters.
+func BenchmarkStatus(b *testing.B) {
+	hub := readerOf(large(5000, 50, 16), nil)
+	for b.Loop() {
+		s, err := hubstate.Read(b.Context(), hub, hubstate.Scope{Namespace: "fleet", With: hubstate.Rollouts})
+		r, unknown := report.Of(s, "", noon)
+		if err := errors.Join(err, unknown, r.Text(io.Discard, false)); err != nil {
+			b.Fatal(err)
+		}
 	}
 }

@@ -67,7 +67,7 @@ func (s state) planned() bool {
 func (s state) rank() int { return slices.Index(states, s) }
 
 // progressOf is the state of a cluster in one rollout.
-func progressOf(ro *report.Rollout, c *report.Cluster) state {
+func (f *fleet) progressOf(ro *report.Rollout, c *report.Cluster) state {
 	phase := policy.ClusterPhase(c.Phase)
 	switch {
 	case phase == policy.Ineligible:
@@ -80,10 +80,10 @@ func progressOf(ro *report.Rollout, c *report.Cluster) state {
 		return stateFailed
 	case phase == policy.Skipped:
 		return stateSkipped
+	case f.listed[listing{ro, c.Name}]:
+		return stateAction
 	case ro.EndedAt != nil:
 		return stateNotFinished
-	case requiresAction(ro, c.Why):
-		return stateAction
 	case phase == policy.Progressing, phase == policy.Verifying:
 		return stateUpgrading
 	case phase == policy.Holding:
@@ -92,11 +92,6 @@ func progressOf(ro *report.Rollout, c *report.Cluster) state {
 		return stateDeferred
 	}
 	return stateWaiting
-}
-
-// requiresAction reports whether a cluster waits for a user, and not only because its whole wave or rollout does.
-func requiresAction(ro *report.Rollout, why *report.Why) bool {
-	return why != nil && why.Of == "" && why.Until == fleetv1.UntilAct && why.Reason != ro.Why.Reason
 }
 
 // stateOf is the state of a cluster in the fleet. A failure stays visible whatever the health, and an upgrade explains why a cluster is unhealthy.

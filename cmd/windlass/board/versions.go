@@ -70,10 +70,10 @@ type catalog struct {
 func (b *board) versionsPage(r *http.Request, s *snapshot) (string, any, error) {
 	f := s.fleet()
 	page := versions{Clusters: len(f.clusters), Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(b.Now()), maxMinors)}
-	page.Unread.add(s.catalogError)
+	page.Unread.add(s.Unread["VersionCatalog"])
 	var catalogs []catalog
-	for _, c := range slices.SortedFunc(slices.Values(s.catalogs), byName) {
-		one := catalog{Name: s.qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
+	for _, c := range slices.SortedFunc(slices.Values(s.Catalogs), byName) {
+		one := catalog{Name: s.Qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
 		if len(c.Status.Versions) > 0 {
 			one.Newest = c.Status.Versions[0].Version
 		}
@@ -104,7 +104,7 @@ func (s *snapshot) minors(now time.Time) (all []minor) {
 	}) {
 		patches := groups[k]
 		m := minor{Name: k.minor, Catalog: k.catalog, Newest: k.newest, EndOfLife: patches[0].EndOfLife}
-		if s.input.Namespace == "" {
+		if s.Namespace == "" {
 			m.Namespace = k.namespace
 		}
 		m.Near = !m.EndOfLife.IsZero() && m.EndOfLife.Sub(now) <= endOfLifeWarning
@@ -130,8 +130,8 @@ func (s *snapshot) nextVersions() (all []nextVersion) {
 			steps = []fleetv1.PolicyStep{s.onlyStep(p)}
 		}
 		for _, step := range steps {
-			next := nextVersion{PolicyStep: step, Policy: s.qualify(p.Namespace, p.Name)}
-			if ro := s.findRollout(p.Namespace, step.Rollout); ro != nil {
+			next := nextVersion{PolicyStep: step, Policy: s.Qualify(p.Namespace, p.Name)}
+			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
 				next.Link, next.Phase = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase
 			}
 			all = append(all, next)
@@ -143,7 +143,7 @@ func (s *snapshot) nextVersions() (all []nextVersion) {
 // onlyStep describes a policy without steps like one with them.
 func (s *snapshot) onlyStep(p report.Policy) fleetv1.PolicyStep {
 	step := fleetv1.PolicyStep{Rollout: p.Rollout}
-	if ro := s.findRollout(p.Namespace, p.Rollout); ro != nil {
+	if ro := s.Rollout(p.Namespace, p.Rollout); ro != nil {
 		step.Minor, step.Version = version.MinorOf(ro.Spec.Target.Version), ro.Spec.Target.Version
 		step.Message = "the policy has a fixed target"
 	}

@@ -5,21 +5,16 @@ package board
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"maps"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/cmd/windlass/why"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/window"
 )
@@ -84,8 +79,8 @@ func (b *board) fleetPage(r *http.Request, s *snapshot) (string, any, error) {
 		found := first(slices.DeleteFunc(slices.Clone(s.fleet().clusters), func(c *cluster) bool { return !c.matches(words) }), size)
 		page.Matches, page.More = plainTable(found.List), found.More
 	}
-	calendars, freezes := b.schedules(r.Context(), s, s.input.Namespace, &page.Unread)
-	page.Timeline = b.windowsAhead(s, calendars, freezes)
+	page.Unread = s.Warnings()
+	page.Timeline = b.windowsAhead(s, slices.SortedFunc(slices.Values(s.Calendars), byName), slices.SortedFunc(slices.Values(s.Freezes), byName))
 	return "Fleet", page, nil
 }
 
@@ -109,24 +104,6 @@ func (u *unread) add(err error) {
 	if err != nil {
 		*u = append(*u, err.Error())
 	}
-}
-
-// schedules reads the calendars and Freezes that apply in a namespace, sorted by name.
-func (b *board) schedules(ctx context.Context, s *snapshot, namespace string, errs *unread) ([]*fleetv1.MaintenanceCalendar, []*fleetv1.Freeze) {
-	calendars, err := objects.List[fleetv1.MaintenanceCalendar](ctx, s.hub, client.InNamespace(namespace))
-	errs.add(err)
-	freezes, err := objects.List[fleetv1.Freeze](ctx, s.hub, client.InNamespace(namespace))
-	errs.add(err)
-	if namespace != "" && b.HubNamespace != "" && namespace != b.HubNamespace {
-		global, err := objects.List[fleetv1.Freeze](ctx, s.hub, client.InNamespace(b.HubNamespace))
-		if freezes = append(freezes, global...); apierrors.IsForbidden(err) { // a team may have permissions in its own namespace only
-			err = errors.New(why.FreezesUnread(b.HubNamespace))
-		}
-		errs.add(err)
-	}
-	slices.SortFunc(calendars, byName)
-	slices.SortFunc(freezes, byName)
-	return calendars, freezes
 }
 
 func byName[T client.Object](a, b T) int {
@@ -168,7 +145,7 @@ func (s *snapshot) zonesOf(cal *fleetv1.MaintenanceCalendar) []string {
 		for _, c := range s.fleet().clusters {
 			zones[c.Object.Status.TimeZone] = true
 		}
-		for _, mc := range s.input.ManagementClusters {
+		for _, mc := range s.ManagementClusters {
 			zones[mc.Annotations[fleetv1.TimeZoneAnnotation]] = true
 		}
 		delete(zones, "")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
@@ -21,11 +22,11 @@ func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
 	}{
 		"ready": {"upstream", metav1.ConditionTrue, []doctor.Finding{}},
 		"failing": {"upstream", metav1.ConditionFalse, []doctor.Finding{{
-			Message: "VersionCatalog upstream in namespace fleet is not ready: status 503; the next attempt is at 2026-12-01T09:30:00Z",
+			Message: "VersionCatalog upstream is not ready: SourceUnavailable: status 503; the next attempt is at 2026-12-01T09:30:00Z",
 			Command: "kubectl edit versioncatalog upstream -n fleet",
 		}}},
 		"missing": {"other", metav1.ConditionTrue, []doctor.Finding{{
-			Message: "policy k8s-1-33 in namespace fleet starts nothing, because VersionCatalog upstream does not exist; apply its manifest",
+			Message: "policy k8s-1-33 starts nothing, because VersionCatalog upstream does not exist",
 			Command: "kubectl apply -n fleet -f …",
 		}}},
 	} {
@@ -34,7 +35,7 @@ func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
 			c.Status.Failures, c.Status.NextReadAt = 1, fleetv1.WholeSeconds(now)
 			set(&c.Status.Conditions, fleetv1.ReadyCondition, tc.ready, fleetv1.SourceUnavailableReason, "status 503")
 			w.policy.Spec.Target.Follow, w.more = &fleetv1.Follow{Catalog: "upstream"}, append(w.more, c)
-			if diff := cmp.Diff(tc.want, w.judge(t).ToDo); diff != "" {
+			if diff := cmp.Diff(tc.want, w.judge(t).ToDo, cmpopts.IgnoreFields(doctor.Finding{}, "Steps")); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

@@ -4,10 +4,17 @@
 package doctor
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 )
 
 // Diagnosis is what was found.
@@ -22,6 +29,8 @@ type Diagnosis struct {
 	Fine []string `json:"fine"`
 	// NotLookedAt says what could not be read, and why.
 	NotLookedAt []string `json:"notLookedAt"`
+	// HubUnknown means that the user may not read the Lease, so that a hub which has just stopped is not detected.
+	HubUnknown bool `json:"hubUnknown,omitempty"`
 }
 
 // Finding is something that must be done.
@@ -30,6 +39,8 @@ type Finding struct {
 	Message string `json:"message"`
 	// Command that mends it, or that shows more where that is for a person to find out.
 	Command string `json:"command"`
+	// Steps is the text of Command and its alternatives, for a finding that windlass status also lists.
+	Steps string `json:"-"`
 }
 
 // Clusters that are not upgraded for the same reason.
@@ -48,6 +59,8 @@ type Clusters struct {
 type Own struct {
 	// Version of this program; empty if it is of no release.
 	Version string
+	// HubFlags select the hub in commands. They may be empty.
+	HubFlags string
 	// CRDs of a hub of this version.
 	CRDs []apiextensionsv1.CustomResourceDefinition
 }
@@ -62,22 +75,44 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 		return *d
 	}
 	readable := d.manifests(s)
-	d.leader(s, now)
+	state := cmp.Or(s.Fleet, &report.Input{}).State()
+	required := advice.Required(state, cmp.Or(s.Clock, now))
+	d.leader(s, state.Leader, required)
 	d.version(s, own.Version)
+	for _, item := range required {
+		if readable || item.Kind == "Hub" { // advice that is based on objects of an older release would be wrong
+			d.ToDo = append(d.ToDo, finding(item, own.HubFlags))
+		}
+	}
 	switch {
-	case !readable: // advice that is based on objects of an older release would be wrong
+	case !readable:
 		d.NotLookedAt = append(d.NotLookedAt, "management clusters and clusters, until the CRDs are up to date")
 	case s.Fleet != nil:
-		d.ToDo = append(d.ToDo, s.Unreadable...)
-		d.members(*s.Fleet)
-		d.clusters(*s.Fleet)
-		d.catalogs(s.Catalogs, s.Fleet.Policies)
+		d.members(state, required)
+		d.clusters(state)
 	}
 	return *d
 }
 
+// finding is an item with its first cause.
+func finding(item advice.Item, hubFlags string) Finding {
+	f := Finding{Message: item.What}
+	if len(item.Causes) > 0 {
+		why := cmp.Or(item.Causes[0].Why, &advice.Why{})
+		if item.Kind == "ManagementCluster" {
+			item.What = "management cluster " + item.Name
+		}
+		parts := []string{item.What, item.Causes[0].Cluster, why.Reason, why.Message}
+		f.Message = strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ": ")
+	}
+	if len(item.Steps) > 0 {
+		f.Steps, f.Command = hint.Steps("    ", "", item.Steps, hubFlags), item.Steps[0].Command("", hubFlags)
+	}
+	return f
+}
+
 func (d *Diagnosis) toDo(command, message string, args ...any) {
-	d.ToDo = append(d.ToDo, Finding{fmt.Sprintf(message, args...), command})
+	d.ToDo = append(d.ToDo, Finding{Message: fmt.Sprintf(message, args...), Command: command})
 }
 
 func (d *Diagnosis) fine(text string, args ...any) {

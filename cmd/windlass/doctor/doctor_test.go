@@ -6,6 +6,7 @@ package doctor_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -30,6 +31,7 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 var now = time.Date(2026, 12, 1, 9, 30, 0, 0, time.UTC)
@@ -175,7 +177,7 @@ func (w *world) judge(t *testing.T) doctor.Diagnosis {
 	for i := range w.crds {
 		objects = append(objects, &w.crds[i])
 	}
-	hub := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{List: w.list}).Build()
+	hub := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{List: w.list, Get: w.get}).Build()
 	seen, err := doctor.Look(t.Context(), hub, "fleet")
 	if err != nil {
 		t.Fatal(err)
@@ -202,7 +204,24 @@ func (w *world) list(ctx context.Context, c client.WithWatch, all client.ObjectL
 	return c.List(ctx, all, opts...)
 }
 
+// get refuses the Lease to a viewer.
+func (w *world) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	if w.viewer {
+		return apierrors.NewForbidden(schema.GroupResource{Resource: "leases"}, key.Name, nil)
+	}
+	return c.Get(ctx, key, o, opts...)
+}
+
+func TestAViewerIsToldThatTheHubWasNotChecked(t *testing.T) {
+	w := newWorld(t)
+	w.viewer = true
+	if got := w.judge(t).Summary(); !strings.Contains(got, "may not check whether the hub is running") {
+		t.Errorf("the summary is %q", got)
+	}
+}
+
 func TestWhatMustBeDone(t *testing.T) {
+	const notRunning = "the hub is not running: this report may be stale, and freezes have no effect: NoLeader: "
 	for name, tc := range map[string]struct {
 		change func(*world)
 		// want are the beginnings of each message and its command.
@@ -235,18 +254,24 @@ func TestWhatMustBeDone(t *testing.T) {
 		},
 		"nobody leads": {
 			func(w *world) { w.lease.Spec.HolderIdentity = new("") },
-			[][2]string{{"windlass-hub is not running: no replica holds its Lease", "kubectl get pods -n windlass-system"}},
+			[][2]string{{notRunning + "no replica holds Lease", "kubectl get pods -n windlass-system"}},
 		},
 		"the leader is gone": {
 			func(w *world) { w.lease.Spec.RenewTime = new(metav1.NewMicroTime(now.Add(-2 * time.Minute))) },
-			[][2]string{{"windlass-hub is not running: windlass-hub-7f9c last renewed its Lease at 2026-12-01T09:28:00Z", "kubectl get pods"}},
+			[][2]string{{notRunning + "replica windlass-hub-7f9c has stopped", "kubectl get pods"}},
+		},
+		"a viewer sees that probes have stopped": {
+			func(w *world) {
+				w.viewer, w.mgmtA.Status.LastProbeTime = true, fleetv1.WholeSeconds(now.Add(-13*time.Minute))
+			},
+			[][2]string{{notRunning + "it has not updated", "kubectl get pods"}},
 		},
 		"the hub has never run": {
-			func(w *world) { w.lease.Name = "another" }, [][2]string{{"windlass-hub is not running: it has no Lease", "kubectl get pods"}},
+			func(w *world) { w.lease.Name = "another" }, [][2]string{{notRunning + "no replica holds Lease", "kubectl get pods"}},
 		},
 		"the hub is not deployed": {
 			func(w *world) { w.lease.Name, w.deployment.Name = "another", "another" },
-			[][2]string{{"windlass-hub is not running: it has no Lease", "windlass init"}},
+			[][2]string{{notRunning + "no replica holds Lease", "windlass init"}},
 		},
 		"the hub is older": {
 			func(w *world) { w.deployment.Labels["app.kubernetes.io/version"] = "0.3.9" },
@@ -384,13 +409,22 @@ func expiring(mc *fleetv1.ManagementCluster) {
 
 func TestTheTextFitsATerminal(t *testing.T) {
 	w := newWorld(t)
-	b, c := member("mgmt-b"), member("mgmt-c")
-	set(&b.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.UnreachableReason, "dial tcp 10.0.0.7:6443: i/o timeout")
-	c.Spec.Access = fleetv1.AccessReadOnly
-	expiring(c)
-	w.more = []client.Object{b, c}
-	for _, name := range []string{"ap-1", "ap-2", "ap-3", "ap-4", "ap-5"} {
-		w.more = append(w.more, cluster("mgmt-c", name))
+	e := virtual.New(t, now)
+	for name, clusters := range map[string]int{"mgmt-b": 1, "mgmt-c": 5} {
+		e.AddManagementCluster(name, virtual.ManagementCluster{})
+		for i := range clusters {
+			e.AddCluster(name, virtual.Cluster{Name: fmt.Sprint("ap-", i+1), ControlPlane: 3})
+		}
+	}
+	e.StartHub()
+	e.Settle()
+	virtual.Edit(e, "mgmt-c", func(mc *fleetv1.ManagementCluster) { mc.Spec.Access = fleetv1.AccessReadOnly })
+	e.SetUnreachable("mgmt-b", virtual.ProbeError("mgmt-b"))
+	for _, mc := range virtual.List[*fleetv1.ManagementCluster](e) {
+		w.more = append(w.more, mc.DeepCopy())
+	}
+	for _, wc := range virtual.List[*fleetv1.WorkloadCluster](e) {
+		w.more = append(w.more, wc.DeepCopy())
 	}
 	pageIs(t, "admin", w.judge(t))
 	w.viewer = true

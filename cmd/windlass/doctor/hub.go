@@ -11,13 +11,12 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/internal/installation"
-	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -25,7 +24,7 @@ import (
 const (
 	// install makes the hub that of this program's version.
 	install = installation.Command
-	// tolerance is how far clocks may be apart, and how long the hub may be without a leader when another replica takes over.
+	// tolerance is how far clocks may be apart.
 	tolerance = time.Minute
 )
 
@@ -99,31 +98,18 @@ func (s Seen) crd(name string) *apiextensionsv1.CustomResourceDefinition {
 	return nil
 }
 
-// leader looks whether a replica of the hub is at work.
-func (d *Diagnosis) leader(s Seen, now time.Time) {
-	if s.Leases == nil {
-		return
-	}
-	if !s.Clock.IsZero() {
-		now = s.Clock // the hub's clock is rather that of its API server than that of this machine
-	}
-	command := "kubectl get pods -n " + config.Namespace
-	if s.Deployments != nil && s.hub() == nil {
-		command = install
-	}
-	i := slices.IndexFunc(s.Leases.Items, func(l coordinationv1.Lease) bool { return l.Name == program })
-	if i < 0 {
-		d.toDo(command, "%s is not running: it has no Lease in namespace %s", program, config.Namespace)
-		return
-	}
-	lease := s.Leases.Items[i].Spec
-	switch holder, renewed := ptr.Deref(lease.HolderIdentity, ""), lease.RenewTime; {
-	case holder == "" || renewed == nil:
-		d.toDo(command, "%s is not running: no replica holds its Lease in namespace %s", program, config.Namespace)
-	case now.Sub(renewed.Time) > tolerance:
-		d.toDo(command, "%s is not running: %s last renewed its Lease at %s", program, holder, renewed.UTC().Format(time.RFC3339))
+// leader reports a hub that is running. One that is not has the first item, and needs an installation if it has no Deployment.
+func (d *Diagnosis) leader(s Seen, l *hubstate.Leader, required []advice.Item) {
+	switch {
+	case len(required) > 0 && required[0].Kind == "Hub":
+		required[0].Steps = required[0].Steps[:1] // the next one is this command
+		if s.Deployments != nil && s.hub() == nil {
+			required[0].Steps = []advice.Step{{When: "Install it:", Verb: "init"}}
+		}
+	case l == nil || l.Lease == nil:
+		d.HubUnknown = true
 	default:
-		d.fine("%s is running, and %s is the leader", program, holder)
+		d.fine("%s is running, and %s is the leader", program, *l.Lease.HolderIdentity)
 	}
 }
 

@@ -20,7 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 // program is the name of the hub's Deployment, and of the Lease of the replica that leads.
@@ -30,15 +30,15 @@ const program = "windlass-hub"
 type Seen struct {
 	// Fleet has the hub's objects; it is nil if the cluster does not serve one of their kinds.
 	Fleet *report.Input
-	// Catalogs are the VersionCatalogs of the same namespaces.
-	Catalogs *fleetv1.VersionCatalogList
 	// How the hub is installed.
 	CRDs        *apiextensionsv1.CustomResourceDefinitionList
 	Policies    *admissionv1.ValidatingAdmissionPolicyList
 	Bindings    *admissionv1.ValidatingAdmissionPolicyBindingList
 	Leases      *coordinationv1.LeaseList
 	Deployments *appsv1.DeploymentList
-	// Unreadable names the objects that cannot be decoded completely.
+	// Unreadable is empty.
+	//
+	// Deprecated: Judge finds the objects that cannot be decoded.
 	Unreadable []Finding
 	// Unseen says which lists could not be read, and why.
 	Unseen []string
@@ -49,14 +49,10 @@ type Seen struct {
 // Look reads a hub, with its objects of a namespace; an empty one means all. Who may read nothing but those gets them alone.
 func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error) {
 	s := Seen{}
-	fleet, err := report.Load(ctx, hub, namespace)
-	switch {
+	scope := hubstate.Scope{Namespace: namespace, HubNamespace: config.Namespace, With: hubstate.Rollouts | hubstate.CheckRuns | hubstate.History | hubstate.Lease}
+	switch fleet, err := hubstate.Read(ctx, hub, scope); {
 	case err == nil:
-		s.Fleet = &fleet
-		s.findUnreadable(ctx, hub, namespace)
-		if all := (&fleetv1.VersionCatalogList{}); hub.List(ctx, all, client.InNamespace(namespace)) == nil { // findUnreadable has reported an error
-			s.Catalogs = all
-		}
+		s.Fleet, s.Unseen = new(report.InputOf(fleet)), fleet.Warnings()
 	case !meta.IsNoMatchError(err):
 		return s, err
 	}

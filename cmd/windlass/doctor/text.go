@@ -4,22 +4,21 @@
 package doctor
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 // Summary says whether something must be done.
 func (d Diagnosis) Summary() string {
-	switch len(d.ToDo) {
-	case 0:
-		return "No action required."
-	case 1:
-		return "1 action required."
+	if len(d.ToDo) == 0 && d.HubUnknown {
+		return "No problem found, but you may not check whether the hub is running."
 	}
-	return fmt.Sprintf("%d actions required.", len(d.ToDo))
+	return hint.Summary(len(d.ToDo))
 }
 
 // Text writes it for people: first what must be done, each with the command for it.
@@ -39,7 +38,8 @@ func (d Diagnosis) Text(w io.Writer) error {
 	b.WriteString(d.Summary() + "\n")
 	title("ACTION REQUIRED", len(d.ToDo))
 	for _, f := range d.ToDo {
-		say(f.Message, f.Command)
+		say(f.Message, "")
+		b.WriteString(cmp.Or(f.Steps, format.Command("      ", f.Command)))
 	}
 	title("WARNINGS", len(d.Warnings))
 	for _, text := range d.Warnings {

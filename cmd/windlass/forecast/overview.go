@@ -178,7 +178,7 @@ func (r *Rollout) calendars() []Calendar {
 // partialUpgrades warns if an in-place upgrade may leave clusters between their first and their last node.
 func (r *Rollout) partialUpgrades() []string {
 	switch settings := r.Policy.Spec.Settings(); {
-	case !r.Fleet.Method.Traits().UsesEngine, settings.Order == fleetv1.OrderWorkersOnly:
+	case !r.Fleet.Method.Traits().InstallsSnap, settings.Order == fleetv1.OrderWorkersOnly:
 	case settings.Order == fleetv1.OrderControlPlaneOnly:
 		return []string{"upgrade.order is ControlPlaneOnly, and " + policy.PartialUpgradeWarning}
 	case len(r.Fleet.Calendars) > 0 && settings.WorkersWithin == nil:

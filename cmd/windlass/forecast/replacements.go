@@ -30,7 +30,7 @@ type TemplateChange struct {
 func (r *Rollout) replaced() []*fleetv1.WorkloadCluster {
 	planned := map[string]bool{}
 	for _, cu := range r.Hub.Upgrades {
-		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).CreatesMachines
+		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).WritesVersion
 	}
 	return slices.DeleteFunc(slices.Clone(r.Hub.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return !planned[wc.Name] })
 }

@@ -248,7 +248,7 @@ func atTarget(before *fleetv1.WorkloadCluster, target fleetv1.Target, order poli
 	wc, t := before.DeepCopy(), observe.Target(target)
 	upgrade := func(o *fleetv1.OwnerStatus) {
 		o.MachineTemplate = cmp.Or(observe.NewTemplate(&before.Status, *o, t), o.MachineTemplate)
-		if o.ByKubelet, o.Outdated = []fleetv1.VersionCount{{Name: t.Version, Count: o.Replicas}}, 0; t.Traits().CreatesMachines {
+		if o.ByKubelet, o.Outdated = []fleetv1.VersionCount{{Name: t.Version, Count: o.Replicas}}, 0; t.Traits().WritesVersion {
 			o.Version = t.Version
 		} else {
 			o.ByRelease = []fleetv1.VersionCount{{Name: t.Text, Count: o.Replicas}}

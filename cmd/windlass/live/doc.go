@@ -4,5 +4,5 @@
 // Package live follows a rollout while it runs. It watches the hub's objects and shows what changed: as progress bars
 // on a terminal, and as one line per change elsewhere. It writes nothing to the hub.
 //
-//	watch events ──source──▶ report.Input ──report.Build──▶ report.Report ──screen──▶ text
+//	watch events ──source──▶ hubstate.State ──report.Of──▶ report.Report ──screen──▶ text
 package live

@@ -17,6 +17,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 // Source keeps a copy of the hub's objects, updated by watch events.
@@ -24,10 +25,10 @@ type Source struct {
 	// HubNamespace has the hub's Lease. If it is set before Start, the Lease is read every few seconds.
 	HubNamespace string
 
-	leader    atomic.Pointer[report.Leader]
+	leader    atomic.Pointer[hubstate.Leader]
 	hub       client.WithWatch
 	namespace string
-	// informers are those of Input.
+	// informers are those that Next waits for.
 	informers []*informer
 	// changed contains a value if an object has changed.
 	changed    chan struct{}
@@ -82,7 +83,7 @@ func (s *Source) followLeader(ctx context.Context) {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		request, cancel := context.WithTimeout(ctx, leaderInterval)
 		defer cancel()
-		leader, err := report.ReadLeader(request, s.hub, s.HubNamespace)
+		leader, err := hubstate.ReadLeader(request, s.hub, s.HubNamespace)
 		if s.connection.result(ctx, kind, err); err == nil {
 			s.leader.Store(leader)
 			s.touch()
@@ -144,27 +145,19 @@ func (s *Source) touch() {
 	}
 }
 
-// Input contains the newest known objects.
-func (s *Source) Input() report.Input {
-	in := report.Input{Namespace: s.namespace, Leader: s.leader.Load()}
-	for _, informer := range s.informers {
-		for _, object := range informer.GetStore().List() {
-			switch o := object.(type) {
-			case *fleetv1.ManagementCluster:
-				in.ManagementClusters = append(in.ManagementClusters, *o)
-			case *fleetv1.WorkloadCluster:
-				in.WorkloadClusters = append(in.WorkloadClusters, *o)
-			case *fleetv1.RolloutPolicy:
-				in.Policies = append(in.Policies, *o)
-			case *fleetv1.Rollout:
-				in.Rollouts = append(in.Rollouts, *o)
-			case *fleetv1.ClusterUpgrade:
-				in.ClusterUpgrades = append(in.ClusterUpgrades, *o)
-			}
-		}
-	}
-	return in
+// Snapshot returns the newest known objects. A kind that has not arrived yet is in its Unread, and causes a change later.
+func (s *Source) Snapshot(ctx context.Context) *hubstate.State {
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	state, _ := hubstate.Read(ctx, s, hubstate.Scope{Namespace: s.namespace, HubNamespace: s.HubNamespace, With: hubstate.Rollouts})
+	state.Leader = s.leader.Load()
+	return state
 }
+
+// Input contains the newest known objects.
+//
+// Deprecated: Use Snapshot.
+func (s *Source) Input() report.Input { return report.InputOf(s.Snapshot(context.Background())) }
 
 // follow adds an informer for a kind that every report needs.
 func (s *Source) follow(object client.Object, empty client.ObjectList) {

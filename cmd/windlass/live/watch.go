@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -81,6 +82,7 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	if err != nil || ctx.Err() != nil {
 		return err
 	}
+	last.HubFlags = o.HubFlags
 	if err := last.Text(hint.Writer{Out: format.Escaped{Writer: o.Out}, Flags: o.HubFlags}, false); err != nil {
 		return err
 	}
@@ -89,12 +91,11 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 
 // readable reads everything once, so that a wrong name or a missing permission is an error at once.
 func readable(ctx context.Context, hub client.Reader, o Options) error {
-	in, err := report.Load(ctx, hub, o.Namespace)
+	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: o.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		return err
 	}
-	in.Policy = o.Policy
-	_, err = report.Build(in, o.Now())
+	_, err = report.Of(s, o.Policy, o.Now())
 	return err
 }
 
@@ -109,9 +110,7 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 	// If writing fails, the next report fails, too.
 	show := func(now State) { _ = view.line(now.change(o.Now())) }
 	for s.Next(ctx, show) {
-		in := s.Input()
-		in.Policy = o.Policy
-		r, err := report.Build(in, o.Now())
+		r, err := report.Of(s.Snapshot(ctx), o.Policy, o.Now())
 		if err != nil {
 			return last, fmt.Errorf("the policy was deleted: %w", err)
 		}

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
@@ -114,7 +114,7 @@ func (p *Person) unregisterCommand(name string) string {
 func (p *Person) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
 	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
 	for _, wc := range clusters {
-		for _, h := range report.HoldsOf(wc) {
+		for _, h := range advice.HoldsOf(wc, nil) {
 			if wc.Spec.ManagementCluster == mc.Name {
 				p.say("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
 				_, _ = io.WriteString(p.Out, format.Command("  ", h.Command))

@@ -12,29 +12,42 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Build makes the report of a fleet at a point in time. It fails only with an *UnknownPolicyError.
-func Build(in Input, now time.Time) (Report, error) {
-	x := newIndex(in)
-	if names := x.policyNames(); in.Policy != "" && !slices.Contains(names, in.Policy) {
-		return Report{}, &UnknownPolicyError{Policy: in.Policy, Namespace: in.Namespace, Known: names}
+// Of makes the report of a fleet, or of one policy if that is not empty. It fails only with an *UnknownPolicyError.
+func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
+	x := &index{s, policyName}
+	if names := x.policyNames(); policyName != "" && !slices.Contains(names, policyName) {
+		return Report{}, &UnknownPolicyError{Policy: policyName, Namespace: s.Namespace, Known: names}
 	}
 	r := Report{
-		APIVersion: APIVersion, Kind: Kind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)),
-		Namespace: in.Namespace, Policy: in.Policy, Hub: hubOf(in, now),
-		ManagementClusters: []ManagementCluster{}, Policies: x.policies(), Rollouts: x.rollouts(),
+		APIVersion: APIVersion, Kind: Kind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
+		ManagementClusters: []ManagementCluster{}, Policies: x.policies(), Rollouts: []Rollout{},
 	}
-	if in.Policy == "" {
+	required := advice.Required(s, now)
+	for _, ro := range s.Relevant() {
+		if x.chosen(ro.Spec.Policy.Name) {
+			r.Rollouts = append(r.Rollouts, RolloutOf(s, ro, required))
+		}
+	}
+	if policyName == "" {
 		r.OtherClusters = x.others(r.Rollouts)
 	}
-	r.Holds = x.holds(r)
 	members, clusters := covered(r)
-	for _, mc := range in.ManagementClusters {
-		if in.Policy == "" || members[keyOf(&mc)] {
+	r.Hub = hubOf(s.Leader, required)
+	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool { return policyName != "" && !x.concerns(item, members, clusters) })
+	for _, item := range r.Required {
+		if item.Hold != nil {
+			r.Holds = append(r.Holds, *item.Hold)
+		}
+	}
+	for _, mc := range s.ManagementClusters {
+		if policyName == "" || members[key{mc.Namespace, mc.Name}] {
 			r.ManagementClusters = append(r.ManagementClusters, managementCluster(mc))
 		}
 	}
@@ -48,64 +61,41 @@ func Build(in Input, now time.Time) (Report, error) {
 	return r, nil
 }
 
+// concerns reports whether an item affects the chosen policy.
+func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*Cluster) bool {
+	p := cmp.Or(x.Policy(item.Namespace, x.policy), &fleetv1.RolloutPolicy{})
+	switch item.Kind {
+	case "ManagementCluster":
+		return members[key{item.Namespace, item.Name}]
+	case "WorkloadCluster":
+		return slices.ContainsFunc(clusters, func(c *Cluster) bool { return c.Namespace == item.Namespace && c.Name == item.Name })
+	case "VersionCatalog":
+		return p.Spec.Target.Follow != nil && p.Spec.Target.Follow.Catalog == item.Name
+	case "Check":
+		return slices.ContainsFunc(p.Spec.Checks, func(c fleetv1.PolicyCheck) bool { return c.Name == item.Name })
+	}
+	return item.Policy == "" || item.Policy == x.policy
+}
+
+func hubOf(l *hubstate.Leader, required []advice.Item) *Hub {
+	switch {
+	case l == nil:
+		return nil
+	case len(required) > 0 && required[0].Kind == "Hub":
+		return &Hub{l.Namespace, string(metav1.ConditionFalse), (*Why)(required[0].Causes[0].Why)}
+	case l.Lease == nil:
+		return &Hub{Namespace: l.Namespace, Running: string(metav1.ConditionUnknown)}
+	}
+	return &Hub{Namespace: l.Namespace, Running: string(metav1.ConditionTrue)}
+}
+
 // key names an object of one kind.
 type key struct{ namespace, name string }
 
-func keyOf(o metav1.Object) key { return key{o.GetNamespace(), o.GetName()} }
-
-// index finds the objects of an input.
+// index is the objects of a report, and the policy that it is about, if any.
 type index struct {
-	Input
-	members  map[key]*fleetv1.ManagementCluster
-	clusters map[key]*fleetv1.WorkloadCluster
-	// upgrades of a Rollout, in plan order.
-	upgrades map[key][]*fleetv1.ClusterUpgrade
-	// current is the name of the current Rollout of each policy that exists.
-	current map[key]string
-}
-
-func newIndex(in Input) *index {
-	x := &index{
-		Input: in, members: map[key]*fleetv1.ManagementCluster{}, clusters: map[key]*fleetv1.WorkloadCluster{},
-		upgrades: map[key][]*fleetv1.ClusterUpgrade{}, current: map[key]string{},
-	}
-	for i := range in.ManagementClusters {
-		x.members[keyOf(&in.ManagementClusters[i])] = &in.ManagementClusters[i]
-	}
-	for i := range in.WorkloadClusters {
-		x.clusters[keyOf(&in.WorkloadClusters[i])] = &in.WorkloadClusters[i]
-	}
-	for i := range in.ClusterUpgrades {
-		cu := &in.ClusterUpgrades[i]
-		of := key{cu.Namespace, cu.Spec.Rollout.Name}
-		x.upgrades[of] = append(x.upgrades[of], cu)
-	}
-	for _, list := range x.upgrades {
-		slices.SortFunc(list, func(a, b *fleetv1.ClusterUpgrade) int {
-			return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Path(), b.Path()))
-		})
-	}
-	for _, p := range in.Policies {
-		x.current[keyOf(&p)] = x.currentOf(p)
-	}
-	return x
-}
-
-// currentOf names the current Rollout of a policy: the one its status names, else the newest.
-func (x *index) currentOf(p fleetv1.RolloutPolicy) string {
-	name, number := "", int64(-1)
-	for _, ro := range x.Rollouts {
-		if ro.Namespace != p.Namespace || ro.Spec.Policy.Name != p.Name || ro.Spec.Policy.UID != p.UID {
-			continue
-		}
-		if ro.Name == p.Status.Rollout {
-			return ro.Name
-		}
-		if ro.Spec.Number > number {
-			name, number = ro.Name, ro.Spec.Number
-		}
-	}
-	return name
+	*hubstate.State
+	policy string
 }
 
 // policyNames are the names of the policies, and of deleted ones that have a Rollout.
@@ -120,13 +110,13 @@ func (x *index) policyNames() []string {
 	return names
 }
 
-func (x *index) chosen(policy string) bool { return x.Policy == "" || x.Policy == policy }
+func (x *index) chosen(policy string) bool { return x.policy == "" || x.policy == policy }
 
 func (x *index) policies() []Policy {
 	list := []Policy{}
 	for _, p := range x.Policies {
 		if x.chosen(p.Name) {
-			list = append(list, policyOf(p, x.current[keyOf(&p)]))
+			list = append(list, policyOf(p, cmp.Or(x.Latest(p.Namespace, p.Name), &fleetv1.Rollout{}).Name))
 		}
 	}
 	slices.SortFunc(list, func(a, b Policy) int {
@@ -135,7 +125,7 @@ func (x *index) policies() []Policy {
 	return list
 }
 
-func policyOf(p fleetv1.RolloutPolicy, current string) Policy {
+func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 	ready, why := condition(p.Status.Conditions, fleetv1.ReadyCondition)
 	if why != nil && policy.NeedsPerson(why.Reason) {
 		why.Until = fleetv1.UntilAct
@@ -151,26 +141,10 @@ func policyOf(p fleetv1.RolloutPolicy, current string) Policy {
 	}
 }
 
-// Problem is why a management cluster is not ready, or cannot be worked with as it is meant to be; nil if all is well.
-func Problem(mc fleetv1.ManagementCluster) *Why {
-	_, why := condition(mc.Status.Conditions, fleetv1.ReadyCondition)
-	if why == nil { // it can be read, and may lack rights for upgrades
-		_, why = condition(mc.Status.Conditions, fleetv1.AuthorizedCondition)
-	}
-	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition); c != nil && why == nil &&
-		c.Reason == fleetv1.TooManyClustersReason {
-		why = &Why{Reason: c.Reason, Message: c.Message, Since: &c.LastTransitionTime}
-	}
-	if why != nil && why.Reason != fleetv1.UnreachableReason && why.Reason != fleetv1.ConnectingReason {
-		why.Until = fleetv1.UntilAct
-	}
-	return why
-}
-
-func managementCluster(mc fleetv1.ManagementCluster) ManagementCluster {
+func managementCluster(mc *fleetv1.ManagementCluster) ManagementCluster {
 	m := ManagementCluster{
 		Namespace: mc.Namespace, Name: mc.Name, Engine: string(mc.Spec.Engine), Access: string(mc.Spec.Access),
-		Why: Problem(mc), Seen: mc.Status.LastProbeTime, ServerVersion: mc.Status.ServerVersion,
+		Why: (*Why)(advice.Problem(mc)), Seen: mc.Status.LastProbeTime, ServerVersion: mc.Status.ServerVersion,
 		CredentialExpiry: mc.Status.CredentialExpiry,
 	}
 	m.Ready, _ = condition(mc.Status.Conditions, fleetv1.ReadyCondition)

@@ -5,34 +5,37 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // upgraded is a cluster in a rollout. Its machines come from the ClusterUpgrade, its counts from the inventory.
 func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
-	s := cu.Status
-	c := x.seen(key{cu.Namespace, cu.Spec.ManagementCluster}, x.recorded(cu))
+	s, wc := &cu.Status, x.ClusterOf(cu)
+	c := x.seen(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
 	c.Name, c.Wave, c.Position = cu.Path(), cu.Spec.Wave, int(cu.Spec.Position)
 	c.Phase = cmp.Or(string(s.Phase), string(fleetv1.UpgradePending))
 	c.Why = upgradeWhy(cu, ofWave)
 	if cu.Spec.Ineligible != nil {
 		c.Phase = string(fleetv1.UpgradeIneligible)
 	}
-	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || x.recorded(cu) == nil && policy.ClusterPhase(c.Phase).Ended()
+	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || wc == nil && policy.ClusterPhase(c.Phase).Ended()
 	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
 	c.Machine, c.LastError = s.CurrentMachine, s.LastError
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Owners = owners(cu, c.Owners)
 	c.Machines = machines(cu, c.Owners)
-	if s.Phase == fleetv1.UpgradeSucceeded && x.recorded(cu) != nil && !allReached(cu, c) {
+	if s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc) {
 		c.Machines = []Machine{} // some were replaced since: what the upgrade knows of them is no longer true
 	}
 	known := 0
@@ -44,69 +47,9 @@ func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 		}
 		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
 	}
-	c.PartiallyUpgraded = observe.Traits(cu).UsesEngine && c.ControlPlane.Done > 0 && c.Done().Done < known && !c.running()
+	c.PartiallyUpgraded = observe.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && c.Done().Done < known && !c.running()
 	c.MachinesLeftOff = max(0, known-len(c.Machines))
 	return c
-}
-
-// recorded finds the WorkloadCluster of an upgrade; one of another identity is another cluster (law 1).
-func (x *index) recorded(cu *fleetv1.ClusterUpgrade) *fleetv1.WorkloadCluster {
-	wc := x.clusters[key{cu.Namespace, cu.Spec.WorkloadCluster.Name}]
-	if wc == nil || wc.Spec.Cluster.UID != cu.Spec.Cluster.UID {
-		return nil
-	}
-	return wc
-}
-
-// atTarget reports whether a cluster whose upgrade did not succeed is healthy at the target now, or at a newer version.
-func (x *index) atTarget(cu *fleetv1.ClusterUpgrade, c Cluster) bool {
-	if c.Phase == string(fleetv1.UpgradeSucceeded) || c.Healthy != string(metav1.ConditionTrue) || cu.Contradicted() {
-		return false
-	}
-	return allReached(cu, c) && (!observe.Traits(cu).CreatesMachines || hasBuild(cu, x.recorded(cu)))
-}
-
-// hasBuild reports whether no owner or machine lacks the build of the target, which the versions of kubelets do not show.
-func hasBuild(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	return wc != nil && !slices.ContainsFunc(observe.OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)), func(o fleetv1.OwnerStatus) bool {
-		want := cu.Spec.Owners[0].Version
-		return o.Outdated > 0 || version.Fits(o.Version, want) && !version.SpecFits(o.Version, want)
-	})
-}
-
-// allReached reports whether the machines of every owner are at the target now or newer, as the inventory counts them.
-func allReached(cu *fleetv1.ClusterUpgrade, c Cluster) bool {
-	for _, want := range cu.Spec.Owners {
-		i := slices.IndexFunc(c.Owners, func(o Owner) bool { return o.Kind == want.Kind && o.Name == want.Name })
-		if i < 0 || !reached(c.Owners[i], want, versionTells(cu, want.Version)) {
-			return false
-		}
-	}
-	return len(cu.Spec.Owners) > 0
-}
-
-// reached reports whether the machines of an owner are at its target or newer. Who refreshes a machine by hand writes no
-// release on it, so the version is enough where it tells.
-func reached(o Owner, want fleetv1.UpgradeOwner, versionTells bool) bool {
-	refreshed := !slices.ContainsFunc(o.ByRelease, func(release Count) bool { return release.Name != want.Target })
-	return !slices.ContainsFunc(o.ByKubelet, func(kubelet Count) bool {
-		there := version.KubeletFits(kubelet.Name, want.Version) && (refreshed || versionTells)
-		return !there && !version.LaterMinor(kubelet.Name, want.Version)
-	})
-}
-
-// versionTells reports whether a machine with this version was upgraded. A target can have the version that the machines
-// had before, unless they were replaced.
-func versionTells(cu *fleetv1.ClusterUpgrade, target string) bool {
-	if observe.Traits(cu).CreatesMachines {
-		return true
-	}
-	if len(cu.Status.Machines) == 0 {
-		return !version.OnlyMinor(target)
-	}
-	return slices.ContainsFunc(cu.Status.Machines, func(m fleetv1.MachineProgress) bool {
-		return !version.Fits(m.Kubelet, target)
-	})
 }
 
 // upgradeWhy is an upgrade's own reason, or that of its wave while its turn has not come.
@@ -134,7 +77,7 @@ func (x *index) seen(member key, wc *fleetv1.WorkloadCluster) Cluster {
 		Namespace: member.namespace, ManagementCluster: member.name, Healthy: unknown, Reachable: unknown,
 		Owners: []Owner{}, Machines: []Machine{},
 	}
-	if mc := x.members[member]; mc != nil {
+	if mc := x.ManagementCluster(member.namespace, member.name); mc != nil {
 		c.Reachable, _ = condition(mc.Status.Conditions, fleetv1.ReachableCondition)
 	}
 	if wc == nil {
@@ -233,8 +176,59 @@ func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpg
 		return MachineUnknown
 	case m.State == string(protocol.Idle) && m.StartedAt == nil:
 		return MachineWaiting
-	case m.State == string(protocol.Idle) && !observe.Traits(cu).UsesEngine:
+	case m.State == string(protocol.Idle) && !observe.Traits(cu).InstallsSnap:
 		return string(protocol.InProgress) // Cluster API writes no state
 	}
 	return m.State
+}
+
+// Clusters iterates over the clusters of all waves, in plan order.
+func (ro Rollout) Clusters(yield func(*Cluster) bool) {
+	for _, w := range ro.Waves {
+		for i := range w.Clusters {
+			if !yield(&w.Clusters[i]) {
+				return
+			}
+		}
+	}
+}
+
+// whyWithError is the reason of a cluster, with the last error of k8sd where its message lacks that: the one for which it
+// failed, or that of the machine at work, which is tried again.
+func (c Cluster) whyWithError() *Why {
+	if c.Why.own() == nil {
+		return c.Why
+	}
+	why, last := *c.Why, ""
+	if c.Phase == string(fleetv1.UpgradeFailed) {
+		last = format.Line(c.LastError)
+	}
+	for _, m := range c.Machines {
+		if c.running() && m.Name == c.Machine && m.State != MachineDone && m.Attempts > 1 {
+			why.Message = join(why.Message, fmt.Sprintf("attempt %d of %d", m.Attempts, c.MaxAttempts))
+			last = format.Line(m.LastError)
+		}
+	}
+	if last != "" && !strings.Contains(format.Line(why.Message), last) {
+		why.Message = strings.TrimPrefix(why.Message+"; last error: "+last, "; ")
+	}
+	return &why
+}
+
+// brief is a reason without its message, where that stands elsewhere on the page.
+func (w *Why) brief(is bool) *Why {
+	if w == nil || !is {
+		return w
+	}
+	brief := *w
+	brief.Message = ""
+	return &brief
+}
+
+// needsPerson reports whether a wait is over only when a person does something.
+func (w *Why) needsPerson() bool { return w != nil && w.Until == fleetv1.UntilAct }
+
+// same reports whether other tells this reason already.
+func (w *Why) same(other *Why) bool {
+	return w.own() == nil || other != nil && w.Reason == other.Reason
 }

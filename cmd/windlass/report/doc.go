@@ -4,9 +4,6 @@
 // Package report builds a report of the fleet from the hub's objects: finished, running and waiting upgrades, with the
 // reason, start and end of each wait.
 //
-//	hub objects ──Load──▶ Input ──Build(now)──▶ Report ──Text──▶ text
-//	                reads only       pure          value        pure
-//
 // A Report is a value: it can be printed as a table, as JSON or as YAML, and two of them can be compared (Changes).
-// Build reads no member and no clock. Its JSON form is documented in docs/cli.md and only grows.
+// Of reads no member and no clock. Its JSON form is documented in docs/cli.md and only grows.
 package report

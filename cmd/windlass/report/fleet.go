@@ -17,13 +17,12 @@ import (
 func (x *index) others(shown []Rollout) []Cluster {
 	taken := map[*fleetv1.WorkloadCluster]bool{}
 	for _, ro := range shown {
-		for _, cu := range x.upgrades[key{ro.Namespace, ro.Name}] {
-			taken[x.recorded(cu)] = true
+		for _, cu := range x.UpgradesIn(x.Rollout(ro.Namespace, ro.Name)) {
+			taken[x.ClusterOf(cu)] = true
 		}
 	}
 	var list []Cluster
-	for i := range x.WorkloadClusters {
-		wc := &x.WorkloadClusters[i]
+	for _, wc := range x.WorkloadClusters {
 		if taken[wc] {
 			continue
 		}
@@ -42,17 +41,15 @@ func (x *index) others(shown []Rollout) []Cluster {
 
 // covered are the management clusters of the rollouts of a report, and all its clusters that exist: each once, whatever
 // the number of rollouts it is in.
-func covered(r Report) (members map[key]bool, clusters []Cluster) {
-	members, clusters = map[key]bool{}, slices.Clone(r.OtherClusters)
+func covered(r Report) (members map[key]bool, clusters []*Cluster) {
+	members, clusters = map[key]bool{}, pointers(r.OtherClusters)
 	known := map[key]bool{}
 	for _, ro := range r.Rollouts {
-		for _, w := range ro.Waves {
-			for _, c := range w.Clusters {
-				members[key{c.Namespace, c.ManagementCluster}] = true
-				if id := (key{c.Namespace, c.Name}); !known[id] && !c.Deleted {
-					known[id] = true
-					clusters = append(clusters, c)
-				}
+		for c := range ro.Clusters {
+			members[key{c.Namespace, c.ManagementCluster}] = true
+			if id := (key{c.Namespace, c.Name}); !known[id] && !c.Deleted {
+				known[id] = true
+				clusters = append(clusters, c)
 			}
 		}
 	}
@@ -60,7 +57,7 @@ func covered(r Report) (members map[key]bool, clusters []Cluster) {
 }
 
 // sum adds up a report.
-func sum(r Report, clusters []Cluster) Fleet {
+func sum(r Report, clusters []*Cluster) Fleet {
 	f := Fleet{ManagementClusters: len(r.ManagementClusters), WorkloadClusters: len(clusters)}
 	for _, mc := range r.ManagementClusters {
 		if mc.Reachable == string(metav1.ConditionTrue) {
@@ -113,4 +110,11 @@ func ranked(of map[string]int) []Count {
 	}
 	slices.SortStableFunc(list, func(a, b Count) int { return cmp.Compare(b.Count, a.Count) })
 	return list
+}
+
+func pointers[T any](objects []T) (all []*T) {
+	for i := range objects {
+		all = append(all, &objects[i])
+	}
+	return all
 }

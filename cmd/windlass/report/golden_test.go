@@ -90,7 +90,7 @@ func (s stage) eu(failing ...string) stage { return s.region("eu", inPlace, "", 
 
 func (s stage) silence(after int) stage {
 	s.after(after, "")
-	s.SetUnreachable("mgmt-eu", "dial tcp 10.0.0.7:6443: i/o timeout")
+	s.SetUnreachable("mgmt-eu", virtual.ProbeError("mgmt-eu"))
 	return s
 }
 

@@ -68,7 +68,8 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 
 // TestEachStopNamesTheCommandsThatLeadOn: those that a rollout accepts in that phase.
 func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
-	elsewhere := canaryHalted()
+	elsewhere, removed := canaryHalted(), canaryHalted()
+	removed.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeRemoved
 	elsewhere.Rollouts[0].Status.Waves[0].Succeeded, elsewhere.Rollouts[0].Status.Waves[0].Failed = 1, 0
 	elsewhere.ClusterUpgrades[0].Status = succeeded("mgmt-a", "eu-1", "canaries", 1).status
 	for name, tc := range map[string]struct {
@@ -77,19 +78,18 @@ func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 		reason string
 		want   string
 	}{
-		"no canary has succeeded":       {canaryHalted(), "Halted", policy.ReasonCanaryFailed, "retry cancel"},
-		"another canary has succeeded":  {budgetExceeded(), "Halted", policy.ReasonCanaryFailed, "retry resume cancel"},
-		"too many failed":               {budgetExceeded(), "Halted", policy.ReasonFailureBudgetExceeded, "retry resume cancel"},
-		"none succeeded":                {budgetExceeded(), "Halted", policy.ReasonNothingProven, "retry cancel"},
-		"somebody else upgraded it":     {elsewhere, "Halted", policy.ReasonNothingProven, "resume cancel"},
-		"the channel moved":             {budgetExceeded(), "Halted", policy.ReasonTargetMoved, "resume cancel"},
-		"too late":                      {budgetExceeded(), "Halted", policy.ReasonDeadlineExceeded, "resume cancel"},
-		"the only canary is gone":       {canaryHalted(), "Halted", policy.ReasonCanaryRemoved, "cancel"},
-		"one of the canaries is gone":   {budgetExceeded(), "Halted", policy.ReasonCanaryRemoved, "resume cancel"},
-		"approvals are missing":         {midWay(), "AwaitingApproval", policy.ReasonAwaitingApproval, "approve approve"}, //nolint:dupword // of two waves,
-		"its policy is paused":          {midWay(), "Paused", policy.ReasonPaused, "patch"},
-		"its policy cannot be planned":  {midWay(), "Planning", policy.ReasonClustersInNoWave, "plan cancel"},
-		"a calendar that does not open": {midWay(), "Progressing", policy.ReasonWindowTooShort, "status cancel"},
+		"no canary has succeeded":      {canaryHalted(), "Halted", policy.ReasonCanaryFailed, "retry cancel"},
+		"another canary has succeeded": {budgetExceeded(), "Halted", policy.ReasonCanaryFailed, "retry resume cancel"},
+		"too many failed":              {budgetExceeded(), "Halted", policy.ReasonFailureBudgetExceeded, "retry resume cancel"},
+		"none succeeded":               {canaryHalted(), "Halted", policy.ReasonNothingProven, "retry cancel"},
+		"somebody else upgraded it":    {elsewhere, "Halted", policy.ReasonNothingProven, "resume cancel"},
+		"the channel moved":            {budgetExceeded(), "Halted", policy.ReasonTargetMoved, "resume retry cancel"},
+		"too late":                     {budgetExceeded(), "Halted", policy.ReasonDeadlineExceeded, "resume retry cancel"},
+		"the only canary is gone":      {removed, "Halted", policy.ReasonCanaryRemoved, "cancel"},
+		"one of the canaries is gone":  {budgetExceeded(), "Halted", policy.ReasonCanaryRemoved, "resume retry cancel"},
+		"approvals are missing":        {midWay(), "AwaitingApproval", policy.ReasonAwaitingApproval, "approve approve"}, //nolint:dupword // of two waves,
+		"its policy is paused":         {midWay(), "Paused", policy.ReasonPaused, "patch"},
+		"its policy cannot be planned": {midWay(), "Planning", policy.ReasonClustersInNoWave, "edit plan cancel"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &tc.in.Rollouts[0].Status

@@ -9,56 +9,25 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 )
-
-// rollouts are the current ones of the chosen policies, and older ones that are still active.
-func (x *index) rollouts() []Rollout {
-	list := []Rollout{}
-	for _, ro := range x.Rollouts {
-		if x.chosen(ro.Spec.Policy.Name) && (x.isCurrent(ro) || active(ro)) {
-			list = append(list, x.rollout(ro))
-		}
-	}
-	slices.SortFunc(list, func(a, b Rollout) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Policy, b.Policy), cmp.Compare(b.Number, a.Number))
-	})
-	return list
-}
-
-// isCurrent reports whether a Rollout is the current one of its policy. For a deleted policy that is the newest one.
-func (x *index) isCurrent(ro fleetv1.Rollout) bool {
-	of := key{ro.Namespace, ro.Spec.Policy.Name}
-	if name, exists := x.current[of]; exists {
-		return name == ro.Name && !ro.Spec.Step || ro.Spec.Step && x.isCurrentStep(ro)
-	}
-	return !slices.ContainsFunc(x.Rollouts, func(other fleetv1.Rollout) bool {
-		same := other.Namespace == ro.Namespace && other.Spec.Policy.Name == ro.Spec.Policy.Name
-		return same && newer(other, ro)
-	})
-}
-
-func newer(a, b fleetv1.Rollout) bool {
-	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number),
-		cmp.Compare(a.Name, b.Name)) > 0
-}
-
-// active reports whether a Rollout that is not current still matters: it has not ended, or has clusters in progress.
-func active(ro fleetv1.Rollout) bool { return ro.Status.Active > 0 || !Over(string(ro.Status.Phase)) }
 
 // Over reports whether a rollout in this phase starts no more clusters by itself: it ended, or is Halted.
 func Over(phase string) bool {
 	return phase == string(fleetv1.RolloutHalted) || report.Ended(fleetv1.RolloutPhase(phase))
 }
 
-func (x *index) rollout(ro fleetv1.Rollout) Rollout {
-	s := ro.Status
+// RolloutOf makes the report of one rollout, with its share of the required actions.
+func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Item) Rollout {
+	x, s := &index{State: state}, ro.Status
 	r := Rollout{
 		Namespace: ro.Namespace, Name: ro.Name, Policy: ro.Spec.Policy.Name, Number: ro.Spec.Number,
-		Current: x.isCurrent(ro), Target: observe.Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
+		Current: x.IsCurrent(ro), Target: observe.Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
 		Phase: cmp.Or(string(s.Phase), string(fleetv1.RolloutPlanning)), Wave: s.Wave, Digest: s.Digest,
 		Upgrades: Upgrades{
 			Done: int(s.Done), Total: int(s.Total), Active: int(s.Active), Failed: int(s.Failed), Deferred: int(s.Deferred),
@@ -74,6 +43,12 @@ func (x *index) rollout(ro fleetv1.Rollout) Rollout {
 	for _, p := range s.Proven {
 		r.Proven = append(r.Proven, Proven(p))
 	}
+	if behind, _, automatic := advice.Behind(state, ro); automatic || !r.ended() {
+		r.Behind = behind
+	}
+	r.Required = slices.DeleteFunc(slices.Clone(required), func(i advice.Item) bool {
+		return i.Kind != "Rollout" || i.Namespace != ro.Namespace || i.Name != ro.Name
+	})
 	r.Waves = x.waves(ro, stopping(r))
 	for i := range r.Waves {
 		r.Waves[i].recount(&r.Upgrades)
@@ -147,12 +122,12 @@ func (w *Why) of(whom string) *Why {
 
 // waves lists the waves of a Rollout with their clusters. Waves that are not in its status yet are taken from the
 // clusters.
-func (x *index) waves(ro fleetv1.Rollout, stopped *Why) []Wave {
+func (x *index) waves(ro *fleetv1.Rollout, stopped *Why) []Wave {
 	waves := []Wave{}
 	for _, w := range ro.Status.Waves {
 		waves = append(waves, waveOf(w, stopped))
 	}
-	for _, cu := range x.upgrades[keyOf(&ro)] {
+	for _, cu := range x.UpgradesIn(ro) {
 		i := slices.IndexFunc(waves, func(w Wave) bool { return w.Name == cu.Spec.Wave })
 		if i < 0 {
 			i = len(waves)
@@ -162,18 +137,10 @@ func (x *index) waves(ro fleetv1.Rollout, stopped *Why) []Wave {
 			})
 		}
 		c := x.upgraded(cu, waves[i].Why)
-		c.AtTarget = inventoryDecides(&ro, cu) && x.atTarget(cu, c)
+		c.AtTarget = x.Recovered(ro, cu)
 		waves[i].Clusters = append(waves[i].Clusters, c)
 	}
 	return waves
-}
-
-// inventoryDecides reports whether the versions in the inventory can show that nothing is left to do for a cluster. They show neither the
-// time of a refresh, nor the result of a check, nor a new machine template with the same version.
-func inventoryDecides(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	checked := slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster && c.AppliesTo(cu.Spec.Wave) })
-	sameVersion := observe.Traits(cu).CreatesMachines && slices.Contains(cu.Spec.From, ro.Spec.Target.Version)
-	return ro.Spec.Target.RefreshedAfter == nil && (cu.Status.StartedAt == nil && cu.Status.Starts == 0 || !checked && !sameVersion)
 }
 
 func waveOf(w fleetv1.WaveStatus, stopped *Why) Wave {
@@ -183,7 +150,7 @@ func waveOf(w fleetv1.WaveStatus, stopped *Why) Wave {
 		Pending: int(w.Pending), Skipped: int(w.Skipped), Deferred: int(w.Deferred),
 		MaxConcurrency: int(w.MaxConcurrency), MaxFailures: int(w.MaxFailures),
 		Why: waiting(w.Waiting), StartedAt: w.StartedAt,
-		CompletedAt: w.CompletedAt, Clusters: []Cluster{},
+		CompletedAt: w.CompletedAt, Clusters: make([]Cluster, 0, max(0, w.Planned)),
 	}
 	open := w.Phase == "" || w.Phase == fleetv1.WaveWaiting || w.Phase == fleetv1.WaveProgressing
 	if wave.Why == nil && open {

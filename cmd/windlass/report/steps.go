@@ -56,13 +56,6 @@ func (p *page) nextVersions() {
 	}
 }
 
-// isCurrentStep reports whether a Rollout is the last one of a step that its policy lists, or is too new to be listed.
-func (x *index) isCurrentStep(ro fleetv1.Rollout) bool {
-	return slices.ContainsFunc(x.Policies, func(p fleetv1.RolloutPolicy) bool {
-		return p.UID == ro.Spec.Policy.UID && (slices.Contains(p.Status.CurrentRollouts(), ro.Name) || ro.Spec.Number > p.Status.Number)
-	})
-}
-
 // stepOf tells the rollouts of a policy with several versions apart.
 func (p *page) stepOf(ro Rollout) string {
 	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {

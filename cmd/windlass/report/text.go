@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -81,12 +82,7 @@ func (p *page) table(title, header string, rows []format.Row) {
 
 // head says in two lines whether a person is needed, how far the upgrades are, and how the clusters are.
 func (p *page) head() {
-	things := "No action required."
-	if needs := len(p.Report.Needs()); needs == 1 {
-		things = "1 action required."
-	} else if needs > 1 {
-		things = fmt.Sprintf("%d actions required.", needs)
-	}
+	things := hint.Summary(len(p.Required))
 	if p.Hub.Problem() != "" {
 		things = "The hub is not running. " + things
 	}
@@ -144,7 +140,7 @@ func counted(counts ...Count) string {
 }
 
 func (p *page) needs() {
-	needs := p.Report.Needs()
+	needs := p.Required
 	if len(needs) > 0 {
 		p.wrap("\n", "", "ACTION REQUIRED")
 	}
@@ -154,15 +150,12 @@ func (p *page) needs() {
 		}
 		p.wrap("  ", "  ", n.What)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
-			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.because(of.Why), ": "))
+			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.because((*Why)(of.Why)), ": "))
 		}
 		if more := max(0, len(n.Causes)-shown) + n.More; more > 0 {
 			p.wrap("    ", "    ", fmt.Sprintf("and %d more", more))
 		}
-		for _, way := range n.Next {
-			p.wrap("    ", "    ", way.When)
-			p.text.WriteString(format.Command("      ", way.Command))
-		}
+		p.text.WriteString(hint.Steps("    ", "", n.Steps, p.HubFlags))
 	}
 }
 
@@ -220,7 +213,7 @@ func (p *page) overview() (waits bool) {
 func (p *page) partiallyUpgraded() {
 	var names []string
 	for _, ro := range p.Rollouts {
-		for _, c := range ro.clusters() {
+		for c := range ro.Clusters {
 			if c.PartiallyUpgraded && c.halfWay() {
 				names = append(names, p.name(c.Namespace, c.Name))
 			}
@@ -233,16 +226,12 @@ func (p *page) partiallyUpgraded() {
 
 // behindRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.
 func (p *page) behindRows(ro Rollout) []format.Row {
-	behind := p.behind(ro)
 	why := "behind: rollout " + ro.Name + " does not upgrade it, and must end first"
 	if ro.ended() {
 		why = "behind: the hub upgrades it in a separate rollout, an hour after " + ro.Name
-		if !behind.upgraded {
-			return nil // a person must act
-		}
 	}
 	var rows []format.Row
-	for _, of := range behind.clusters {
+	for _, of := range ro.Behind {
 		rows = append(rows, format.Row{Cells: []string{of.Cluster, none, event, why}})
 	}
 	return rows
@@ -253,8 +242,8 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 	var rows []format.Row
 	var reasons []string
 	left := map[string]int{}
-	for _, c := range ro.clusters() {
-		if !is(c) {
+	for c := range ro.Clusters {
+		if !is(*c) {
 			continue
 		}
 		why := c.whyWithError()
@@ -265,7 +254,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 			reasons = append(reasons, why.Reason)
 		}
 		name := p.name(c.Namespace, c.Name)
-		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(c), []string{c.because(ro)})})
+		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(*c), []string{c.because(ro)})})
 	}
 	for _, reason := range reasons {
 		if more := left[reason] - shown; more > 0 {

@@ -49,9 +49,9 @@ func (p *page) rollout(ro Rollout) {
 	}
 	p.table("WAVES", "WAVE DONE RUNNING FAILED DEFERRED WHY", waves)
 	var clusters []format.Row
-	for _, c := range ro.clusters() {
-		clusters = append(clusters, format.Row{Above: p.cluster(c)})
-		clusters = append(clusters, machineRows(c)...)
+	for c := range ro.Clusters {
+		clusters = append(clusters, format.Row{Above: p.cluster(*c)})
+		clusters = append(clusters, machineRows(*c)...)
 	}
 	p.table("CLUSTERS AND MACHINES", "MACHINE STATE VERSION", clusters)
 }
@@ -152,7 +152,7 @@ func (p *page) everything() {
 		policies = append(policies, format.Row{Cells: row})
 	}
 	_, all := covered(p.Report)
-	slices.SortFunc(all, func(a, b Cluster) int { // first those that are not healthy: False, True, Unknown
+	slices.SortFunc(all, func(a, b *Cluster) int { // first those that are not healthy: False, True, Unknown
 		return cmp.Or(cmp.Compare(a.Healthy, b.Healthy), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	for _, c := range all {

@@ -54,10 +54,10 @@ func (r Report) Find(t Trouble) []string {
 	if r.Hub.Problem() != "" && t != Stalled {
 		put(t, true, "the hub is not running", r.Hub.Why)
 	}
-	for _, n := range r.Needs() {
+	for _, n := range r.Required {
 		var first *Why
 		if len(n.Causes) > 0 {
-			first = n.Causes[0].Why
+			first = (*Why)(n.Causes[0].Why)
 		}
 		put(Stalled, true, n.What, first)
 	}
@@ -66,7 +66,7 @@ func (r Report) Find(t Trouble) []string {
 	}
 	for _, ro := range r.Rollouts {
 		put(Halted, ro.Phase == string(fleetv1.RolloutHalted), "rollout "+r.name(ro.Namespace, ro.Name), ro.Why)
-		for _, c := range ro.clusters() {
+		for c := range ro.Clusters {
 			put(Failed, c.failed(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
 			put(Skipped, c.skipped(), "cluster "+r.name(c.Namespace, c.Name), c.Why)
 		}

@@ -6,6 +6,7 @@ package report
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -36,11 +37,18 @@ type Report struct {
 	Policies []Policy `json:"policies"`
 	// Rollouts: the current one of each policy, and older ones that are still active.
 	Rollouts []Rollout `json:"rollouts"`
+	// Required is all that requires action, with the next steps.
+	Required []advice.Item `json:"required,omitempty"`
+	// HubFlags select the hub in the commands of Text. They may be empty.
+	HubFlags string `json:"-"`
 	// Holds that upgrades have left on purpose.
 	Holds []Hold `json:"holds,omitempty"`
 	// OtherClusters are in none of the rollouts above; only without a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }
+
+// Hold keeps Cluster API from replacing machines.
+type Hold = advice.Hold
 
 // Fleet sums up a report.
 type Fleet struct {
@@ -82,20 +90,7 @@ type Count struct {
 }
 
 // Why is the reason for a state or a wait.
-type Why struct {
-	// Reason is one of docs/status.md; Message explains it.
-	Reason  string `json:"reason"`
-	Message string `json:"message,omitempty"`
-	// Freeze is the name of the Freeze that causes it, as <namespace>/<name> if it is in another namespace.
-	Freeze string `json:"freeze,omitempty"`
-	// Since is when this reason began.
-	Since *metav1.Time `json:"since,omitempty"`
-	// Until is a time in RFC 3339; or "act" if a person must do something first; or empty if another event ends
-	// it, such as the end of the cluster before.
-	Until string `json:"until,omitempty"`
-	// Of is "wave" or "rollout" if this is the reason of the whole wave or rollout; empty if it is its own.
-	Of string `json:"of,omitempty"`
-}
+type Why advice.Why
 
 // ManagementCluster is one management cluster.
 type ManagementCluster struct {
@@ -184,6 +179,10 @@ type Rollout struct {
 	// StartedAt and EndedAt of the rollout.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
+	// Required are its items of Report.Required.
+	Required []advice.Item `json:"-"`
+	// Behind are the selected clusters that wait for a later rollout without requiring action.
+	Behind []advice.Cause `json:"-"`
 	// Waves in order, canaries first.
 	Waves []Wave `json:"waves"`
 }
@@ -343,3 +342,21 @@ const (
 	// OfRollout: a wave or a cluster waits for what the whole rollout waits for.
 	OfRollout = "rollout"
 )
+
+// Hub is the state of the hub's controllers.
+type Hub struct {
+	// Namespace in which they run.
+	Namespace string `json:"namespace"`
+	// Running is True, False, or Unknown if the Lease may not be read.
+	Running string `json:"running"`
+	// Why is set if it is False.
+	Why *Why `json:"why,omitempty"`
+}
+
+// Problem says why the hub is not running; empty if it is, or if that is not known.
+func (h *Hub) Problem() string {
+	if h == nil || h.Why == nil {
+		return ""
+	}
+	return h.Why.Message
+}

@@ -40,32 +40,42 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		if i > 0 {
 			p.say("")
 		}
-		p.inRollout(c.Path, in, program)
+		p.inRollout(c.Path, in)
+		p.b.WriteString(hint.Steps("", program, in.steps, c.HubFlags))
 	}
 	if len(c.Rollouts) == 0 {
 		runs := cmp.Or(strings.Join(c.Kubelets, ", "), "an unknown version")
 		p.say("%s is in no rollout. It runs %s.", c.Path, runs)
 	}
-	if len(c.Rollouts)+len(c.Behind) == 0 {
-		p.say("No policy selects it, or it was at the target when the rollout was planned.")
+	if len(c.Rollouts)+len(c.Behind)+len(c.policies) == 0 {
+		p.say("No policy selects it.")
 	}
 	for _, name := range c.Behind {
-		p.say("It is behind the target of policy %s, and no rollout is going to upgrade it.", name)
-		p.b.WriteString(hint.Line("To start a new rollout after the last has ended:", fmt.Sprintf("%s restart %s -n %s --reason …", program, name, c.Namespace)))
+		p.say("It is behind the target of policy %s, whose last rollout does not upgrade it.", name)
+	}
+	for _, line := range c.policies {
+		p.say("%s", line)
+	}
+	for _, item := range c.required {
+		p.say("")
+		p.say("Action required: %s.", item.What)
+		p.b.WriteString(hint.Steps("", program, item.Steps, c.HubFlags))
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
 
-func (p *page) inRollout(path string, in InRollout, program string) {
+func (p *page) inRollout(path string, in InRollout) {
 	cu := in.Upgrade
 	where := fmt.Sprintf("wave %s of rollout %s", cu.Spec.Wave, in.Rollout.Name)
 	switch {
 	case cu.Spec.Ineligible != nil:
 		no := cu.Spec.Ineligible
 		p.say("%s is not upgraded by rollout %s. %s: %s", path, in.Rollout.Name, no.Reason, no.Message)
+	case in.recovered && cu.Status.Phase == fleetv1.UpgradeFailed:
+		p.say("%s has recovered: it is healthy at the target, after %s in %s.", path, cu.Status.Reason, where)
 	case len(in.Conditions) == 0:
-		p.begun(path, where, in, program)
+		p.begun(path, where, in)
 	default:
 		p.say("%s has not started. It is in %s.", path, where)
 		p.conditions(in.Conditions)
@@ -115,7 +125,7 @@ func (p *page) conditions(all []policy.Condition) {
 }
 
 // begun says what a cluster that has begun does now, or what came of it.
-func (p *page) begun(path, where string, in InRollout, program string) {
+func (p *page) begun(path, where string, in InRollout) {
 	s := &in.Upgrade.Status
 	p.say("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
 	row := func(name, value string) {
@@ -142,8 +152,5 @@ func (p *page) begun(path, where string, in InRollout, program string) {
 	}
 	if sum := s.Summary; sum != nil {
 		row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
-	}
-	if s.Phase == fleetv1.UpgradeFailed && in.Rollout.Status.EndedAt == nil {
-		p.b.WriteString(hint.Line("To retry it:", fmt.Sprintf("%s retry %s %s -n %s --reason …", program, in.Rollout.Spec.Policy.Name, path, in.Rollout.Namespace)))
 	}
 }

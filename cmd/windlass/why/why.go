@@ -6,21 +6,20 @@
 package why
 
 import (
-	"cmp"
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Cluster is what can be said of a cluster.
@@ -37,6 +36,13 @@ type Cluster struct {
 	Kubelets []string
 	// Unread says what could not be taken into account; empty if everything was.
 	Unread string
+	// HubFlags select the hub in the commands of Text. They may be empty.
+	HubFlags string
+
+	// policies describes what the policies that select it do next.
+	policies []string
+	// required are the actions for it that InRollout does not have.
+	required []advice.Item
 }
 
 // InRollout is a cluster in one rollout.
@@ -45,6 +51,9 @@ type InRollout struct {
 	Upgrade *fleetv1.ClusterUpgrade
 	// Conditions for its start; none: it has begun or ended.
 	Conditions []policy.Condition
+
+	recovered bool
+	steps     []advice.Step
 }
 
 // In is where to look.
@@ -57,166 +66,93 @@ type In struct {
 
 // Find finds a cluster by its path or a unique end of it, and decides about it as the hub does.
 func Find(ctx context.Context, hub client.Reader, in In, name string, now time.Time) (Cluster, error) {
-	h, err := read(ctx, hub, in)
-	if err != nil {
-		return Cluster{}, err
-	}
-	unread, err := addHubFreezes(ctx, hub, in, &h)
+	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: in.HubNamespace, With: hubstate.Rollouts | hubstate.CheckRuns})
 	if err != nil {
 		return Cluster{}, err
 	}
 	var paths []string
-	for _, wc := range h.WorkloadClusters {
+	for _, wc := range s.WorkloadClusters {
 		paths = append(paths, wc.Path())
 	}
 	path, err := act.Cluster(name, "namespace "+in.Namespace, paths)
 	if err != nil {
 		return Cluster{}, err
 	}
-	c := Cluster{Path: path, Namespace: in.Namespace, Rollouts: rollouts(h, path, now), Unread: unread}
-	for _, p := range h.Policies {
-		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) {
+	wc := s.WorkloadClusters[slices.Index(paths, path)]
+	c := Cluster{
+		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
+		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst),
+	}
+	var selecting []string
+	for _, p := range s.Policies {
+		explained := func(in InRollout) bool {
+			return in.Rollout.Spec.Policy.UID == p.UID && (in.recovered || len(in.steps) > 0)
+		}
+		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) && !slices.ContainsFunc(c.Rollouts, explained) {
 			c.Behind = append(c.Behind, p.Name)
 		}
-	}
-	for _, wc := range h.WorkloadClusters {
-		if wc.Path() == path {
-			c.Kubelets = append(c.Kubelets, kubelets(wc)...)
+		if s.Selects(p, wc) {
+			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p)...)
 		}
 	}
-	slices.Sort(c.Kubelets)
-	c.Kubelets = slices.Compact(c.Kubelets)
+	c.required = slices.DeleteFunc(advice.Required(s, now), func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
 }
 
-// read reads what decisions about the rollouts of a namespace depend on.
-func read(ctx context.Context, hub client.Reader, where In) (h observe.Hub, err error) {
-	in := client.InNamespace(where.Namespace)
-	members, err := objects.List[fleetv1.ManagementCluster](ctx, hub, in)
-	if err != nil {
-		return h, err
-	}
-	h.Members, h.Compiled = map[string]*fleetv1.ManagementCluster{}, &observe.Calendars{}
-	for _, mc := range members {
-		h.Members[mc.Name] = mc
-	}
-	if h.WorkloadClusters, err = objects.List[fleetv1.WorkloadCluster](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if h.Policies, err = objects.List[fleetv1.RolloutPolicy](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if h.Rollouts, err = objects.List[fleetv1.Rollout](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if h.Upgrades, err = objects.List[fleetv1.ClusterUpgrade](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if h.Calendars, err = objects.List[fleetv1.MaintenanceCalendar](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if h.Freezes, err = objects.List[fleetv1.Freeze](ctx, hub, in); err != nil {
-		return h, err
-	}
-	if slices.ContainsFunc(h.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Target.Follow != nil }) {
-		if h.Catalogs, err = objects.List[fleetv1.VersionCatalog](ctx, hub, in); err != nil {
-			return h, err
+// FreezesUnread says that the Freezes of the hub's own namespace are not taken into account.
+//
+// Deprecated: Use hubstate.State.Warnings.
+func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(namespace) }
+
+// next describes the versions that a policy has yet to start for the cluster, and what they wait for.
+func (c Cluster) next(p *fleetv1.RolloutPolicy) (lines []string) {
+	for _, step := range p.Status.Steps {
+		needs := func(kubelet string) bool {
+			return version.Newer(step.Next, kubelet) && (p.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow || !version.LaterMinor(step.Next, kubelet))
+		}
+		if step.Next != "" && slices.ContainsFunc(c.Kubelets, needs) {
+			lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", p.Name, step.Next, step.Reason, step.Message))
 		}
 	}
-	return h, readChecks(ctx, hub, in, &h)
+	if len(lines)+len(c.Rollouts)+len(c.Behind) == 0 {
+		return []string{"Policy " + p.Name + " selects it, and has planned no upgrade for it."}
+	}
+	return lines
 }
 
-// readChecks reads Checks and CheckRuns if a rollout has checks.
-func readChecks(ctx context.Context, hub client.Reader, in client.ListOption, h *observe.Hub) (err error) {
-	if !slices.ContainsFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
-		return nil
+// concerns reports whether an item stops the cluster, unless the cluster has steps of its own in that rollout.
+func (c Cluster) concerns(item advice.Item, wc *fleetv1.WorkloadCluster, policies []string) bool {
+	switch item.Kind {
+	case "RolloutPolicy":
+		return slices.Contains(policies, item.Name)
+	case "ManagementCluster":
+		return item.Name == wc.Spec.ManagementCluster
 	}
-	if h.Checks, err = objects.List[fleetv1.Check](ctx, hub, in); err != nil {
-		return err
+	var in InRollout
+	if i := slices.IndexFunc(c.Rollouts, func(in InRollout) bool { return item.Kind == "Rollout" && in.Rollout.Name == item.Name }); i >= 0 {
+		in = c.Rollouts[i]
 	}
-	h.CheckRuns, err = objects.List[fleetv1.CheckRun](ctx, hub, in)
-	return err
-}
-
-// addHubFreezes adds the Freezes of the hub's own namespace, or says that the user may not read them.
-func addHubFreezes(ctx context.Context, hub client.Reader, in In, h *observe.Hub) (unread string, err error) {
-	if in.HubNamespace == in.Namespace {
-		return "", nil
-	}
-	freezes, err := objects.List[fleetv1.Freeze](ctx, hub, client.InNamespace(in.HubNamespace))
-	if apierrors.IsForbidden(err) {
-		return FreezesUnread(in.HubNamespace), nil
-	}
-	h.Freezes = append(h.Freezes, freezes...)
-	return "", err
-}
-
-// FreezesUnread says that the Freezes of the hub's own namespace are not taken into account.
-func FreezesUnread(namespace string) string {
-	return "you may not list Freezes in namespace " + namespace + ". They apply to all namespaces, and are not taken into account here."
+	return item.Name == c.Path || len(in.steps) == 0 && slices.ContainsFunc(item.Causes, func(cause advice.Cause) bool {
+		return cause.Cluster == c.Path || cause.Cluster == "" && in.Upgrade != nil && in.Upgrade.Status.EndedAt == nil
+	})
 }
 
 // rollouts are those that upgrade a cluster now, by age; if there is none, the last one that did.
-func rollouts(h observe.Hub, path string, now time.Time) []InRollout {
-	var open, ended []InRollout
-	for _, cu := range h.Upgrades {
-		if cu.Path() != path {
+func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
+	var open, last []InRollout
+	for _, cu := range s.UpgradesOf(s.Namespace, path) {
+		ro := s.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+		if ro == nil || ro.UID != cu.Spec.Rollout.UID {
 			continue
 		}
-		i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.UID == cu.Spec.Rollout.UID })
-		if i < 0 {
-			continue
-		}
-		if ro := h.Rollouts[i]; ro.Status.EndedAt == nil {
-			open = append(open, InRollout{ro, cu, conditions(h, ro, cu, now)})
-		} else {
-			ended = append(ended, InRollout{Rollout: ro, Upgrade: cu})
+		in := InRollout{Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now)}
+		if last = []InRollout{in}; ro.Status.EndedAt == nil {
+			in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
+			open = append(open, in)
 		}
 	}
-	byAge := func(a, b InRollout) int {
-		return cmp.Or(a.Rollout.CreationTimestamp.Compare(b.Rollout.CreationTimestamp.Time),
-			cmp.Compare(a.Rollout.Spec.Number, b.Rollout.Spec.Number), cmp.Compare(a.Rollout.Name, b.Rollout.Name))
-	}
-	slices.SortFunc(open, byAge)
-	slices.SortFunc(ended, byAge)
-	if len(open) == 0 && len(ended) > 0 {
-		return ended[len(ended)-1:]
+	if len(open) == 0 {
+		return last
 	}
 	return open
-}
-
-// conditions for the start of a cluster, as the hub decides them now.
-func conditions(h observe.Hub, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, now time.Time) []policy.Condition {
-	h.Rollout = ro
-	h.Relate()
-	h.AuthorsVerified = verified
-	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {
-		h.PlanReason, h.PlanMessage = why.Reason, why.Message
-	}
-	return policy.Explain(observe.Fleet(h), cu.Name, now)
-}
-
-// verified reports whether the hub has found that the API server verified the author of an Approval. It has, unless it
-// says Unknown.
-func verified(a *fleetv1.Approval) bool {
-	valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
-	return valid != nil && valid.Status != metav1.ConditionUnknown
-}
-
-// kubelets are the versions that the machines of a cluster run.
-func kubelets(wc *fleetv1.WorkloadCluster) []string {
-	owners := wc.Status.Pools
-	if cp := wc.Status.ControlPlane; cp != nil {
-		owners = append(slices.Clone(owners), *cp)
-	}
-	var all []string
-	for _, o := range owners {
-		for _, v := range o.ByKubelet {
-			all = append(all, v.Name)
-		}
-	}
-	return all
 }

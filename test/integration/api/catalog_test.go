@@ -12,8 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 var _ = It("blocks and accepts withdrawn releases with the printed commands, and keeps the rest of the catalog", func(ctx SpecContext) {
@@ -23,13 +24,13 @@ var _ = It("blocks and accepts withdrawn releases with the printed commands, and
 		Spec:       fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2, Versions: []fleetv1.ListedVersion{own}},
 	}
 	Expect(hub.Create(ctx, c)).To(Succeed())
-	needs := report.Report{Policies: []report.Policy{{
-		Namespace: c.Namespace, Catalog: c.Name, Steps: []fleetv1.PolicyStep{{Withdrawn: "v1.33.5+rke2r1"}, {Withdrawn: "v1.34.2+rke2r1"}},
-	}}}.Needs()
+	p := &fleetv1.RolloutPolicy{ObjectMeta: c.ObjectMeta}
+	p.Spec.Target.Follow, p.Status.Steps = &fleetv1.Follow{Catalog: c.Name}, []fleetv1.PolicyStep{{Withdrawn: "v1.33.5+rke2r1"}, {Withdrawn: "v1.34.2+rke2r1"}}
+	needs := advice.Required(&hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{c}}}, c.CreationTimestamp.Time)
 	command := regexp.MustCompile(`^echo '(.*)' \| kubectl apply -n default --server-side --force-conflicts --field-manager=(\S+) -f -$`)
-	for _, way := range append(needs[0].Next, needs[1].Next[0]) {
-		parts := command.FindStringSubmatch(way.Command)
-		Expect(parts).NotTo(BeEmpty(), way.Command)
+	for _, way := range append(needs[0].Steps, needs[1].Steps[0]) {
+		parts := command.FindStringSubmatch(way.Command("", ""))
+		Expect(parts).NotTo(BeEmpty(), way.Command("", ""))
 		Expect(strict.Patch(ctx, c.DeepCopy(), client.RawPatch(types.ApplyPatchType, []byte(parts[1])), client.FieldOwner(parts[2]), client.ForceOwnership)).To(Succeed())
 	}
 	Expect(hub.Get(ctx, client.ObjectKeyFromObject(c), c)).To(Succeed())

@@ -153,6 +153,10 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		open("/")
 		Eventually(session.Interrupt()).Should(gexec.Exit(0))
 		Eventually(text("#state")).Should(ContainSubstring("this may be stale"))
+		Expect(get[bool](`(main => { // a simulation has no buttons of its own
+			main.insertAdjacentHTML('beforeend', '<a class="button" data-dialog>Retry</a>')
+			return main.lastChild.checkVisibility()
+		})(document.querySelector('main'))`)).To(BeFalse())
 	})
 })
 

@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/k8sd"
@@ -58,12 +59,11 @@ func haltedFor(ctx context.Context, g Gomega, of, reason string) {
 	GinkgoHelper()
 	ro := phase(ctx, g, of, fleetv1.RolloutHalted)
 	g.Expect(ro.Status.Waiting).To(HaveValue(HaveField("Reason", reason)))
-	in, err := report.Load(ctx, world.Hub, env.HubNamespace)
+	in, err := hubstate.Read(ctx, world.Hub, hubstate.Scope{Namespace: env.HubNamespace, With: hubstate.Rollouts})
 	g.Expect(err).NotTo(HaveOccurred())
-	in.Policy = of
-	status, err := report.Build(in, time.Now())
+	status, err := report.Of(in, of, time.Now())
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(status.Needs()).To(ContainElement(HaveField("Next", ContainElement(HaveField("Command", HavePrefix("windlass cancel "+of))))))
+	g.Expect(status.Required).To(ContainElement(And(HaveField("Name", HavePrefix(of)), HaveField("Steps", ContainElement(HaveField("Verb", "cancel"))))))
 }
 
 // triedAgain is a canary that has failed for good, until somebody has mended its machine.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package hint makes printed commands address the same hub as the command that prints them. Many come from the hub's own messages,
-// and the hub does not know a user's kubeconfig, so the flags are added to the finished text.
+// and the hub does not know a user's kubeconfig, so the flags are added to their finished text. Steps are rendered with the flags.
 package hint
 
 import (
@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/fleet/advice"
 )
 
 var (
@@ -20,7 +21,7 @@ var (
 	// other cluster starts with its own --context.
 	forHub = regexp.MustCompile(`\b(windlass\s+(approve|board|cancel|check\s+run|cleanup|doctor|explain|freeze|init|migrate|plan|policy\s+new|` +
 		`preflight|promote|register|reject|report|restart|resume|retry|skip|status|thaw|uninstall|unregister|upgrade-now|versions|watch)|` +
-		`kubectl\s+(create|describe|edit|explain|get|label|logs|patch|wait|delete\s+(crd|checkruns?)))\b`)
+		`kubectl\s+(create|describe|edit|explain|get|label|logs|patch|wait|delete\s+(crd|checkruns?)))\b([\s\\]+--(kubeconfig|context|server)=)?`)
 	plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 )
 
@@ -43,7 +44,12 @@ func Complete(text, flags string) string {
 	if flags == "" {
 		return text
 	}
-	return forHub.ReplaceAllStringFunc(text, func(command string) string { return command + " " + flags })
+	return forHub.ReplaceAllStringFunc(text, func(command string) string {
+		if strings.HasSuffix(command, "=") {
+			return command // it selects a hub already
+		}
+		return command + " " + flags
+	})
 }
 
 // Line formats a command after its introduction. A long one gets lines of its own, so that pasting it loses no flag.
@@ -52,6 +58,23 @@ func Line(introduction, command string) string {
 		return line
 	}
 	return format.Wrap(format.Width, "", "  ", introduction) + format.Command("  ", command)
+}
+
+// Steps formats steps, each command below its introduction.
+func Steps(indent, program string, steps []advice.Step, flags string) string {
+	var b strings.Builder
+	for _, step := range steps {
+		b.WriteString(format.Wrap(format.Width, indent, indent, step.When) + format.Command(indent+"  ", step.Command(program, flags)))
+	}
+	return b.String()
+}
+
+// Summary says how many actions are required.
+func Summary(actions int) string {
+	if actions == 0 {
+		return "No action required."
+	}
+	return format.Plural(actions, "action") + " required."
 }
 
 // Writer applies Complete to each write.

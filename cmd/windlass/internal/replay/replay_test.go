@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -48,11 +49,11 @@ func read(t *testing.T, sample string, keep func(i int) bool) *files.Objects {
 
 func load(t rapid.TB, course *replay.Replay, at time.Time) report.Input {
 	state := course.At(at)
-	in, err := report.Load(context.Background(), state.Objects, state.Namespace)
+	in, err := hubstate.Read(context.Background(), state.Objects, hubstate.Scope{Namespace: state.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return in
+	return report.InputOf(in)
 }
 
 // outcome is what a replay and a simulation that stops have in common.
@@ -130,7 +131,7 @@ func TestAReplayOfSeveralVersions(t *testing.T) {
 	} {
 		at, _ := time.Parse(time.DateOnly, date)
 		hub := load(t, course, at)
-		r, err := report.Build(hub, at)
+		r, err := report.Of(hub.State(), "", at)
 		if err != nil {
 			t.Fatal(err)
 		}

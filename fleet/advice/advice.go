@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package advice decides what requires action on a hub, and which steps resolve it. The CLI, the dashboard and the metrics render its result.
+package advice
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/report"
+)
+
+// Item is one problem that requires action.
+type Item struct {
+	// Kind, Namespace and Name identify its object. A WorkloadCluster is named by its path, and the hub itself has the kind Hub.
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace"`
+	Name      string `json:"name,omitempty"`
+	// Policy that it concerns, if any.
+	Policy string `json:"policy,omitempty"`
+	// Reason selects the steps.
+	Reason string `json:"reason"`
+	// What states the problem, such as "rollout k8s-1-33-7c2f1 is Halted".
+	What   string  `json:"what"`
+	Causes []Cause `json:"causes,omitempty"`
+	// More counts further clusters, whose names are not known.
+	More  int    `json:"more,omitempty"`
+	Steps []Step `json:"steps"`
+	// Hold is set for the reason PoolHeld.
+	Hold *Hold `json:"hold,omitempty"`
+}
+
+// Cause is the reason of a cluster, or of the item's own object if Cluster is empty. Why is nil for a cluster that is only behind.
+type Cause struct {
+	Cluster string `json:"cluster,omitempty"`
+	Why     *Why   `json:"why,omitempty"`
+}
+
+// Why is the reason for a state or a wait.
+type Why struct {
+	// Reason is one of docs/status.md; Message explains it.
+	Reason  string `json:"reason"`
+	Message string `json:"message,omitempty"`
+	// Freeze is the name of the Freeze that causes it, as <namespace>/<name> if it is in another namespace.
+	Freeze string `json:"freeze,omitempty"`
+	// Since is when this reason began.
+	Since *metav1.Time `json:"since,omitempty"`
+	// Until is a time in RFC 3339; or "act" if a person must do something first; or empty if another event ends
+	// it, such as the end of the cluster before.
+	Until string `json:"until,omitempty"`
+	// Of is "wave" or "rollout" if this is the reason of the whole wave or rollout; empty if it is its own.
+	Of string `json:"of,omitempty"`
+}
+
+// Required returns all that requires action, starting with the problems that stop the most.
+func Required(s *hubstate.State, now time.Time) []Item {
+	a := advisor{s, now}
+	var halted, open, ended []Item
+	for _, ro := range s.Relevant() {
+		switch {
+		case report.Ended(ro.Status.Phase):
+			ended = append(ended, a.leftBehind(ro)...)
+		case ro.Status.Phase == fleetv1.RolloutHalted:
+			halted = append(halted, a.unfinished(ro)...)
+		default:
+			open = append(open, a.unfinished(ro)...)
+		}
+	}
+	return slices.Concat(a.hub(), halted, each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy),
+		each(s.Catalogs, a.catalog), each(s.Checks, a.check), a.undecodable(), ended, each(s.WorkloadClusters, a.holds))
+}
+
+type advisor struct {
+	*hubstate.State
+	now time.Time
+}
+
+// each returns the items of objects, sorted by object.
+func each[P metav1.Object](objects []P, find func(P) []Item) (items []Item) {
+	for _, o := range objects {
+		items = append(items, find(o)...)
+	}
+	slices.SortStableFunc(items, func(a, b Item) int { return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name)) })
+	return items
+}
+
+// subject is the object of an item, with the values that its steps refer to.
+type subject struct {
+	advisor
+	kind, namespace, name                string
+	policyName, rollout, member, version string
+	// clusters are the upgrades that have stopped.
+	clusters []*fleetv1.ClusterUpgrade
+	release  Step
+}
+
+func (a advisor) about(o metav1.Object) subject {
+	return subject{advisor: a, kind: reflect.TypeOf(o).Elem().Name(), namespace: o.GetNamespace(), name: o.GetName()}
+}
+
+// label is the name of the object in a message.
+func (s subject) label() string { return s.Qualify(s.namespace, s.name) }
+
+func (s subject) item(reason, what string, causes ...Cause) Item {
+	return Item{Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: reason, What: what, Causes: causes, Steps: s.steps(reason)}
+}
+
+// because returns the item for the object's own reason; none if that is nil.
+func (s subject) because(why *Why, what string) []Item {
+	if why == nil {
+		return nil
+	}
+	return []Item{s.item(why.Reason, what, Cause{Why: why})}
+}
+
+func action(reason, message string, since *metav1.Time) *Why {
+	return &Why{Reason: reason, Message: message, Since: since, Until: fleetv1.UntilAct}
+}
+
+// unless returns the reason of a condition that exists and does not have the healthy status.
+func unless(conditions []metav1.Condition, kind string, healthy metav1.ConditionStatus) *Why {
+	if c := meta.FindStatusCondition(conditions, kind); c != nil && c.Status != healthy {
+		return action(c.Reason, c.Message, &c.LastTransitionTime)
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// selfClearing are the waits that never require action. A new wait must be added here or to the table.
+const selfClearing = `Planning InventoryIncomplete Progressing CatchingUp WaitingForWave MaxConcurrency BudgetReserved ReleasingSlot HigherPriorityRollout
+MaxUnknown HubIsolated Soaking CatalogNotRead WindowClosed NotEnoughTimeLeft VersionTooNew VersionNotConfirmed WaitingForStep Waiting Starting Upgrading
+WindowUnknown StaleOwnerRelease NotVerified Confirming Checking OnHold WindowEnded CleaningUp`
+
+func TestEveryWaitThatCanRequireActionHasARow(t *testing.T) {
+	for _, r := range policy.Reasons() {
+		clears := r.Ends == policy.NoWait || slices.Contains(strings.Fields(selfClearing), r.Name)
+		defersCanary := policy.ReasonIs(r.Name, policy.ReleasesSlot)
+		if (!clears || defersCanary || r.Ends == policy.ByPerson) && len(table[r.Name]) == 0 {
+			t.Errorf("%s has no row", r.Name)
+		}
+	}
+}
+
+func TestEveryProblemInAConditionHasARow(t *testing.T) {
+	healthy := strings.Fields("Available Connecting Reachable Authorized Confined Installed AlsoRegistered Accepted")
+	for _, dir := range []string{"../member", "../internal/catalog", "../internal/check"} {
+		files, _ := filepath.Glob(dir + "/*.go")
+		var source []byte
+		for _, file := range files {
+			content, _ := os.ReadFile(file)
+			source = append(source, content...)
+		}
+		reasons := regexp.MustCompile(`fleetv1\.(\w+)Reason\b`).FindAllStringSubmatch(string(source), -1)
+		if len(reasons) == 0 {
+			t.Errorf("%s sets no reason", dir)
+		}
+		for _, r := range reasons {
+			if !slices.Contains(healthy, r[1]) && len(table[r[1]]) == 0 {
+				t.Errorf("%s of %s has no row", r[1], dir)
+			}
+		}
+	}
+}
+
+func TestCommand(t *testing.T) {
+	for want, step := range map[string]Step{
+		`windlass skip --context=hub ro a/b/c -n fleet --reason="…"`: {Verb: "skip", Args: []string{"ro"}, Clusters: []string{"a/b/c"}, Namespace: "fleet"},
+		`windlass retry --context=hub ro --failed --reason="…"`:      {Verb: "retry", Args: []string{"ro"}, Clusters: make([]string, 11)},
+		`echo '{}' | kubectl apply --context=hub -n fleet -f -`:      {Tool: Kubectl, Verb: "apply", Namespace: "fleet", Input: "{}"},
+		`kubectl --context=… edit 'a'\''; b' -n shop`:                {Tool: MemberKubectl, Verb: "edit", Args: []string{"a'; b"}, Namespace: "shop"},
+	} {
+		if diff := cmp.Diff(want, step.Command("", "--context=hub")); diff != "" {
+			t.Errorf("(-want +got):\n%s", diff)
+		}
+	}
+}
+
+func TestAnObjectThatIsNotReadyGetsItsFix(t *testing.T) {
+	named := metav1.ObjectMeta{Namespace: "fleet", Name: "a"}
+	notReady := func(reason string) []metav1.Condition {
+		return []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, Reason: reason}}
+	}
+	s := &hubstate.State{Objects: hubstate.Objects{
+		ManagementClusters: []*fleetv1.ManagementCluster{{ObjectMeta: named, Status: fleetv1.ManagementClusterStatus{Conditions: notReady(fleetv1.UnauthorizedReason)}}},
+		Catalogs:           []*fleetv1.VersionCatalog{{ObjectMeta: named, Status: fleetv1.VersionCatalogStatus{Conditions: notReady(fleetv1.SourceUnavailableReason)}}},
+		Checks:             []*fleetv1.Check{{ObjectMeta: named, Status: fleetv1.CheckStatus{Conditions: notReady(fleetv1.InvalidReason)}}},
+		Freezes:            []*fleetv1.Freeze{{ObjectMeta: named, Status: fleetv1.FreezeStatus{Unreadable: "status.conditions"}}},
+	}}
+	var got []string
+	for _, item := range Required(s, time.Time{}) {
+		for _, step := range item.Steps {
+			got = append(got, step.Command("", ""))
+		}
+	}
+	want := []string{
+		"windlass register a -n fleet --member-context=…", "kubectl edit versioncatalog a -n fleet", "kubectl edit check a -n fleet", "kubectl get freeze a -n fleet -o yaml",
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Hold keeps Cluster API from replacing machines. An upgrade that stops leaves it on purpose.
+type Hold struct {
+	// Namespace on the hub, and Cluster as <management cluster>/<namespace>/<name>.
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster"`
+	// Kind and Name of the object in the management cluster.
+	Kind string `json:"kind"`
+	Name string `json:"name"`
+	// Command releases the hold. It needs the kubeconfig context of the management cluster.
+	Command string `json:"command"`
+	// Version is what Cluster API installs once the hold is released; empty if it is not known.
+	Version string `json:"version,omitempty"`
+	// BlockedBy is a VersionCatalog that blocks that version.
+	BlockedBy string `json:"blockedBy,omitempty"`
+}
+
+// Describe says what is held.
+func (h Hold) Describe() string {
+	if h.Kind == "Cluster" {
+		return "pools are deferred in spec.topology"
+	}
+	return h.Kind + " " + h.Name + " is paused"
+}
+
+// Effect says what the release of the hold installs.
+func (h Hold) Effect() string {
+	if h.BlockedBy != "" {
+		return "WARNING: releasing the hold installs " + h.Version + ", which VersionCatalog " + h.BlockedBy + " blocks"
+	}
+	return "Releasing the hold installs " + cmp.Or(h.Version, "the version of the stopped upgrade")
+}
+
+// HoldsOf returns the holds on a cluster that no upgrade is working on.
+func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (all []Hold) {
+	for _, h := range wc.Status.Holds {
+		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, Version: heldVersion(wc.Status, h), Command: release(wc, h).Command("", "")}
+		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Namespace == wc.Namespace && c.Blocks(hold.Version) }); i >= 0 {
+			hold.BlockedBy = catalogs[i].Name
+		}
+		all = append(all, hold)
+	}
+	return all
+}
+
+// release applies an empty object as the field manager of holds.
+func release(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) Step {
+	return Step{
+		Tool: MemberKubectl, Verb: "apply", Flags: []string{"--server-side", "--field-manager=" + fleetv1.HoldFieldManager},
+		Input: fmt.Sprintf(`{"apiVersion":%q,"kind":%q,"metadata":{"namespace":%q,"name":%q}}`, h.APIVersion, h.Kind, wc.Spec.Cluster.Namespace, h.Name),
+	}
+}
+
+// heldVersion is the version of a paused pool. Deferred pools get that of the topology, which the control plane has if it is ahead of them.
+func heldVersion(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
+	for _, pool := range s.Pools {
+		switch {
+		case pool.Kind == h.Kind && pool.Name == h.Name && s.ClusterClass == "":
+			return pool.Version
+		case s.ClusterClass != "" && s.ControlPlane != nil && (pool.Version != s.ControlPlane.Version || pool.Kind == h.Kind && pool.Name == h.Name):
+			return s.ControlPlane.Version
+		}
+	}
+	return ""
+}
+
+// holds returns an item for each hold of a cluster, unless a rollout is going to continue there.
+func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
+	if len(wc.Status.Holds) == 0 || a.planned(wc.Namespace, wc.Path()) {
+		return nil
+	}
+	s := a.about(wc)
+	s.name = wc.Path()
+	for _, cu := range a.UpgradesOf(wc.Namespace, s.name) {
+		if ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name); ro != nil && (cu.Status.StartedAt != nil || cu.Status.Starts > 0) {
+			s = s.with(cu)
+			s.policyName, s.rollout = ro.Spec.Policy.Name, ro.Name
+		}
+	}
+	if p := a.Policy(wc.Namespace, s.policyName); p == nil || !a.Selects(p, wc) {
+		s.rollout = "" // a restart would not include it
+	}
+	for i, h := range HoldsOf(wc, a.Catalogs) {
+		s.release = release(wc, wc.Status.Holds[i])
+		s.release.When = "let Cluster API replace the machines now. " + h.Effect() + ". Run this against the management cluster"
+		item := s.item(poolHeld, "cluster "+s.label()+" is held by an upgrade that has stopped: "+h.Describe())
+		item.Hold = &h
+		items = append(items, item)
+	}
+	return items
+}

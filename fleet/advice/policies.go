@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
+	s := a.about(p)
+	s.policyName = p.Name
+	name, why := "policy "+s.label(), unless(p.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
+	switch catalog, ro := s.follow().Catalog, a.Latest(p.Namespace, p.Name); {
+	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && a.Unread["VersionCatalog"] == nil:
+		return []Item{s.item(policy.ReasonCatalogUnavailable, name+" starts nothing, because VersionCatalog "+catalog+" does not exist")}
+	case why == nil || !policy.NeedsPerson(why.Reason):
+	case why.Reason == policy.ReasonCatalogNotReady:
+		items = s.because(why, name+" gets no new releases")
+	case ro == nil || waitOf(ro).Reason != why.Reason: // otherwise the rollout has the item
+		return s.because(why, name+" is not reconciled") // its steps are stale
+	}
+	cancelled := ""
+	for _, step := range p.Status.Steps {
+		items = append(items, s.nextVersion(step, cancelled)...)
+		if step.Phase == fleetv1.RolloutCancelled {
+			cancelled = step.Rollout
+		}
+	}
+	return items
+}
+
+// nextVersion finds the versions of a step that never start by themselves. cancelled is the rollout of an earlier step, if any.
+func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items []Item) {
+	what := "policy " + s.label() + " does not start "
+	if s.version = step.Withdrawn; s.version != "" {
+		why := action(policy.ReasonVersionWithdrawn, step.Message, nil)
+		if step.Reason != why.Reason {
+			why.Message = "its source has withdrawn it, or an earlier VersionCatalog has blocked it"
+		}
+		items = s.because(why, what+s.version)
+	}
+	switch after := s.Policy(s.namespace, s.follow().After); {
+	case step.Reason == policy.ReasonStepCancelled && s.restartable(s.namespace, cancelled):
+		s.rollout = cancelled
+	case step.Reason == policy.ReasonVersionNotVerified && after != nil && !s.runs(after, step.Next):
+		if i := slices.IndexFunc(after.Status.Unverified, func(v fleetv1.VerifiedVersion) bool { return v.Version == step.Next }); i >= 0 {
+			s.rollout = after.Status.Unverified[i].Rollout
+		}
+	}
+	if s.rollout == "" || step.Next == "" {
+		return items
+	}
+	return append(items, s.because(action(step.Reason, step.Message, nil), what+step.Next)...)
+}
+
+// runs reports whether a policy has an unfinished rollout of a version.
+func (a advisor) runs(p *fleetv1.RolloutPolicy, v string) bool {
+	return slices.ContainsFunc(a.Rollouts, func(ro *fleetv1.Rollout) bool {
+		return ro.Spec.Policy.UID == p.UID && ro.Status.EndedAt == nil && version.Fits(v, ro.Spec.Target.Version)
+	})
+}
+
+// follow is empty unless the subject's policy follows a catalog.
+func (s subject) follow() fleetv1.Follow {
+	return ptr.Deref(cmp.Or(s.Policy(s.namespace, s.policyName), &fleetv1.RolloutPolicy{}).Spec.Target.Follow, fleetv1.Follow{})
+}
+
+func (a advisor) catalog(c *fleetv1.VersionCatalog) []Item {
+	s, why := a.about(c), unless(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
+	if why != nil && c.Status.Failures > 0 {
+		why.Message += "; the next attempt is at " + fleetv1.UntilText(c.Status.NextReadAt)
+	}
+	return s.because(why, "VersionCatalog "+s.label()+" is not ready")
+}
+
+func (a advisor) check(c *fleetv1.Check) []Item {
+	s := a.about(c)
+	return s.because(unless(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue), "Check "+s.label()+" is invalid, so it never passes")
+}

@@ -1,0 +1,217 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"path"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// remedy returns its steps for a subject; none if it does not apply.
+type remedy func(subject) []Step
+
+var (
+	retry          = onClusters(math.MaxInt, "fix the cause, then retry", "retry")
+	skip           = onClusters(1, "skip the cluster", "skip")
+	promote        = act("end the soak without the check", "promote")
+	cancelForNext  = act("cancel it, and the policy continues with the next release", "cancel")
+	bypassChecks   = bypass("checks", "continue without its checks")
+	bypassCalendar = bypass("calendar", "upgrade a cluster outside its maintenance windows")
+	renew          = register("renew the registration")
+	editCluster    = inMember("fix the cause in its management cluster, and it continues", "edit")
+	inspectCluster = inMember("fix the cause, and it continues. See the state of the cluster", "describe")
+)
+
+func act(when, verb string) remedy {
+	return func(s subject) []Step { return []Step{{When: when, Verb: verb, Args: []string{s.rollout}}} }
+}
+
+func onClusters(most int, when, verb string, flags ...string) remedy {
+	return func(s subject) []Step {
+		step := Step{When: when, Verb: verb, Args: []string{s.rollout}, Flags: flags}
+		for _, cu := range s.clusters[:min(most, len(s.clusters))] {
+			step.Clusters = append(step.Clusters, cu.Path())
+		}
+		return only(len(s.clusters) > 0, step)
+	}
+}
+
+func bypass(what, when string) remedy {
+	return onClusters(1, when, "upgrade-now", "--bypass="+what, "--for=8h")
+}
+
+func only(applies bool, steps ...Step) []Step {
+	if !applies {
+		return nil
+	}
+	return steps
+}
+
+func kubectl(when, verb string, args []string, flags ...string) []Step {
+	return []Step{{When: when, Tool: Kubectl, Verb: verb, Args: args, Flags: flags, ReadOnly: verb == "get" || verb == "describe"}}
+}
+
+func inMember(when, verb string) remedy {
+	return func(s subject) []Step {
+		if len(s.clusters) == 0 {
+			return nil
+		}
+		c := s.clusters[0].Spec.Cluster
+		return []Step{{When: when, Tool: MemberKubectl, Verb: verb, Args: []string{"clusters.cluster.x-k8s.io/" + c.Name}, Namespace: c.Namespace, ReadOnly: verb != "edit"}}
+	}
+}
+
+func register(when string, flags ...string) remedy {
+	return func(s subject) []Step {
+		step := Step{When: when, Verb: "register", Args: []string{s.member}, Flags: append([]string{"--member-context=…"}, flags...)}
+		mc := s.ManagementCluster(s.namespace, s.member)
+		if mc != nil && mc.Spec.RenewToken {
+			step.Flags = append(step.Flags, "--renew-token")
+		}
+		return only(mc != nil, step)
+	}
+}
+
+func pods(subject) []Step { return kubectl("check its pods", "get", []string{"pods"}) }
+
+func diagnose(s subject) []Step {
+	return []Step{{When: "If they are not ready, look for outdated CRDs", Verb: "doctor", Namespace: s.Namespace, ReadOnly: true}}
+}
+
+func migrate(subject) []Step { return []Step{{When: "migrate its objects", Verb: "migrate"}} }
+
+func releaseHold(s subject) []Step { return []Step{s.release} }
+
+func hubLog(s subject) []Step {
+	namespace := cmp.Or(s.Leader, &hubstate.Leader{Namespace: "windlass-system"}).Namespace
+	return []Step{{When: "find the cause in the hub's log", Tool: Kubectl, Verb: "logs", Args: []string{"deployment/windlass-hub"}, Namespace: namespace, ReadOnly: true}}
+}
+
+func (s subject) object() []string { return []string{strings.ToLower(s.kind), s.name} }
+
+func describe(s subject) []Step { return kubectl("see its conditions", "describe", s.object()) }
+
+func showManifest(s subject) []Step {
+	return kubectl("correct the value, or delete the object", "get", s.object(), "-o", "yaml")
+}
+
+// edit opens the policy of the subject, or else its own object.
+func edit(s subject) []Step {
+	if s.policyName != "" {
+		return kubectl("change the policy", "edit", []string{"rolloutpolicy", s.policyName})
+	}
+	return kubectl("correct it", "edit", s.object())
+}
+
+func plan(s subject) []Step {
+	return only(s.policyName != "", Step{When: "Then check its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true})
+}
+
+func unpause(s subject) []Step {
+	return kubectl("unpause it", "patch", []string{"rp", s.policyName}, "--type=merge", "-p", `{"spec":{"paused":false}}`)
+}
+
+func restartOrNewPolicy(s subject) []Step {
+	if s.restartable(s.namespace, s.rollout) {
+		return act("upgrade the remaining clusters in a new rollout", "restart")(s)
+	}
+	return []Step{{When: "it cannot be restarted. Draft a policy for the remaining clusters", Verb: "policy new"}}
+}
+
+func editCatalog(when string) remedy {
+	return func(s subject) []Step {
+		return only(s.follow().Catalog != "", kubectl(when, "edit", []string{"versioncatalog", s.follow().Catalog})...)
+	}
+}
+
+func applyCatalog(s subject) []Step {
+	return kubectl("apply a valid manifest of VersionCatalog "+s.follow().Catalog, "apply", nil, "-f", "…")
+}
+
+// setInCatalog uses server-side apply with a field manager for each version, which keeps all other entries of spec.versions.
+func setInCatalog(when, field string) remedy {
+	return func(s subject) []Step {
+		steps := kubectl(when, "apply", nil, "--server-side", "--force-conflicts", "--field-manager=windlass-"+s.version)
+		steps[0].Input = fmt.Sprintf(`{"apiVersion":%q,"kind":"VersionCatalog","metadata":{"name":%q},"spec":{"versions":[{"version":%q,%q:true}]}}`,
+			fleetv1.GroupVersion, s.follow().Catalog, s.version, field)
+		return steps
+	}
+}
+
+// editCalendar opens the calendars of a rollout, unless one is missing.
+func editCalendar(s subject) []Step {
+	var names []string
+	for _, c := range s.Fleet(s.Rollout(s.namespace, s.rollout)).Calendars {
+		names = append(names, c.Name)
+	}
+	names = slices.Compact(slices.Sorted(slices.Values(names)))
+	for _, name := range names {
+		if !slices.ContainsFunc(s.Calendars, func(c *fleetv1.MaintenanceCalendar) bool { return c.Namespace == s.namespace && c.Name == name }) {
+			return kubectl("apply the manifest of MaintenanceCalendar "+name, "apply", nil, "-f", "…")
+		}
+	}
+	return only(len(names) > 0, kubectl("change the calendar", "edit", append([]string{"maintenancecalendar"}, names...))...)
+}
+
+func checkRuns(s subject) []Step {
+	return kubectl("fix the cause. See all results", "get", []string{"checkruns"}, "-l", observe.RolloutLabel+"="+s.rollout)
+}
+
+// repeatChecks deletes the runs that the hub does not repeat by itself, such as those of Jobs.
+func repeatChecks(s subject) []Step {
+	args := []string{"checkrun"}
+	for _, cu := range s.clusters[:min(1, len(s.clusters))] {
+		for _, run := range observe.Latest(s.Rollout(s.namespace, s.rollout).Status.Checks, s.CheckRuns, cu) {
+			if run.Status.Done && run.Status.Result != fleetv1.CheckPassed {
+				args = append(args, run.Name)
+			}
+		}
+	}
+	return only(len(args) > 1, kubectl("Then run the check again", "delete", args)...)
+}
+
+// approve names the digest, so that it covers only the plan that was reviewed. During catch-up, windlass approve finds the wave.
+func approve(s subject) []Step {
+	ro := s.Rollout(s.namespace, s.rollout)
+	args, wave := []string{ro.Name}, ro.Status.Wave
+	if len(s.clusters) > 0 && ro.Status.Phase != fleetv1.RolloutAwaitingApproval {
+		wave = s.clusters[0].Spec.Wave
+	}
+	if wave != "" && wave != fleetv1.WaveCatchUp {
+		args = append(args, wave)
+	}
+	exact := Step{When: "Then approve it", Verb: "approve", Args: args}
+	if waitOf(ro).Reason == policy.ReasonApprovalRejected {
+		exact.When = "Then the user who rejected it must approve it"
+	}
+	if ro.Status.Digest != "" {
+		exact.Flags = []string{"--digest=" + policy.ShortDigest(ro.Status.Digest)}
+	}
+	return []Step{{When: "review the wave", Verb: "approve", Args: args, Flags: []string{"--dry-run=server"}, ReadOnly: true}, exact}
+}
+
+// thaw ends the Freeze that the rollout names, or else one without an end that covers the cluster.
+func thaw(s subject) []Step {
+	ro := s.Rollout(s.namespace, s.rollout)
+	freeze := waitOf(ro).Freeze
+	for _, f := range s.Fleet(ro).Freezes {
+		if f.Until.IsZero() && (f.All || len(s.clusters) > 0 && f.Clusters[s.clusters[0].Name]) {
+			freeze = cmp.Or(freeze, f.Name)
+		}
+	}
+	if freeze == "" {
+		return bypass("freeze", "upgrade a cluster in spite of the freeze")(s)
+	}
+	namespace, name := path.Split(freeze)
+	return []Step{{When: "to continue, end that freeze", Verb: "thaw", Args: []string{name}, Namespace: strings.TrimSuffix(namespace, "/")}}
+}

@@ -1,0 +1,245 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// ForCluster returns the steps for a cluster that has failed, was left behind, is ineligible or waits for an action other than that of its whole rollout.
+func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, now time.Time) []Step {
+	s := advisor{state, now}.aboutRollout(ro).with(cu)
+	switch no := cu.Spec.Ineligible; {
+	case no != nil && policy.NeedsPerson(no.Reason):
+		return s.steps(no.Reason)
+	case no != nil, s.settled(ro, cu):
+	case report.Ended(ro.Status.Phase):
+		if s.IsCurrent(ro) && cu.Status.Phase != fleetv1.UpgradeSucceeded && !s.planned(ro.Namespace, cu.Path()) {
+			return s.steps(leftBehind)
+		}
+	case isFailed(cu):
+		return s.steps(failureReason(cu))
+	case waits(cu) && !slices.Contains(causedByCluster, cu.Status.Reason) && (cu.Status.Reason != waitOf(ro).Reason || waitOf(ro).Until != fleetv1.UntilAct):
+		return s.steps(cu.Status.Reason)
+	}
+	return nil
+}
+
+func (a advisor) aboutRollout(ro *fleetv1.Rollout) subject {
+	s := a.about(ro)
+	s.policyName, s.rollout, s.version = ro.Spec.Policy.Name, ro.Name, ro.Spec.Target.Version
+	return s
+}
+
+func (s subject) with(clusters ...*fleetv1.ClusterUpgrade) subject {
+	if s.clusters = clusters; len(clusters) > 0 {
+		s.member = clusters[0].Spec.ManagementCluster
+	}
+	return s
+}
+
+// unfinished returns the items of a rollout that has not ended: its own, its failed clusters, and its waiting clusters by reason.
+func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
+	s, why := a.aboutRollout(ro), waitOf(ro)
+	of := func(n int) string { return text.Count(n, "cluster") + " of rollout " + s.label() }
+	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
+	if stopped {
+		var item Item
+		item, covered = s.stop(ro, why, failed)
+		items = append(items, item)
+	}
+	if len(failed) > 0 && (!stopped || ro.Status.Phase != fleetv1.RolloutHalted) {
+		items = append(items, s.with(failed...).item(failureReason(failed[0]), of(len(failed))+" failed", causes(failed)...))
+	}
+	waiting := map[string][]*fleetv1.ClusterUpgrade{}
+	for _, cu := range a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool { return waits(cu) && !slices.Contains(covered, cu.Status.Reason) }) {
+		waiting[cu.Status.Reason] = append(waiting[cu.Status.Reason], cu)
+	}
+	for _, reason := range slices.Sorted(maps.Keys(waiting)) {
+		all := waiting[reason]
+		items = append(items, s.with(all...).item(reason, of(len(all))+" cannot continue", causes(all)...))
+	}
+	return items
+}
+
+// stop returns the item of a rollout that waits as a whole, and the reasons of clusters that it covers.
+func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) (Item, []string) {
+	what, all, reason := "rollout "+s.label()+" waits", []Cause{{Why: why}}, why.Reason
+	if ro.Status.Phase == fleetv1.RolloutHalted {
+		what = "rollout " + s.label() + " is Halted"
+		byFailure := reason == policy.ReasonCanaryFailed || reason == policy.ReasonFailureBudgetExceeded
+		if !byFailure || len(failed) != 1 || why.Since.Before(failed[0].Status.Since) { // otherwise its message describes the failure
+			all = append(all, causes(failed)...)
+		}
+	}
+	s = s.with(s.blockers(ro, reason)...)
+	if slices.Contains(causedByCluster, reason) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
+		reason = s.clusters[0].Status.Reason
+		for _, c := range causes(s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason && !isFailed(cu) })) {
+			all = append(all, Cause{c.Cluster, &Why{Reason: reason, Since: c.Why.Since}}) // the rollout repeats the message
+		}
+	}
+	item := s.item(reason, what, all...)
+	item.Reason = why.Reason
+	if len(item.Steps) == 0 && ro.Status.Wave == fleetv1.WaveCanaries {
+		item.Steps = s.offer(nil, act("cancel it, then choose another canary in the policy", "cancel"))
+	}
+	if !slices.Contains(routineStops, reason) && !slices.ContainsFunc(item.Steps, func(step Step) bool { return step.Verb == "cancel" }) {
+		item.Steps = s.offer(item.Steps, act("cancel the rollout", "cancel"))
+	}
+	return item, []string{why.Reason, reason}
+}
+
+// blockers returns the clusters that a stopped rollout waits for: those that match the most specific description.
+func (a advisor) blockers(ro *fleetv1.Rollout, reason string) []*fleetv1.ClusterUpgrade {
+	if ro.Status.Phase == fleetv1.RolloutHalted && reason != policy.ReasonRetrying {
+		return a.filter(ro, isFailed)
+	}
+	for _, is := range []func(*fleetv1.ClusterUpgrade) bool{
+		func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason },
+		func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeDeferred },
+		waits,
+		func(cu *fleetv1.ClusterUpgrade) bool { return !policy.ClusterPhase(cu.Status.Phase).Ended() },
+	} {
+		found := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+			inTurn := cu.Spec.Wave == ro.Status.Wave || ro.Status.Wave == fleetv1.WaveCatchUp || cu.Status.Reason == reason || cu.Spec.Retries > 0
+			return inTurn && is(cu) && !slices.Contains(causedByCluster, cu.Status.Reason)
+		})
+		if len(found) > 0 {
+			return found
+		}
+	}
+	return nil
+}
+
+// leftBehind returns the item of a rollout that has ended. After a cancellation, only half-upgraded clusters require action.
+func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
+	if !a.IsCurrent(ro) {
+		return nil
+	}
+	s, reason, what := a.aboutRollout(ro), leftBehind, "rollout %s has ended without %s"
+	left, more := causes(a.unsettled(ro, isFailed)), 0
+	if ro.Status.Phase == fleetv1.RolloutCancelled || ro.Status.Phase == fleetv1.RolloutSuperseded {
+		reason, what, left = partiallyUpgraded, "rollout %s has left %s partially upgraded", nil
+		for _, cu := range a.filter(ro, a.halfUpgraded) {
+			left = append(left, Cause{cu.Path(), action(reason, "it runs "+strings.Join(a.kubelets(cu), " and "), ro.Status.EndedAt)})
+		}
+	} else if behind, unnamed, automatic := Behind(a.State, ro); !automatic {
+		left, more = append(left, behind...), unnamed
+	}
+	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) }); len(left) == 0 {
+		return nil
+	}
+	item := s.item(reason, fmt.Sprintf(what, s.label(), text.Count(len(left)+more, "cluster")), left...)
+	item.More = more
+	return []Item{item}
+}
+
+// Behind returns the selected clusters that a rollout does not upgrade, except those that failed in it, and how many more there are.
+// automatic means that the hub upgrades them after the rollout has ended.
+func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int, automatic bool) {
+	p := s.Policy(ro.Namespace, ro.Spec.Policy.Name)
+	if p == nil || !s.IsCurrent(ro) {
+		return nil, 0, false
+	}
+	behind := p.Status.Behind
+	if i := slices.IndexFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool { return step.Rollout == ro.Name }); i >= 0 {
+		behind = p.Status.Steps[i].Behind
+	} else if len(p.Status.Steps) > 0 {
+		behind = nil
+	}
+	behind = cmp.Or(behind, &fleetv1.ClustersBehind{})
+	for _, path := range behind.Clusters {
+		all := s.UpgradesOf(ro.Namespace, path)
+		switch i := slices.IndexFunc(all, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name }); {
+		case i >= 0 && (isFailed(all[i]) || advisor{State: s}.settled(ro, all[i])):
+		case i >= 0 && all[i].Status.Phase == fleetv1.UpgradeSkipped:
+			clusters = append(clusters, causes(all[i:i+1])...)
+		default:
+			clusters = append(clusters, Cause{Cluster: path})
+		}
+	}
+	return clusters, int(behind.Count) - len(behind.Clusters), p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+}
+
+func waitOf(ro *fleetv1.Rollout) *Why {
+	w := ptr.Deref(ro.Status.Waiting, fleetv1.Waiting{Reason: string(ro.Status.Phase)})
+	return &Why{Reason: w.Reason, Message: w.Message, Freeze: w.Freeze, Since: w.Since, Until: ro.Status.Until}
+}
+
+// filter returns eligible upgrades of a rollout in plan order.
+func (a advisor) filter(ro *fleetv1.Rollout, is func(*fleetv1.ClusterUpgrade) bool) []*fleetv1.ClusterUpgrade {
+	return slices.DeleteFunc(slices.Clone(a.UpgradesIn(ro)), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Ineligible != nil || !is(cu) })
+}
+
+func (a advisor) unsettled(ro *fleetv1.Rollout, is func(*fleetv1.ClusterUpgrade) bool) []*fleetv1.ClusterUpgrade {
+	return a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return is(cu) && !a.settled(ro, cu) })
+}
+
+// settled reports whether a cluster was deleted or has recovered, whatever the result of its upgrade.
+func (a advisor) settled(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.Phase == fleetv1.UpgradeRemoved || a.ClusterOf(cu) == nil && policy.ClusterPhase(cu.Status.Phase).Ended() || a.Recovered(ro, cu)
+}
+
+// planned reports whether a rollout is going to upgrade a cluster. None is while a version is refused, which a hold may cause.
+func (a advisor) planned(namespace, path string) bool {
+	open := slices.DeleteFunc(slices.Clone(a.UpgradesOf(namespace, path)), func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := a.Rollout(namespace, cu.Spec.Rollout.Name)
+		return ro == nil || report.Ended(ro.Status.Phase) || cu.Spec.Ineligible != nil
+	})
+	return slices.ContainsFunc(open, func(cu *fleetv1.ClusterUpgrade) bool { return !policy.ClusterPhase(cu.Status.Phase).Ended() }) &&
+		!slices.ContainsFunc(open, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == policy.ReasonVersionRefused })
+}
+
+// halfUpgraded reports whether an upgrade has left machines at different versions. A cluster with a hold has an item for that instead.
+func (a advisor) halfUpgraded(cu *fleetv1.ClusterUpgrade) bool {
+	wc, started := a.ClusterOf(cu), cu.Status.StartedAt != nil || cu.Status.Starts > 0
+	return started && cu.Status.Phase != fleetv1.UpgradeSucceeded && wc != nil && len(wc.Status.Holds) == 0 && len(a.kubelets(cu)) > 1 && !hubstate.Reached(cu, wc)
+}
+
+func (a advisor) kubelets(cu *fleetv1.ClusterUpgrade) []string {
+	return hubstate.Kubelets(a.ClusterOf(cu), policy.Order(cu.Spec.Upgrade.Order))
+}
+
+// isFailed excludes a cluster whose status does not show a retry or a skip yet.
+func isFailed(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.Phase == fleetv1.UpgradeFailed && !cu.Spec.Skip && !cu.TriedAgain()
+}
+
+func waits(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeFailed
+}
+
+// failureReason is the row for a failed cluster, whose own reason may be that of a wait which lasted too long.
+func failureReason(cu *fleetv1.ClusterUpgrade) string {
+	if cu.Status.Reason == policy.ReasonCheckFailed {
+		return policy.ReasonCheckFailed
+	}
+	return clusterFailed
+}
+
+func causes(upgrades []*fleetv1.ClusterUpgrade) (all []Cause) {
+	for _, cu := range upgrades {
+		s := &cu.Status
+		why := &Why{Reason: cmp.Or(s.Reason, string(s.Phase)), Message: s.Message, Since: s.Since, Until: s.Until}
+		if isFailed(cu) && !strings.Contains(s.Message, s.LastError) {
+			why.Message = strings.TrimPrefix(s.Message+"; last error: "+s.LastError, "; ")
+		}
+		all = append(all, Cause{cu.Path(), why})
+	}
+	return all
+}

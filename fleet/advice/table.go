@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Reasons that no status reports.
+const (
+	noLeader          = "NoLeader"
+	notDecoded        = "Undecodable"
+	poolsUnread       = "MachinePoolsUnread"
+	poolHeld          = "PoolHeld"
+	clusterFailed     = "ClusterFailed"
+	leftBehind        = "LeftBehind"
+	partiallyUpgraded = "PartiallyUpgraded"
+)
+
+var (
+	// causedByCluster are the stops of a rollout that take their steps from the reason of the cluster that it waits for.
+	causedByCluster = []string{policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying}
+	// routineStops are those that a user has asked for.
+	routineStops = []string{policy.ReasonAwaitingApproval, policy.ReasonPaused, policy.ReasonFrozen}
+)
+
+// table has the remedies for each reason that can require action, the best one first.
+var table = byReason(
+	// The hub and management clusters.
+	on(noLeader).offer(pods, diagnose),
+	on(fleetv1.UnreachableReason).offer(hubLog, describe),
+	on(fleetv1.KubeconfigInvalidReason, fleetv1.UnauthorizedReason, fleetv1.UpgradeNotPermittedReason, fleetv1.NotConfinedReason, poolsUnread, policy.ReasonEngineAbsent).offer(
+		renew),
+	on(fleetv1.ExpiresSoonReason, fleetv1.RenewalFailedReason).offer(renew),
+	on(fleetv1.MigrationRequiredReason).offer(migrate),
+	on(fleetv1.TooManyClustersReason, fleetv1.NotAManagementClusterReason, fleetv1.DuplicateReason, fleetv1.IdentityChangedReason, fleetv1.NotObservedReason).offer(describe),
+	on(policy.ReasonProviderAbsent).offer(register("start the providers, or let the hub call k8sd directly", "--refresh=K8sd", "--namespaces=…"), skip),
+	on(policy.ReasonAccessReadOnly).offer(register("grant the hub the access that the message names", "--access=Upgrade"), skip),
+	on(policy.ReasonDrainNotPermitted).offer(register("allow drains", "--drain", "--namespaces=…"), edit),
+
+	// Policies, catalogs and Checks.
+	on(notDecoded).offer(showManifest),
+	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonNoClusters, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
+		edit, plan),
+	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
+	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
+	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
+	on(policy.ReasonVersionWithdrawn).offer(setInCatalog("block it", "blocked"), setInCatalog("accept it, if it can still be installed", "accepted")),
+	on(policy.ReasonVersionNotVerified).offer(act("repeat the checks of the earlier policy", "restart"), edit),
+	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
+
+	// Rollouts. A stop also offers cancel, unless it is routine.
+	on(policy.ReasonCanaryFailed).offer(retry, act("continue with the canaries that have succeeded", "resume")),
+	on(policy.ReasonFailureBudgetExceeded).offer(retry, act("continue without the failed clusters", "resume")),
+	on(policy.ReasonNothingProven).offer(retry, act("continue without a cluster that this rollout has upgraded", "resume")),
+	on(policy.ReasonTargetMoved).offer(act("accept the new version and continue", "resume"), retry),
+	on(policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded).offer(act("restart the deadline and continue", "resume"), retry),
+	on(policy.ReasonCanaryRemoved).offer(act("continue with the other canaries", "resume"), retry),
+	on(policy.ReasonSoakCheckFailed).offer(act("fix the cause, then repeat the soak", "resume"), promote),
+	on(policy.ReasonSoakWaitsForCheck).offer(checkRuns, promote),
+	on(policy.ReasonSoakStopped).offer(act("repair the cluster, or end the soak without it", "promote")),
+	on(policy.ReasonVersionBlocked).offer(act("continue, since it is no longer blocked", "resume"), cancelForNext, editCatalog("unblock it")),
+	on(policy.ReasonPlanIncomplete).offer(act("cancel it, then restart it", "cancel")),
+	on(policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected).offer(approve),
+	on(policy.ReasonPaused).offer(unpause),
+	on(policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze).offer(thaw),
+	on(policy.ReasonWindowTooShort, policy.ReasonWorkersTooLate, policy.ReasonCalendarInvalid).offer(editCalendar, edit, bypassCalendar),
+	on(policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying).offer(editCluster, skip),
+	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(restartOrNewPolicy),
+
+	// Clusters.
+	on(clusterFailed, policy.ReasonCheckFailed).offer(retry, skip),
+	on(poolHeld).offer(retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
+	on(policy.ReasonWaitingForCheck).offer(checkRuns, repeatChecks, bypassChecks),
+	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, skip),
+	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
+	on(policy.ReasonVersionRefused, policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer).offer(
+		edit, editCluster, skip),
+	on(policy.ReasonClusterPaused).offer(editCluster, skip),
+	on(policy.ReasonOwnerMissing, policy.ReasonOwnerPaused, policy.ReasonOwnerScaling, policy.ReasonWaitingForOwner, policy.ReasonChangedByOther,
+		policy.ReasonVersionPinned, policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown, policy.ReasonClusterDeleting, policy.ReasonControlPlaneBehind,
+		policy.ReasonForeignUpgrade, policy.ReasonClaimedByOther, policy.ReasonMemberUnreachable, policy.ReasonMachineNotProven, policy.ReasonReplacementBlocked,
+		policy.ReasonEngineWaits, policy.ReasonEngineError, policy.ReasonEngineSilent).offer(inspectCluster, skip),
+)
+
+type row struct {
+	reasons  []string
+	remedies []remedy
+}
+
+func on(reasons ...string) row { return row{reasons: reasons} }
+
+func (r row) offer(remedies ...remedy) row { return row{r.reasons, remedies} }
+
+func byReason(rows ...row) map[string][]remedy {
+	all := map[string][]remedy{}
+	for _, r := range rows {
+		for _, reason := range r.reasons {
+			all[reason] = r.remedies
+		}
+	}
+	return all
+}

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package hubstate
+
+import (
+	"context"
+	"reflect"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Kinds are the kinds that only some readers need.
+type Kinds uint
+
+// The optional kinds, which can be combined with |.
+const (
+	// Rollouts includes their ClusterUpgrades and Approvals.
+	Rollouts Kinds = 1 << iota
+	// CheckRuns are many. Without this, they are read only if a check requires action.
+	CheckRuns
+	// History is RolloutActions and RolloutRecords.
+	History
+	// Lease is that of the hub's leader.
+	Lease
+)
+
+// Scope selects the objects to read.
+type Scope struct {
+	// Namespace is empty for all. HubNamespace has the Lease, and the Freezes that apply to all namespaces.
+	Namespace, HubNamespace string
+	With                    Kinds
+}
+
+// Read reads a hub through a client, a cache or objects in memory. Clusters, policies and rollouts are required. If the user may not list
+// another kind, or the hub lacks its CRD, that is only noted in Unread. With an error, the state has the objects read until then.
+func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
+	s := &State{Objects: Objects{Namespace: scope.Namespace, Unread: map[string]error{}, hubNamespace: scope.HubNamespace}}
+	r := &reader{hub: hub, state: s, required: true}
+	list(ctx, r, &s.ManagementClusters)
+	list(ctx, r, &s.WorkloadClusters)
+	list(ctx, r, &s.Policies)
+	if scope.With&Rollouts != 0 {
+		list(ctx, r, &s.Rollouts)
+		list(ctx, r, &s.ClusterUpgrades)
+	}
+	r.required = false
+	list(ctx, r, &s.Catalogs)
+	list(ctx, r, &s.Checks)
+	list(ctx, r, &s.Calendars)
+	list(ctx, r, &s.Freezes)
+	r.readHubFreezes(ctx, scope.HubNamespace)
+	if scope.With&Rollouts != 0 {
+		list(ctx, r, &s.Approvals)
+	}
+	if scope.With&CheckRuns != 0 || s.stoppedWithChecks() {
+		list(ctx, r, &s.CheckRuns)
+	}
+	if scope.With&History != 0 {
+		list(ctx, r, &s.Actions)
+		list(ctx, r, &s.Records)
+	}
+	if scope.With&Lease != 0 && r.err == nil {
+		s.Leader, r.err = ReadLeader(ctx, hub, scope.HubNamespace)
+	}
+	return s, r.err
+}
+
+// reader stops at its first error.
+type reader struct {
+	hub      client.Reader
+	state    *State
+	required bool
+	err      error
+}
+
+func list[T any, P interface {
+	*T
+	client.Object
+}](ctx context.Context, r *reader, into *[]P) {
+	err := r.err
+	if err == nil {
+		*into, err = objects.Shared[T, P](ctx, r.hub, r.state.Namespace)
+	}
+	if err != nil {
+		r.state.Unread[reflect.TypeFor[T]().Name()] = err
+	}
+	if r.required || !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err) {
+		r.err = err
+	}
+}
+
+func (r *reader) readHubFreezes(ctx context.Context, namespace string) {
+	s := r.state
+	if r.err != nil || namespace == "" || s.Namespace == "" || s.Namespace == namespace || s.Unread["Freeze"] != nil {
+		return
+	}
+	freezes, err := objects.Shared[fleetv1.Freeze](ctx, r.hub, namespace)
+	s.Freezes = append(s.Freezes, freezes...)
+	if s.hubFreezesUnread = apierrors.IsForbidden(err); err != nil && !s.hubFreezesUnread {
+		r.err, s.Unread["Freeze"] = err, err
+	}
+}
+
+func (s *State) stoppedWithChecks() bool {
+	reasons := []string{policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonCheckBlocked, policy.ReasonCheckUnknown}
+	return slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool {
+		return ro.Status.Until == fleetv1.UntilAct && ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason)
+	}) || slices.ContainsFunc(s.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Until == fleetv1.UntilAct && slices.Contains(reasons, cu.Status.Reason)
+	})
+}

@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package hubstate
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Latest returns the rollout that the status of a policy names, else its newest one, else nil. The policy may have been deleted.
+func (s *State) Latest(namespace, policyName string) (latest *fleetv1.Rollout) {
+	p := s.Policy(namespace, policyName)
+	for _, ro := range s.byPolicy.find(s.Rollouts, key{namespace, policyName}, func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }, byAge) {
+		switch {
+		case p == nil:
+			latest = ro
+		case p.UID != ro.Spec.Policy.UID:
+		case p.Status.Rollout == ro.Name:
+			return ro
+		case latest == nil || ro.Spec.Number > latest.Spec.Number:
+			latest = ro
+		}
+	}
+	return latest
+}
+
+func byAge(a, b *fleetv1.Rollout) int {
+	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number), cmp.Compare(a.Name, b.Name))
+}
+
+// IsCurrent reports whether a rollout is the latest one of its policy, or of one of its steps.
+func (s *State) IsCurrent(ro *fleetv1.Rollout) bool {
+	if p := s.Policy(ro.Namespace, ro.Spec.Policy.Name); p != nil && ro.Spec.Step {
+		// The steps in the status are stale while the policy is invalid.
+		listed := slices.Contains(p.Status.CurrentRollouts(), ro.Name) || ro.Spec.Number > p.Status.Number || !report.Ended(ro.Status.Phase)
+		return p.UID == ro.Spec.Policy.UID && listed && !slices.ContainsFunc(s.Rollouts, func(other *fleetv1.Rollout) bool {
+			return other.Spec.Policy.UID == p.UID && observe.Supersedes(other, ro)
+		})
+	}
+	return s.Latest(ro.Namespace, ro.Spec.Policy.Name) == ro
+}
+
+// Relevant returns the current rollouts, and older ones that are still active: by policy, the newest first.
+func (s *State) Relevant() []*fleetv1.Rollout {
+	all := slices.DeleteFunc(slices.Clone(s.Rollouts), func(ro *fleetv1.Rollout) bool {
+		over := report.Ended(ro.Status.Phase) || ro.Status.Phase == fleetv1.RolloutHalted
+		return over && ro.Status.Active == 0 && !s.IsCurrent(ro)
+	})
+	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Spec.Policy.Name, b.Spec.Policy.Name), cmp.Compare(b.Spec.Number, a.Spec.Number))
+	})
+	return all
+}
+
+// Fleet returns the input of the hub's decisions about a rollout.
+func (s *State) Fleet(ro *fleetv1.Rollout) policy.Fleet {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if f, found := s.fleets[ro]; found {
+		return f
+	}
+	ns, members := ro.Namespace, map[string]*fleetv1.ManagementCluster{}
+	for _, mc := range in(s.ManagementClusters, ns) {
+		members[mc.Name] = mc
+	}
+	h := observe.Hub{
+		Rollout: ro, Members: members, WorkloadClusters: in(s.WorkloadClusters, ns), Policies: in(s.Policies, ns), Rollouts: in(s.Rollouts, ns),
+		Upgrades: in(s.ClusterUpgrades, ns), Catalogs: s.Catalogs, Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns),
+		Calendars: in(s.Calendars, ns), Freezes: in(s.Freezes, ns, s.hubNamespace), Approvals: in(s.Approvals, ns),
+		AuthorsVerified: verified, Compiled: &observe.Calendars{},
+	}
+	h.Relate()
+	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {
+		h.PlanReason, h.PlanMessage = why.Reason, why.Message
+	}
+	if s.fleets == nil {
+		s.fleets = map[*fleetv1.Rollout]policy.Fleet{}
+	}
+	s.fleets[ro] = observe.Fleet(h)
+	return s.fleets[ro]
+}
+
+func in[P metav1.Object](all []P, namespaces ...string) []P {
+	return slices.DeleteFunc(slices.Clone(all), func(o P) bool { return !slices.Contains(namespaces, o.GetNamespace()) })
+}
+
+// verified reports whether the hub has found that the API server verified the author of an Approval. It has, unless it
+// says Unknown.
+func verified(a *fleetv1.Approval) bool {
+	valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
+	return valid != nil && valid.Status != metav1.ConditionUnknown
+}
+
+// Selects reports whether a valid policy selects a cluster.
+func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
+	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
+	if mc == nil || p.Namespace != wc.Namespace {
+		return false
+	}
+	inv := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
+	selection, err := observe.PlanInput(&p.Spec, p.Spec.Target, inv)
+	return err == nil && len(selection.Candidates) > 0
+}
