@@ -21,6 +21,25 @@ groups:
       summary: Rollout {{ $labels.rollout }} in namespace {{ $labels.namespace }} has required action for an hour ({{ $labels.reason }})
       description: "For the next steps, run: windlass status -n {{ $labels.namespace }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
+  - alert: WindlassPoolHeld
+    expr: windlass_actions_required{reason="PoolHeld"} > 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: A stopped upgrade in namespace {{ $labels.namespace }} holds a pool, which may not be remediated or scaled
+      description: "For the next steps, run: windlass status -n {{ $labels.namespace }}"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-pool-is-held
+  # All that no other alert covers.
+  - alert: WindlassActionRequired
+    expr: >-
+      windlass_actions_required{reason!~"PoolHeld|ExpiresSoon|RenewalFailed"} > 0
+      unless on (namespace, policy, reason) (windlass_rollout_needs_person == 1 or windlass_member_ready == 0)
+    for: 1h
+    labels: {severity: warning}
+    annotations:
+      summary: A {{ $labels.kind }} in namespace {{ $labels.namespace }} has required action for an hour ({{ $labels.reason }})
+      description: "For the next steps, run: windlass status -n {{ $labels.namespace }}"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
   # Each leader has series of its own, so they are aggregated. The offset excludes a rollout that is younger than the range.
   - alert: WindlassNothingMoves
     expr: >-
@@ -60,6 +79,14 @@ groups:
       summary: The hub has no leader
       description: "No cluster is upgraded or monitored. Run: kubectl get pods,lease -n windlass-system"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#the-hub-has-no-leader
+  - alert: WindlassNotificationsFail
+    expr: windlass_notifications_retrying > 0 or time() - windlass_notification_last_drop_timestamp_seconds < 3600
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Notifications of namespace {{ $labels.namespace }} are delayed or were dropped
+      description: "For the cause, run: kubectl logs deployment/windlass-hub -n windlass-system"
+      runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#notifications-fail
   - alert: WindlassPatchesBehind
     expr: windlass_version_patches_behind >= 2
     for: 7d

@@ -39,6 +39,53 @@ tests:
         summary: Rollout k8s-2 in namespace fleet has required action for an hour (AwaitingApproval)
         description: "For the next steps, run: windlass status -n fleet"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
+- name: each required action raises one alert
+  interval: 1m
+  input_series:
+  - {series: 'windlass_actions_required{namespace="fleet",kind="WorkloadCluster",policy="k8s",reason="PoolHeld"}', values: '2x70'}
+  - {series: 'windlass_actions_required{namespace="fleet",kind="Check",reason="Invalid"}', values: '1x70'}
+  - {series: 'windlass_actions_required{namespace="fleet",kind="Rollout",policy="k8s",reason="Paused"}', values: '1x70'}
+  - {series: 'windlass_rollout_needs_person{namespace="fleet",policy="k8s",rollout="k8s-2",reason="Paused"}', values: '1x70'}
+  - {series: 'windlass_actions_required{namespace="fleet",kind="ManagementCluster",reason="Unreachable"}', values: '1x70'}
+  - {series: 'windlass_member_ready{namespace="fleet",member="mgmt-a",reason="Unreachable"}', values: '0x70'}
+  alert_rule_test:
+  - {alertname: WindlassPoolHeld, eval_time: 14m}
+  - alertname: WindlassPoolHeld
+    eval_time: 16m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: fleet, kind: WorkloadCluster, policy: k8s, reason: PoolHeld}
+      exp_annotations:
+        summary: A stopped upgrade in namespace fleet holds a pool, which may not be remediated or scaled
+        description: "For the next steps, run: windlass status -n fleet"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-pool-is-held
+  - alertname: WindlassActionRequired
+    eval_time: 61m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: fleet, kind: Check, reason: Invalid}
+      exp_annotations:
+        summary: A Check in namespace fleet has required action for an hour (Invalid)
+        description: "For the next steps, run: windlass status -n fleet"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
+- name: notifications that are retried or dropped
+  interval: 1m
+  input_series:
+  - {series: 'windlass_notifications_retrying{namespace="a"}', values: '1x20 0x50'}
+  - {series: 'windlass_notification_last_drop_timestamp_seconds{namespace="b"}', values: '0x70'}
+  alert_rule_test:
+  - alertname: WindlassNotificationsFail
+    eval_time: 16m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: a}
+      exp_annotations:
+        summary: Notifications of namespace a are delayed or were dropped
+        description: "For the cause, run: kubectl logs deployment/windlass-hub -n windlass-system"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#notifications-fail
+    - exp_labels: {severity: warning, namespace: b}
+      exp_annotations:
+        summary: Notifications of namespace b are delayed or were dropped
+        description: "For the cause, run: kubectl logs deployment/windlass-hub -n windlass-system"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#notifications-fail
+  - {alertname: WindlassNotificationsFail, eval_time: 65m}
 - name: an open window in which nothing moves
   interval: 1m
   input_series:
