@@ -75,7 +75,7 @@ func Required(s *hubstate.State, now time.Time) []Item {
 		}
 	}
 	return slices.Concat(a.hub(), halted, each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy),
-		each(s.Catalogs, a.catalog), each(s.Checks, a.check), a.undecodable(), ended, each(s.WorkloadClusters, a.holds))
+		each(s.Catalogs, a.catalog), each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
 }
 
 type advisor struct {

@@ -11,10 +11,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// undecodable finds the objects that have a value which cannot be decoded.
-func (a advisor) undecodable() []Item {
+// Undecodable returns the items of Required for objects that have a value which cannot be decoded.
+func Undecodable(s *hubstate.State) []Item {
+	a := advisor{State: s}
 	return slices.Concat(
 		undecodable(a, a.Approvals, func(o *fleetv1.Approval) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		undecodable(a, a.Checks, func(o *fleetv1.Check) string { return undecoded(o.Spec.Unknown) }),

@@ -95,15 +95,15 @@ func (f *catalogFixture) wantAdvice(texts ...string) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	got := ""
+	var lines []string
 	for _, item := range r.Required {
-		got += item.What + "\n"
+		lines = append(lines, item.What)
 		for _, step := range item.Steps {
-			got += step.When + " " + step.Command("", "") + "\n"
+			lines = append(lines, step.When+" "+step.Command("", ""))
 		}
 	}
 	for _, text := range texts {
-		if !strings.Contains(got, text) {
+		if got := strings.Join(lines, "\n"); !strings.Contains(got, text) {
 			f.t.Errorf("%q is missing in %s", text, got)
 		}
 	}

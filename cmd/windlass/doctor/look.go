@@ -20,6 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
@@ -36,9 +37,7 @@ type Seen struct {
 	Bindings    *admissionv1.ValidatingAdmissionPolicyBindingList
 	Leases      *coordinationv1.LeaseList
 	Deployments *appsv1.DeploymentList
-	// Unreadable is empty.
-	//
-	// Deprecated: Judge finds the objects that cannot be decoded.
+	// Unreadable names the objects that cannot be decoded completely.
 	Unreadable []Finding
 	// Unseen says which lists could not be read, and why.
 	Unseen []string
@@ -53,6 +52,9 @@ func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error
 	switch fleet, err := hubstate.Read(ctx, hub, scope); {
 	case err == nil:
 		s.Fleet, s.Unseen = new(report.InputOf(fleet)), fleet.Warnings()
+		for _, item := range advice.Undecodable(fleet) {
+			s.Unreadable = append(s.Unreadable, finding(item, ""))
+		}
 	case !meta.IsNoMatchError(err):
 		return s, err
 	}
