@@ -267,7 +267,7 @@ func (a *action) promote() Outcome {
 }
 
 func (a *action) restart() Outcome {
-	if !a.is.phase.final() {
+	if !a.Fleet.Ended && !a.is.phase.final() {
 		return refuse("the rollout has not ended: it is %s; cancel it first", a.is.phase)
 	}
 	return Outcome{Message: "a new rollout of the same target is planned"}

@@ -30,6 +30,8 @@ type Fleet struct {
 	// Stopped is Halted, Cancelled or Superseded as stored on the Rollout, with its reason and message. Empty: it is none.
 	Stopped                       Phase
 	StoppedReason, StoppedMessage string
+	// Ended means that the end is stored. The phase cannot be decided again then, since its inputs may have changed or been deleted.
+	Ended bool
 	// ResumedAt is when a person continued the rollout after a halt: what had failed, vanished or moved until then no longer
 	// halts it. Zero: nobody has.
 	ResumedAt time.Time

@@ -128,6 +128,7 @@ func Fleet(h Hub) policy.Fleet {
 	f.Clusters, f.Calendars = b.clusters(f.Waves)
 	b.addChecks(&f)
 	f.Caveat = h.caveat()
+	f.Ended = ro.Status.EndedAt != nil
 	f.Digest, _ = Terms(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
 	return f
