@@ -25,6 +25,8 @@ type canaryState struct {
 	damaged types.UID
 	// weakChecks means that the Checks were edited to pass always.
 	weakChecks bool
+	// released are the Rollouts whose wave after the canary has started.
+	released []types.UID
 }
 
 // upgradeOfCanary returns the upgrade that is changing its machines, if any.
@@ -119,17 +121,17 @@ func (f *randomFleet) breakCanary() {
 }
 
 // judgeWaveStart requires that no wave starts after a canary whose upgrade has broken its application, unless the rollout records why.
-func (f *randomFleet) judgeWaveStart(was, is *fleetv1.Rollout) {
-	started := func(ro *fleetv1.Rollout) bool {
-		w := ro.Status.Waves
-		return len(w) > 1 && w[0].Canary && w[1].Planned > 0 && w[1].StartedAt != nil
+func (f *randomFleet) judgeWaveStart(started *fleetv1.ClusterUpgrade) {
+	rollouts := virtual.List[*fleetv1.Rollout](f.Env)
+	i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool { return ro.UID == started.Spec.Rollout.UID })
+	if i < 0 || started.Spec.Canary || !rollouts[i].Status.Waves[0].Canary || slices.Contains(f.canary.released, rollouts[i].UID) {
+		return
 	}
-	starts, cluster := started(is) && !started(was), f.Object(mgmt, "Cluster", canaryName)
-	if f.canary.weakChecks && (starts || was.Status.Plan == nil || is.Status.EndedAt != nil) {
-		f.canary.damaged = "" // the digest and the record of that rollout have the weak Checks
-	}
+	is, cluster := rollouts[i], f.Object(mgmt, "Cluster", canaryName)
+	f.canary.released = append(f.canary.released, is.UID)
+	f.acceptWeakChecks()
 	judged := slices.ContainsFunc(f.checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster || c.At == fleetv1.Soak })
-	if !starts || !judged || cluster == nil || cluster.GetUID() != f.canary.damaged {
+	if !judged || cluster == nil || cluster.GetUID() != f.canary.damaged {
 		return
 	}
 	acceptedAt := is.Status.Plan.CommittedAt.Time
@@ -143,5 +145,12 @@ func (f *randomFleet) judgeWaveStart(was, is *fleetv1.Rollout) {
 	}
 	if acceptedAt.After(f.canary.changedAt) && !slices.ContainsFunc(is.Status.Actions, bypass) {
 		f.lies = append(f.lies, fmt.Sprintf("rollout %s starts a wave, and its canary has been broken since %s", is.Name, f.canary.changedAt))
+	}
+}
+
+// acceptWeakChecks is called when a rollout is planned, starts its wave or ends. Its digest and its record have the Checks of that time.
+func (f *randomFleet) acceptWeakChecks() {
+	if f.canary.weakChecks {
+		f.canary.damaged = ""
 	}
 }

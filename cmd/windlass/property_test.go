@@ -111,8 +111,8 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 	}
 	switch o := after.(type) {
 	case *fleetv1.Rollout:
-		if was, is := before.(*fleetv1.Rollout); is {
-			f.judgeWaveStart(was, o)
+		if was, is := before.(*fleetv1.Rollout); is && (was.Status.Plan == nil || o.Status.EndedAt != nil) {
+			f.acceptWeakChecks()
 		}
 		// A step has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
 		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step && !f.stops.unreachable {
@@ -129,6 +129,9 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
 			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name, f.rollouts[o.Spec.Rollout.Name].target)
 			f.judgeChecks(o)
+		}
+		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Spec.Intent == fleetv1.IntentWait && o.Spec.Intent == fleetv1.IntentRun {
+			f.judgeWaveStart(o)
 		}
 	case *fleetv1.CheckRun:
 		f.judgeRun(before, o)
