@@ -77,3 +77,13 @@ func RepeatUntil(annotations map[string]string) time.Time {
 func (m Marks) ChangeOpen() bool {
 	return m.ChangeID != "" && (m.Status == StatusInProgress || m.Status == StatusDone)
 }
+
+// RepeatedAt returns when the provider last retried a failed refresh by itself, as it does while the hub cannot reach it; zero if it has
+// not. The timeout of its current change counts from then.
+func RepeatedAt(annotations map[string]string) time.Time {
+	marks := Provider.Read(annotations)
+	if at, valid := ParseFailedAt(marks.LastFailed); valid && marks.HasTo && !Foreign(annotations) {
+		return at
+	}
+	return time.Time{}
+}

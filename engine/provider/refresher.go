@@ -191,6 +191,7 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 	var operations []operation
 	marks, request := theirs.Read(annotations), protocol.ParseRequest(text)
 	asked := marks.HasTo && marks.To == request.Target
+	over = over && !recentlyRepeated(annotations, now)
 	if asked {
 		operations = append(operations, operation{"test", path(theirs.To), marks.To}, operation{Op: "remove", Path: path(theirs.To)})
 	}
@@ -217,6 +218,11 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 		operations = append(operations, operation{"add", path(protocol.RequestKey), next.Format()})
 	}
 	return operations
+}
+
+// recentlyRepeated reports whether the open change is a retry by the provider, whose own timeout has not passed.
+func recentlyRepeated(annotations map[string]string, now time.Time) bool {
+	return theirs.Read(annotations).ChangeOpen() && now.Before(protocol.RepeatedAt(annotations).Add(timeout(annotations)))
 }
 
 // changeEnded reports whether the Machine names a change that is over, or one that had nothing to do.

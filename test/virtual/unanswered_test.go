@@ -67,3 +67,31 @@ func TestThePreviousTemplateIsForgottenWhenTheLastPoolThatHasItIsDeleted(t *test
 		t.Errorf("left behind: %q", f.Leftovers(mgmt))
 	}
 }
+
+func TestARefreshThatTheProviderRepeatsDuringAnOutageIsProtectedAfterIt(t *testing.T) {
+	t.Parallel()
+	for name, stop := range map[string]func(*fixture){
+		"cancelled": func(f *fixture) { f.request("stop", fleetv1.VerbCancel) }, "deleted": deleteAll[*fleetv1.Rollout], "running": func(*fixture) {},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{Refresh: fleetv1.RefreshProvider}, single("eu"))
+			f.script("eu-cp-1", virtual.Fails)
+			f.apply(inPlace())
+			f.RunUntil(time.Minute, func() bool { return f.refreshes() == 1 })
+			f.Run(10 * time.Second)
+			f.SetUnreachable(mgmt, "i/o timeout")
+			stop(f)
+			f.Run(time.Hour)
+			sent := f.refreshes()
+			f.RunUntil(time.Hour, func() bool { return f.refreshes() > sent })
+			f.SetUnreachable(mgmt, "")
+			f.Run(15 * time.Second)
+			if !f.NodeState("eu-cp-1").Refreshing || !strings.Contains(strings.Join(f.Leftovers(mgmt), " "), "skip-remediation") {
+				t.Errorf("the node is %+v, and protected by %q", f.NodeState("eu-cp-1"), f.Leftovers(mgmt))
+			}
+			if f.Run(time.Hour); len(f.Leftovers(mgmt)) > 0 {
+				t.Errorf("left behind: %q", f.Leftovers(mgmt))
+			}
+		})
+	}
+}

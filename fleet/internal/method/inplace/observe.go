@@ -59,7 +59,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	}
 	refused := o.Ours && refusesVersion(g.Annotations[protocol.WaitingKey])
 	for _, machine := range u.State.MachinesOf(g) {
-		m := newMachine(machine, capi.Want{Target: p.Target, Version: p.Version})
+		m := newMachine(machine, capi.Want{Target: p.Target, Version: p.Version}, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
 		m.Preparing = m.Preparing && !refused
 		o.Machines = append(o.Machines, m)
 	}
@@ -90,7 +90,7 @@ func refusesVersion(text string) bool {
 	return w.Reason == protocol.WaitingWouldDowngrade || w.Reason == protocol.WaitingVersionSkew
 }
 
-func newMachine(m capi.Machine, want capi.Want) cluster.Machine {
+func newMachine(m capi.Machine, want capi.Want, paused bool) cluster.Machine {
 	marks := protocol.OnMachine.Read(m.Annotations)
 	attempt, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
 	lastError := attempt.LastError
@@ -102,7 +102,7 @@ func newMachine(m capi.Machine, want capi.Want) cluster.Machine {
 		Name:        m.Name,
 		Proven:      method.Verdict(m.Proven(marks.Release, want)),
 		InFlight:    marks.InFlight(attempt) || !repeatEnds.IsZero(),
-		EndsBy:      policy.Later(attemptEnds(m, attempt), repeatEnds),
+		EndsBy:      policy.Later(attemptEnds(m, attempt, paused), repeatEnds),
 		Requested:   marks.HasTo,
 		Preparing:   isPreparing(m, marks, attempt),
 		Quarantined: attempt.Quarantined,
@@ -114,10 +114,13 @@ func newMachine(m capi.Machine, want capi.Want) cluster.Machine {
 }
 
 // attemptEnds is when the engine stops waiting for the end of a refresh; zero if none was sent.
-func attemptEnds(m capi.Machine, a protocol.Attempt) time.Time {
+func attemptEnds(m capi.Machine, a protocol.Attempt, paused bool) time.Time {
 	plan, err := protocol.ParsePlan(m.Annotations[protocol.PlanKey])
 	if !protocol.OnMachine.Read(m.Annotations).InFlight(a) || a.SentAt.IsZero() || err != nil {
 		return time.Time{}
+	}
+	if !paused { // otherwise the engine does not end the provider's retries
+		a.SentAt = policy.Later(a.SentAt, protocol.RepeatedAt(m.Annotations))
 	}
 	return a.SentAt.Add(time.Duration(plan.Timeout))
 }
