@@ -318,6 +318,8 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *snapshot) 
 	switch {
 	case step.Action == cluster.None && (s.Observation.Refused != "" || s.Observation.Replacement.Blocker.ActionRequired || s.awaitsProvider(step)):
 		return reconcile.Result{RequeueAfter: ratelimit.Soonest(askAgain, step.Wait(now))}, false, nil // no event says that a request would be accepted now
+	case step.Action == cluster.None && step.Checks != "":
+		return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.MaxRequeue, step.Wait(now))}, false, nil // another run may have the name of one
 	case step.Action == cluster.None:
 		return reconcile.Result{RequeueAfter: min(step.Wait(now), ratelimit.MaxRequeue)}, false, nil
 	}

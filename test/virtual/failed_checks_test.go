@@ -293,3 +293,13 @@ func TestCatchUpDoesNotRepeatAnOverriddenCheck(t *testing.T) {
 	}
 	f.wantSteps("production", "> "+newVersion+" VersionNotVerified")
 }
+
+func TestAClusterContinuesWhenAManualRunNoLongerHasTheNameOfItsRun(t *testing.T) {
+	t.Parallel()
+	f := checkedFleet(t, replaceWith("good"), at(fleetv1.BeforeCluster, "workloads"))
+	f.RunUntil(time.Hour, func() bool { return len(f.Created) > 0 })
+	passed := virtual.List[*fleetv1.CheckRun](f.Env)[0]
+	f.Delete(passed)
+	f.Create(&fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Name: passed.Name}, Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.Manual}})
+	f.wantCleanEnd()
+}
