@@ -16,12 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-const (
-	// drainInterval is the time between two calls to drain or uncordon a node.
-	drainInterval = 5 * time.Second
-	// uncordonErrorPrefix starts the text in the drain record when uncordoning fails.
-	uncordonErrorPrefix = "uncordon: "
-)
+// drainInterval is the time between two calls to drain or uncordon a node.
+const drainInterval = 5 * time.Second
 
 // errCannotDrain refuses a plan with a drain where no Drainer is configured.
 var errCannotDrain = errors.New("annotation " + protocol.PlanKey + ": drain: this engine cannot drain nodes")
@@ -165,9 +161,9 @@ func (o Observation) uncordon(meanwhile Step, now time.Time) Step {
 		return Step{Action: Uncordon}
 	case freed != nil && freed.Err == nil:
 		return write(member.Patch{protocol.DrainKey: nil})
-	case freed != nil && !strings.HasPrefix(o.Drain.Record.Blocked, uncordonErrorPrefix):
+	case freed != nil && (o.Drain.Record.Blocked == "" || !o.Drain.Record.Since.IsZero()): // the first error ends the drain, and is kept
 		next := *o.Drain.Record
-		next.Blocked = uncordonErrorPrefix + freed.Err.Error()
+		next.Since, next.Blocked = time.Time{}, "uncordon: "+freed.Err.Error()
 		return write(member.Patch{protocol.DrainKey: next.Format()})
 	}
 	meanwhile.Recheck = earlier(meanwhile.Recheck, o.Drain.NextTry)
