@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -44,7 +45,7 @@ func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.C
 		}
 		return explain(do(c.Context(), &act.Person{
 			Options: given, Hub: hub, Namespace: namespace, Out: c.OutOrStdout(), Now: o.now(), Suffix: o.suffix(),
-			Program: c.Root().CommandPath(), Exact: o.exact,
+			Program: hint.ForHub(c.Root().CommandPath(), o.hubFlags), HubFlags: o.hubFlags, Exact: o.exact,
 		}, args))
 	}
 	return command
@@ -217,7 +218,7 @@ func thawCommand(o *options) *cobra.Command {
 		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("specify one Freeze: %s; kubectl get freezes -n %s lists them", c.UseLine(), namespaceHint(c))
+				return fmt.Errorf("specify one Freeze: %s %s; %s lists them", program(c), c.Use, hint.ForHub("kubectl get", hubFlags(c))+" freezes -n "+namespaceHint(c))
 			}
 			return nil
 		},

@@ -15,7 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 // doctorCommand says what keeps a hub from its work.
@@ -36,9 +35,6 @@ func doctorCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if output == "json" || output == "yaml" {
-				completeCommands(&d, hubFlags(c))
-			}
 			if err := format.Print(c.OutOrStdout(), output, d, d.Text); err != nil || len(d.ToDo) == 0 {
 				return err
 			}
@@ -47,16 +43,6 @@ func doctorCommand(o *options) *cobra.Command {
 	}
 	command.Flags().StringVarP(&output, "output", "o", "text", "Output format: text, json or yaml")
 	return command
-}
-
-// completeCommands adds the hub's flags to the commands that a script may run.
-func completeCommands(d *doctor.Diagnosis, flags string) {
-	for i, f := range d.ToDo {
-		d.ToDo[i].Command = hint.Complete(f.Command, flags)
-	}
-	for i, c := range d.NotUpgraded {
-		d.NotUpgraded[i].Command = hint.Complete(c.Command, flags)
-	}
 }
 
 func (o *options) diagnosis(c *cobra.Command) (doctor.Diagnosis, error) {

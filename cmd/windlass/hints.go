@@ -22,11 +22,18 @@ func namespaceHint(c *cobra.Command) string {
 	return cmp.Or(c.Flag("namespace").Value.String(), "<namespace>")
 }
 
-// completeHints adds the hub's flags to the commands in the output, unless that is data: objects, manifests or an audit record.
-func completeHints(c *cobra.Command, _ []string) {
-	output, _ := c.Flags().GetString("output") // not all commands have these flags
-	file, _ := c.Flags().GetString("out")
-	if slices.Contains([]string{"", "text", "table"}, output) && file == "" && !slices.Contains([]string{"new", "import", "report"}, c.Name()) {
-		c.SetOut(hint.Writer{Out: c.OutOrStdout(), Flags: hubFlags(c)})
+// program is how the user calls the CLI for this hub.
+func program(c *cobra.Command) string { return hint.ForHub(c.Root().CommandPath(), hubFlags(c)) }
+
+// flagsNote states which flags to add, after output that can quote a command in a message whose author does not know them.
+func flagsNote(c *cobra.Command, failed, refused bool) string {
+	quoting := []string{"doctor", "explain", "plan", "preflight", "register", "run", "status", "uninstall", "versions", "watch"}
+	if failed {
+		quoting = []string{"init", "migrate", "new", "register", "report", "uninstall", "unregister"}
 	}
+	output, _ := c.Flags().GetString("output") // not all commands have it
+	if hubFlags(c) == "" || output == "json" || output == "yaml" || !refused && !slices.Contains(quoting, c.Name()) {
+		return ""
+	}
+	return "If a message quotes a command for the hub, add: " + hubFlags(c) + "\n"
 }

@@ -21,8 +21,8 @@ import (
 
 func TestPrintedCommandsKeepTheContext(t *testing.T) {
 	newHub(t)
-	printed := regexp.MustCompile(`(windlass|kubectl) [a-z]+ ?\S*`)
-	for _, args := range []string{"status", "doctor", "doctor -o json", "plan k8s-1-33", "thaw"} {
+	printed := regexp.MustCompile(`(windlass|kubectl) [-a-z]+ ?\S*`)
+	for _, args := range []string{"status", "doctor", "doctor -o json", "plan k8s-1-33", "thaw", "retry", "report"} {
 		_, out, errs := windlass(t, append(strings.Fields(args), "--context=hub", "--token=secret-token")...)
 		commands := printed.FindAllString(out+errs, -1)
 		if len(commands) == 0 || strings.Contains(out+errs, "secret-token") ||
@@ -31,6 +31,26 @@ func TestPrintedCommandsKeepTheContext(t *testing.T) {
 		}
 	}
 }
+
+func TestOutputWithMessagesOfTheHubStatesTheFlagsOnce(t *testing.T) {
+	newHub(t)
+	for args, want := range map[string]int{
+		"status --context=hub": 1, "doctor --context=hub": 1, "report absent --context=hub": 1, "policy new --context=hub": 1,
+		"status": 0, "status --context=hub -o json": 0, "status absent --context=hub": 0, "thaw --context=hub": 0,
+	} {
+		if _, _, errs := windlass(t, strings.Fields(args)...); strings.Count(errs, "for the hub, add: ") != want ||
+			want > 0 && !strings.HasSuffix(errs, "add: --context=hub\n") {
+			t.Errorf("%s: want %d notes, got:\n%s", args, want, errs)
+		}
+	}
+}
+
+// withFlags marks where the source adds the hub's flags to a command.
+const withFlags = "\x00"
+
+// quotedInMessages matches the sources whose commands are covered by flagsNote instead.
+var quotedInMessages = regexp.MustCompile(`^(\.\./)*(config|engine|fleet|policy|cmd/(internal|windlass-\w+)|` +
+	`cmd/windlass/(audit|draft|forecast|install|internal/trial|register))/`)
 
 // TestEveryPrintedCommandHasItsNamespaceAndContext reads the messages in the source of the CLI, the dashboard, the hub and the alerts.
 func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
@@ -41,8 +61,8 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 		}
 	}
 	var (
-		printed = regexp.MustCompile(`\b(windlass (` + strings.Join(verbs, "|") + `)\b|kubectl (-|(annotate|apply|create|delete|describe|drain|edit|get|` +
-			`label|logs|patch|rollout|scale|uncordon|wait) )).*?([;,.] |\n|$)`)
+		printed = regexp.MustCompile(`\b(windlass\x00? (` + strings.Join(verbs, "|") + `)\b|kubectl (-|(annotate|apply|create|delete|describe|drain|edit|get|` +
+			`label|logs|patch|rollout|scale|uncordon|wait)\x00? )).*?([;,.] |\n|$)`)
 		scoped = regexp.MustCompile(` -n | -A\b|^windlass (init|migrate|uninstall|cleanup)|^kubectl delete crd `)
 		// hubResource is what a kubectl command without a context of its own may be about.
 		hubResource = regexp.MustCompile(`^kubectl \w+ (-n \S+ )?(%s|mc|cu|rp|crd|freeze|check|rollout|versioncatalog|secret|rolebinding|deployment/|` +
@@ -53,9 +73,13 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 	eachMessage(t, func(where, message string) {
 		for _, c := range printed.FindAllString(message, -1) {
 			count++
+			flagged := strings.Contains(c, withFlags) || strings.Contains(c, "{{with hubFlags}}")
+			c = strings.ReplaceAll(c, withFlags, "")
 			switch {
 			case prose.MatchString(c), strings.HasPrefix(c, "kubectl --context=… "):
-			case hint.Complete(c, "--context=hub") == c, strings.HasPrefix(c, "kubectl") && !hubResource.MatchString(c):
+			case !flagged && !quotedInMessages.MatchString(where):
+				t.Errorf("%s: %q lacks the flags that select the hub; use hint.ForHub", where, c)
+			case strings.HasPrefix(c, "kubectl") && !hubResource.MatchString(c):
 				t.Errorf("%s: %q is not a known command for the hub; one for another cluster starts with kubectl --context=…", where, c)
 			case !scoped.MatchString(c):
 				t.Errorf("%s: %q lacks -n", where, c)
@@ -105,7 +129,7 @@ func eachString(path string, visit func(where, message string)) error {
 		case *ast.CallExpr:
 			if slices.ContainsFunc(n.Args, isProgram) {
 				for _, arg := range n.Args { // any placeholder of the format may be the program
-					visit(set.Position(n.Pos()).String(), strings.ReplaceAll(concatenated(arg), "%s", "windlass"))
+					visit(set.Position(n.Pos()).String(), strings.ReplaceAll(concatenated(arg), "%s", "windlass"+withFlags))
 				}
 			}
 			return !strings.Contains(lastName(n.Fun), "Var")
@@ -145,10 +169,12 @@ func concatenated(e ast.Expr) string {
 	case *ast.CallExpr:
 		if lastName(e) == "Sprintf" {
 			return concatenated(e.Args[0])
+		} else if lastName(e) == "ForHub" {
+			return concatenated(e.Args[0]) + withFlags
 		}
 	}
 	if isProgram(e) {
-		return "windlass"
+		return "windlass" + withFlags
 	}
 	return "%s"
 }

@@ -69,10 +69,10 @@ func initCommand(o *options) *cobra.Command {
 			}
 			var registered fleetv1.ManagementClusterList
 			if client.List(c.Context(), &registered) == nil && len(registered.Items) > 0 {
-				return say(c, "Next: %s doctor -A checks the hub and its management clusters.", c.Root().CommandPath())
+				return say(c, "Next: %s doctor -A checks the hub and its management clusters.", program(c))
 			}
 			return say(c, "Next: %s register <name> -n %s --member-context <context> registers a management cluster (docs/register.md).",
-				c.Root().CommandPath(), config.FleetNamespace)
+				program(c), config.FleetNamespace)
 		},
 	}
 	flags := command.Flags()

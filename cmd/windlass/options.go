@@ -27,7 +27,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -118,9 +117,6 @@ func (o *options) unconfigured(config *rest.Config) bool {
 
 // terminal returns what is behind the output of a command, and whether it is a terminal.
 func terminal(out io.Writer) (io.Writer, bool) {
-	if hints, is := out.(hint.Writer); is {
-		out = hints.Out
-	}
 	if escaped, is := out.(format.Escaped); is {
 		out = escaped.Writer
 	}

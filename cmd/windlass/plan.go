@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
@@ -55,8 +56,8 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 		return nil, explain(fmt.Errorf("reading namespace %q: %w", namespace, err))
 	}
 	if len(s.ManagementClusters) == 0 {
-		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with windlass register mgmt-eu -n %[1]s "+
-			"--member-context=…, or choose another namespace with --namespace or in the policy's metadata", namespace)
+		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with %s, or choose another namespace with --namespace "+
+			"or in the policy's metadata", namespace, hint.ForHub("windlass register", o.hubFlags)+" mgmt-eu -n "+namespace+" --member-context=…")
 	}
 	for _, warning := range s.Warnings() {
 		_, err = io.WriteString(warnings, format.Wrap(format.Width, "", "  ", "Warning: "+warning))

@@ -186,7 +186,7 @@ func (m *member) certificateAuthority() ([]byte, error) {
 func (o *options) registrar(
 	c *cobra.Command, there member, name string, needsHub bool,
 ) (*register.Person, *fleetv1.ManagementCluster, error) {
-	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: c.Root().CommandPath(), EngineImage: release.EngineImage, Now: o.now}
+	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: program(c), EngineImage: release.EngineImage, Now: o.now}
 	p.Adopt, p.MemberFlags = there.adopt, hint.Flags(c.Flags(), "member-kubeconfig", "member-context")
 	ca, err := there.certificateAuthority()
 	if err != nil {

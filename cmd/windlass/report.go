@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 // reportCommand prints the record of a rollout that has ended.
@@ -23,7 +24,8 @@ func reportCommand(o *options) *cobra.Command {
 		Example: "  windlass report k8s-1-33-7c2f1\n  windlass report k8s-1-33-7c2f1 -o csv > clusters.csv",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return errors.New("specify one rollout; kubectl get rolloutrecords -n " + namespaceHint(c) + " lists those that have ended")
+				return errors.New("specify one rollout; " + hint.ForHub("kubectl get", hubFlags(c)) + " rolloutrecords -n " + namespaceHint(c) +
+					" lists those that have ended")
 			}
 			return nil
 		},

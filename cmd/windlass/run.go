@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -24,7 +25,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 )
 
@@ -51,6 +51,8 @@ type outside struct {
 	suffix func() string
 	// same is the client that commands use instead of finding a hub; nil: they find one.
 	same client.WithWatch
+	// hubFlags select the hub. A command that the dashboard runs inherits them.
+	hubFlags string
 	// exact is act.Person.Exact.
 	exact func(args []string)
 }
@@ -64,23 +66,21 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 	out, errs = format.Escaped{Writer: out}, format.Escaped{Writer: errs}
 	command.SetOut(out)
 	command.SetErr(errs)
-	err := command.ExecuteContext(ctx)
-	if err == nil {
-		return exitOK
+	executed, err := command.ExecuteContextC(ctx)
+	_, refused := errors.AsType[*act.RefusedError](err)
+	code, text := exitOK, ""
+	if err != nil {
+		code, text = exitError, "Error: "+err.Error()+"\n"
 	}
-	text := "Error: " + hint.Complete(err.Error(), hubFlags(command)) + "\n"
-	if refused := (*act.RefusedError)(nil); errors.As(err, &refused) || errors.Is(err, act.ErrChanged) { // an answer for people, as those of other acts
+	if refused || errors.Is(err, act.ErrChanged) { // wrapped like the other results of an action
 		text = format.Wrap(format.Width, "", "  ", text)
 	}
-	// If the error stream itself is closed, there is nothing left to do.
-	_, _ = io.WriteString(errs, text)
-	var found *findingError
-	var ended *live.EndedError
-	var unsuccessful *dryrun.UnsuccessfulError
-	if errors.As(err, &found) || errors.As(err, &ended) || errors.As(err, &unsuccessful) {
-		return exitFinding
+	if errors.As(err, new(*findingError)) || errors.As(err, new(*live.EndedError)) || errors.As(err, new(*dryrun.UnsuccessfulError)) {
+		code = exitFinding
 	}
-	return exitError
+	// If the error stream itself is closed, there is nothing left to do.
+	_, _ = io.WriteString(errs, text+flagsNote(executed, code == exitError, refused))
+	return code
 }
 
 // root is the command with all its subcommands. As a kubectl plugin it calls itself "kubectl windlass" in its help.
@@ -94,7 +94,7 @@ func root(name string, w outside) *cobra.Command {
 			"Rollout control commands require --reason, and --dry-run=server previews them.",
 		Version:      release.Describe(),
 		SilenceUsage: true, SilenceErrors: true,
-		PersistentPreRun: completeHints,
+		PersistentPreRun: func(c *cobra.Command, _ []string) { o.hubFlags = cmp.Or(w.hubFlags, hubFlags(c)) },
 	}
 	if plugin, is := strings.CutPrefix(name, "kubectl-"); is {
 		command.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl " + plugin}

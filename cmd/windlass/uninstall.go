@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/install"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cleanup"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 // uninstallCommand removes the hub.
@@ -35,7 +36,7 @@ func uninstallCommand(o *options) *cobra.Command {
 				return explainSetup(err)
 			}
 			_, err = fmt.Fprint(c.OutOrStdout(), "The CRDs and namespaces are kept. To delete all policies and records, run:\n"+
-				"  kubectl delete crd -l app.kubernetes.io/part-of=windlass\n")
+				"  "+hint.ForHub("kubectl delete crd", hubFlags(c))+" -l app.kubernetes.io/part-of=windlass\n")
 			return err
 		},
 	}

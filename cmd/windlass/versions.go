@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -42,7 +43,8 @@ func versionsCommand(o *options) *cobra.Command {
 			}
 			catalogs := slices.DeleteFunc(s.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(catalog, vc.Name) != vc.Name })
 			if catalog != "" && len(catalogs) == 0 {
-				return errors.New("--catalog " + catalog + " does not exist; kubectl get versioncatalogs -n " + namespace + " lists them")
+				return errors.New("--catalog " + catalog + " does not exist; " +
+					hint.ForHub("kubectl get", hubFlags(c)) + " versioncatalogs -n " + namespace + " lists them")
 			}
 			warn(c.ErrOrStderr(), catalogWarnings(catalogs))
 			all := struct {

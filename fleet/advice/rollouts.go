@@ -236,7 +236,7 @@ func causes(upgrades []*fleetv1.ClusterUpgrade) (all []Cause) {
 	for _, cu := range upgrades {
 		s := &cu.Status
 		why := &Why{Reason: cmp.Or(s.Reason, string(s.Phase)), Message: s.Message, Since: s.Since, Until: s.Until}
-		if isFailed(cu) && !strings.Contains(s.Message, s.LastError) {
+		if isFailed(cu) && text.Unrepeated(s.Message, s.LastError) != "" {
 			why.Message = strings.TrimPrefix(s.Message+"; last error: "+s.LastError, "; ")
 		}
 		all = append(all, Cause{cu.Path(), why})

@@ -65,8 +65,8 @@ func sameAction(a, b Entry) bool {
 }
 
 // plural changes the first verb of a text to the plural.
-func plural(text string) string {
-	verb, rest, _ := strings.Cut(text, " ")
+func plural(message string) string {
+	verb, rest, _ := strings.Cut(message, " ")
 	end := strings.TrimLeft(verb, "abcdefghijklmnopqrstuvwxyz")
 	verb = strings.TrimSuffix(verb, end)
 	switch verb {

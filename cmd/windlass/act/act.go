@@ -51,8 +51,8 @@ type Person struct {
 	Now       time.Time
 	// Suffix makes the names of new objects unique.
 	Suffix string
-	// Program is what the person calls this program, for hints.
-	Program string
+	// Program starts a printed command of the CLI. It includes HubFlags, which select the hub.
+	Program, HubFlags string
 	// Exact receives the arguments of the command that does exactly what was shown, even if the hub changes. It may be nil.
 	Exact func(args []string)
 }

@@ -34,7 +34,7 @@ func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (
 	case err != nil:
 		return nil, err
 	case of.Status.Rollout == "":
-		return nil, fmt.Errorf("policy %s has no rollout yet; windlass status %[1]s -n %[2]s shows the reason", name, p.Namespace)
+		return nil, fmt.Errorf("policy %s has no rollout yet; %s status %[1]s -n %[3]s shows the reason", name, p.Program, p.Namespace)
 	}
 	current, err := p.currentOf(ctx, of, clusters)
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -63,7 +64,7 @@ func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	for _, c := range o.Status.NotHolding {
 		p.item("%s: %s", c.Name, c.Message)
 	}
-	p.suggest("Keep waiting with:", fmt.Sprintf("kubectl wait -n %s freeze/%s --for=condition=Holding", o.Namespace, o.Name))
+	p.suggest("Keep waiting with:", hint.ForHub("kubectl wait", p.HubFlags)+" -n "+o.Namespace+" freeze/"+o.Name+" --for=condition=Holding")
 	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 

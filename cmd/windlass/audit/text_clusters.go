@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // wave writes the title of a wave: how many clusters it had, from which version to which, and who approved it.
@@ -71,7 +72,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "outside a window: "+c.OutsideWindow)
 	}
 	if c.Result != fleetv1.UpgradeSucceeded {
-		notes = append(notes, strings.Trim(c.Reason+": "+strings.TrimPrefix(c.Message, c.Name+": "), ": "))
+		notes = append(notes, strings.Trim(c.Reason+": "+text.WithoutSubject(c.Message, c.Name), ": "))
 	} else if c.Message != p.usualEvidence {
 		notes = append(notes, c.Message)
 	}

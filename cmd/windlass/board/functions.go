@@ -14,9 +14,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // briefMessage is the length at which a message in a list is cut. The page of its object has all of it.
@@ -39,7 +41,8 @@ func (b *board) functions() template.FuncMap {
 		"ends":      b.ends,
 		"until":     b.until,
 		"took":      took,
-		"command":   func(s advice.Step) string { return s.Command("", b.HubFlags) },
+		"command":   func(s advice.Step) string { return hint.Command(s, "", b.HubFlags) },
+		"hubFlags":  func() string { return b.HubFlags },
 		"button":    b.button,
 		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },
 		"mood":      mood,
@@ -73,7 +76,7 @@ func (b *board) ends(why *report.Why) *moment {
 
 // until is ends, unless the message contains that time.
 func (b *board) until(why *report.Why) *moment {
-	if strings.Contains(clip(why.Message, briefMessage), why.Until) {
+	if text.Unrepeated(clip(why.Message, briefMessage), why.Until) == "" {
 		return nil
 	}
 	return b.ends(why)

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // overviewEntries is how many entries a list on the overview has, so that the map stays in view.
@@ -115,11 +116,8 @@ type problem struct {
 }
 
 func problemOf(c *cluster) problem {
-	p := problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why}
-	if p.Why == nil || !strings.Contains(p.Why.Message, c.Report.LastError) {
-		p.LastError = c.Report.LastError
-	}
-	return p
+	last := text.Unrepeated(cmp.Or(c.Report.Why, &report.Why{}).Message, c.Report.LastError)
+	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last}
 }
 
 // requiredActions converts needs, each with at most some causes.

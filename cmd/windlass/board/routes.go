@@ -15,8 +15,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 //go:embed assets
@@ -151,7 +149,7 @@ func (b *board) page(name string, body func(*http.Request, *snapshot) (title str
 		}
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.WriteHeader(status)
-		_, _ = hint.Writer{Out: w, Flags: template.HTMLEscapeString(b.HubFlags)}.Write(text.Bytes())
+		_, _ = text.WriteTo(w)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 
+	"github.com/windlass-dev/windlass/cmd/internal/installation"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
@@ -70,15 +71,16 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	d := &Diagnosis{
 		ToDo: []Finding{}, NotUpgraded: []Clusters{}, Fine: []string{}, NotLookedAt: append([]string{}, s.Unseen...),
 	}
+	install := hint.ForHub(installation.Command, own.HubFlags)
 	d.clock(s.Clock, now)
-	if !d.installed(s, own.CRDs) {
+	if !d.installed(s, own.CRDs, install) {
 		return *d
 	}
-	readable := d.manifests(s)
+	readable := d.manifests(s, install)
 	state := cmp.Or(s.Fleet, &report.Input{}).State()
 	required := advice.Required(state, cmp.Or(s.Clock, now))
 	d.leader(s, state.Leader, required)
-	d.version(s, own.Version)
+	d.version(s, own.Version, install)
 	for _, item := range required {
 		if readable || item.Kind == "Hub" { // advice that is based on objects of an older release would be wrong
 			d.ToDo = append(d.ToDo, finding(item, own.HubFlags))
@@ -88,8 +90,8 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	case !readable:
 		d.NotLookedAt = append(d.NotLookedAt, "management clusters and clusters, until the CRDs are up to date")
 	case s.Fleet != nil:
-		d.members(state, required)
-		d.clusters(state)
+		d.members(state, required, own.HubFlags)
+		d.clusters(state, own.HubFlags)
 	}
 	return *d
 }
@@ -106,7 +108,7 @@ func finding(item advice.Item, hubFlags string) Finding {
 		f.Message = strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ": ")
 	}
 	if len(item.Steps) > 0 {
-		f.Steps, f.Command = hint.Steps("    ", "", item.Steps, hubFlags), item.Steps[0].Command("", hubFlags)
+		f.Steps, f.Command = hint.Steps("    ", "", item.Steps, hubFlags), hint.Command(item.Steps[0], "", hubFlags)
 	}
 	return f
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -19,13 +20,13 @@ import (
 )
 
 // members counts the management clusters that require no action.
-func (d *Diagnosis) members(in *hubstate.State, required []advice.Item) {
+func (d *Diagnosis) members(in *hubstate.State, required []advice.Item, hubFlags string) {
 	if len(in.ManagementClusters) == 0 {
 		where := "the hub has no ManagementCluster"
 		if in.Namespace != "" {
 			where = "namespace " + in.Namespace + " of the hub has no ManagementCluster; to check all namespaces use -A"
 		}
-		d.toDo("windlass register mgmt-eu -n "+cmp.Or(in.Namespace, config.FleetNamespace)+" --member-context=…", "%s", where)
+		d.toDo(hint.ForHub("windlass register", hubFlags)+" mgmt-eu -n "+cmp.Or(in.Namespace, config.FleetNamespace)+" --member-context=…", "%s", where)
 		return
 	}
 	ready := 0
@@ -51,7 +52,7 @@ func are(n int, noun string) string {
 }
 
 // clusters tells which clusters no policy can upgrade. Those of a management cluster that is not ready only wait for that.
-func (d *Diagnosis) clusters(in *hubstate.State) {
+func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	if len(in.WorkloadClusters) == 0 {
 		return
 	}
@@ -61,7 +62,7 @@ func (d *Diagnosis) clusters(in *hubstate.State) {
 		if wc.Status.GitOpsManager != "" && slices.ContainsFunc(policies, writesVersion) {
 			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
 		}
-		why := whyNot(in, wc, policies)
+		why := whyNot(in, wc, policies, hubFlags)
 		if why.Reason == "" {
 			continue
 		}
@@ -94,7 +95,7 @@ func (d *Diagnosis) externalChanges(in *hubstate.State) {
 }
 
 // whyNot says why no policy can upgrade a cluster; without a reason if one can.
-func whyNot(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy) Clusters {
+func whyNot(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy, hubFlags string) Clusters {
 	var planned *fleetv1.ClusterUpgrade // in a current rollout; ineligible only if there is no other
 	for _, cu := range s.UpgradesOf(wc.Namespace, wc.Path()) {
 		current := func(p *fleetv1.RolloutPolicy) bool {
@@ -110,7 +111,7 @@ func whyNot(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.
 	case mc.Spec.Access != fleetv1.AccessUpgrade:
 		return Clusters{
 			Reason: policy.ReasonAccessReadOnly, Message: "the hub has read-only access to management cluster " + mc.Name,
-			Command: "windlass register " + mc.Name + " -n " + mc.Namespace + " --member-context=… --access=Upgrade",
+			Command: hint.ForHub("windlass register", hubFlags) + " " + mc.Name + " -n " + mc.Namespace + " --member-context=… --access=Upgrade",
 		}
 	case wc.Status.Unsupported != "":
 		return Clusters{Reason: policy.ReasonUnsupported, Message: wc.Status.Unsupported}
@@ -120,7 +121,7 @@ func whyNot(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.
 	case wc.Status.Hold != "":
 		return Clusters{Reason: policy.ReasonDeferredByOwner, Message: wc.Status.Hold}
 	case len(policies) == 0:
-		return Clusters{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Command: "windlass policy new -n " + wc.Namespace}
+		return Clusters{Reason: "NoPolicy", Message: "no RolloutPolicy selects them", Command: hint.ForHub("windlass policy new", hubFlags) + " -n " + wc.Namespace}
 	case planned != nil && planned.Spec.Ineligible != nil:
 		return Clusters{Reason: planned.Spec.Ineligible.Reason, Message: planned.Spec.Ineligible.Message}
 	}

@@ -21,15 +21,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-const (
-	// install makes the hub that of this program's version.
-	install = installation.Command
-	// tolerance is how far clocks may be apart.
-	tolerance = time.Minute
-)
+// tolerance is how far clocks may be apart.
+const tolerance = time.Minute
 
 // installed reports whether the cluster is a hub at all.
-func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefinition) bool {
+func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefinition, install string) bool {
 	if s.Fleet != nil || s.CRDs != nil && slices.ContainsFunc(own, func(want apiextensionsv1.CustomResourceDefinition) bool {
 		return s.crd(want.Name) != nil
 	}) {
@@ -40,7 +36,7 @@ func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefini
 }
 
 // manifests compares the content of the CRDs and admission policies with that of this build. It returns false if CRDs lack fields.
-func (d *Diagnosis) manifests(s Seen) bool {
+func (d *Diagnosis) manifests(s Seen, install string) bool {
 	var installed installation.Objects
 	if s.CRDs != nil {
 		installed.CRDs = s.CRDs.Items
@@ -51,15 +47,15 @@ func (d *Diagnosis) manifests(s Seen) bool {
 	}
 	differences := installation.Own().Compare(installed.Fingerprint())
 	if s.CRDs != nil {
-		d.crds(differences)
+		d.crds(differences, install)
 	}
 	if policiesRead {
-		d.admission(differences)
+		d.admission(differences, install)
 	}
 	return s.CRDs == nil || !differences.LosesData()
 }
 
-func (d *Diagnosis) crds(differences installation.Differences) {
+func (d *Diagnosis) crds(differences installation.Differences, install string) {
 	for _, name := range differences.MissingCRDs {
 		d.toDo(install, "CRD %s does not exist", name)
 	}
@@ -73,7 +69,7 @@ func (d *Diagnosis) crds(differences installation.Differences) {
 	}
 }
 
-func (d *Diagnosis) admission(differences installation.Differences) {
+func (d *Diagnosis) admission(differences installation.Differences, install string) {
 	missing, changed := differences.MissingPolicies, differences.ChangedPolicies
 	if len(missing) > 0 {
 		d.toDo(install, "these admission policies or their bindings are missing, so changes are not validated and approvals may be "+
@@ -124,7 +120,7 @@ func (s Seen) hub() *appsv1.Deployment {
 }
 
 // version compares the versions of the hub and of this program, if both are of releases.
-func (d *Diagnosis) version(s Seen, own string) {
+func (d *Diagnosis) version(s Seen, own, install string) {
 	if s.Deployments == nil || s.hub() == nil {
 		return
 	}

@@ -67,8 +67,12 @@ type Probe func([]*fleetv1.WorkloadCluster) error
 
 // ProbedPolicy is Policy, but comments out the check of a policy for whose clusters the probe fails.
 func ProbedPolicy(objects *files.Objects, namespace, name string, now time.Time, probe Probe) (string, error) {
-	text, err := policies(objects, namespace, name, now, probe)
-	if check, exists := workloadsCheck(objects); err == nil && !exists && strings.Contains(text, "- {name: "+check+", at: ") {
+	checked := false // only a policy that names the check is probed
+	text, err := policies(objects, namespace, name, now, func(clusters []*fleetv1.WorkloadCluster) error {
+		checked = true
+		return probe(clusters)
+	})
+	if check, exists := workloadsCheck(objects); err == nil && !exists && checked {
 		var b strings.Builder
 		err = form.ExecuteTemplate(&b, "check", draft{Namespace: namespace, Check: check})
 		text += b.String()

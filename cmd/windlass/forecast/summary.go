@@ -20,6 +20,7 @@ type Summary struct {
 	From    time.Time `json:"from"`
 	EndedAt time.Time `json:"endedAt,omitzero"`
 	Phase   string    `json:"phase"`
+	Reason  string    `json:"-"`
 	Message string    `json:"message"`
 	Stopped string    `json:"stopped,omitempty"`
 	// Peak is the highest number of clusters in progress at once.
@@ -73,7 +74,7 @@ type Cluster struct {
 func (r *Rollout) Summary(t *Simulation) Summary {
 	o := Summary{
 		Overview: r.Overview(), From: t.from, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: t.Message,
-		Stopped: t.Stopped, Peak: t.Peak, Days: t.days(),
+		Reason: t.Reason, Stopped: t.Stopped, Peak: t.Peak, Days: t.days(),
 	}
 	for _, w := range t.Waves {
 		if w.State.Planned > 0 || w.State.Succeeded > 0 {

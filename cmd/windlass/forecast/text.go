@@ -100,7 +100,7 @@ func (w Wait) text() string {
 func (p *printer) end(o Summary) {
 	if o.EndedAt.IsZero() {
 		p.wrapped("", "  ", "The rollout does not end: "+o.Stopped)
-		if strings.Contains(o.Stopped, "AwaitingApproval") {
+		if o.Reason == policy.ReasonAwaitingApproval {
 			p.line("  Use --approve to approve every wave automatically.")
 		}
 		return
@@ -193,11 +193,11 @@ func (p *printer) notSuited(h Overview) {
 
 func (c Cluster) text() string {
 	words := slices.DeleteFunc([]string{c.Path, c.Phase, c.Reason}, func(word string) bool { return word == "" })
-	text := strings.Join(slices.Compact(words), " ") // the reason may be the phase
+	line := strings.Join(slices.Compact(words), " ") // the reason may be the phase
 	if c.Message != "" {
-		text += ": " + strings.TrimPrefix(c.Message, c.Path+": ")
+		line += ": " + text.WithoutSubject(c.Message, c.Path)
 	}
-	return text
+	return line
 }
 
 func days(d time.Duration) string {

@@ -14,8 +14,8 @@ var shortTime = regexp.MustCompile(`\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d\d [A-Z][a
 
 // localTimes replaces the short times in a text by times with a year, in a time zone. It is the year in which the date
 // has this weekday. Around the time when the text was written there is only one.
-func localTimes(text string, written time.Time, zone *time.Location) string {
-	return shortTime.ReplaceAllStringFunc(text, func(stamp string) string {
+func localTimes(message string, written time.Time, zone *time.Location) string {
+	return shortTime.ReplaceAllStringFunc(message, func(stamp string) string {
 		const withoutYear = "Mon 02 Jan 15:04"
 		for year := written.UTC().Year() - 1; year <= written.UTC().Year()+2; year++ {
 			at, err := time.Parse("2006 "+withoutYear, fmt.Sprintf("%d %s", year, stamp))

@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Wait is why clusters were not begun on a day, or did not go on.
@@ -54,7 +54,8 @@ type dayWait struct {
 	waitKey
 	message  string
 	clusters map[string]bool
-	more     bool
+	// example means that the message is about one of the clusters.
+	more, example bool
 }
 
 func newWaitLog(fleet policy.Fleet, calendars []string, zone *time.Location) *waitLog {
@@ -69,9 +70,6 @@ func routine(reason string) bool {
 	return policy.ReasonIs(reason, policy.Routine) || reason == policy.ReasonOnHold
 }
 
-// exampleOf begins a message that is about one of several clusters.
-const exampleOf = "for example "
-
 // watch records one step of the simulation.
 func (l *waitLog) watch(m simulate.Step) {
 	d := &m.Decision
@@ -80,8 +78,7 @@ func (l *waitLog) watch(m simulate.Step) {
 	}
 	for _, h := range d.ClusterWaits {
 		if h.Waiting.Reason == policy.ReasonWouldNotFinishBeforeFreeze {
-			message := exampleOf + h.Path + ": " + h.Waiting.Message
-			l.add(m.At, waitKey{reason: h.Waiting.Reason, wave: d.Current}, message, h.Path, d.MoreClusterWaits > 0)
+			l.add(m.At, waitKey{reason: h.Waiting.Reason, wave: d.Current}, h.Path+": "+h.Waiting.Message, h.Path, d.MoreClusterWaits > 0)
 		}
 	}
 	notePhase := func(i int) {
@@ -182,7 +179,7 @@ func (l *waitLog) add(at time.Time, k waitKey, message, path string, more bool) 
 		l.waits[day] = append(l.waits[day], &dayWait{waitKey: k, clusters: map[string]bool{}})
 	}
 	t := l.waits[day][i]
-	t.message, t.more = message, t.more || more
+	t.message, t.more, t.example = message, t.more || more, path != "" && k.detail == ""
 	if path != "" {
 		t.clusters[path] = true
 	}
@@ -207,7 +204,9 @@ func (l *waitLog) ofDay(day string) []Wait {
 		w := Wait{Reason: t.reason, Wave: t.wave, Message: t.message, Clusters: len(t.clusters), More: t.more}
 		if len(t.clusters) == 1 {
 			path := slices.Collect(maps.Keys(t.clusters))[0]
-			w.Message = path + ": " + strings.TrimPrefix(strings.TrimPrefix(w.Message, exampleOf), path+": ")
+			w.Message = path + ": " + text.WithoutSubject(w.Message, path)
+		} else if t.example {
+			w.Message = "for example " + w.Message
 		}
 		list = append(list, w)
 	}

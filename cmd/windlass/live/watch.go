@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -83,7 +82,7 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 		return err
 	}
 	last.HubFlags = o.HubFlags
-	if err := last.Text(hint.Writer{Out: format.Escaped{Writer: o.Out}, Flags: o.HubFlags}, false); err != nil {
+	if err := last.Text(format.Escaped{Writer: o.Out}, false); err != nil {
 		return err
 	}
 	return outcome(last)
@@ -101,7 +100,7 @@ func readable(ctx context.Context, hub client.Reader, o Options) error {
 
 // follow shows reports until the context ends or, with UntilDone, the rollouts end. It returns the last report.
 func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
-	var view screen = lines{out: hint.Writer{Out: format.Escaped{Writer: o.Out}, Flags: o.HubFlags}}
+	var view screen = lines{out: format.Escaped{Writer: o.Out}}
 	if o.Terminal {
 		view = newBars(o.Out)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Change is a difference to the report before.
@@ -151,13 +152,16 @@ func (c Cluster) Done() Ratio {
 
 // after is the reason as text behind a phase, which it does not repeat.
 func (w *Why) after(phase string) string {
-	return strings.TrimPrefix(strings.TrimPrefix(w.line(), phase), ": ")
+	if w != nil && w.Reason == phase {
+		w = &Why{Message: w.Message, Until: w.Until}
+	}
+	return strings.TrimPrefix(w.line(), ": ")
 }
 
 func (c Cluster) line() string {
 	why, machine := c.whyWithError().own().line(), ""
 	for _, m := range c.Machines {
-		if m.Name == c.Machine && m.State != MachineDone && !strings.Contains(why, m.Name) {
+		if m.Name == c.Machine && m.State != MachineDone && text.Unrepeated(why, m.Name) != "" {
 			machine = m.Name + " " + m.State
 		}
 	}

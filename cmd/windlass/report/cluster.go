@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // upgraded is a cluster in a rollout. Its machines come from the ClusterUpgrade, its counts from the inventory.
@@ -209,7 +210,7 @@ func (c Cluster) whyWithError() *Why {
 			last = format.Line(m.LastError)
 		}
 	}
-	if last != "" && !strings.Contains(format.Line(why.Message), last) {
+	if text.Unrepeated(format.Line(why.Message), last) != "" {
 		why.Message = strings.TrimPrefix(why.Message+"; last error: "+last, "; ")
 	}
 	return &why

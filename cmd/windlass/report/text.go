@@ -258,7 +258,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 	}
 	for _, reason := range reasons {
 		if more := left[reason] - shown; more > 0 {
-			text := fmt.Sprintf("and %d more: %s; windlass status %s -n %s lists them", more, reason, ro.Policy, ro.Namespace)
+			text := fmt.Sprintf("and %d more: %s; %s lists them", more, reason, hint.ForHub("windlass status", p.HubFlags)+" "+ro.Policy+" -n "+ro.Namespace)
 			rows = append(rows, format.Row{Above: wrap("  ", "    ", text)})
 		}
 	}
@@ -267,9 +267,10 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 
 // because is the reason of a cluster in a list, without the message where that stands above.
 func (c Cluster) because(ro Rollout) string {
-	why := c.whyWithError()
+	why := *c.whyWithError()
 	told := why.Reason == policy.ReasonMemberUnreachable || c.halfWay() && why.same(ro.Why)
-	text := strings.TrimSuffix(why.brief(told).line(), " (action required)") // which has a column of its own
+	why.Until = "" // it has a column of its own
+	text := why.brief(told).line()
 	if c.halfWay() {
 		text = fmt.Sprintf("started, %s machines done: %s", c.Done(), text)
 	}
@@ -285,9 +286,9 @@ func (p *page) more(waiting bool) {
 		}
 	}
 	p.text.WriteString("\n")
-	explain, all := "windlass explain <cluster> -n "+p.Namespace, "windlass status --all -n "+p.Namespace
+	explain, all := hint.ForHub("windlass explain", p.HubFlags)+" <cluster> -n "+p.Namespace, hint.ForHub("windlass status", p.HubFlags)+" --all -n "+p.Namespace
 	if p.Namespace == "" {
-		explain, all = explain+"<namespace>", "windlass status --all -A"
+		explain, all = explain+"<namespace>", hint.ForHub("windlass status", p.HubFlags)+" --all -A"
 	}
 	tell := func(command, what string) {
 		if column := len(explain) + 2; column <= format.Width/2 {

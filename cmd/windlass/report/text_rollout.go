@@ -103,8 +103,7 @@ func machineRows(c Cluster) []format.Row {
 		} else if m.Attempts > 1 {
 			about += fmt.Sprintf("; attempt %d of %d", m.Attempts, c.MaxAttempts)
 		}
-		last := format.Line(m.LastError)
-		if last != "" && m.State != MachineDone && !strings.Contains(told, last) {
+		if last := text.Unrepeated(told, format.Line(m.LastError)); last != "" && m.State != MachineDone {
 			about += "; last error: " + last
 		}
 		rows = append(rows, format.Row{Cells: []string{m.Name, m.State, about}})

@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 const (
@@ -147,9 +148,7 @@ func (p *page) begun(path, where string, in InRollout) {
 		row("until", s.Until)
 	}
 	row("machine", s.CurrentMachine)
-	if !strings.Contains(s.Message, s.LastError) {
-		row("last error", s.LastError)
-	}
+	row("last error", text.Unrepeated(s.Message, s.LastError))
 	if sum := s.Summary; sum != nil {
 		row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
 	}

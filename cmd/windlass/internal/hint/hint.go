@@ -1,12 +1,10 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package hint makes printed commands address the same hub as the command that prints them. Many come from the hub's own messages,
-// and the hub does not know a user's kubeconfig, so the flags are added to their finished text. Steps are rendered with the flags.
+// Package hint formats commands so that they address the same hub as the command that prints them.
 package hint
 
 import (
-	"io"
 	"regexp"
 	"strings"
 
@@ -16,14 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 )
 
-var (
-	// forHub matches the start of a command that reads the hub's kubeconfig, even across a line break. A kubectl command for any
-	// other cluster starts with its own --context.
-	forHub = regexp.MustCompile(`\b(windlass\s+(approve|board|cancel|check\s+run|cleanup|doctor|explain|freeze|init|migrate|plan|policy\s+new|` +
-		`preflight|promote|register|reject|report|restart|resume|retry|skip|status|thaw|uninstall|unregister|upgrade-now|versions|watch)|` +
-		`kubectl\s+(create|describe|edit|explain|get|label|logs|patch|wait|delete\s+(crd|checkruns?)))\b([\s\\]+--(kubeconfig|context|server)=)?`)
-	plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
-)
+var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 
 // Flags returns those of the named flags that have a value, quoted for a shell.
 func Flags(set *pflag.FlagSet, names ...string) string {
@@ -39,17 +30,15 @@ func Flags(set *pflag.FlagSet, names ...string) string {
 	return strings.Join(words, " ")
 }
 
-// Complete adds flags to each command for the hub in a text. They follow the subcommand, as a kubectl plugin requires.
-func Complete(text, flags string) string {
-	if flags == "" {
-		return text
+// ForHub returns the start of a command with the flags that select the hub, which may be empty.
+func ForHub(start, flags string) string { return strings.TrimSpace(start + " " + flags) }
+
+// Command is Step.Command, but also adds the flags to a command from the status of an object.
+func Command(step advice.Step, program, flags string) string {
+	if step.Tool == advice.Shell {
+		return ForHub(step.Verb, flags)
 	}
-	return forHub.ReplaceAllStringFunc(text, func(command string) string {
-		if strings.HasSuffix(command, "=") {
-			return command // it selects a hub already
-		}
-		return command + " " + flags
-	})
+	return step.Command(program, flags)
 }
 
 // Line formats a command after its introduction. A long one gets lines of its own, so that pasting it loses no flag.
@@ -64,7 +53,7 @@ func Line(introduction, command string) string {
 func Steps(indent, program string, steps []advice.Step, flags string) string {
 	var b strings.Builder
 	for _, step := range steps {
-		b.WriteString(format.Wrap(format.Width, indent, indent, step.When) + format.Command(indent+"  ", step.Command(program, flags)))
+		b.WriteString(format.Wrap(format.Width, indent, indent, step.When) + format.Command(indent+"  ", Command(step, program, flags)))
 	}
 	return b.String()
 }
@@ -75,17 +64,4 @@ func Summary(actions int) string {
 		return "No action required."
 	}
 	return format.Plural(actions, "action") + " required."
-}
-
-// Writer applies Complete to each write.
-type Writer struct {
-	Out   io.Writer
-	Flags string
-}
-
-func (w Writer) Write(p []byte) (int, error) {
-	if _, err := io.WriteString(w.Out, Complete(string(p), w.Flags)); err != nil {
-		return 0, err
-	}
-	return len(p), nil
 }

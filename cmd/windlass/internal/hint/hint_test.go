@@ -8,17 +8,17 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/pflag"
+
+	"github.com/windlass-dev/windlass/fleet/advice"
 )
 
 func TestFlagsAreAddedToCommandsForTheHub(t *testing.T) {
-	for text, want := range map[string]string{
-		"run windlass\n  policy new -n a":         "run windlass\n  policy new --context=$1 -n a",
-		"kubectl windlass retry r -n a":           "kubectl windlass retry --context=$1 r -n a",
-		"kubectl get mc; windlass init":           "kubectl get --context=$1 mc; windlass init --context=$1",
-		"kubectl --context=… get machines":        "kubectl --context=… get machines",
-		"windlass-hub restarts, windlass reports": "windlass-hub restarts, windlass reports",
+	for want, step := range map[string]advice.Step{
+		"kubectl windlass status --context=hub -n a": {Verb: "status", Namespace: "a"},
+		"kubectl label secret s a=b --context=hub":   {Tool: advice.Shell, Verb: "kubectl label secret s a=b"},
+		"kubectl --context=… get machines":           {Tool: advice.MemberKubectl, Verb: "get", Args: []string{"machines"}},
 	} {
-		if diff := cmp.Diff(want, Complete(text, "--context=$1")); diff != "" {
+		if diff := cmp.Diff(want, Command(step, "kubectl windlass", "--context=hub")); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 	}

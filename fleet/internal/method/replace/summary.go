@@ -6,12 +6,12 @@ package replace
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -89,7 +89,7 @@ func (g group) withAdvice(b cluster.Blocker) cluster.Blocker {
 		b.Advice = "Check that the hub can read the workload cluster, and that the Nodes in status.nodeRefs of the pool exist"
 	case g.GVK.Kind == capi.MachinePoolKind:
 		b.Advice = "Check its infrastructure object: its node image must follow the version, and it must replace outdated instances"
-	case g.Problem.Message != "" && !g.Problem.Failure && !strings.Contains(b.Cause, g.Problem.Message):
+	case !g.Problem.Failure && text.Unrepeated(b.Cause, g.Problem.Message) != "":
 		b.Cause += "; " + g.Problem.Message
 	case g.Hosted() && b.Routine && g.upgrade.State.Provider().LimitedVersions:
 		b.Advice = "Check that the provider offers this version; the conditions and events of " + g.ID() + " have details"
