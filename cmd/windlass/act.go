@@ -159,7 +159,7 @@ func decisionCommand(o *options, decision fleetv1.Decision, reason string, comma
 	command.ValidArgsFunction = o.complete
 	command.Args = func(c *cobra.Command, args []string) error {
 		if len(args) < 1 || len(args) > 2 {
-			return fmt.Errorf("specify a rollout or policy, and at most one wave: %s", c.UseLine())
+			return fmt.Errorf("specify a rollout or policy, and at most one wave: %s", usage(c))
 		}
 		return nil
 	}
@@ -218,7 +218,7 @@ func thawCommand(o *options) *cobra.Command {
 		Example: "  windlass thaw freeze-all-x7k2p --reason \"disks replaced\"",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("specify one Freeze: %s %s; %s lists them", program(c), c.Use, hint.ForHub("kubectl get", hubFlags(c))+" freezes -n "+namespaceHint(c))
+				return fmt.Errorf("specify one Freeze: %s; %s lists them", usage(c), hint.ForHub("kubectl get", hubFlags(c))+" freezes -n "+namespaceHint(c))
 			}
 			return nil
 		},

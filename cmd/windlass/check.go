@@ -98,7 +98,7 @@ func checkCommand(o *options) *cobra.Command {
 		Example: "  windlass check run error-rate --cluster eu-1",
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 || t.cluster == "" {
-				return errors.New("specify one Check and its cluster: " + c.UseLine())
+				return errors.New("specify one Check and its cluster: " + usage(c))
 			}
 			if err := t.validate(); err != nil {
 				return err

@@ -22,7 +22,7 @@ func explainCommand(o *options) *cobra.Command {
 		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("specify one cluster: %s", c.UseLine())
+				return fmt.Errorf("specify one cluster: %s", usage(c))
 			}
 			return nil
 		},

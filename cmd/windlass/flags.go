@@ -55,7 +55,7 @@ func oneRollout(c *cobra.Command, args []string) error {
 // oneOrMore accepts the name of a rollout or policy, and then others.
 func oneOrMore(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("specify a rollout or policy: %s %s; %s status -n %s lists them", program(c), c.Use, program(c), namespaceHint(c))
+		return fmt.Errorf("specify a rollout or policy: %s; %s status -n %s lists them", usage(c), program(c), namespaceHint(c))
 	}
 	return nil
 }

@@ -25,6 +25,11 @@ func namespaceHint(c *cobra.Command) string {
 // program is how the user calls the CLI for this hub.
 func program(c *cobra.Command) string { return hint.ForHub(c.Root().CommandPath(), hubFlags(c)) }
 
+// usage is the synopsis of a subcommand for this hub.
+func usage(c *cobra.Command) string {
+	return hint.ForHub(c.Parent().CommandPath(), hubFlags(c)) + " " + c.Use + " [flags]"
+}
+
 // flagsNote states which flags to add, after output that can quote a command in a message whose author does not know them.
 func flagsNote(c *cobra.Command, failed, refused bool) string {
 	quoting := []string{"doctor", "explain", "plan", "preflight", "register", "run", "status", "uninstall", "versions", "watch"}

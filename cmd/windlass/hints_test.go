@@ -15,14 +15,12 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 func TestPrintedCommandsKeepTheContext(t *testing.T) {
 	newHub(t)
 	printed := regexp.MustCompile(`(windlass|kubectl) [-a-z]+ ?\S*`)
-	for _, args := range []string{"status", "doctor", "doctor -o json", "plan k8s-1-33", "thaw", "retry", "report"} {
+	for _, args := range []string{"status", "doctor", "doctor -o json", "plan k8s-1-33", "thaw", "retry", "explain", "approve", "report"} {
 		_, out, errs := windlass(t, append(strings.Fields(args), "--context=hub", "--token=secret-token")...)
 		commands := printed.FindAllString(out+errs, -1)
 		if len(commands) == 0 || strings.Contains(out+errs, "secret-token") ||

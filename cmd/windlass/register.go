@@ -131,7 +131,7 @@ func unregisterCommand(o *options) *cobra.Command {
 // oneManagementCluster accepts the name of a management cluster.
 func oneManagementCluster(c *cobra.Command, args []string) error {
 	if len(args) != 1 {
-		return fmt.Errorf("specify one management cluster: %s", c.UseLine())
+		return fmt.Errorf("specify one management cluster: %s", usage(c))
 	}
 	return nil
 }
