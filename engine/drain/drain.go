@@ -169,16 +169,12 @@ func (c *Client) evict(ctx context.Context, helper *kubectldrain.Helper, pods []
 
 // evictionBlocker says why a pod cannot be evicted. Empty: it is terminating.
 func evictionBlocker(ctx context.Context, err error) string {
-	var status *apierrors.StatusError
+	budget, blocked := apierrors.StatusCause(err, policyv1.DisruptionBudgetCause)
 	switch {
 	case err == nil, apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		return ""
-	case errors.As(err, &status) && apierrors.HasStatusCause(err, policyv1.DisruptionBudgetCause):
-		for _, cause := range status.ErrStatus.Details.Causes {
-			if cause.Type == policyv1.DisruptionBudgetCause {
-				return "PodDisruptionBudget: " + cause.Message
-			}
-		}
+	case blocked:
+		return "PodDisruptionBudget: " + budget.Message
 	case ctx.Err() != nil:
 		return "its eviction request timed out"
 	}

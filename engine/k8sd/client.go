@@ -11,6 +11,7 @@
 package k8sd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -89,9 +90,7 @@ func New(opts Options) *Client {
 	opts.StatusTimeout = orDefault(opts.StatusTimeout, DefaultStatusTimeout)
 	opts.DialTimeout = orDefault(opts.DialTimeout, DefaultDialTimeout)
 	opts.Idle = orDefault(opts.Idle, DefaultIdle)
-	if opts.Port == 0 {
-		opts.Port = DefaultPort
-	}
+	opts.Port = cmp.Or(opts.Port, DefaultPort)
 	return &Client{
 		opts: opts, pins: &pins{seen: map[Node]string{}},
 		workloads: map[types.NamespacedName]*workload{}, links: map[Node]*link{},

@@ -41,8 +41,7 @@ func (e *Error) Unwrap() error { return e.Err }
 
 // ClassOf returns the class of an error, or Unknown if it has none.
 func ClassOf(err error) Class {
-	var e *Error
-	if errors.As(err, &e) {
+	if e, is := errors.AsType[*Error](err); is {
 		return e.Class
 	}
 	return Unknown
@@ -51,8 +50,8 @@ func ClassOf(err error) Class {
 // IsNotBegun reports whether it is certain that the request has had no effect and may have one later: the node has not
 // received it, or its k8sd was still starting.
 func IsNotBegun(err error) bool {
-	var e *Error
-	return errors.As(err, &e) && (e.Class == NotSent || e.Code == http.StatusServiceUnavailable)
+	e, is := errors.AsType[*Error](err)
+	return is && (e.Class == NotSent || e.Code == http.StatusServiceUnavailable)
 }
 
 // IsRejected reports whether k8sd answered with an error.

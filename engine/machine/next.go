@@ -4,8 +4,11 @@
 package machine
 
 import (
+	"cmp"
 	"fmt"
 	"time"
+
+	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
@@ -145,9 +148,7 @@ func (o Observation) recoverAttempt(now time.Time) Step {
 // checkedTarget returns the requested target, or an error if the request cannot be carried out.
 func (o Observation) checkedTarget() (protocol.Target, error) {
 	target, err := o.SnapFolders.ParseTarget(o.Marks.To)
-	if err == nil {
-		err = o.PlanErr
-	}
+	err = cmp.Or(err, o.PlanErr)
 	if err == nil && o.Plan.Drain != nil && !o.Drain.Supported {
 		err = errCannotDrain
 	}
@@ -156,9 +157,7 @@ func (o Observation) checkedTarget() (protocol.Target, error) {
 
 // send records the attempt and then requests the refresh.
 func (o Observation) send(now time.Time, target protocol.Target, a protocol.Attempt) Step {
-	if a.From == "" {
-		a.From = o.KubeletVersion
-	}
+	a.From = cmp.Or(a.From, o.KubeletVersion)
 	a.Target, a.SentAt, a.Quarantined = o.Marks.To, now.UTC(), false
 	a.Count++
 	p := member.Patch{protocol.AttemptKey: a.Format()}
@@ -318,10 +317,7 @@ func (o Observation) notRequested(now time.Time) Step {
 }
 
 func (o Observation) notRequestedInFlight(now time.Time) Step {
-	answer := Answer{}
-	if o.Answer != nil {
-		answer = *o.Answer
-	}
+	answer := ptr.Deref(o.Answer, Answer{})
 	done := answer.Status.Completed && answer.Status.Status == k8sd.StatusDone
 	switch {
 	case done && o.versionFits(), answer.Err == nil && answer.Status.Status == "" && o.versionReached():

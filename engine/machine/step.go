@@ -4,6 +4,7 @@
 package machine
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -130,10 +131,7 @@ func (o Observation) currentAttempt() protocol.Attempt {
 
 // sentTarget returns the target that was sent, or the requested one if none was sent.
 func (o Observation) sentTarget() string {
-	if o.Attempt.Target != "" {
-		return o.Attempt.Target
-	}
-	return o.Marks.To
+	return cmp.Or(o.Attempt.Target, o.Marks.To)
 }
 
 // mayBeRunning reports whether a refresh was sent, or may have been sent, and has not ended.

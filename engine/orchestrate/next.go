@@ -4,6 +4,7 @@
 package orchestrate
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -133,9 +134,7 @@ func (o Observation) unfinished() Step {
 
 func invalid(o Observation, now time.Time) (Step, bool) {
 	_, err := o.SnapFolders.ParseTarget(o.Marks.To)
-	if err == nil {
-		err = o.PlanErr
-	}
+	err = cmp.Or(err, o.PlanErr)
 	if err == nil {
 		return Step{}, false
 	}

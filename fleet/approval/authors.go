@@ -4,6 +4,7 @@
 package approval
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -58,9 +59,7 @@ func (v *Authors) Unverified(ctx context.Context, given []*fleetv1.Approval) (
 			return nil, err
 		}
 		for _, a := range given {
-			if reasons[a.UID] = cached.unverifiedApproval(a); reasons[a.UID] == "" {
-				reasons[a.UID] = live[a.UID]
-			}
+			reasons[a.UID] = cmp.Or(cached.unverifiedApproval(a), live[a.UID])
 		}
 	}
 	return func(a *fleetv1.Approval) string {

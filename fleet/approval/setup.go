@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -41,7 +40,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		For(&fleetv1.Approval{}, specChanged).
 		Watches(&fleetv1.Approval{}, handler.EnqueueRequestsFromMapFunc(r.ofSameRollout), specChanged).
 		Watches(&fleetv1.Rollout{}, handler.EnqueueRequestsFromMapFunc(r.ofRollout),
-			builder.WithPredicates(predicate.Funcs{UpdateFunc: planChanged})).
+			builder.WithPredicates(objects.Changed(planChanged))).
 		Watches(&fleetv1.RolloutPolicy{}, all, specChanged).
 		Watches(&admissionv1.ValidatingAdmissionPolicy{}, all).
 		Watches(&admissionv1.ValidatingAdmissionPolicyBinding{}, all).
@@ -49,12 +48,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 }
 
 // planChanged reports whether a Rollout has another plan than before, or other waves that need approvals.
-func planChanged(e event.UpdateEvent) bool {
-	before, ok := e.ObjectOld.(*fleetv1.Rollout)
-	after, too := e.ObjectNew.(*fleetv1.Rollout)
-	if !ok || !too {
-		return true
-	}
+func planChanged(before, after *fleetv1.Rollout) bool {
 	b, a := &before.Status, &after.Status
 	return b.Digest != a.Digest || b.Settings != a.Settings || (b.Plan == nil) != (a.Plan == nil) ||
 		!slices.EqualFunc(b.Waves, a.Waves, func(x, y fleetv1.WaveStatus) bool {

@@ -66,10 +66,7 @@ func (r *Reconciler) timeZones(ctx context.Context, cal *fleetv1.MaintenanceCale
 	if err != nil {
 		return nil, err
 	}
-	byName := map[string]*fleetv1.ManagementCluster{}
-	for _, mc := range members {
-		byName[mc.Name] = mc
-	}
+	byName := observe.ByName(members)
 	selector := labels.Everything()
 	if s, err := metav1.LabelSelectorAsSelector(cal.Spec.ClusterSelector); err == nil && cal.Spec.ClusterSelector != nil {
 		selector = s

@@ -9,7 +9,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -24,26 +23,18 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 	calendars := handler.EnqueueRequestsFromMapFunc(r.withClusterZones)
 	return objects.NewController(mgr, "maintenancecalendar", "calendar", 1).
 		For(&fleetv1.MaintenanceCalendar{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&fleetv1.WorkloadCluster{}, calendars, builder.WithPredicates(changed(zoneOfCluster))).
-		Watches(&fleetv1.ManagementCluster{}, calendars, builder.WithPredicates(changed(zoneOfMember))).
+		Watches(&fleetv1.WorkloadCluster{}, calendars, builder.WithPredicates(objects.Changed(clusterZoneChanged))).
+		Watches(&fleetv1.ManagementCluster{}, calendars, builder.WithPredicates(objects.Changed(memberZoneChanged))).
 		Complete(watchdog.Track("calendar", r))
 }
 
-// changed ignores updates that do not change the time zone.
-func changed(zone func(client.Object) string) predicate.Predicate {
-	return predicate.Funcs{
-		UpdateFunc: func(e event.UpdateEvent) bool { return zone(e.ObjectOld) != zone(e.ObjectNew) },
-	}
+func clusterZoneChanged(before, after *fleetv1.WorkloadCluster) bool {
+	return before.Status.TimeZone != after.Status.TimeZone
 }
 
-func zoneOfCluster(o client.Object) string {
-	if wc, ok := o.(*fleetv1.WorkloadCluster); ok {
-		return wc.Status.TimeZone
-	}
-	return ""
+func memberZoneChanged(before, after *fleetv1.ManagementCluster) bool {
+	return before.Annotations[fleetv1.TimeZoneAnnotation] != after.Annotations[fleetv1.TimeZoneAnnotation]
 }
-
-func zoneOfMember(o client.Object) string { return o.GetAnnotations()[fleetv1.TimeZoneAnnotation] }
 
 // withClusterZones returns the calendars with timeZoneFrom: Cluster.
 func (r *Reconciler) withClusterZones(ctx context.Context, o client.Object) []reconcile.Request {

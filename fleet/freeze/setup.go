@@ -5,7 +5,6 @@ package freeze
 
 import (
 	"context"
-	"maps"
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -26,34 +25,24 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 	freezes := handler.EnqueueRequestsFromMapFunc(r.freezesFor)
 	return objects.NewController(mgr, "freeze", "freeze", 1).
 		For(&fleetv1.Freeze{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&fleetv1.WorkloadCluster{}, freezes, builder.WithPredicates(predicate.Funcs{UpdateFunc: labelsChanged})).
-		Watches(&fleetv1.Rollout{}, freezes, builder.WithPredicates(predicate.Funcs{UpdateFunc: clustersChanged})).
+		Watches(&fleetv1.WorkloadCluster{}, freezes, builder.WithPredicates(predicate.LabelChangedPredicate{})).
+		Watches(&fleetv1.Rollout{}, freezes, builder.WithPredicates(objects.Changed(clustersChanged))).
 		Watches(&fleetv1.ClusterUpgrade{}, freezes, builder.WithPredicates(stoppedChanged())).
 		Complete(watchdog.Track("freeze", r))
 }
 
-func labelsChanged(e event.UpdateEvent) bool {
-	return !maps.Equal(e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels())
-}
-
 // clustersChanged reports whether a Rollout has other clusters than before, or has ended.
-func clustersChanged(e event.UpdateEvent) bool {
-	before, ok := e.ObjectOld.(*fleetv1.Rollout)
-	after, too := e.ObjectNew.(*fleetv1.Rollout)
-	return !ok || !too || before.Status.Total != after.Status.Total ||
+func clustersChanged(before, after *fleetv1.Rollout) bool {
+	return before.Status.Total != after.Status.Total ||
 		report.Ended(before.Status.Phase) != report.Ended(after.Status.Phase)
 }
 
 // freezesFor returns the Freezes that may cover a cluster or a rollout.
 func (r *Reconciler) freezesFor(ctx context.Context, o client.Object) []reconcile.Request {
-	var requests []reconcile.Request
 	every := func(*fleetv1.Freeze) bool { return true }
-	namespaces := []string{o.GetNamespace()}
+	requests := objects.Requests(ctx, r.Hub, o.GetNamespace(), every)
 	if r.HubNamespace != "" && r.HubNamespace != o.GetNamespace() {
-		namespaces = append(namespaces, r.HubNamespace)
-	}
-	for _, namespace := range namespaces {
-		requests = append(requests, objects.Requests(ctx, r.Hub, namespace, every)...)
+		requests = append(requests, objects.Requests(ctx, r.Hub, r.HubNamespace, every)...)
 	}
 	return requests
 }

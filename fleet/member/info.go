@@ -94,10 +94,7 @@ func listLeases(ctx context.Context, live client.Reader, name string) ([]coordin
 
 // isRenewed reports whether one of the Leases was renewed recently.
 func isRenewed(leases []coordinationv1.Lease, now time.Time) bool {
-	for _, l := range leases {
-		if l.Spec.RenewTime != nil && now.Sub(l.Spec.RenewTime.Time) < protocol.ProviderFresh {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(leases, func(l coordinationv1.Lease) bool {
+		return l.Spec.RenewTime != nil && now.Sub(l.Spec.RenewTime.Time) < protocol.ProviderFresh
+	})
 }

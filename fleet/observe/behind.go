@@ -40,7 +40,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	in.NoCanaries, in.AbsentCanaries, in.AbsentNames = true, nil, nil
 	in.Waves = []plan.WaveSpec{{Name: fleetv1.WaveCatchUp, Rest: true}}
 	p, err := plan.Make(in)
-	if problem := (*plan.Error)(nil); errors.As(err, &problem) {
+	if _, is := errors.AsType[*plan.Error](err); is {
 		return nil, nil // no cluster can be planned now
 	}
 	var paths []string

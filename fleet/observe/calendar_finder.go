@@ -36,7 +36,7 @@ type selectingCalendar struct {
 
 func newCalendarFinder(h *Hub) *calendarFinder {
 	x := &calendarFinder{
-		hub: h, byName: named(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{},
+		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{},
 	}
 	if h.Policy == nil {
 		return x // the rollout is cancelled

@@ -113,7 +113,7 @@ func (c *Calendars) WrongCalendar(
 	if len(spec.Calendars) == 0 && !value(spec.AnyTime) {
 		return noCalendar
 	}
-	byName := named(calendars)
+	byName := ByName(calendars)
 	for i, name := range spec.Calendars {
 		cal := byName[name]
 		if cal == nil {
@@ -139,18 +139,19 @@ func invalid(name string, err error) string {
 	return fmt.Sprintf("MaintenanceCalendar %s cannot be read, so it is closed: %v", name, err)
 }
 
-func named(calendars []*fleetv1.MaintenanceCalendar) map[string]*fleetv1.MaintenanceCalendar {
-	byName := make(map[string]*fleetv1.MaintenanceCalendar, len(calendars))
-	for _, cal := range calendars {
-		byName[cal.Name] = cal
-	}
-	return byName
-}
-
 // value returns what a pointer points to, or the zero value.
 func value[T any](p *T) T {
 	if p == nil {
 		return *new(T)
 	}
 	return *p
+}
+
+// ByName indexes objects of one namespace by their names.
+func ByName[T interface{ GetName() string }](objects []T) map[string]T {
+	byName := make(map[string]T, len(objects))
+	for _, o := range objects {
+		byName[o.GetName()] = o
+	}
+	return byName
 }

@@ -197,10 +197,7 @@ type builder struct {
 }
 
 func newBuilder(h *Hub) *builder {
-	b := &builder{hub: h, byName: make(map[string]*fleetv1.WorkloadCluster, len(h.WorkloadClusters)), active: map[string]int{}}
-	for _, wc := range h.WorkloadClusters {
-		b.byName[wc.Name] = wc
-	}
+	b := &builder{hub: h, byName: ByName(h.WorkloadClusters), active: map[string]int{}}
 	ended := map[types.UID]bool{}
 	for _, ro := range h.Rollouts {
 		ended[ro.UID] = ro.Status.EndedAt != nil

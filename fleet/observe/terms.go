@@ -62,7 +62,7 @@ func planned(h Hub) fleetv1.UpgradeSettings {
 
 // calendarSettings are the calendars that the policy names, and those that select clusters of the rollout.
 func calendarSettings(h Hub, f policy.Fleet) []plan.CalendarSettings {
-	byName := named(h.Calendars)
+	byName := ByName(h.Calendars)
 	settings := func(name string, bound bool) plan.CalendarSettings {
 		s := plan.CalendarSettings{Name: name, BySelector: bound}
 		if cal := byName[name]; cal != nil {

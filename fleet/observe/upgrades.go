@@ -48,10 +48,7 @@ func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) 
 
 // Upgrades are the ClusterUpgrades of a plan in order; those that are not eligible come last.
 func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
-	byID := map[string]*fleetv1.WorkloadCluster{}
-	for _, wc := range inv.Clusters {
-		byID[wc.Name] = wc
-	}
+	byID := ByName(inv.Clusters)
 	var list []*fleetv1.ClusterUpgrade
 	last := int32(0)
 	for _, w := range p.Waves {

@@ -261,10 +261,8 @@ func isReachable(mc *fleetv1.ManagementCluster) (seen bool, since time.Time) {
 	if mc == nil {
 		return false, time.Time{}
 	}
-	c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReachableCondition)
-	if c == nil {
-		c = meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
-	}
+	conditions := mc.Status.Conditions
+	c := cmp.Or(meta.FindStatusCondition(conditions, fleetv1.ReachableCondition), meta.FindStatusCondition(conditions, fleetv1.ReadyCondition))
 	if c == nil {
 		return false, time.Time{}
 	}

@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,10 +43,7 @@ func (k *Keeper) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	if err := k.Hub.Get(ctx, req.NamespacedName, p); client.IgnoreNotFound(err) != nil {
 		return reconcile.Result{}, err
 	}
-	limit := fleetv1.DefaultHistoryLimit
-	if p.Spec.HistoryLimit != nil {
-		limit = int(*p.Spec.HistoryLimit)
-	}
+	limit := int(ptr.Deref(p.Spec.HistoryLimit, fleetv1.DefaultHistoryLimit))
 	mine := []client.ListOption{client.InNamespace(req.Namespace), client.MatchingLabels{observe.PolicyLabel: req.Name}}
 	rollouts, err := objects.List[fleetv1.Rollout](ctx, k.Hub, mine...)
 	if err != nil {

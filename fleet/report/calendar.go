@@ -44,15 +44,11 @@ func Calendar(
 	}
 	slices.SortStableFunc(s.Zones, opensFirst)
 	s.Open, s.Zone = opennessOf(s.Zones), zoneText(cal, zones)
-	switch {
-	case len(readable) == 0 || next.IsZero():
-		s.Until = fleetv1.UntilAct
-	default:
+	s.Until = fleetv1.UntilAct
+	if !next.IsZero() {
 		s.Until = fleetv1.UntilText(new(metav1.NewTime(next)))
 	}
-	if len(s.Zones) > fleetv1.MaxZones {
-		s.Zones = s.Zones[:fleetv1.MaxZones]
-	}
+	s.Zones = s.Zones[:min(len(s.Zones), fleetv1.MaxZones)]
 	meta.SetStatusCondition(&s.Conditions, calendarReady(cal, wrong, len(readable), warnings, at))
 	return s, next
 }

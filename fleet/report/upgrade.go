@@ -306,10 +306,9 @@ func setSummary(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus) {
 
 func versions(of map[string]string) []fleetv1.ProvenVersion {
 	list := make([]fleetv1.ProvenVersion, 0, len(of))
-	for architecture, version := range of {
-		list = append(list, fleetv1.ProvenVersion{Architecture: architecture, Version: version})
+	for _, architecture := range slices.Sorted(maps.Keys(of)) {
+		list = append(list, fleetv1.ProvenVersion{Architecture: architecture, Version: of[architecture]})
 	}
-	slices.SortFunc(list, func(a, b fleetv1.ProvenVersion) int { return cmp.Compare(a.Architecture, b.Architecture) })
 	return list
 }
 

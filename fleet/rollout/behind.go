@@ -73,7 +73,7 @@ func (r *PolicyReconciler) hasClustersBehind(ctx context.Context, p *fleetv1.Rol
 		return false, err
 	}
 	made, err := plan.Make(in)
-	if problem := (*plan.Error)(nil); errors.As(err, &problem) {
+	if _, is := errors.AsType[*plan.Error](err); is {
 		return false, nil // no cluster can be planned now
 	}
 	return made.Patch+made.Minor > 0, err

@@ -118,11 +118,8 @@ func (r *Reconciler) verifiedAuthors(ctx context.Context, approvals []*fleetv1.A
 }
 
 func inventory(ctx context.Context, hub client.Reader, namespace string) (inv observe.Inventory, err error) {
-	inv.Members = map[string]*fleetv1.ManagementCluster{}
 	members, err := objects.Shared[fleetv1.ManagementCluster](ctx, hub, namespace)
-	for _, mc := range members {
-		inv.Members[mc.Name] = mc
-	}
+	inv.Members = observe.ByName(members)
 	err = cmp.Or(err, readAll(ctx, hub, namespace, &inv.Clusters))
 	return inv, err
 }

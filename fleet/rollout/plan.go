@@ -61,7 +61,7 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 	if err == nil && !ro.Spec.Behind {
 		err = p.CheckUseful()
 	}
-	if problem := (*plan.Error)(nil); errors.As(err, &problem) {
+	if problem, is := errors.AsType[*plan.Error](err); is {
 		h.PlanReason, h.PlanMessage = problem.Reason, problem.Message
 		return false, nil
 	}
@@ -106,10 +106,7 @@ func missingInventory(inv observe.Inventory) string {
 // syncUpgrades creates and deletes ClusterUpgrades until they match the plan, in pieces. It reports whether anything is
 // left to do: the plan is committed only when a later reconcile finds that they match.
 func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, wanted observe.Hub) (bool, error) {
-	want := map[string]*fleetv1.ClusterUpgrade{}
-	for _, cu := range observe.OwnUpgrades(wanted) {
-		want[cu.Name] = cu
-	}
+	want := observe.ByName(observe.OwnUpgrades(wanted))
 	left := false
 	var stale []*fleetv1.ClusterUpgrade // not in the plan, or not like this
 	for _, cu := range observe.OwnUpgrades(*h) {

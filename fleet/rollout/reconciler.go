@@ -252,10 +252,7 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 	for _, hold := range d.Held {
 		held[hold.ID] = report.Hold(hold.Waiting)
 	}
-	byName, changed := map[string]*fleetv1.ClusterUpgrade{}, map[string]bool{}
-	for _, cu := range h.Upgrades {
-		byName[cu.Name] = cu
-	}
+	byName, changed := observe.ByName(h.Upgrades), map[string]bool{}
 	var wants []desiredSpec
 	for _, change := range d.Intents {
 		changed[change.ID] = true

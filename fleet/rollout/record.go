@@ -63,8 +63,6 @@ func (w unlessTerminating) Create(ctx context.Context, o client.Object, opts ...
 
 // endedBy is a status with the time of its end, for a deleted Rollout that could not end in time.
 func endedBy(s fleetv1.RolloutStatus, now time.Time) fleetv1.RolloutStatus {
-	if s.EndedAt == nil {
-		s.EndedAt = fleetv1.WholeSeconds(now)
-	}
+	s.EndedAt = cmp.Or(s.EndedAt, fleetv1.WholeSeconds(now))
 	return s
 }

@@ -11,7 +11,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -56,7 +55,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.RolloutAction{}, referenced(rolloutOfAction)).
 		Watches(&fleetv1.WorkloadCluster{}, handler.EnqueueRequestsFromMapFunc(r.inputs().unplannedRollouts)).
 		Watches(&fleetv1.WorkloadCluster{}, open,
-			builder.WithPredicates(relevantChange())).
+			builder.WithPredicates(objects.Changed(observe.AffectsRollout))).
 		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfUpgrade)).
 		Complete(watchdog.Track("rollout", r))
 }
@@ -68,11 +67,9 @@ func shownOnPolicy() predicate.Predicate {
 		setEffectiveValues(&s, ro)
 		return []any{s, ro.Status.Phase, ro.Status.Failed, ro.Status.EndedAt}
 	}
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*fleetv1.Rollout)
-		after, too := e.ObjectNew.(*fleetv1.Rollout)
-		return !is || !too || before.Status.Plan == nil || !equality.Semantic.DeepEqual(shown(before), shown(after))
-	}}
+	return objects.Changed(func(before, after *fleetv1.Rollout) bool {
+		return before.Status.Plan == nil || !equality.Semantic.DeepEqual(shown(before), shown(after))
+	})
 }
 
 // referenced enqueues the object that another one of its namespace names, unless that name is empty.
@@ -115,15 +112,6 @@ func (in inputs) rolloutsOfFreeze(ctx context.Context, o client.Object) []reconc
 		return in.openRollouts(ctx, o)
 	}
 	return objects.Requests(ctx, in.hub, "", isOpen)
-}
-
-// relevantChange filters out changes of a WorkloadCluster that do not affect a committed rollout.
-func relevantChange() predicate.Predicate {
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, is := e.ObjectOld.(*fleetv1.WorkloadCluster)
-		after, too := e.ObjectNew.(*fleetv1.WorkloadCluster)
-		return !is || !too || observe.AffectsRollout(before, after)
-	}}
 }
 
 // unplannedRollouts returns requests for the rollouts without a plan, which depends on the inventory.

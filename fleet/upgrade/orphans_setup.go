@@ -5,9 +5,11 @@ package upgrade
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -68,12 +70,10 @@ func (o *Orphans) atCluster(
 
 // namesUnknownUpgrade reports whether an object names an upgrade of this hub that no longer writes anything itself.
 func (o *Orphans) namesUnknownUpgrade(ctx context.Context, object client.Object) bool {
-	for _, uid := range upgradesNamedBy(o.Upgrades.HubID, object) {
-		if alive, _, err := o.isAlive(ctx, uid, ""); !alive && err == nil {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(upgradesNamedBy(o.Upgrades.HubID, object), func(uid types.UID) bool {
+		alive, _, err := o.isAlive(ctx, uid, "")
+		return !alive && err == nil
+	})
 }
 
 // clustersOfMember returns requests for the clusters of a management cluster that must be cleaned up.

@@ -4,6 +4,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"reflect"
@@ -80,21 +81,13 @@ func (w WaveSettings) deadline() string {
 
 // longer compares time limits of which zero means no limit.
 func longer(a, b time.Duration) bool {
-	forever := func(d time.Duration) time.Duration {
-		if d == 0 {
-			return math.MaxInt64
-		}
-		return d
-	}
-	return forever(a) > forever(b)
+	const forever = math.MaxInt64
+	return cmp.Or(a, forever) > cmp.Or(b, forever)
 }
 
 func (d *difference) limits() {
 	for _, was := range d.was.Limits {
-		per := was.Label
-		if per == "" {
-			per = "ManagementCluster"
-		}
+		per := cmp.Or(was.Label, "ManagementCluster")
 		i := slices.IndexFunc(d.is.Limits, func(l LimitSettings) bool { return l.Label == was.Label })
 		if i < 0 {
 			d.say(true, "limit per %s: none, was %d", per, was.Max)

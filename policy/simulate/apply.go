@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -103,10 +104,7 @@ func (w *world) applyEvent(e Event) {
 
 // describe fills the fields of the event into a text.
 func (e Event) describe(template string) string {
-	whom, from, expiry := e.Cluster, formatTime(e.From), ""
-	if whom == "" {
-		whom = "every cluster"
-	}
+	whom, from, expiry := cmp.Or(e.Cluster, "every cluster"), formatTime(e.From), ""
 	if e.From.IsZero() {
 		from = "now"
 	}
@@ -233,10 +231,7 @@ func (w *world) promoteWave(e Event) {
 
 // moveTarget changes the version that clusters get from now on.
 func (w *world) moveTarget(e Event) {
-	architecture := e.Architecture
-	if architecture == "" {
-		architecture = "amd64"
-	}
+	architecture := cmp.Or(e.Architecture, "amd64")
 	for _, r := range w.rollouts {
 		r.versions = maps.Clone(r.versions) // clusters that have finished share the old ones
 		r.versions[architecture] = e.Version

@@ -141,12 +141,8 @@ func (w *world) finished() bool {
 	if w.idleDecisions > maxIdleDecisions && w.now.Sub(w.lastChange) > maxIdleTime {
 		return true
 	}
-	for _, r := range w.rollouts {
-		if !r.ended() && !r.limitReached() && !r.noWindowFits() {
-			return false
-		}
-	}
-	return true
+	continues := func(r *rollout) bool { return !r.ended() && !r.limitReached() && !r.noWindowFits() }
+	return !slices.ContainsFunc(w.rollouts, continues)
 }
 
 // noWindowFits reports whether the rollout waits only for windows that are too short. Such a wait has searched a year ahead, so

@@ -19,9 +19,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
@@ -72,10 +70,10 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 	if err := objects.NewController(mgr, "check", "check", 1).For(&fleetv1.Check{}).Complete(watchdog.Track("check", reconcile.Func(r.reportValidity))); err != nil {
 		return err
 	}
-	changed := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		was, is := &e.ObjectOld.(*fleetv1.Rollout).Status, &e.ObjectNew.(*fleetv1.Rollout).Status
+	changed := objects.Changed(func(before, after *fleetv1.Rollout) bool {
+		was, is := &before.Status, &after.Status
 		return !was.EndedAt.Equal(is.EndedAt) || !slices.EqualFunc(was.Checks, is.Checks, func(a, b fleetv1.PolicyCheck) bool { return a.Name == b.Name })
-	}}
+	})
 	ofRollout := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, ro client.Object) []reconcile.Request {
 		return objects.Requests(ctx, r.Hub, ro.GetNamespace(), func(run *fleetv1.CheckRun) bool {
 			return run.Spec.Rollout != nil && run.Spec.Rollout.Name == ro.GetName()

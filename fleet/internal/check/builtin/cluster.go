@@ -4,6 +4,7 @@
 package builtin
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -91,10 +92,7 @@ func Each[T runtime.Object](ctx context.Context, c client.Reader, empty client.O
 	for next := ""; ; {
 		page := empty.DeepCopyObject().(client.ObjectList)
 		if err := c.List(ctx, page, append(opts, client.Limit(pageSize), client.Continue(next))...); err != nil {
-			kind := empty.GetObjectKind().GroupVersionKind().Kind
-			if kind == "" {
-				kind = reflect.TypeOf(empty).Elem().Name()
-			}
+			kind := cmp.Or(empty.GetObjectKind().GroupVersionKind().Kind, reflect.TypeOf(empty).Elem().Name())
 			return fmt.Errorf("listing %s objects: %w", strings.TrimSuffix(kind, "List"), err)
 		}
 		if err := meta.EachListItem(page, func(o runtime.Object) error { return visit(o.(T)) }); err != nil {
