@@ -51,10 +51,7 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 		if cal.Spec.ClusterSelector == nil {
 			continue
 		}
-		selects, err := selectorOf("spec.clusterSelector", cal.Spec.ClusterSelector, false)
-		if err != nil {
-			selects = nil
-		}
+		selects, _ := selectorOf("spec.clusterSelector", cal.Spec.ClusterSelector, false) // nil if it is invalid
 		x.selecting = append(x.selecting, selectingCalendar{cal.Name, selects})
 	}
 	return x

@@ -69,7 +69,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		Order:                   policy.Order(settings.Order),
 		AllowSingleControlPlane: settings.SingleControlPlane == fleetv1.SingleControlPlaneAllow || traits.Surges,
 		AllowManagedTopology:    settings.ManagedTopology == fleetv1.ManagedTopologyAllow || traits.SupportsClusterClass,
-		NoCanaries:              spec.Canaries.None != nil && *spec.Canaries.None,
+		NoCanaries:              value(spec.Canaries.None),
 	}
 	for i := range spec.Waves {
 		w, err := waveSpec(i, &spec.Waves[i])
@@ -143,12 +143,9 @@ func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
 
 // waveSpec reads a wave. It repeats the checks of the API server, because a wave may be older than they are.
 func waveSpec(i int, w *fleetv1.Wave) (plan.WaveSpec, error) {
-	spec := plan.WaveSpec{Name: w.Name, Rest: w.Rest != nil && *w.Rest}
+	spec := plan.WaveSpec{Name: w.Name, Rest: value(w.Rest), Percent: int(value(w.Percent))}
 	if w.Name == fleetv1.WaveCanaries || w.Name == fleetv1.WaveCatchUp {
 		return spec, fmt.Errorf("spec.waves[%d].name: %s is a reserved name; choose another one, for example early", i, w.Name)
-	}
-	if w.Percent != nil {
-		spec.Percent = int(*w.Percent)
 	}
 	var err error
 	if spec.MaxConcurrency, err = amount(w.MaxConcurrency, plan.Amount{Value: 1}); err != nil {

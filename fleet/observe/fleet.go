@@ -138,9 +138,7 @@ func Fleet(h Hub) policy.Fleet {
 func applySettings(f *policy.Fleet, s *fleetv1.RolloutPolicySpec) {
 	f.UnknownField = s.WhyUnknown()
 	f.ReserveBudget = s.FailureBudget == fleetv1.BudgetReserved
-	if s.Change != nil {
-		f.RequestedBy = s.Change.RequestedBy
-	}
+	f.RequestedBy = value(s.Change).RequestedBy
 	if u := s.Unreachable; u != nil {
 		setIfGiven(&f.Unreachable.Grace, u.Grace)
 		if u.MaxUnknown != nil {
@@ -344,10 +342,7 @@ func urgent(u *fleetv1.Urgent) *policy.Urgent {
 
 func member(mc *fleetv1.ManagementCluster, active int, replaced *fleetv1.ClusterAPITarget) policy.Member {
 	readOnly := mc.WhyReadOnly(replaced)
-	m := policy.Member{Upgrade: readOnly == "", Message: readOnly, Active: active}
-	if mc.Spec.MaxConcurrentClusters != nil {
-		m.MaxConcurrentClusters = int(*mc.Spec.MaxConcurrentClusters)
-	}
+	m := policy.Member{Upgrade: readOnly == "", Message: readOnly, Active: active, MaxConcurrentClusters: int(value(mc.Spec.MaxConcurrentClusters))}
 	if why := mc.Spec.WhyUnknown(); why != "" {
 		m.Reason, m.Message = fleetv1.UnknownFieldReason, why
 		return m

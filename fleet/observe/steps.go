@@ -95,24 +95,21 @@ func NextSteps(s Series, now time.Time) Steps {
 }
 
 func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
-	problem := func(reason, format string, args ...any) policy.Waiting {
-		return policy.Waiting{Reason: reason, Message: fmt.Sprintf(format, args...)}
-	}
 	switch f := cmp.Or(s.Policy.Spec.Target.Follow, &fleetv1.Follow{}); {
 	case invalid != nil:
-		return problem(policy.ReasonInvalid, "%v", invalid)
+		return refusal(policy.ReasonInvalid, "%v", invalid)
 	case f.Catalog != "" && s.Catalog == nil:
-		return problem(policy.ReasonInvalid, "spec.target.follow.catalog: VersionCatalog %s does not exist; create it, or correct the name", f.Catalog)
+		return refusal(policy.ReasonInvalid, "spec.target.follow.catalog: VersionCatalog %s does not exist; create it, or correct the name", f.Catalog)
 	case f.Catalog != "" && s.Catalog.Spec.WhyUnknown() != "":
-		return problem(policy.ReasonUnknownField, "VersionCatalog %s: %s", f.Catalog, s.Catalog.Spec.WhyUnknown())
+		return refusal(policy.ReasonUnknownField, "VersionCatalog %s: %s", f.Catalog, s.Catalog.Spec.WhyUnknown())
 	case f.Catalog != "" && s.Catalog.Status.Unreadable != "":
-		return problem(policy.ReasonCatalogNotReady, "VersionCatalog %s cannot be decoded: %s; delete it and apply it again", f.Catalog, s.Catalog.Status.Unreadable)
+		return refusal(policy.ReasonCatalogNotReady, "VersionCatalog %s cannot be decoded: %s; delete it and apply it again", f.Catalog, s.Catalog.Status.Unreadable)
 	case f.After != "" && s.After == nil:
-		return problem(policy.ReasonInvalid, "spec.target.follow.after: RolloutPolicy %s does not exist; create it, or correct the name", f.After)
+		return refusal(policy.ReasonInvalid, "spec.target.follow.after: RolloutPolicy %s does not exist; create it, or correct the name", f.After)
 	case len(in.AbsentCanaries)+len(in.AbsentNames) > 0:
-		return problem(policy.ReasonClusterNotFound, "no selected cluster matches %s: correct the policy", policy.JoinNames(slices.Concat(in.AbsentCanaries, in.AbsentNames)))
+		return refusal(policy.ReasonClusterNotFound, "no selected cluster matches %s: correct the policy", policy.JoinNames(slices.Concat(in.AbsentCanaries, in.AbsentNames)))
 	case len(in.Candidates) == 0:
-		return problem(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
+		return refusal(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
 	}
 	return policy.Waiting{}
 }
@@ -181,11 +178,10 @@ func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 		i := slices.IndexFunc(t.Versions, func(v string) bool { return minorNumber(v) == one.minor })
 		return map[bool]string{true: t.Versions[i]}[one.Version == ""], policy.Waiting{}
 	}
-	var releases []plan.Release
 	after := &cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status
-	for _, r := range (followed{s.Policy, s.Catalog}).releases(one.minor) {
-		r.Verified = findVersion(after.Verified, r.Version).At.Time
-		releases = append(releases, r)
+	releases := followed{s.Policy, s.Catalog}.releases(one.minor)
+	for i, r := range releases {
+		releases[i].Verified = findVersion(after.Verified, r.Version).At.Time
 	}
 	if len(releases) == 0 {
 		return "", policy.Waiting{Reason: policy.ReasonNoVersion, Message: fmt.Sprintf("VersionCatalog %s has no release of %s", t.Follow.Catalog, one.Minor)}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -63,10 +62,10 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 		if p := &spec.Waves[i]; p.Name == s.Name {
 			setWaveLimits(&w, p.SoakDuration, p.Deadline, p.Approval)
 			w.DeadlineContinue = p.OnDeadline == fleetv1.OnDeadlineContinue
-			if a, ok := amountOf(p.MaxConcurrency, plan.Amount{Value: 1}); ok {
+			if a, err := amount(p.MaxConcurrency, plan.Amount{Value: 1}); err == nil { // otherwise the old limit stays
 				w.MaxConcurrency = a.AtLeastOne(w.Planned)
 			}
-			if a, ok := amountOf(p.MaxFailures, plan.Amount{}); ok {
+			if a, err := amount(p.MaxFailures, plan.Amount{}); err == nil {
 				w.MaxFailures = a.Of(w.Planned)
 			}
 		}
@@ -110,16 +109,7 @@ func clockOf(seconds int64, since *metav1.Time) policy.Clock {
 
 // setWaveLimits sets the limits that canaries and waves have in common.
 func setWaveLimits(w *policy.Wave, soak, deadline *metav1.Duration, gate *fleetv1.ApprovalGate) {
-	w.Soak, w.Deadline, w.Approvals = value(soak).Duration, value(deadline).Duration, 0
-	if gate != nil {
-		w.Approvals = int(gate.Count)
-	}
-}
-
-// amountOf reads a limit; ok is false if it is invalid, and the old limit stays.
-func amountOf(v *intstr.IntOrString, otherwise plan.Amount) (plan.Amount, bool) {
-	a, err := amount(v, otherwise)
-	return a, err == nil
+	w.Soak, w.Deadline, w.Approvals = value(soak).Duration, value(deadline).Duration, int(value(gate).Count)
 }
 
 // catchUp is the catch-up wave, with the limits of the last planned wave.

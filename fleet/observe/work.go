@@ -226,10 +226,7 @@ func (e workEstimator) estimate(
 		return d
 	}
 	machine := &cu.Spec.Upgrade.Machine
-	if machine.Expected != nil {
-		return machine.Expected.Duration
-	}
-	return machine.Timeout.Duration
+	return cmp.Or(machine.Expected, &machine.Timeout).Duration
 }
 
 // health is the health of a cluster, and since when it is known. It is unknown while its management cluster is not
@@ -243,9 +240,7 @@ func health(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) (policy.
 	if c == nil {
 		return policy.HealthUnknown, since
 	}
-	if c.LastTransitionTime.After(since) {
-		since = c.LastTransitionTime.Time
-	}
+	since = policy.Later(since, c.LastTransitionTime.Time)
 	switch c.Status {
 	case metav1.ConditionTrue:
 		return policy.Healthy, since
