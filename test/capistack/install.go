@@ -28,10 +28,10 @@ import (
 )
 
 // install creates the kinds of all providers, and the namespace of their programs.
-func (s *Stack) install(ctx context.Context, providers []provider) error {
+func (c *Controllers) install(ctx context.Context, providers []provider) error {
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, p := range providers {
-		read, err := s.kinds(p)
+		read, err := c.kinds(p)
 		if err != nil {
 			return fmt.Errorf("kinds of %s: %w", p.name, err)
 		}
@@ -39,22 +39,22 @@ func (s *Stack) install(ctx context.Context, providers []provider) error {
 	}
 	var created errgroup.Group
 	for _, crd := range crds {
-		created.Go(func() error { return s.Client.Create(ctx, crd) })
+		created.Go(func() error { return c.Server.Client.Create(ctx, crd) })
 	}
 	if err := created.Wait(); err != nil {
 		return err
 	}
-	err := envtest.WaitForCRDs(s.Config, crds, envtest.CRDInstallOptions{
+	err := envtest.WaitForCRDs(c.Server.Config, crds, envtest.CRDInstallOptions{
 		MaxTime: 10 * time.Minute, PollInterval: 250 * time.Millisecond, // on a busy machine it takes minutes
 	})
 	if err != nil {
 		return err
 	}
-	return s.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	return c.Server.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 }
 
 // kinds reads a provider's CRDs and adds what its release has: contract labels and conversion.
-func (s *Stack) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, error) {
+func (c *Controllers) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	files, err := filepath.Glob(filepath.Join(p.config, "crd", "bases", p.kinds))
 	if err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (s *Stack) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, 
 	if len(files) == 0 {
 		return nil, fmt.Errorf("no CRD in %s", p.config)
 	}
-	url := p.url("/convert")
+	url := c.url(p, "/convert")
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, file := range files {
 		data, err := os.ReadFile(file)
@@ -84,7 +84,7 @@ func (s *Stack) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, 
 		crd.Spec.Conversion = &apiextensionsv1.CustomResourceConversion{
 			Strategy: apiextensionsv1.WebhookConverter,
 			Webhook: &apiextensionsv1.WebhookConversion{
-				ClientConfig:             &apiextensionsv1.WebhookClientConfig{URL: &url, CABundle: s.ca},
+				ClientConfig:             &apiextensionsv1.WebhookClientConfig{URL: &url, CABundle: c.ca},
 				ConversionReviewVersions: []string{"v1", "v1beta1"},
 			},
 		}
@@ -93,23 +93,23 @@ func (s *Stack) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, 
 	return crds, nil
 }
 
-func (p provider) url(path string) string {
-	return fmt.Sprintf("https://127.0.0.1:%d%s", p.webhooks, path)
+func (c *Controllers) url(p provider, path string) string {
+	return fmt.Sprintf("https://%s:%d%s", c.Host, p.webhooks, path)
 }
 
 // admission creates the webhooks of all providers, which must answer by now: those that fail refuse.
-func (s *Stack) admission(ctx context.Context, providers []provider) error {
+func (c *Controllers) admission(ctx context.Context, providers []provider) error {
 	for _, p := range providers {
 		documents, err := documents(filepath.Join(p.config, "webhook", "manifests.yaml"))
 		if err != nil {
 			return err
 		}
 		for _, d := range documents {
-			o, err := s.webhooks(p, d)
+			o, err := c.webhooks(p, d)
 			if err != nil {
 				return fmt.Errorf("webhooks of %s: %w", p.name, err)
 			}
-			if err := s.Client.Create(ctx, o); err != nil {
+			if err := c.Server.Client.Create(ctx, o); err != nil {
 				return err
 			}
 		}
@@ -118,14 +118,14 @@ func (s *Stack) admission(ctx context.Context, providers []provider) error {
 }
 
 // webhooks reads one configuration; all providers use the same names, and services that are not here.
-func (s *Stack) webhooks(p provider, document []byte) (client.Object, error) {
+func (c *Controllers) webhooks(p provider, document []byte) (client.Object, error) {
 	var kind metav1.TypeMeta
 	if err := yaml.Unmarshal(document, &kind); err != nil {
 		return nil, err
 	}
-	here := func(c *admissionv1.WebhookClientConfig) {
-		url := p.url(*c.Service.Path)
-		c.URL, c.Service, c.CABundle = &url, nil, s.ca
+	here := func(config *admissionv1.WebhookClientConfig) {
+		url := c.url(p, *config.Service.Path)
+		config.URL, config.Service, config.CABundle = &url, nil, c.ca
 	}
 	switch gvk := schema.FromAPIVersionAndKind(kind.APIVersion, kind.Kind); gvk.Kind {
 	case "MutatingWebhookConfiguration":

@@ -14,6 +14,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"github.com/windlass-dev/windlass/test/env"
 )
 
 // gates must be the same in all programs. ClusterTopology enables ClusterClasses, and RuntimeSDK lifecycle hooks. Without rate
@@ -43,9 +45,12 @@ func (p provider) args() []string {
 }
 
 // providers finds ports and the modules' folders.
-func (s *Stack) providers(ctx context.Context) ([]provider, error) {
-	dirs, err := moduleDirs(ctx, filepath.Join(s.world.Root(), "test", "capistack", "binaries"),
-		"sigs.k8s.io/cluster-api", "sigs.k8s.io/cluster-api/test")
+func (c *Controllers) providers(ctx context.Context) ([]provider, error) {
+	root, err := env.RepositoryRoot()
+	if err != nil {
+		return nil, err
+	}
+	dirs, err := moduleDirs(ctx, filepath.Join(root, "test", "capistack", "binaries"), "sigs.k8s.io/cluster-api", "sigs.k8s.io/cluster-api/test")
 	if err != nil {
 		return nil, err
 	}
@@ -59,10 +64,12 @@ func (s *Stack) providers(ctx context.Context) ([]provider, error) {
 		{name: core, config: filepath.Join(capi, "core", "config"), kinds: "*.yaml", extra: quiet},
 		{name: bootstrap, config: filepath.Join(capi, "bootstrap", "kubeadm", "config"), kinds: "*.yaml", extra: quiet},
 		{name: controlPlane, config: filepath.Join(capi, "controlplane", "kubeadm", "config"), kinds: "*.yaml", extra: quiet},
-		{
+	}
+	if c.InMemory {
+		providers = append(providers, provider{
 			name: infra, config: filepath.Join(test, "infrastructure", "docker", "config"), kinds: "*_dev*.yaml",
 			extra: []string{fmt.Sprintf("--workload-port=%d", workload)},
-		},
+		})
 	}
 	ports, err := freePorts(2 * len(providers))
 	if err != nil {

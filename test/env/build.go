@@ -63,9 +63,12 @@ func fetchBinaries(ctx context.Context, minor string) error {
 }
 
 func buildBinaries(ctx context.Context, root, dir string, log io.Writer) error {
-	return Build(ctx, filepath.Join(root, "test", "binaries"), dir, log,
-		Recipe{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 to 3 minutes"},
-		kubernetesRecipe("kube-apiserver", "5 to 12 minutes"))
+	return Build(ctx, filepath.Join(root, "test", "binaries"), dir, log, EtcdRecipe(), kubernetesRecipe("kube-apiserver", "5 to 12 minutes"))
+}
+
+// EtcdRecipe builds etcd in the module test/binaries.
+func EtcdRecipe() Recipe {
+	return Recipe{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 to 3 minutes"}
 }
 
 // Build builds the programs that dir lacks, from the module in a folder of that name. Only one process builds into dir

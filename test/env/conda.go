@@ -16,6 +16,12 @@ import (
 
 // installFromConda puts etcd, kube-apiserver and kube-controller-manager of conda-forge into dir.
 func installFromConda(ctx context.Context, oldest, newest, dir string) error {
+	servers := fmt.Sprintf("kubernetes-server>=%s,<%s", oldest, semver.MustParse(newest).IncMinor())
+	return InstallFromConda(ctx, dir, []string{servers, "etcd"}, controllerManager, "etcd", "kube-apiserver")
+}
+
+// InstallFromConda puts binaries of conda-forge packages into dir, in order: the directory is complete once it has the last one.
+func InstallFromConda(ctx context.Context, dir string, packages []string, binaries ...string) error {
 	micromamba, err := exec.LookPath("micromamba")
 	if err != nil {
 		return err
@@ -28,15 +34,15 @@ func installFromConda(ctx context.Context, oldest, newest, dir string) error {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(scratch) }()
-	prefix, versions := filepath.Join(scratch, "prefix"), fmt.Sprintf(">=%s,<%s", oldest, semver.MustParse(newest).IncMinor())
-	out, err := exec.CommandContext(ctx, micromamba, "create", "--yes", "--quiet", "--no-deps", "--prefix", prefix,
-		"--override-channels", "--channel", "conda-forge", "kubernetes-server"+versions, "etcd").CombinedOutput()
+	prefix := filepath.Join(scratch, "prefix")
+	create := []string{"create", "--yes", "--quiet", "--no-deps", "--prefix", prefix, "--override-channels", "--channel", "conda-forge"}
+	out, err := exec.CommandContext(ctx, micromamba, append(create, packages...)...).CombinedOutput()
 	if err != nil {
 		_ = os.RemoveAll(scratch)
 		_ = os.Remove(dir) // only if it is empty
-		return fmt.Errorf("installing kubernetes-server%s: %w: %s", versions, err, strings.Join(strings.Fields(string(out)), " "))
+		return fmt.Errorf("installing %s: %w: %s", packages[0], err, strings.Join(strings.Fields(string(out)), " "))
 	}
-	for _, name := range []string{controllerManager, "etcd", "kube-apiserver"} { // the folder is complete with the last one
+	for _, name := range binaries {
 		if err := os.Rename(filepath.Join(prefix, "bin", name), filepath.Join(dir, name)); err != nil {
 			return err
 		}

@@ -35,11 +35,19 @@ func (w *World) Root() string { return w.root }
 
 // Run starts a program; what it says goes to <name>.log in World.Dir, after what an earlier run of that name said.
 func (w *World) Run(name, path string, args ...string) (*Program, error) {
-	p, err := start(name, filepath.Join(w.dir, name+".log"), append([]string{path}, args...)...)
+	p, err := Run(w.dir, name, path, args...)
+	if err == nil {
+		w.onClose(func() error { p.Kill(); return nil })
+	}
+	return p, err
+}
+
+// Run starts a binary, and appends its output to <name>.log in the directory logs.
+func Run(logs, name, path string, args ...string) (*Program, error) {
+	p, err := start(name, filepath.Join(logs, name+".log"), append([]string{path}, args...)...)
 	if err != nil {
 		return nil, err
 	}
-	w.onClose(func() error { p.kill(); return nil })
 	return &Program{process: p}, nil
 }
 
@@ -67,4 +75,9 @@ func (p *Program) Ended() error {
 	default:
 		return nil
 	}
+}
+
+// WaitFor polls ready until it returns nil, and fails early if the process exits.
+func (p *Program) WaitFor(ctx context.Context, ready func(context.Context) error) error {
+	return p.process.waitFor(ctx, ready)
 }
