@@ -4,112 +4,104 @@
 package audit_test
 
 import (
-	"strconv"
+	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
-	namespace = "fleet"
-	rollout   = "k8s-1-33-7c2f1"
+	namespace = virtual.Namespace
+	rollout   = "k8s-1-33-bd968"
 )
 
-// at is a time in December 2026.
-func at(day, hour, minute int) *metav1.Time {
-	return new(metav1.NewTime(time.Date(2026, 12, day, hour, minute, 0, 0, time.UTC)))
-}
-
-func part(number int32, spec fleetv1.RolloutRecordSpec) *fleetv1.RolloutRecord {
-	r := &fleetv1.RolloutRecord{Spec: spec}
-	r.Namespace, r.Name = namespace, rollout+"-"+strconv.Itoa(int(number))
-	r.Labels = map[string]string{
-		"fleet.windlass.dev/policy": "k8s-1-33", "fleet.windlass.dev/part": strconv.Itoa(int(number)),
-	}
-	r.Spec.Rollout, r.Spec.Part, r.Spec.Parts = fleetv1.LocalRef{Name: rollout, UID: "u-1"}, number, 3
-	return r
-}
-
-// hub has the record of a rollout of four clusters, and a Rollout that goes on.
-func hub(t *testing.T) client.Client {
+// started returns a hub whose rollout has upgraded its canary, at 14:30, after the maintenance window.
+func started(t *testing.T) *virtual.Env {
 	t.Helper()
-	scheme := runtime.NewScheme()
-	if err := fleetv1.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
+	e := virtual.New(t, time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
+	e.RefreshTime, e.Releases["channel=1.33-classic/stable"] = 9*time.Minute, "v1.33.9"
+	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
+	e.AddManagementCluster("mgmt-b", virtual.ManagementCluster{})
+	for _, c := range []virtual.Cluster{{Name: "eu-1"}, {Name: "eu-2"}, {Name: "eu-3"}, {Name: "eu-4", Version: "v1.34.1"}, {Name: "eu-5", Version: "v1.33.9"}} {
+		c.ControlPlane = 3
+		e.AddCluster("mgmt-a", c)
 	}
-	succeeded := func(name, wave string, started, ended *metav1.Time) fleetv1.RecordedCluster {
-		return fleetv1.RecordedCluster{
-			Name: name, UID: "c-1", Wave: wave, Result: fleetv1.UpgradeSucceeded, From: []string{"v1.33.4"}, To: []string{"v1.33.9"},
-			StartedAt: started, EndedAt: ended, Attempts: 1, Windows: 1,
-		}
-	}
-	urgent := succeeded("mgmt-a/shop/eu-2", "rest", at(1, 14, 30), at(1, 15, 12))
-	urgent.Bypass, urgent.Action = []fleetv1.Bypass{fleetv1.BypassCalendar}, "now-eu-2"
-	unseen := succeeded("mgmt-b/prod/us-1-19-shop", "rest", at(2, 22, 0), at(4, 0, 10))
-	unseen.Windows = 2
-	unseen.OutsideWindow = "machines us-1-cp-2 finished between 2026-12-03T02:00:00Z and 2026-12-03T04:00:00Z, while their management " +
-		"cluster was unreachable and no machine was allowed to start"
-	failed := fleetv1.RecordedCluster{
-		Name: "mgmt-b/prod/us-2", Wave: "rest", Result: fleetv1.UpgradeFailed, From: []string{"v1.33.4"},
-		To: []string{"v1.33.4", "v1.33.9"}, StartedAt: at(2, 22, 0), EndedAt: at(2, 23, 40), Attempts: 3, Windows: 1,
-		Reason: "MachineQuarantined", Message: "=machine us-2-cp-1 failed 3 times: no space left on device",
-	}
-	older := fleetv1.RecordedCluster{
-		Name: "mgmt-b/prod/us-3", Wave: "none", Result: fleetv1.UpgradeIneligible, From: []string{"v1.34.1"},
-		Reason: "Downgrade", Message: "mgmt-b/prod/us-3: runs v1.34.1, which is newer than v1.33.9",
-	}
-	going := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: "k8s-1-34"}}}
-	going.Namespace, going.Name = namespace, "k8s-1-34-00000"
-	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(
-		going,
-		part(1, fleetv1.RolloutRecordSpec{
-			Policy: "k8s-1-33", Target: "channel=1.33-classic/stable", Version: "v1.33.9", Reference: "CHG0042",
-			RequestedBy: "rob@example.com", Phase: fleetv1.RolloutCompletedWithFailures, Reason: "FailuresWithinBudget",
-			Message: "3 of 4 clusters succeeded, 1 failed, which maxFailures allows", StartedAt: at(1, 12, 0), EndedAt: at(4, 0, 10),
-			Plan: &fleetv1.RolloutPlan{Hash: "h", Total: 4, AtTarget: 7, Ineligible: 1}, Done: 3, Failed: 1,
-			Waves: []fleetv1.WaveStatus{
-				{Name: "canaries"}, {Name: "rest", Approvals: &fleetv1.WaveApprovals{Needed: 1, Given: 1, By: []string{"jane@example.com"}}},
-			},
-			Approvals: []fleetv1.RecordedApproval{
-				{
-					Name: "rob", Wave: "rest", Decision: fleetv1.DecisionApproved, By: "rob@example.com", At: at(1, 13, 1),
-					Valid: "RequestedBySelf", Reason: "go",
-				},
-				{
-					Name: "jane", Wave: "rest", Decision: fleetv1.DecisionApproved, By: "jane@example.com", At: at(1, 13, 5), Valid: "Counted",
-					Reason: "canaries checked, no alerts", Reference: "CHG0042",
-				},
-			},
-			Actions: []fleetv1.RecordedAction{{
-				Name: "now-eu-2", Verb: fleetv1.VerbUpgradeNow, By: "oncall@example.com", At: *at(1, 14, 29),
-				Message: "1 cluster is next, and does not wait for calendars", Reason: "kernel hole", Reference: "INC4711",
-			}},
-			Freezes: []fleetv1.RecordedFreeze{{
-				Name: "sale", Scope: "management clusters mgmt-b", From: at(1, 0, 0), Until: at(2, 20, 0), By: "omar@example.com",
-				LiftedBy: "oncall@example.com", Reason: "winter sale",
-			}},
-		}),
-		part(2, fleetv1.RolloutRecordSpec{Clusters: []fleetv1.RecordedCluster{
-			succeeded("mgmt-a/shop/eu-1", "canaries", at(1, 12, 0), at(1, 12, 41)), urgent,
-		}}),
-		part(3, fleetv1.RolloutRecordSpec{Clusters: []fleetv1.RecordedCluster{unseen, failed, older}}),
-	).Build()
+	e.AddCluster("mgmt-b", virtual.Cluster{Name: "us-1-19-shop", ControlPlane: 3, Pools: []int{2}})
+	e.EditNode("eu-3-cp-2", func(n *virtual.Node) {
+		n.Outcomes, n.Error = []virtual.Outcome{virtual.Fails}, "no space left on device"
+	})
+	e.StartHub()
+	e.Settle()
+	e.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: daily}, spec: {windows: [{schedule: "0 12,16,20 * * *", duration: 2h}]}}`)
+	e.CreateFromYAML(&fleetv1.Freeze{}, `{metadata: {name: sale}, spec: {scope: {managementClusters: [mgmt-b]}, by: omar@example.com, reason: winter sale}}`)
+	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s-1-33}, spec: {target: {channel: 1.33-classic/stable, version: v1.33.9},
+  clusters: {all: true}, canaries: {names: [mgmt-a/shop/eu-1]}, calendars: [daily], change: {reference: CHG0042, requestedBy: rob@example.com},
+  waves: [{name: rest, rest: true, maxConcurrency: 2, maxFailures: 1, approval: {count: 1}}]}}`)
+	e.Run(150 * time.Minute)
+	return e
 }
 
-func TestTheReportAsTextAndCSV(t *testing.T) {
-	r, err := audit.Load(t.Context(), hub(t), namespace, rollout)
+// ended continues that rollout to its end: eu-2 bypasses the calendar, eu-3 fails, and mgmt-b is unreachable when a window closes.
+func ended(t *testing.T) *virtual.Env {
+	t.Helper()
+	e := started(t)
+	const approval = `{metadata: {name: %s}, spec: {by: %[1]s@example.com, rollout: %s, wave: rest, decision: Approved, planDigest: %q, %s}}`
+	digest := virtual.List[*fleetv1.Rollout](e)[0].Status.Digest
+	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(approval, "rob", rollout, digest, "reason: go"))
+	e.Run(5 * time.Minute)
+	e.CreateFromYAML(&fleetv1.Approval{}, fmt.Sprintf(approval, "jane", rollout, digest, `reason: "canaries checked, no alerts", reference: CHG0042`))
+	e.CreateFromYAML(&fleetv1.RolloutAction{}, `{metadata: {name: now-eu-2}, spec: {verb: UpgradeNow, rollout: `+rollout+`, clusters: [mgmt-a/shop/eu-2],
+  bypass: [Calendar], until: "2026-12-01T16:00:00Z", by: oncall@example.com, reason: CVE-2026-1234, reference: INC4711}}`)
+	e.Run(55 * time.Minute)
+	virtual.Edit(e, "sale", func(f *fleetv1.Freeze) {
+		f.Spec.Until, f.Spec.LiftedBy = new(metav1.NewTime(e.Clock.Now())), "oncall@example.com"
+	})
+	e.Run(time.Hour)
+	e.SetUnreachable("mgmt-b", virtual.ProbeError("mgmt-b"))
+	e.Run(2 * time.Hour)
+	e.SetUnreachable("mgmt-b", "")
+	if !e.RunUntil(4*time.Hour, func() bool { return len(virtual.List[*fleetv1.RolloutRecord](e)) > 0 }) {
+		t.Fatalf("the rollout has not ended: %+v", virtual.List[*fleetv1.Rollout](e)[0].Status.Waiting)
+	}
+	return e
+}
+
+func load(t *testing.T, e *virtual.Env) audit.Report {
+	t.Helper()
+	r, err := audit.Load(t.Context(), e.Operator(), namespace, rollout)
 	if err != nil {
 		t.Fatal(err)
 	}
+	return r
+}
+
+// The hub splits only long lists of clusters, so the test splits a short one.
+func TestThePartsOfARecordAreJoinedInOrder(t *testing.T) {
+	e := ended(t)
+	want := load(t, e)
+	virtual.Edit(e, record.Name(rollout, 1), func(r *fleetv1.RolloutRecord) { r.Spec.Parts = 3 })
+	virtual.Edit(e, record.Name(rollout, 2), func(r *fleetv1.RolloutRecord) { r.Spec.Parts, r.Spec.Clusters = 3, want.Clusters[:2] })
+	e.Create(&fleetv1.RolloutRecord{
+		ObjectMeta: metav1.ObjectMeta{Name: record.Name(rollout, 3)},
+		Spec:       fleetv1.RolloutRecordSpec{Rollout: want.Rollout, Part: 3, Parts: 3, Clusters: want.Clusters[2:]},
+	})
+	if diff := cmp.Diff(want, load(t, e)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestTheReportAsTextAndCSV(t *testing.T) {
+	r := load(t, ended(t))
 	var text, csv strings.Builder
 	if err := r.Text(&text); err != nil {
 		t.Error(err)
@@ -123,30 +115,45 @@ func TestTheReportAsTextAndCSV(t *testing.T) {
 }
 
 func TestWhereThereIsNoRecordTheErrorSaysWhatToDo(t *testing.T) {
-	for name, says := range map[string]string{
-		"k8s-1-34-00000": "rollout k8s-1-34-00000 has not ended, so it has no record yet; see windlass status k8s-1-34 -n fleet",
-		"k8s-1-33":       "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rollout,
-		"k8s":            "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all",
+	done := ended(t)
+	for name, c := range map[string]struct {
+		hub  *virtual.Env
+		want string
+	}{
+		rollout:    {started(t), "rollout " + rollout + " has not ended, so it has no record yet; see windlass status k8s-1-33 -n fleet"},
+		"k8s-1-33": {done, "k8s-1-33 is a policy; specify one of its rollouts (newest first): " + rollout},
+		"k8s":      {done, "there is no record of a rollout k8s in namespace fleet; kubectl get rolloutrecords -n fleet lists all"},
 	} {
-		if _, err := audit.Load(t.Context(), hub(t), namespace, name); err == nil || err.Error() != says {
+		if _, err := audit.Load(t.Context(), c.hub.Operator(), namespace, name); err == nil || err.Error() != c.want {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
 
-// TestNoCellIsAFormula: versions are what members say.
+// Versions and messages come from management clusters.
 func TestNoCellIsAFormula(t *testing.T) {
-	r, err := audit.Load(t.Context(), hub(t), namespace, rollout)
-	if err != nil {
-		t.Fatal(err)
-	}
+	r := load(t, ended(t))
 	for text, want := range map[string]string{
 		"=cmd|' /C calc'!A0": "'=cmd|' /C calc'!A0", "+1": "'+1", "-1": "'-1", "@SUM(A1)": "'@SUM(A1)", "\t\r\n=1": "'=1", "v1.33.4": "v1.33.4",
 	} {
-		r.Clusters[0].From = []string{text}
+		r.Clusters[0].From, r.Clusters[0].Message = []string{text}, text
 		var csv strings.Builder
-		if err := r.CSV(&csv); err != nil || !strings.Contains(csv.String(), ","+want+",") {
+		if err := r.CSV(&csv); err != nil || !strings.Contains(csv.String(), ","+want+",") || !strings.Contains(csv.String(), ","+want+"\n") {
 			t.Errorf("%q: %v, %s", text, err, csv.String())
+		}
+	}
+}
+
+func TestUpgradesOutsideAWindowAndClustersAtTheTargetAreReported(t *testing.T) {
+	r := load(t, ended(t))
+	r.Clusters[0].OutsideWindow, r.Plan.AtTarget = "<message>", 7
+	var out strings.Builder
+	if err := errors.Join(r.Text(&out), r.CSV(&out)); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"machines of 2 clusters may have", "outside a window: <message>", ",1,1,<message>,", "7 already at"} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("the report lacks %q:\n%s", want, &out)
 		}
 	}
 }
