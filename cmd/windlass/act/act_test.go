@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -33,7 +33,7 @@ var acts = map[string]struct {
 	}},
 	"upgrade-now-yaml": {act.Options{Output: "yaml", DryRun: "server"}, func(t *testing.T, p *act.Person) error {
 		return p.Do(t.Context(), act.Action{
-			Verb: fleetv1.VerbUpgradeNow, Rollout: "k8s-1-33-7c2f1", Clusters: []string{"eu-1"}, Until: now.Add(4 * time.Hour),
+			Verb: fleetv1.VerbUpgradeNow, Rollout: "k8s-1-33-bd968", Clusters: []string{"eu-1"}, Until: now.Add(4 * time.Hour),
 			Bypass: []string{"calendar", "Freeze"},
 		})
 	}},
@@ -42,6 +42,9 @@ var acts = map[string]struct {
 	}},
 	"approve": {do: func(t *testing.T, p *act.Person) error {
 		return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "")
+	}},
+	"approve-ended-wave": {do: func(t *testing.T, p *act.Person) error {
+		return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "first")
 	}},
 	"reject": {do: func(t *testing.T, p *act.Person) error {
 		return p.Approve(t.Context(), fleetv1.DecisionRejected, "k8s-1-33", "early")
@@ -63,48 +66,43 @@ var acts = map[string]struct {
 }
 
 func TestWhatActsPrint(t *testing.T) {
+	base := newWorld(t)
 	for name, c := range acts {
 		t.Run(name, func(t *testing.T) {
-			p, out := newWorld(t).person(c.options)
+			w := base.fork(t)
+			if strings.HasPrefix(name, "thaw") {
+				w.freeze()
+			}
+			p, out := w.person(c.options)
 			if err := c.do(t, p); err != nil {
 				t.Fatal(err)
 			}
 			if !strings.HasSuffix(name, "yaml") {
 				golden.Fits(t, 80, out.String())
 			}
-			golden.Equal(t, "testdata/"+name+".txt", out.String())
+			digest := w.rollout().Status.Digest
+			masked := strings.NewReplacer(digest, "<digest>", policy.ShortDigest(digest), "<short digest>")
+			golden.Equal(t, "testdata/"+name+".txt", masked.Replace(out.String()))
 		})
 	}
 }
 
-// stored counts the acts that the hub has, by kind.
-func stored(t *testing.T, w *world) map[string]int {
-	t.Helper()
-	var actions fleetv1.RolloutActionList
-	var approvals fleetv1.ApprovalList
-	var freezes fleetv1.FreezeList
-	for _, list := range []client.ObjectList{&actions, &approvals, &freezes} {
-		if err := w.List(t.Context(), list); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return map[string]int{"actions": len(actions.Items), "approvals": len(approvals.Items), "freezes": len(freezes.Items)}
-}
-
 func TestADryRunAndAPrintedObjectChangeNothing(t *testing.T) {
+	base := newWorld(t)
 	for name, c := range acts {
 		for _, options := range []act.Options{{DryRun: "server"}, {Output: "yaml"}} {
 			if name == "thaw-before-it-begins" && options.Output != "" {
 				continue // there is nothing to print
 			}
-			w := newWorld(t)
-			before := stored(t, w)
+			w := base.fork(t)
+			w.freeze()
+			before := w.Revision()
 			p, _ := w.person(options)
 			if err := c.do(t, p); err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
-			if diff := cmp.Diff(before, stored(t, w)); diff != "" {
-				t.Errorf("%s with %+v (-before +after):\n%s", name, options, diff)
+			if w.Revision() != before {
+				t.Errorf("%s with %+v wrote to the hub", name, options)
 			}
 		}
 	}
@@ -112,12 +110,13 @@ func TestADryRunAndAPrintedObjectChangeNothing(t *testing.T) {
 
 func TestThawLeavesATrace(t *testing.T) {
 	w := newWorld(t)
+	w.freeze()
 	p, _ := w.person(act.Options{})
 	if err := p.Thaw(t.Context(), "freeze-all-4d2kq"); err != nil {
 		t.Fatal(err)
 	}
 	var got fleetv1.Freeze
-	if err := w.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "freeze-all-4d2kq"}, &got); err != nil {
+	if err := w.Operator().Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "freeze-all-4d2kq"}, &got); err != nil {
 		t.Fatal(err)
 	}
 	want := "nodes lose their disks; ended: disk replaced"
@@ -128,6 +127,8 @@ func TestThawLeavesATrace(t *testing.T) {
 }
 
 func TestWhatCannotBeDoneIsSaid(t *testing.T) {
+	base := newWorld(t)
+	base.freeze()
 	do := func(a act.Action) func(*testing.T, *act.Person) error {
 		return func(t *testing.T, p *act.Person) error { return p.Do(t.Context(), a) }
 	}
@@ -139,7 +140,7 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 		want string
 	}{
 		"the hub refuses": {
-			do(act.Action{Verb: fleetv1.VerbResume, Rollout: "k8s-1-33"}), "refused: the rollout is not halted: it awaits approval",
+			do(act.Action{Verb: fleetv1.VerbResume, Rollout: "k8s-1-33"}), "refused: the rollout is not halted: it is AwaitingApproval",
 		},
 		"a misspelt policy": {
 			do(act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-3"}),
@@ -149,7 +150,7 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 			do(act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-34"}), "policy k8s-1-34 has no rollout yet",
 		},
 		"no cluster":        {retry(), "specify the clusters, for example: windlass retry k8s-1-33 eu-1 -n fleet; or use --failed"},
-		"an unknown one":    {retry("us-1"), `there is no cluster "us-1" in rollout k8s-1-33-7c2f1; available: mgmt-a/shop/eu-1`},
+		"an unknown one":    {retry("us-1"), `there is no cluster "us-1" in rollout k8s-1-33-bd968; available: mgmt-a/shop/eu-1`},
 		"one of two":        {retry("eu-3"), `2 clusters are named "eu-3"; specify one of: mgmt-a/shop/eu-3, mgmt-b/shop/eu-3`},
 		"an unknown bypass": {do(act.Action{Rollout: "k8s-1-33", Bypass: []string{"health"}}), "use calendar, freeze, deferral or checks"},
 		"an unknown wave": {func(t *testing.T, p *act.Person) error {
@@ -159,14 +160,14 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 			return p.Freeze(t.Context(), act.Scope{}, time.Time{}, time.Time{})
 		}, "exactly one of --all, --policy, --cluster and --management-cluster"},
 		"a Freeze of a misspelt management cluster": {func(t *testing.T, p *act.Person) error {
-			return p.Freeze(t.Context(), act.Scope{ManagementClusters: []string{"mgmt-b"}}, time.Time{}, time.Time{})
-		}, `there is no "mgmt-b" in namespace "fleet"; did you mean mgmt-a?`},
+			return p.Freeze(t.Context(), act.Scope{ManagementClusters: []string{"mgmt-aa"}}, time.Time{}, time.Time{})
+		}, `there is no "mgmt-aa" in namespace "fleet"; did you mean mgmt-a?`},
 		"an unknown Freeze": {func(t *testing.T, p *act.Person) error {
 			return p.Thaw(t.Context(), "stop")
 		}, `there is no Freeze "stop" in namespace "fleet"; available: freeze-all-4d2kq, holidays`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p, _ := newWorld(t).person(act.Options{})
+			p, _ := base.fork(t).person(act.Options{})
 			if err := c.do(t, p); err == nil || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("said %v, want %q in it", err, c.want)
 			}
@@ -176,10 +177,10 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 
 func TestAHubThatDoesNotAnswerIsSaid(t *testing.T) {
 	w := newWorld(t)
-	w.answers = nil
+	w.StopHub()
 	p, _ := w.person(act.Options{Timeout: time.Millisecond})
 	err := p.Do(t.Context(), act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-33"})
-	want := "the hub has not processed the request (--timeout 1ms). RolloutAction cancel-k8s-1-33-7c2f1-x7k2p exists"
+	want := "the hub has not processed the request (--timeout 1ms). RolloutAction cancel-k8s-1-33-bd968-x7k2p exists"
 	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("said %v", err)
 	}
@@ -189,13 +190,13 @@ func TestWhoIsNotAllowedIsToldWhatToDo(t *testing.T) {
 	forbidden := func(message string) error {
 		return &apierrors.StatusError{ErrStatus: metav1.Status{Reason: metav1.StatusReasonForbidden, Code: http.StatusForbidden, Message: message}}
 	}
+	w := newWorld(t)
 	for message, want := range map[string]string{
 		`rolloutactions.fleet.windlass.dev is forbidden: User "vera" cannot create resource "rolloutactions"`: "; this requires the ClusterRole windlass-editor",
 		`ValidatingAdmissionPolicy 'windlass-verbs' denied request: spec.verb: you need the verb cancel`:      "you need the verb cancel",
 	} {
-		w := newWorld(t)
-		w.denies = forbidden(message)
 		p, _ := w.person(act.Options{})
+		p.Hub = w.denying(forbidden(message))
 		err := p.Do(t.Context(), act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-33"})
 		var denied *act.DeniedError
 		if !errors.As(err, &denied) || !strings.HasPrefix(err.Error(), message) || !strings.HasSuffix(err.Error(), want) {

@@ -4,9 +4,9 @@
 package act_test
 
 import (
-	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -16,27 +16,28 @@ import (
 
 func TestApproveReportsARejectionThatStands(t *testing.T) {
 	const starts = "Its clusters start"
+	base := newWorld(t)
+	digest := base.rollout().Status.Digest
 	for name, c := range map[string]struct {
 		by, wave, digest string
-		valid            metav1.ConditionStatus
+		expires          *metav1.Time
 		want             string
 	}{
-		"of another user": {"omar", "early", digest, "True", "No cluster starts until omar, who rejected the wave, approves it or deletes Approval no."},
-		"of the approver": {"oncall@example.com", "early", digest, "True", starts},
-		"of another wave": {"omar", "canaries", digest, "True", starts},
-		"of another plan": {"omar", "early", "other", "True", starts},
-		"expired":         {"omar", "early", digest, "False", starts},
+		"of another user": {"omar", "early", digest, nil, "No cluster starts until omar, who rejected the wave, approves it or deletes Approval no."},
+		"of the approver": {"oncall@example.com", "early", digest, nil, starts},
+		"of another wave": {"omar", "canaries", digest, nil, starts},
+		"of another plan": {"omar", "early", strings.Repeat("0", len(digest)), nil, starts},
+		"expired":         {"omar", "early", digest, new(metav1.NewTime(now.Add(time.Second))), starts},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			rejection := &fleetv1.Approval{
-				ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "no"},
-				Spec:       fleetv1.ApprovalSpec{Rollout: "k8s-1-33-7c2f1", Wave: c.wave, PlanDigest: c.digest, By: c.by, Decision: fleetv1.DecisionRejected},
-			}
-			created := w.Create(t.Context(), rejection)
-			rejection.Status.Conditions = []metav1.Condition{{Type: fleetv1.ValidCondition, Status: c.valid}}
+			w := base.fork(t)
+			rejection := w.approval("no", c.by)
+			s := &rejection.Spec
+			s.Decision, s.Wave, s.PlanDigest, s.ExpiresAt = fleetv1.DecisionRejected, c.wave, c.digest, c.expires
+			w.Create(rejection)
+			w.Run(time.Minute)
 			p, out := w.person(act.Options{})
-			err := errors.Join(created, w.Status().Update(t.Context(), rejection), p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", ""))
+			err := p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "")
 			if got := strings.Join(strings.Fields(out.String()), " "); err != nil || !strings.Contains(got, c.want) {
 				t.Errorf("error %v and output %q, want %q", err, got, c.want)
 			}

@@ -5,185 +5,108 @@ package act_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"strings"
 	"testing"
 	"time"
 
-	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 var now = time.Date(2026, 12, 1, 3, 12, 0, 0, time.UTC)
 
-const digest = "5f0c1d9e27b34a68c1d2e96b7a0f4d3385ce12b9047fa6d81c3be5f2096a7d41"
+// world is a hub that runs the real controllers.
+type world struct{ *virtual.Env }
 
-// world is a hub with one policy. Its rollout waits for the approval of wave early, and two of its clusters have failed.
-type world struct {
-	client.WithWatch
-	// denies is the error of the API server for what is created.
-	denies error
-	// answers plays the hub: it writes the status of what was created. Nil: the hub does not run.
-	answers func(client.Object)
-}
-
-func newWorld(t *testing.T) *world {
+// newWorld runs a rollout until now. Two clusters of wave first have failed. Wave early needs another approval, because
+// one of its two is for an earlier plan.
+func newWorld(t *testing.T) world {
 	t.Helper()
-	w := &world{answers: answer}
-	meta := func(name string) metav1.ObjectMeta {
-		return metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID("uid-" + name)}
+	w := world{virtual.New(t, now.Add(-3*time.Hour))}
+	w.Releases["channel=1.33-classic/stable"] = "v1.33.9"
+	w.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
+	w.AddManagementCluster("mgmt-b", virtual.ManagementCluster{})
+	for _, name := range []string{"lab", "eu-4", "eu-1", "eu-2", "eu-3"} {
+		w.AddCluster("mgmt-a", virtual.Cluster{Name: name, ControlPlane: 3})
 	}
-	ro := &fleetv1.Rollout{ObjectMeta: meta("k8s-1-33-7c2f1")}
-	ro.Spec = fleetv1.RolloutSpec{
-		Policy: fleetv1.LocalRef{Name: "k8s-1-33", UID: "uid-k8s-1-33"}, Number: 1,
-		Target: fleetv1.Target{Channel: new("1.33-classic/stable"), Version: "v1.33.9"},
+	w.AddCluster("mgmt-b", virtual.Cluster{Name: "eu-3", ControlPlane: 3})
+	for _, node := range []string{"eu-1-cp-2", "eu-2-cp-2"} {
+		w.EditNode(node, func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
 	}
-	ro.Status = fleetv1.RolloutStatus{
-		Phase: fleetv1.RolloutAwaitingApproval, Wave: "early", Digest: digest,
-		Waves: []fleetv1.WaveStatus{
-			{Name: "canaries", Canary: true, MaxConcurrency: 1},
-			{Name: "early", MaxConcurrency: 2, MaxFailures: 1, Approvals: &fleetv1.WaveApprovals{Needed: 2, Given: 1, By: []string{"jane@example.com"}}},
-		},
-		Settings: plan.Settings{
-			Waves:     []plan.WaveSettings{{Name: "early", MaxConcurrency: 2, MaxFailures: 1, Approvals: 2, Soak: 24 * time.Hour}},
-			Calendars: []plan.CalendarSettings{{Name: "weeknights", Hash: "1"}},
-		}.Text(),
+	for _, name := range []string{"eu-4", "eu-1", "eu-2"} {
+		w.SetField("mgmt-a", "Cluster", name, "first", "metadata", "labels", "stage")
 	}
-	all := []client.Object{
-		ro,
-		&fleetv1.RolloutPolicy{ObjectMeta: meta("k8s-1-33"), Status: fleetv1.RolloutPolicyStatus{Rollout: ro.Name}},
-		&fleetv1.RolloutPolicy{ObjectMeta: meta("k8s-1-34")},
-		&fleetv1.ManagementCluster{ObjectMeta: meta("mgmt-a")},
-		&fleetv1.Freeze{ObjectMeta: meta("holidays"), Spec: fleetv1.FreezeSpec{
-			From: new(metav1.NewTime(now.AddDate(0, 0, 17))), Reason: "Christmas holidays", By: "jane@example.com",
-		}},
-		&fleetv1.Freeze{ObjectMeta: meta("freeze-all-4d2kq"), Spec: fleetv1.FreezeSpec{
-			Scope: fleetv1.FreezeScope{All: new(true)}, Reason: "nodes lose their disks", By: "jane@example.com",
-		}},
-		&fleetv1.Approval{
-			ObjectMeta: meta("approve-1"), Spec: fleetv1.ApprovalSpec{Rollout: ro.Name, Wave: "early", By: "omar@example.com"},
-			Status: fleetv1.ApprovalStatus{Conditions: []metav1.Condition{{
-				Type: fleetv1.ValidCondition, Status: metav1.ConditionFalse, Reason: fleetv1.DigestChangedReason,
-				Message: "the plan is " + policy.ShortDigest(digest) + " now: wave early: maxConcurrency 2, was 1",
-			}}},
-		},
-	}
-	for i, c := range []struct{ path, wave, phase string }{
-		{"mgmt-a/shop/eu-1", "canaries", "Failed"},
-		{"mgmt-a/shop/eu-2", "early", "Failed"},
-		{"mgmt-a/shop/eu-3", "early", ""},
-		{"mgmt-b/shop/eu-3", "early", ""},
-	} {
-		parts := strings.Split(c.path, "/")
-		name := strings.ReplaceAll(c.path, "/", "-")
-		cluster := fleetv1.ObjectRef{Namespace: parts[1], Name: parts[2], UID: types.UID(name)}
-		all = append(all, &fleetv1.WorkloadCluster{
-			ObjectMeta: meta(name), Spec: fleetv1.WorkloadClusterSpec{ManagementCluster: parts[0], Cluster: cluster},
-		}, &fleetv1.ClusterUpgrade{
-			ObjectMeta: meta(ro.Name + "-" + name),
-			Spec: fleetv1.ClusterUpgradeSpec{
-				Rollout: fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}, ManagementCluster: parts[0], Cluster: cluster, Wave: c.wave,
-				Position: int32(i), Predicted: &fleetv1.Prediction{Window: "Sat 2026-12-05 02:00 CET – 06:00 CET"},
-			},
-			Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradePhase(c.phase)},
-		})
-	}
-	w.WithWatch = interceptor.NewClient(fakeapi.Hub(t, all...).Build(), interceptor.Funcs{Create: w.create, Watch: w.watch})
+	w.StartHub()
+	w.Settle()
+	w.CreateFromYAML(&fleetv1.Freeze{}, `{metadata: {name: holidays},
+  spec: {scope: {all: true}, from: "2026-12-18T00:00:00Z", reason: Christmas holidays, by: jane@example.com}}`)
+	w.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: weeknights},
+  spec: {timeZone: Europe/Berlin, windows: [{schedule: "0 1 * * 1-5", duration: 2h}]}}`)
+	w.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s-1-33}, spec: {target: {channel: 1.33-classic/stable, version: v1.33.9},
+  clusters: {all: true}, canaries: {names: [mgmt-a/shop/lab]}, calendars: [weeknights], change: {requestedBy: rita@example.com},
+  waves: [{name: first, selector: {matchLabels: {stage: first}}, maxConcurrency: 3, maxFailures: 2},
+    {name: early, rest: true, maxConcurrency: 1, maxFailures: 1, soakDuration: 24h, approval: {count: 2}}]}}`)
+	w.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: k8s-1-34}, spec: {target: {clusterAPI: {}, follow: {catalog: missing}},
+  clusters: {selector: {matchLabels: {stage: next}}}, canaries: {none: true}, waves: [{name: all, rest: true}], anyTime: true}}`)
+	w.Run(10 * time.Minute)
+	w.Create(w.approval("omar", "omar@example.com"))
+	w.Run(time.Minute)
+	virtual.Edit(w.Env, "k8s-1-33", func(p *fleetv1.RolloutPolicy) { p.Spec.Waves[1].MaxConcurrency = new(intstr.FromInt32(2)) })
+	w.Run(time.Minute)
+	w.Create(w.approval("jane", "jane@example.com"))
+	w.Run(2 * time.Hour)
+	w.Run(now.Sub(w.Clock.Now()))
 	return w
 }
 
-// create plays the API server, which knows who calls.
-func (w *world) create(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-	if review, is := o.(*authenticationv1.SelfSubjectReview); is {
-		review.Status.UserInfo.Username = "oncall@example.com"
-		return nil
-	}
-	if w.denies != nil {
-		return w.denies
-	}
-	return c.Create(ctx, o, opts...)
+func (w world) fork(t *testing.T) world {
+	t.Helper()
+	e := w.Fork(t)
+	e.StartHub()
+	e.Settle()
+	return world{e}
 }
 
-// watch has the hub answer after the person has begun to wait.
-func (w *world) watch(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) (watch.Interface, error) {
-	changes, err := c.Watch(ctx, list, opts...)
-	if err != nil || w.answers == nil {
-		return changes, err
-	}
-	if err := c.List(ctx, list, client.InNamespace("fleet")); err != nil {
-		return nil, err
-	}
-	go w.answerAll(ctx, c, list)
-	return changes, nil
+func (w world) rollout() *fleetv1.Rollout { return virtual.List[*fleetv1.Rollout](w.Env)[0] }
+
+// approval returns an Approval of wave early for the current plan.
+func (w world) approval(name, by string) *fleetv1.Approval {
+	return &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
+		Rollout: w.rollout().Name, Wave: "early", PlanDigest: w.rollout().Status.Digest, Decision: fleetv1.DecisionApproved, By: by, Reason: "reviewed",
+	}}
 }
 
-func (w *world) answerAll(ctx context.Context, c client.Client, list client.ObjectList) {
-	var all []client.Object
-	switch l := list.(type) {
-	case *fleetv1.RolloutActionList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	case *fleetv1.ApprovalList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	case *fleetv1.FreezeList:
-		for i := range l.Items {
-			all = append(all, &l.Items[i])
-		}
-	}
-	for _, o := range all {
-		w.answers(o)
-		_ = c.Status().Update(ctx, o) // the person may be gone
-	}
+// freeze stops all clusters until further notice.
+func (w world) freeze() {
+	w.CreateFromYAML(&fleetv1.Freeze{}, `{metadata: {name: freeze-all-4d2kq},
+  spec: {scope: {all: true}, reason: nodes lose their disks, by: jane@example.com}}`)
+	w.Settle()
 }
 
-// answer is what the hub says to each act.
-func answer(o client.Object) {
-	condition := func(kind, reason, message string) []metav1.Condition {
-		return []metav1.Condition{{Type: kind, Status: metav1.ConditionTrue, Reason: reason, Message: message}}
-	}
-	switch o := o.(type) {
-	case *fleetv1.RolloutAction:
-		f := policy.Fleet{Committed: true, Stopped: policy.PhaseHalted, Waves: []policy.Wave{{Name: "early"}}}
-		for _, path := range o.Spec.Clusters {
-			f.Clusters = append(f.Clusters, policy.Cluster{ID: path, Path: path, Phase: policy.Failed})
-		}
-		outcome := policy.Act(f, policy.Action{Name: o.Name, Verb: policy.Verb(o.Spec.Verb), Clusters: o.Spec.Clusters}, now)
-		o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone, Message: outcome.Message}
-		if o.Spec.Verb == fleetv1.VerbResume {
-			o.Status = fleetv1.RolloutActionStatus{Result: fleetv1.ActionRefused, Message: "the rollout is not halted: it awaits approval"}
-		}
-	case *fleetv1.Approval:
-		o.Status.Conditions = condition(fleetv1.ValidCondition, fleetv1.CountedReason, "")
-	case *fleetv1.Freeze:
-		o.Status.Clusters = new(int32(4))
-		o.Status.Conditions = condition(fleetv1.ActiveCondition, fleetv1.InForceReason,
-			"no machine starts until further notice: "+o.Spec.Reason+" ("+o.Spec.By+")")
-	}
+// denying returns a client that fails to create RolloutActions.
+func (w world) denying(err error) client.WithWatch {
+	return interceptor.NewClient(w.Operator(), interceptor.Funcs{
+		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
+			if _, is := o.(*fleetv1.RolloutAction); is {
+				return err
+			}
+			return c.Create(ctx, o, opts...)
+		},
+	})
 }
 
-// person acts in the world, and returns what is printed.
-func (w *world) person(o act.Options) (*act.Person, *bytes.Buffer) {
-	if o.Reason == "" {
-		o.Reason = "disk replaced"
-	}
-	if o.Timeout == 0 {
-		o.Timeout = time.Minute
-	}
+// person returns an operator and the output of their commands.
+func (w world) person(o act.Options) (*act.Person, *bytes.Buffer) {
+	o.Reason, o.Timeout = cmp.Or(o.Reason, "disk replaced"), cmp.Or(o.Timeout, time.Minute)
 	out := &bytes.Buffer{}
 	return &act.Person{
-		Options: o, Hub: w, Namespace: "fleet", Out: out, Now: now, Suffix: "x7k2p", Program: "windlass",
+		Options: o, Hub: w.Operator(), Namespace: virtual.Namespace, Out: out, Now: w.Clock.Now(), Suffix: "x7k2p", Program: "windlass",
 	}, out
 }
