@@ -20,6 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 var all []*prometheus.Desc
@@ -213,7 +214,9 @@ func (s *series) rollout(f *hubstate.State, r *run) {
 				counts[[2]string{cu.Spec.Wave, "succeeded"}]++
 			}
 		}
-		s.at(eta, ro.Status.ETA, ro.Namespace, of, ro.Name)
+		if ro.Status.Phase != fleetv1.RolloutHalted {
+			s.at(eta, ro.Status.ETA, ro.Namespace, of, ro.Name)
+		}
 		for _, w := range ro.Status.Waves {
 			for state, n := range map[string]int32{
 				"succeeded": w.Succeeded, "failed": w.Failed, "active": w.Active, "pending": w.Pending, "skipped": w.Skipped,
@@ -252,7 +255,7 @@ func (s *series) upgrades(r *run, of string) {
 	reasons, states := map[string]int{}, map[string]int{"working": 0, "refreshed": 0, "failed": 0}
 	mayBegin, took := 0, []time.Duration{}
 	for _, cu := range r.upgrades {
-		if cu.Status.EndedAt == nil && cu.Status.Reason != "" {
+		if cu.Status.EndedAt == nil && cu.Status.Reason != "" && cu.Status.Reason != policy.ReasonUpgrading {
 			reasons[cu.Status.Reason]++
 		}
 		if cu.Status.RunningSince != nil {
@@ -263,11 +266,11 @@ func (s *series) upgrades(r *run, of string) {
 		}
 		for _, m := range cu.Status.Machines {
 			switch {
+			case cu.GaveUp(m), cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.CurrentMachine == m.Name: // the cleanup removes its times
+				states["failed"]++
 			case m.StartedAt == nil:
 			case m.EndedAt == nil:
 				states["working"]++
-			case cu.GaveUp(m):
-				states["failed"]++
 			default:
 				took = append(took, m.EndedAt.Sub(m.StartedAt.Time))
 			}
