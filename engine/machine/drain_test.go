@@ -378,6 +378,41 @@ func TestUncordoningIsTriedUntilItIsDone(t *testing.T) {
 	same(t, "cordoned by", "", d.by)
 }
 
+func TestADrainThatResumesAfterAFailedUncordonHasItsWholeTimeout(t *testing.T) {
+	for name, stored := range map[string]string{
+		"a blocked drain": "",
+		"a record of an earlier release, with both the start of the drain and the error": protocol.NodeDrain{
+			Node: "node-0", By: "uid-m0", Target: target, Since: start, Blocked: "uncordon: timeout",
+		}.Format(),
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, d := newDrainWorld(t, blocked)
+			d.uncordonErr = errors.New("connection refused")
+			w.settle(time.Minute)
+			w.permit(protocol.FormatStartBefore(w.Clock.Now()))
+			if stored != "" {
+				w.annotate(map[string]string{protocol.DrainKey: stored})
+			}
+			w.settle(time.Minute)
+			d.uncordonErr = errors.New("a later error")
+			w.settle(10 * time.Minute)
+			ended := protocol.NodeDrain{Node: "node-0", By: "uid-m0", Target: target, Blocked: "uncordon: connection refused"}
+			same(t, "record", ended.Format(), w.record())
+
+			resumed := w.Clock.Now()
+			w.permit(protocol.FormatStartBefore(resumed.Add(time.Hour)))
+			w.settle(10*time.Minute + 30*time.Second)
+			same(t, "time until the drain fails", 10*time.Minute, w.attempt().FailedAt.Sub(resumed))
+			same(t, "attempts", 1, w.attempt().Count)
+
+			d.pods, d.uncordonErr = [][]machine.Pod{none}, nil
+			w.settle(time.Hour)
+			same(t, "marks", finished, describe(w.machine().GetAnnotations()))
+			same(t, "cordoned by", "", d.by)
+		})
+	}
+}
+
 func TestWithoutADrainerAPlanThatAsksForADrainIsRefused(t *testing.T) {
 	w := newWorld(t, map[string]string{keys.To: target, protocol.PlanKey: drainPlan})
 	w.settle(24 * time.Hour)
