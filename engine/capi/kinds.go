@@ -137,6 +137,14 @@ func Object(gvk schema.GroupVersionKind) *unstructured.Unstructured {
 	return u
 }
 
+// Named returns an object that has only its kind and key, to patch, delete or refer to.
+func Named(gvk schema.GroupVersionKind, namespace, name string) *unstructured.Unstructured {
+	u := Object(gvk)
+	u.SetNamespace(namespace)
+	u.SetName(name)
+	return u
+}
+
 // List returns an empty list of a kind, to list into.
 func List(gvk schema.GroupVersionKind) *unstructured.UnstructuredList {
 	l := &unstructured.UnstructuredList{}

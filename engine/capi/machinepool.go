@@ -49,14 +49,12 @@ func ParseMachinePool(u *unstructured.Unstructured) MachinePool {
 	p.Autoscaled = managed && manager != "false" || p.Infrastructure.Kind == "GCPManagedMachinePool"
 	refs, _ := sliceAt(u.Object, "status", "nodeRefs")
 	for _, ref := range refs {
-		fields, _ := ref.(map[string]any)
-		p.Nodes = append(p.Nodes, object{fields}.text("name"))
+		p.Nodes = append(p.Nodes, asObject(ref).text("name"))
 	}
 	versions, _ := sliceAt(u.Object, "status", "versions")
 	for _, entry := range versions {
-		fields, _ := entry.(map[string]any)
-		if n := orZero(object{fields}.count("replicas")); n > 0 {
-			p.Kubelets[object{fields}.text("version")] += n
+		if n := orZero(asObject(entry).count("replicas")); n > 0 {
+			p.Kubelets[asObject(entry).text("version")] += n
 		}
 	}
 	return p

@@ -4,7 +4,6 @@
 package capi
 
 import (
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -47,12 +46,10 @@ func gitOpsManager(u *unstructured.Unstructured) string {
 	if kind := u.GetKind(); kind == "Machine" || kind == "MachineSet" {
 		return ""
 	}
-	managers := FieldManagers(u, VersionField(u.GetKind()))
-	i := slices.IndexFunc(managers, func(name string) bool {
-		return name == "kustomize-controller" || name == "helm-controller" || strings.HasPrefix(name, "argocd")
-	})
-	if i < 0 {
-		return ""
+	for _, name := range FieldManagers(u, VersionField(u.GetKind())) {
+		if name == "kustomize-controller" || name == "helm-controller" || strings.HasPrefix(name, "argocd") {
+			return name
+		}
 	}
-	return managers[i]
+	return ""
 }

@@ -233,19 +233,17 @@ type Machine struct {
 // ParseCluster reads a Cluster.
 func ParseCluster(u *unstructured.Unstructured) Cluster {
 	o := object{u.Object}
-	paused, _, _ := unstructured.NestedBool(u.Object, "spec", "paused")
 	class := cmp.Or(o.text("spec", "topology", "classRef", "name"), o.text("spec", "topology", "class")) // v1beta2, v1beta1
 	machinePools := o.topologyPools(machinePoolsOfTopology, true)
 	_, coOwned := coOwnedPools(u)
 	return Cluster{
 		MachinePool: cmp.Or(machinePools...).Name,
-		Meta:        metaOf(u), SpecPaused: paused, ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
+		Meta:        metaOf(u), SpecPaused: o.is(true, "spec", "paused"), ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
 		Class: class, TopologyVersion: o.text("spec", "topology", "version"),
 		Pools:    append(o.topologyPools(poolsOfTopology, false), machinePools...),
 		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u), PoolsCoOwned: len(coOwned) > 0,
-		DesiredWorkers: orZero(o.countOr(
-			[]string{"status", "workers", "desiredReplicas"}, []string{"status", "v1beta2", "workers", "desiredReplicas"})),
-		Available: o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
+		DesiredWorkers: orZero(cmp.Or(o.count("status", "workers", "desiredReplicas"), o.count("status", "v1beta2", "workers", "desiredReplicas"))),
+		Available:      o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
 	}
 }
 
@@ -254,12 +252,11 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 	o, provider := object{u.Object}, ProviderOf(u.GetKind())
 	return ControlPlane{
 		Meta: metaOf(u), Cluster: clusterOf(u), Version: fullVersion(o.text("spec", "version")),
-		Replicas:       o.count("spec", "replicas"),
-		StatusReplicas: orZero(o.count("status", "replicas")),
-		ReadyReplicas:  orZero(o.count("status", "readyReplicas")),
-		UpToDateReplicas: o.countOr(
-			[]string{"status", "upToDateReplicas"}, []string{"status", "updatedReplicas"}),
-		Available: o.condition("Available"), RollingOut: o.condition("RollingOut"),
+		Replicas:         o.count("spec", "replicas"),
+		StatusReplicas:   orZero(o.count("status", "replicas")),
+		ReadyReplicas:    orZero(o.count("status", "readyReplicas")),
+		UpToDateReplicas: cmp.Or(o.count("status", "upToDateReplicas"), o.count("status", "updatedReplicas")),
+		Available:        o.condition("Available"), RollingOut: o.condition("RollingOut"),
 		SpecUpToDate: o.condition("MachinesSpecUpToDate"), EtcdHealthy: o.condition("EtcdClusterHealthy"),
 		SpecNotObserved: o.specNotObserved(u.GetGeneration()), GitOpsManager: gitOpsManager(u),
 		Template: o.template(provider.Templates...), StatusVersion: o.statusVersion(provider),
@@ -274,7 +271,6 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 // ParseMachineDeployment reads a MachineDeployment.
 func ParseMachineDeployment(u *unstructured.Unstructured) MachineDeployment {
 	o := object{u.Object}
-	paused, _, _ := unstructured.NestedBool(u.Object, "spec", "paused")
 	return MachineDeployment{
 		Meta: metaOf(u), Cluster: clusterOf(u), Version: o.text("spec", "template", "spec", "version"),
 		Replicas:         o.count("spec", "replicas"),
@@ -282,8 +278,8 @@ func ParseMachineDeployment(u *unstructured.Unstructured) MachineDeployment {
 		ReadyReplicas:    orZero(o.count("status", "readyReplicas")),
 		RollingOut:       o.condition("RollingOut"),
 		SpecNotObserved:  o.specNotObserved(u.GetGeneration()),
-		SpecPaused:       paused,
-		UpToDateReplicas: o.countOr([]string{"status", "upToDateReplicas"}, []string{"status", "updatedReplicas"}),
+		SpecPaused:       o.is(true, "spec", "paused"),
+		UpToDateReplicas: cmp.Or(o.count("status", "upToDateReplicas"), o.count("status", "updatedReplicas")),
 		Bootstrap:        o.ref(bootstrapRef...),
 		OnDelete:         o.onDelete(),
 		DeletesFirst:     o.deletesFirst(),
@@ -307,6 +303,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 	o := object{u.Object}
 	meta := metaOf(u)
 	_, controlPlane := meta.Labels[ControlPlaneLabel]
+	nodeHealthy := o.condition("NodeHealthy")
 	return Machine{
 		Meta: meta, Cluster: clusterOf(u), ControlPlane: controlPlane, Deployment: meta.Labels[DeploymentNameLabel],
 		Set:            controllerOf(u, "MachineSet"),
@@ -317,8 +314,8 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		Architecture:   o.text("status", "nodeInfo", "architecture"),
 		NodeName:       o.text("status", "nodeRef", "name"),
 		Phase:          o.text("status", "phase"),
-		NodeReady:      o.conditionOr("NodeReady", "NodeHealthy"),
-		NodeHealthy:    o.condition("NodeHealthy"),
+		NodeReady:      cmp.Or(o.condition("NodeReady"), nodeHealthy),
+		NodeHealthy:    nodeHealthy,
 		HealthCheck:    o.condition("HealthCheckSucceeded"),
 		SpecUpToDate:   o.specUpToDate(),
 		EtcdMember:     o.condition("EtcdMemberHealthy"),

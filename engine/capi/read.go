@@ -38,10 +38,7 @@ func sliceAt(in map[string]any, path ...string) ([]any, bool) {
 }
 
 func (o object) text(path ...string) string {
-	s, _, err := unstructured.NestedString(o.fields, path...)
-	if err != nil {
-		return ""
-	}
+	s, _, _ := unstructured.NestedString(o.fields, path...)
 	return s
 }
 
@@ -61,8 +58,7 @@ func (o object) topologyPools(path []string, machinePools bool) []TopologyPool {
 	var pools []TopologyPool
 	sequence := ""
 	for _, p := range list {
-		fields, _ := p.(map[string]any)
-		entry := object{fields}
+		entry := asObject(p)
 		if entry.has("metadata", "annotations", holdSequenceAnnotation) {
 			sequence = holdSequenceAnnotation
 		}
@@ -81,8 +77,7 @@ func (o object) topologyPools(path []string, machinePools bool) []TopologyPool {
 // ref reads a reference, which has an apiGroup in v1beta2 and an apiVersion in v1beta1.
 func (o object) ref(path ...string) Ref {
 	value, _, _ := unstructured.NestedFieldNoCopy(o.fields, path...)
-	fields, _ := value.(map[string]any)
-	to := object{fields}
+	to := asObject(value)
 	ref := Ref{Group: to.text("apiGroup"), Kind: to.text("kind"), Name: to.text("name")}
 	if gv, err := schema.ParseGroupVersion(to.text("apiVersion")); err == nil && ref.Group == "" {
 		ref.Group = gv.Group
@@ -106,14 +101,6 @@ func (o object) count(path ...string) *int32 {
 		return nil
 	}
 	return new(int32(n))
-}
-
-// countOr reads a number, or the older field if the first is missing.
-func (o object) countOr(path, older []string) *int32 {
-	if n := o.count(path...); n != nil {
-		return n
-	}
-	return o.count(older...)
 }
 
 // specNotObserved reports whether the generation is newer than status.observedGeneration. It is false if that is
@@ -263,14 +250,6 @@ func (o object) specUpToDate() Status {
 		return True
 	}
 	return s
-}
-
-// conditionOr reads a condition, or the older one if the first is not known.
-func (o object) conditionOr(kind, older string) Status {
-	if s := o.condition(kind); s != Unknown {
-		return s
-	}
-	return o.condition(older)
 }
 
 func orZero(n *int32) int32 {

@@ -182,9 +182,7 @@ func trimMetadata(u *unstructured.Unstructured) map[string]any {
 	}
 	if owners, is := small["ownerReferences"].([]any); is {
 		small["ownerReferences"] = slices.DeleteFunc(owners, func(o any) bool {
-			owner, _ := o.(map[string]any)
-			kind, _ := owner["kind"].(string)
-			return !slices.Contains(keptOwners, kind)
+			return !slices.Contains(keptOwners, asObject(o).text("kind"))
 		})
 	}
 	return small
@@ -197,8 +195,7 @@ var keptOwners = []string{"Cluster", "MachineDeployment", MachinePoolKind, "Mach
 func trimPools(pools []any) []any {
 	small := make([]any, 0, len(pools))
 	for _, p := range pools {
-		fields, _ := p.(map[string]any)
-		o := object{fields}
+		o := asObject(p)
 		annotations := map[string]any{}
 		for _, key := range [...]string{DeferAnnotation, holdSequenceAnnotation} {
 			if o.has("metadata", "annotations", key) {

@@ -4,10 +4,12 @@
 package k8sd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -163,11 +165,10 @@ func (w *workload) locate(ctx context.Context, nodeName string, port int) (proxy
 	if err != nil {
 		return proxyPod{}, fmt.Errorf("listing k8sd-proxy pods: %w", err)
 	}
-	pod, found := bestPod(pods.Items)
-	if !found {
+	if len(pods.Items) == 0 {
 		return proxyPod{}, fmt.Errorf("missing k8sd-proxy pod for node %s", nodeName)
 	}
-	return proxyPod{name: pod, host: net.JoinHostPort(address, fmt.Sprint(port))}, nil
+	return proxyPod{name: bestPod(pods.Items), host: net.JoinHostPort(address, fmt.Sprint(port))}, nil
 }
 
 func internalIP(node *corev1.Node) string {
@@ -181,16 +182,10 @@ func internalIP(node *corev1.Node) string {
 
 // bestPod returns the name of a ready pod if there is one, else of a running one, else of any. If several are equal,
 // it returns the first by name.
-func bestPod(pods []corev1.Pod) (string, bool) {
-	name, rank := "", -1
-	for i := range pods {
-		p := &pods[i]
-		r := rankOf(p)
-		if r > rank || r == rank && p.Name < name {
-			name, rank = p.Name, r
-		}
-	}
-	return name, rank >= 0
+func bestPod(pods []corev1.Pod) string {
+	return slices.MinFunc(pods, func(a, b corev1.Pod) int {
+		return cmp.Or(cmp.Compare(rankOf(&b), rankOf(&a)), cmp.Compare(a.Name, b.Name))
+	}).Name
 }
 
 func rankOf(p *corev1.Pod) int {

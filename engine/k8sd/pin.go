@@ -33,13 +33,9 @@ func (p *pins) verifier(node Node) func(tls.ConnectionState) error {
 func (p *pins) check(node Node, fingerprint string) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	first, known := p.seen[node]
-	if !known {
-		p.seen[node] = fingerprint
-		return nil
-	}
-	if first != fingerprint {
+	if first, known := p.seen[node]; known && first != fingerprint {
 		return fmt.Errorf("the certificate of k8sd on %s has changed from %s to %s; restart the engine to accept it", node, first, fingerprint)
 	}
+	p.seen[node] = fingerprint
 	return nil
 }

@@ -51,17 +51,10 @@ func decode(config *corev1.ConfigMap, c capi.Cluster) (Holder, error) {
 	if err != nil {
 		return Holder{}, err
 	}
-	return Holder{
-		Name: record.MachineName, Namespace: cmp.Or(record.MachineNamespace, c.Namespace),
-		UID: holderUID(config, record.MachineName),
-	}, nil
-}
-
-// holderUID returns the recorded UID of the holder. Empty: none is recorded, or it is the UID of another machine.
-func holderUID(config *corev1.ConfigMap, name string) types.UID {
-	machine, uid, _ := strings.Cut(config.Annotations[MachineKey], "/")
-	if machine != name {
-		return ""
+	holder := Holder{Name: record.MachineName, Namespace: cmp.Or(record.MachineNamespace, c.Namespace)}
+	// The annotation may be missing, or have the UID of another machine.
+	if machine, uid, _ := strings.Cut(config.Annotations[MachineKey], "/"); machine == holder.Name {
+		holder.UID = types.UID(uid)
 	}
-	return types.UID(uid)
+	return holder, nil
 }

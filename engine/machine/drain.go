@@ -4,6 +4,7 @@
 package machine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -115,9 +116,7 @@ func (o Observation) beginDrain(now time.Time, a protocol.Attempt) Step {
 
 // failDrain ends the attempt when the drain took too long. No refresh was sent.
 func (o Observation) failDrain(now time.Time, a protocol.Attempt, limit time.Duration) Step {
-	if a.From == "" {
-		a.From = o.KubeletVersion
-	}
+	a.From = cmp.Or(a.From, o.KubeletVersion)
 	a.Target = o.Marks.To
 	a.Count++
 	a.Quarantined = a.Count >= o.plan().MaxAttempts
@@ -175,11 +174,8 @@ func (d DrainResult) empty() bool { return d.Err == nil && len(d.Remaining) == 0
 // blocked lists the pods that cannot be evicted. Only the first error is kept, so that small differences between
 // error texts cause no new writes.
 func (d DrainResult) blocked(before string) string {
-	switch {
-	case d.Err != nil && before != "":
-		return before
-	case d.Err != nil:
-		return d.Err.Error()
+	if d.Err != nil {
+		return cmp.Or(before, d.Err.Error())
 	}
 	var all []string
 	for _, l := range d.Remaining {

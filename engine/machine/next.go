@@ -348,12 +348,9 @@ func failureReason(s k8sd.Status) string {
 	switch {
 	case s.Status == k8sd.StatusFailed:
 		return s.ErrorMessage
-	case s.Status == k8sd.StatusError && s.ErrorMessage == "":
-		return "the change failed, and snapd reported no error"
 	case s.Status == k8sd.StatusError:
-		return s.ErrorMessage
-	}
-	if s.ErrorMessage == "" {
+		return cmp.Or(s.ErrorMessage, "the change failed, and snapd reported no error")
+	case s.ErrorMessage == "":
 		return "invalid refresh status " + s.Status
 	}
 	return "invalid refresh status " + s.Status + ": " + s.ErrorMessage

@@ -150,17 +150,21 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	}
 	o.NextPoll = r.Pace.NextPoll(m.Key(), pollKey(m))
 	o.Drain = r.drainState(m)
-	key := clusterOf(m)
-	c, found, err := r.Member.Cluster(ctx, r.Member.Cache, key)
+	return r.observeCluster(ctx, r.Member.Cache, m, o)
+}
+
+// observeCluster adds what depends on the cluster of a machine, its node group and the other machines.
+func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m capi.Machine, o Observation) (Observation, error) {
+	c, found, err := r.Member.Cluster(ctx, from, clusterOf(m))
 	if err != nil {
-		return Observation{}, err
+		return o, err
 	}
 	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta) // a missing cluster counts as paused
 	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
-	if o.VersionRefused, err = r.versionRefused(ctx, r.Member.Cache, m, o); err != nil {
-		return Observation{}, err
+	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
+		return o, err
 	}
-	o.Withdrawn, err = r.withdrawn(ctx, r.Member.Cache, m, c)
+	o.VersionRefused, err = r.versionRefused(ctx, from, m, o)
 	return o, err
 }
 
@@ -176,16 +180,8 @@ func (r *Reconciler) versionRefused(ctx context.Context, from client.Reader, m c
 // check reads the cluster, the owner and the other machines again, without the cache: pause, permission, request and versions must be
 // valid when the refresh is sent (laws 9, 11 and 19). The machine needs no check: recording the attempt fails if it has changed.
 func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) error {
-	c, found, err := r.Member.Cluster(ctx, r.Member.Live, clusterOf(m))
+	o, err := r.observeCluster(ctx, r.Member.Live, m, o)
 	if err != nil {
-		return err
-	}
-	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta)
-	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
-	if o.Withdrawn, err = r.withdrawn(ctx, r.Member.Live, m, c); err != nil {
-		return err
-	}
-	if o.VersionRefused, err = r.versionRefused(ctx, r.Member.Live, m, o); err != nil {
 		return err
 	}
 	if Next(o, r.now()).Action != Send || !r.mayStart(m) {
@@ -217,7 +213,9 @@ func (r *Reconciler) ask(ctx context.Context, m capi.Machine, o *Observation, ac
 	at := k8sd.NodeOf(m)
 	switch action {
 	case Poll:
-		o.Answer = r.poll(ctx, m, o.Marks.ChangeID)
+		status, err := r.Refresher.Status(ctx, m, o.Marks.ChangeID)
+		o.Answer = &Answer{Status: status, Err: err}
+		logFailure(ctx, "the status of the refresh is unknown", err)
 		o.NextPoll = r.Pace.Polled(m.Key(), pollKey(m), r.now())
 		return true
 	case Drain:
@@ -250,12 +248,6 @@ func logFailure(ctx context.Context, what string, err error) {
 	if err != nil {
 		log.FromContext(ctx).V(1).Info(what, "error", err.Error())
 	}
-}
-
-func (r *Reconciler) poll(ctx context.Context, m capi.Machine, changeID string) *Answer {
-	status, err := r.Refresher.Status(ctx, m, changeID)
-	logFailure(ctx, "the status of the refresh is unknown", err)
-	return &Answer{Status: status, Err: err}
 }
 
 // writeStep writes a step. If the step ends an attempt, it first withdraws the request from the refresher.

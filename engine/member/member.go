@@ -77,9 +77,7 @@ func (m Member) Annotate(ctx context.Context, gvk schema.GroupVersionKind, seen 
 	if err != nil {
 		return seen, err
 	}
-	o := capi.Object(gvk)
-	o.SetNamespace(seen.Namespace)
-	o.SetName(seen.Name)
+	o := capi.Named(gvk, seen.Namespace, seen.Name)
 	err = m.Writer.Patch(ctx, o, client.RawPatch(types.MergePatchType, body), client.FieldOwner(FieldOwner))
 	switch {
 	case apierrors.IsConflict(err), apierrors.IsNotFound(err), apierrors.IsInvalid(err):
@@ -95,7 +93,7 @@ func (m Member) Annotate(ctx context.Context, gvk schema.GroupVersionKind, seen 
 func (m Member) Machine(ctx context.Context, r client.Reader, key types.NamespacedName) (capi.Machine, bool, error) {
 	o := capi.Object(m.Kinds.Machine)
 	if err := r.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err != nil {
-		return capi.Machine{}, false, ignoreNotFound("machine", key, err)
+		return capi.Machine{}, false, client.IgnoreNotFound(fmt.Errorf("reading machine %s: %w", key, err))
 	}
 	return capi.ParseMachine(o), true, nil
 }
@@ -104,7 +102,7 @@ func (m Member) Machine(ctx context.Context, r client.Reader, key types.Namespac
 func (m Member) Cluster(ctx context.Context, r client.Reader, key types.NamespacedName) (capi.Cluster, bool, error) {
 	o := capi.Object(m.Kinds.Cluster)
 	if err := r.Get(ctx, key, o, client.UnsafeDisableDeepCopy); err != nil {
-		return capi.Cluster{}, false, ignoreNotFound("cluster", key, err)
+		return capi.Cluster{}, false, client.IgnoreNotFound(fmt.Errorf("reading cluster %s: %w", key, err))
 	}
 	return capi.ParseCluster(o), true, nil
 }
@@ -147,11 +145,4 @@ func RetryIfStale(err error) (time.Duration, error) {
 		return retryDelay, nil
 	}
 	return 0, err
-}
-
-func ignoreNotFound(kind string, key types.NamespacedName, err error) error {
-	if apierrors.IsNotFound(err) {
-		return nil
-	}
-	return fmt.Errorf("reading %s %s: %w", kind, key, err)
 }

@@ -66,9 +66,7 @@ func (m Member) Record(gvk schema.GroupVersionKind, about capi.Meta, happened ..
 	if m.Events == nil {
 		return
 	}
-	o := capi.Object(gvk)
-	o.SetNamespace(about.Namespace)
-	o.SetName(about.Name)
+	o := capi.Named(gvk, about.Namespace, about.Name)
 	o.SetUID(about.UID)
 	o.SetResourceVersion(about.ResourceVersion)
 	for _, e := range happened {
@@ -82,8 +80,5 @@ func (m Member) related(namespace, machine string) runtime.Object {
 	if machine == "" {
 		return nil
 	}
-	o := capi.Object(m.Kinds.Machine)
-	o.SetNamespace(namespace)
-	o.SetName(machine)
-	return o
+	return capi.Named(m.Kinds.Machine, namespace, machine)
 }

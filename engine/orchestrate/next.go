@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/lock"
+	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -177,13 +178,14 @@ func done(o Observation, _ time.Time) (Step, bool) {
 	return o.finish(), true
 }
 
+// showProgress shows the upgrade on the owner. This is needed after a crash between the marks of machine and owner.
 func showProgress(o Observation, _ time.Time) (Step, bool) {
 	if o.Marks.Status == protocol.StatusInProgress {
 		return Step{}, false
 	}
 	for _, m := range o.Machines {
 		if m.Marked() && m.Busy {
-			return o.showInProgress(m.Name), true
+			return Step{Action: WriteOwner, Patch: o.inProgressPatch(), Events: []member.Event{inProgressEvent(m.Name)}}, true
 		}
 	}
 	return Step{}, false

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -91,10 +90,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	}
 	o := capi.Object(gvk)
 	if err := from.Get(ctx, req.NamespacedName, o, client.UnsafeDisableDeepCopy); err != nil {
-		if apierrors.IsNotFound(err) {
-			return snapshot{}, false, nil
-		}
-		return snapshot{}, false, fmt.Errorf("reading %s: %w", req, err)
+		return snapshot{}, false, client.IgnoreNotFound(fmt.Errorf("reading %s: %w", req, err))
 	}
 	subject := owner.Subject(o)
 	key := types.NamespacedName{Namespace: subject.Namespace, Name: subject.Cluster}

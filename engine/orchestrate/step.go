@@ -12,9 +12,6 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// noPlan is written to machines whose owner has no plan. It is a plan with all defaults.
-const noPlan = "{}"
-
 // unlock releases a lock that its holder does not need any more.
 func unlock(o Observation, _ time.Time) (Step, bool) {
 	if o.Holder == nil || !o.mayRelease(*o.Holder) {
@@ -176,11 +173,6 @@ func (o Observation) inProgressPatch() member.Patch {
 	}
 }
 
-// showInProgress shows the upgrade on the owner. This is needed after a crash between the marks of machine and owner.
-func (o Observation) showInProgress(machine string) Step {
-	return Step{Action: WriteOwner, Patch: o.inProgressPatch(), Events: []member.Event{inProgressEvent(machine)}}
-}
-
 func (o Observation) fail(note, machine string, why Step, now time.Time) Step {
 	e := member.Warning(protocol.EventFailed, note)
 	e.Machine = machine
@@ -214,10 +206,7 @@ func (o Observation) planText() string {
 	if text, found := o.Subject.Annotations[protocol.PlanKey]; found {
 		return text
 	}
-	if o.Plan.Hub != "" {
-		return protocol.Plan{Hub: o.Plan.Hub}.Format()
-	}
-	return noPlan
+	return protocol.Plan{Hub: o.Plan.Hub}.Format() // all defaults
 }
 
 // holder returns the owner's holder annotation, or nil if there is none.

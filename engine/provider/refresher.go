@@ -161,9 +161,7 @@ func (r Refresher) TakeBack(ctx context.Context, m capi.Machine, over bool) (cap
 	if err != nil {
 		return m.Meta, err
 	}
-	o := capi.Object(r.Member.Kinds.Machine)
-	o.SetNamespace(m.Namespace)
-	o.SetName(m.Name)
+	o := capi.Named(r.Member.Kinds.Machine, m.Namespace, m.Name)
 	err = r.Member.Writer.Patch(ctx, o, client.RawPatch(types.JSONPatchType, body), client.FieldOwner(member.FieldOwner))
 	switch {
 	case apierrors.IsNotFound(err), apierrors.IsInvalid(err), apierrors.IsConflict(err):
