@@ -110,9 +110,7 @@ func (m Member) applyHolds(ctx context.Context, gvk schema.GroupVersionKind, see
 	if err := m.MayWrite(); err != nil {
 		return fmt.Errorf("writing to %s %s: %w", gvk.Kind, seen.Key(), err)
 	}
-	o := capi.Object(gvk)
-	o.SetNamespace(seen.Namespace)
-	o.SetName(seen.Name)
+	o := capi.Named(gvk, seen.Namespace, seen.Name)
 	o.SetUID(seen.UID)
 	o.SetResourceVersion(seen.ResourceVersion)
 	o.SetAnnotations(annotations)

@@ -40,8 +40,6 @@ func (m Member) MayDeleteMachine(ctx context.Context, machine capi.Machine) (boo
 }
 
 func (m Member) deleteMachine(ctx context.Context, machine capi.Machine, options ...client.DeleteOption) error {
-	o := capi.Object(m.Kinds.Machine)
-	o.SetNamespace(machine.Namespace)
-	o.SetName(machine.Name)
+	o := capi.Named(m.Kinds.Machine, machine.Namespace, machine.Name)
 	return m.Client.Delete(ctx, o, append(options, client.Preconditions{UID: &machine.UID, ResourceVersion: &machine.ResourceVersion})...)
 }

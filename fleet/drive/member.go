@@ -45,11 +45,7 @@ type Owner struct {
 // TakeClaim writes our claim on a cluster that has none. The cluster is read live, and the write fails if it has
 // changed since. ErrClaimLost means that somebody else holds the claim.
 func (m Member) TakeClaim(ctx context.Context, seen capi.Cluster, now time.Time) error {
-	c, err := m.readLive(ctx, seen)
-	if err != nil {
-		return err
-	}
-	claim, found, err := ClaimOf(c)
+	c, claim, found, err := m.readClaim(ctx, seen)
 	switch {
 	case err != nil:
 		return err
@@ -157,11 +153,7 @@ func HasLeftovers(machine capi.Machine) bool {
 
 // ReleaseClaim removes our claim from a cluster. It never removes the claim of somebody else.
 func (m Member) ReleaseClaim(ctx context.Context, seen capi.Cluster) error {
-	c, err := m.readLive(ctx, seen)
-	if err != nil {
-		return err
-	}
-	claim, found, err := ClaimOf(c)
+	c, claim, found, err := m.readClaim(ctx, seen)
 	if err != nil || !found || !claim.HeldBy(m.Holder) {
 		return err
 	}
@@ -171,11 +163,7 @@ func (m Member) ReleaseClaim(ctx context.Context, seen capi.Cluster) error {
 // readClaimed reads the cluster live and fails if the claim is not ours: law 2 requires this before every write after
 // the first.
 func (m Member) readClaimed(ctx context.Context, seen capi.Cluster) (capi.Cluster, error) {
-	c, err := m.readLive(ctx, seen)
-	if err != nil {
-		return capi.Cluster{}, err
-	}
-	claim, found, err := ClaimOf(c)
+	c, claim, found, err := m.readClaim(ctx, seen)
 	switch {
 	case err != nil:
 		return capi.Cluster{}, err
@@ -188,15 +176,16 @@ func (m Member) readClaimed(ctx context.Context, seen capi.Cluster) (capi.Cluste
 	return c, nil
 }
 
-// readLive reads the cluster without the cache. It fails if another object has its name now (law 1).
-func (m Member) readLive(ctx context.Context, seen capi.Cluster) (capi.Cluster, error) {
+// readClaim reads the cluster and its claim without the cache. It fails if another object has its name now (law 1).
+func (m Member) readClaim(ctx context.Context, seen capi.Cluster) (capi.Cluster, Claim, bool, error) {
 	o := capi.Object(m.Kinds.Cluster)
 	if err := m.Live.Get(ctx, seen.Key(), o); err != nil {
-		return capi.Cluster{}, fmt.Errorf("reading cluster %s: %w", seen.Key(), err)
+		return capi.Cluster{}, Claim{}, false, fmt.Errorf("reading cluster %s: %w", seen.Key(), err)
 	}
 	c := capi.ParseCluster(o)
 	if c.UID != seen.UID {
-		return capi.Cluster{}, fmt.Errorf("cluster %s was re-created: %w", seen.Key(), ErrStale)
+		return capi.Cluster{}, Claim{}, false, fmt.Errorf("cluster %s was re-created: %w", seen.Key(), ErrStale)
 	}
-	return c, nil
+	claim, found, err := ClaimOf(c)
+	return c, claim, found, err
 }

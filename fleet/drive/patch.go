@@ -96,9 +96,7 @@ func (m Member) merge(ctx context.Context, gvk schema.GroupVersionKind, seen cap
 	if err != nil {
 		return err
 	}
-	o := capi.Object(gvk)
-	o.SetNamespace(seen.Namespace)
-	o.SetName(seen.Name)
+	o := capi.Named(gvk, seen.Namespace, seen.Name)
 	return m.Client.Patch(ctx, o, client.RawPatch(types.MergePatchType, body),
 		append([]client.PatchOption{client.FieldOwner(fieldOwner)}, options...)...)
 }

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -22,37 +21,22 @@ import (
 // fields are not in the cache, so the objects are read live.
 func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owner) (string, error) {
 	last, text := metav1.ManagedFieldsEntry{}, ""
-	look := func(gvk schema.GroupVersionKind, meta capi.Meta) error {
-		o := capi.Object(gvk)
-		if err := m.Live.Get(ctx, meta.Key(), o); err != nil {
-			return fmt.Errorf("reading the field managers of %s %s: %w", gvk.Kind, meta.Key(), err)
+	for _, of := range append([]Owner{{Meta: seen.Meta, GVK: m.Kinds.Cluster}}, owners...) {
+		o := capi.Object(of.GVK)
+		if err := m.Live.Get(ctx, of.Key(), o); err != nil {
+			return "", fmt.Errorf("reading the field managers of %s %s: %w", of.GVK.Kind, of.Key(), err)
 		}
-		if e, found := lastEntry(o.GetManagedFields()); found && (text == "" || compareEntries(e, last) > 0) {
-			last = e
-			text = fmt.Sprintf("%q last wrote %s %s at %s", e.Manager, gvk.Kind, meta.Name, fleetv1.Instant(e.Time).UTC().Format(time.RFC3339))
-		}
-		return nil
-	}
-	if err := look(m.Kinds.Cluster, seen.Meta); err != nil {
-		return "", err
-	}
-	for _, o := range owners {
-		if err := look(o.GVK, o.Meta); err != nil {
-			return "", err
+		for _, e := range o.GetManagedFields() {
+			if strings.HasPrefix(e.Manager, "windlass-") || e.Subresource != "" {
+				continue
+			}
+			if text == "" || compareEntries(e, last) > 0 {
+				last = e
+				text = fmt.Sprintf("%q last wrote %s %s at %s", e.Manager, of.GVK.Kind, of.Name, fleetv1.Instant(e.Time).UTC().Format(time.RFC3339))
+			}
 		}
 	}
 	return text, nil
-}
-
-// lastEntry is the entry of the manager, other than Windlass, that wrote last.
-func lastEntry(entries []metav1.ManagedFieldsEntry) (metav1.ManagedFieldsEntry, bool) {
-	others := slices.DeleteFunc(slices.Clone(entries), func(e metav1.ManagedFieldsEntry) bool {
-		return strings.HasPrefix(e.Manager, "windlass-") || e.Subresource != ""
-	})
-	if len(others) == 0 {
-		return metav1.ManagedFieldsEntry{}, false
-	}
-	return slices.MaxFunc(others, compareEntries), true
 }
 
 // compareEntries puts those that hold an annotation of ours after the others, then compares their times.

@@ -176,9 +176,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, wc *fleetv1.WorkloadCluste
 	conditions := next.Conditions
 	next.Conditions = append([]metav1.Condition{}, wc.Status.Conditions...)
 	for _, c := range conditions {
-		if old := meta.FindStatusCondition(next.Conditions, c.Type); old == nil || old.Status != c.Status {
-			c.LastTransitionTime = now
-		}
+		c.LastTransitionTime = now // ignored unless the condition is new or its status changes
 		meta.SetStatusCondition(&next.Conditions, c)
 	}
 	if change, found := ExternalChange(wc.Status, next); found {

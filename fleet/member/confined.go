@@ -41,9 +41,7 @@ func tryWrites(ctx context.Context, c client.Client, kinds capi.Kinds) (metav1.C
 		is.Message = "there is no cluster yet to test it on"
 		return is, nil
 	}
-	o := capi.Object(kinds.Cluster)
-	o.SetNamespace(list.Items[0].GetNamespace())
-	o.SetName(list.Items[0].GetName())
+	o := capi.Named(kinds.Cluster, list.Items[0].GetNamespace(), list.Items[0].GetName())
 	switch err := c.Patch(ctx, o, forbiddenWrite, client.DryRunAll); {
 	case err == nil:
 		is.Status, is.Reason = metav1.ConditionFalse, fleetv1.NotConfinedReason

@@ -201,7 +201,7 @@ func (m *Member) chooseOptionalKinds(ctx context.Context, c client.Client, mappe
 	}
 	var required, optional []schema.GroupVersionKind
 	for _, kind := range m.Kinds.OtherControlPlanes {
-		if spec.ClusterAPI && kind.Group == controlPlaneGroup {
+		if spec.ClusterAPI && kind.Group == capi.ControlPlaneGroup {
 			required = append(required, kind)
 		} else {
 			optional = append(optional, kind)

@@ -16,9 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// controlPlaneGroup is the API group in which most providers of Cluster API have their kinds of control planes.
-const controlPlaneGroup = capi.ControlPlaneGroup
-
 // otherControlPlanes are the kinds of control planes that a management cluster serves beside those that can be upgraded in place,
 // each in the version that it prefers.
 func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVersionKind) ([]schema.GroupVersionKind, error) {
@@ -28,11 +25,11 @@ func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVe
 	}
 	known := map[string]bool{}
 	for _, gvk := range inPlace {
-		known[gvk.Kind] = gvk.Group == controlPlaneGroup
+		known[gvk.Kind] = gvk.Group == capi.ControlPlaneGroup
 	}
 	var found []schema.GroupVersionKind
 	for _, group := range groups.Groups {
-		if group.Name != controlPlaneGroup && group.Name != capi.InfrastructureGroup {
+		if group.Name != capi.ControlPlaneGroup && group.Name != capi.InfrastructureGroup {
 			continue
 		}
 		for _, v := range append([]metav1.GroupVersionForDiscovery{group.PreferredVersion}, group.Versions...) {

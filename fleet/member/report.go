@@ -130,20 +130,12 @@ func credentialExpires(f findings, now time.Time) *metav1.Condition {
 		c := holds(fleetv1.CredentialExpiresCondition, fleetv1.RenewalFailedReason)
 		c.Message = "the hub cannot renew its token: " + stableText(f.renewalError) + "; register the management cluster again with --renew-token"
 		return &c
-	case now.Before(f.renewAt):
-		return nil
-	}
-	return expiresSoon(f.expires, now)
-}
-
-// expiresSoon is the condition CredentialExpires, if people should renew the credential. The alert WindlassCredentialExpires rings as
-// early.
-func expiresSoon(end *metav1.Time, now time.Time) *metav1.Condition {
-	if end == nil || end.Sub(now) >= 14*24*time.Hour {
+	case now.Before(f.renewAt), f.expires == nil, f.expires.Sub(now) >= 14*24*time.Hour: // as in the alert WindlassCredentialExpires
 		return nil
 	}
 	c := holds(fleetv1.CredentialExpiresCondition, fleetv1.ExpiresSoonReason)
-	c.Message = "the hub's credential expires on " + end.UTC().Format("2006-01-02 15:04 UTC") + "; register the management cluster again to renew it"
+	c.Message = "the hub's credential expires on " + f.expires.UTC().Format("2006-01-02 15:04 UTC") +
+		"; register the management cluster again to renew it"
 	return &c
 }
 
@@ -210,31 +202,25 @@ func ready(f findings) metav1.Condition {
 	}
 	switch {
 	case f.identityChanged():
-		c.Reason = fleetv1.IdentityChangedReason
+		c.Status, c.Reason = metav1.ConditionFalse, fleetv1.IdentityChangedReason
 		c.Message = "the kubeconfig points to another cluster (kube-system has UID " + f.clusterID + ") than the one " +
 			"registered (" + f.registeredID + "); the hub neither modifies it nor treats any cluster as removed. If this is intended, " +
 			"delete this " +
 			"ManagementCluster and create it again"
 	case f.duplicateOf != "":
-		c.Reason = fleetv1.DuplicateReason
+		c.Status, c.Reason = metav1.ConditionFalse, fleetv1.DuplicateReason
 		c.Message = "ManagementCluster " + f.duplicateOf + " is the same management cluster and covers the same namespaces"
 	case f.notUpgraded != "":
 		c.Reason, c.Message = fleetv1.UpgradeNotPermittedReason, f.notUpgraded
-		return c
 	case f.leftOut > 0:
 		c.Reason = fleetv1.TooManyClustersReason
 		c.Message = fmt.Sprintf("it has %d clusters, and the hub manages only the oldest %d per management cluster: limit "+
 			"spec.namespaces, or start the hub with a higher --max-clusters-per-member", int(f.clusters)+f.leftOut,
 			f.clusters)
-		return c
 	case f.alsoRegistered:
 		c.Reason = fleetv1.AlsoRegisteredReason // who reads this may not be allowed to know whose it is
 		c.Message = "a ManagementCluster in another namespace has the same status.clusterID; if this is not intended, delete one of the two"
-		return c
-	default:
-		return c
 	}
-	c.Status = metav1.ConditionFalse
 	return c
 }
 

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -57,8 +58,8 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 		for _, namespaces := range [][]string{nil, {"lab", "shop"}} {
 			t.Run(name, func(t *testing.T) {
 				c.spec.Namespaces = namespaces
-				inPlace := []schema.GroupResource{{Group: controlPlaneGroup, Resource: "ck8scontrolplanes"}}
-				other := []schema.GroupResource{{Group: controlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
+				inPlace := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "ck8scontrolplanes"}}
+				other := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
 				var needed []string
 				for _, r := range slices.Concat(rightsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...)) {
 					where := namespaces
@@ -114,7 +115,7 @@ func rightsOf(role rbacv1.ClusterRole) []string {
 	var rights []string
 	for _, rule := range role.Rules {
 		resources := rule.Resources
-		if rule.APIGroups[0] == controlPlaneGroup && slices.Equal(resources, []string{"*"}) { // every control plane
+		if rule.APIGroups[0] == capi.ControlPlaneGroup && slices.Equal(resources, []string{"*"}) { // every control plane
 			resources = []string{"ck8scontrolplanes", "kubeadmcontrolplanes"}
 		}
 		for _, resource := range resources {

@@ -66,40 +66,26 @@ func (c *Controller) Engage(ctx context.Context, name multicluster.ClusterName, 
 		if !found {
 			return fmt.Errorf("management cluster %s: %w", name, multicluster.ErrClusterNotFound)
 		}
-		all := w.sources(m, cl)
-		err := c.Watch(source.TypedFunc[mcreconcile.Request](
-			func(_ context.Context, q workqueue.TypedRateLimitingInterface[mcreconcile.Request]) error {
-				return all.Start(ctx, q)
-			}))
-		if err != nil {
+		if err := c.Watch(w.source(ctx, m, cl)); err != nil {
 			return fmt.Errorf("watching management cluster %s: %w", name, err)
 		}
 	}
 	return nil
 }
 
-func (w memberWatch) sources(m Member, cl cluster.Cluster) sourceList {
+// source watches the kinds of one management cluster until ctx ends. It does not wait for their caches.
+func (w memberWatch) source(ctx context.Context, m Member, cl cluster.Cluster) source.TypedFunc[mcreconcile.Request] {
 	h := handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, object *unstructured.Unstructured) []mcreconcile.Request {
 		return w.wake(ctx, m.Name, object)
 	})
-	var all sourceList
-	for _, gvk := range w.pick(m.Kinds) {
-		all = append(all, source.TypedKind(cl.GetCache(), capi.Object(gvk), h))
-	}
-	return all
-}
-
-// sourceList starts several sources as one.
-type sourceList []source.TypedSource[mcreconcile.Request]
-
-// Start starts every source; it does not wait for their caches.
-func (s sourceList) Start(ctx context.Context, q workqueue.TypedRateLimitingInterface[mcreconcile.Request]) error {
-	for _, one := range s {
-		if err := one.Start(ctx, q); err != nil {
-			return err
+	return func(_ context.Context, q workqueue.TypedRateLimitingInterface[mcreconcile.Request]) error {
+		for _, gvk := range w.pick(m.Kinds) {
+			if err := source.TypedKind(cl.GetCache(), capi.Object(gvk), h).Start(ctx, q); err != nil {
+				return err
+			}
 		}
+		return nil
 	}
-	return nil
 }
 
 // NewController returns a controller whose requests name a management cluster, and a cluster of it or a ClusterUpgrade for

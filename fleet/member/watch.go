@@ -126,14 +126,10 @@ func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, ver
 			return "", apierrors.FromObject(e.Object)
 		}
 		version = o.GetResourceVersion()
-		switch {
-		case e.Type == watch.Bookmark, o.GroupVersionKind() != w.gvk:
-		case e.Type == watch.Deleted:
-			err = w.Delete(o)
-		default:
-			err = w.Add(o)
+		if e.Type == watch.Bookmark || o.GroupVersionKind() != w.gvk {
+			continue
 		}
-		if err != nil {
+		if err := w.apply(e); err != nil {
 			return "", err
 		}
 	}
@@ -143,14 +139,17 @@ func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, ver
 	return version, nil
 }
 
-// Add stores an object and tells the handlers.
-func (w *kindWatch) Add(o any) error {
-	o, err := w.take(o)
+// apply stores or forgets the object of an event, and calls the handlers.
+func (w *kindWatch) apply(e watch.Event) error {
+	o, err := w.take(e.Object)
 	if err != nil {
 		return err
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if e.Type == watch.Deleted {
+		return w.drop(o, o)
+	}
 	return w.put(o, false)
 }
 
@@ -174,17 +173,6 @@ func (w *kindWatch) put(o any, fromList bool) error {
 		}
 	}
 	return nil
-}
-
-// Delete forgets an object and tells the handlers.
-func (w *kindWatch) Delete(o any) error {
-	o, err := w.take(o)
-	if err != nil {
-		return err
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.drop(o, o)
 }
 
 // drop forgets an object. told is what the handlers get.

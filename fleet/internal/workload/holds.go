@@ -100,15 +100,10 @@ func (w *ClusterState) MayDisownPools() bool { return w.Cluster.PoolsCoOwned && 
 // HasHold reports whether Windlass has a hold on a MachineDeployment or a Cluster.
 func HasHold(o *unstructured.Unstructured) bool {
 	if o.GetKind() == "Cluster" {
-		return HasDeferredPool(capi.ParseCluster(o))
+		return slices.ContainsFunc(capi.ParseCluster(o).Pools, func(p capi.TopologyPool) bool { return p.Held })
 	}
 	_, held, _ := unstructured.NestedString(o.Object, "metadata", "annotations", HeldKey)
 	return held
-}
-
-// HasDeferredPool reports whether Windlass has deferred a pool in the topology of a Cluster.
-func HasDeferredPool(c capi.Cluster) bool {
-	return slices.ContainsFunc(c.Pools, func(p capi.TopologyPool) bool { return p.Held })
 }
 
 // PreviousTemplate returns the template that a MachineDeployment had before an unfinished upgrade changed it; empty if there is none,

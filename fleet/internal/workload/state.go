@@ -275,14 +275,10 @@ func (w *ClusterState) Health() capi.Verdict {
 
 // worse is the worse of two verdicts: False, then Unknown, then True.
 func worse(a, b capi.Verdict) capi.Verdict {
-	switch {
-	case a.Status == capi.False, b.Status == capi.True:
-		return a
-	case b.Status == capi.False, a.Status == capi.True:
-		return b
-	default:
+	if a.Status == capi.False || b.Status == capi.True || a.Status == b.Status {
 		return a
 	}
+	return b
 }
 
 // StableHealth is the health of the cluster without machines that are being added or removed.

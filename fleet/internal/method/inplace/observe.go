@@ -19,7 +19,7 @@ import (
 // Observe reads the annotations of the in-place protocol.
 func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o := u.Observation
-	o.AllowSingleControlPlane = allowSingleControlPlane(u.Object, u.State)
+	o.AllowSingleControlPlane = u.AllowsSingleControlPlane()
 	o.ProviderAbsent, o.EngineAbsent = u.Engine.ProviderAbsent, u.Engine.Absent
 	if !u.State.Present {
 		return o
@@ -40,8 +40,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 
 // observeGroup returns the state of a node group, and the plan that it should have.
 func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, protocol.Plan) {
-	plan := planFor(u.Object, p, u.State)
-	plan.Hub = u.Engine.Hub
+	plan := planFor(u, p)
 	g, o := u.ObserveGroup(p)
 	if !o.Present {
 		return o, plan

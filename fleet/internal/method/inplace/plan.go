@@ -6,26 +6,14 @@ package inplace
 import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
 )
 
-// allowSingleControlPlane reports whether a control plane may be upgraded that loses its quorum when one machine is
-// down.
-func allowSingleControlPlane(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) bool {
-	switch cu.Spec.Upgrade.SingleControlPlane {
-	case fleetv1.SingleControlPlaneAllow:
-		return true
-	case fleetv1.SingleControlPlaneAllowMarked:
-		return w.Cluster.Annotations[fleetv1.AllowSingleControlPlaneAnnotation] == "true"
-	case fleetv1.SingleControlPlaneRefuse:
-	}
-	return false
-}
-
 // planFor is what the engine must know about one owner.
-func planFor(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w workload.ClusterState) protocol.Plan {
-	u := cu.Spec.Upgrade
+func planFor(upgrade method.Upgrade, o fleetv1.UpgradeOwner) protocol.Plan {
+	u := upgrade.Object.Spec.Upgrade
 	p := protocol.Plan{
+		Hub:             upgrade.Engine.Hub,
 		ExpectedVersion: o.Version,
 		Timeout:         protocol.Duration(u.Machine.Timeout.Duration),
 		MaxAttempts:     int(u.Machine.MaxAttempts),
@@ -37,7 +25,7 @@ func planFor(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, w workload.Clus
 	if o.Role == fleetv1.RoleWorkers {
 		p.MaxConcurrentMachines = int(u.MaxConcurrentMachines)
 	} else {
-		p.AllowSingleControlPlane = allowSingleControlPlane(cu, w)
+		p.AllowSingleControlPlane = upgrade.AllowsSingleControlPlane()
 	}
 	return p.WithDefaults()
 }

@@ -43,8 +43,8 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 		case o.Replacement.Spec == cluster.SpecRollingOut && len(outdated) == 0:
 			return "", nil
 		case o.Replacement.Spec != cluster.SpecOutdated:
-		case g.unable() != "":
-			return g.unable(), nil
+		case g.OnDelete:
+			return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate", nil
 		default:
 			outdated, writes = append(outdated, g), append(writes, g.writable())
 		}
@@ -62,14 +62,6 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 		return missing, err
 	}
 	return refusalOfWrite(ctx, u, outdated)
-}
-
-// unable returns why a node group must not get the target; empty if it may.
-func (g group) unable() string {
-	if g.OnDelete {
-		return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate"
-	}
-	return ""
 }
 
 // cannotWork repeats the checks of the plan before the first write, since the cluster may have changed. Before each write it reads the
