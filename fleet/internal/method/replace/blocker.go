@@ -140,16 +140,26 @@ func missingNode(_ group, m capi.Machine) cluster.Blocker {
 	}
 }
 
-func unhealthyEtcd(_ group, m capi.Machine) cluster.Blocker {
-	if etcd := m.Etcd(); etcd.Status == capi.False && m.Health().Good() {
-		return cluster.Blocker{Cause: etcd.Message, Advice: "If that persists, repair the member or delete the machine"}
+// unhealthyEtcd is routine if only the Pod is not ready, as happens while another member leaves.
+func unhealthyEtcd(g group, m capi.Machine) cluster.Blocker {
+	etcd := m.Etcd()
+	if etcd.Status != capi.False || !m.Health().Good() {
+		return cluster.Blocker{}
 	}
-	return cluster.Blocker{}
+	return cluster.Blocker{Cause: etcd.Message, Advice: "If that persists, repair the member" + orDelete(g), Routine: m.EtcdMember != capi.False}
 }
 
-func unhealthyNode(_ group, m capi.Machine) cluster.Blocker {
+// orDelete offers to delete a machine, unless etcd would lose its quorum or its data.
+func orDelete(g group) string {
+	if g.ControlPlane && len(g.machines) < 3 {
+		return ""
+	}
+	return " or delete the machine"
+}
+
+func unhealthyNode(g group, m capi.Machine) cluster.Blocker {
 	if health := m.Health(); !health.Good() && !m.Deleting {
-		return cluster.Blocker{Cause: health.Message, Advice: "Repair the node or delete the machine", Routine: true}
+		return cluster.Blocker{Cause: health.Message, Advice: "Repair the node" + orDelete(g), Routine: true}
 	}
 	return cluster.Blocker{}
 }

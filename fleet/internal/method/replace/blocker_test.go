@@ -19,7 +19,7 @@ func TestEtcdBlocksOnlyIfAReplacementDoesNotExplainIt(t *testing.T) {
 	}
 	const ofCluster = "etcd of control plane cp is not healthy"
 	for name, c := range map[string]struct {
-		member                             capi.Status
+		member, pod                        capi.Status
 		deleting, unavailable, surge, lags bool
 		want                               outcome
 	}{
@@ -28,6 +28,7 @@ func TestEtcdBlocksOnlyIfAReplacementDoesNotExplainIt(t *testing.T) {
 		"a second member joins":                {member: capi.True, unavailable: true, surge: true, want: outcome{ofCluster, "", true}},
 		"the status is from before a deletion": {member: capi.True, unavailable: true, lags: true, want: outcome{ofCluster, "", true}},
 		"a member has no machine":              {member: capi.True, unavailable: true, want: outcome{ofCluster, "", false}},
+		"only the Pod is not ready":            {member: capi.True, pod: capi.False, want: outcome{"the etcd pod of machine cp-1 is not healthy", "cp-1", true}},
 		"a member is unhealthy":                {member: capi.False, want: outcome{"the etcd member of machine cp-1 is not healthy", "cp-1", false}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -35,6 +36,7 @@ func TestEtcdBlocksOnlyIfAReplacementDoesNotExplainIt(t *testing.T) {
 			g := group{NodeGroup: workload.NodeGroup{Meta: cp.Meta, ControlPlane: true, Replicas: new(int32(1)), StatusReplicas: 1, Etcd: cp.Etcd(), Unavailable: c.unavailable}}
 			g.machines = []capi.Machine{{
 				Meta: capi.Meta{Name: "cp-1", Deleting: c.deleting}, NodeName: "cp-1", NodeReady: capi.True, NodeHealthy: capi.True, EtcdMember: c.member,
+				EtcdPod: c.pod,
 			}}
 			if c.lags {
 				g.StatusReplicas++
@@ -47,5 +49,19 @@ func TestEtcdBlocksOnlyIfAReplacementDoesNotExplainIt(t *testing.T) {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestDeletionIsNotAdvisedIfEtcdNeedsTheMachine(t *testing.T) {
+	unhealthy := capi.Machine{NodeName: "cp-1", NodeReady: capi.True, NodeHealthy: capi.True, EtcdMember: capi.False}
+	for machines, want := range map[int]string{
+		1: "If that persists, repair the member",
+		2: "If that persists, repair the member",
+		3: "If that persists, repair the member or delete the machine",
+	} {
+		g := group{NodeGroup: workload.NodeGroup{ControlPlane: true}, machines: make([]capi.Machine, machines)}
+		if diff := cmp.Diff(want, unhealthyEtcd(g, unhealthy).Advice); diff != "" {
+			t.Errorf("%d machines (-want +got):\n%s", machines, diff)
+		}
 	}
 }
