@@ -96,6 +96,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 // nextProbe is soon where something is wrong, so that what people do about it is seen soon; but not after a long silence.
 func (r *Reconciler) nextProbe(mc *fleetv1.ManagementCluster) time.Duration {
 	interval := cmp.Or(r.ProbeInterval, 30*time.Second)
+	confined := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.WriteConfinedCondition)
+	if confined != nil && confined.Status == metav1.ConditionFalse && r.Clock.Since(confined.LastTransitionTime.Time) < 10*time.Second {
+		return min(interval, 2*time.Second) // a new admission policy takes effect within seconds, and windlass register waits for that
+	}
 	if reasonOf(mc) != fleetv1.AvailableReason && mc.Status.SilentSince == nil {
 		return min(interval, 10*time.Second)
 	}

@@ -78,6 +78,10 @@ func (h *hub) reconcile() fleetv1.ManagementClusterStatus {
 	if says(mc.Status)[fleetv1.ReadyCondition] == "True "+fleetv1.AvailableReason || mc.Status.SilentSince != nil {
 		next = 30 * time.Second
 	}
+	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.WriteConfinedCondition); c != nil && c.Reason == fleetv1.NotConfinedReason &&
+		h.clock.Since(c.LastTransitionTime.Time) < 10*time.Second {
+		next = 2 * time.Second
+	}
 	if result.RequeueAfter != next {
 		h.t.Fatalf("%+v: %+v", says(mc.Status), result)
 	}
