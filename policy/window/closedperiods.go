@@ -3,7 +3,10 @@
 
 package window
 
-import "weak"
+import (
+	"slices"
+	"weak"
+)
 
 // A search with at least this many steps is remembered.
 const minRememberedSteps = 64
@@ -19,15 +22,7 @@ type closedPeriod struct {
 }
 
 func (p *closedPeriod) isOf(others []*Calendar) bool {
-	if len(p.others) != len(others) {
-		return false
-	}
-	for i, other := range others {
-		if p.others[i].Value() != other {
-			return false
-		}
-	}
-	return true
+	return slices.EqualFunc(p.others, others, func(a weak.Pointer[Calendar], b *Calendar) bool { return a.Value() == b })
 }
 
 // closedPeriodCache remembers long periods without an opening, since each decision asks for the same sets of

@@ -50,8 +50,11 @@ type compiler struct {
 	problems, warnings Problems
 }
 
+// addProblem records a problem, unless it is nil.
 func (c *compiler) addProblem(field string, problem *Problem) {
-	c.problems = append(c.problems, problem.at(field))
+	if problem != nil {
+		c.problems = append(c.problems, problem.at(field))
+	}
 }
 
 func (c *compiler) addWarning(field string, problem *Problem) {
@@ -62,9 +65,7 @@ func (c *compiler) addWarning(field string, problem *Problem) {
 func (c *compiler) recurrence(field string, spec Recurrence, exclusion bool) (recurrence, bool) {
 	before := len(c.problems)
 	s := c.starts(field, spec, exclusion)
-	if problem := checkDuration(spec.Duration); problem != nil {
-		c.addProblem(field+".duration", problem)
-	}
+	c.addProblem(field+".duration", checkDuration(spec.Duration))
 	if len(c.problems) > before {
 		return recurrence{}, false
 	}
@@ -80,15 +81,11 @@ func (c *compiler) starts(field string, spec Recurrence, exclusion bool) starts 
 		c.addProblem(field, problemf("", "remove one of them", "has both schedule and rrule"))
 	case spec.RRule != "":
 		s, problem := parseRRule(spec.RRule, c.zone, exclusion)
-		if problem != nil {
-			c.addProblem(field+".rrule", problem)
-		}
+		c.addProblem(field+".rrule", problem)
 		return s
 	case spec.Schedule != "":
 		r, problem := parseCron(spec.Schedule)
-		if problem != nil {
-			c.addProblem(field+".schedule", problem)
-		}
+		c.addProblem(field+".schedule", problem)
 		return unbounded(r)
 	default:
 		c.addProblem(field, problemf("", `write for example schedule: "0 2 * * 6"`, "has neither schedule nor rrule"))

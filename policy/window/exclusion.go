@@ -40,13 +40,9 @@ func (c *compiler) exclusion(calendar *Calendar, field string, spec Exclusion) {
 // fixedExclusion reads an exclusion with fixed dates.
 func (c *compiler) fixedExclusion(field, from, to string) (span, bool) {
 	start, startDate, problem := c.parseEnd(from)
-	if problem != nil {
-		c.addProblem(field+".from", problem)
-	}
+	c.addProblem(field+".from", problem)
 	stop, stopDate, stopProblem := c.parseEnd(to)
-	if stopProblem != nil {
-		c.addProblem(field+".to", stopProblem)
-	}
+	c.addProblem(field+".to", stopProblem)
 	switch {
 	case problem != nil || stopProblem != nil:
 		return span{}, false

@@ -26,13 +26,10 @@ type Problem struct {
 }
 
 func (p Problem) Error() string {
-	var b strings.Builder
-	b.WriteString(p.Field + ": ")
-	if p.Text != "" {
-		fmt.Fprintf(&b, "%q: ", p.Text)
+	if p.Text == "" {
+		return fmt.Sprintf("%s: %s; %s", p.Field, p.Message, p.Fix)
 	}
-	b.WriteString(p.Message + "; " + p.Fix)
-	return b.String()
+	return fmt.Sprintf("%s: %q: %s; %s", p.Field, p.Text, p.Message, p.Fix)
 }
 
 // Problems are all problems of a Spec, in its order.

@@ -16,12 +16,10 @@ var (
 
 // occurs reports whether a rule has a date from a day on.
 func (r *rule) occurs(day int64) bool {
-	found := false
-	r.each(day, lastDay, func(int64, []int64) bool {
-		found = true
-		return false
-	})
-	return found
+	for range r.dates(day, lastDay) {
+		return true
+	}
+	return false
 }
 
 // starts are the local times at which something begins: those of a rule, with RDATE and without EXDATE.
@@ -79,10 +77,9 @@ func (r *recurrence) appendSpans(spans []span, within span) []span {
 	last := min(lastDay, floorDiv(within.end, daySeconds*second)+2)
 	offsets := offsetCache{location: r.location}
 	from, to := max(first, floorDiv(r.first, daySeconds)), min(last, floorDiv(r.last, daySeconds))
-	r.rule.each(from, to, func(day int64, times []int64) bool {
+	for day, times := range r.rule.dates(from, to) {
 		spans = r.appendDay(spans, day, times, &offsets)
-		return true
-	})
+	}
 	for _, wall := range r.rdates {
 		day := floorDiv(wall, daySeconds)
 		if day < first || day > last {

@@ -166,7 +166,6 @@ func (r *rruleReader) parseParams(line, params string) (valueFormat, *Problem) {
 
 // dateTime is a date, or a date with a time.
 type dateTime struct {
-	text string
 	// seconds are in local time, or in UTC if utc is true. For a date they are its midnight.
 	seconds       int64
 	utc, dateOnly bool
@@ -189,9 +188,7 @@ func (r *rruleReader) parseValue(text string, format valueFormat) (dateTime, *Pr
 	if t.Year() < 1900 || t.Year() > 2199 {
 		return dateTime{}, problemf(text, "write a year from 1900 to 2199", "is too far away")
 	}
-	result := dateTime{
-		text: text, seconds: t.Unix(), utc: len(text) == len(utcLayout), dateOnly: len(text) == len(dateLayout),
-	}
+	result := dateTime{seconds: t.Unix(), utc: len(text) == len(utcLayout), dateOnly: len(text) == len(dateLayout)}
 	if result.dateOnly && format.kind == "DATE-TIME" || !result.dateOnly && format.kind == "DATE" ||
 		result.utc && format.hasTZID {
 		return dateTime{}, problemf(text, fix, "does not match the parameters of its line")

@@ -3,7 +3,10 @@
 
 package window
 
-import "slices"
+import (
+	"iter"
+	"slices"
+)
 
 // frequency is the length of the periods of a rule.
 type frequency int
@@ -60,20 +63,22 @@ func (d nthWeekday) matches(weekday, day, length int) bool {
 	return (length-day)/7+1 == -d.n
 }
 
-// each calls visit with each date of the rule from first to last and its times, until visit returns false.
-func (r *rule) each(first, last int64, visit func(day int64, times []int64) bool) {
-	for day := first; day <= last; {
-		begin, end, active := r.period(day)
-		switch {
-		case !active:
-		case len(r.positions) > 0:
-			if !r.eachPosition(begin, end, first, last, visit) {
+// dates yields each date of the rule from first to last, with its times.
+func (r *rule) dates(first, last int64) iter.Seq2[int64, []int64] {
+	return func(visit func(int64, []int64) bool) {
+		for day := first; day <= last; {
+			begin, end, active := r.period(day)
+			switch {
+			case !active:
+			case len(r.positions) > 0:
+				if !r.eachPosition(begin, end, first, last, visit) {
+					return
+				}
+			case !r.eachDate(day, min(end, last+1), visit):
 				return
 			}
-		case !r.eachDate(day, min(end, last+1), visit):
-			return
+			day = end
 		}
-		day = end
 	}
 }
 

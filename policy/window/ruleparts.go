@@ -143,10 +143,8 @@ func (p *ruleParts) readList(name, text string) *Problem {
 func (p *ruleParts) readWeekdays(text string) *Problem {
 	const fix = "write SU, MO, TU, WE, TH, FR or SA, with a number only in a month or year, for example 1SU"
 	for item := range strings.SplitSeq(text, ",") {
-		if len(item) < 2 {
-			return problemf(text, fix, "has a value that is not a weekday")
-		}
-		count, name := item[:len(item)-2], item[len(item)-2:]
+		cut := max(0, len(item)-2)
+		count, name := item[:cut], item[cut:]
 		weekday := slices.Index(rruleWeekdays, name)
 		if weekday < 0 {
 			return problemf(text, fix, "has a value that is not a weekday")
@@ -273,18 +271,15 @@ func (p *ruleParts) checkComplete() *Problem {
 
 // nthStart returns the local time of the nth start from first on, or math.MaxInt64 if it is after 2199.
 func (r *rule) nthStart(first int64, n int) int64 {
-	last := int64(math.MaxInt64)
-	r.each(floorDiv(first, daySeconds), lastDay, func(day int64, times []int64) bool {
+	for day, times := range r.dates(floorDiv(first, daySeconds), lastDay) {
 		for _, time := range times {
 			if wall := day*daySeconds + time; wall >= first {
 				n--
 				if n == 0 {
-					last = wall
-					return false
+					return wall
 				}
 			}
 		}
-		return true
-	})
-	return last
+	}
+	return math.MaxInt64
 }

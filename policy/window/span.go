@@ -4,6 +4,7 @@
 package window
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -78,15 +79,7 @@ func spanOf(s Span) span {
 
 // union sorts spans, joins those that touch or overlap, and drops empty ones. It changes the slice.
 func union(spans []span) []span {
-	slices.SortFunc(spans, func(a, b span) int {
-		switch {
-		case a.start < b.start:
-			return -1
-		case a.start > b.start:
-			return 1
-		}
-		return 0
-	})
+	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.start, b.start) })
 	merged := spans[:0]
 	for _, s := range spans {
 		if s.start >= s.end {

@@ -5,7 +5,6 @@ package window
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -15,9 +14,6 @@ import (
 // rruleForBothDays is for an expression that restricts both day fields.
 func rruleForBothDays(fields []string, sets []numbers) string {
 	days, weekdays := sets[dayField], sets[weekdayField]
-	if len(days) == 0 || len(weekdays) == 0 { // */1 contains all days
-		return "write * for one of them"
-	}
 	nth := ""
 	if len(days) == 7 && days[6] == days[0]+6 && days[0]%7 == 1 { // 1-7, 8-14, …
 		nth = strconv.Itoa(days[0]/7 + 1)
@@ -83,7 +79,7 @@ func monthlyRRule(fields []string, days string) string {
 
 func join(set numbers) string {
 	texts := make([]string, len(set))
-	for i, n := range slices.Sorted(slices.Values(set)) {
+	for i, n := range set {
 		texts[i] = strconv.Itoa(n)
 	}
 	return strings.Join(texts, ",")

@@ -89,10 +89,6 @@ func earliestInstant(location *time.Location, wall int64) int64 {
 	return offsetPeriodsAround(location, wall, wall).earliest(wall)
 }
 
-func latestInstant(location *time.Location, wall int64) int64 {
-	return offsetPeriodsAround(location, wall, wall).latest(wall)
-}
-
 // dayStart returns when a local date begins, also if the clock skips midnight.
 func dayStart(location *time.Location, day int64) int64 {
 	at := earliestInstant(location, day*daySeconds)
@@ -104,7 +100,8 @@ func dayStart(location *time.Location, day int64) int64 {
 
 // dayEnd returns when a local date has ended, also if the clock shows midnight twice.
 func dayEnd(location *time.Location, day int64) int64 {
-	return latestInstant(location, (day+1)*daySeconds)
+	midnight := (day + 1) * daySeconds
+	return offsetPeriodsAround(location, midnight, midnight).latest(midnight)
 }
 
 // weekdayOf returns the weekday of a day. 0 is Sunday.

@@ -24,25 +24,15 @@ var defaultCheckFrom = dayOf(2027, 1, 1) * daySeconds
 // each calls visit with each start from a local time on, until visit returns false. RDATEs come last.
 func (s *starts) each(location *time.Location, from int64, visit func(wall int64) bool) {
 	from = max(from, s.first)
-	more := true
-	ask := func(wall int64) bool {
-		at := earliestInstant(location, wall)
-		if wall >= from && wall <= s.last && at <= s.lastInstant && !s.isExcluded(wall, at) {
-			more = visit(wall)
-		}
-		return more
-	}
 	last := min(lastDay, floorDiv(s.last, daySeconds), floorDiv(s.lastInstant, daySeconds)+2)
-	s.rule.each(max(firstDay, floorDiv(from, daySeconds)), last, func(day int64, times []int64) bool {
+	for day, times := range s.rule.dates(max(firstDay, floorDiv(from, daySeconds)), last) {
 		for _, time := range times {
-			if !ask(day*daySeconds + time) {
-				return false
+			wall := day*daySeconds + time
+			at := earliestInstant(location, wall)
+			if wall >= from && wall <= s.last && at <= s.lastInstant && !s.isExcluded(wall, at) && !visit(wall) {
+				return
 			}
 		}
-		return true
-	})
-	if !more {
-		return
 	}
 	for _, wall := range s.rdates {
 		if !s.isExcluded(wall, earliestInstant(location, wall)) && !visit(wall) {
@@ -88,13 +78,11 @@ func (s *starts) includes(wall int64) bool {
 	if slices.Contains(s.rdates, wall) {
 		return true
 	}
-	found := false
 	day := floorDiv(wall, daySeconds)
-	s.rule.each(day, day, func(day int64, times []int64) bool {
-		found = slices.Contains(times, wall-day*daySeconds)
-		return false
-	})
-	return found && wall >= s.first && wall <= s.last
+	for _, times := range s.rule.dates(day, day) {
+		return slices.Contains(times, wall-day*daySeconds) && wall >= s.first && wall <= s.last
+	}
+	return false
 }
 
 // warnIfOverlapping warns if a window is longer than the time to its next start (C020).
