@@ -173,8 +173,7 @@ func (h *health) addChecks(c *Cluster) {
 			h.checkedAt = Earlier(h.checkedAt, k.ObservedAt)
 		}
 		if k.Result != CheckPassed {
-			worst, _ := Unpassed([]Check{cmp.Or(h.check, k), k}, DuringSoak)
-			h.check = worst
+			h.check, _ = Unpassed([]Check{cmp.Or(h.check, k), k}, DuringSoak)
 		}
 	}
 }

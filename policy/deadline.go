@@ -111,12 +111,10 @@ func firstIdle(times []workTime, from, now time.Time) time.Time {
 			if !sets[i].Open(at) || !t.end.IsZero() && !at.Before(t.end) {
 				continue
 			}
-			end, closes := sets[i].ClosesAt(at)
-			switch {
-			case !closes && t.end.IsZero():
+			closes, _ := sets[i].ClosesAt(at)
+			end := Earlier(closes, t.end)
+			if end.IsZero() {
 				return time.Time{}
-			case !closes, !t.end.IsZero() && t.end.Before(end):
-				end = t.end
 			}
 			reached = Later(reached, end)
 		}

@@ -15,18 +15,13 @@ import (
 // halt is the state of a rollout that stops now, with why and how much was not started.
 func (s *snapshot) halt(reason, format string, args ...any) *state {
 	message := fmt.Sprintf(format, args...)
-	if s.notStarted > 0 {
-		message += fmt.Sprintf("; %d other %s not started", s.notStarted, choose(s.notStarted, "cluster was", "clusters were"))
+	switch {
+	case s.notStarted == 1:
+		message += "; 1 other cluster was not started"
+	case s.notStarted > 1:
+		message += fmt.Sprintf("; %d other clusters were not started", s.notStarted)
 	}
 	return &state{PhaseHalted, reason, message}
-}
-
-// choose returns the singular or the plural for a count.
-func choose(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
 }
 
 // maxError is how much of a foreign error a halt repeats, in characters.
@@ -140,7 +135,7 @@ func targetMoved(s *snapshot) *state {
 
 // unlikeCanary says that two canaries reached different versions; empty: the same.
 func unlikeCanary(c *Cluster, architecture string, other *Cluster) string {
-	if same(other.Versions[architecture], c.Versions[architecture]) {
+	if version.Same(other.Versions[architecture], c.Versions[architecture]) {
 		return ""
 	}
 	return fmt.Sprintf("canaries ended on different versions on %s: %s on %s, %s on %s", architecture, other.Path,
@@ -153,14 +148,11 @@ func unlikeProven(c *Cluster, architecture, proven string) string {
 	switch {
 	case proven == "":
 		return fmt.Sprintf("%s ended on %s on %s, and no canary verified a version for that", c.Path, reached, architecture)
-	case !same(proven, reached):
+	case !version.Same(proven, reached):
 		return fmt.Sprintf("%s ended on %s on %s, and the canaries verified %s", c.Path, reached, architecture, proven)
 	}
 	return ""
 }
-
-// same avoids parsing the versions of most clusters.
-func same(a, b string) bool { return a == b || version.Same(a, b) }
 
 // provenVersions are the newest versions that the canaries reached, per architecture, once all canaries have succeeded
 // and the current wave is a later one. After a person continued the rollout that includes what any cluster had reached

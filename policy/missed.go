@@ -124,7 +124,7 @@ func (h *hours) missed(span window.Span, wave string, shown *Waiting) *Missed {
 	missed.Message = fmt.Sprintf("no cluster of wave %s started in the window from %s to %s: %s", wave,
 		stamp(span.Start), stamp(span.End), why)
 	if h.reopens {
-		missed.Message += "; the next one opens at " + h.formatWithNames(h.next.Start)
+		missed.Message += "; the next one opens at " + h.withNames(h.format(h.next.Start))
 	}
 	return missed
 }

@@ -87,8 +87,7 @@ func (s *snapshot) wave() *wave {
 
 func (s *snapshot) count(i int) {
 	c := &s.Clusters[i]
-	busy := c.InFlight()
-	if busy {
+	if c.InFlight() {
 		s.slots.take(c, s.moment)
 	} else if c.pending() {
 		s.notStarted++

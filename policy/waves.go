@@ -231,10 +231,8 @@ func (s *snapshot) waveState(i int, phase Phase) WaveState {
 	if w.isCatchUp {
 		state.Planned = w.clusters
 	}
-	if state.Approvals > 0 {
-		state.ApprovedBy, _ = s.approvals(w.Wave, s.moment)
-		state.Approved = len(state.ApprovedBy)
-	}
+	state.ApprovedBy, _ = s.approvals(w.Wave, s.moment)
+	state.Approved = len(state.ApprovedBy)
 	if i < s.current {
 		state.SoakClock, state.SoakUntil, state.Soaking = w.soak.clock, w.soak.until, !w.soak.over
 	}

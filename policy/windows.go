@@ -105,19 +105,14 @@ func (hc *hoursCache) make(id string, calendars []string, freezes []Freeze) *hou
 	var open []*window.Calendar
 	for _, key := range calendars {
 		calendar, problem := hc.calendar(key)
-		if problem != nil && h.problem == nil {
-			h.problem = problem
-		}
+		h.problem = cmp.Or(h.problem, problem)
 		h.calendars = append(h.calendars, calendar)
 		open = append(open, calendar.Hours)
 	}
 	h.calendar = window.NewSet(open...)
 	var stops []window.Span
 	h.frozen, stops = frozenBy(freezes, id, hc.now)
-	h.set = h.calendar
-	if len(stops) > 0 {
-		h.set = h.set.Except(stops...)
-	}
+	h.set = h.calendar.Except(stops...)
 	if h.open = h.set.Open(h.now); h.open {
 		h.closes, _ = h.set.ClosesAt(h.now)
 	} else {
@@ -188,7 +183,7 @@ func (h *hours) answer(next piece) answer {
 		return answer{why: h.tooShort(h.closes, next)}
 	}
 	why := wait(ReasonNotEnoughTimeLeft, "the window closes at %s, too soon for %s; the next one "+
-		"that is long enough opens at %s", h.format(h.closes), next, h.formatWithNames(at))
+		"that is long enough opens at %s", h.format(h.closes), next, h.withNames(h.format(at)))
 	why.Until = at
 	return answer{why: why}
 }
@@ -236,7 +231,7 @@ func (h *hours) untilOpen(next piece) *Waiting {
 	if !fits {
 		return h.tooShort(h.next.Start, next)
 	}
-	why := wait(ReasonWindowClosed, "closed until %s", h.formatWithNames(h.next.Start))
+	why := wait(ReasonWindowClosed, "closed until %s", h.withNames(h.format(h.next.Start)))
 	if at.After(h.next.Start) {
 		why.Message += fmt.Sprintf("; the first window long enough for %s opens at %s", next, h.format(at))
 	}
@@ -255,16 +250,12 @@ func (h *hours) tooShort(edge time.Time, next piece) *Waiting {
 	if h.longest > 0 {
 		why.Message += fmt.Sprintf(": the longest lasts %s", text.Duration(h.longest))
 	}
-	why.Message += h.endlessFreeze()
-	if names := h.names(); names != "" {
-		why.Message += ", " + names
-	}
+	why.Message = h.withNames(why.Message + h.endlessFreeze())
 	return why
 }
 
-// formatWithNames formats an instant and names the calendars.
-func (h *hours) formatWithNames(at time.Time) string {
-	text := h.format(at)
+// withNames appends the names of the calendars to a text.
+func (h *hours) withNames(text string) string {
 	if names := h.names(); names != "" {
 		text += ", " + names
 	}

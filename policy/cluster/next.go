@@ -84,9 +84,8 @@ func newSnapshot(o Observation, now time.Time) snapshot {
 		return o.Ours || !o.GrantedAt.IsZero()
 	}))
 	// Marks on machines count only for an upgrade that we have begun: before that they are somebody else's (law 16).
-	begun := s.begun
 	s.marked = o.Claim.State == ClaimOurs || slices.ContainsFunc(o.Owners, func(o Owner) bool {
-		return o.Ours || o.Replacement.Marked || begun && o.has(func(m Machine) bool { return m.Leftovers })
+		return o.Ours || o.Replacement.Marked || s.begun && o.has(func(m Machine) bool { return m.Leftovers })
 	})
 	s.begun = s.begun || s.marked
 	return s

@@ -226,9 +226,6 @@ func (m Machine) inFlight() bool { return m.InFlight }
 // asked: it is asked to upgrade and has not begun.
 func (m Machine) asked() bool { return m.Requested && !m.InFlight }
 
-// clearable: Settle would remove marks from it.
-func (m Machine) clearable() bool { return m.Leftovers && !m.InFlight }
-
 // owners are some owners of one cluster.
 type owners []Owner
 
@@ -290,7 +287,7 @@ func (all owners) clearable() []string {
 	var names []string
 	for _, o := range all {
 		for _, m := range o.Machines {
-			if m.clearable() {
+			if m.Leftovers && !m.InFlight {
 				names = append(names, m.Name)
 			}
 		}

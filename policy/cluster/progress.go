@@ -15,7 +15,6 @@ import (
 const Quiet = time.Minute
 
 func (inPlace) progress(s snapshot, o Owner) Step {
-	now, started := s.now, s.StartedAt
 	machine, busy := o.inFlight()
 	preparing, prepares := find(o.Machines, func(m Machine) bool { return m.Preparing })
 	switch {
@@ -36,14 +35,11 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 	case o.EngineWaits != "":
 		return progressing(policy.ReasonEngineWaits, "%s: %s", o.ID(), o.EngineWaits)
 	}
-	moved := o.MovedAt
-	if o.GrantedAt.After(moved) {
-		moved = o.GrantedAt
-	}
+	moved := policy.Later(o.MovedAt, o.GrantedAt)
 	if moved.IsZero() {
-		moved = started
+		moved = s.StartedAt
 	}
-	if quiet := moved.Add(Quiet); now.Before(quiet) {
+	if quiet := moved.Add(Quiet); s.now.Before(quiet) {
 		step := progressing(policy.ReasonUpgrading, "%s: %d of %d machines done", o.ID(), o.Verified(), o.Replicas)
 		step.Recheck = quiet
 		return step

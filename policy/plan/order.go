@@ -14,8 +14,6 @@ type entry struct {
 	eligibility eligibility
 	// wave is an index into Input.Waves; -1 for canaries.
 	wave int
-	// round is used by inPlanOrder.
-	round int
 }
 
 // entries sorts candidates by member, then by path. Every list of entries has this order.
@@ -35,25 +33,19 @@ func entries(candidates []Candidate) []*entry {
 // inPlanOrder takes one cluster of each management cluster in turn, by path, so that a fault of one management cluster
 // shows early and affects few clusters. The same clusters always have the same order.
 func inPlanOrder(sorted []*entry) []*entry {
-	var next []int // how many are in each round, and then where the next one of it goes
+	var queues [][]*entry // one for each management cluster
+	first := 0
 	for i, e := range sorted {
-		e.round = 0
-		if i > 0 && sorted[i-1].Member == e.Member {
-			e.round = sorted[i-1].round + 1
+		if i+1 == len(sorted) || sorted[i+1].Member != e.Member {
+			queues, first = append(queues, sorted[first:i+1]), i+1
 		}
-		if e.round == len(next) {
-			next = append(next, 0)
+	}
+	ordered := make([]*entry, 0, len(sorted))
+	for len(queues) > 0 {
+		for i, queue := range queues {
+			ordered, queues[i] = append(ordered, queue[0]), queue[1:]
 		}
-		next[e.round]++
-	}
-	place := 0
-	for round, count := range next {
-		next[round], place = place, place+count
-	}
-	ordered := make([]*entry, len(sorted))
-	for _, e := range sorted {
-		ordered[next[e.round]] = e
-		next[e.round]++
+		queues = slices.DeleteFunc(queues, func(queue []*entry) bool { return len(queue) == 0 })
 	}
 	return ordered
 }

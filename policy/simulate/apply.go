@@ -65,10 +65,10 @@ func effects() map[EventKind]effect {
 		HubDown:       {"the hub stops", func(w *world, _ Event) { w.hubDownSince = w.now }},
 		HubBack:       {"the hub is running again", func(w *world, _ Event) { w.hubDownSince = time.Time{} }},
 		Frozen:        {"freeze {name} by {by} of {whom}, from {from} until {until}", (*world).addFreeze},
-		Thawed:        {"freeze {name} is removed", (*world).removeFreeze},
+		Thawed:        {"freeze {name} is removed", onFleet(removeFreeze)},
 		Approved:      {"{by} approves wave {wave}{expiry}", addApproval(false)},
 		Rejected:      {"{by} rejects wave {wave}", addApproval(true)},
-		Promoted:      {"{by} ends the soak of wave {wave}", (*world).promoteWave},
+		Promoted:      {"{by} ends the soak of wave {wave}", onFleet(promoteWave)},
 		PolicyPaused:  {"the policy is paused", onFleet(func(f *policy.Fleet, _ Event) { f.Paused = true })},
 		PolicyResumed: {"the policy is no longer paused", onFleet(func(f *policy.Fleet, _ Event) { f.Paused = false })},
 		PolicyEdited: {
@@ -203,10 +203,8 @@ func (w *world) addFreeze(e Event) {
 	}
 }
 
-func (w *world) removeFreeze(e Event) {
-	onFleet(func(f *policy.Fleet, _ Event) {
-		f.Freezes = slices.DeleteFunc(slices.Clone(f.Freezes), func(z policy.Freeze) bool { return z.Name == e.Name })
-	})(w, e)
+func removeFreeze(f *policy.Fleet, e Event) {
+	f.Freezes = slices.DeleteFunc(slices.Clone(f.Freezes), func(z policy.Freeze) bool { return z.Name == e.Name })
 }
 
 // addApproval records the approval or rejection of one person, for the current plan and settings.
@@ -221,12 +219,10 @@ func addApproval(rejected bool) func(*world, Event) {
 	}
 }
 
-func (w *world) promoteWave(e Event) {
-	onFleet(func(f *policy.Fleet, _ Event) {
-		for i := range f.Waves {
-			f.Waves[i].Promoted = f.Waves[i].Promoted || f.Waves[i].Name == e.Wave
-		}
-	})(w, e)
+func promoteWave(f *policy.Fleet, e Event) {
+	for i := range f.Waves {
+		f.Waves[i].Promoted = f.Waves[i].Promoted || f.Waves[i].Name == e.Wave
+	}
 }
 
 // moveTarget changes the version that clusters get from now on.

@@ -92,12 +92,9 @@ func (r *rollout) store(d policy.Decision) bool {
 	if d.Missed != nil {
 		r.missed = d.Missed // only part of the decision while the wait is the same
 	}
-	switch d.Phase {
-	case policy.PhaseHalted, policy.PhaseCancelled, policy.PhaseSuperseded:
+	if d.Phase == policy.PhaseHalted || d.Phase == policy.PhaseCancelled || d.Phase == policy.PhaseSuperseded {
 		changed = changed || r.fleet.Stopped != d.Phase
 		r.fleet.Stopped, r.fleet.StoppedReason, r.fleet.StoppedMessage = d.Phase, d.Reason, d.Message
-	case policy.PhasePlanning, policy.PhaseAwaitingApproval, policy.PhaseProgressing, policy.PhasePaused,
-		policy.PhaseCatchingUp, policy.PhaseSucceeded, policy.PhaseCompletedWithFailures:
 	}
 	return changed
 }
@@ -137,10 +134,8 @@ func (r *rollout) writeIntents(d policy.Decision) {
 			r.waves[c.Wave].Began = r.now
 			r.fleet.Waves[c.Wave].StartedAt = r.now
 		}
-		c.ReleasingSlot = c.ReleasingSlot || c.Intent != policy.Wait && c.Intent != "" && change.Intent == policy.Wait
-		if change.Intent != policy.Wait {
-			c.ReleasingSlot = false
-		}
+		started := c.Intent != policy.Wait && c.Intent != ""
+		c.ReleasingSlot = change.Intent == policy.Wait && (started || c.ReleasingSlot)
 		c.Intent, c.NotAfter = change.Intent, change.NotAfter
 	}
 }
@@ -216,10 +211,8 @@ func (r *rollout) countOtherRollouts() {
 // activeInOtherRollouts counts, by group, the clusters that other rollouts have in flight under the limit with this
 // label.
 func (r *rollout) activeInOtherRollouts(limit int, label string) map[string]int {
-	counts := maps.Clone(r.limitsElsewhere[limit])
-	if counts == nil {
-		counts = map[string]int{}
-	}
+	counts := map[string]int{}
+	maps.Copy(counts, r.in.Fleet.Limits[limit].Elsewhere)
 	for _, other := range r.rollouts {
 		i := slices.IndexFunc(other.fleet.Limits, func(l policy.Limit) bool { return l.Label == label })
 		if other == r || i < 0 || r.in.Step != "" && other.in.Name != r.in.Name {
@@ -238,10 +231,9 @@ func (r *rollout) activeInOtherRollouts(limit int, label string) map[string]int 
 func (r *rollout) rival(path string) *policy.Rival {
 	for _, other := range r.rollouts {
 		rc := other.byPath[path]
-		if other == r || rc == nil || !goesBefore(other, r) || !other.wants(rc) {
-			continue
+		if other != r && rc != nil && goesBefore(other, r) && other.wants(rc) {
+			return &policy.Rival{Rollout: other.in.Name, Priority: other.in.Priority}
 		}
-		return &policy.Rival{Rollout: other.in.Name, Priority: other.in.Priority}
 	}
 	return nil
 }

@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"cmp"
 	"container/heap"
 	"time"
 )
@@ -46,10 +47,7 @@ func (q *queue) run(now time.Time) {
 func (q *queue) Len() int { return len(q.items) }
 
 func (q *queue) Less(i, j int) bool {
-	if q.items[i].at.Equal(q.items[j].at) {
-		return q.items[i].order < q.items[j].order
-	}
-	return q.items[i].at.Before(q.items[j].at)
+	return cmp.Or(q.items[i].at.Compare(q.items[j].at), q.items[i].order-q.items[j].order) < 0
 }
 
 func (q *queue) Swap(i, j int) { q.items[i], q.items[j] = q.items[j], q.items[i] }

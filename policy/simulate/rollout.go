@@ -20,9 +20,8 @@ type rollout struct {
 	fleet        policy.Fleet
 	clusters     []*rolloutCluster
 	byID, byPath map[string]*rolloutCluster
-	// activeElsewhere and limitsElsewhere count clusters in flight that are not part of this simulation.
+	// activeElsewhere counts clusters in flight that are not part of this simulation.
 	activeElsewhere map[string]int
-	limitsElsewhere []map[string]int
 	versions        map[string]string
 	windowSets      map[string]window.Set
 
@@ -59,7 +58,6 @@ func (w *world) addRollout(in Input) {
 		world: w, in: in, fleet: clone(in.Fleet), byID: map[string]*rolloutCluster{},
 		byPath: map[string]*rolloutCluster{}, needsDecision: true, windowSets: map[string]window.Set{},
 		activeElsewhere: map[string]int{}, versions: maps.Clone(in.Versions),
-		logged: loggedState{clusterWaits: map[string]string{}},
 	}
 	if r.versions == nil {
 		r.versions = map[string]string{"amd64": "v1.33.9"}
@@ -74,9 +72,6 @@ func (w *world) addRollout(in Input) {
 	w.queue.schedule(in.From, func() { r.needsDecision = true })
 	for name, m := range r.fleet.Members {
 		r.activeElsewhere[name] = m.Active
-	}
-	for _, limit := range r.fleet.Limits {
-		r.limitsElsewhere = append(r.limitsElsewhere, maps.Clone(limit.Elsewhere))
 	}
 	for i, c := range r.fleet.Clusters {
 		if c.InFlight() {
