@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -62,6 +63,9 @@ func (t *trialFlags) selected(clusters []*fleetv1.WorkloadCluster, where string)
 
 // onHub has the hub evaluate runs, and prints their results.
 func (t *trialFlags) onHub(c *cobra.Command, hub client.Client, namespace, id string, runs []*trial.Run) error {
+	for _, run := range runs { // a result replaces the message
+		run.Message += "; increase --timeout, or run " + hint.ForHub("windlass doctor", textFlags(c)) + " -n " + namespace
+	}
 	progress := progressOn(c.ErrOrStderr())
 	progress("Waiting for " + format.Plural(len(runs), "result"))
 	err := trial.OnHub(c.Context(), hub, namespace, id, t.timeout, runs)

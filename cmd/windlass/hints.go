@@ -17,6 +17,14 @@ func hubFlags(c *cobra.Command) string {
 	return hint.Flags(c.Root().PersistentFlags(), "kubeconfig", "context", "server")
 }
 
+// textFlags is hubFlags, unless the output is for a program.
+func textFlags(c *cobra.Command) string {
+	if output, _ := c.Flags().GetString("output"); output == "json" || output == "yaml" { // not all commands have it
+		return ""
+	}
+	return hubFlags(c)
+}
+
 // namespaceHint is the namespace for a command that is printed without reading the kubeconfig.
 func namespaceHint(c *cobra.Command) string {
 	return cmp.Or(c.Flag("namespace").Value.String(), "<namespace>")
@@ -34,10 +42,9 @@ func usage(c *cobra.Command) string {
 func flagsNote(c *cobra.Command, failed, refused bool) string {
 	quoting := []string{"doctor", "explain", "plan", "preflight", "register", "run", "status", "uninstall", "versions", "watch"}
 	if failed {
-		quoting = []string{"init", "migrate", "new", "register", "report", "uninstall", "unregister"}
+		quoting = []string{"init", "migrate", "new", "register", "uninstall", "unregister"}
 	}
-	output, _ := c.Flags().GetString("output") // not all commands have it
-	if hubFlags(c) == "" || output == "json" || output == "yaml" || !refused && !slices.Contains(quoting, c.Name()) {
+	if textFlags(c) == "" || !refused && !slices.Contains(quoting, c.Name()) {
 		return ""
 	}
 	return "If a message quotes a command for the hub, add: " + hubFlags(c) + "\n"

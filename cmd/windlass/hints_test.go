@@ -20,7 +20,7 @@ import (
 func TestPrintedCommandsKeepTheContext(t *testing.T) {
 	newHub(t)
 	printed := regexp.MustCompile(`(windlass|kubectl) [-a-z]+ ?\S*`)
-	for _, args := range []string{"status", "doctor", "doctor -o json", "plan k8s-1-33", "thaw", "retry", "explain", "approve", "report"} {
+	for _, args := range []string{"status", "doctor", "doctor -o json", "plan k8s-1-33", "thaw", "retry", "explain", "approve", "report", "report absent", "policy new"} {
 		_, out, errs := windlass(t, append(strings.Fields(args), "--context=hub", "--token=secret-token")...)
 		commands := printed.FindAllString(out+errs, -1)
 		if len(commands) == 0 || strings.Contains(out+errs, "secret-token") ||
@@ -33,7 +33,7 @@ func TestPrintedCommandsKeepTheContext(t *testing.T) {
 func TestOutputWithMessagesOfTheHubStatesTheFlagsOnce(t *testing.T) {
 	newHub(t)
 	for args, want := range map[string]int{
-		"status --context=hub": 1, "doctor --context=hub": 1, "report absent --context=hub": 1, "policy new --context=hub": 1,
+		"status --context=hub": 1, "doctor --context=hub": 1, "report absent --context=hub": 0, "policy new --context=hub": 0,
 		"status": 0, "status --context=hub -o json": 0, "status absent --context=hub": 0, "thaw --context=hub": 0,
 	} {
 		if _, _, errs := windlass(t, strings.Fields(args)...); strings.Count(errs, "for the hub, add: ") != want ||
@@ -48,7 +48,7 @@ const withFlags = "\x00"
 
 // quotedInMessages matches the sources whose commands are covered by flagsNote instead.
 var quotedInMessages = regexp.MustCompile(`^(\.\./)*(config|engine|fleet|policy|cmd/(internal|windlass-\w+)|` +
-	`cmd/windlass/(audit|draft|forecast|install|internal/trial|register))/`)
+	`cmd/windlass/(install|register))/`)
 
 // TestEveryPrintedCommandHasItsNamespaceAndContext reads the messages in the source of the CLI, the dashboard, the hub and the alerts.
 func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {

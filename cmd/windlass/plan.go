@@ -32,8 +32,7 @@ func planCommand(o *options) *cobra.Command {
 		Example: "  windlass plan k8s-1-33\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json",
 		Args:    onePolicy, ValidArgsFunction: o.complete,
 		RunE: func(c *cobra.Command, args []string) error {
-			p.Stdin, p.Warnings = c.InOrStdin(), c.ErrOrStderr()
-			p.Progress = progressOn(c.ErrOrStderr())
+			attach(c, &p.Common)
 			p.Policy = cmp.Or(strings.Join(args, ""), p.Policy)
 			return p.Run(c.OutOrStdout(), o.now(), func(namespace string) (*files.Objects, error) {
 				return o.inventory(c.Context(), c.ErrOrStderr(), namespace, p.HubNamespace)

@@ -25,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 )
 
@@ -68,6 +69,10 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 	command.SetErr(errs)
 	executed, err := command.ExecuteContextC(ctx)
 	_, refused := errors.AsType[*act.RefusedError](err)
+	message, inline := errors.AsType[hint.Error](err)
+	if inline {
+		err = errors.New(message(hubFlags(executed)))
+	}
 	code, text := exitOK, ""
 	if err != nil {
 		code, text = exitError, "Error: "+err.Error()+"\n"
@@ -79,7 +84,7 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 		code = exitFinding
 	}
 	// If the error stream itself is closed, there is nothing left to do.
-	_, _ = io.WriteString(errs, text+flagsNote(executed, code == exitError, refused))
+	_, _ = io.WriteString(errs, text+flagsNote(executed, code == exitError && !inline, refused))
 	return code
 }
 

@@ -28,8 +28,7 @@ func simulateCommand() *cobra.Command {
 			"  windlass simulate -f - -f inventory.yaml --approve --must-succeed < policy.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s.Stdin, s.Warnings = c.InOrStdin(), c.ErrOrStderr()
-			s.Progress = progressOn(c.ErrOrStderr())
+			attach(c, &s.Common)
 			if serve {
 				return s.Serve(c.Context(), c.OutOrStdout(), time.Now(), port)
 			}
@@ -50,6 +49,12 @@ func simulateCommand() *cobra.Command {
 	flags.BoolVar(&serve, "board", false, "Then show the simulation in a read-only dashboard, until Ctrl-C")
 	flags.IntVar(&port, "port", defaultBoardPort, "Port of --board on this machine; 0 chooses a free one")
 	return command
+}
+
+// attach gives plan or simulate the streams and the hub's flags of its command.
+func attach(c *cobra.Command, to *dryrun.Common) {
+	to.Stdin, to.Warnings = c.InOrStdin(), c.ErrOrStderr()
+	to.Progress, to.HubFlags = progressOn(c.ErrOrStderr()), textFlags(c)
 }
 
 // commonFlags are the flags that plan and simulate share.

@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -62,8 +63,10 @@ func absent(ctx context.Context, hub client.Reader, namespace, name string) erro
 	ro := &fleetv1.Rollout{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, ro)
 	if err == nil {
-		return fmt.Errorf("rollout %s has not ended, so it has no record yet; see windlass status %s -n %s", name,
-			ro.Spec.Policy.Name, namespace)
+		return hint.Error(func(flags string) string {
+			return "rollout " + name + " has not ended, so it has no record yet; see " +
+				hint.ForHub("windlass status", flags) + " " + ro.Spec.Policy.Name + " -n " + namespace
+		})
 	}
 	if !apierrors.IsNotFound(err) {
 		return fmt.Errorf("reading Rollout %s: %w", name, err)
@@ -77,8 +80,10 @@ func absent(ctx context.Context, hub client.Reader, namespace, name string) erro
 		return fmt.Errorf("%s is a policy; specify one of its rollouts (newest first): %s", name,
 			strings.Join(names[:min(len(names), shown)], ", "))
 	}
-	return fmt.Errorf("there is no record of a rollout %s in namespace %s; kubectl get rolloutrecords -n %[2]s lists all", name,
-		namespace)
+	return hint.Error(func(flags string) string {
+		return fmt.Sprintf("there is no record of a rollout %s in namespace %s; %s lists all", name, namespace,
+			hint.ForHub("kubectl get", flags)+" rolloutrecords -n "+namespace)
+	})
 }
 
 // Rollouts are the names of the rollouts that have a record, the last one first; an empty policy means all.

@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -127,7 +128,10 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 		kubelets = supported
 	}
 	if len(kubelets) == 0 {
-		return "", fmt.Errorf("the hub has not read any machine in namespace %s yet; run windlass doctor -n %[1]s to find the cause", namespace)
+		return "", hint.Error(func(flags string) string {
+			return fmt.Sprintf("the hub has not read any machine in namespace %s yet; run %s to find the cause", namespace,
+				hint.ForHub("windlass doctor", flags)+" -n "+namespace)
+		})
 	}
 	runs, err := version.Parse(kubelets[0].name)
 	if err != nil {
@@ -147,7 +151,10 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	}
 	d.Name = cmp.Or(name, d.Name)
 	if slices.ContainsFunc(objects.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == d.Name }) {
-		return "", fmt.Errorf("namespace %s already has a RolloutPolicy %s; choose another name: windlass policy new <name> -n %[1]s", namespace, d.Name)
+		return "", hint.Error(func(flags string) string {
+			return fmt.Sprintf("namespace %s already has a RolloutPolicy %s; choose another name: %s", namespace, d.Name,
+				hint.ForHub("windlass", flags)+" policy new <name> -n "+namespace)
+		})
 	}
 	if _, err := d.plan(objects, now); err != nil {
 		return "", err

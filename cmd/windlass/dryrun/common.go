@@ -32,6 +32,8 @@ type Common struct {
 	Output string
 	// HubNamespace is the namespace whose Freezes apply to all namespaces.
 	HubNamespace string
+	// HubFlags select the hub in printed commands. They may be empty.
+	HubFlags string
 }
 
 // parse checks the options, and returns when the rollout starts and the time zone.
@@ -79,6 +81,7 @@ func (c Common) forecast(objects, fromFiles *files.Objects, from time.Time) (*fo
 		return nil, err
 	}
 	c.warn("", r.Unused(fromFiles, c.HubNamespace))
+	r.HubFlags = c.HubFlags
 	r.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
 	return r, nil
 }

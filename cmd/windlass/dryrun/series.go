@@ -27,6 +27,7 @@ func (c Common) series(objects *files.Objects, in simulate.Input, events string,
 	if err != nil {
 		return o, err
 	}
+	s.HubFlags = c.HubFlags
 	for _, catalog := range objects.Catalogs {
 		if catalog.Spec.Source != "" && len(catalog.Status.Versions) == 0 && events == "" {
 			c.warn("VersionCatalog "+catalog.Name+": ", []string{"its source is not read here; use the catalog of the hub, or list releases in spec.versions"})

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	fleetinventory "github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/policy"
@@ -31,8 +32,8 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 			}
 		}
 		if len(lacking) > 0 {
-			warnings = append(warnings, fmt.Sprintf("Check %s needs windlass register <name> -n %s --workload-access %s for %s",
-				rule.Name, r.Hub.Rollout.Namespace, needs, policy.JoinNames(slices.Sorted(maps.Keys(lacking)))))
+			register := hint.ForHub("windlass register", r.HubFlags) + " <name> -n " + r.Hub.Rollout.Namespace + " --workload-access " + string(needs)
+			warnings = append(warnings, fmt.Sprintf("Check %s needs %s for %s", rule.Name, register, policy.JoinNames(slices.Sorted(maps.Keys(lacking)))))
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(warnings)))

@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -40,6 +41,8 @@ type Rollout struct {
 	At time.Time
 	// Progress, if set, receives the number of clusters that a simulation or preview has finished.
 	Progress func(done, total int)
+	// HubFlags select the hub in the commands of warnings. They may be empty.
+	HubFlags string
 
 	// catalogs are those that events may name.
 	catalogs []*fleetv1.VersionCatalog
@@ -142,7 +145,9 @@ func withNamespace(p *fleetv1.RolloutPolicy, objects *files.Objects) (*fleetv1.R
 	namespaces = slices.Compact(namespaces)
 	switch {
 	case len(namespaces) == 0:
-		return nil, errors.New("the inventory has no ManagementCluster; add the output of kubectl get mc,wc,cal,fz -n fleet -o yaml with -f")
+		return nil, hint.Error(func(flags string) string {
+			return "the inventory has no ManagementCluster; add the output of " + hint.ForHub("kubectl get", flags) + " mc,wc,cal,fz -n fleet -o yaml with -f"
+		})
 	case slices.Contains(namespaces, p.Namespace):
 		return p, nil
 	case p.Namespace == "" && len(namespaces) == 1:

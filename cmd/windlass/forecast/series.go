@@ -23,6 +23,9 @@ import (
 
 // Series simulates a policy with several versions, and the policies that it follows. The hub's own code decides which rollout starts.
 type Series struct {
+	// HubFlags are those of each Rollout.
+	HubFlags string
+
 	objects      *files.Objects
 	hubNamespace string
 	// policies are copies, those that are followed first.
@@ -193,6 +196,7 @@ func (s *Series) start(series observe.Series, spec fleetv1.RolloutSpec) error {
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.ended() }) {
 		s.overlapping = nil
 	}
+	r.HubFlags = s.HubFlags
 	step := &seriesStep{Rollout: r}
 	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
 	s.simulateOverlapping()

@@ -65,3 +65,9 @@ func Summary(actions int) string {
 	}
 	return format.Plural(actions, "action") + " required."
 }
+
+// Error is a message with a command for the hub, from code that does not know the flags. It must not be wrapped.
+type Error func(flags string) string
+
+// Error is the message without flags.
+func (e Error) Error() string { return e("") }

@@ -21,8 +21,7 @@ func Probe(ctx context.Context, hub client.Client, namespace, id string, cluster
 	for i, batch := range slices.Collect(slices.Chunk(clusters, batchSize)) {
 		var runs []*Run
 		for _, wc := range batch {
-			run := NewRun(wc, fleetv1.CheckRunSpec{Builtin: fleetv1.BuiltinWorkloads})
-			run.Message, runs = "the hub has not evaluated it in time", append(runs, run)
+			runs = append(runs, NewRun(wc, fleetv1.CheckRunSpec{Builtin: fleetv1.BuiltinWorkloads}))
 		}
 		if err := OnHub(ctx, hub, namespace, fmt.Sprint(id, "-", i+1), timeout, runs); err != nil {
 			return fmt.Errorf("it could not be tested: %w", err)

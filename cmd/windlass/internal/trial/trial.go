@@ -37,7 +37,7 @@ func NewRun(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) *Run {
 	spec.At, spec.WorkloadCluster, spec.Cluster = fleetv1.Manual, wc.Name, new(wc.Spec.Cluster)
 	return &Run{
 		Cluster: wc.Path(), Check: spec.Check + string(spec.Builtin), Result: fleetv1.CheckUnknown, spec: spec, managementCluster: wc.Spec.ManagementCluster,
-		Message: "the hub has not evaluated it in time; increase --timeout, or run windlass doctor -n " + wc.Namespace,
+		Message: "the hub has not evaluated it in time",
 	}
 }
 
