@@ -6,7 +6,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -50,15 +49,11 @@ func (t *trialFlags) selected(clusters []*fleetv1.WorkloadCluster, where string)
 	if t.cluster == "" {
 		return clusters, nil
 	}
-	var paths []string
-	for _, wc := range clusters {
-		paths = append(paths, wc.Path())
-	}
-	path, err := act.Cluster(t.cluster, where, paths)
+	wc, err := act.WorkloadCluster(t.cluster, where, clusters)
 	if err != nil {
 		return nil, err
 	}
-	return []*fleetv1.WorkloadCluster{clusters[slices.Index(paths, path)]}, nil
+	return []*fleetv1.WorkloadCluster{wc}, nil
 }
 
 // onHub has the hub evaluate runs, and prints their results.

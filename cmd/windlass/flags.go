@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 )
 
@@ -76,4 +77,10 @@ func flagsOnly(c *cobra.Command, args []string) error {
 func topic(c *cobra.Command, args []string) error {
 	_, _, err := c.Root().Find(args)
 	return err
+}
+
+// outputFlag adds --output to a command, and validates it before the command runs. plain is the default format.
+func outputFlag(command *cobra.Command, output *string, plain string) {
+	command.Flags().StringVarP(output, "output", "o", plain, "Output format: "+plain+", json or yaml")
+	command.PreRunE = func(*cobra.Command, []string) error { return format.Check(*output, plain) }
 }

@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -32,9 +33,6 @@ func inventoryCommand(o *options) *cobra.Command {
 			"  windlass inventory --member-context mgmt-eu -o yaml > fleet.yaml\n  windlass inventory -f mgmt-eu.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := format.Check(output, "table"); err != nil {
-				return err
-			}
 			var sources []survey.Source
 			for i, name := range contexts {
 				if !slices.Contains(contexts[:i], name) {
@@ -47,10 +45,7 @@ func inventoryCommand(o *options) *cobra.Command {
 			if len(sources) == 0 {
 				return errors.New("--member-context or --filename is required; kubectl config get-contexts lists your contexts")
 			}
-			namespace := config.FleetNamespace
-			if *o.flags.Namespace != "" {
-				namespace = *o.flags.Namespace
-			}
+			namespace := cmp.Or(*o.flags.Namespace, config.FleetNamespace)
 			progress := progressOn(c.ErrOrStderr())
 			progress("Reading management clusters")
 			objects, err := survey.Collect(c.Context(), sources, namespace, o.now().UTC().Truncate(time.Second))
@@ -68,7 +63,7 @@ func inventoryCommand(o *options) *cobra.Command {
 	flags.StringSliceVar(&namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
 	flags.StringSliceVarP(&dumps, "filename", "f", nil, "File or directory with the Cluster API objects of one management cluster, or - for "+
 		"standard input; can be repeated")
-	flags.StringVarP(&output, "output", "o", "table", "Output format: table, json or yaml")
+	outputFlag(command, &output, "table")
 	return command
 }
 

@@ -34,9 +34,6 @@ func statusCommand(o *options) *cobra.Command {
 		Example: "  windlass status\n  windlass status k8s-1-33 -o json\n  windlass status --fail-on=halted,unreachable",
 		Args:    onePolicy, ValidArgsFunction: o.complete,
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := format.Check(output, "table"); err != nil {
-				return err
-			}
 			troubles, err := parseTroubles(failOn)
 			if err != nil {
 				return err
@@ -51,7 +48,7 @@ func statusCommand(o *options) *cobra.Command {
 			return findings(r, troubles)
 		},
 	}
-	command.Flags().StringVarP(&output, "output", "o", "table", "Output format: table, json or yaml")
+	outputFlag(command, &output, "table")
 	command.Flags().BoolVar(&all, "all", false, "Also list ended rollouts and healthy objects; JSON and YAML always do")
 	command.Flags().StringSliceVar(&failOn, "fail-on", nil,
 		"Exit with code 2 if the report contains one of: halted, failed, skipped, stalled, unreachable; or if the hub is not running")

@@ -43,9 +43,6 @@ func versionCommand() *cobra.Command {
 		Short: "Print the version of this CLI and its API",
 		Args:  flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := format.Check(output, "text"); err != nil {
-				return err
-			}
 			v := version{
 				release.Describe(), release.HubImage, release.EngineImage, fleetv1.GroupVersion.String(), report.APIVersion,
 				runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH,
@@ -53,6 +50,6 @@ func versionCommand() *cobra.Command {
 			return format.Print(c.OutOrStdout(), output, v, v.text)
 		},
 	}
-	command.Flags().StringVarP(&output, "output", "o", "text", "Output format: text, json or yaml")
+	outputFlag(command, &output, "text")
 	return command
 }

@@ -34,7 +34,7 @@ func versionsCommand(o *options) *cobra.Command {
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			hub, namespace, err := o.oneNamespace(c)
-			if err = cmp.Or(format.Check(output, "table"), err); err != nil {
+			if err != nil {
 				return err
 			}
 			s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
@@ -57,7 +57,7 @@ func versionsCommand(o *options) *cobra.Command {
 		},
 	}
 	command.Flags().StringVar(&catalog, "catalog", "", "Compare with this VersionCatalog only")
-	command.Flags().StringVarP(&output, "output", "o", "table", "Output format: table, json or yaml")
+	outputFlag(command, &output, "table")
 	return command
 }
 

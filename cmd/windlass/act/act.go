@@ -22,9 +22,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// width of the text that is printed.
-const width = 80
-
 // Options are the flags that all acts share.
 type Options struct {
 	// Reason that people are shown; it is required.
@@ -78,6 +75,14 @@ func (o Options) Check(example string) error {
 // dry: nothing is stored.
 func (o Options) dry() bool { return o.DryRun == "server" }
 
+// writer returns the client for changes, which stores nothing in a dry run.
+func (p *Person) writer() client.Writer {
+	if p.dry() {
+		return client.NewDryRunClient(p.Hub)
+	}
+	return p.Hub
+}
+
 // asText: people read the output, not programs.
 func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 
@@ -85,7 +90,7 @@ func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 func (p *Person) say(text string, args ...any) {
 	if p.asText() {
 		// If the output is closed, the act is still done.
-		_, _ = io.WriteString(p.Out, format.Wrap(width, "", "  ", fmt.Sprintf(text, args...)))
+		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 	}
 }
 
@@ -99,7 +104,7 @@ func (p *Person) suggest(introduction, command string) {
 // item prints an item of a list.
 func (p *Person) item(text string, args ...any) {
 	if p.asText() {
-		_, _ = io.WriteString(p.Out, format.Wrap(width, "  ", "    ", fmt.Sprintf(text, args...)))
+		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", fmt.Sprintf(text, args...)))
 	}
 }
 
@@ -147,8 +152,8 @@ type request struct {
 func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 	r.object.GetObjectKind().SetGroupVersionKind(fleetv1.GroupVersion.WithKind(r.kind))
 	printed := r.object.DeepCopyObject()
-	if p.dry() {
-		if err := p.Hub.Create(ctx, r.object, client.DryRunAll); err != nil {
+	if p.dry() || p.asText() {
+		if err := p.writer().Create(ctx, r.object); err != nil {
 			return false, denied(err, r.role)
 		}
 	}
@@ -159,9 +164,6 @@ func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 		p.say(unchanged)
 		p.offer(r.exact)
 		return false, nil
-	}
-	if err := p.Hub.Create(ctx, r.object); err != nil {
-		return false, denied(err, r.role)
 	}
 	text, err := p.await(ctx, r)
 	if err != nil {

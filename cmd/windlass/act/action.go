@@ -116,19 +116,10 @@ func (p *Person) chosen(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]s
 	if err != nil {
 		return nil, err
 	}
-	var paths, failed []string
-	for _, cu := range upgrades {
-		paths = append(paths, cu.Path())
-		if a.Failed && cu.Status.Phase == fleetv1.UpgradeFailed {
-			failed = append(failed, cu.Path())
-		}
+	if a.Failed {
+		a.Clusters = slices.Concat(a.Clusters, failedPaths(upgrades))
 	}
-	found, err := clusters(a.Clusters, "rollout "+ro.Name, paths)
-	for _, path := range failed {
-		if !slices.Contains(found, path) {
-			found = append(found, path)
-		}
-	}
+	found, err := clusters(a.Clusters, "rollout "+ro.Name, pathsOf(upgrades))
 	switch {
 	case err != nil || len(found) > 0:
 		return found, err

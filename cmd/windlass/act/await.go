@@ -26,8 +26,7 @@ func (p *Person) await(ctx context.Context, r request) (string, error) {
 	defer stop()
 	for {
 		text, err := p.follow(ctx, r)
-		var refused *RefusedError
-		if text != "" || errors.As(err, &refused) {
+		if text != "" || errors.As(err, new(*RefusedError)) {
 			return text, err
 		}
 		select {

@@ -50,12 +50,7 @@ func hasDigest(v fleetv1.Verb) bool { return v == fleetv1.VerbResume || v == fle
 // showState prints what Resume or Promote would override, and returns its digest.
 func (p *Person) showState(ctx context.Context, ro *fleetv1.Rollout) (string, error) {
 	upgrades, err := p.upgrades(ctx, ro)
-	var failed []string
-	for _, cu := range upgrades {
-		if cu.Status.Phase == fleetv1.UpgradeFailed {
-			failed = append(failed, cu.Path())
-		}
-	}
+	failed := failedPaths(upgrades)
 	state := []string{string(ro.UID), ro.Status.Digest, ro.Status.Wave}
 	if why := ro.Status.Waiting; why != nil {
 		p.say("Rollout %s is %s: %s.", ro.Name, ro.Status.Phase, strings.TrimSuffix(why.Message, "."))

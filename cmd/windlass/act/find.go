@@ -138,6 +138,28 @@ func Cluster(name, where string, paths []string) (string, error) {
 	return "", fmt.Errorf("%d clusters are named %q; specify one of: %s", len(found), name, policy.JoinNames(found))
 }
 
+// WorkloadCluster is Cluster for the objects of an inventory.
+func WorkloadCluster(name, where string, all []*fleetv1.WorkloadCluster) (*fleetv1.WorkloadCluster, error) {
+	paths := pathsOf(all)
+	path, err := Cluster(name, where, paths)
+	if err != nil {
+		return nil, err
+	}
+	return all[slices.Index(paths, path)], nil
+}
+
+func pathsOf[T interface{ Path() string }](all []T) (paths []string) {
+	for _, o := range all {
+		paths = append(paths, o.Path())
+	}
+	return paths
+}
+
+// failedPaths returns the paths of the upgrades that have failed.
+func failedPaths(all []*fleetv1.ClusterUpgrade) []string {
+	return pathsOf(slices.DeleteFunc(slices.Clone(all), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase != fleetv1.UpgradeFailed }))
+}
+
 // clusters finds several, each once.
 func clusters(wanted []string, where string, paths []string) ([]string, error) {
 	var found []string

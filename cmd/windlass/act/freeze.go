@@ -120,9 +120,5 @@ func (p *Person) recorded(ctx context.Context, wanted []string) ([]string, error
 	if err != nil {
 		return nil, err
 	}
-	paths := make([]string, 0, len(all))
-	for _, wc := range all {
-		paths = append(paths, wc.Path())
-	}
-	return clusters(wanted, "namespace "+p.Namespace, paths)
+	return clusters(wanted, "namespace "+p.Namespace, pathsOf(all))
 }

@@ -46,10 +46,6 @@ func (p *Person) hasClusters(ctx context.Context, rollout string, named []string
 		return false
 	}
 	upgrades, _ := p.upgrades(ctx, ro) // without them, the user is asked for the rollout
-	var paths []string
-	for _, cu := range upgrades {
-		paths = append(paths, cu.Path())
-	}
-	_, err = clusters(named, "", paths)
+	_, err = clusters(named, "", pathsOf(upgrades))
 	return err == nil
 }

@@ -51,11 +51,7 @@ func (p *Person) withdraw(ctx context.Context, o *fleetv1.Freeze) error {
 	if !p.asText() {
 		return fmt.Errorf("%s has not started, so thaw would delete it; remove it from Git instead", o.Name)
 	}
-	options := []client.DeleteOption{client.Preconditions{UID: new(o.UID)}}
-	if p.dry() {
-		options = append(options, client.DryRunAll)
-	}
-	if err := p.Hub.Delete(ctx, o, options...); err != nil {
+	if err := p.writer().Delete(ctx, o, client.Preconditions{UID: new(o.UID)}); err != nil {
 		return denied(err, editor)
 	}
 	p.changed("Freeze %s had not started, and was deleted.", o.Name)
@@ -80,12 +76,8 @@ func (p *Person) end(ctx context.Context, o *fleetv1.Freeze, at time.Time) error
 			ObjectMeta: metav1.ObjectMeta{Namespace: o.Namespace, Name: o.Name, Labels: o.Labels}, Spec: o.Spec,
 		}, nil)
 	}
-	var options []client.PatchOption
-	if p.dry() {
-		options = append(options, client.DryRunAll)
-	}
 	patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-	if err := p.Hub.Patch(ctx, o, patch, options...); err != nil {
+	if err := p.writer().Patch(ctx, o, patch); err != nil {
 		return denied(err, editor)
 	}
 	p.changed("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name,

@@ -16,12 +16,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-const (
-	// width of the text in characters.
-	width = 80
-	// indent of the lines below a title.
-	indent = "  "
-)
+// indent of the lines below a title.
+const indent = "  "
 
 // Text writes the report for people, in lines of 80 characters where names are not longer than usual.
 func (r Report) Text(w io.Writer) error {
@@ -49,7 +45,7 @@ type page struct {
 }
 
 func (p *page) wrap(first, others, text string) {
-	p.text.WriteString(format.Wrap(width, first, others, text))
+	p.text.WriteString(format.Wrap(format.Width, first, others, text))
 }
 
 // row writes a line of the head.

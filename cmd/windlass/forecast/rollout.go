@@ -57,11 +57,8 @@ type Missing struct {
 // New plans the rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
 // of hubNamespace apply to all namespaces. The errors are those that the hub would show on the policy.
 func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Rollout, error) {
-	p, err := choose(objects.Policies, name)
+	p, err := policyIn(objects, name)
 	if err != nil {
-		return nil, err
-	}
-	if p, err = withNamespace(p, objects); err != nil {
 		return nil, err
 	}
 	if p.Spec.Target.HasSteps() {
@@ -134,9 +131,13 @@ func hubOf(objects *files.Objects, p *fleetv1.RolloutPolicy, target fleetv1.Targ
 	}
 }
 
-// withNamespace is the policy in the namespace of the inventory. A policy without a namespace gets the one of the
+// policyIn is the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the
 // inventory, if there is only one.
-func withNamespace(p *fleetv1.RolloutPolicy, objects *files.Objects) (*fleetv1.RolloutPolicy, error) {
+func policyIn(objects *files.Objects, name string) (*fleetv1.RolloutPolicy, error) {
+	p, err := choose(objects.Policies, name)
+	if err != nil {
+		return nil, err
+	}
 	var namespaces []string
 	for _, mc := range objects.Members {
 		namespaces = append(namespaces, mc.Namespace)
@@ -247,11 +248,5 @@ func inventory(objects *files.Objects, namespace string) observe.Inventory {
 
 // within are the objects of some namespaces, and those without a namespace.
 func within[T metav1.Object](all []T, namespaces ...string) []T {
-	var here []T
-	for _, o := range all {
-		if o.GetNamespace() == "" || slices.Contains(namespaces, o.GetNamespace()) {
-			here = append(here, o)
-		}
-	}
-	return here
+	return slices.DeleteFunc(slices.Clone(all), func(o T) bool { return o.GetNamespace() != "" && !slices.Contains(namespaces, o.GetNamespace()) })
 }

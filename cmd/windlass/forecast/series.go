@@ -58,15 +58,11 @@ func HasSteps(objects *files.Objects, name string) bool {
 
 // NewSeries prepares the simulation of a policy for which HasSteps is true. It starts without rollouts, whatever the hub has.
 func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) (*Series, error) {
-	p, err := choose(objects.Policies, name)
-	if err == nil {
-		p, err = withNamespace(p, objects)
-	}
+	p, err := policyIn(objects, name)
 	if err != nil {
 		return nil, err
 	}
 	s := &Series{objects: objects, hubNamespace: hubNamespace, inv: inventory(objects, p.Namespace), now: at}
-	s.inv.Clusters = slices.Clone(s.inv.Clusters)
 	for namespace := p.Namespace; p != nil && s.policy(p.Name) == nil; {
 		own := p.DeepCopy()
 		own.Namespace, own.UID, own.Status = namespace, types.UID(p.Name), fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified}

@@ -108,10 +108,10 @@ func barsOf(r report.Report) []bar {
 			name := ro.Name + "/" + w.Name
 			line := fmt.Sprintf("wave %s: %d/%d clusters, %s%s", w.Name, w.Succeeded, w.Planned, w.Phase, because(w.Phase, w.Why))
 			put(name, line, w.Succeeded, w.Planned)
-			for _, c := range w.Clusters {
-				if inProgress(c) {
-					working = append(working, c)
-				}
+		}
+		for c := range ro.Clusters {
+			if phase := policy.ClusterPhase(c.Phase); phase != policy.Pending && !phase.Ended() {
+				working = append(working, *c)
 			}
 		}
 	}
@@ -121,11 +121,6 @@ func barsOf(r report.Report) []bar {
 		put(c.Namespace+"/"+c.Name, line, done.Done, done.Total)
 	}
 	return list
-}
-
-func inProgress(c report.Cluster) bool {
-	phase := policy.ClusterPhase(c.Phase)
-	return phase != policy.Pending && !phase.Ended()
 }
 
 // because is the reason of a phase in brackets, if it says more than the phase.
@@ -159,14 +154,12 @@ func (b *bars) line(c report.Change) error {
 
 // close draws a last time. It repeats Stop, since a writer that has not started yet ignores it.
 func (b *bars) close() {
-	again := time.NewTicker(collectEvents)
-	defer again.Stop()
 	for {
 		b.writer.Stop()
 		select {
 		case <-b.ended:
 			return
-		case <-again.C:
+		case <-time.After(collectEvents):
 		}
 	}
 }

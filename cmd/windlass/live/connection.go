@@ -27,10 +27,6 @@ type connection struct {
 // State is the error of a broken connection, or nil.
 type State struct{ Broken error }
 
-func newConnection() *connection {
-	return &connection{broken: map[client.Object]bool{}, states: make(chan State, 1)}
-}
-
 // result records whether a list or watch of a kind worked. An expired watch is not an error, since a new list follows,
 // and neither is the end of the program.
 func (c *connection) result(ctx context.Context, kind client.Object, err error) {

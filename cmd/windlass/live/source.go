@@ -43,7 +43,8 @@ type Source struct {
 
 // NewSource follows the objects of a namespace; an empty one means all.
 func NewSource(hub client.WithWatch, namespace string) *Source {
-	s := &Source{hub: hub, namespace: namespace, changed: make(chan struct{}, 1), connection: newConnection(), byQuery: map[query]*informer{}}
+	s := &Source{hub: hub, namespace: namespace, changed: make(chan struct{}, 1), byQuery: map[query]*informer{}}
+	s.connection = &connection{broken: map[client.Object]bool{}, states: make(chan State, 1)}
 	s.follow(&fleetv1.ManagementCluster{}, &fleetv1.ManagementClusterList{})
 	s.follow(&fleetv1.WorkloadCluster{}, &fleetv1.WorkloadClusterList{})
 	s.follow(&fleetv1.RolloutPolicy{}, &fleetv1.RolloutPolicyList{})
@@ -123,12 +124,10 @@ func (s *Source) synced() bool {
 
 // settle waits a moment for more events, so that one report covers them all. It is false if the context ended.
 func (s *Source) settle(ctx context.Context) bool {
-	burst := time.NewTimer(collectEvents)
-	defer burst.Stop()
 	select {
 	case <-ctx.Done():
 		return false
-	case <-burst.C:
+	case <-time.After(collectEvents):
 	}
 	select {
 	case <-s.changed:

@@ -71,7 +71,6 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 		return err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
 	s := NewSource(hub, o.Namespace)
 	s.HubNamespace = o.HubNamespace
 	s.Start(ctx)

@@ -176,17 +176,8 @@ func (c Cluster) waitsForTurn() bool {
 
 // uneventful reports whether an overview and the start of a watch leave a cluster out.
 func (c Cluster) uneventful() bool {
-	switch fleetv1.UpgradePhase(c.Phase) {
-	case fleetv1.UpgradePending:
-		return c.waitsForTurn()
-	case fleetv1.UpgradeSucceeded, fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped,
-		fleetv1.UpgradeRemoved:
-		return true
-	case fleetv1.UpgradeProgressing, fleetv1.UpgradeVerifying, fleetv1.UpgradeHolding, fleetv1.UpgradeFailed,
-		fleetv1.UpgradeDeferred:
-		return false
-	}
-	return false
+	quiet := []fleetv1.UpgradePhase{fleetv1.UpgradeSucceeded, fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved}
+	return c.waitsForTurn() || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
 }
 
 // String is done/total.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -39,17 +40,16 @@ func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	if s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc) {
 		c.Machines = []Machine{} // some were replaced since: what the upgrade knows of them is no longer true
 	}
-	known := 0
 	for _, o := range c.Owners {
-		known += o.Total
 		of := &c.Workers
 		if o.Role == string(fleetv1.RoleControlPlane) {
 			of = &c.ControlPlane
 		}
 		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
 	}
-	c.PartiallyUpgraded = observe.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && c.Done().Done < known && !c.running()
-	c.MachinesLeftOff = max(0, known-len(c.Machines))
+	all := c.Done()
+	c.PartiallyUpgraded = observe.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
+	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
 	return c
 }
 
@@ -87,8 +87,7 @@ func (x *index) seen(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	if c.Reachable == string(metav1.ConditionTrue) {
 		c.Healthy, _ = condition(wc.Status.Conditions, fleetv1.HealthyCondition)
 	}
-	paused, _ := condition(wc.Status.Conditions, fleetv1.PausedCondition)
-	c.Paused = paused == string(metav1.ConditionTrue)
+	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 	c.ClaimedBy = wc.Status.ClaimedBy
 	if cp := wc.Status.ControlPlane; cp != nil {
 		c.Owners = append(c.Owners, ownerOf(*cp, fleetv1.RoleControlPlane))
@@ -121,10 +120,8 @@ func counts(list []fleetv1.VersionCount) []Count {
 func owners(cu *fleetv1.ClusterUpgrade, counted []Owner) []Owner {
 	list := slices.Clone(counted)
 	find := func(kind, name, role string) *Owner {
-		for i := range list {
-			if list[i].Kind == kind && list[i].Name == name {
-				return &list[i]
-			}
+		if i := slices.IndexFunc(list, func(o Owner) bool { return o.Kind == kind && o.Name == name }); i >= 0 {
+			return &list[i]
 		}
 		list = append(list, Owner{Kind: kind, Name: name, Role: role, ByRelease: []Count{}, ByKubelet: []Count{}})
 		return &list[len(list)-1]

@@ -101,11 +101,9 @@ func waiting(w *fleetv1.Waiting) *Why {
 
 // stopping is why the whole rollout starts nothing; it is nil while the rollout progresses and after it ended.
 func stopping(r Rollout) *Why {
-	switch fleetv1.RolloutPhase(r.Phase) {
-	case fleetv1.RolloutPlanning, fleetv1.RolloutAwaitingApproval, fleetv1.RolloutPaused, fleetv1.RolloutHalted:
+	stopped := []fleetv1.RolloutPhase{fleetv1.RolloutPlanning, fleetv1.RolloutAwaitingApproval, fleetv1.RolloutPaused, fleetv1.RolloutHalted}
+	if slices.Contains(stopped, fleetv1.RolloutPhase(r.Phase)) {
 		return r.Why.of(OfRollout)
-	case fleetv1.RolloutProgressing, fleetv1.RolloutCatchingUp, fleetv1.RolloutSucceeded,
-		fleetv1.RolloutCompletedWithFailures, fleetv1.RolloutCancelled, fleetv1.RolloutSuperseded:
 	}
 	return nil
 }

@@ -140,11 +140,10 @@ func counted(counts ...Count) string {
 }
 
 func (p *page) needs() {
-	needs := p.Required
-	if len(needs) > 0 {
+	if len(p.Required) > 0 {
 		p.wrap("\n", "", "ACTION REQUIRED")
 	}
-	for i, n := range needs {
+	for i, n := range p.Required {
 		if i > 0 {
 			p.text.WriteString("\n")
 		}

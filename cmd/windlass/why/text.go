@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,18 +18,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-const (
-	// width of the text.
-	width = 80
-	// answer is the width of the column with yes, no, or a time, with its gap.
-	answer = len(time.RFC3339) - len("07:00") + 2
-)
+// answer is the width of the column with yes, no, or a time, with its gap.
+const answer = len(time.RFC3339) - len("07:00") + 2
 
 // page is the text while it is written.
 type page struct{ b strings.Builder }
 
 func (p *page) say(text string, args ...any) {
-	p.b.WriteString(format.Wrap(width, "", "  ", fmt.Sprintf(text, args...)))
+	p.b.WriteString(format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 }
 
 // Text prints what can be said of a cluster. program is what the reader calls this program, for hints.
@@ -89,17 +86,10 @@ func (p *page) inRollout(path string, in InRollout) {
 
 // conditions prints a table. The first condition that is not met is why the cluster waits.
 func (p *page) conditions(all []policy.Condition) {
-	var why *policy.Waiting
-	for _, c := range all {
-		if c.Waiting != nil {
-			why = c.Waiting
-			break
-		}
-	}
-	if why == nil {
+	if unmet := slices.IndexFunc(all, func(c policy.Condition) bool { return c.Waiting != nil }); unmet < 0 {
 		p.say("All start conditions are met: it starts at the hub's next reconcile.")
 	} else {
-		p.say("It is waiting because of %s, the first condition that is not met.", why.Reason)
+		p.say("It is waiting because of %s, the first condition that is not met.", all[unmet].Waiting.Reason)
 	}
 	fmt.Fprintf(&p.b, "\n%-*s%s\n", answer, "MET", "CONDITION")
 	said := map[string]bool{}
@@ -121,7 +111,7 @@ func (p *page) conditions(all []policy.Condition) {
 		}
 		said[text] = true
 		indent := strings.Repeat(" ", answer+2)
-		p.b.WriteString(format.Wrap(width, indent, indent, text))
+		p.b.WriteString(format.Wrap(format.Width, indent, indent, text))
 	}
 }
 
@@ -132,7 +122,7 @@ func (p *page) begun(path, where string, in InRollout) {
 	row := func(name, value string) {
 		if value != "" {
 			first := fmt.Sprintf("  %-12s", name)
-			p.b.WriteString(format.Wrap(width, first, strings.Repeat(" ", len(first)), value))
+			p.b.WriteString(format.Wrap(format.Width, first, strings.Repeat(" ", len(first)), value))
 		}
 	}
 	row("why", strings.TrimSuffix(s.Reason+": "+s.Message, ": "))

@@ -70,15 +70,11 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
-	var paths []string
-	for _, wc := range s.WorkloadClusters {
-		paths = append(paths, wc.Path())
-	}
-	path, err := act.Cluster(name, "namespace "+in.Namespace, paths)
+	wc, err := act.WorkloadCluster(name, "namespace "+in.Namespace, s.WorkloadClusters)
 	if err != nil {
 		return Cluster{}, err
 	}
-	wc := s.WorkloadClusters[slices.Index(paths, path)]
+	path := wc.Path()
 	c := Cluster{
 		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
 		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst),
