@@ -55,8 +55,10 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 		return nil, explain(fmt.Errorf("reading namespace %q: %w", namespace, err))
 	}
 	if len(s.ManagementClusters) == 0 {
-		return nil, fmt.Errorf("namespace %q of the hub has no ManagementCluster; register one with %s, or choose another namespace with --namespace "+
-			"or in the policy's metadata", namespace, hint.ForHub("windlass register", o.hubFlags)+" mgmt-eu -n "+namespace+" --member-context=…")
+		return nil, hint.Error(func(flags string) string {
+			return fmt.Sprintf("namespace %q of the hub has no ManagementCluster; register one with %s, or choose another namespace with --namespace "+
+				"or in the policy's metadata", namespace, hint.ForHub("windlass register", flags)+" mgmt-eu -n "+namespace+" --member-context=…")
+		})
 	}
 	for _, warning := range s.Warnings() {
 		_, err = io.WriteString(warnings, format.Wrap(format.Width, "", "  ", "Warning: "+warning))
