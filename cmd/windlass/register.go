@@ -32,7 +32,7 @@ func registerCommand(o *options) *cobra.Command {
 		Short: "Register a management cluster, change its registration, or renew the hub's token for it",
 		Long: "register creates a ServiceAccount in the management cluster, with the RBAC permissions that the flags require. On\n" +
 			"the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has\n" +
-			"connected, and prints what it found.\n" +
+			"connected and the agent, if any, is running, and prints what it found.\n" +
 			"\n" +
 			"Run it again to renew the token. Omitted flags keep their values.\n" +
 			"\n" +
@@ -94,8 +94,17 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringSliceVar(&given.EnginePullSecrets, "engine-pull-secret", nil, "Secrets in windlass-system with which the agent's image is pulled")
 	flags.IntSliceVar(&given.EngineAPIPorts, "engine-api-ports", nil,
 		"Ports of the API server that the agent's NetworkPolicy opens to every destination. Default: 443,6443")
+	flags.StringSliceVar(&given.EngineControlPlaneKinds, "engine-control-plane-kinds", nil,
+		"Control plane kinds that the agent upgrades in place, as Kind.group. Default: CK8sControlPlane.controlplane.cluster.x-k8s.io")
+	flags.StringSliceVar(&given.EngineSnapFolders, "engine-snap-folders", nil,
+		"Directories on the nodes from which the agent may install a localPath. Default: none")
+	flags.Func("engine-values", "YAML `file` with tolerations, extraEnv and other values for the agent's Pods, named as in the chart",
+		func(file string) (err error) {
+			given.EngineValues, err = register.ReadAgentValues(file)
+			return err
+		})
 	flags.DurationVar(&given.TokenDuration, "token-duration", 365*24*time.Hour, "Lifetime of the hub's token")
-	flags.DurationVar(&given.Timeout, "timeout", time.Minute, "How long to wait until the hub has connected")
+	flags.DurationVar(&given.Timeout, "timeout", time.Minute, "How long to wait until the hub has connected, and then until the agent is running")
 	flags.StringVar(&given.MemberOut, "member-out", "", "Write the objects of the management cluster to this file instead of applying them")
 	flags.StringVar(&given.HubOut, "hub-out", "", "Write the objects of the hub to this file instead of applying them")
 }

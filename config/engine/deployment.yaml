@@ -33,6 +33,13 @@ spec:
         ports:
         - name: health
           containerPort: 8081
+        terminationMessagePolicy: FallbackToLogsOnError
+        startupProbe:
+          httpGet:
+            path: /healthz
+            port: health
+          periodSeconds: 2
+          failureThreshold: 150
         livenessProbe:
           httpGet:
             path: /healthz

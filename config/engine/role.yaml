@@ -19,7 +19,7 @@ rules:
   resources: [machines, machinedeployments]
   verbs: [get, list, watch, patch]
 - apiGroups: [controlplane.cluster.x-k8s.io]
-  resources: [ck8scontrolplanes] # and what --control-plane-kinds adds
+  resources: [ck8scontrolplanes] # windlass register --engine-control-plane-kinds adds others
   verbs: [get, list, watch, patch]
 ---
 # Namespaced permissions: binding.yaml grants them in each namespace with clusters.

@@ -4,13 +4,21 @@
 package register
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/google/go-containerregistry/pkg/name"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // Agent says how windlass-engine is deployed in a management cluster.
@@ -21,6 +29,11 @@ type Agent struct {
 	PullSecrets []string `json:"pullSecrets,omitempty"`
 	// APIPorts are opened to every destination by its NetworkPolicy. Empty: those in config/engine.
 	APIPorts []int `json:"apiPorts,omitempty"`
+	// ControlPlaneKinds and SnapFolders are passed to the flags of these names. Empty: their defaults.
+	ControlPlaneKinds []string `json:"controlPlaneKinds,omitempty"`
+	SnapFolders       []string `json:"snapFolders,omitempty"`
+	// Values configure its Pods.
+	Values AgentValues `json:"values,omitzero"`
 }
 
 // image returns the image to deploy, given that of the release. It is empty if none is known.
@@ -55,7 +68,10 @@ func (a Agent) validate() error {
 			return fmt.Errorf("--engine-api-ports %d is not a port; use 1 to 65535, for example 6443", port)
 		}
 	}
-	return nil
+	if _, err := protocol.ParseSnapFolders(a.SnapFolders); err != nil {
+		return fmt.Errorf("--engine-snap-folders %w", err)
+	}
+	return cmp.Or(validateKinds(a.ControlPlaneKinds), a.Values.validate())
 }
 
 // agent returns the objects of the engine that runs in the management cluster, if there is one.
@@ -77,9 +93,9 @@ func (r Registration) agent() ([]*unstructured.Unstructured, error) {
 		case o.GetKind() == "Deployment" && r.EngineImage == "":
 			continue
 		case o.GetKind() == "Deployment":
-			err = r.setImage(o)
-		case o.GetKind() == "NetworkPolicy" && len(r.Agent.APIPorts) > 0:
-			err = r.setAPIPorts(o)
+			err = edit(o, r.configureDeployment)
+		case o.GetKind() == "NetworkPolicy":
+			err = edit(o, r.Agent.openPorts)
 		}
 		if err != nil {
 			return nil, err
@@ -89,26 +105,46 @@ func (r Registration) agent() ([]*unstructured.Unstructured, error) {
 	return objects, nil
 }
 
-func (r Registration) setImage(deployment *unstructured.Unstructured) error {
-	pod, _, _ := unstructured.NestedMap(deployment.Object, "spec", "template", "spec")
-	pod["containers"].([]any)[0].(map[string]any)["image"] = r.EngineImage
-	var secrets []any
-	for _, secret := range r.Agent.PullSecrets {
-		secrets = append(secrets, map[string]any{"name": secret})
+// edit changes a manifest through its Go type.
+func edit[T any](o *unstructured.Unstructured, change func(*T)) error {
+	typed := new(T)
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed); err != nil {
+		return fmt.Errorf("decoding %s: %w", key(o), err)
 	}
-	if secrets != nil {
-		pod["imagePullSecrets"] = secrets
+	change(typed)
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
+	if err != nil {
+		return fmt.Errorf("encoding %s: %w", key(o), err)
 	}
-	return unstructured.SetNestedMap(deployment.Object, pod, "spec", "template", "spec")
+	delete(fields, "status")
+	o.Object = fields
+	return nil
 }
 
-// setAPIPorts replaces the first egress rule that has no destination.
-func (r Registration) setAPIPorts(policy *unstructured.Unstructured) error {
-	var ports []any
-	for _, port := range r.Agent.APIPorts {
-		ports = append(ports, map[string]any{"protocol": "TCP", "port": int64(port)})
+func (r Registration) configureDeployment(d *appsv1.Deployment) {
+	pod, a := &d.Spec.Template.Spec, r.Agent
+	container := &pod.Containers[0]
+	container.Image = r.EngineImage
+	for _, secret := range a.PullSecrets {
+		pod.ImagePullSecrets = append(pod.ImagePullSecrets, corev1.LocalObjectReference{Name: secret})
 	}
-	rules, _, _ := unstructured.NestedSlice(policy.Object, "spec", "egress")
-	rules[slices.IndexFunc(rules, func(rule any) bool { return rule.(map[string]any)["to"] == nil })] = map[string]any{"ports": ports}
-	return unstructured.SetNestedSlice(policy.Object, rules, "spec", "egress")
+	if len(a.ControlPlaneKinds) > 0 {
+		container.Args = append(container.Args, "--control-plane-kinds="+strings.Join(a.ControlPlaneKinds, ","))
+	}
+	if len(a.SnapFolders) > 0 {
+		container.Args = append(container.Args, "--snap-folders="+strings.Join(a.SnapFolders, ","))
+	}
+	a.Values.applyTo(&d.Spec.Template)
+}
+
+// openPorts sets the ports of the API server and of proxies in the first egress rule that has no destination.
+func (a Agent) openPorts(policy *networkingv1.NetworkPolicy) {
+	rules := policy.Spec.Egress
+	rule := &rules[slices.IndexFunc(rules, func(rule networkingv1.NetworkPolicyEgressRule) bool { return rule.To == nil })]
+	if len(a.APIPorts) > 0 {
+		rule.Ports = nil
+	}
+	for _, port := range slices.Concat(a.APIPorts, a.Values.proxyPorts()) {
+		rule.Ports = append(rule.Ports, networkingv1.NetworkPolicyPort{Protocol: new(corev1.ProtocolTCP), Port: new(intstr.FromInt32(int32(port)))})
+	}
 }

@@ -36,6 +36,9 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 	}
 	inPlace := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return observe.SupportsInPlace(&wc) })
 	lines = append(lines, refreshers(r, cmp.Or(s.Engine, &fleetv1.EngineStatus{}), inPlace))
+	if r.hasAgent() && len(r.Agent.ControlPlaneKinds)+len(r.Agent.SnapFolders) > 0 {
+		lines = append(lines, "The hub's own --control-plane-kinds and --snap-folders must include those of the agent; set them in the chart value args.")
+	}
 	for _, kind := range []string{fleetv1.ReadyCondition, fleetv1.WriteConfinedCondition} {
 		if c := meta.FindStatusCondition(s.Conditions, kind); c != nil && c.Message != "" {
 			lines = append(lines, "Warning: "+c.Reason+": "+c.Message)

@@ -15,6 +15,7 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -25,6 +26,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -116,12 +118,24 @@ func (m Member) remove(ctx context.Context, label string, except map[string]bool
 			if except[key(o)] {
 				continue
 			}
-			if err := client.IgnoreNotFound(m.Delete(ctx, o)); err != nil {
+			if err := m.deleteObject(ctx, o); err != nil {
 				return fmt.Errorf("deleting %s: %w", key(o), err)
 			}
 		}
 	}
 	return nil
+}
+
+// deleteObject deletes the agent's Lease just before its ServiceAccount. By then terminating Pods have no permission to create it
+// again, and an interrupted command still finds the ServiceAccount.
+func (m Member) deleteObject(ctx context.Context, o *unstructured.Unstructured) error {
+	if o.GetKind() == "ServiceAccount" && client.ObjectKeyFromObject(o) == agentKey {
+		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}}
+		if err := client.IgnoreNotFound(m.Delete(ctx, lease)); err != nil {
+			return fmt.Errorf("deleting its Lease: %w", err)
+		}
+	}
+	return client.IgnoreNotFound(m.Delete(ctx, o))
 }
 
 // Credential is a kubeconfig of the hub's user, with a new token, and when that expires. The API server may shorten it.

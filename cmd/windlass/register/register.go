@@ -59,7 +59,7 @@ type Options struct {
 	Settings
 	// TokenDuration is how long the hub's token is to last.
 	TokenDuration time.Duration
-	// Timeout is how long to wait for the hub.
+	// Timeout is how long to wait for the hub, and then for the agent.
 	Timeout time.Duration
 	// MemberOut and HubOut are files for what is otherwise applied to each side.
 	MemberOut, HubOut string
@@ -77,7 +77,7 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 	if err != nil {
 		return err
 	}
-	if r.EngineImage, err = r.Agent.image(p.EngineImage); err != nil {
+	if r.EngineImage, err = o.agentImage(r.Agent, p.EngineImage); err != nil {
 		return err
 	}
 	if p.Member != nil && o.HubOut == "" {
@@ -123,10 +123,14 @@ func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r 
 		p.say("%s contains the hub's objects, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
 			o.HubOut, day(expires))
 		p.warnIfShortened(r, o, expires)
-		return nil
+		return p.awaitAgent(ctx, r, o, mc)
 	}
 	clusters, err := p.activate(ctx, old, r, secret, mc, o.Timeout)
 	if err != nil {
+		return err
+	}
+	if err := p.awaitAgent(ctx, r, o, mc); err != nil {
+		p.warnIfShortened(r, o, expires)
 		return err
 	}
 	for _, line := range found(r, mc, clusters, expires, p.Program) {
@@ -185,7 +189,8 @@ func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Re
 	}
 	same, err := Settings{RenewToken: o.RenewToken}.Registration(old)
 	same.Spec.WorkloadAccess = r.Spec.WorkloadAccess // an upgrade may be waiting for it
-	if old.UID != "" && (err != nil || same.Drain != r.Drain || !reflect.DeepEqual(same.Spec, r.Spec)) {
+	dropsKind := slices.ContainsFunc(same.Agent.kinds(), func(kind string) bool { return !slices.Contains(r.Agent.kinds(), kind) })
+	if old.UID != "" && (err != nil || same.Drain != r.Drain || dropsKind || !reflect.DeepEqual(same.Spec, r.Spec)) {
 		if err := p.refuse(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {
 			return err
 		}

@@ -125,7 +125,7 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 	}
 	objects = slices.Concat(objects, bindings, agent)
 	for _, o := range objects {
-		if err := r.personalize(o); err != nil {
+		if err := errors.Join(r.allowKinds(o), r.personalize(o)); err != nil {
 			return nil, err
 		}
 	}

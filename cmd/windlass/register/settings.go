@@ -30,6 +30,9 @@ type Settings struct {
 	EngineImage       *string
 	EnginePullSecrets []string
 	EngineAPIPorts    []int
+	// EngineControlPlaneKinds, EngineSnapFolders and EngineValues do so, too.
+	EngineControlPlaneKinds, EngineSnapFolders []string
+	EngineValues                               *AgentValues
 }
 
 // everywhere stands for all namespaces.
@@ -85,12 +88,38 @@ func (s Settings) agent(a Agent) Agent {
 	if s.EngineAPIPorts != nil {
 		a.APIPorts = s.EngineAPIPorts
 	}
+	if s.EngineControlPlaneKinds != nil {
+		a.ControlPlaneKinds = s.EngineControlPlaneKinds
+	}
+	if s.EngineSnapFolders != nil {
+		a.SnapFolders = s.EngineSnapFolders
+	}
+	a.Values = ptr.Deref(s.EngineValues, a.Values)
 	return a
+}
+
+// podFlags are the flags that changesPods looks for.
+const podFlags = "--engine-control-plane-kinds, --engine-snap-folders and --engine-values"
+
+func (s Settings) changesPods() bool {
+	return s.EngineControlPlaneKinds != nil || s.EngineSnapFolders != nil || s.EngineValues != nil
+}
+
+// agentImage returns the image to deploy. Without one the Deployment is not applied, so that settings for it are an error.
+func (s Settings) agentImage(a Agent, released string) (string, error) {
+	image, err := a.image(released)
+	if err == nil && image == "" && s.changesPods() {
+		return "", errors.New(podFlags + " require --engine-image, because this build has no embedded image")
+	}
+	return image, err
 }
 
 func (s Settings) checkAgent(r Registration) error {
 	if r.Spec.Engine != fleetv1.EngineAgent && (s.EngineImage != nil || s.EnginePullSecrets != nil || s.EngineAPIPorts != nil) {
 		return errors.New("--engine-image, --engine-pull-secret and --engine-api-ports require --engine Agent")
+	}
+	if !r.hasAgent() && s.changesPods() {
+		return errors.New(podFlags + " require --engine Agent and --access Upgrade")
 	}
 	return r.Agent.validate()
 }
