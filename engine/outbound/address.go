@@ -103,6 +103,14 @@ func (r Rules) Check(address netip.Addr) error {
 	return &addressError{address}
 }
 
+// CheckHost is Check for the host of a URL, which Dial does not see behind a proxy. Names are accepted.
+func (r Rules) CheckHost(host string) error {
+	if address, err := netip.ParseAddr(host); err == nil {
+		return r.Check(address)
+	}
+	return nil
+}
+
 // Dial connects to an address unless Check refuses it. What a name resolves to counts, each time.
 func (r Rules) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	d := net.Dialer{

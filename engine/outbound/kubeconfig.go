@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/netip"
 	"net/url"
 	"slices"
 
@@ -96,11 +95,7 @@ func (r Rules) checkURL(field, text string) (*url.URL, error) {
 	if err != nil || u.Scheme == "" || u.Host == "" {
 		return nil, fmt.Errorf("%s must be a URL, for example https://mgmt.example.com:6443", field)
 	}
-	address, err := netip.ParseAddr(u.Hostname())
-	if err != nil {
-		return u, nil //nolint:nilerr // it is a name
-	}
-	if err := r.Check(address); err != nil {
+	if err := r.CheckHost(u.Hostname()); err != nil {
 		return nil, fmt.Errorf("%s %s://%s: %w", field, u.Scheme, u.Host, err)
 	}
 	return u, nil

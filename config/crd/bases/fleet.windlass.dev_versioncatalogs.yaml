@@ -107,6 +107,20 @@ spec:
                 x-kubernetes-list-map-keys:
                 - minor
                 x-kubernetes-list-type: map
+              secretRef:
+                description: secretRef names a Secret for a mirror of the source,
+                  with the key url, and optionally token, headers and ca.crt. It replaces
+                  url.
+                properties:
+                  name:
+                    description: name of the Secret.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
               source:
                 description: 'source is read hourly: Kubernetes, RKE2, K3s or Snap.
                   Without it only versions counts.'
@@ -164,6 +178,14 @@ spec:
               message: 'spec.url: requires source, which is the format of the mirror,
                 for example source: Kubernetes'
               rule: has(self.source) || !has(self.url)
+            - fieldPath: .secretRef
+              message: 'spec.secretRef: requires source, which is the format of the
+                mirror, for example source: Kubernetes'
+              rule: has(self.source) || !has(self.secretRef)
+            - fieldPath: .url
+              message: 'spec.url: url and secretRef are mutually exclusive; put the
+                address into the Secret, for example url: https://mirror.example.com/release'
+              rule: '!has(self.url) || !has(self.secretRef)'
           status:
             description: status is the observed state.
             properties:

@@ -68,6 +68,8 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || has(self.versions)`,message="spec: source or versions is required, for example source: Kubernetes"
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.url)`,message="spec.url: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".url"
+// +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.secretRef)`,message="spec.secretRef: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".secretRef"
+// +kubebuilder:validation:XValidation:rule=`!has(self.url) || !has(self.secretRef)`,message="spec.url: url and secretRef are mutually exclusive; put the address into the Secret, for example url: https://mirror.example.com/release",fieldPath=".url"
 type VersionCatalogSpec struct {
 	// source is read hourly: Kubernetes, RKE2, K3s or Snap. Without it only versions counts.
 	// +optional
@@ -77,6 +79,9 @@ type VersionCatalogSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')`,message="spec.url: must be an http or https URL without a user or a query, for example https://mirror.example.com/release"
 	URL string `json:"url,omitempty"`
+	// secretRef names a Secret for a mirror of the source, with the key url, and optionally token, headers and ca.crt. It replaces url.
+	// +optional
+	SecretRef *SecretRef `json:"secretRef,omitempty"`
 	// endOfLifeURL is a product of endoflife.date, such as https://endoflife.date/api/v1/products/kubernetes. It is read hourly.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

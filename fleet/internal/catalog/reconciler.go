@@ -29,7 +29,9 @@ const minInterval, interval, maxInterval = 5 * time.Second, time.Hour, 24 * time
 // Reconciler keeps VersionCatalogs up to date.
 type Reconciler struct {
 	// Hub reads from the cache.
-	Hub      client.Client
+	Hub client.Client
+	// Live reads Secrets, which the hub may not list or cache. Default: Hub.
+	Live     client.Reader
 	Outbound outbound.Rules
 	Clock    clock.PassiveClock
 	// Timeout limits all requests of one read. Default: one minute.
@@ -49,7 +51,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if next := nextRead(c, policies, now); next.IsZero() || next.After(now) {
 		return reconcile.Result{RequeueAfter: max(next.Sub(now), 0)}, nil
 	}
-	read := r.read(ctx, &c.Spec)
+	read := r.read(ctx, c)
 	if ctx.Err() != nil {
 		return reconcile.Result{}, ctx.Err()
 	}
@@ -101,16 +103,18 @@ type reading struct {
 	sourceErr, minorsErr error
 }
 
-func (r *Reconciler) read(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (read reading) {
+func (r *Reconciler) read(ctx context.Context, c *fleetv1.VersionCatalog) (read reading) {
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(r.Timeout, time.Minute))
 	defer cancel()
-	if f := (fetcher{r.Outbound}); spec.WhyUnknown() == "" {
-		if spec.Source != "" {
-			read.newest, read.sourceErr = f.newest(ctx, spec)
-		}
-		if spec.EndOfLifeURL != "" {
-			read.minors, read.minorsErr = f.endOfLife(ctx, spec.EndOfLifeURL)
-		}
+	if c.Spec.WhyUnknown() != "" {
+		return read
+	}
+	m, err := r.readMirror(ctx, c)
+	if read.sourceErr = err; err == nil && c.Spec.Source != "" {
+		read.newest, read.sourceErr = fetcher{r.Outbound, m.Endpoint}.newest(ctx, &c.Spec)
+	}
+	if url := c.Spec.EndOfLifeURL; url != "" {
+		read.minors, read.minorsErr = fetcher{r.Outbound, m.forEndOfLife(url)}.endOfLife(ctx, url)
 	}
 	return read
 }

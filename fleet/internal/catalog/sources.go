@@ -6,6 +6,7 @@ package catalog
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/secretref"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -54,7 +56,26 @@ func isMissing(err error) bool {
 }
 
 // fetcher reads sources. Its errors never quote a response.
-type fetcher struct{ rules outbound.Rules }
+type fetcher struct {
+	rules outbound.Rules
+	// mirror is empty without a Secret.
+	mirror secretref.Endpoint
+}
+
+// RoundTrip uses the credential and the CA only for the mirror's own scheme, host and port, so that no redirect takes them elsewhere.
+func (f fetcher) RoundTrip(req *http.Request) (*http.Response, error) {
+	if err := f.rules.CheckHost(req.URL.Hostname()); err != nil {
+		return nil, err
+	}
+	transport := &http.Transport{DialContext: f.rules.Dial, Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true, DisableCompression: true}
+	req = req.Clone(req.Context())
+	req.Header.Del("Referer") // the URL may be from a Secret
+	if own := f.mirror.URL; own != nil && own.Scheme == req.URL.Scheme && own.Host == req.URL.Host {
+		maps.Copy(req.Header, f.mirror.Headers)
+		transport.TLSClientConfig = &tls.Config{RootCAs: f.mirror.Roots, MinVersion: tls.VersionTLS12}
+	}
+	return transport.RoundTrip(req)
+}
 
 func (f fetcher) get(ctx context.Context, url string) ([]byte, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
@@ -64,7 +85,7 @@ func (f fetcher) get(ctx context.Context, url string) ([]byte, error) {
 	req.Header.Set("Snap-Device-Series", "16") // which the snap store requires
 	req.Header.Set("Accept", "application/json, text/plain")
 	c := http.Client{
-		Transport: &http.Transport{DialContext: f.rules.Dial, Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true, DisableCompression: true},
+		Transport: f,
 		CheckRedirect: func(next *http.Request, via []*http.Request) error {
 			if len(via) > 5 || next.URL.Scheme != "https" && req.URL.Scheme == "https" {
 				return http.ErrUseLastResponse
@@ -101,7 +122,11 @@ func getJSON[T any](ctx context.Context, f fetcher, url string) (value T, err er
 
 // newest returns the newest release of each minor version, as the source has it. It may be of another minor version.
 func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (byMinor offers, err error) {
-	url := func(standard string) string { return strings.TrimSuffix(cmp.Or(spec.URL, standard), "/") }
+	address := spec.URL
+	if f.mirror.URL != nil {
+		address = f.mirror.URL.String()
+	}
+	url := func(standard string) string { return strings.TrimSuffix(cmp.Or(address, standard), "/") }
 	switch spec.Source {
 	case fleetv1.SourceKubernetes:
 		byMinor, err = f.markers(ctx, url("https://dl.k8s.io/release"))

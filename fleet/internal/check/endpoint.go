@@ -11,19 +11,19 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/netip"
 	"net/url"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
+	"github.com/windlass-dev/windlass/fleet/internal/secretref"
 )
 
 // maxResponse limits the body of a response.
 const maxResponse = 1 << 20
 
-// endpoint is a URL with its credential. Both come from one Secret, so that the author of a Check cannot send a token elsewhere.
+// endpoint is the server of a Prometheus or webhook check.
 type endpoint struct {
 	url     *url.URL
 	headers http.Header
@@ -32,28 +32,8 @@ type endpoint struct {
 }
 
 func newEndpoint(secret *corev1.Secret, rules outbound.Rules) (endpoint, error) {
-	u, err := url.Parse(strings.TrimSpace(string(secret.Data["url"])))
-	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-		return endpoint{}, errors.New("the key url must hold an http or https URL, for example https://prometheus.example.com")
-	}
-	e := endpoint{url: u, rules: rules}
-	if e.headers, err = readHeaders(secret); err != nil {
-		return e, err
-	}
-	if u.Scheme == "http" && (mayHoldCredential(e.headers) || u.User != nil) && !rules.Insecure {
-		return e, errors.New("an http URL would send the credential in clear text; use https, or no token and no other headers than X-Scope-OrgID and Thanos-Tenant")
-	}
-	if address, err := netip.ParseAddr(u.Hostname()); err == nil { // the dialler does not see it behind a proxy
-		if err := rules.Check(address); err != nil {
-			return e, err
-		}
-	}
-	if ca := secret.Data["ca.crt"]; len(ca) > 0 {
-		if e.roots = x509.NewCertPool(); !e.roots.AppendCertsFromPEM(ca) {
-			return e, errors.New("the key ca.crt must hold certificates in PEM format")
-		}
-	}
-	return e, nil
+	e, err := secretref.Parse(secret, rules)
+	return endpoint{url: e.URL, headers: e.Headers, roots: e.Roots, rules: rules}, err
 }
 
 // post returns the status and the body of the response. Its errors have neither the URL nor the body.

@@ -611,21 +611,27 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      endOfLifeURL, minors, source, url, versions"'
+      endOfLifeURL, minors, secretRef, source, url, versions"'
   - expression: variables.spec_minors_each == ""
     messageExpression: '"spec.minors[]: unknown field " + variables.spec_minors_each
       + "; known fields: endOfLife, minor"'
+  - expression: variables.spec_secretRef == ""
+    messageExpression: '"spec.secretRef: unknown field " + variables.spec_secretRef
+      + "; known fields: name"'
   - expression: variables.spec_versions_each == ""
     messageExpression: '"spec.versions[]: unknown field " + variables.spec_versions_each
       + "; known fields: accepted, blocked, version"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "minors", "source",
-      "url", "versions"]), "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "minors", "secretRef",
+      "source", "url", "versions"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.minors) ? object.spec.minors.map(e0, dyn(e0).map(k,
       !(k in ["endOfLife", "minor"]), "\"" + k + "\"").join(", ")).filter(s, s !=
       "").join(", ") : ""'
     name: spec_minors_each
+  - expression: 'has(object.spec.secretRef) ? dyn(object.spec.secretRef).map(k, !(k
+      in ["name"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_secretRef
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, dyn(e0).map(k,
       !(k in ["accepted", "blocked", "version"]), "\"" + k + "\"").join(", ")).filter(s,
       s != "").join(", ") : ""'
