@@ -32,6 +32,7 @@ import (
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/cmd/internal/incluster"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/lease"
 	"github.com/windlass-dev/windlass/engine/watchdog"
@@ -67,6 +68,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return fmt.Errorf("reading the hub's kubeconfig: %w", err)
 	}
+	incluster.BypassProxy(cfg)
 	cfg.QPS = -1 // the hub writes a few objects at a time, and the API server itself shares its time out fairly
 	cfg.Wrap(watchdog.Timeouts(requestTimeout))
 	dog := &watchdog.Watchdog{Limit: stuckAfter, Clock: clock.RealClock{}}
@@ -138,7 +140,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 			Hub: hub, Clock: now, Authors: authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 		}).Setup(local),
 		(&rollout.PolicyReconciler{Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders}).Setup(local),
-		(&rollout.Catalogs{Hub: hub, Outbound: o.outbound, Clock: now}).Setup(local),
+		(&rollout.Catalogs{Hub: hub, Live: live, Outbound: o.outbound, Clock: now}).Setup(local),
 		rollouts.Setup(local),
 		(&record.Keeper{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
 		upgrades.Setup(ctx, mgr),

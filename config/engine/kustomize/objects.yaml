@@ -33,6 +33,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: windlass-engine
+  strategy: {}
   template:
     metadata:
       labels:
@@ -43,6 +44,7 @@ spec:
         - name: GOMEMLIMIT
           valueFrom:
             resourceFieldRef:
+              divisor: "0"
               resource: limits.memory
         image: windlass-engine
         livenessProbe:
@@ -69,6 +71,13 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 150
+          httpGet:
+            path: /healthz
+            port: health
+          periodSeconds: 2
+        terminationMessagePolicy: FallbackToLogsOnError
       securityContext:
         runAsNonRoot: true
         seccompProfile:

@@ -8,6 +8,10 @@
 {{- if not (and .Values.image.repository (or .Values.image.tag .Values.image.digest)) }}
 {{- fail "the hub needs an image: set image.repository, and image.tag or image.digest" }}
 {{- end }}
+{{- /* With helm upgrade --reuse-values, the values that an earlier chart did not have are nil. */}}
+{{- if hasKey (.Values.podLabels | default dict) "app.kubernetes.io/name" }}
+{{- fail "podLabels sets app.kubernetes.io/name, but the Deployment selects its Pods by this label; use another key" }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -25,8 +29,24 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: windlass-hub
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with .Values.podAnnotations }}
+      annotations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       serviceAccountName: windlass-hub
+      {{- range $field := list "tolerations" "nodeSelector" "affinity" "topologySpreadConstraints" "priorityClassName" }}
+      {{- with index $.Values $field }}
+      {{- dict $field . | toYaml | nindent 6 }}
+      {{- end }}
+      {{- end }}
+      {{- with .Values.extraVolumes }}
+      volumes:
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:
       {{- range . }}
@@ -46,15 +66,34 @@ spec:
         - {{ . | quote }}
         {{- end }}
         env:
+        {{- $names := list }}
+        {{- range .Values.extraEnv }}
+        {{- $names = append $names .name }}
+        {{- end }}
+        {{- if not (has "GOMEMLIMIT" $names) }}
         - name: GOMEMLIMIT # Go cleans up more often when it gets near
           valueFrom:
             resourceFieldRef:
               resource: limits.memory
+        {{- end }}
+        {{- with .Values.extraEnv }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        {{- with .Values.extraVolumeMounts }}
+        volumeMounts:
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         ports:
         - name: metrics
           containerPort: 8443
         - name: health
           containerPort: 8081
+        terminationMessagePolicy: FallbackToLogsOnError
+        startupProbe:
+          httpGet:
+            path: /healthz
+            port: health
+          {{- mergeOverwrite (dict "periodSeconds" 2 "failureThreshold" 150) (.Values.startupProbe | default dict) | toYaml | nindent 10 }}
         livenessProbe:
           httpGet:
             path: /healthz

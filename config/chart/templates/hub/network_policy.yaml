@@ -25,8 +25,16 @@ spec:
         cidr: "::/0"
         except: ["fe80::/10", "fd00:ec2::254/128"]
     - namespaceSelector: {} # Cilium does not match pods by ipBlock
-  {{- with .Values.apiServerPorts }}
-  - ports: # nor nodes, on which the API server runs
+  {{- /* apiServerPorts may be absent with --reuse-values. Port 80 would expose cloud metadata services. */}}
+  {{- $ports := ternary .Values.apiServerPorts (list 443 6443) (kindIs "slice" .Values.apiServerPorts) | toStrings }}
+  {{- range .Values.extraEnv }}
+  {{- $port := regexFind ":[0-9]+/?$" (.value | default "") | trimAll ":/" }}
+  {{- if and (has (upper .name) (list "HTTPS_PROXY" "HTTP_PROXY")) $port (ne $port "80") }}
+  {{- $ports = append $ports $port }}
+  {{- end }}
+  {{- end }}
+  {{- with uniq $ports }}
+  - ports: # nor nodes, on which the API server or a proxy runs
     {{- range . }}
     - {protocol: TCP, port: {{ . }}}
     {{- end }}
