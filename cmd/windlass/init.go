@@ -63,7 +63,7 @@ func initCommand(o *options) *cobra.Command {
 			if err != nil {
 				return cmp.Or(install.CheckImage(chart, values), err)
 			}
-			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout()}
+			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout(), Flags: hubFlags(c)}
 			if err := hub.Install(c.Context(), chart, values); err != nil {
 				return explainSetup(err)
 			}

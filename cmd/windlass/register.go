@@ -32,7 +32,7 @@ func registerCommand(o *options) *cobra.Command {
 		Short: "Register a management cluster, change its registration, or renew the hub's token for it",
 		Long: "register creates a ServiceAccount in the management cluster, with the RBAC permissions that the flags require. On\n" +
 			"the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has\n" +
-			"connected and the agent, if any, is running, and prints what it found.\n" +
+			"connected and any agent is running, and prints what it found.\n" +
 			"\n" +
 			"Run it again to renew the token. Omitted flags keep their values.\n" +
 			"\n" +

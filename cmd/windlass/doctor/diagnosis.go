@@ -79,6 +79,7 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	readable := d.manifests(s, install)
 	state := cmp.Or(s.Fleet, &report.Input{}).State()
 	required := advice.Required(state, cmp.Or(s.Clock, now))
+	d.replicas(s, own.HubFlags, cmp.Or(s.Clock, now))
 	d.leader(s, state.Leader, required)
 	d.version(s, own.Version, install)
 	for _, item := range required {

@@ -13,6 +13,7 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -37,6 +38,7 @@ type Seen struct {
 	Bindings    *admissionv1.ValidatingAdmissionPolicyBindingList
 	Leases      *coordinationv1.LeaseList
 	Deployments *appsv1.DeploymentList
+	Pods        *corev1.PodList
 	// Unreadable names the objects that cannot be decoded completely.
 	Unreadable []Finding
 	// Unseen says which lists could not be read, and why.
@@ -63,6 +65,7 @@ func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error
 	s.Bindings = list(ctx, hub, &s, "ValidatingAdmissionPolicyBindings", &admissionv1.ValidatingAdmissionPolicyBindingList{})
 	s.Leases = list(ctx, hub, &s, "Leases in "+config.Namespace, &coordinationv1.LeaseList{}, client.InNamespace(config.Namespace))
 	s.Deployments = list(ctx, hub, &s, "Deployments in "+config.Namespace, &appsv1.DeploymentList{}, client.InNamespace(config.Namespace))
+	s.Pods = list(ctx, hub, &s, "Pods in "+config.Namespace, &corev1.PodList{}, client.InNamespace(config.Namespace))
 	return s, nil
 }
 

@@ -43,6 +43,8 @@ type Hub struct {
 	Timeout time.Duration
 	// Out receives what was done. It may be nil.
 	Out io.Writer
+	// Flags select the cluster in printed commands. They may be empty.
+	Flags string
 }
 
 func (h Hub) say(text string, args ...any) {
@@ -106,15 +108,17 @@ func (h Hub) Install(ctx context.Context, c *chart.Chart, values map[string]any)
 	if err := h.prepare(ctx, manifests); err != nil {
 		return err
 	}
+	stop := h.reportPods(ctx)
 	if old == nil {
 		err = h.install(ctx, helm, c, values)
 	} else {
 		err = h.upgrade(ctx, helm, c, values)
 	}
-	if err != nil {
-		return err
+	stop()
+	if err == nil {
+		err = h.report(ctx, c)
 	}
-	return h.report(ctx, c)
+	return h.withCause(ctx, err)
 }
 
 // prepare does what Helm cannot: it creates the namespace, and converts what was installed without Helm or by an older release.

@@ -29,7 +29,10 @@ func TestTheAgentIsDeployedAsTheFlagsSay(t *testing.T) {
 		"a pull secret": {
 			"registry.example.com/engine" + digest, register.Settings{EnginePullSecrets: []string{"mirror"}}, "imagePullSecrets:\n      - name: mirror\n",
 		},
-		"an API port": {settings: register.Settings{EngineAPIPorts: []int{16443}}, want: "  - ports:\n    - port: 16443\n      protocol: TCP\n  - ports:\n"},
+		"a kind without a group":    {settings: register.Settings{EngineControlPlaneKinds: []string{"Kubeadm"}}, want: `"Kubeadm" must be a kind with its group`},
+		"a relative folder":         {settings: register.Settings{EngineSnapFolders: []string{"snaps"}}, want: `--engine-snap-folders "snaps" must be the absolute`},
+		"a folder without an image": {settings: register.Settings{EngineSnapFolders: []string{"/snaps"}}, want: "require --engine-image"},
+		"an API port":               {settings: register.Settings{EngineAPIPorts: []int{16443}}, want: "  - ports:\n    - port: 16443\n      protocol: TCP\n  - ports:\n"},
 	} {
 		t.Run(title, func(t *testing.T) {
 			p, mc, _ := newWorld(t).person()

@@ -7,6 +7,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -24,39 +26,49 @@ func (p *Person) awaitAgent(ctx context.Context, r Registration, o Options, mc *
 	if !r.hasAgent() || r.EngineImage == "" || o.MemberOut != "" {
 		return nil
 	}
-	var cause error
-	err := wait.PollUntilContextTimeout(ctx, look, o.Timeout, true, func(context.Context) (bool, error) {
-		cause = p.checkAgentRuns(ctx, mc, o.HubOut == "") // without the deadline, which would replace the cause
-		return cause == nil, nil
-	})
+	err := poll(ctx, o.Timeout, func() error { return p.Member.checkAgentRolledOut(ctx) })
+	if err == nil && o.HubOut == "" {
+		err = poll(ctx, o.Timeout, func() error { return p.Hub.checkAgentPresent(ctx, mc) })
+	}
 	switch {
 	case err == nil:
 		return nil
 	case ctx.Err() != nil:
 		return errors.New("interrupted while waiting for windlass-engine; the registration is complete")
 	}
-	problems, unread := pods.Read(ctx, p.Member, agentKey)
-	return errors.Join(fmt.Errorf("%s is registered, but its agent is not ready after %s. Fix the cause in the management cluster, or run this "+
-		"command again with another --engine-image, --engine-values or --timeout: %w%s",
-		r.Name, text.Duration(o.Timeout), cause, pods.Describe(problems)), unread)
+	problems, unread := pods.Read(ctx, p.Member, agentKey, strings.ReplaceAll(p.MemberFlags, "--member-", "--"))
+	return errors.Join(fmt.Errorf("%s is registered, but its agent is not ready after %s: %w. Fix the cause in the management cluster, or run "+
+		"this command again with another --engine-image, --engine-values or --timeout%s",
+		r.Name, text.Duration(o.Timeout), err, pods.Describe(problems)), unread)
 }
 
-// checkAgentRuns returns an error unless the agent is rolled out and, with askHub, the hub has seen its Lease.
-func (p *Person) checkAgentRuns(ctx context.Context, mc *fleetv1.ManagementCluster, askHub bool) error {
+// poll calls check until it succeeds or the timeout expires, and returns its last error.
+func poll(ctx context.Context, timeout time.Duration, check func() error) (last error) {
+	_ = wait.PollUntilContextTimeout(ctx, look, timeout, true, func(context.Context) (bool, error) {
+		last = check()
+		return last == nil, nil
+	})
+	return last
+}
+
+func (m Member) checkAgentRolledOut(ctx context.Context) error {
 	var d appsv1.Deployment
-	switch err := p.Member.Get(ctx, agentKey, &d); {
-	case err != nil:
+	if err := m.Get(ctx, agentKey, &d); err != nil {
 		return fmt.Errorf("reading Deployment %s: %w", agentKey, err)
-	case !pods.RolledOut(&d):
-		return fmt.Errorf("the rollout of Deployment %s has not finished", agentKey)
-	case !askHub:
-		return nil
 	}
-	if err := p.Hub.Get(ctx, client.ObjectKeyFromObject(mc), mc); err != nil {
+	if !pods.RolledOut(&d) {
+		return fmt.Errorf("the rollout of Deployment %s has not finished", agentKey)
+	}
+	return nil
+}
+
+// checkAgentPresent fails until the hub's next probe after the agent has acquired its Lease.
+func (h Hub) checkAgentPresent(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+	if err := h.Get(ctx, client.ObjectKeyFromObject(mc), mc); err != nil {
 		return fmt.Errorf("reading ManagementCluster %s: %w", mc.Name, err)
 	}
 	if mc.Status.Engine == nil || !mc.Status.Engine.AgentPresent {
-		return fmt.Errorf("the hub has not seen a replica hold the Lease; check kubectl logs -n %s deployment/%s", system, agentAccount)
+		return fmt.Errorf("the hub has not seen a replica hold the Lease; check the logs of Deployment %s", agentKey)
 	}
 	return nil
 }

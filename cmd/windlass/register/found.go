@@ -72,7 +72,7 @@ func refreshers(r Registration, s *fleetv1.EngineStatus, inPlace bool) string {
 	case r.Spec.Engine == fleetv1.EngineAgent && s.AgentPresent:
 		return "windlass-engine is running there and performs in-place upgrades."
 	case r.Spec.Engine == fleetv1.EngineAgent && r.EngineImage != "":
-		return "windlass-engine was installed there and is starting; it will perform in-place upgrades."
+		return "windlass-engine is not running there yet, and in-place upgrades require it."
 	case r.Spec.Engine == fleetv1.EngineAgent:
 		return "windlass-engine is not running there yet, and in-place upgrades require it. This build has no embedded image: register " +
 			"again with --engine-image."

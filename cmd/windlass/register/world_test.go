@@ -24,6 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -76,7 +77,8 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 		t.Fatal(err)
 	}
 	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: "cluster"}}
-	w.member = fake.NewClientBuilder().WithScheme(scheme).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
+	w.member = fake.NewClientBuilder().WithScheme(scheme).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).
+		WithTypeConverters(managedfields.NewDeducedTypeConverter()).Build() // the default ones cannot apply a NetworkPolicy
 	return w
 }
 

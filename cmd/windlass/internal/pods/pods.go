@@ -18,6 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 // Problem is a Pod that is not ready, or a Deployment that cannot create one.
@@ -52,8 +54,8 @@ func RolledOut(d *appsv1.Deployment) bool {
 	return s.ObservedGeneration >= d.Generation && s.UpdatedReplicas == want && s.Replicas == want && s.AvailableReplicas == want
 }
 
-// Read returns the problems of a Deployment.
-func Read(ctx context.Context, c client.Reader, key client.ObjectKey) ([]Problem, error) {
+// Read returns the problems of a Deployment. flags select its cluster in commands.
+func Read(ctx context.Context, c client.Reader, key client.ObjectKey, flags string) ([]Problem, error) {
 	var d appsv1.Deployment
 	if err := c.Get(ctx, key, &d); err != nil {
 		return nil, fmt.Errorf("reading Deployment %s: %w", key, err)
@@ -62,24 +64,24 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) ([]Problem
 	if err := c.List(ctx, &all, client.InNamespace(key.Namespace)); err != nil {
 		return nil, fmt.Errorf("listing the Pods of Deployment %s: %w", key, err)
 	}
-	return Problems(&d, all.Items), nil
+	return Problems(&d, all.Items, flags), nil
 }
 
 // Problems checks every Pod of a Deployment, since old replicas keep it available while an upgrade is stuck.
-func Problems(d *appsv1.Deployment, all []corev1.Pod) []Problem {
+func Problems(d *appsv1.Deployment, all []corev1.Pod, flags string) []Problem {
 	var problems []Problem
 	selector, err := metav1.LabelSelectorAsSelector(d.Spec.Selector)
 	for i := range all {
 		pod := &all[i]
 		if err == nil && selector.Matches(labels.Set(pod.Labels)) && active(pod) && condition(pod, corev1.PodReady).Status != corev1.ConditionTrue {
-			problems = append(problems, ofPod(pod))
+			problems = append(problems, ofPod(pod, flags))
 		}
 	}
 	for _, c := range d.Status.Conditions {
 		if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
 			problems = append(problems, Problem{
 				Object: "Deployment " + d.Namespace + "/" + d.Name, Image: d.Spec.Template.Spec.Containers[0].Image, Reason: c.Reason, Message: c.Message,
-				Command: "kubectl describe deployment -n " + d.Namespace + " " + d.Name,
+				Command: hint.ForHub("kubectl describe", flags) + " -n " + d.Namespace + " deployment/" + d.Name,
 			})
 		}
 	}
@@ -100,15 +102,15 @@ func condition(pod *corev1.Pod, kind corev1.PodConditionType) corev1.PodConditio
 	return corev1.PodCondition{}
 }
 
-func ofPod(pod *corev1.Pod) Problem {
-	name := "-n " + pod.Namespace + " " + pod.Name
+func ofPod(pod *corev1.Pod, flags string) Problem {
+	name := "pod/" + pod.Name
 	p := Problem{
 		Object: "Pod " + pod.Namespace + "/" + pod.Name, Image: pod.Spec.Containers[0].Image, Created: pod.CreationTimestamp.Time,
-		Command: "kubectl describe pod " + name,
+		Command: hint.ForHub("kubectl describe", flags) + " -n " + pod.Namespace + " " + name,
 	}
 	status, image := unreadyContainer(pod)
 	p.Image = cmp.Or(image, p.Image)
-	logs := "kubectl logs " + name + " -c " + status.Name
+	logs := hint.ForHub("kubectl logs", flags) + " -n " + pod.Namespace + " " + name + " -c " + status.Name
 	scheduled, waiting := condition(pod, corev1.PodScheduled), status.State.Waiting
 	switch exit := cmp.Or(status.State.Terminated, status.LastTerminationState.Terminated); {
 	case scheduled.Status == corev1.ConditionFalse:
@@ -141,8 +143,8 @@ func unreadyContainer(pod *corev1.Pod) (corev1.ContainerStatus, string) {
 	return corev1.ContainerStatus{}, ""
 }
 
-// describeExit includes the last line of the termination message, which is the end of the log.
+// describeExit includes the termination message, which is the end of the log.
 func describeExit(exit *corev1.ContainerStateTerminated) string {
 	log := strings.TrimSpace(exit.Message)
-	return strings.TrimSuffix(fmt.Sprintf("exit code %d (%s): %s", exit.ExitCode, exit.Reason, log[strings.LastIndex(log, "\n")+1:]), ": ")
+	return strings.TrimSuffix(fmt.Sprintf("exit code %d (%s): %s", exit.ExitCode, exit.Reason, log), ": ")
 }
