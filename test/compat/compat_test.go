@@ -132,6 +132,40 @@ func TestGoChanges(t *testing.T) {
 	})
 }
 
+func TestGoChangesThatKeepAllSignatures(t *testing.T) {
+	const released = `package a
+type Key struct{ id int }
+func (Key) Text() string { return "" }
+func (*Key) Reset() {}
+type Outer struct{ Key }
+type List struct{ items []int; base }
+type base struct{}
+func (*base) Close() {}
+type Doer interface{ Do() }
+type Number interface{ int | uint }
+type Set[K comparable] struct{}
+func Sum[N int | int64](N) {}
+`
+	testEdits(t, released, func(t *testing.T, text string) []string {
+		return apiFacts([]*types.Package{compile(t, "a", text, nil)})
+	}, map[string]edit{
+		"added pointer field":             {"id int", "id int; Tags *[]string", 0},
+		"type becomes comparable":         {"items []int", "items int", 0},
+		"receiver becomes a value":        {"(*Key) Reset", "(Key) Reset", 0},
+		"promoted method becomes direct":  {"(*base)", "(*List)", 0},
+		"added slice field":               {"{ Key }", "{ Key; Tags []string }", 1},
+		"unexported map in a nested type": {"id int", "id int; tags map[int]int", 2},
+		"receiver becomes a pointer":      {"(Key) Text", "(*Key) Text", 1},
+		"field is no longer embedded":     {"{ Key }", "{ Key Key }", 1},
+		"removed promoted method":         {"; base }", " }", 1},
+		"unexported interface method":     {"Do()", "Do(); seal()", 1},
+		"embedded interface":              {"Do()", "Do(); error", 1},
+		"narrowed constraint":             {"int | uint", "int", 1},
+		"added type parameter":            {"[K comparable]", "[K, V comparable]", 1},
+		"narrowed type parameter":         {"int | int64", "int", 1},
+	})
+}
+
 func TestCheckNamesTheReleaseAndTheFact(t *testing.T) {
 	released := fstest.MapFS{"v1.txt": {Data: []byte("# a comment\na\nb\n")}}
 	if err := check(released, []string{"a", "b", "c"}); err != nil {

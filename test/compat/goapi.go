@@ -78,11 +78,12 @@ func objectFacts(name string, object types.Object) []string {
 	case *types.Const:
 		return []string{fmt.Sprintf("%s const %s = %s", name, typeText(o.Type()), o.Val().ExactString())}
 	case *types.TypeName:
-		return typeFacts(name, types.Unalias(o.Type()))
+		t := types.Unalias(o.Type())
+		return slices.Concat(typeFacts(name, t), usageFacts(name, t), typeParameterFacts(name, o.Type()))
 	case *types.Var:
 		return []string{name + " var " + typeText(o.Type())}
 	}
-	return []string{name + " " + typeText(object.Type())}
+	return append(typeParameterFacts(name, object.Type()), name+" "+typeText(object.Type()))
 }
 
 // typeFacts describes a type. The methods of an interface are one fact, since adding one breaks its implementations.
