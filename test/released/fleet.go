@@ -87,7 +87,10 @@ func Start(ctx context.Context, dir string, log io.Writer) (*Fleet, error) {
 			return err
 		})
 	}
-	if err := parts.Wait(); err != nil {
+	if err = parts.Wait(); err == nil {
+		err = f.createReplaceable(ctx)
+	}
+	if err != nil {
 		_ = f.Close()
 		return nil, err
 	}
@@ -100,11 +103,15 @@ func (f *Fleet) startMember(ctx context.Context, name string) (*env.Management, 
 		return nil, err
 	}
 	for _, cluster := range clusters[name] {
-		if _, err := m.Cluster(ctx, build.Cluster(namespace, cluster).ControlPlane(3).Pool("a", 1)); err != nil {
+		if _, err := m.Cluster(ctx, clusterSpec(cluster)); err != nil {
 			return nil, err
 		}
 	}
 	return m, f.Create(ctx, m.Server, "member.yaml")
+}
+
+func clusterSpec(name string) build.ClusterSpec {
+	return build.Cluster(namespace, name).ControlPlane(3).Pool("a", 1)
 }
 
 // Close ends everything.

@@ -5,6 +5,7 @@ package released
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -47,6 +48,8 @@ type memberSnapshot struct {
 	// Objects have only their name, UID and annotations.
 	Objects []metav1.PartialObjectMetadata `json:"objects"`
 	Locks   []corev1.ConfigMap             `json:"locks,omitempty"`
+	// Specs are those that have changed since their creation, by "<kind>/<name>".
+	Specs map[string]json.RawMessage `json:"specs,omitempty"`
 }
 
 // held are the nodes whose refresh is in progress in the record: control plane machines, and one worker.
@@ -94,7 +97,15 @@ func (f *Fleet) Play(ctx context.Context) error {
 			return err
 		}
 	}
-	err = poll(ctx, func() bool {
+	return f.awaitMiddle(ctx, scenario)
+}
+
+// awaitMiddle waits until all rollouts have reached the state that is recorded.
+func (f *Fleet) awaitMiddle(ctx context.Context, scenario []*unstructured.Unstructured) error {
+	if err := f.startReplacing(ctx, scenario); err != nil {
+		return err
+	}
+	err := poll(ctx, func() bool {
 		ended := f.Rollout(ctx, "ended").Status.EndedAt != nil
 		return ended && !slices.ContainsFunc(held(), func(node string) bool { return f.World.Sim().Refreshes(node) == 0 })
 	})
@@ -173,7 +184,7 @@ func readMember(ctx context.Context, c client.Client) (memberSnapshot, error) {
 	if err := c.List(ctx, locks, client.InNamespace(namespace)); err != nil {
 		return memberSnapshot{}, err
 	}
-	s := memberSnapshot{ClusterID: system.UID}
+	s := memberSnapshot{ClusterID: system.UID, Specs: map[string]json.RawMessage{}}
 	for _, lock := range locks.Items {
 		lock.ManagedFields, lock.ResourceVersion, lock.UID = nil, "", ""
 		s.Locks = append(s.Locks, lock)
@@ -187,6 +198,13 @@ func readMember(ctx context.Context, c client.Client) (memberSnapshot, error) {
 			return s, err
 		}
 		for _, o := range list.Items {
+			if o.GetGeneration() > 1 {
+				spec, err := json.Marshal(o.Object["spec"])
+				if err != nil {
+					return s, err
+				}
+				s.Specs[o.GetKind()+"/"+o.GetName()] = spec
+			}
 			s.Objects = append(s.Objects, metav1.PartialObjectMetadata{
 				TypeMeta:   metav1.TypeMeta{APIVersion: o.GetAPIVersion(), Kind: o.GetKind()},
 				ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), Annotations: o.GetAnnotations()},

@@ -30,11 +30,16 @@ import (
 
 // Restore loads the record into a fleet whose hub cluster has the manifests of the release, as if its hub had just stopped.
 func (f *Fleet) Restore(ctx context.Context) error {
-	s, err := f.load(ctx)
+	scenario, err := f.read("scenario.yaml")
 	if err != nil {
 		return err
 	}
-	scenario, err := f.read("scenario.yaml")
+	if usesClusterAPI(scenario) { // the record has the new Machine
+		if err := f.ReplaceMachine(ctx, Replaced+"-cp-0"); err != nil {
+			return err
+		}
+	}
+	s, err := f.load(ctx)
 	if err != nil {
 		return err
 	}
@@ -122,7 +127,10 @@ func (f *Fleet) restoreNodes(ctx context.Context, s snapshot) error {
 
 func (m memberSnapshot) restore(ctx context.Context, c client.Client) error {
 	for _, o := range m.Objects {
-		patch, err := json.Marshal(map[string]map[string]map[string]string{"metadata": {"annotations": o.Annotations}})
+		patch, err := json.Marshal(struct {
+			Metadata map[string]map[string]string `json:"metadata"`
+			Spec     json.RawMessage              `json:"spec,omitempty"`
+		}{map[string]map[string]string{"annotations": o.Annotations}, m.Specs[o.Kind+"/"+o.Name]})
 		if err != nil {
 			return err
 		}

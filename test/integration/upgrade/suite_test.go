@@ -21,6 +21,7 @@ import (
 	"helm.sh/helm/v4/pkg/action"
 	"helm.sh/helm/v4/pkg/chart/common"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
+	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	"helm.sh/helm/v4/pkg/kube"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -78,12 +79,7 @@ func (in installation) withHelm(ctx context.Context) {
 	GinkgoHelper()
 	manifests, err := os.ReadFile(filepath.Join(in.Dir, "install.yaml"))
 	Expect(err).NotTo(HaveOccurred())
-	kube.ManagedFieldsManager = "helm"
-	helm := action.NewConfiguration(action.ConfigurationSetLogger(slog.DiscardHandler))
-	flags := genericclioptions.NewConfigFlags(false)
-	flags.KubeConfig = &in.kubeconfig
-	Expect(helm.Init(flags, config.Namespace, "")).To(Succeed())
-	i := action.NewInstall(helm)
+	i := action.NewInstall(in.helm())
 	i.ReleaseName, i.Namespace, i.CreateNamespace, i.WaitStrategy = config.Release, config.Namespace, true, kube.HookOnlyStrategy
 	_, err = i.RunWithContext(ctx, &chart.Chart{
 		Metadata:  &chart.Metadata{APIVersion: chart.APIVersionV2, Name: "windlass", Version: "0.0.0"},
@@ -91,6 +87,28 @@ func (in installation) withHelm(ctx context.Context) {
 		Templates: []*common.File{{Name: "templates/all.yaml", Data: []byte(`{{ .Files.Get "install.yaml" }}`)}},
 	}, map[string]any{"hubID": released.HubID})
 	Expect(err).NotTo(HaveOccurred())
+}
+
+// helmUpgrade upgrades to the chart of this version with the image tag "helm", as the command in docs/install.md does.
+func (in installation) helmUpgrade(ctx context.Context) {
+	GinkgoHelper()
+	current, err := loader.Load(filepath.Join(in.World.Root(), "config", "chart"))
+	Expect(err).NotTo(HaveOccurred())
+	values, err := common.ReadValues([]byte("image: {tag: helm}"))
+	Expect(err).NotTo(HaveOccurred())
+	u := action.NewUpgrade(in.helm())
+	u.Namespace, u.ResetThenReuseValues, u.WaitStrategy = config.Namespace, true, kube.HookOnlyStrategy
+	Expect(u.RunWithContext(ctx, config.Release, current, values)).Error().NotTo(HaveOccurred())
+}
+
+func (in installation) helm() *action.Configuration {
+	GinkgoHelper()
+	kube.ManagedFieldsManager = "helm"
+	helm := action.NewConfiguration(action.ConfigurationSetLogger(slog.DiscardHandler))
+	flags := genericclioptions.NewConfigFlags(false)
+	flags.KubeConfig = &in.kubeconfig
+	Expect(helm.Init(flags, config.Namespace, "")).To(Succeed())
+	return helm
 }
 
 // runKubelet runs the hub of this version for every image: before windlass init that is an upgrade of the image alone.

@@ -24,10 +24,17 @@ import (
 	"github.com/windlass-dev/windlass/test/released"
 )
 
-// releases says how the users of each release have installed it.
-var releases = map[string]func(installation, context.Context){
-	"5f7093c": installation.withKubectl,
-	"2b1470d": installation.withHelm,
+var releases = map[string]struct {
+	// install installs the release as its users have.
+	install func(installation, context.Context)
+	// oldCRD and oldPolicy are a CRD and an admission policy that have changed since.
+	oldCRD, oldPolicy string
+	// clusterAPI is set if the record has a Cluster API rollout.
+	clusterAPI bool
+}{
+	"5f7093c": {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
+	"2b1470d": {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
+	"94c51d1": {install: installation.withHelm, oldCRD: "clusterupgrades", oldPolicy: "windlass-checkruns", clusterAPI: true},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
@@ -47,10 +54,11 @@ var _ = Describe("Release", func() {
 
 func upgradeSpecs(release string) {
 	var in installation
+	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
 	BeforeAll(func(ctx SpecContext) {
 		in = start(ctx, release)
-		releases[release](in, ctx)
+		releases[release].install(in, ctx)
 		Expect(in.Restore(ctx)).To(Succeed())
 		_, err := in.Run(ctx, in.Members[released.Agent].Server, in.programs["windlass-engine"], "--allow-member-addresses=127.0.0.0/8")
 		Expect(err).NotTo(HaveOccurred())
@@ -67,8 +75,8 @@ func upgradeSpecs(release string) {
 		out, err := in.windlass(ctx, "doctor")
 		Expect(err).To(HaveOccurred())
 		Expect(strings.Join(strings.Fields(out), " ")).To(And(
-			ContainSubstring("CRD managementclusters.fleet.windlass.dev is older than this CLI"),
-			ContainSubstring("windlass-hub-secrets"), ContainSubstring("windlass init")))
+			ContainSubstring("CRD "+releases[release].oldCRD+".fleet.windlass.dev is older than this CLI"),
+			ContainSubstring(releases[release].oldPolicy), ContainSubstring("windlass init")))
 	}, NodeTimeout(time.Minute))
 
 	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
@@ -87,6 +95,12 @@ func upgradeSpecs(release string) {
 		}))
 	}, NodeTimeout(2*time.Minute))
 
+	It("can then be upgraded by Helm, without taking ownership or forcing conflicts", func(ctx SpecContext) {
+		in.helmUpgrade(ctx)
+		Expect(in.deployment(ctx).Spec.Template.Spec.Containers[0]).To(And(
+			HaveField("Image", "registry.example.com/windlass-hub:helm"), HaveField("Args", ContainElement("--hub-id="+released.HubID))))
+	}, NodeTimeout(2*time.Minute))
+
 	It("finishes its rollout with the approval that it had, and refreshes no machine twice", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "cancel", "canceled", "--reason=wrong cluster")).Error().NotTo(HaveOccurred())
 		in.Continue()
@@ -103,6 +117,13 @@ func upgradeSpecs(release string) {
 			Eventually(ctx, in.leftovers).WithArguments(c[0], c[1]).Should(BeEmpty(), "%v", c)
 		}
 	}, NodeTimeout(3*time.Minute))
+
+	if releases[release].clusterAPI {
+		finalizers[released.Replaced] = 0
+		It("finishes its Cluster API rollout, one node group at a time", func(ctx SpecContext) {
+			in.finishReplacing(ctx)
+		}, NodeTimeout(3*time.Minute))
+	}
 
 	It("leaves nothing behind of a rollout that is canceled after the upgrade", func(ctx SpecContext) {
 		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "canceled").Status }).Should(HaveField("EndedAt", Not(BeNil())))
@@ -125,7 +146,7 @@ func upgradeSpecs(release string) {
 			for _, ro := range rollouts.Items {
 				got[ro.Spec.Policy.Name] = len(ro.Finalizers)
 			}
-			g.Expect(got).To(Equal(map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}))
+			g.Expect(got).To(Equal(finalizers))
 			g.Expect(rollouts.Items).To(HaveLen(len(got)), "a policy has a second Rollout")
 			g.Expect(records.Items).To(ContainElements(
 				HaveField("Spec.Rollout.Name", HavePrefix("waves-")), HaveField("Spec.Rollout.Name", HavePrefix("canceled-"))))

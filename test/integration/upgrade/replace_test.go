@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade_test
+
+import (
+	"context"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/released"
+)
+
+// finishReplacing plays Cluster API from the recorded state on, and expects the hub to start each node group in its turn.
+func (in installation) finishReplacing(ctx context.Context) {
+	const before, after = "v1.33.4", released.NextMinor
+	versions := func(g Gomega) []string {
+		var all []string
+		for _, cluster := range []string{released.Replaced, released.Queued} {
+			v, err := in.SpecVersions(ctx, cluster)
+			g.Expect(err).NotTo(HaveOccurred())
+			all = append(all, v.ControlPlane, v.Workers)
+		}
+		return all
+	}
+	status := func() fleetv1.RolloutStatus { return in.Rollout(ctx, released.Replaced).Status }
+	for _, step := range []struct{ want, replace []string }{
+		{[]string{after, before, before, before}, []string{"replaced-cp-1", "replaced-cp-2"}},
+		{[]string{after, after, before, before}, []string{"replaced-a-0"}},
+		{[]string{after, after, after, before}, []string{"queued-cp-0", "queued-cp-1", "queued-cp-2"}},
+		{[]string{after, after, after, after}, []string{"queued-a-0"}},
+	} {
+		By("waiting for the turn of " + step.replace[0])
+		Eventually(ctx, versions).Should(Equal(step.want))
+		Consistently(ctx, versions, time.Second, 250*time.Millisecond).Should(Equal(step.want))
+		Expect(status().EndedAt).To(BeNil())
+		for _, machine := range step.replace {
+			Expect(in.ReplaceMachine(ctx, machine)).To(Succeed())
+		}
+	}
+	Eventually(ctx, status).Should(HaveField("Phase", fleetv1.RolloutSucceeded))
+	for _, cluster := range []string{released.Replaced, released.Queued} {
+		Eventually(ctx, in.leftovers).WithArguments(released.Provider, cluster).Should(BeEmpty(), cluster)
+		Expect(in.refreshes(released.Provider, cluster)).To(HaveEach(0), cluster)
+	}
+}

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package released
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/test/build"
+)
+
+// A scenario with the policy Replaced has Cluster API upgrade two clusters of Provider to NextMinor. In its record the first control plane
+// machine of the cluster Replaced is new, and Queued has not started. ReplaceMachine stands in for the controllers of Cluster API.
+const (
+	Replaced  = "replaced"
+	Queued    = "queued"
+	NextMinor = "v1.34.3"
+)
+
+func usesClusterAPI(scenario []*unstructured.Unstructured) bool {
+	return slices.ContainsFunc(scenario, func(o *unstructured.Unstructured) bool { return o.GetName() == Replaced })
+}
+
+// createReplaceable creates the clusters of the policy Replaced, if the scenario has it.
+func (f *Fleet) createReplaceable(ctx context.Context) error {
+	scenario, err := f.read("scenario.yaml")
+	if err != nil || !usesClusterAPI(scenario) {
+		return err
+	}
+	m, kind := f.Members[Provider], schema.GroupVersionKind{Group: "bootstrap." + capi.Group, Version: "v1beta2", Kind: "CK8sConfigTemplate"}
+	if err := m.InstallSchemaless(ctx, kind); err != nil {
+		return err
+	}
+	for _, cluster := range []string{Replaced, Queued} {
+		if _, err := m.Cluster(ctx, clusterSpec(cluster)); err != nil {
+			return err
+		}
+		template := capi.Object(kind)
+		template.SetNamespace(namespace)
+		template.SetName(cluster + "-a")
+		if err := m.Client.Create(ctx, template); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// startReplacing waits until the control plane of Replaced has the new version in its spec, and replaces its first machine.
+func (f *Fleet) startReplacing(ctx context.Context, scenario []*unstructured.Unstructured) error {
+	if !usesClusterAPI(scenario) {
+		return nil
+	}
+	err := poll(ctx, func() bool {
+		versions, err := f.SpecVersions(ctx, Replaced)
+		return err == nil && versions.ControlPlane == NextMinor
+	})
+	if err != nil {
+		return fmt.Errorf("waiting for version %s in the control plane of %s: %w", NextMinor, Replaced, err)
+	}
+	return f.ReplaceMachine(ctx, Replaced+"-cp-0")
+}
+
+// Versions are the versions in the specs of a cluster's node groups.
+type Versions struct{ ControlPlane, Workers string }
+
+// SpecVersions reads the Versions of a cluster of Provider.
+func (f *Fleet) SpecVersions(ctx context.Context, cluster string) (Versions, error) {
+	c, controlPlane, workers := f.Members[Provider].Client, capi.Object(build.ControlPlaneGVK()), &clusterv1.MachineDeployment{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: cluster + "-cp"}, controlPlane); err != nil {
+		return Versions{}, err
+	}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: cluster + "-a"}, workers); err != nil {
+		return Versions{}, err
+	}
+	version, _, err := unstructured.NestedString(controlPlane.Object, "spec", "version")
+	return Versions{ControlPlane: version, Workers: workers.Spec.Template.Spec.Version}, err
+}
+
+// ReplaceMachine replaces a Machine of Provider with one of version NextMinor, which takes over its Node.
+func (f *Fleet) ReplaceMachine(ctx context.Context, name string) error {
+	c, old := f.Members[Provider].Client, &clusterv1.Machine{}
+	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, old); err != nil {
+		return err
+	}
+	workload, err := f.World.Workload(ctx)
+	if err != nil {
+		return err
+	}
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.Join([]string{name, namespace, Provider}, ".")}}
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"nodeInfo":{"kubeletVersion":"`+NextMinor+`"}}}`))
+	if err := workload.Client.Status().Patch(ctx, node, patch); err != nil {
+		return err
+	}
+	next := &clusterv1.Machine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-new", Labels: old.Labels, OwnerReferences: old.OwnerReferences},
+		Spec:       old.Spec,
+	}
+	next.Spec.Version = NextMinor
+	if err := c.Create(ctx, next); err != nil {
+		return err
+	}
+	return c.Delete(ctx, old)
+}
