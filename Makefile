@@ -21,7 +21,7 @@ GOLANGCI_LINT := $(TOOLS)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck
 CYCLONEDX_GOMOD := $(TOOLS)/cyclonedx-gomod
 AXE := $(TOOLS)/axe.min.js
-MODULES := . test/binaries test/capistack/binaries test/tools
+MODULES := . test/binaries test/binaries/prometheus test/capistack/binaries test/tools
 
 .PHONY: help
 help: ## Show the targets.
@@ -202,11 +202,8 @@ verify-compatibility: build
 
 .PHONY: verify-alerts
 verify-alerts:
-	@if command -v promtool > /dev/null; then
-		cd config/chart/files && promtool test rules alerts_test.yaml
-	else
-		echo "the alert rules were NOT tested, since there is no promtool (Debian's package prometheus has it)"
-	fi
+	@promtool=$$(go run ./test/env/cmd/prometheus -promtool)
+	cd config/chart/files && "$$promtool" test rules alerts_test.yaml
 
 # Looks for what the programs themselves call. Exit code 3 means that something was found; without the network nothing can be.
 .PHONY: verify-vulnerabilities
@@ -231,13 +228,14 @@ release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.
 	cat dist/checksums.txt
 
 .PHONY: clean
-clean: ## Remove what was built, but for bin/k8s and bin/capi, which take long.
+clean: ## Remove what was built, but for bin/k8s, bin/capi and bin/prometheus, which take long.
 	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine .demo .tour dist
 
-# What the tests run beside our programs: found, or built once.
+# What the tests run beside our programs: found, downloaded, or built once.
 .PHONY: binaries
 binaries: controller-manager
 	@go run ./test/capistack/cmd/binaries > /dev/null
+	go run ./test/env/cmd/prometheus > /dev/null
 
 .PHONY: controller-manager
 controller-manager:

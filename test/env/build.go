@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -101,7 +102,7 @@ func (r Recipe) build(ctx context.Context, module, target string, log io.Writer)
 	start := time.Now()
 	say(log, "building %s into %s, once: usually %s on two cores", r.Name, filepath.Dir(target), r.Usual)
 	p := &progress{name: r.Name, log: log, start: start, said: start}
-	list := goCommand(ctx, module, "list", "-deps", r.Package)
+	list := goCommand(ctx, module, slices.Concat([]string{"list", "-deps"}, r.Flags, []string{r.Package})...)
 	packages, err := p.run(list)
 	if err != nil {
 		return err

@@ -118,7 +118,7 @@ func (c checkedCluster) startPrometheus(ctx context.Context) {
 		w.Header().Set("Content-Type", "text/plain; version=0.0.4")
 		_, _ = fmt.Fprintf(w, "http_requests_total{cluster=\"checked-1\",code=\"200\"} %d\nhttp_requests_total{cluster=\"checked-1\",code=\"500\"} %d\n", 999*n, n)
 	})
-	address, running, err := runPrometheus("prometheus-checks", fmt.Sprintf(
+	address, running, err := runPrometheus(ctx, "prometheus-checks", fmt.Sprintf(
 		`{global: {scrape_interval: 1s}, scrape_configs: [{job_name: app, static_configs: [{targets: [%q]}]}]}`, app.Listener.Addr()))
 	c.Expect(err).NotTo(HaveOccurred())
 	context.AfterFunc(ctx, running.Kill)

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"time"
@@ -27,10 +26,10 @@ import (
 )
 
 // runPrometheus starts Prometheus with a configuration, and returns its address.
-func runPrometheus(name, config string) (string, *env.Program, error) {
-	program, err := exec.LookPath("prometheus")
+func runPrometheus(ctx context.Context, name, config string) (string, *env.Program, error) {
+	program, err := env.Prometheus(ctx, world.World.Root(), GinkgoWriter)
 	if err != nil {
-		return "", nil, fmt.Errorf("install Prometheus, for example Debian's package prometheus: %w", err)
+		return "", nil, fmt.Errorf("finding Prometheus: %w", err)
 	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -47,7 +46,7 @@ func runPrometheus(name, config string) (string, *env.Program, error) {
 func chartFile(path string) string { return filepath.Join(world.World.Root(), "config", "chart", path) }
 
 // startPrometheus scrapes the hub as the Prometheus operator does for the chart's ServiceMonitor.
-func startPrometheus(target string) promv1.API {
+func startPrometheus(ctx context.Context, target string) promv1.API {
 	GinkgoHelper()
 	monitor, err := os.ReadFile(chartFile("templates/hub/monitoring.yaml"))
 	Expect(err).NotTo(HaveOccurred())
@@ -55,7 +54,7 @@ func startPrometheus(target string) promv1.API {
   honor_labels: %t, authorization: {credentials: %q}, tls_config: {insecure_skip_verify: true},
   static_configs: [{targets: [%q], labels: {namespace: windlass-system}}]}]}`,
 		chartFile("files/alerts.yaml"), strings.Contains(string(monitor), "honorLabels: true"), world.Server.Config.BearerToken, target)
-	address, running, err := runPrometheus("prometheus", config)
+	address, running, err := runPrometheus(ctx, "prometheus", config)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(running.Kill)
 	c, err := api.NewClient(api.Config{Address: "http://" + address})
@@ -66,7 +65,7 @@ func startPrometheus(target string) promv1.API {
 // checkQueries requires data for each panel of the Grafana dashboard, in the namespace of the fleet.
 func checkQueries(ctx context.Context, hub string) {
 	const name = "scraped"
-	prometheus := startPrometheus(hub)
+	prometheus := startPrometheus(ctx, hub)
 	clusters(ctx, Default, name, "north/scraped/eu-1")
 	opening := time.Now().UTC().Add(3 * time.Hour).Hour()
 	calendar(ctx, Default, name, window{fmt.Sprintf("0 %d * * *", opening), 2 * time.Hour})
