@@ -25,10 +25,8 @@ var uidField = regexp.MustCompile(`"uid":"[^"]+"`)
 // Copy copies the objects of Cluster API that have a text in their namespace or name, once for each of the other texts. It writes into
 // etcd, since the API server would take ten minutes for 3,000 clusters. The copies are served like all objects, but not mirrored.
 func (m *Management) Copy(ctx context.Context, text string, others ...string) error {
-	var all struct {
-		Found []stored `json:"kvs"`
-	}
-	if err := m.world.askEtcd(ctx, "range", map[string][]byte{"key": []byte("/" + m.Name + "/"), "range_end": []byte("/" + m.Name + "0")}, &all); err != nil {
+	all, err := m.readStored(ctx)
+	if err != nil {
 		return err
 	}
 	for _, other := range others {
@@ -40,7 +38,7 @@ func (m *Management) Copy(ctx context.Context, text string, others ...string) er
 			}
 			return uids[string(old)]
 		}
-		for _, o := range all.Found {
+		for _, o := range all {
 			if !bytes.Contains(o.Key, []byte("cluster.x-k8s.io/")) || !bytes.Contains(o.Key, []byte(text)) {
 				continue
 			}
@@ -50,6 +48,31 @@ func (m *Management) Copy(ctx context.Context, text string, others ...string) er
 		}
 	}
 	return nil
+}
+
+// readStored reads all objects of the server from etcd. It reads pages, since the HTTP gateway of etcd 3.4 responds with 429 to a
+// range of more than 4 MiB.
+func (m *Management) readStored(ctx context.Context) ([]stored, error) {
+	request := struct {
+		From  []byte `json:"key"`
+		End   []byte `json:"range_end"`
+		Limit int    `json:"limit"`
+	}{From: []byte("/" + m.Name + "/"), End: []byte("/" + m.Name + "0"), Limit: 100}
+	var all []stored
+	for {
+		var page struct {
+			Found []stored `json:"kvs"`
+			More  bool     `json:"more"`
+		}
+		if err := m.world.askEtcd(ctx, "range", request, &page); err != nil {
+			return nil, err
+		}
+		all = append(all, page.Found...)
+		if !page.More {
+			return all, nil
+		}
+		request.From = append(bytes.Clone(all[len(all)-1].Key), 0)
+	}
 }
 
 func (w *World) askEtcd(ctx context.Context, verb string, question, answer any) error {
