@@ -175,7 +175,7 @@ var _ = It("bounds the messages of a status where Bound cuts them", func(ctx Spe
 	Expect(hub.Status().Update(ctx, cu)).To(Succeed())
 	cu.Status.LastError = long
 	path := "status.lastError: "
-	if minor < currentWording {
+	if minor < schemaWording {
 		path = "lastError: "
 	}
 	Expect(hub.Status().Update(ctx, cu)).To(MatchError(ContainSubstring(path)))

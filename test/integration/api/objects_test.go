@@ -142,8 +142,13 @@ func refusals(o client.Object) (all field.ErrorList, ours bool) {
 	return errs, true
 }
 
-// currentWording is the oldest minor version whose API server words validation errors as the library in windlass does.
-const currentWording = 34
+// The oldest minor versions whose API servers word validation errors as the library in windlass does.
+const (
+	// schemaWording applies to the errors of the OpenAPI schema.
+	schemaWording = 34
+	// ruleWording applies to the errors of CEL rules, in which older servers print the type in place of the value.
+	ruleWording = 35
+)
 
 // messages match the causes that the API server reports for these errors. An older one prints the rejected value in another way,
 // and does not repeat that a number is not an integer.
@@ -151,20 +156,43 @@ func messages(errs field.ErrorList) []types.GomegaMatcher {
 	var all []types.GomegaMatcher
 	for _, e := range errs {
 		switch {
-		case minor >= currentWording:
+		case minor >= ruleWording:
 			all = append(all, Equal(e.Field+": "+e.ErrorBody()))
-		case !strings.HasPrefix(e.Detail, "Checked value must be of type integer"):
+		case strings.HasPrefix(e.Detail, "Checked value must be of type integer"):
+			continue
+		case minor >= schemaWording:
+			all = append(all, BeElementOf(append(withTypeAsValue(*e), e.Field+": "+e.ErrorBody())))
+		default:
 			all = append(all, And(HavePrefix("%s: %s", e.Field, e.Type), HaveSuffix("%s", e.Detail)))
 		}
 	}
 	return all
 }
 
+// withTypeAsValue returns the possible wordings of a rule's error before ruleWording.
+func withTypeAsValue(e field.Error) []string {
+	worded := func(name string) string {
+		e.BadValue = name
+		return e.Field + ": " + e.ErrorBody()
+	}
+	switch e.BadValue.(type) {
+	case string:
+		return []string{worded("string"), worded("")} // an int-or-string has no type
+	case int64:
+		return []string{worded("integer"), worded("")}
+	case bool:
+		return []string{worded("boolean")}
+	case field.OmitValueType:
+		return []string{worded("object"), worded("array")}
+	}
+	return nil
+}
+
 var invalidText = regexp.MustCompile(`^Invalid value: "[^"]*"`)
 
 // asWorded adapts the message of a validation rule to an older API server, which prints the type in place of the value.
 func asWorded(message string) string {
-	if minor >= currentWording {
+	if minor >= ruleWording {
 		return message
 	}
 	return invalidText.ReplaceAllLiteralString(message, `Invalid value: "string"`)
