@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 version: "2"
 run: # no timeout: in CI the linter runs at the lowest priority beside the tests, so its duration depends on them
-  build-tags: [browser]
+  build-tags: [browser, e2e]
 issues:
   max-issues-per-linter: 0 # show all
   max-same-issues: 0
