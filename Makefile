@@ -94,6 +94,17 @@ test-oldest: controller-manager ## Run the API suite, with all admission policie
 	@go run ./test/summary -timeout 25m ./test/integration/api
 	go test -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
 
+# The sandbox has no network, so all modules and binaries are downloaded first.
+.PHONY: test-e2e
+test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. Needs root and an idle machine (docs/testing.md).
+	@test/e2e/sandbox/isolate.sh check
+	go mod download
+	go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
+	go run -tags e2e ./test/e2e/cmd/binaries
+	go build -o $(BIN)/ ./cmd/...
+	go test -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
+	exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
+
 # Packages whose tests start no API server.
 UNIT = $(shell go list -f '{{$$starts := false}}{{range .XTestImports}}{{if eq . "github.com/windlass-dev/windlass/test/env"}}{{$$starts = true}}{{end}}{{end}}{{if not $$starts}}{{.ImportPath}}{{end}}' ./...)
 .PHONY: unit

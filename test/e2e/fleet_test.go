@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build e2e
+
+package e2e_test
+
+import (
+	"os"
+	"regexp"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"github.com/windlass-dev/windlass/test/e2e/sandbox"
+)
+
+const (
+	register = "windlass register mgmt-a --member-context mgmt-a"
+	kubeadm  = "KubeadmControlPlane.controlplane.cluster.x-k8s.io"
+	leader   = "kubectl get -n windlass-system lease windlass-hub -o 'jsonpath={.spec.holderIdentity}' | cut -d_ -f1"
+)
+
+var _ = Describe("A fleet of real nodes", Ordered, func() {
+	var canary, other *cluster
+	var engineImage string
+
+	It("runs the hub as a Pod, and registers its own cluster", func() {
+		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass"))
+		engineImage = words[len(words)-1]
+		canary, other = connect("eu-1"), connect("eu-2")
+		Expect(run(register + " --access Upgrade --cluster-api --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
+		Expect(run("windlass policy new | windlass plan -f -")).To(ContainSubstring("It selects 2 clusters"))
+	})
+
+	It("replaces all machines for a minor version, while the leader is killed and Helm upgrades the hub", func() {
+		Expect(run("windlass plan -f test/e2e/testdata/minor.yaml")).To(ContainSubstring("2 to upgrade"))
+		run("kubectl apply -f test/e2e/testdata/minor.yaml")
+
+		By("killing the leader during the canary's control plane")
+		eventually("kubectl get -n shop machines").Should(ContainSubstring(sandbox.NextMinor))
+		pod := run(leader)
+		Expect(nodes.KillContainer(running, run("kubectl get -n windlass-system pod "+pod+" -o 'jsonpath={.status.containerStatuses[0].containerID}'"))).To(Succeed())
+		run("kubectl delete -n windlass-system pod " + pod)
+		eventually(leader).Should(And(HavePrefix("windlass-hub-"), Not(ContainSubstring(pod))))
+
+		By("upgrading the hub during the canary's workers")
+		eventually("kubectl get -n shop machines -l cluster.x-k8s.io/deployment-name").Should(ContainSubstring(sandbox.NextMinor))
+		pod = run(leader)
+		run("helm upgrade windlass config/chart -n windlass-system --reset-then-reuse-values --wait --set 'args={--control-plane-kinds=" + kubeadm + "}'")
+		eventually(leader).Should(And(HavePrefix("windlass-hub-"), Not(ContainSubstring(pod))))
+
+		run("windlass watch minor --until-done")
+		first, second := canary.takeHistory(), other.takeHistory()
+		for _, h := range []history{first, second} {
+			h.expectUpgrade(sandbox.Initial, sandbox.NextMinor)
+			Expect(h.survivors()).To(BeEmpty())
+		}
+		unfinished := first.with(func(n node) bool { return n.Version == sandbox.Initial })
+		started := second.with(func(n node) bool { return n.Version == sandbox.NextMinor })
+		Expect(started[0].Time).To(BeTemporally(">", unfinished[len(unfinished)-1].Time), "the wave must follow the canary")
+		for _, c := range []*cluster{canary, other} {
+			Expect(run(c.kubectl + "get events --field-selector involvedObject.kind=Job,reason=Completed -o name")).NotTo(BeEmpty())
+		}
+	})
+
+	It("finds a budget that allows no eviction", func() {
+		run(other.kubectl + `patch pdb web -p '{"spec": {"maxUnavailable": 0}}'`)
+		run(other.kubectl + "wait pdb web --for 'jsonpath={.status.disruptionsAllowed}=0'")
+		out, err := try("windlass preflight")
+		Expect(err).To(MatchError("exit status 2"))
+		Expect(out).To(MatchRegexp("eu-2 .*default/web.* never allows an eviction.* set maxUnavailable: 1"))
+	})
+
+	It("patches nodes in place through the agent, across a restart of the API server", func() {
+		run(register + " --engine Agent --engine-image " + engineImage + " --engine-control-plane-kinds " + kubeadm)
+		nodes.K8sd.Release("channel=1.34-classic/stable", sandbox.NextPatch)
+		// The other cluster runs into its budget meanwhile.
+		run("kubectl apply -f test/e2e/testdata/patch-in-place.yaml -f test/e2e/testdata/patch-replace.yaml")
+		run("windlass watch patch-in-place --until-done")
+
+		h := canary.takeHistory()
+		h.expectUpgrade(sandbox.NextMinor, sandbox.NextPatch)
+		Expect(h.survivors()).To(HaveLen(3))
+		for _, name := range h.survivors() {
+			Expect(h.with(func(n node) bool { return n.Name == name && n.Cordoned })).NotTo(BeEmpty(), "%s must be drained", name)
+			Expect(nodes.K8sd.Refreshes(name)).To(Equal(1))
+		}
+	})
+
+	It("names the budget that blocks a drain, and finishes after the fix", func() {
+		eventually("windlass status | tr -s ' \n' ' '").Should(MatchRegexp("ReplacementBlocked.*(?i:budget) (default/)?web"))
+		run("windlass status")
+		Expect(other.sample(running)).To(HaveField("Nodes", ContainElement(And(HaveField("Cordoned", true), HaveField("Version", sandbox.NextMinor)))))
+		run(other.kubectl + `patch pdb web -p '{"spec": {"maxUnavailable": 1}}'`)
+		run("windlass watch patch-replace --until-done")
+		other.takeHistory().expectUpgrade(sandbox.NextMinor, sandbox.NextPatch)
+		Expect(run("windlass doctor")).To(ContainSubstring("No action required"))
+	})
+
+	It("has served the application throughout", func() {
+		Expect(canary.failedCalls()).To(BeEmpty())
+		Expect(other.failedCalls()).To(BeEmpty())
+
+		By("showing that the client would have noticed")
+		run(canary.kubectl + "scale deployment web --replicas 0")
+		Eventually(canary.failedCalls).ShouldNot(BeEmpty())
+	})
+
+	It("leaves nothing after the README's removal", func() {
+		readme, err := os.ReadFile("README.md")
+		Expect(err).NotTo(HaveOccurred())
+		run(string(regexp.MustCompile("(?m)^windlass unregister [^`]+").Find(readme)))
+
+		for _, kubectl := range []string{"kubectl ", canary.kubectl, other.kubectl} {
+			kinds := kubectl + "api-resources --verbs list -o name | grep -v '^events\\|^componentstatuses\\|^endpoints$' | paste -sd,"
+			out := run(kubectl + "get -A $(" + kinds + `) -o 'jsonpath={range .items[*]}{.kind} {.metadata}{"\n"}{end}' | sed -n '/^CronJob/d; /windlass/p'`)
+			Expect(out).To(BeEmpty())
+		}
+	})
+})

@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: The Windlass Authors
+# SPDX-License-Identifier: Apache-2.0
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: Check
+metadata: {name: workloads, namespace: fleet}
+spec: {builtin: Workloads}
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: Check
+metadata: {name: smoke-test, namespace: fleet}
+spec: {job: {cronJob: default/smoke-test}}
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: minor, namespace: fleet}
+spec:
+  target: {version: v1.34.0, minorUpgrade: Allow, clusterAPI: {}}
+  clusters: {all: true}
+  canaries: {names: [mgmt-a/shop/eu-1], soakDuration: 5s}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+  checks:
+  - {name: workloads, at: AfterCluster}
+  - {name: smoke-test, at: AfterCluster}
