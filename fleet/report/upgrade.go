@@ -157,7 +157,10 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 		p := fleetv1.OwnerProgress{
 			Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
 			GrantedAt: owners[o.ID()].GrantedAt, ClearedAt: owners[o.ID()].ClearedAt, TemplateSince: owners[o.ID()].TemplateSince,
-			PreviousRelease: previous[o.ID()].PreviousRelease, Evidence: in.Evidence[o.ID()],
+			PreviousRelease: previous[o.ID()].PreviousRelease,
+		}
+		if evidence := in.Evidence[o.ID()]; len(evidence) > 0 {
+			p.Evidence = &evidence
 		}
 		delete(previous, o.ID())
 		if o.Gone {

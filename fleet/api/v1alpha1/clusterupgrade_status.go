@@ -187,7 +187,7 @@ type OwnerProgress struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
-	Evidence []Evidence `json:"evidence,omitempty"`
+	Evidence *[]Evidence `json:"evidence,omitempty"` // a slice would make this released type incomparable
 
 	// previousRelease is the release annotation that was removed from the node group.
 	// +optional

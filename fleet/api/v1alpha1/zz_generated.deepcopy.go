@@ -1914,8 +1914,12 @@ func (in *OwnerProgress) DeepCopyInto(out *OwnerProgress) {
 	*out = *in
 	if in.Evidence != nil {
 		in, out := &in.Evidence, &out.Evidence
-		*out = make([]Evidence, len(*in))
-		copy(*out, *in)
+		*out = new([]Evidence)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]Evidence, len(*in))
+			copy(*out, *in)
+		}
 	}
 	if in.ClearedAt != nil {
 		in, out := &in.ClearedAt, &out.ClearedAt
