@@ -21,7 +21,10 @@ import (
 func requiresAllPods(b *policyv1.PodDisruptionBudget, pods []pod) fleetv1.Finding {
 	f := fleetv1.Finding{
 		Problem: fmt.Sprintf("never allows an eviction: it requires %d of %s", b.Status.DesiredHealthy, text.Count(b.Status.ExpectedPods, "Pod")),
-		Fix:     "add a replica, or set maxUnavailable: 1",
+		Fix:     "set maxUnavailable: 1",
+	}
+	if least := b.Spec.MinAvailable; least != nil && least.String() != "100%" { // otherwise the budget would require the new Pod too
+		f.Fix = "add a replica, or " + f.Fix
 	}
 	switch owner, selects := metav1.GetControllerOf(b), b.Spec.Selector.MatchLabels; {
 	case selects["longhorn.io/component"] == "instance-manager" && strings.HasPrefix(b.Name, "instance-manager-"): // it has no owner

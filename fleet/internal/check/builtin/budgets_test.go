@@ -52,6 +52,7 @@ func TestDisruptionBudgets(t *testing.T) {
 		"another operator":                {all{web, budget("web, ownerReferences: [{kind: Kafka, name: k, controller: true}]", "app: web", one, tight)}, "", "^Failed.*Kafka k.*add shop/web to exemptBudgets"},
 		"exempt":                          {all{web, strict}, "a/b */w*", "^Passed.*1 warning.*exempts it"},
 		"others are exempt":               {all{web, strict}, "bank/web shop/we", "^Failed.*add a replica"},
+		"a replica would not help":        {all{web, budget("web", "app: web", "maxUnavailable: 0", tight)}, "", "^Failed[^,]*set maxUnavailable: 1"},
 		"SyncFailed":                      {all{web, budget("web", "app: web", "maxUnavailable: 1", syncFailed)}, "", "^Failed.*SyncFailed.: no scale.*whole number in minAvailable"},
 		"SyncFailed without evicted Pods": {all{budget("web", "app: web", "maxUnavailable: 1", syncFailed)}, "", "^Passed"},
 		"Pods without an owner":           {all{web, budget("web", "app: web", "maxUnavailable: 1", "observedGeneration: 1, currentHealthy: 1")}, "", "^Failed.*whole number in minAvailable"},
