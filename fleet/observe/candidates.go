@@ -240,7 +240,7 @@ func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bo
 		return false
 	}
 	for _, o := range OwnersOf(wc, order) {
-		if !hasRelease(o, t) ||
+		if !hasRelease(o, t) || lacksMachines(o) ||
 			!all(o.ByKubelet, func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) }) ||
 			(version.OnlyMinor(t.Version) && len(o.ByKubelet) > 1) {
 			return false
@@ -341,4 +341,14 @@ func missing(names []string, selected map[string]bool) []string {
 		}
 	}
 	return absent
+}
+
+// lacksMachines reports whether machines of a node group do not exist yet, so that their version is unknown. The conditions of a paused
+// Cluster do not show that. A provider decides the size of a hosted control plane, and may decide that of a MachinePool.
+func lacksMachines(o fleetv1.OwnerStatus) bool {
+	missing := o.Replicas
+	for _, kubelet := range o.ByKubelet {
+		missing -= kubelet.Count
+	}
+	return missing > 0 && !o.Hosted && o.Kind != "MachinePool"
 }

@@ -64,6 +64,9 @@ func TestAtTargetIsProofForThisTarget(t *testing.T) {
 		"the right release and an older kubelet": {
 			wc: at(owner("cp", already, newest), owner("md", already, older)),
 		},
+		"a pool whose machines do not exist yet": {
+			wc: at(owner("cp", already, newest), owner("md", nil, nil)),
+		},
 		"one machine of another release": {
 			wc: at(owner("cp", already, newest), owner("md", map[string]int32{channel: 2, "channel=1.33/edge": 1}, newest)),
 		},
