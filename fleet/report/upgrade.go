@@ -157,7 +157,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 		p := fleetv1.OwnerProgress{
 			Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
 			GrantedAt: owners[o.ID()].GrantedAt, ClearedAt: owners[o.ID()].ClearedAt, TemplateSince: owners[o.ID()].TemplateSince,
-			PreviousRelease: previous[o.ID()].PreviousRelease,
+			PreviousRelease: previous[o.ID()].PreviousRelease, Written: owners[o.ID()].Written || o.Replacement.Marked,
 		}
 		if evidence := in.Evidence[o.ID()]; len(evidence) > 0 {
 			p.Evidence = &evidence
@@ -218,7 +218,7 @@ func recordGrant(p *fleetv1.OwnerProgress, o cluster.Owner, step cluster.Step, a
 func goneOwner(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.OwnerProgress {
 	p.Phase, p.Total = fleetv1.UpgradeRemoved, 0
 	if !o.Present {
-		p.GrantedAt, p.ClearedAt = nil, nil
+		p.GrantedAt, p.ClearedAt, p.Written = nil, nil, false
 	}
 	return p
 }

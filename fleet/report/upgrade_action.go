@@ -17,8 +17,9 @@ import (
 // owners stays, since a release that was taken off them may have to be returned.
 func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	was := *cu.Status.DeepCopy()
-	if was.Reason == policy.ReasonChangedByOther { // the operator has seen that change, and wants it overwritten
-		for i := range was.Owners {
+	for i := range was.Owners {
+		was.Owners[i].Written = false
+		if was.Reason == policy.ReasonChangedByOther { // the operator has seen that change, and wants it overwritten
 			was.Owners[i].GrantedAt = nil
 		}
 	}

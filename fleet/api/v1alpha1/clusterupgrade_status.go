@@ -204,6 +204,9 @@ type OwnerProgress struct {
 	// outdated, unless their provider reports otherwise.
 	// +optional
 	TemplateSince *metav1.Time `json:"templateSince,omitempty"`
+	// written is true once the hub has seen its own change in the spec. A lower version is then a revert by another client, until a retry.
+	// +optional
+	Written bool `json:"written,omitempty"`
 	// phase of the node group, with the values of a ClusterUpgrade's phase.
 	// +optional
 	Phase UpgradePhase `json:"phase,omitempty"`

@@ -209,6 +209,9 @@ func (g group) newTemplate() capi.Template {
 // record alone is no evidence.
 func (g group) reverted() bool {
 	o := g.observed
+	if g.upgrade.Progress(o).Written && o.Replacement.Spec == cluster.SpecOutdated && !g.versionWritten() && version.Downgrades(o.Version, g.Version) {
+		return true // also after a deferral, which removes the annotation
+	}
 	if outdated := o.Replacement.Spec == cluster.SpecOutdated; !outdated || o.GrantedAt.IsZero() {
 		return outdated && o.Replacement.Marked // a client that retries after a timeout gets a conflict with its own write
 	}
