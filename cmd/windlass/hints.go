@@ -40,9 +40,9 @@ func usage(c *cobra.Command) string {
 
 // flagsNote states which flags to add, after output that can quote a command in a message whose author does not know them.
 func flagsNote(c *cobra.Command, failed, refused bool) string {
-	quoting := []string{"doctor", "explain", "plan", "preflight", "register", "run", "status", "uninstall", "versions", "watch"}
+	quoting := []string{"doctor", "explain", "plan", "preflight", "register", "run", "status", "versions", "watch"}
 	if failed {
-		quoting = []string{"init", "migrate", "new", "register", "uninstall", "unregister"}
+		quoting = []string{"new", "register"}
 	}
 	if textFlags(c) == "" || !refused && !slices.Contains(quoting, c.Name()) {
 		return ""

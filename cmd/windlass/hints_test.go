@@ -35,6 +35,7 @@ func TestOutputWithMessagesOfTheHubStatesTheFlagsOnce(t *testing.T) {
 	for args, want := range map[string]int{
 		"status --context=hub": 1, "doctor --context=hub": 1, "report absent --context=hub": 0, "policy new --context=hub": 0,
 		"status": 0, "status --context=hub -o json": 0, "status absent --context=hub": 0, "thaw --context=hub": 0,
+		"unregister absent --context=hub": 0, "init --set x --context=hub": 0,
 	} {
 		if _, _, errs := windlass(t, strings.Fields(args)...); strings.Count(errs, "for the hub, add: ") != want ||
 			want > 0 && !strings.HasSuffix(errs, "add: --context=hub\n") {
@@ -47,8 +48,7 @@ func TestOutputWithMessagesOfTheHubStatesTheFlagsOnce(t *testing.T) {
 const withFlags = "\x00"
 
 // quotedInMessages matches the sources whose commands are covered by flagsNote instead.
-var quotedInMessages = regexp.MustCompile(`^(\.\./)*(config|engine|fleet|policy|cmd/(internal|windlass-\w+)|` +
-	`cmd/windlass/(install|register))/`)
+var quotedInMessages = regexp.MustCompile(`^(\.\./)*(config|engine|fleet|policy|cmd/(internal|windlass-\w+))/`)
 
 // TestEveryPrintedCommandHasItsNamespaceAndContext reads the messages in the source of the CLI, the dashboard, the hub and the alerts.
 func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
@@ -65,7 +65,7 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 		// hubResource is what a kubectl command without a context of its own may be about.
 		hubResource = regexp.MustCompile(`^kubectl \w+ (-n \S+ )?(%s|mc|cu|rp|crd|freeze|check|rollout|versioncatalog|secret|rolebinding|deployment/|` +
 			`pods\S* -n (windlass-system|%s$))|^kubectl apply -n %s `)
-		prose = regexp.MustCompile(`^(windlass board printed|kubectl get -o yaml prints)`)
+		prose = regexp.MustCompile(`^(windlass board printed|windlass init: delete Deployment|kubectl get -o yaml prints)`)
 		count int
 	)
 	eachMessage(t, func(where, message string) {

@@ -120,7 +120,7 @@ func migrateCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			migrated, err := install.Hub{Client: client, Timeout: time.Minute, Out: c.OutOrStdout()}.Migrate(c.Context())
+			migrated, err := install.Hub{Client: client, Timeout: time.Minute, Out: c.OutOrStdout(), Flags: hubFlags(c)}.Migrate(c.Context())
 			if err != nil || migrated > 0 {
 				return explainSetup(err)
 			}

@@ -197,6 +197,7 @@ func (o *options) registrar(
 ) (*register.Person, *fleetv1.ManagementCluster, error) {
 	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: program(c), EngineImage: release.EngineImage, Now: o.now}
 	p.Adopt, p.MemberFlags = there.adopt, hint.Flags(c.Flags(), "member-kubeconfig", "member-context")
+	p.Hub.Flags = hubFlags(c)
 	ca, err := there.certificateAuthority()
 	if err != nil {
 		return nil, nil, err

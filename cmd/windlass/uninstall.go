@@ -31,7 +31,7 @@ func uninstallCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout()}
+			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout(), Flags: hubFlags(c)}
 			if err := hub.Uninstall(c.Context(), force); err != nil {
 				return explainSetup(err)
 			}

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/fleet/approval"
 )
@@ -247,8 +248,8 @@ func (h Hub) awaitLeader(ctx context.Context) error {
 		return !first.Equal(lease.Spec.RenewTime), nil
 	})
 	if err != nil {
-		return fmt.Errorf("the hub is running, but no replica is the leader: %w; check kubectl logs -n %s deployment/windlass-hub",
-			err, config.Namespace)
+		return fmt.Errorf("the hub is running, but no replica is the leader: %w; check %s",
+			err, hint.ForHub("kubectl logs", h.Flags)+" -n "+config.Namespace+" deployment/windlass-hub")
 	}
 	return nil
 }

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -112,7 +113,7 @@ func (h Hub) setRefresh(ctx context.Context, mc *fleetv1.ManagementCluster, refr
 		return !apierrors.IsInvalid(err) || len(mc.Spec.Unknown) > 0, nil
 	})
 	if apierrors.IsInvalid(err) {
-		return fmt.Errorf("%w; if refresh is the unknown field, install the new manifests first, or run windlass init", err)
+		return fmt.Errorf("%w; if refresh is the unknown field, install the new manifests first, or run %s", err, hint.ForHub("windlass", h.Flags)+" init")
 	}
 	return err
 }

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -60,7 +61,8 @@ func (h Hub) Uninstall(ctx context.Context, force bool) error {
 		return err
 	}
 	for _, name := range upgrading {
-		h.say("Upgrades in %s were interrupted. To remove their annotations run: windlass cleanup --member-context <context> --namespaces <namespaces>", name)
+		h.say("Upgrades in %s were interrupted. To remove their annotations run: %s", name,
+			hint.ForHub("windlass cleanup", h.Flags)+" --member-context <context> --namespaces <namespaces>")
 	}
 	return nil
 }

@@ -13,6 +13,8 @@ import (
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	release "helm.sh/helm/v4/pkg/release/v1"
 	appsv1 "k8s.io/api/apps/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
 var errNoImage = errors.New("this build of windlass has no embedded hub image: run make deploy IMAGES=<registry> to build, push and " +
@@ -45,8 +47,10 @@ func resolveValues(c *chart.Chart, given map[string]any, old *release.Release, r
 	kept := map[string]any{}
 	switch {
 	case given["local"] == true && running != nil:
-		return nil, errors.New("a hub is already running in this cluster, and local=true would remove it; use that hub, or run windlass " +
-			"uninstall first")
+		return nil, hint.Error(func(flags string) string {
+			return "a hub is already running in this cluster, and local=true would remove it; use that hub, or run " +
+				hint.ForHub("windlass uninstall", flags) + " first"
+		})
 	case old != nil:
 		maps.Copy(kept, old.Config)
 		delete(kept, "local")

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -24,6 +25,8 @@ import (
 type Hub struct {
 	client.Client
 	Namespace string
+	// Flags select the hub in printed commands. They may be empty.
+	Flags string
 }
 
 // Find returns a ManagementCluster; without a UID if there is none.
@@ -70,7 +73,7 @@ func (h Hub) await(ctx context.Context, mc *fleetv1.ManagementCluster, timeout t
 			if errors.Is(ctx.Err(), context.Canceled) {
 				return nil, errors.New("interrupted while waiting for the hub to connect")
 			}
-			return clusters, notReady(mc, timeout)
+			return clusters, h.notReady(mc, timeout)
 		case <-time.After(look):
 		}
 	}
@@ -90,7 +93,7 @@ func (h Hub) read(ctx context.Context, mc *fleetv1.ManagementCluster) ([]fleetv1
 		if ready.Reason == fleetv1.UnreachableReason || ready.Reason == fleetv1.UnauthorizedReason {
 			return nil, false, nil
 		}
-		return nil, true, notReady(mc, 0)
+		return nil, true, h.notReady(mc, 0)
 	}
 	var all fleetv1.WorkloadClusterList
 	if err := h.List(ctx, &all, client.InNamespace(h.Namespace)); err != nil {
@@ -105,12 +108,12 @@ func (h Hub) read(ctx context.Context, mc *fleetv1.ManagementCluster) ([]fleetv1
 }
 
 // notReady says why the hub does not use a ManagementCluster; nil if it does.
-func notReady(mc *fleetv1.ManagementCluster, waited time.Duration) error {
+func (h Hub) notReady(mc *fleetv1.ManagementCluster, waited time.Duration) error {
 	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 	switch {
 	case ready == nil || ready.ObservedGeneration < mc.Generation:
-		return fmt.Errorf("the hub has not reconciled ManagementCluster %s/%s within %s; check that windlass-hub is running with: "+
-			"kubectl get pods -n windlass-system", mc.Namespace, mc.Name, text.Duration(waited))
+		return fmt.Errorf("the hub has not reconciled ManagementCluster %s/%s within %s; check that windlass-hub is running with: %s",
+			mc.Namespace, mc.Name, text.Duration(waited), hint.ForHub("kubectl get", h.Flags)+" pods -n windlass-system")
 	case ready.Status != metav1.ConditionTrue:
 		return errors.New("ManagementCluster " + mc.Namespace + "/" + mc.Name + " is not ready: " + ready.Reason + ": " + ready.Message)
 	}

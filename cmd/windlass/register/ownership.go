@@ -16,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -128,10 +129,11 @@ func (p *Person) warnOfLegacy(o *ownership) {
 }
 
 // conflict returns an error if a registration is for another cluster, or would take over the agent of another one.
-func (o *ownership) conflict(r Registration) error {
+func (o *ownership) conflict(r Registration, hubFlags string) error {
 	if registered := o.mc.Status.ClusterID; registered != "" && o.clusterID != "" && !o.connected() {
 		return fmt.Errorf("this is not the cluster that is registered as %s: its namespace kube-system has UID %s instead of %s; "+
-			"choose another --member-context, or first run windlass unregister %[1]s -n %[4]s", r.Name, o.clusterID, registered, o.mc.Namespace)
+			"choose another --member-context, or first run %s", r.Name, o.clusterID, registered,
+			hint.ForHub("windlass unregister", hubFlags)+" "+r.Name+" -n "+o.mc.Namespace)
 	}
 	label := o.agent.Labels[madeFor]
 	unclaimed := label == "" && (o.legacy.Name == "" || r.Identity.Suffix == "")
@@ -160,7 +162,7 @@ func (p *Person) identify(ctx context.Context, old *fleetv1.ManagementCluster, r
 	if given.HubOut == "" && old.UID == "" && o.clusterID != "" {
 		err = p.Hub.refuseDuplicate(ctx, r, o.clusterID)
 	}
-	return r.Identity, cmp.Or(err, o.conflict(r))
+	return r.Identity, cmp.Or(err, o.conflict(r, p.Hub.Flags))
 }
 
 // refuseDuplicate returns an error if the hub would ignore a new registration as a duplicate.

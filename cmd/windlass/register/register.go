@@ -196,7 +196,7 @@ func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Re
 		}
 	}
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, nil)
-	trying := Hub{client.NewDryRunClient(p.Hub), p.Hub.Namespace}
+	trying := Hub{Client: client.NewDryRunClient(p.Hub), Namespace: p.Hub.Namespace}
 	return trying.write(ctx, old, secret, mc)
 }
 
