@@ -36,8 +36,8 @@ func (r Report) CSV(w io.Writer) error {
 	return out.WriteAll(rows)
 }
 
-// cell is a text on one line. A spreadsheet would take some for formulas and run them: messages and versions come from
-// members.
+// cell returns text as a single line that a spreadsheet cannot evaluate as a formula. Messages and versions come from
+// management clusters and are untrusted.
 func cell(text string) string {
 	text = format.Line(text)
 	if strings.ContainsAny(text[:min(len(text), 1)], "=+-@") {

@@ -21,10 +21,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/record"
 )
 
-// Kind heads the JSON form of a Report, with the version of package report.
+// Kind is the kind of a Report in JSON. Its API version is that of package report.
 const Kind = "RolloutReport"
 
-// Report is a RolloutRecord whose parts were put together: it has the clusters of all of them.
+// Report is a RolloutRecord with the clusters of all its parts.
 type Report struct {
 	// APIVersion and Kind are constants.
 	APIVersion string `json:"apiVersion"`
@@ -58,7 +58,7 @@ func part(ctx context.Context, hub client.Reader, namespace, rollout string, num
 	return r.Spec, nil
 }
 
-// absent says why there is no record under a name, and what to write instead.
+// absent returns an error that explains why a name has no record, and suggests a next step.
 func absent(ctx context.Context, hub client.Reader, namespace, name string) error {
 	ro := &fleetv1.Rollout{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, ro)
@@ -86,7 +86,7 @@ func absent(ctx context.Context, hub client.Reader, namespace, name string) erro
 	})
 }
 
-// Rollouts are the names of the rollouts that have a record, the last one first; an empty policy means all.
+// Rollouts returns the names of the rollouts that have a record, newest first. An empty policy selects all policies.
 func Rollouts(ctx context.Context, hub client.Reader, namespace, policy string) ([]string, error) {
 	labels := client.MatchingLabels{fleetv1.PartLabel: "1"}
 	if policy != "" {

@@ -16,10 +16,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// indent of the lines below a title.
+// indent prefixes the lines below a title.
 const indent = "  "
 
-// Text writes the report for people, in lines of 80 characters where names are not longer than usual.
+// Text writes the human-readable report. Lines fit in 80 columns unless names are unusually long.
 func (r Report) Text(w io.Writer) error {
 	p := &page{}
 	p.head(r)
@@ -37,7 +37,7 @@ func (r Report) Text(w io.Writer) error {
 	return err
 }
 
-// page is the text while it is written.
+// page accumulates the text of a report.
 type page struct {
 	text strings.Builder
 	// usual and usualEvidence are the versions and the verification of most clusters of a wave, which are not repeated for each.
@@ -48,7 +48,7 @@ func (p *page) wrap(first, others, text string) {
 	p.text.WriteString(format.Wrap(format.Width, first, others, text))
 }
 
-// row writes a line of the head.
+// row writes one field of the header.
 func (p *page) row(name, text string) {
 	if text != "" {
 		p.wrap(fmt.Sprintf("%-11s", name), strings.Repeat(" ", 11), text)
@@ -82,7 +82,7 @@ func (p *page) head(r Report) {
 	p.row("times", "in UTC")
 }
 
-// outside says whether machines were upgraded outside a window.
+// outside describes whether machines were upgraded outside a maintenance window.
 func outside(clusters []fleetv1.RecordedCluster) string {
 	n := 0
 	for _, c := range clusters {
@@ -136,7 +136,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 	}
 }
 
-// dated writes what somebody did, with its time.
+// dated writes an entry with its timestamp.
 func (p *page) dated(at *metav1.Time, text string) {
 	p.wrap(fmt.Sprintf("%s%-16s  ", indent, when(at)), strings.Repeat(" ", 20), text)
 }
@@ -148,7 +148,7 @@ func reason(text, reference string) string {
 	return text
 }
 
-// when is a time to the minute; "" if there is none.
+// when formats a time to the minute. It returns "" for an unset time.
 func when(t *metav1.Time) string {
 	if t.IsZero() {
 		return ""

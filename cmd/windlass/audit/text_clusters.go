@@ -46,7 +46,7 @@ func (p *page) wave(r Report, name string) {
 	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, "STARTED", "ENDED", "RESULT", "CLUSTER")
 }
 
-// cluster writes a line, and below it what is not as usual.
+// cluster writes the row of a cluster, followed by the details in which it differs from its wave.
 func (p *page) cluster(c fleetv1.RecordedCluster) {
 	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, when(c.StartedAt), when(c.EndedAt), c.Result, c.Name)
 	var notes []string
@@ -83,7 +83,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	}
 }
 
-// versions says from which version to which a cluster was upgraded; "" if nothing was begun.
+// versions describes the old and new version of a cluster. It returns "" if the upgrade never started.
 func versions(c fleetv1.RecordedCluster) string {
 	if len(c.To) == 0 {
 		return ""

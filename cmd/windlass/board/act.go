@@ -21,13 +21,13 @@ import (
 
 // verb is a windlass command that the board offers.
 type verb struct {
-	// title of the page, and what will happen.
+	// Title is the page title, and Means describes the effect of the command.
 	Title, Means string
-	// Example of a reason.
+	// Example is a sample reason.
 	Example string
 }
 
-// verbs are those commands. The dashboard creates no object itself: it runs the command.
+// verbs lists the available commands. The dashboard runs them rather than creating objects itself.
 var verbs = map[string]verb{
 	"approve": {
 		"Approve the wave", "The clusters below start in order, inside their maintenance windows, unless something else blocks them.",
@@ -56,13 +56,13 @@ var verbs = map[string]verb{
 	},
 }
 
-// allowedFlags say what a command is about. No other is taken from a request: --server would lead elsewhere.
+// allowedFlags are the only flags accepted from a request. Others, such as --server, could redirect the command.
 var allowedFlags = []string{"-n", "--all", "--failed", "--policy", "--cluster", "--management-cluster", "--digest", "--bypass", "--for"}
 
 // validName matches the name of a rollout or a wave, and the path of a cluster.
 var validName = regexp.MustCompile(`^[a-z0-9]([a-z0-9./-]*[a-z0-9])?$`)
 
-// act is the confirmation of a command, and then its result.
+// act is the page that confirms a command and then shows its result.
 type act struct {
 	verb
 
@@ -72,7 +72,7 @@ type act struct {
 	Command string
 	// Answer is the output of the dry run, and then of the command.
 	Answer string
-	// Refused: it cannot be done, and Answer says why.
+	// Refused means that the command was rejected. Answer has the reason.
 	Refused bool
 	// Review is the link to a new dry run, if the state has changed since the last one.
 	Review string
@@ -101,7 +101,7 @@ func (b *board) preview(ctx context.Context, args []string) (text string, exact 
 	return text, nil, err
 }
 
-// withoutDigest removes the digest of an earlier state. The page of an act shows the current one.
+// withoutDigest removes the digest of an earlier state, since the confirmation page shows the current state.
 func withoutDigest(words []string) []string {
 	return slices.DeleteFunc(slices.Clone(words), func(word string) bool { return strings.HasPrefix(word, "--digest=") })
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// width is that of the coordinate system of timelines and charts.
+// width is the width of the coordinate system of timelines and charts.
 const width = 1000
 
 // axis is a time axis.
@@ -25,7 +25,7 @@ type axis struct {
 	Now float64
 }
 
-// tick is a labelled position.
+// tick is a labeled position on an axis.
 type tick struct {
 	X    float64
 	Text string
@@ -45,13 +45,13 @@ func (s scale) length() time.Duration {
 	return s.step + time.Duration(s.days*24+s.months*730)*time.Hour
 }
 
-// after returns the n-th tick after midnight. Steps follow the clock on the wall when daylight saving time changes.
+// after returns the n-th tick after midnight. Ticks follow wall-clock time across daylight saving changes.
 func (s scale) after(midnight time.Time, n int) time.Time {
 	year, month, day := midnight.Date()
 	return time.Date(year, month+time.Month(n*s.months), day+n*s.days, 0, 0, n*int(s.step/time.Second), 0, midnight.Location())
 }
 
-// scaleFor returns the finest scale that has at most some steps in a duration.
+// scaleFor returns the finest scale that divides length into at most the given number of steps.
 func scaleFor(length time.Duration, steps int) scale {
 	var all []scale
 	for _, n := range []int{1, 2, 5, 10, 15, 30} {
@@ -96,7 +96,7 @@ func newAxis(span window.Span, now time.Time, zone *time.Location) axis {
 	return a
 }
 
-// fit returns a span with a margin around what happens between two instants. It lasts at least ten seconds.
+// fit returns the span between two instants with a margin. It lasts at least ten seconds.
 func fit(from, to time.Time) window.Span {
 	length := max(to.Sub(from), 10*time.Second)
 	return window.Span{Start: from.Add(-length / 50), End: from.Add(length + length/30)}
@@ -152,7 +152,7 @@ func (r *raster) path(value bool) (path string, parts int) {
 	return b.String(), parts
 }
 
-// timeline is rows over the same axis.
+// timeline is a set of rows that share an axis.
 type timeline struct {
 	axis
 

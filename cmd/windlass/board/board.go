@@ -27,19 +27,20 @@ import (
 // Options configure the dashboard. All but Namespace and Preview are required.
 type Options struct {
 	Hub client.WithWatch
-	// Namespace of the hub; empty: all. HubNamespace is that of the hub itself, whose Freezes apply to all.
+	// Namespace limits the dashboard to one namespace, unless it is empty. HubNamespace is the hub's own namespace, whose
+	// Freezes apply everywhere.
 	Namespace, HubNamespace string
 	// HubFlags select the hub in printed commands. It may be empty.
 	HubFlags string
-	// Port on the loopback address; 0: any that is free.
+	// Port is the port on the loopback address. Zero selects a free port.
 	Port int
 	Out  io.Writer
 	Now  func() time.Time
-	// Zone in which times are shown.
+	// Zone is the time zone in which times are shown.
 	Zone *time.Location
 	// Run runs a windlass command and returns its output.
 	Run func(ctx context.Context, args []string) (string, error)
-	// Preview is Run for a dry run. It also returns the arguments that do exactly what it shows, if there are any.
+	// Preview is like Run, for a dry run. It also returns the arguments, if any, that apply exactly the previewed change.
 	Preview func(ctx context.Context, args []string) (text string, exact []string, err error)
 }
 
@@ -88,7 +89,7 @@ type board struct {
 
 	routes http.Handler
 	port   string
-	// token is in each form, so that no other page can send one.
+	// token is the CSRF token that every form must include.
 	token string
 	// secret is in the URL that is printed, and then in a cookie. Other users of this machine do not know it.
 	secret   string

@@ -65,7 +65,7 @@ func readerOf(in report.Input, others memory.Reader) memory.Reader {
 		memory.Append(nil, s.Policies), memory.Append(nil, s.Rollouts), memory.Append(nil, s.ClusterUpgrades))
 }
 
-// ask sends a request, from the board itself unless headers say another thing.
+// ask sends a request. It is same-origin unless headers override that.
 func ask(b *board, method, path string, form url.Values, headers ...string) *httptest.ResponseRecorder {
 	r := httptest.NewRequest(method, path, strings.NewReader(form.Encode()))
 	r.Host = "localhost:8765"
@@ -83,7 +83,7 @@ func ask(b *board, method, path string, form url.Values, headers ...string) *htt
 	return w
 }
 
-// Who may see the fleet has a browser that would also load the board for other web pages.
+// The user's browser would also send requests to the dashboard on behalf of other sites.
 func TestOtherWebPagesCannotUseTheBoard(t *testing.T) {
 	b, ran := newTest(t, report.Input{})
 	retry := url.Values{"w": {"retry", "k8s-1-33", "--failed"}, "reason": {"disk replaced"}, "token": {b.token}}

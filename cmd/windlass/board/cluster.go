@@ -33,7 +33,7 @@ type clusterView struct {
 	// Problem is nil unless it has failed or requires action.
 	Problem   *problem
 	Predicted *fleetv1.Prediction
-	// Conditions for its start; none after it has started.
+	// Conditions are the start conditions. They are empty once the upgrade has started.
 	Conditions []policy.Condition
 	// Page has the machines that are shown.
 	Page   []report.Machine
@@ -172,7 +172,7 @@ func (s *snapshot) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*flee
 
 func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, string(run.Spec.Builtin)) }
 
-// findingsOf returns what obstructs an upgrade, the blocking findings first.
+// findingsOf returns the obstacles to an upgrade, with blocking findings first.
 func findingsOf(c *cluster, checks []*fleetv1.CheckRun) (all []finding) {
 	for _, run := range checks {
 		for _, f := range run.Status.Findings {

@@ -34,13 +34,12 @@ type clusters struct {
 	Filtered bool
 }
 
-// clusterTable is a table of clusters.
 type clusterTable struct {
 	Columns []heading
 	Rows    []*cluster
 }
 
-// heading is that of a column. Link is empty if the table cannot be sorted. Sorted is a value of aria-sort, or empty.
+// heading is a column header. Link is empty if the table cannot be sorted. Sorted is a value of aria-sort, or empty.
 type heading struct{ Label, Link, Sorted string }
 
 // column is a column by which clusters can be sorted.

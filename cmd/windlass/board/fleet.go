@@ -22,7 +22,7 @@ import (
 // endOfLifeWarning is how long before the end of life of its minor version a cluster counts as near it.
 const endOfLifeWarning = 90 * 24 * time.Hour
 
-// fleet is all clusters that exist, with what the pages derive about them.
+// fleet holds all existing clusters and the data that pages derive from them.
 type fleet struct {
 	// listed are the clusters that required actions name.
 	listed map[listing]bool
@@ -140,14 +140,14 @@ func (f *fleet) rankVersions() {
 	}
 }
 
-// newestFirst sorts versions, and puts text that is none last.
+// newestFirst sorts versions in descending order, with invalid versions last.
 func newestFirst(a, b string) int {
 	_, errA := version.Parse(a)
 	_, errB := version.Parse(b)
 	return cmp.Or(compareBools(errA != nil, errB != nil), version.CompareReleases(b, a), cmp.Compare(a, b))
 }
 
-// addReports gives each cluster its report. Of several rollouts, the one counts that matters most now.
+// addReports attaches its report to each cluster. If a cluster is in several rollouts, the most relevant one is used.
 func (f *fleet) addReports(r *report.Report) {
 	for i := range r.OtherClusters {
 		f.byKey[clusterKey{r.OtherClusters[i].Namespace, r.OtherClusters[i].Name}].Report = &r.OtherClusters[i]

@@ -24,7 +24,7 @@ import (
 // briefMessage is the length at which a message in a list is cut. The page of its object has all of it.
 const briefMessage = 260
 
-// functions are those that the templates call.
+// functions returns the template functions.
 func (b *board) functions() template.FuncMap {
 	return template.FuncMap{
 		"plural":    format.Plural,
@@ -68,13 +68,13 @@ func number(n int) string {
 	return text
 }
 
-// ends is the end of a wait; nil if it has no time.
+// ends returns the end of a wait, or nil if the wait has no end time.
 func (b *board) ends(why *report.Why) *moment {
 	at, _ := time.Parse(time.RFC3339, why.Until) // it may also be a word
 	return b.moment(at)
 }
 
-// until is ends, unless the message contains that time.
+// until returns the end of a wait, unless its message already contains that time.
 func (b *board) until(why *report.Why) *moment {
 	if text.Unrepeated(clip(why.Message, briefMessage), why.Until) == "" {
 		return nil
@@ -82,7 +82,7 @@ func (b *board) until(why *report.Why) *moment {
 	return b.ends(why)
 }
 
-// mood is the colour of a phase or a result.
+// mood returns the CSS class that colors a phase or a result.
 func mood(phase string) string {
 	switch phase {
 	case "Succeeded", "Done", "Passed":

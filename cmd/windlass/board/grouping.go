@@ -26,7 +26,7 @@ const (
 // maxOptions limits the entries of a select element. A URL can name any other value.
 const maxOptions = 100
 
-// groups divides the fleet as the parameter group asks.
+// groups divides the fleet according to the query parameter "group".
 func (s *snapshot) groups(by string) ([]group, error) {
 	key, isLabel := strings.CutPrefix(by, groupByLabel)
 	switch {

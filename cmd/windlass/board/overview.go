@@ -33,7 +33,7 @@ type overview struct {
 	Unread unread
 }
 
-// figures are the headline figures.
+// figures holds the totals at the top of the overview.
 type figures struct {
 	Clusters, UpToDate, Behind, Unknown int
 	// Planned counts the clusters that are behind and that a rollout is going to upgrade.
@@ -120,7 +120,7 @@ func problemOf(c *cluster) problem {
 	return problem{Cluster: c.Path, Link: c.Link(), Machine: c.Report.Machine, Why: c.Report.Why, LastError: last}
 }
 
-// requiredActions converts needs, each with at most some causes.
+// requiredActions converts advice items for display, and limits the number of causes of each.
 func (s *snapshot) requiredActions(needs []advice.Item, causes int) (all []requiredAction) {
 	for _, n := range needs {
 		a := requiredAction{What: n.What, Next: withoutDryRun(n.Steps)}

@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// requestError is an error of the request itself, and the status that it gets.
+// requestError is a client error with its HTTP status code.
 type requestError struct {
 	status  int
 	message string
@@ -94,7 +94,7 @@ type pager struct {
 	Previous, Next string
 }
 
-// paged returns the page of a list that a request asks for, or the last one if the list has become shorter.
+// paged returns the requested page of a list, or the last page if the list has become shorter.
 func paged[T any](r *http.Request, list []T, size int) ([]T, pager, error) {
 	q := r.URL.Query()
 	p := pager{Total: len(list), Number: 1, Pages: max(1, (len(list)+size-1)/size)}

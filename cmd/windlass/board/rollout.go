@@ -26,7 +26,7 @@ type rollout struct {
 
 	ETA    *metav1.Time
 	Shares []share
-	// Commands are those that make sense now.
+	// Commands are the steps that apply in the current phase.
 	Commands []advice.Step
 	Problems few[problem]
 	Stages   []stage

@@ -20,7 +20,7 @@ import (
 //go:embed assets
 var assets embed.FS
 
-// contentPolicy lets a page load only what this server serves. Widths of bars are style attributes.
+// contentPolicy restricts pages to resources from this server. Style attributes are allowed because they set the widths of bars.
 const contentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src data:; connect-src 'self'; " +
 	"form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
 

@@ -25,7 +25,7 @@ func ServeSimulation(ctx context.Context, o Options, course *replay.Replay) erro
 	return serve(ctx, Options{Port: o.Port, Out: o.Out, Zone: o.Zone}, func(b *board) { b.simulate(ctx, course) })
 }
 
-// simulation is a course, and the virtual time that all pages show.
+// simulation holds a replay and the virtual time that all pages show.
 type simulation struct {
 	course *replay.Replay
 	span   window.Span

@@ -22,7 +22,8 @@ import (
 
 const maxPageBytes = 300_000
 
-// large is a fleet in a rollout of 20 waves over months, in all states and with long messages. Names have about a length.
+// large returns a fleet in a rollout of 20 waves over months, in all states and with long messages. length is the
+// approximate length of names.
 func large(clusters, perMember, length int) report.Input {
 	pad := func(format string, n int) string {
 		name := fmt.Sprintf(format, n)

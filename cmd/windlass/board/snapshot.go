@@ -31,7 +31,7 @@ type snapshot struct {
 
 func newSnapshot(state *hubstate.State, hub client.Reader, now time.Time) *snapshot {
 	s := &snapshot{State: state, hub: hub}
-	s.report, _ = report.Of(state, "", now) // it fails only for a policy that is asked for
+	s.report, _ = report.Of(state, "", now) // it fails only for a named policy
 	s.fleet = sync.OnceValue(func() *fleet { return newFleet(s, now) })
 	return s
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// state is the one word for a cluster. It appears in URLs, and board.css gives each a colour and a symbol.
+// state summarizes a cluster in one word. It appears in URLs, and board.css gives each state a color and a symbol.
 type state string
 
 const (
@@ -117,7 +117,7 @@ func stateOf(progress state, h health, patch patchLevel) state {
 	return stateNotCompared
 }
 
-// health is that of a cluster. It appears in URLs.
+// health is the health of a cluster as it appears in URLs.
 type health string
 
 const (

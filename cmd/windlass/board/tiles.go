@@ -52,7 +52,7 @@ type mark struct {
 	Extra   int
 }
 
-// category is what a tile's colour shows.
+// category determines the color and label of a tile.
 type category struct {
 	// Class is for the style sheet. Text is written on the tile, unless the class has a symbol.
 	Class, Label, Text string
@@ -61,14 +61,14 @@ type category struct {
 	rank             int
 }
 
-// share is the clusters of one category.
+// share counts the clusters of one category.
 type share struct {
 	category
 	Count int
 	Link  string
 }
 
-// group is clusters, and the query that selects them in the table.
+// group holds clusters and the query that selects them in the table.
 type group struct {
 	name     string
 	query    url.Values

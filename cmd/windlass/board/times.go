@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
-// exactLayout is that of the exact time, which appears on hover and focus.
+// exactLayout formats the exact time, which appears on hover and focus.
 const exactLayout = "Mon 2 Jan 2006 15:04:05 MST"
 
 // moment is an instant as a page shows it.
@@ -69,7 +69,7 @@ type phrase struct {
 // timestamp matches a time in a message of the hub, with the preposition that a relative time does not need.
 var timestamp = regexp.MustCompile(`(?:\b(at|on) )?\b(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)`)
 
-// phrases splits a message, cut after some characters, so that its times can be shown like all others.
+// phrases truncates a message and splits it at timestamps, so that they are displayed like all other times.
 func (b *board) phrases(most int, message string) (all []phrase) {
 	const mostTimes = 4
 	message, done := clip(message, most), 0
@@ -87,7 +87,7 @@ func (b *board) phrases(most int, message string) (all []phrase) {
 	return append(all, phrase{Text: message[done:]})
 }
 
-// clip returns a text as one line of at most some characters.
+// clip returns text as a single line, truncated to the given length.
 func clip(text string, most int) string {
 	line := []rune(format.Line(text))
 	if len(line) <= most {

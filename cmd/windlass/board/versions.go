@@ -54,7 +54,7 @@ type patch struct {
 	Class, Link string
 }
 
-// nextVersion is what a policy does next, in one minor version if it has several.
+// nextVersion is the next step of a policy. A policy with several versions has one for each minor version.
 type nextVersion struct {
 	fleetv1.PolicyStep
 	Policy, Link string

@@ -27,7 +27,7 @@ const (
 // bars draws progress bars for the fleet, each wave and each cluster in progress, with the changes above them.
 type bars struct {
 	writer progress.Writer
-	// drawn by name.
+	// drawn holds the visible bars by name.
 	drawn map[string]*progress.Tracker
 	ended chan struct{}
 }
@@ -55,7 +55,7 @@ func newBars(out io.Writer) *bars {
 	return b
 }
 
-// bar is one progress bar as it should be.
+// bar is the desired state of one progress bar.
 type bar struct {
 	name, text string
 	index      uint64
@@ -80,7 +80,7 @@ func (b *bars) draw(r report.Report) {
 // set creates or updates a bar.
 func (b *bars) set(w bar) {
 	indent := w.text[:len(w.text)-len(strings.TrimLeft(w.text, " "))]
-	// The changes above the bars have every name whole.
+	// Names may be truncated here, since the changes above the bars show them in full.
 	w.text = text.Snip(indent+format.Line(w.text), textLength, "…")
 	tracker, there := b.drawn[w.name]
 	if !there {
@@ -95,7 +95,7 @@ func (b *bars) set(w bar) {
 	tracker.UpdateMessage(w.text)
 }
 
-// barsOf are the bars of a report, in order.
+// barsOf returns the bars of a report in display order.
 func barsOf(r report.Report) []bar {
 	u := r.Fleet.Upgrades
 	list := []bar{{name: "fleet", text: u.String(), done: u.Done, of: u.Total}}
@@ -123,7 +123,7 @@ func barsOf(r report.Report) []bar {
 	return list
 }
 
-// because is the reason of a phase in brackets, if it says more than the phase.
+// because returns the reason in parentheses, unless it only repeats the phase.
 func because(phase string, why *report.Why) string {
 	switch {
 	case why == nil || why.Reason == phase:
@@ -134,7 +134,7 @@ func because(phase string, why *report.Why) string {
 	return fmt.Sprintf(" (%s)", why.Reason)
 }
 
-// headlines are above the bars: the phase of each rollout, and why it waits.
+// headlines returns the lines above the bars, with the phase of each rollout and why it is waiting.
 func headlines(r report.Report) []string {
 	var list []string
 	if problem := r.Hub.Problem(); problem != "" {

@@ -24,7 +24,7 @@ type informer struct {
 	// failed is closed when lastError is first set.
 	failed    chan struct{}
 	lastError atomic.Pointer[error]
-	// patience is until when List waits for it.
+	// patience is the time until which List waits for the informer to sync.
 	patience time.Time
 }
 
@@ -78,5 +78,5 @@ func withoutManagedFields(object any) (any, error) {
 // listWatch lists before it watches, which every server and every fake can do.
 type listWatch struct{ *cache.ListWatch }
 
-// IsWatchListSemanticsUnSupported keeps reflectors from asking for a list as a stream.
+// IsWatchListSemanticsUnSupported keeps reflectors from requesting a streaming list.
 func (listWatch) IsWatchListSemanticsUnSupported() bool { return true }

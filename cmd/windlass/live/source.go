@@ -78,7 +78,7 @@ func (s *Source) Start(ctx context.Context) {
 // leaderInterval is the time between two reads of the Lease, and the timeout of each.
 const leaderInterval = 5 * time.Second
 
-// followLeader polls the Lease. That also shows an API server that has stopped answering, which a watch does not.
+// followLeader polls the Lease. Unlike a watch, this also detects an unresponsive API server.
 func (s *Source) followLeader(ctx context.Context) {
 	kind := &coordinationv1.Lease{}
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
@@ -100,7 +100,7 @@ func (s *Source) Wait() {
 	s.running.Wait()
 }
 
-// Next waits for a change; it is false if the context ended. It returns only after every kind has been read, so that no
+// Next waits for a change, and returns false if the context is canceled. It waits for all informers to sync, so that no
 // report is incomplete.
 func (s *Source) Next(ctx context.Context, show func(State)) bool {
 	for {
@@ -122,7 +122,7 @@ func (s *Source) synced() bool {
 	return !slices.ContainsFunc(s.informers, behind) && (s.HubNamespace == "" || s.leader.Load() != nil)
 }
 
-// settle waits a moment for more events, so that one report covers them all. It is false if the context ended.
+// settle briefly waits for more events, so that one report covers them all. It returns false if the context is canceled.
 func (s *Source) settle(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():

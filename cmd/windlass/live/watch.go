@@ -23,46 +23,46 @@ import (
 // collectEvents is how long events are collected before the screen is redrawn.
 const collectEvents = 100 * time.Millisecond
 
-// Options say what is watched and how it is shown. Out is required.
+// Options configures the scope and output of Watch. Out is required.
 type Options struct {
 	// HubFlags select the hub in printed commands. It may be empty.
 	HubFlags string
-	// Namespace of the hub; empty: all. Policy; empty: all.
+	// Namespace and Policy limit the watch. An empty value selects all.
 	Namespace, Policy string
 	// HubNamespace is Source.HubNamespace.
 	HubNamespace string
-	// Out is written to. Texts of objects are escaped.
+	// Out receives the output. Text from objects is escaped.
 	Out io.Writer
-	// Terminal: Out is a terminal, so bars can be drawn.
+	// Terminal means that Out is a terminal, on which progress bars can be drawn.
 	Terminal bool
 	// UntilDone ends the watch when every rollout that is watched has ended, and prints the report then.
 	UntilDone bool
-	// Now is the clock; nil: time.Now.
+	// Now returns the current time. It defaults to time.Now.
 	Now func() time.Time
 }
 
-// EndedError says that a watch ended with rollouts that did not succeed.
+// EndedError reports that a watch ended with rollouts that did not succeed.
 type EndedError struct {
-	// Rollouts, each with its phase and why.
+	// Rollouts describes each rollout with its phase and reason.
 	Rollouts []string
 }
 
-// Error names the rollouts and why each ended so.
+// Error lists the rollouts and their reasons.
 func (e *EndedError) Error() string { return "did not succeed: " + strings.Join(e.Rollouts, "; ") }
 
 // screen shows reports.
 type screen interface {
 	// line shows a change.
 	line(report.Change) error
-	// draw shows the newest report, where it is drawn.
+	// draw shows the latest report, if the screen supports redrawing.
 	draw(report.Report)
 	// close ends the drawing; nothing is written after it.
 	close()
 }
 
-// Watch shows what the hub does until the context ends, or with UntilDone until the rollouts end. It fails at once if
-// the hub cannot be read or the policy does not exist (*report.UnknownPolicyError), and with UntilDone if a rollout did
-// not end in Succeeded (*EndedError). If the connection breaks, it says so and reconnects.
+// Watch shows the hub's progress until the context is canceled or, with UntilDone, the rollouts finish. It fails
+// immediately if the hub cannot be read or the policy does not exist (*report.UnknownPolicyError). With UntilDone it
+// returns an *EndedError if a rollout did not succeed. It reports a lost connection and reconnects.
 func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	if o.Now == nil {
 		o.Now = time.Now
@@ -144,7 +144,7 @@ func done(r report.Report) bool {
 	return len(r.Rollouts) > 0
 }
 
-// outcome is nil where every current rollout succeeded.
+// outcome returns an error unless every current rollout succeeded.
 func outcome(r report.Report) error {
 	var others []string
 	for _, ro := range r.Rollouts {

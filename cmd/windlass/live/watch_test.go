@@ -86,11 +86,11 @@ func halt(ro *fleetv1.Rollout) {
 	ro.Status.Waiting = &fleetv1.Waiting{Reason: "CanaryFailed", Message: "canary mgmt-a/shop/eu-1 failed"}
 }
 
-// kinds that are watched.
+// kinds is the number of watched kinds.
 const kinds = 5
 
-// fakeHub is a hub that a test can write to. A fake's watch does not know of what was written between list and watch, as
-// a server's does; so writers wait until every kind is watched.
+// fakeHub is a hub that a test can write to. Unlike an API server, the fake client loses writes between a list and a
+// watch, so writers wait until every kind is watched.
 type fakeHub struct {
 	client.WithWatch
 
@@ -130,7 +130,7 @@ func (h *fakeHub) Watch(ctx context.Context, list client.ObjectList, o ...client
 	return events, err
 }
 
-// change writes the status of a Rollout, once that can be seen.
+// change updates the status of a Rollout once the watches are established.
 func change(t *testing.T, c *fakeHub, how func(*fleetv1.Rollout)) {
 	t.Helper()
 	<-c.all
@@ -153,7 +153,7 @@ func watching(t *testing.T, c *fakeHub, o live.Options, line func(string)) ([]st
 	result := make(chan error, 1)
 	go func() {
 		result <- live.Watch(t.Context(), c, o)
-		_ = write.Close() // a pipe's end never fails to close
+		_ = write.Close() // closing a pipe never fails
 	}()
 	var all []string
 	for scanner := bufio.NewScanner(read); scanner.Scan(); {
@@ -331,7 +331,7 @@ func TestBarsFitOnATerminal(t *testing.T) {
 	}
 }
 
-// screen keeps what is written, and acts once when it has seen enough.
+// screen records the output, and runs a callback once the expected text has appeared.
 type screen struct {
 	text bytes.Buffer
 	seen func(string) bool

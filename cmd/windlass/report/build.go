@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Of makes the report of a fleet, or of one policy if that is not empty. It fails only with an *UnknownPolicyError.
+// Of builds the report of a fleet, or of one policy if policyName is set. It fails only with an *UnknownPolicyError.
 func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	x := &index{s, policyName}
 	if names := x.policyNames(); policyName != "" && !slices.Contains(names, policyName) {
@@ -156,7 +156,7 @@ func managementCluster(mc *fleetv1.ManagementCluster) ManagementCluster {
 	return m
 }
 
-// condition reads one condition: its status, and why unless it is True. Absent is Unknown.
+// condition returns the status of a condition and, unless it is True, its reason. A missing condition is Unknown.
 func condition(list []metav1.Condition, kind string) (string, *Why) {
 	c := meta.FindStatusCondition(list, kind)
 	switch {

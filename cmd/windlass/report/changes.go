@@ -15,27 +15,27 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Change is a difference to the report before.
+// Change is a difference from the previous report.
 type Change struct {
 	// Time of the report that shows it.
 	Time time.Time
-	// Subject is a cluster as people write it, or a kind and a name.
+	// Subject is the path of a cluster, or a kind and a name.
 	Subject string
-	// Phase it is in now, or the state of its Ready condition.
+	// Phase is the subject's current phase, or the state of its Ready condition.
 	Phase string
-	// Why in one line: progress, reason, message, until.
+	// Why is one line with the progress, the reason, the message and the end of the wait.
 	Why string
 }
 
-// String is the change as text: time, subject, phase, why. What does not fit in a line goes on in the next ones.
+// String formats the time, subject, phase and reason, and wraps long lines.
 func (c Change) String() string {
 	at := c.Time.UTC().Format(time.TimeOnly + "Z  ")
 	text := wrap(at, strings.Repeat(" ", len(at)), c.Subject+": "+join(c.Phase, c.Why))
 	return strings.TrimSuffix(text, "\n")
 }
 
-// Changes lists the differences between two reports: management clusters, policies, rollouts, their waves, clusters in
-// plan order. It leaves out clusters that wait for their turn, and new ones that are done.
+// Changes lists the differences between two reports, in this order: management clusters, policies, rollouts, waves, and
+// clusters in plan order. It omits queued clusters and new clusters that are already done.
 func Changes(before, after Report) []Change {
 	old := map[string]line{}
 	for _, c := range lines(before) {
@@ -122,7 +122,7 @@ func (w Wave) upgrades() Upgrades {
 	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred}
 }
 
-// own is the reason, or nil if it is the one of the whole wave or rollout.
+// own returns the reason, or nil if it is inherited from the wave or rollout.
 func (w *Why) own() *Why {
 	if w == nil || w.Of != "" {
 		return nil
@@ -130,7 +130,7 @@ func (w *Why) own() *Why {
 	return w
 }
 
-// line is the reason as text. It leaves out times, which would make every report look like a change.
+// line formats the reason. It omits times, which would make every report look like a change.
 func (w *Why) line() string {
 	if w == nil {
 		return ""
@@ -150,7 +150,7 @@ func (c Cluster) Done() Ratio {
 	return Ratio{c.ControlPlane.Done + c.Workers.Done, c.ControlPlane.Total + c.Workers.Total}
 }
 
-// after is the reason as text behind a phase, which it does not repeat.
+// after formats the reason to follow a phase, without repeating the phase.
 func (w *Why) after(phase string) string {
 	if w != nil && w.Reason == phase {
 		w = &Why{Message: w.Message, Until: w.Until}
@@ -168,19 +168,19 @@ func (c Cluster) line() string {
 	return join(c.Done().String()+" machines", why, machine)
 }
 
-// waitsForTurn reports whether a cluster has not started and only waits for its turn.
+// waitsForTurn reports whether a cluster has not started and is only queued behind others.
 func (c Cluster) waitsForTurn() bool {
 	why := c.Why.own()
 	return c.Phase == string(fleetv1.UpgradePending) && (why == nil || why.Reason == policy.ReasonWaiting)
 }
 
-// uneventful reports whether an overview and the start of a watch leave a cluster out.
+// uneventful reports whether a cluster is omitted from the overview and from the start of a watch.
 func (c Cluster) uneventful() bool {
 	quiet := []fleetv1.UpgradePhase{fleetv1.UpgradeSucceeded, fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved}
 	return c.waitsForTurn() || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
 }
 
-// String is done/total.
+// String formats the ratio as done/total.
 func (r Ratio) String() string { return fmt.Sprintf("%d/%d", r.Done, r.Total) }
 
 func join(parts ...string) string {

@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// upgraded is a cluster in a rollout. Its machines come from the ClusterUpgrade, its counts from the inventory.
+// upgraded builds the report of a cluster in a rollout. Its machines come from the ClusterUpgrade, and its counts from the inventory.
 func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	s, wc := &cu.Status, x.ClusterOf(cu)
 	c := x.seen(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
@@ -38,7 +38,7 @@ func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	c.Owners = owners(cu, c.Owners)
 	c.Machines = machines(cu, c.Owners)
 	if s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc) {
-		c.Machines = []Machine{} // some were replaced since: what the upgrade knows of them is no longer true
+		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
 	}
 	for _, o := range c.Owners {
 		of := &c.Workers
@@ -53,7 +53,7 @@ func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	return c
 }
 
-// upgradeWhy is an upgrade's own reason, or that of its wave while its turn has not come.
+// upgradeWhy returns an upgrade's own reason, or that of its wave while it is queued.
 func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 	if no := cu.Spec.Ineligible; no != nil {
 		return &Why{Reason: no.Reason, Message: no.Message}
@@ -71,7 +71,8 @@ func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 	return &Why{Reason: cmp.Or(s.Reason, reason), Message: s.Message, Since: s.Since, Until: s.Until}
 }
 
-// seen is what the inventory knows of a cluster. What its member does not show now is Unknown (law 3).
+// seen builds the report of a cluster from the inventory. State that cannot currently be observed is Unknown (invariant
+// "Unknown is never success").
 func (x *index) seen(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	unknown := string(metav1.ConditionUnknown)
 	c := Cluster{
@@ -116,7 +117,7 @@ func counts(list []fleetv1.VersionCount) []Count {
 	return all
 }
 
-// owners merges how far a rollout is into what the inventory counted. An owner that the inventory lacks is listed too.
+// owners merges the progress of an upgrade into the node groups of the inventory. It adds node groups that the inventory lacks.
 func owners(cu *fleetv1.ClusterUpgrade, counted []Owner) []Owner {
 	list := slices.Clone(counted)
 	find := func(kind, name, role string) *Owner {
@@ -136,7 +137,7 @@ func owners(cu *fleetv1.ClusterUpgrade, counted []Owner) []Owner {
 	return list
 }
 
-// machines lists what a ClusterUpgrade knows of single machines: by owner, then by name.
+// machines lists the machines in the status of a ClusterUpgrade, sorted by node group and name.
 func machines(cu *fleetv1.ClusterUpgrade, of []Owner) []Machine {
 	list := []Machine{}
 	rank := map[string]int{}
@@ -162,8 +163,8 @@ func machines(cu *fleetv1.ClusterUpgrade, of []Owner) []Machine {
 	return list
 }
 
-// machineState is one word for a machine. One that ended without the release asked for was given up, and so was the one
-// for which its cluster failed.
+// machineState returns the state of a machine. A machine is quarantined if it finished without the requested release, or
+// caused its cluster to fail.
 func machineState(m fleetv1.MachineProgress, want string, cu *fleetv1.ClusterUpgrade) string {
 	switch {
 	case cu.GaveUp(m):
@@ -191,8 +192,8 @@ func (ro Rollout) Clusters(yield func(*Cluster) bool) {
 	}
 }
 
-// whyWithError is the reason of a cluster, with the last error of k8sd where its message lacks that: the one for which it
-// failed, or that of the machine at work, which is tried again.
+// whyWithError returns the reason of a cluster, and adds the last error from k8sd if the message lacks it. That error
+// either failed the cluster or belongs to the machine that is being retried.
 func (c Cluster) whyWithError() *Why {
 	if c.Why.own() == nil {
 		return c.Why
@@ -213,7 +214,7 @@ func (c Cluster) whyWithError() *Why {
 	return &why
 }
 
-// brief is a reason without its message, where that stands elsewhere on the page.
+// brief optionally removes the message from a reason, for pages that show the message elsewhere.
 func (w *Why) brief(is bool) *Why {
 	if w == nil || !is {
 		return w
@@ -223,10 +224,10 @@ func (w *Why) brief(is bool) *Why {
 	return &brief
 }
 
-// needsPerson reports whether a wait is over only when a person does something.
+// needsPerson reports whether only a user's action can end the wait.
 func (w *Why) needsPerson() bool { return w != nil && w.Until == fleetv1.UntilAct }
 
-// same reports whether other tells this reason already.
+// same reports whether other already conveys this reason.
 func (w *Why) same(other *Why) bool {
 	return w.own() == nil || other != nil && w.Reason == other.Reason
 }

@@ -17,13 +17,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// Input is what a report is built from: the hub's objects of one namespace or of all, in any order.
+// Input holds the objects from which a report is built. They may come from one namespace or from all, in any order.
 type Input struct {
-	// Namespace that was read; empty: all. Policy to report on; empty: all.
+	// Namespace and Policy are the scope of the report. An empty value selects all.
 	Namespace, Policy string
-	// Leader is the result of ReadLeader. If it is nil, the report says nothing about the hub itself.
+	// Leader is the result of ReadLeader. If it is nil, the report omits the state of the hub itself.
 	Leader *Leader
-	// The objects.
+	// The following fields hold the hub's objects.
 	ManagementClusters []fleetv1.ManagementCluster
 	WorkloadClusters   []fleetv1.WorkloadCluster
 	Policies           []fleetv1.RolloutPolicy
@@ -95,27 +95,27 @@ func HoldsOf(wc *fleetv1.WorkloadCluster) []Hold { return advice.HoldsOf(wc, nil
 // Deprecated: Use advice.Problem.
 func Problem(mc fleetv1.ManagementCluster) *Why { return (*Why)(advice.Problem(&mc)) }
 
-// Need is something that goes on only when a person does something.
+// Need is a problem that requires action.
 type Need struct {
-	// What is the matter, such as "rollout k8s-1-33-7c2f1 is Halted".
+	// What summarizes the problem, such as "rollout k8s-1-33-7c2f1 is Halted".
 	What string
-	// Causes are the reasons, each with whose it is, where that is not clear from What.
+	// Causes lists the reasons, each with its cluster unless the summary names it.
 	Causes []Cause
-	// More clusters that it is about, whose names are not known.
+	// More counts further affected clusters whose names are not known.
 	More int
-	// Next are the ways on.
+	// Next lists the next steps.
 	Next []Way
 	// Namespace and Rollout identify the rollout that it is about, if any.
 	Namespace, Rollout string
 }
 
-// Cause is a reason, and the cluster that it is about; empty: it is clear from the need.
+// Cause is a reason and the affected cluster, which is empty if the Need identifies it.
 type Cause struct {
 	Cluster string
 	Why     *Why
 }
 
-// Way on for a person: a command, and when it is the right one.
+// Way is a next step: a command, and when to use it.
 type Way struct{ When, Command string }
 
 // Needs lists the required actions.

@@ -4,6 +4,6 @@
 // Package report builds a report of the fleet from the hub's objects: finished, running and waiting upgrades, with the
 // reason, start and end of each wait.
 //
-// A Report is a value: it can be printed as a table, as JSON or as YAML, and two of them can be compared (Changes).
-// Of reads no member and no clock. Its JSON form is documented in docs/cli.md and only grows.
+// A Report is a value that can be printed as a table, JSON or YAML, and compared with Changes. Building one reads neither
+// a management cluster nor a clock. Its JSON form is documented in docs/cli.md, and fields are only ever added.
 package report

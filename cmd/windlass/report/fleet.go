@@ -39,8 +39,7 @@ func (x *index) others(shown []Rollout) []Cluster {
 	return list
 }
 
-// covered are the management clusters of the rollouts of a report, and all its clusters that exist: each once, whatever
-// the number of rollouts it is in.
+// covered returns the management clusters of a report's rollouts, and the report's existing clusters without duplicates.
 func covered(r Report) (members map[key]bool, clusters []*Cluster) {
 	members, clusters = map[key]bool{}, pointers(r.OtherClusters)
 	known := map[key]bool{}
@@ -56,7 +55,7 @@ func covered(r Report) (members map[key]bool, clusters []*Cluster) {
 	return members, clusters
 }
 
-// sum adds up a report.
+// sum computes the totals of a report.
 func sum(r Report, clusters []*Cluster) Fleet {
 	f := Fleet{ManagementClusters: len(r.ManagementClusters), WorkloadClusters: len(clusters)}
 	for _, mc := range r.ManagementClusters {
@@ -102,7 +101,7 @@ func add(to map[string]int, counts []Count) int {
 	return all
 }
 
-// ranked lists counts, most first, then by name.
+// ranked sorts counts in descending order, and then by name.
 func ranked(of map[string]int) []Count {
 	list := []Count{}
 	for _, name := range slices.Sorted(maps.Keys(of)) {

@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted: what has ended is never written again, so its phase stays.
+// A finished upgrade is never updated, so it keeps its phase after the cluster is deleted.
 func TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted(t *testing.T) {
 	in := happyEnd()
 	in.WorkloadClusters = in.WorkloadClusters[1:]
@@ -22,7 +22,7 @@ func TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted(t *testing.T) {
 	}
 }
 
-// TestAFailedClusterIsGreenAgain once it is healthy at the target, whoever brought it there.
+// It does not matter who brought the cluster to the target.
 func TestAFailedClusterIsGreenAgain(t *testing.T) {
 	type owner = fleetv1.OwnerStatus
 	every := func(wc *fleetv1.WorkloadCluster, set func(*owner)) {

@@ -40,7 +40,7 @@ func text(t *testing.T, in report.Input, all bool) string {
 	return page.String()
 }
 
-// TestEveryTextFitsOnATerminal: also with the longest names that a hub accepts, and no name is cut.
+// This includes the longest names that a hub accepts, which must not be truncated.
 func TestEveryTextFitsOnATerminal(t *testing.T) {
 	long := func(name string, length int) string { return strings.Repeat(name+"-", length/(len(name)+1)) + "z" }
 	names := []string{
@@ -66,7 +66,7 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 	}
 }
 
-// TestEachStopNamesTheCommandsThatLeadOn: those that a rollout accepts in that phase.
+// The rollout must accept each command in its current phase.
 func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 	elsewhere, removed := canaryHalted(), canaryHalted()
 	removed.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeRemoved
@@ -114,7 +114,7 @@ func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetStillRequiresAction(t *test
 	}
 }
 
-// TestWhatTheNextRolloutUpgradesNeedsNobody: a cluster that an ended rollout has left, and that is planned in another one.
+// A finished rollout did not upgrade the cluster, but another rollout has planned it.
 func TestWhatTheNextRolloutUpgradesNeedsNobody(t *testing.T) {
 	last := canaryHalted()
 	last.Rollouts[0].Status.Phase = fleetv1.RolloutCompletedWithFailures
@@ -134,7 +134,6 @@ func TestWhatTheNextRolloutUpgradesNeedsNobody(t *testing.T) {
 	}
 }
 
-// TestClustersThatAreBehindNeedAPersonUnlessTheHubUpgradesThem.
 func TestClustersThatAreBehindNeedAPersonUnlessTheHubUpgradesThem(t *testing.T) {
 	in := happyEnd()
 	in.Policy = ""
@@ -148,7 +147,7 @@ func TestClustersThatAreBehindNeedAPersonUnlessTheHubUpgradesThem(t *testing.T) 
 	}
 }
 
-// TestNoPhaseIsWithoutItsReason: also where the hub has written no reason yet.
+// This also holds before the hub has written a reason.
 func TestNoPhaseIsWithoutItsReason(t *testing.T) {
 	all := scenes()
 	fresh := midWay()
@@ -296,7 +295,7 @@ func TestMachinesBeyondTheListAreCountedByOwner(t *testing.T) {
 	}
 }
 
-// TestMachinesThatWereReplacedAreNotListed: the upgrade has ended and knows the old ones.
+// A finished upgrade still lists the old machines in its status.
 func TestMachinesThatWereReplacedAreNotListed(t *testing.T) {
 	in := midWay()
 	before := build(t, in).Rollouts[0].Waves[0].Clusters[0]

@@ -56,7 +56,7 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 	return r
 }
 
-// recount counts clusters that failed and are at the target now as done, and those that no longer exist as nothing.
+// recount counts failed clusters that are now at the target as done, and excludes deleted clusters.
 func (w *Wave) recount(u *Upgrades) {
 	for _, c := range w.Clusters {
 		if c.skipped() {
@@ -87,7 +87,7 @@ func rolloutWhy(s fleetv1.RolloutStatus) *Why {
 	return why
 }
 
-// waiting converts a wait. Without a time, Until is "act" if the reason needs a person, and else empty.
+// waiting converts a wait. If it has no end time, Until is "act" when the reason requires action, and empty otherwise.
 func waiting(w *fleetv1.Waiting) *Why {
 	if w == nil {
 		return nil
@@ -99,7 +99,7 @@ func waiting(w *fleetv1.Waiting) *Why {
 	return why
 }
 
-// stopping is why the whole rollout starts nothing; it is nil while the rollout progresses and after it ended.
+// stopping returns why the whole rollout starts no upgrades. It returns nil if the rollout is progressing or has finished.
 func stopping(r Rollout) *Why {
 	stopped := []fleetv1.RolloutPhase{fleetv1.RolloutPlanning, fleetv1.RolloutAwaitingApproval, fleetv1.RolloutPaused, fleetv1.RolloutHalted}
 	if slices.Contains(stopped, fleetv1.RolloutPhase(r.Phase)) {
@@ -108,7 +108,7 @@ func stopping(r Rollout) *Why {
 	return nil
 }
 
-// of is a copy of a reason, marked as the one of the wave or rollout.
+// of returns a copy of a reason that is marked as inherited from the wave or rollout.
 func (w *Why) of(whom string) *Why {
 	if w == nil {
 		return nil

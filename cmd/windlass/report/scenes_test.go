@@ -15,7 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// happyEnd: four clusters, all proven.
+// happyEnd returns four clusters that are all verified at the target.
 func happyEnd() report.Input {
 	done := func(name string, canary bool, n int32) fleetv1.WaveStatus {
 		return fleetv1.WaveStatus{
@@ -36,7 +36,7 @@ func happyEnd() report.Input {
 		succeeded("mgmt-a", "eu-2", "rest", 3), succeeded("mgmt-b", "us-2", "rest", 4))
 }
 
-// failed: the second machine of a cluster failed three times.
+// failed returns a cluster whose second machine failed three times.
 func failed(member, name, wave string, position int32) tenant {
 	const said = "Download snap \"k8s\" (640) from channel \"1.33-classic/stable\": connection refused"
 	return tenant{
@@ -52,7 +52,7 @@ func failed(member, name, wave string, position int32) tenant {
 	}
 }
 
-// canaryHalted: the canary failed.
+// canaryHalted returns a rollout whose canary failed.
 func canaryHalted() report.Input {
 	why := &fleetv1.Waiting{
 		Reason: "CanaryFailed", Since: ago(58 * time.Minute),
@@ -72,7 +72,7 @@ func canaryHalted() report.Input {
 		pending("mgmt-b", "us-2", "rest", 4))
 }
 
-// midWay: the canary is done, one cluster is in progress, one waits for another rollout, others for their turn.
+// midWay returns a rollout whose canary is done. One cluster is in progress, one waits for another rollout, and the rest are queued.
 func midWay() report.Input {
 	working := tenant{
 		member: "mgmt-b", name: "us-1", wave: "early", position: 2, done: 3,
@@ -106,7 +106,7 @@ func midWay() report.Input {
 		succeeded("mgmt-a", "eu-1", "canaries", 1), working, claimed, pending("mgmt-b", "us-2", "rest", 4))
 }
 
-// replacing: as midWay, and Cluster API replaces the machines. These have no state, and no release in the inventory.
+// replacing is like midWay, but Cluster API replaces the machines, so they have no state and no release in the inventory.
 func replacing() report.Input {
 	in := renamed(midWay(), newRelease, "clusterAPI="+newKubelet, oldRelease, "", "InProgress", "Idle", "refreshed", "replaced")
 	in.ClusterUpgrades[1].Status.Attempts = 0
@@ -123,7 +123,7 @@ func replacing() report.Input {
 	return in
 }
 
-// silentMember: as midWay, and mgmt-b, where a cluster is in flight, no longer answers.
+// silentMember is like midWay, but mgmt-b is unreachable while one of its clusters is being upgraded.
 func silentMember() report.Input {
 	in := midWay()
 	in.ManagementClusters[0] = member("mgmt-b", metav1.ConditionFalse)
@@ -137,7 +137,7 @@ func silentMember() report.Input {
 	return in
 }
 
-// overview is the same fleet without a policy in mind, with a cluster that no rollout upgrades.
+// overview returns the same fleet for all policies, with a cluster that no rollout upgrades.
 func overview() report.Input {
 	in := midWay()
 	in.Policy = ""
@@ -146,7 +146,7 @@ func overview() report.Input {
 	return in
 }
 
-// budgetExceeded: the canary is done, and a cluster of the next wave failed, which it does not allow.
+// budgetExceeded returns a rollout in which the wave after the canary has exceeded its failure budget.
 func budgetExceeded() report.Input {
 	in := midWay()
 	t := failed("mgmt-b", "us-1", "early", 2)
@@ -161,7 +161,7 @@ func budgetExceeded() report.Input {
 	return in
 }
 
-// windowClosed: the calendars are closed until the evening, for one cluster until after a weekend, and for one until January.
+// windowClosed returns a rollout whose next maintenance windows open in the evening, after the weekend and in January.
 func windowClosed() report.Input {
 	in := overview()
 	closed := func(until string) fleetv1.ClusterUpgradeStatus {
@@ -190,7 +190,7 @@ func renamed(in report.Input, pairs ...string) report.Input {
 	return out
 }
 
-// both are two fleets on one hub.
+// both merges two fleets into one hub.
 func both(a, b report.Input) report.Input {
 	a.Policy = ""
 	a.ManagementClusters = append(a.ManagementClusters, b.ManagementClusters...)
@@ -201,7 +201,7 @@ func both(a, b report.Input) report.Input {
 	return a
 }
 
-// twelveEnded: one policy after the other has upgraded the same four clusters, and nothing is left to do.
+// twelveEnded returns four clusters that twelve successive policies have finished upgrading.
 func twelveEnded() report.Input {
 	all := happyEnd()
 	for i := range 11 {
@@ -219,8 +219,9 @@ func inRegion(region, policy string, fleet report.Input) report.Input {
 		"eu-2", region+"-21", "us-2", region+"-22", "k8s-1-33", policy, "uid-policy", "uid-"+region, "uid-rollout", "uid-ro-"+region)
 }
 
-// badNight: a canary failed, another rollout goes on with a failed cluster and one that is paused, a third awaits approval, a
-// fourth has ended without two clusters, a policy cannot be planned, and a management cluster is silent.
+// badNight returns four rollouts: one with a failed canary, one that continues with a failed and a paused cluster, one
+// that awaits approval, and one that finished without two clusters. In addition, a policy cannot be planned and a
+// management cluster is unreachable.
 func badNight() report.Input {
 	put := func(in report.Input, i int, t tenant) {
 		in.ClusterUpgrades[i], in.WorkloadClusters[i] = t.upgrade(), t.recorded()
@@ -257,7 +258,7 @@ func badNight() report.Input {
 		inRegion("sa", "k8s-sa", ended)), wrong)
 }
 
-// scenes by name.
+// scenes returns all test inputs by name.
 func scenes() map[string]report.Input {
 	return map[string]report.Input{
 		"happy-end": happyEnd(), "replacing": replacing(), "canary-halted": canaryHalted(), "mid-way": midWay(), "silent-member": silentMember(),

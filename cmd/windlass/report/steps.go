@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// NextVersion is what a policy with several versions does next in one minor version.
+// NextVersion is the next step for one minor version of a policy with several versions.
 type NextVersion struct {
 	Policy string
 	fleetv1.PolicyStep
@@ -56,7 +56,7 @@ func (p *page) nextVersions() {
 	}
 }
 
-// stepOf tells the rollouts of a policy with several versions apart.
+// stepOf returns the text that distinguishes the rollouts of a policy with several versions.
 func (p *page) stepOf(ro Rollout) string {
 	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {
 		return " " + ro.Version

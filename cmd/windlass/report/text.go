@@ -24,14 +24,14 @@ import (
 const (
 	// none is the text of an empty cell.
 	none = "-"
-	// event is the end of a wait that another event ends.
+	// event is shown for a wait that ends on an event rather than at a time.
 	event = "event"
-	// shown is how many clusters with the same reason are listed where not all are asked for.
+	// shown is how many clusters with the same reason are listed without --all.
 	shown = 10
 )
 
-// Text writes the report for people: first what needs a person, then what runs, then what waits. For one policy it lists
-// every cluster and machine. For all policies it leaves out what has ended and what is fine, unless all is asked for.
+// Text writes the human-readable report: required actions, then running upgrades, then waiting ones. For one policy it
+// lists every cluster and machine. Otherwise it omits finished and healthy objects, unless all is set.
 func (r Report) Text(w io.Writer, all bool) error {
 	p := &page{Report: r}
 	p.head()
@@ -61,7 +61,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 	return err
 }
 
-// page is the text while it is written.
+// page accumulates the text of a report.
 type page struct {
 	Report
 	text strings.Builder
@@ -80,7 +80,7 @@ func (p *page) table(title, header string, rows []format.Row) {
 	}
 }
 
-// head says in two lines whether a person is needed, how far the upgrades are, and how the clusters are.
+// head writes a two-line summary of required actions, upgrade progress and cluster health.
 func (p *page) head() {
 	things := hint.Summary(len(p.Required))
 	if p.Hub.Problem() != "" {
@@ -122,7 +122,7 @@ func (p *page) progress() string {
 	return text
 }
 
-// String is how far upgrades are, in one line.
+// String formats the progress of the upgrades as one line.
 func (u Upgrades) String() string {
 	more := counted(Count{"in progress", u.Active}, Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
 	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, "cluster")), more)
@@ -158,7 +158,7 @@ func (p *page) needs() {
 	}
 }
 
-// because is a reason in words: since when, until when, and its message.
+// because formats a reason with its start, end and message.
 func (p *page) because(why *Why) string {
 	if why == nil {
 		return "not at the target"
@@ -188,7 +188,7 @@ func (p *page) overview() (waits bool) {
 		}
 		why := ro.Why.line()
 		if ro.Why.needsPerson() {
-			why = ro.Why.Reason // its message stands above
+			why = ro.Why.Reason // its message is printed above
 		}
 		done := Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
 		rollouts = append(rollouts, format.Row{Cells: []string{
@@ -236,7 +236,7 @@ func (p *page) behindRows(ro Rollout) []format.Row {
 	return rows
 }
 
-// rows are the clusters of a rollout that are as is says, and how many with the same reason are not listed.
+// rows returns rows for the clusters of a rollout that match a predicate, and counts the omitted clusters with the same reason.
 func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []string) []format.Row {
 	var rows []format.Row
 	var reasons []string
@@ -264,7 +264,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 	return rows
 }
 
-// because is the reason of a cluster in a list, without the message where that stands above.
+// because formats the reason of a cluster for a list. It omits a message that is printed above.
 func (c Cluster) because(ro Rollout) string {
 	why := *c.whyWithError()
 	told := why.Reason == policy.ReasonMemberUnreachable || c.halfWay() && why.same(ro.Why)
@@ -276,7 +276,7 @@ func (c Cluster) because(ro Rollout) string {
 	return text
 }
 
-// more names the commands that tell more.
+// more prints the commands that show details.
 func (p *page) more(waiting bool) {
 	ended := 0
 	for _, ro := range p.Rollouts {
@@ -313,10 +313,10 @@ func (c Cluster) running() bool {
 	return c.Phase == string(fleetv1.UpgradeProgressing) || c.Phase == string(fleetv1.UpgradeVerifying)
 }
 
-// halfWay reports whether a cluster has begun, and no further machine of it begins now.
+// halfWay reports whether an upgrade has started but is not starting further machines.
 func (c Cluster) halfWay() bool { return c.Phase == string(fleetv1.UpgradeHolding) }
 
-// waiting reports whether a cluster waits for a reason of its own, and needs no person.
+// waiting reports whether a cluster is waiting for a reason of its own that requires no action.
 func (c Cluster) waiting() bool {
 	return !c.uneventful() && !c.running() && !c.settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.needsPerson()
 }
@@ -335,7 +335,7 @@ func (p *page) age(t *metav1.Time) string {
 	return duration.HumanDuration(max(0, p.Time.Sub(t.Time)))
 }
 
-// until is the end of a wait: "act", "event", or a time in UTC with as much of its date as one needs.
+// until formats the end of a wait as "act", "event", or a UTC time with as much of its date as necessary.
 func (p *page) until(why *Why) string {
 	if why == nil || why.Until == "" {
 		return event

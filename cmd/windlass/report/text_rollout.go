@@ -20,7 +20,7 @@ import (
 func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+ro.Phase)
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
-	about("why", p.because(ro.Why.brief(ro.Why.needsPerson()))) // its message stands above
+	about("why", p.because(ro.Why.brief(ro.Why.needsPerson()))) // its message is printed above
 	target := ro.Target
 	if !strings.Contains(target, ro.Version) {
 		target = join(target, ro.Version)
@@ -40,7 +40,7 @@ func (p *page) rollout(ro Rollout) {
 		if w.Why != nil && w.Why.Reason != ro.Why.Reason {
 			why = w.Why.line()
 		} else if w.Why != nil {
-			why = w.Why.Reason // its message stands above
+			why = w.Why.Reason // its message is printed above
 		}
 		waves = append(waves, format.Row{Cells: []string{
 			w.Name, Ratio{w.Succeeded, w.Planned}.String(), fmt.Sprintf("%d (max %d)", w.Active, w.MaxConcurrency),
@@ -56,7 +56,7 @@ func (p *page) rollout(ro Rollout) {
 	p.table("CLUSTERS AND MACHINES", "MACHINE STATE VERSION", clusters)
 }
 
-// cluster is what stands above the machines of a cluster.
+// cluster returns the header above the machines of a cluster.
 func (p *page) cluster(c Cluster) string {
 	state := []string{c.Phase, c.Done().String() + " machines", "wave " + c.Wave}
 	switch {
@@ -69,14 +69,14 @@ func (p *page) cluster(c Cluster) string {
 	}
 	text := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
 	why := c.whyWithError()
-	text += wrap("  ", "  ", p.because(why.brief(why.own() == nil))) // what all wait for stands with their wave
+	text += wrap("  ", "  ", p.because(why.brief(why.own() == nil))) // a shared message is printed with the wave
 	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
 		text += wrap("  ", "  ", "This may be stale: "+p.lastAnswer(c))
 	}
 	return text
 }
 
-// lastAnswer says since when the management cluster of a cluster has not answered.
+// lastAnswer describes when the management cluster of a cluster was last reachable.
 func (p *page) lastAnswer(c Cluster) string {
 	at := slices.IndexFunc(p.ManagementClusters, func(mc ManagementCluster) bool {
 		return mc.Namespace == c.Namespace && mc.Name == c.ManagementCluster
@@ -92,7 +92,7 @@ func (p *page) lastAnswer(c Cluster) string {
 	return text
 }
 
-// machineRows lists the machines of a cluster, or counts them by owner where not all of them are known.
+// machineRows lists the machines of a cluster, or counts them by node group if not all are known.
 func machineRows(c Cluster) []format.Row {
 	var rows []format.Row
 	told := c.whyWithError().line()
@@ -119,7 +119,7 @@ func machineRows(c Cluster) []format.Row {
 	return rows
 }
 
-// unknown is what a machine does not report.
+// unknown replaces a value that a machine does not report.
 const unknown = "unknown"
 
 // installed is the kubelet version of machines, and the release if they were upgraded in place.
@@ -131,7 +131,7 @@ func installed(kubelet, release string) string {
 	return kubelet + " " + release
 }
 
-// everything lists what the overview leaves out: every management cluster, policy and cluster.
+// everything lists every management cluster, policy and cluster, including those that the overview omits.
 func (p *page) everything() {
 	var members, policies, clusters []format.Row
 	for _, mc := range p.ManagementClusters {

@@ -15,15 +15,15 @@ type Trouble string
 
 // The kinds of problems.
 const (
-	// Halted: a rollout is Halted.
+	// Halted means that a rollout is Halted.
 	Halted Trouble = "halted"
-	// Failed: a cluster of a rollout failed, and is not healthy at the target.
+	// Failed means that a cluster of a rollout failed and is not healthy at the target.
 	Failed Trouble = "failed"
-	// Stalled: the report lists something as requiring action.
+	// Stalled means that the report lists a required action.
 	Stalled Trouble = "stalled"
-	// Unreachable: a management cluster does not answer, or has not yet.
+	// Unreachable means that a management cluster is unreachable or has not been reached yet.
 	Unreachable Trouble = "unreachable"
-	// Skipped: a cluster of a rollout was skipped, and is not healthy at the target.
+	// Skipped means that a cluster of a rollout was skipped and is not healthy at the target.
 	Skipped Trouble = "skipped"
 )
 
@@ -77,8 +77,8 @@ func (r Report) Find(t Trouble) []string {
 // skipped reports whether a cluster was skipped and is still not at the target.
 func (c Cluster) skipped() bool { return c.Phase == string(fleetv1.UpgradeSkipped) && !c.settled() }
 
-// failed reports whether a cluster failed and is still there as its upgrade left it.
+// failed reports whether a cluster failed, and has neither reached the target nor been deleted since.
 func (c Cluster) failed() bool { return c.Phase == string(fleetv1.UpgradeFailed) && !c.settled() }
 
-// settled reports whether nothing is left to do for a cluster, whatever became of its upgrade.
+// settled reports whether a cluster is at the target or deleted, regardless of the result of its upgrade.
 func (c Cluster) settled() bool { return c.AtTarget || c.Deleted }

@@ -10,7 +10,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// APIVersion and Kind head the JSON form of a Report. Within one version fields are added, never renamed or removed.
+// APIVersion and Kind identify the JSON form of a Report. Within one version, fields are never renamed or removed.
 const (
 	APIVersion = "report.windlass.dev/v1"
 	Kind       = "FleetReport"
@@ -23,46 +23,48 @@ type Report struct {
 	Kind       string `json:"kind"`
 	// Time of the report.
 	Time metav1.Time `json:"time"`
-	// Namespace of the hub that was read; empty: all.
+	// Namespace is the hub namespace that was read. It is empty for all namespaces.
 	Namespace string `json:"namespace,omitempty"`
-	// Policy that the report is about; empty: all.
+	// Policy is the policy that the report covers. It is empty for all policies.
 	Policy string `json:"policy,omitempty"`
-	// Hub says whether the hub is running. If it is not, the rest is as old as its last run.
+	// Hub reports whether the hub is running. If it is not, the other fields may be stale.
 	Hub *Hub `json:"hub,omitempty"`
-	// Fleet sums up everything below.
+	// Fleet holds the totals of the report.
 	Fleet Fleet `json:"fleet"`
-	// ManagementClusters by name; with a policy only those with clusters of its rollouts.
+	// ManagementClusters is sorted by name. The report of a policy only includes those with clusters in its rollouts.
 	ManagementClusters []ManagementCluster `json:"managementClusters"`
-	// Policies by name.
+	// Policies is sorted by name.
 	Policies []Policy `json:"policies"`
-	// Rollouts: the current one of each policy, and older ones that are still active.
+	// Rollouts lists the current rollout of each policy, and older rollouts that are still active.
 	Rollouts []Rollout `json:"rollouts"`
-	// Required is all that requires action, with the next steps.
+	// Required lists the required actions with their next steps.
 	Required []advice.Item `json:"required,omitempty"`
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string `json:"-"`
-	// Holds that upgrades have left on purpose.
+	// Holds lists the holds that upgrades have deliberately left in place.
 	Holds []Hold `json:"holds,omitempty"`
-	// OtherClusters are in none of the rollouts above; only without a policy.
+	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }
 
 // Hold keeps Cluster API from replacing machines.
 type Hold = advice.Hold
 
-// Fleet sums up a report.
+// Fleet holds the totals of a report.
 type Fleet struct {
-	// ManagementClusters counted, and those that answer.
+	// ManagementClusters counts all management clusters, and Reachable the reachable ones.
 	ManagementClusters int `json:"managementClusters"`
 	Reachable          int `json:"reachable"`
-	// WorkloadClusters counted, by health. Unknown is never healthy: it counts what cannot be seen now.
+	// WorkloadClusters counts all clusters, and the next fields count them by health. A cluster that cannot be observed is
+	// unknown, never healthy.
 	WorkloadClusters int `json:"workloadClusters"`
 	Healthy          int `json:"healthy"`
 	Unhealthy        int `json:"unhealthy"`
 	Unknown          int `json:"unknown"`
 	// Upgrades counts clusters of the current rollouts as their status does.
 	Upgrades Upgrades `json:"upgrades"`
-	// Machines counted, and by release and kubelet version, most first; "unknown" for those that report none.
+	// Machines counts all machines. The next fields count them by release and kubelet version in descending order, with
+	// "unknown" for those that report none.
 	Machines  int     `json:"machines"`
 	ByRelease []Count `json:"byRelease"`
 	ByKubelet []Count `json:"byKubelet"`
@@ -70,22 +72,22 @@ type Fleet struct {
 
 // Upgrades counts the clusters of rollouts.
 type Upgrades struct {
-	// Done of Total clusters succeeded, or failed and are at the target now.
+	// Done counts the clusters that succeeded, or that failed and are now at the target.
 	Done  int `json:"done"`
 	Total int `json:"total"`
-	// Active, Failed and Deferred clusters among the total.
+	// Active, Failed and Deferred are included in Total.
 	Active   int `json:"active"`
 	Failed   int `json:"failed"`
 	Deferred int `json:"deferred"`
-	// Skipped clusters among the total that are not at the target.
+	// Skipped counts the skipped clusters that are not at the target. They are included in Total.
 	Skipped int `json:"skipped"`
 }
 
-// Count is how many machines have a name in common.
+// Count is the number of machines with the same release or version.
 type Count struct {
-	// Name of a release or a version; "unknown" where none is reported.
+	// Name is a release or a version, or "unknown" if none is reported.
 	Name string `json:"name"`
-	// Count of machines.
+	// Count is the number of machines.
 	Count int `json:"count"`
 }
 
@@ -97,23 +99,23 @@ type ManagementCluster struct {
 	// Namespace and Name of the object on the hub.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Engine and Access as specified.
+	// Engine and Access are copied from the spec.
 	Engine string `json:"engine"`
 	Access string `json:"access"`
 	// Ready and Reachable are True, False or Unknown.
 	Ready     string `json:"ready"`
 	Reachable string `json:"reachable"`
-	// Why it is not ready; absent if it is.
+	// Why is set if the management cluster is not ready.
 	Why *Why `json:"why,omitempty"`
-	// Clusters and Machines counted there, as last seen.
+	// Clusters and Machines are the last observed counts.
 	Clusters int `json:"clusters"`
 	Machines int `json:"machines"`
-	// Seen is the time of its last answer. While it answers it is updated every 5 minutes.
+	// Seen is when the management cluster was last reachable. It is updated every 5 minutes.
 	Seen *metav1.Time `json:"seen,omitempty"`
-	// ServerVersion of its API server, and the end of the credential, where known.
+	// ServerVersion is the version of the API server. It and the credential's expiry are set if they are known.
 	ServerVersion    string       `json:"serverVersion,omitempty"`
 	CredentialExpiry *metav1.Time `json:"credentialExpiry,omitempty"`
-	// Expires says that the credential ends soon; absent if it does not.
+	// Expires is set if the credential expires soon.
 	Expires *Why `json:"expires,omitempty"`
 }
 
@@ -122,26 +124,26 @@ type Policy struct {
 	// Namespace and Name of the object on the hub.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Target as it is written in the annotation.
+	// Target has the format of the upgrade annotation.
 	Target string `json:"target"`
-	// Ready is True, False or Unknown: valid, references resolve, planned.
+	// Ready is True, False or Unknown. It is True if the policy is valid, its references resolve and it is planned.
 	Ready string `json:"ready"`
 	// Paused is spec.paused of the policy.
 	Paused bool `json:"paused"`
-	// Settled: the hub has seen the newest change of the policy, so Rollout belongs to it.
+	// Settled means that the hub has observed the latest generation of the policy, so Rollout is up to date.
 	Settled bool `json:"settled"`
-	// Why it is not ready; absent if it is.
+	// Why is set if the policy is not ready.
 	Why *Why `json:"why,omitempty"`
-	// Rollout is the name of the current one.
+	// Rollout is the name of the current Rollout.
 	Rollout string `json:"rollout,omitempty"`
-	// Selected clusters, and the canaries among them.
+	// Selected counts the selected clusters, including the canaries.
 	Selected int `json:"selected"`
 	Canaries int `json:"canaries"`
 	// Behind counts the selected clusters that are not at the target and that no rollout will upgrade; BehindClusters are the
 	// first ten.
 	Behind         int      `json:"behind"`
 	BehindClusters []string `json:"behindClusters,omitempty"`
-	// UpgradesBehind: the hub upgrades them by itself, in a rollout of their own.
+	// UpgradesBehind means that the hub upgrades those clusters automatically in a separate rollout.
 	UpgradesBehind bool `json:"upgradesBehind,omitempty"`
 	// Steps and Ineligible are those of a policy with several versions.
 	Steps      []fleetv1.PolicyStep        `json:"steps,omitempty"`
@@ -155,35 +157,35 @@ type Rollout struct {
 	// Namespace and Name of the object on the hub.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Policy that is executed, and the number of this execution.
+	// Policy is the name of the policy. Number numbers its rollouts.
 	Policy string `json:"policy"`
 	Number int64  `json:"number"`
-	// Current: it is the policy's current one.
+	// Current means that this is the policy's current rollout.
 	Current bool `json:"current"`
-	// Target as it is written in the annotation, and the version of a cluster that is done.
+	// Target has the format of the upgrade annotation. Version is the version of an upgraded cluster.
 	Target  string `json:"target"`
 	Version string `json:"version,omitempty"`
-	// Digest of the plan, which an approval covers.
+	// Digest identifies the plan that an approval covers.
 	Digest string `json:"digest,omitempty"`
-	// Phase of the rollout and the Wave being worked on.
+	// Phase is the phase of the rollout, and Wave is its current wave.
 	Phase string `json:"phase"`
 	Wave  string `json:"wave,omitempty"`
 	// Upgrades counts its clusters.
 	Upgrades Upgrades `json:"upgrades"`
-	// Plan counts what planning found; absent before the plan is committed.
+	// Plan holds the counts of the plan. It is nil until the plan is committed.
 	Plan *Plan `json:"plan,omitempty"`
-	// Why it is in its phase, or nothing more starts.
+	// Why explains the phase, or why no further upgrade starts.
 	Why *Why `json:"why,omitempty"`
-	// Proven is the kubelet version per architecture that the canaries proved.
+	// Proven lists the kubelet version that the canaries verified for each architecture.
 	Proven []Proven `json:"proven,omitempty"`
-	// StartedAt and EndedAt of the rollout.
+	// StartedAt and EndedAt are when the rollout started and finished.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
 	// Required are its items of Report.Required.
 	Required []advice.Item `json:"-"`
 	// Behind are the selected clusters that wait for a later rollout without requiring action.
 	Behind []advice.Cause `json:"-"`
-	// Waves in order, canaries first.
+	// Waves lists the waves in order, starting with the canaries.
 	Waves []Wave `json:"waves"`
 }
 
@@ -191,8 +193,8 @@ type Rollout struct {
 type Plan struct {
 	// CommittedAt is when membership was frozen.
 	CommittedAt metav1.Time `json:"committedAt"`
-	// Total clusters to upgrade; of these Patch stay in their minor and Minor leave it. Not in the total: AtTarget need
-	// no upgrade, Ineligible cannot be upgraded to the target.
+	// Total counts the clusters to upgrade, divided into Patch and Minor upgrades. It excludes AtTarget clusters, which need
+	// no upgrade, and Ineligible clusters, which cannot be upgraded to the target.
 	Total      int `json:"total"`
 	Patch      int `json:"patch"`
 	Minor      int `json:"minor"`
@@ -200,21 +202,21 @@ type Plan struct {
 	Ineligible int `json:"ineligible"`
 }
 
-// Proven is a version that canaries proved on one architecture.
+// Proven is a version that canaries verified on one architecture.
 type Proven struct {
-	// Architecture such as amd64, Version such as v1.33.9.
+	// Architecture and Version are, for example, amd64 and v1.33.9.
 	Architecture string `json:"architecture"`
 	Version      string `json:"version"`
 }
 
 // Wave is one ordered group of clusters.
 type Wave struct {
-	// Name of the wave. Canary: the wave of the canaries.
+	// Name is the name of the wave. Canary is true for the canary wave.
 	Name   string `json:"name"`
 	Canary bool   `json:"canary,omitempty"`
 	// Phase of the wave.
 	Phase string `json:"phase"`
-	// Planned clusters, and how they stand.
+	// Planned counts the clusters of the wave. The next fields count them by progress.
 	Planned   int `json:"planned"`
 	Succeeded int `json:"succeeded"`
 	Failed    int `json:"failed"`
@@ -222,15 +224,15 @@ type Wave struct {
 	Pending   int `json:"pending"`
 	Skipped   int `json:"skipped"`
 	Deferred  int `json:"deferred"`
-	// MaxConcurrency and MaxFailures in clusters.
+	// MaxConcurrency and MaxFailures are numbers of clusters.
 	MaxConcurrency int `json:"maxConcurrency"`
 	MaxFailures    int `json:"maxFailures"`
-	// Why its next cluster does not start; absent if nothing waits.
+	// Why explains why the next cluster does not start. It is nil if no cluster is waiting.
 	Why *Why `json:"why,omitempty"`
-	// StartedAt and CompletedAt of the wave.
+	// StartedAt and CompletedAt are when the wave started and completed.
 	StartedAt   *metav1.Time `json:"startedAt,omitempty"`
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
-	// Clusters in plan order.
+	// Clusters is in plan order.
 	Clusters []Cluster `json:"clusters"`
 }
 
@@ -238,108 +240,107 @@ type Wave struct {
 type Cluster struct {
 	// Namespace of its objects on the hub.
 	Namespace string `json:"namespace"`
-	// Name as people write it: <management cluster>/<namespace>/<name>.
+	// Name has the form <management cluster>/<namespace>/<name>.
 	Name string `json:"name"`
-	// ManagementCluster it lives in.
+	// ManagementCluster is the name of the cluster's management cluster.
 	ManagementCluster string `json:"managementCluster"`
-	// Wave and Position of the plan; Phase of the upgrade. Empty outside a rollout.
+	// Wave and Position locate the cluster in the plan, and Phase is the phase of its upgrade. They are empty outside a rollout.
 	Wave     string `json:"wave,omitempty"`
 	Position int    `json:"position"`
 	Phase    string `json:"phase,omitempty"`
-	// Healthy and Reachable are True, False or Unknown. What cannot be reached is shown as last seen.
+	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
-	// AtTarget: its upgrade did not succeed, and yet it is healthy at the target now or newer, whoever brought it there.
+	// AtTarget means that the upgrade did not succeed, but the cluster is now healthy at the target or a newer version.
 	AtTarget bool `json:"atTarget,omitempty"`
 	// PartiallyUpgraded means that an in-place upgrade is waiting or has ended between its first control plane node and its last node.
 	PartiallyUpgraded bool `json:"partiallyUpgraded,omitempty"`
-	// Deleted: it no longer exists.
+	// Deleted means that the cluster no longer exists.
 	Deleted bool `json:"deleted,omitempty"`
-	// Paused in its management cluster.
+	// Paused means that the Cluster is paused in its management cluster.
 	Paused bool `json:"paused"`
 	// ClaimedBy is the rollout that upgrades it: <hub>/<namespace>/<rollout>; empty if there is none.
 	ClaimedBy string `json:"claimedBy,omitempty"`
-	// ControlPlane and Workers count machines done.
+	// ControlPlane and Workers count the upgraded machines.
 	ControlPlane Ratio `json:"controlPlane"`
 	Workers      Ratio `json:"workers"`
-	// Attempts of the machine that was tried most often, of MaxAttempts.
+	// Attempts is the highest number of attempts of any machine. MaxAttempts is the limit.
 	Attempts    int `json:"attempts"`
 	MaxAttempts int `json:"maxAttempts"`
-	// Why it is in its phase or waits.
+	// Why explains the phase or the wait.
 	Why *Why `json:"why,omitempty"`
-	// Machine in flight or the one that failed, and the last error of k8sd.
+	// Machine is the machine that is in progress or has failed. LastError is the last error from k8sd.
 	Machine   string `json:"machine,omitempty"`
 	LastError string `json:"lastError,omitempty"`
-	// StartedAt and EndedAt of its upgrade.
+	// StartedAt and EndedAt are when the upgrade started and finished.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
-	// Owners of its machines, control plane first.
+	// Owners lists the node groups, starting with the control plane.
 	Owners []Owner `json:"owners"`
-	// Machines known one by one. MachinesLeftOff counts the rest, which Owners count by release and kubelet.
+	// Machines lists the individually known machines. MachinesLeftOff counts the rest, which Owners counts by release and kubelet version.
 	Machines        []Machine `json:"machines"`
 	MachinesLeftOff int       `json:"machinesLeftOff"`
 }
 
-// Ratio is done of total.
+// Ratio is the number of finished items out of a total.
 type Ratio struct {
-	// Done of Total.
 	Done  int `json:"done"`
 	Total int `json:"total"`
 }
 
-// Owner owns machines: a control plane or a MachineDeployment.
+// Owner is a node group, such as a control plane or a MachineDeployment.
 type Owner struct {
-	// Kind and Name of the owner; Role is ControlPlane or Workers.
+	// Kind and Name identify the node group. Role is ControlPlane or Workers.
 	Kind string `json:"kind"`
 	Name string `json:"name"`
 	Role string `json:"role"`
-	// Target of its machines; empty outside a rollout.
+	// Target is the target of its machines. It is empty outside a rollout.
 	Target string `json:"target,omitempty"`
-	// Done of Total machines are proven at the target.
+	// Done counts the machines that are verified at the target.
 	Done  int `json:"done"`
 	Total int `json:"total"`
-	// ByRelease and ByKubelet count its machines, most first.
+	// ByRelease and ByKubelet count its machines in descending order.
 	ByRelease []Count `json:"byRelease"`
 	ByKubelet []Count `json:"byKubelet"`
 }
 
 // Machine is one machine.
 type Machine struct {
-	// Name of the Machine, the name of its Owner and the owner's Role.
+	// Name is the name of the Machine. Owner and Role describe its node group.
 	Name  string `json:"name"`
 	Owner string `json:"owner"`
 	Role  string `json:"role,omitempty"`
-	// State: Done, Quarantined, Waiting, Unknown, or the state of the annotation protocol such as InProgress.
+	// State is Done, Quarantined, Waiting, Unknown, or a state of the annotation protocol such as InProgress.
 	State string `json:"state"`
-	// Release that it was last refreshed to, Kubelet version and Architecture that its node reports.
+	// Release is the release of the last refresh. Kubelet and Architecture are reported by the node.
 	Release      string `json:"release,omitempty"`
 	Kubelet      string `json:"kubelet,omitempty"`
 	Architecture string `json:"architecture,omitempty"`
-	// Attempts so far, and the last error of k8sd.
+	// Attempts counts the attempts so far. LastError is the last error from k8sd.
 	Attempts  int    `json:"attempts"`
 	LastError string `json:"lastError,omitempty"`
-	// StartedAt is when its first attempt began, EndedAt when it was proven or all attempts had failed.
+	// StartedAt is when the first attempt started. EndedAt is when the machine was verified or its last attempt failed.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	EndedAt   *metav1.Time `json:"endedAt,omitempty"`
 }
 
 // States of a Machine beside those of the annotation protocol.
 const (
-	// MachineDone: proven at the target.
+	// MachineDone means that the machine is verified at the target.
 	MachineDone = "Done"
-	// MachineQuarantined: all its attempts failed.
+	// MachineQuarantined means that all attempts failed.
 	MachineQuarantined = "Quarantined"
-	// MachineWaiting: nothing has been asked of it.
+	// MachineWaiting means that no upgrade has been requested yet.
 	MachineWaiting = "Waiting"
-	// MachineUnknown: nothing is known of it.
+	// MachineUnknown means that the machine's state is not known.
 	MachineUnknown = "Unknown"
 )
 
 // Values of Why.Of.
 const (
-	// OfWave: a cluster waits for what its wave waits for.
+	// OfWave marks a reason that a cluster inherits from its wave.
 	OfWave = "wave"
-	// OfRollout: a wave or a cluster waits for what the whole rollout waits for.
+	// OfRollout marks a reason that a wave or a cluster inherits from the rollout.
 	OfRollout = "rollout"
 )
 
@@ -349,11 +350,11 @@ type Hub struct {
 	Namespace string `json:"namespace"`
 	// Running is True, False, or Unknown if the Lease may not be read.
 	Running string `json:"running"`
-	// Why is set if it is False.
+	// Why is set if Running is False.
 	Why *Why `json:"why,omitempty"`
 }
 
-// Problem says why the hub is not running; empty if it is, or if that is not known.
+// Problem returns why the hub is not running. It returns "" if the hub is running or its state is unknown.
 func (h *Hub) Problem() string {
 	if h == nil || h.Why == nil {
 		return ""

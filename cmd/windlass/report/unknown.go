@@ -15,11 +15,11 @@ import (
 // namesShown is the number of names that an error lists.
 const namesShown = 5
 
-// UnknownPolicyError says that there is no policy with this name.
+// UnknownPolicyError reports that a policy does not exist.
 type UnknownPolicyError struct {
-	// Policy asked for, in Namespace; which is empty for all.
+	// Policy is the requested name. Namespace is empty if all namespaces were searched.
 	Policy, Namespace string
-	// Known names, in any order.
+	// Known lists the existing policies in any order.
 	Known []string
 }
 

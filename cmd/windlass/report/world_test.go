@@ -55,10 +55,10 @@ type tenant struct {
 	member, name string
 	wave         string
 	position     int32
-	// done machines, counted from the first control plane machine.
+	// done is the number of upgraded machines, counted from the first control plane machine.
 	done   int
 	status fleetv1.ClusterUpgradeStatus
-	// states of machines that are not done, by their number from 0.
+	// states holds the progress of unfinished machines by index.
 	states map[int]fleetv1.MachineProgress
 }
 
@@ -191,7 +191,7 @@ func rolloutObject(s fleetv1.RolloutStatus) fleetv1.Rollout {
 	}
 }
 
-// world puts a rollout of four clusters in two members together.
+// world builds a rollout of four clusters in two management clusters.
 func world(s fleetv1.RolloutStatus, memberB metav1.ConditionStatus, tenants ...tenant) report.Input {
 	in := report.Input{
 		Namespace: "fleet", Policy: "k8s-1-33",

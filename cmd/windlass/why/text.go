@@ -21,14 +21,14 @@ import (
 // answer is the width of the column with yes, no, or a time, with its gap.
 const answer = len(time.RFC3339) - len("07:00") + 2
 
-// page is the text while it is written.
+// page accumulates the text of an explanation.
 type page struct{ b strings.Builder }
 
 func (p *page) say(text string, args ...any) {
 	p.b.WriteString(format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 }
 
-// Text prints what can be said of a cluster. program is what the reader calls this program, for hints.
+// Text prints the explanation. program is the name of the CLI in printed commands.
 func (c Cluster) Text(w io.Writer, program string) error {
 	p := &page{}
 	if c.Unread != "" {
@@ -115,7 +115,7 @@ func (p *page) conditions(all []policy.Condition) {
 	}
 }
 
-// begun says what a cluster that has begun does now, or what came of it.
+// begun prints the progress or result of an upgrade that has started.
 func (p *page) begun(path, where string, in InRollout) {
 	s := &in.Upgrade.Status
 	p.say("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)

@@ -22,24 +22,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Cluster is what can be said of a cluster.
+// Cluster explains the upgrade state of one cluster.
 type Cluster struct {
 	// Path is <management cluster>/<namespace>/<name>.
 	Path string
 	// Namespace of its WorkloadCluster on the hub.
 	Namespace string
-	// Rollouts that upgrade it now; if there is none, the last one that did.
+	// Rollouts lists the rollouts that are upgrading the cluster, or else the last one that did.
 	Rollouts []InRollout
 	// Behind are the policies that select the cluster, and whose target it does not have.
 	Behind []string
 	// Kubelets are the versions that it runs.
 	Kubelets []string
-	// Unread says what could not be taken into account; empty if everything was.
+	// Unread describes the inputs that could not be read. It is empty if all were read.
 	Unread string
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string
 
-	// policies describes what the policies that select it do next.
+	// policies describes the next steps of the policies that select the cluster.
 	policies []string
 	// required are the actions for it that InRollout does not have.
 	required []advice.Item
@@ -49,22 +49,22 @@ type Cluster struct {
 type InRollout struct {
 	Rollout *fleetv1.Rollout
 	Upgrade *fleetv1.ClusterUpgrade
-	// Conditions for its start; none: it has begun or ended.
+	// Conditions are the start conditions. They are empty once the upgrade has started or finished.
 	Conditions []policy.Condition
 
 	recovered bool
 	steps     []advice.Step
 }
 
-// In is where to look.
+// In is the scope of a search.
 type In struct {
 	// Namespace of the cluster on the hub.
 	Namespace string
-	// HubNamespace is that of the hub itself, whose Freezes apply to all namespaces.
+	// HubNamespace is the hub's own namespace, whose Freezes apply to all namespaces.
 	HubNamespace string
 }
 
-// Find finds a cluster by its path or a unique end of it, and decides about it as the hub does.
+// Find finds a cluster by its path or a unique suffix of it, and evaluates its start conditions as the hub does.
 func Find(ctx context.Context, hub client.Reader, in In, name string, now time.Time) (Cluster, error) {
 	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: in.HubNamespace, With: hubstate.Rollouts | hubstate.CheckRuns})
 	if err != nil {
@@ -95,12 +95,12 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	return c, nil
 }
 
-// FreezesUnread says that the Freezes of the hub's own namespace are not taken into account.
+// FreezesUnread returns a warning that the Freezes of the hub's own namespace could not be read.
 //
 // Deprecated: Use hubstate.State.Warnings.
 func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(namespace) }
 
-// next describes the versions that a policy has yet to start for the cluster, and what they wait for.
+// next describes the versions that a policy has yet to start for the cluster, and why they are waiting.
 func (c Cluster) next(p *fleetv1.RolloutPolicy) (lines []string) {
 	for _, step := range p.Status.Steps {
 		needs := func(kubelet string) bool {
@@ -133,7 +133,7 @@ func (c Cluster) concerns(item advice.Item, wc *fleetv1.WorkloadCluster, policie
 	})
 }
 
-// rollouts are those that upgrade a cluster now, by age; if there is none, the last one that did.
+// rollouts returns the rollouts that are upgrading a cluster, sorted by age, or else the last one that did.
 func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 	var open, last []InRollout
 	for _, cu := range s.UpgradesOf(s.Namespace, path) {

@@ -82,7 +82,7 @@ func TestWhatIsSaidOfACluster(t *testing.T) {
 				t.Fatal(err)
 			}
 			golden.Fits(t, 80, out.String())
-			golden.Equal(t, "testdata/"+name+".txt", regexp.MustCompile(`\b[0-9a-f]{12}\b`).ReplaceAllString(out.String(), "<digest>")) // it changes with what it covers
+			golden.Equal(t, "testdata/"+name+".txt", regexp.MustCompile(`\b[0-9a-f]{12}\b`).ReplaceAllString(out.String(), "<digest>")) // the digest changes with the plan
 		})
 	}
 }
