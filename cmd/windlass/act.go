@@ -22,10 +22,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// deed is what a command does for a person, with the arguments of the command line.
+// deed runs a rollout control command with its positional arguments.
 type deed func(ctx context.Context, p *act.Person, args []string) error
 
-// acting completes a command that asks the hub to do something. reason is an example for --reason.
+// acting adds the shared flags and the run function to a rollout control command. reason is an example for --reason.
 func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.Command {
 	var given act.Options
 	flags := command.Flags()
@@ -51,7 +51,7 @@ func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.C
 	return command
 }
 
-// actionCommands are those for a RolloutAction: one for each verb.
+// actionCommands returns one command for each verb of a RolloutAction.
 func actionCommands(o *options) []*cobra.Command {
 	var all []*cobra.Command
 	for _, v := range []struct {
@@ -132,7 +132,6 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 	})
 }
 
-// approveCommand lets a wave begin.
 func approveCommand(o *options) *cobra.Command {
 	return decisionCommand(o, fleetv1.DecisionApproved, "canaries checked, no alerts", &cobra.Command{
 		Use: "approve <rollout or policy> [wave]", Short: "Approve a wave of a rollout",
@@ -144,7 +143,6 @@ func approveCommand(o *options) *cobra.Command {
 	})
 }
 
-// rejectCommand keeps a wave from beginning.
 func rejectCommand(o *options) *cobra.Command {
 	return decisionCommand(o, fleetv1.DecisionRejected, "alerts in eu-1 since the upgrade", &cobra.Command{
 		Use: "reject <rollout or policy> [wave]", Short: "Reject a wave of a rollout",
@@ -172,7 +170,6 @@ func digestFlag(flags *pflag.FlagSet) {
 	flags.String("digest", "", "Do nothing if the rollout has changed since --dry-run=server printed this digest")
 }
 
-// freezeCommand stops upgrades.
 func freezeCommand(o *options) *cobra.Command {
 	var scope act.Scope
 	var from string
@@ -209,7 +206,6 @@ func freezeCommand(o *options) *cobra.Command {
 	})
 }
 
-// thawCommand ends a Freeze.
 func thawCommand(o *options) *cobra.Command {
 	return acting(o, &cobra.Command{
 		Use: "thaw <freeze>", Short: "End a freeze now",
@@ -225,7 +221,7 @@ func thawCommand(o *options) *cobra.Command {
 	}, "disks replaced", func(ctx context.Context, p *act.Person, args []string) error { return p.Thaw(ctx, args[0]) })
 }
 
-// end is when something ends: at a time, or after a duration.
+// end holds the mutually exclusive flags --until and --for.
 type end struct {
 	until string
 	after time.Duration
@@ -236,7 +232,7 @@ func (e *end) flags(flags *pflag.FlagSet, usage string) {
 	flags.DurationVar(&e.after, "for", 0, "Duration instead of --until, for example 4h")
 }
 
-// from is the end of what begins at an instant; zero: nothing was said.
+// from returns the expiry for the given start time, or the zero time if neither flag is set.
 func (e *end) from(begin time.Time) (time.Time, error) {
 	switch {
 	case e.until != "" && e.after != 0:

@@ -17,7 +17,6 @@ import (
 
 const defaultBoardPort = 8765
 
-// boardCommand shows the fleet in a browser.
 func boardCommand(o *options) *cobra.Command {
 	port, hubNamespace := 0, ""
 	command := &cobra.Command{
@@ -51,7 +50,7 @@ func boardCommand(o *options) *cobra.Command {
 	return command
 }
 
-// again runs another command with the same client of the hub, and returns what it prints.
+// again runs another command with the given hub client and returns its output.
 func (w outside) again(ctx context.Context, hub client.WithWatch, args []string) (string, error) {
 	w.same = hub
 	var out bytes.Buffer

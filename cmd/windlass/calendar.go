@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// calendarCommand has the commands for writing calendars.
 func calendarCommand(o *options) *cobra.Command {
 	var zone, from, until string
 	convert := &cobra.Command{

@@ -22,7 +22,7 @@ import (
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
-// trialFlags are those of the commands that run checks.
+// trialFlags holds the flags of the commands that run checks.
 type trialFlags struct {
 	cluster, to, output string
 	timeout             time.Duration
@@ -86,7 +86,6 @@ func (t *trialFlags) print(c *cobra.Command, runs []*trial.Run) error {
 	return nil
 }
 
-// checkCommand has the commands for Checks.
 func checkCommand(o *options) *cobra.Command {
 	var t trialFlags
 	var wave string

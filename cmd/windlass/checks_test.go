@@ -55,7 +55,7 @@ func (s *session) write(name, text string) {
 	}
 }
 
-// TestChecksAsAnOperatorSeesThem drafts a policy with a check, simulates its failure, and follows a canary that breaks.
+// The test drafts a policy with a check, simulates its failure, and follows a canary that breaks.
 func TestChecksAsAnOperatorSeesThem(t *testing.T) {
 	e := virtual.New(t, fakeapi.Start)
 	e.Releases["channel=1.33-classic/stable"] = "v1.33.9"

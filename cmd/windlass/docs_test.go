@@ -85,8 +85,8 @@ func constants(files []*ast.File, wanted func(name, kind string) bool) map[strin
 	return found
 }
 
-// written are the reasons that the code can write: those that are declared in package policy, whose tables are generated,
-// those of one cluster and those of the API.
+// written returns all reasons that the code can write: those of package policy, whose tables are generated, of a cluster
+// upgrade and of the API.
 func written(t *testing.T) map[string]bool {
 	t.Helper()
 	words := map[string]bool{}
@@ -103,7 +103,7 @@ func written(t *testing.T) map[string]bool {
 	return words
 }
 
-// explained are the reasons that have a row in docs/status.md.
+// explained returns the reasons that have a row in docs/status.md.
 func explained(t *testing.T) map[string]bool {
 	t.Helper()
 	_, reasons, found := strings.Cut(page(t, "docs/status.md"), "## Reasons of a ManagementCluster")
@@ -172,7 +172,7 @@ func TestThePolicyOfTheReadmeIsOne(t *testing.T) {
 	}
 }
 
-// pages are all pages of the repository.
+// pages returns all Markdown pages of the repository.
 func pages(t *testing.T) []string {
 	t.Helper()
 	all := []string{"README.md"}
@@ -192,7 +192,7 @@ func pages(t *testing.T) []string {
 	return all
 }
 
-// anchors are what can be linked to in a page, as the forges make it of headings.
+// anchors returns the link targets that Git hosting sites generate from the headings of a page.
 func anchors(text string) map[string]bool {
 	all := map[string]bool{"": true}
 	for _, heading := range regexp.MustCompile(`(?m)^#+ (.*)$`).FindAllStringSubmatch(text, -1) {

@@ -17,7 +17,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
-// doctorCommand says what keeps a hub from its work.
 func doctorCommand(o *options) *cobra.Command {
 	output := ""
 	command := &cobra.Command{

@@ -17,7 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// explain adds to an error of the hub what to do about it, if that is known.
+// explain adds advice to well-known errors from the hub's API server.
 func explain(err error) error {
 	const another = "choose another cluster with --context or --kubeconfig"
 	var name *net.DNSError
@@ -27,7 +27,7 @@ func explain(err error) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &denied):
-		return err // it says what to do
+		return err // it already includes advice
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("%w: this cluster does not serve %s, so it is not a Windlass hub; %s", err, fleetv1.GroupVersion,
 			another)

@@ -24,10 +24,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// evil clears the screen in two ways, and draws a report.
+// evil clears the screen in two ways and forges a report.
 const evil = "\x1b[2J\r\u009b2J\nForged: all clusters are done"
 
-// TestNoTextOfAnObjectReachesTheTerminalAsACommand: whatever the texts of objects are, and whichever command prints them.
 func TestNoTextOfAnObjectReachesTheTerminalAsACommand(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	s := newSituation(t)
@@ -67,7 +66,7 @@ func TestNoTextOfAnObjectReachesTheTerminalAsACommand(t *testing.T) {
 	s.harmless("doctor")
 }
 
-// harmless runs a command, which has to print something of the objects.
+// harmless runs a command, which must print text from the objects in escaped form.
 func (s *situation) harmless(command string) {
 	s.t.Helper()
 	out := s.windlass(strings.Fields(command)...)
@@ -88,13 +87,13 @@ func (s *situation) harmless(command string) {
 	}
 }
 
-// texts are the fields whose texts people and members choose. Others are names, or compared with what is known.
+// texts lists the free-text fields that users and management clusters control. Other fields are names, or are compared with known values.
 var texts = []string{
 	"Architecture", "By", "ClaimedBy", "CurrentMachine", "DeferReason", "From", "Kubelet", "LastError", "Message",
 	"OutsideWindow", "Reason", "Reference", "Release", "RequestedBy", "To", "Window",
 }
 
-// spoil adds what is evil to every text of an object or a list.
+// spoil appends the control sequences to every free-text field of an object or a list.
 func spoil(v reflect.Value, field string) {
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -117,7 +116,7 @@ func spoil(v reflect.Value, field string) {
 	}
 }
 
-// inventory is the hub in a file, as kubectl prints it.
+// inventory writes the hub's objects to a file, as kubectl would print them.
 func (s *situation) inventory() string {
 	s.t.Helper()
 	var file bytes.Buffer
@@ -148,7 +147,7 @@ func (s *situation) inventory() string {
 	return path
 }
 
-// ended is a rollout that has ended.
+// ended returns the name of a finished rollout.
 func (s *situation) ended() string {
 	s.t.Helper()
 	s.Run(2 * time.Hour)

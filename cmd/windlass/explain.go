@@ -11,7 +11,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/why"
 )
 
-// explainCommand says why a cluster does not begin.
 func explainCommand(o *options) *cobra.Command {
 	hubNamespace := ""
 	command := &cobra.Command{

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 )
 
-// explainFlag adds to the error about a flag what to write instead.
+// explainFlag adds a suggested correction to a flag parsing error.
 func explainFlag(c *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
 	var invalid *pflag.InvalidValueError

@@ -17,7 +17,7 @@ func hubFlags(c *cobra.Command) string {
 	return hint.Flags(c.Root().PersistentFlags(), "kubeconfig", "context", "server")
 }
 
-// textFlags is hubFlags, unless the output is for a program.
+// textFlags is like hubFlags, but returns "" for JSON and YAML output.
 func textFlags(c *cobra.Command) string {
 	if output, _ := c.Flags().GetString("output"); output == "json" || output == "yaml" { // not all commands have it
 		return ""
@@ -30,7 +30,7 @@ func namespaceHint(c *cobra.Command) string {
 	return cmp.Or(c.Flag("namespace").Value.String(), "<namespace>")
 }
 
-// program is how the user calls the CLI for this hub.
+// program returns the name of the CLI followed by the flags that select the hub.
 func program(c *cobra.Command) string { return hint.ForHub(c.Root().CommandPath(), hubFlags(c)) }
 
 // usage is the synopsis of a subcommand for this hub.
@@ -38,7 +38,8 @@ func usage(c *cobra.Command) string {
 	return hint.ForHub(c.Parent().CommandPath(), hubFlags(c)) + " " + c.Use + " [flags]"
 }
 
-// flagsNote states which flags to add, after output that can quote a command in a message whose author does not know them.
+// flagsNote returns a note with the hub's flags for commands whose output can quote messages from the hub, which cannot
+// include those flags.
 func flagsNote(c *cobra.Command, failed, refused bool) string {
 	quoting := []string{"doctor", "explain", "plan", "preflight", "register", "run", "status", "versions", "watch"}
 	if failed {

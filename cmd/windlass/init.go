@@ -23,7 +23,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// initCommand installs a hub, or upgrades it.
 func initCommand(o *options) *cobra.Command {
 	var file, out string
 	var set []string
@@ -83,7 +82,7 @@ func initCommand(o *options) *cobra.Command {
 	return command
 }
 
-// given are the values that a person sets, in a file or one by one.
+// given merges the chart values from --values and --set.
 func given(file string, set []string) (map[string]any, error) {
 	values := map[string]any{}
 	if file != "" {
@@ -98,7 +97,7 @@ func given(file string, set []string) (map[string]any, error) {
 	for _, text := range set {
 		parse := strvals.ParseInto
 		if strings.HasPrefix(text, "image.tag=") && !strings.Contains(text, ",") {
-			parse = strvals.ParseIntoString // a tag such as 20261226 is no number
+			parse = strvals.ParseIntoString // a tag such as 20261226 must remain a string
 		}
 		if err := parse(text, values); err != nil {
 			return nil, fmt.Errorf("--set %q: %w; write name=value, for example replicas=3", text, err)
@@ -107,7 +106,7 @@ func given(file string, set []string) (map[string]any, error) {
 	return values, nil
 }
 
-// migrateCommand converts what an older release has stored.
+// migrateCommand converts objects that an older release has stored.
 func migrateCommand(o *options) *cobra.Command {
 	return &cobra.Command{
 		Use:   "migrate",
@@ -129,7 +128,7 @@ func migrateCommand(o *options) *cobra.Command {
 	}
 }
 
-// explainSetup is explain for commands that need an administrator.
+// explainSetup adds advice to errors of commands that require a cluster administrator.
 func explainSetup(err error) error {
 	if apierrors.IsForbidden(err) {
 		return fmt.Errorf("%w; only an administrator of the cluster can run this command", err)

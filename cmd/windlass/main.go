@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command windlass plans, monitors and controls the upgrades of a fleet. It uses the hub's API and files; only inventory,
-// register, unregister and cleanup connect to a management cluster. Installed as kubectl-windlass, it is a kubectl plugin.
+// preflight, register, unregister and cleanup can connect to a management cluster. Installed as kubectl-windlass, it is a
+// kubectl plugin.
 package main
 
 import (

@@ -27,18 +27,18 @@ const (
 	firstPage  = "docs/first-policy.md"
 )
 
-// widest is how many columns of a terminal an output may take; a plan is read at leisure.
+// widest is the maximum width of the output in columns. Plans are exempt, since they are not read during an incident.
 const widest = 80
 
-// situation is a section of the page, and the hub that it is about.
+// situation is a section of a documentation page and the hub that its commands run against.
 type situation struct {
 	*virtual.Env
 	t *testing.T
 	// hub is the client that commands use.
 	hub client.WithWatch
-	// rest of the section that was not played yet, and what it should say.
+	// rest is the part of the section that has not run yet, and want is the expected text so far.
 	rest, want string
-	// files is a folder for what commands write.
+	// files is the directory for files that commands write.
 	files string
 	// acts counts commands.
 	acts int
@@ -54,13 +54,12 @@ var (
 	heading = regexp.MustCompile(`(?m)^## (.+)$`)
 	// block is a block of commands with their outputs, or an object as YAML.
 	block = regexp.MustCompile("(?ms)^```(yaml)?\n(.*?)^```$")
-	// command is one command; it goes on where a line ends with a backslash.
+	// command matches one command, including lines continued with a backslash.
 	command = regexp.MustCompile(`(?m)^\$ (?:.*\\\n)*.*$`)
 	word    = regexp.MustCompile(`(?:[^\s"]|"[^"]*")+`)
 )
 
-// TestPagesShowWhatCommandsPrint plays each situation of the pages: it runs every command there, and compares what that
-// prints.
+// The test runs every command on the pages and compares its output with the documented output.
 func TestPagesShowWhatCommandsPrint(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	for _, name := range []string{onCallPage, firstPage} {
@@ -90,7 +89,7 @@ func playPage(t *testing.T, name string) {
 	}
 }
 
-// play plays a section, and returns what it should say.
+// play runs the commands of a section and returns its expected text.
 func play(t *testing.T, name, section string) string {
 	t.Helper()
 	story, found := situations[name]
@@ -113,7 +112,7 @@ func play(t *testing.T, name, section string) string {
 	return s.want
 }
 
-// run runs the next commands of the section, which are these: the words behind windlass, or apply of kubectl.
+// run runs the next commands of the section, which must match names. A name is a windlass subcommand, or "apply" for kubectl.
 func (s *situation) run(names ...string) {
 	s.t.Helper()
 	for _, name := range names {
@@ -160,7 +159,7 @@ func (s *situation) runNext(name string) {
 	}
 	s.want += s.rest[:at[1]] + "\n" + out
 	s.rest = s.rest[at[1]:]
-	// What the page shows now ends with the next command or the block.
+	// The documented output ends at the next command or at the end of the block.
 	const fence = "\n```\n"
 	end := strings.Index(s.rest, fence)
 	if next := strings.Index(s.rest, "\n$ "); next >= 0 && next < end {
@@ -170,7 +169,7 @@ func (s *situation) runNext(name string) {
 	s.want, s.rest = s.want+fence[1:], s.rest[end+len(fence):]
 }
 
-// windlass runs a command line, and returns what it prints.
+// windlass runs a command line and returns its output.
 func (s *situation) windlass(args ...string) string {
 	s.t.Helper()
 	var out bytes.Buffer
@@ -183,7 +182,7 @@ func (s *situation) windlass(args ...string) string {
 	return out.String()
 }
 
-// kubectlApply creates the policy of a file, and returns what kubectl prints then.
+// kubectlApply creates the policy in a file and returns the output that kubectl would print.
 func (s *situation) kubectlApply(file string) string {
 	s.t.Helper()
 	text, err := os.ReadFile(file)

@@ -21,7 +21,7 @@ const (
 	diskFull = `Download snap "k8s" (3621) from channel "1.33-classic/stable" (no space left on device)`
 )
 
-// situations say what happens in each section of the pages, before and between its commands.
+// situations defines the events before and between the commands of each section.
 var situations = map[string]func(*situation){
 	"A canary failed": func(s *situation) {
 		s.fillDisk("eu-1-cp-2")
@@ -181,7 +181,7 @@ func (s *situation) fillDisk(node string) {
 
 func (s *situation) repair(node string) { s.EditNode(node, func(n *virtual.Node) { n.Outcomes = nil }) }
 
-// begin creates the policy that the page shows, and lets its rollout go on for a time.
+// begin creates the policy that the page shows, and runs its rollout for a duration.
 func (s *situation) begin(d time.Duration) {
 	s.t.Helper()
 	_, section, _ := strings.Cut(page(s.t, onCallPage), "## "+fleetSection+"\n")
@@ -222,7 +222,7 @@ func (s *situation) freeze() {
 	s.Settle()
 }
 
-// approve approves the wave that waits, as another person.
+// approve approves the waiting wave as a different user.
 func (s *situation) approve() {
 	s.t.Helper()
 	s.User = "jane@example.com"

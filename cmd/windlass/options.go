@@ -33,7 +33,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// options are the flags of every command: which hub, which namespace.
+// options holds the global flags, which select the hub and the namespace.
 type options struct {
 	outside
 
@@ -41,7 +41,7 @@ type options struct {
 	allNamespaces bool
 }
 
-// hub is a client for the hub, and the namespace to read; which is empty for all.
+// hub returns a client for the hub and the namespace to read, which is empty for all namespaces.
 func (o *options) hub() (client.WithWatch, string, error) {
 	if o.same != nil {
 		namespace, err := o.namespace()
@@ -72,7 +72,7 @@ func (o *options) hub() (client.WithWatch, string, error) {
 	return hub, namespace, nil
 }
 
-// namespace is the one that a flag or the context names. Who names none means the namespace that a hub has for its fleet.
+// namespace returns the namespace from the flag or the context. It defaults to the hub's fleet namespace.
 func (o *options) namespace() (string, error) {
 	name, isFlag, err := o.flags.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
@@ -99,7 +99,7 @@ func connect(config *rest.Config) (client.WithWatch, error) {
 	return client.NewWithWatch(config, client.Options{Scheme: scheme})
 }
 
-// oneNamespace is a client for the hub, for a command that works in one namespace.
+// oneNamespace returns a hub client and the namespace for a command that requires a single namespace.
 func (o *options) oneNamespace(c *cobra.Command) (client.WithWatch, string, error) {
 	hub, namespace, err := o.hub()
 	if err == nil && namespace == "" {
@@ -108,14 +108,13 @@ func (o *options) oneNamespace(c *cobra.Command) (client.WithWatch, string, erro
 	return hub, namespace, err
 }
 
-// unconfigured reports whether neither a kubeconfig, a flag nor a Pod says where the hub is. client-go then uses its
-// default address.
+// unconfigured reports whether no kubeconfig, flag or in-cluster configuration selects a hub. client-go then uses its default address.
 func (o *options) unconfigured(config *rest.Config) bool {
 	raw, err := o.flags.ToRawKubeConfigLoader().RawConfig()
 	return err == nil && len(raw.Clusters) == 0 && *o.flags.APIServer == "" && config.Host == "http://localhost:8080"
 }
 
-// terminal returns what is behind the output of a command, and whether it is a terminal.
+// terminal returns the underlying writer of a command's output, and whether it is a terminal.
 func terminal(out io.Writer) (io.Writer, bool) {
 	if escaped, is := out.(format.Escaped); is {
 		out = escaped.Writer
@@ -124,7 +123,7 @@ func terminal(out io.Writer) (io.Writer, bool) {
 	return out, is && term.IsTerminal(int(file.Fd()))
 }
 
-// complete offers the names of policies to a shell.
+// complete returns policy names for shell completion.
 func (o *options) complete(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp

@@ -21,7 +21,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// policyCommand has the commands for writing policies.
 func policyCommand(o *options) *cobra.Command {
 	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
 	var paths []string

@@ -20,7 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// preflight reports what would obstruct an upgrade.
+// preflight holds the options of the preflight command, which reports obstacles to an upgrade.
 type preflight struct {
 	*options
 	trialFlags

@@ -21,7 +21,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// registerCommand makes a management cluster known to the hub.
 func registerCommand(o *options) *cobra.Command {
 	var given register.Options
 	var there member
@@ -109,7 +108,6 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringVar(&given.HubOut, "hub-out", "", "Write the objects of the hub to this file instead of applying them")
 }
 
-// unregisterCommand takes a registration away.
 func unregisterCommand(o *options) *cobra.Command {
 	var there member
 	force := false
@@ -145,7 +143,7 @@ func oneManagementCluster(c *cobra.Command, args []string) error {
 	return nil
 }
 
-// member says how a person reaches a management cluster. The flags without "member" are about the hub, as everywhere.
+// member holds the flags for connecting to a management cluster. Flags without the "member" prefix always apply to the hub.
 type member struct {
 	context, kubeconfig, server, caFile string
 	adopt                               bool
@@ -160,7 +158,7 @@ func (m *member) flags(flags *pflag.FlagSet) {
 	flags.StringVar(&m.kubeconfig, "member-kubeconfig", "", "The kubeconfig for the management cluster. Default: the same as for the hub")
 }
 
-// config is the connection to the management cluster; nil if the person does not say which it is.
+// config returns the client configuration for the management cluster, or nil if no flag selects one.
 func (m *member) config(hubs string) (*rest.Config, error) {
 	if m.context == "" && m.kubeconfig == "" {
 		return nil, nil //nolint:nilnil // there is none
@@ -190,8 +188,8 @@ func (m *member) certificateAuthority() ([]byte, error) {
 	return cert.EncodeCertificates(certificates...) // without a private key that the file may contain
 }
 
-// registrar connects to both sides of a registration, and returns the ManagementCluster as it is on the hub. If the hub is not
-// needed it is as a new one.
+// registrar connects to the hub and the management cluster, and returns the existing ManagementCluster. If needsHub is
+// false, it returns a new object without contacting the hub.
 func (o *options) registrar(
 	c *cobra.Command, there member, name string, needsHub bool,
 ) (*register.Person, *fleetv1.ManagementCluster, error) {

@@ -34,7 +34,7 @@ func TestThePageAboutRegisteringIsRight(t *testing.T) {
 	}
 }
 
-// The flags without "member" are about the hub, as in every command.
+// Flags without the "member" prefix apply to the hub, as in every command.
 func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
 	h := newHub(t)
 	for args, says := range map[string]string{

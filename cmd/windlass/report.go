@@ -55,7 +55,7 @@ func reportCommand(o *options) *cobra.Command {
 	return command
 }
 
-// completeRecords offers the names of rollouts that have a record to a shell.
+// completeRecords returns the names of rollouts that have a record, for shell completion.
 func (o *options) completeRecords(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp

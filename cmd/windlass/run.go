@@ -32,9 +32,9 @@ import (
 // Exit codes.
 const (
 	exitOK = 0
-	// exitError: the command could not be carried out.
+	// exitError means that the command failed.
 	exitError = 1
-	// exitFinding: it was, and doctor, a check, --fail-on, --until-done or --must-succeed found a problem.
+	// exitFinding means that the command ran, and doctor, a check, --fail-on, --until-done or --must-succeed found a problem.
 	exitFinding = 2
 )
 
@@ -43,14 +43,14 @@ func run(ctx context.Context, args []string, out, errs io.Writer) int {
 	return outside{connect: connect, now: time.Now, suffix: func() string { return rand.String(5) }}.run(ctx, args, out, errs)
 }
 
-// outside is what commands use of the world outside. A test has a world of its own.
+// outside holds the external dependencies of commands, so that tests can replace them.
 type outside struct {
 	// connect returns a client for a hub.
 	connect func(*rest.Config) (client.WithWatch, error)
 	now     func() time.Time
 	// suffix makes the name of a new object unique.
 	suffix func() string
-	// same is the client that commands use instead of finding a hub; nil: they find one.
+	// same replaces the hub client from the kubeconfig if it is set.
 	same client.WithWatch
 	// hubFlags select the hub. A command that the dashboard runs inherits them.
 	hubFlags string
@@ -88,7 +88,7 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 	return code
 }
 
-// root is the command with all its subcommands. As a kubectl plugin it calls itself "kubectl windlass" in its help.
+// root returns the root command. When it runs as a kubectl plugin, its help uses the name "kubectl windlass".
 func root(name string, w outside) *cobra.Command {
 	o := &options{outside: w, flags: genericclioptions.NewConfigFlags(true)}
 	command := &cobra.Command{

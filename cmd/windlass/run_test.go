@@ -29,12 +29,12 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// hubServer answers as a hub's API server does, and keeps what it was asked.
+// hubServer is a fake API server of a hub that records its requests.
 type hubServer struct {
 	mu    sync.Mutex
 	asked []string
 	lists map[string]any
-	// refuse lists with this code.
+	// refuse is the HTTP status code with which list requests fail, if it is set.
 	refuse int
 }
 

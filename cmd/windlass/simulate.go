@@ -57,7 +57,7 @@ func attach(c *cobra.Command, to *dryrun.Common) {
 	to.Progress, to.HubFlags = progressOn(c.ErrOrStderr()), textFlags(c)
 }
 
-// commonFlags are the flags that plan and simulate share.
+// commonFlags adds the flags that plan and simulate share.
 func commonFlags(flags *pflag.FlagSet, c *dryrun.Common) {
 	flags.StringSliceVarP(&c.Files, "filename", "f", nil, "File or directory with the policy and the inventory, or - for standard "+
 		"input; can be repeated")
@@ -68,7 +68,7 @@ func commonFlags(flags *pflag.FlagSet, c *dryrun.Common) {
 	hubNamespaceFlag(flags, &c.HubNamespace)
 }
 
-// hubNamespaceFlag says whose Freezes apply to all namespaces.
+// hubNamespaceFlag adds the flag for the namespace whose Freezes apply to all namespaces.
 func hubNamespaceFlag(flags *pflag.FlagSet, namespace *string) {
 	flags.StringVar(namespace, "hub-namespace", "windlass-system", "Namespace of the hub itself, with its Lease and the Freezes for all namespaces")
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// findingError says that a command worked, and found what it was to look for.
+// findingError means that a command ran successfully and found a problem.
 type findingError struct{ found string }
 
 func (e *findingError) Error() string { return e.found }
@@ -83,7 +83,7 @@ func parseTroubles(texts []string) ([]report.Trouble, error) {
 	return list, nil
 }
 
-// findings is nil if the report contains none of the troubles.
+// findings returns an error if the report contains a problem of one of the given kinds.
 func findings(r report.Report, troubles []report.Trouble) error {
 	var found []string
 	for _, t := range troubles {

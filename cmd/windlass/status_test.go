@@ -17,7 +17,6 @@ func TestTheExampleOfStatusIsWhatItPrints(t *testing.T) {
 	}
 }
 
-// TestTheCommandsThatTheReportNamesCanBeRun: the report says how to go on, and does not lead into an error.
 func TestTheCommandsThatTheReportNamesCanBeRun(t *testing.T) {
 	found := map[string]bool{}
 	pages, err := filepath.Glob("report/testdata/*.txt")
@@ -27,7 +26,7 @@ func TestTheCommandsThatTheReportNamesCanBeRun(t *testing.T) {
 	for _, name := range pages {
 		text := strings.ReplaceAll(page(t, filepath.Join("cmd/windlass", name)), " \\\n", " ")
 		for _, line := range regexp.MustCompile(`(?m)^ *windlass .*$`).FindAllString(text, -1) {
-			line, _, _ = strings.Cut(strings.TrimSpace(line), "  ") // what it is for
+			line, _, _ = strings.Cut(strings.TrimSpace(line), "  ") // remove the description
 			command, args, err := root("windlass", outside{}).Find(strings.Fields(line)[1:])
 			if err == nil {
 				err = command.ParseFlags(args)

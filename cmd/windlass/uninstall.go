@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
-// uninstallCommand removes the hub.
 func uninstallCommand(o *options) *cobra.Command {
 	var force bool
 	var timeout time.Duration
@@ -46,7 +45,7 @@ func uninstallCommand(o *options) *cobra.Command {
 	return command
 }
 
-// cleanupCommand removes what upgrades have left in a management cluster.
+// cleanupCommand removes the leftovers of upgrades from a management cluster.
 func cleanupCommand(o *options) *cobra.Command {
 	var there member
 	var dryRun bool

@@ -35,7 +35,7 @@ func (v version) text(out io.Writer) error {
 	return err
 }
 
-// versionCommand prints the version of this program and of the API that it reads.
+// versionCommand prints the version of the CLI and of the API that it reads.
 func versionCommand() *cobra.Command {
 	output := ""
 	command := &cobra.Command{

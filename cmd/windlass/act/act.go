@@ -22,23 +22,23 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Options are the flags that all acts share.
+// Options holds the flags that all rollout control commands share.
 type Options struct {
-	// Reason that people are shown; it is required.
+	// Reason explains the action to other users. It is required.
 	Reason string
-	// Reference to more, such as an incident; it may be empty.
+	// Reference optionally links to details, such as an incident.
 	Reference string
-	// DryRun is "server" if the API server only checks the act; empty or "none": it is done.
+	// DryRun is "server" for a server-side dry run. If it is empty or "none", the request is persisted.
 	DryRun string
 	// Output is text, or json or yaml to print the object instead of creating it.
 	Output string
-	// Timeout is how long to wait for the hub's answer.
+	// Timeout is how long to wait for the hub to process the request.
 	Timeout time.Duration
-	// Digest is that of the state that the person has reviewed, or its start. If it is empty, the current state is accepted.
+	// Digest is the digest of the state that the user reviewed, or a prefix of it. If it is empty, the current state is accepted.
 	Digest string
 }
 
-// Person acts on a hub.
+// Person runs rollout control commands against a hub on behalf of a user.
 type Person struct {
 	Options
 	Hub client.WithWatch
@@ -50,11 +50,11 @@ type Person struct {
 	Suffix string
 	// Program starts a printed command of the CLI. It includes HubFlags, which select the hub.
 	Program, HubFlags string
-	// Exact receives the arguments of the command that does exactly what was shown, even if the hub changes. It may be nil.
+	// Exact receives arguments that pin the command to the state that was shown, even if the hub changes later. It may be nil.
 	Exact func(args []string)
 }
 
-// Check returns what is wrong with the options. example is a reason for this act.
+// Check validates the options. example is the sample reason to include in the error.
 func (o Options) Check(example string) error {
 	if err := format.Check(o.Output, "text"); err != nil {
 		return err
@@ -72,7 +72,6 @@ func (o Options) Check(example string) error {
 	return nil
 }
 
-// dry: nothing is stored.
 func (o Options) dry() bool { return o.DryRun == "server" }
 
 // writer returns the client for changes, which stores nothing in a dry run.
@@ -83,13 +82,13 @@ func (p *Person) writer() client.Writer {
 	return p.Hub
 }
 
-// asText: people read the output, not programs.
+// asText reports whether the output is human-readable.
 func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 
-// say prints a paragraph, if people read the output.
+// say prints a wrapped paragraph, unless the output is JSON or YAML.
 func (p *Person) say(text string, args ...any) {
 	if p.asText() {
-		// If the output is closed, the act is still done.
+		// A closed output stream must not fail the action.
 		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 	}
 }
@@ -108,10 +107,10 @@ func (p *Person) item(text string, args ...any) {
 	}
 }
 
-// unchanged is the end of a dry run.
+// unchanged is the last line of a dry run.
 const unchanged = "The API server accepted the request. Nothing was changed (--dry-run=server)."
 
-// changed says what was changed, or that nothing was.
+// changed prints the result of a change, or notes that a dry run changed nothing.
 func (p *Person) changed(text string, args ...any) {
 	if p.dry() {
 		text, args = unchanged, nil
@@ -119,7 +118,7 @@ func (p *Person) changed(text string, args ...any) {
 	p.say(text, args...)
 }
 
-// name asks the API server who the person is: only the caller may stand in spec.by.
+// name returns the caller's user name from the API server. Admission accepts no other value in spec.by.
 func (p *Person) name(ctx context.Context) (string, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := p.Hub.Create(ctx, review); err != nil {
@@ -128,27 +127,27 @@ func (p *Person) name(ctx context.Context) (string, error) {
 	return review.Status.UserInfo.Username, nil
 }
 
-// meta names a new object after what it does and what it is about, such as retry-k8s-1-33-7c2f1-x7k2p.
+// meta names a new object after its verb and its subject, such as retry-k8s-1-33-7c2f1-x7k2p.
 func (p *Person) meta(does, about string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: p.Namespace, Name: does + "-" + about + "-" + p.Suffix}
 }
 
-// request is an act that the hub is asked for.
+// request is an object to create on the hub, with the means to wait for its result.
 type request struct {
 	kind   string
 	object client.Object
-	// list of the object's kind, to watch.
+	// list is a list of the object's kind, which is used to watch it.
 	list client.ObjectList
-	// role that allows it.
+	// role is the ClusterRole that allows the request.
 	role string
 	// exact are the arguments for Person.Exact, if the command has any that may mean something else later.
 	exact []string
-	// answer is what the hub says about the object; empty: nothing yet. An error is a refusal.
+	// answer returns the result from the object's status, or "" if there is none yet. An error means that the hub rejected the request.
 	answer func() (string, error)
 }
 
-// submit creates the object of a request and prints the hub's answer, or does instead what the options say. It reports
-// whether the hub has accepted it.
+// submit creates the object of a request and prints the result, unless the options select a dry run or a manifest. It
+// reports whether the hub accepted the request.
 func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 	r.object.GetObjectKind().SetGroupVersionKind(fleetv1.GroupVersion.WithKind(r.kind))
 	printed := r.object.DeepCopyObject()

@@ -20,7 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-// acts are what people do, by the name of the golden file.
+// acts holds the commands under test, keyed by the name of the golden file.
 var acts = map[string]struct {
 	options act.Options
 	do      func(*testing.T, *act.Person) error

@@ -14,19 +14,19 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Action is what is asked of a rollout.
+// Action describes a RolloutAction to create.
 type Action struct {
 	Verb fleetv1.Verb
-	// Rollout by name, or the policy whose current rollout it is.
+	// Rollout is the name of a Rollout, or of a policy to select its current Rollout.
 	Rollout string
-	// Clusters by path, or by a unique end of it. Failed: those that failed, too.
+	// Clusters holds cluster paths or unique suffixes of them. Failed adds all failed clusters.
 	Clusters []string
 	Failed   bool
-	// Until is when UpgradeNow ends; zero: after a day.
+	// Until is when UpgradeNow expires. It defaults to one day from now.
 	Until time.Time
-	// Bypass is what UpgradeNow does not wait for: calendar, freeze, deferral or checks.
+	// Bypass lists the gates that UpgradeNow ignores: calendar, freeze, deferral or checks.
 	Bypass []string
-	// CountAsVerified as in the spec of a RolloutAction.
+	// CountAsVerified sets spec.countAsVerified of the RolloutAction.
 	CountAsVerified bool
 }
 
@@ -38,7 +38,7 @@ func Command(v fleetv1.Verb) string {
 	return strings.ToLower(string(v))
 }
 
-// Do asks the hub for an action, and says what came of it.
+// Do creates a RolloutAction and prints its result.
 func (p *Person) Do(ctx context.Context, a Action) error {
 	bypass, err := a.bypass()
 	if err != nil {
@@ -96,7 +96,7 @@ func (p *Person) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, err
 	return p.rollout(ctx, a.Rollout, a.Clusters...)
 }
 
-// result is what came of an action.
+// result returns the outcome from the status of a RolloutAction.
 func result(o *fleetv1.RolloutAction) (string, error) {
 	switch o.Status.Result {
 	case fleetv1.ActionDone:
@@ -107,7 +107,7 @@ func result(o *fleetv1.RolloutAction) (string, error) {
 	return "", nil
 }
 
-// chosen are the paths of the clusters that an action is about.
+// chosen returns the paths of the clusters that an action applies to.
 func (p *Person) chosen(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]string, error) {
 	if !AboutClusters(a.Verb) {
 		return nil, nil
@@ -133,7 +133,7 @@ func (p *Person) chosen(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]s
 	return nil, errors.New(example)
 }
 
-// AboutClusters reports whether a verb is about single clusters; others are about the whole rollout.
+// AboutClusters reports whether a verb applies to individual clusters rather than to the whole rollout.
 func AboutClusters(v fleetv1.Verb) bool {
 	return v == fleetv1.VerbRetry || v == fleetv1.VerbSkip || v == fleetv1.VerbUpgradeNow
 }

@@ -26,8 +26,8 @@ import (
 // clustersShown is how many clusters of a wave are listed.
 const clustersShown = 20
 
-// Approve approves or rejects a wave of a rollout, for the plan as it is now, and shows what that covers. Without a
-// name it is the wave that waits for approval.
+// Approve approves or rejects a wave for the current plan, and prints the clusters and settings that this covers. An empty
+// name selects the wave that is waiting for approval.
 func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout, name string) error {
 	ro, err := p.rollout(ctx, rollout)
 	if err != nil {
@@ -73,7 +73,7 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 	return err
 }
 
-// waveToApprove finds a wave by its name; without one it is the first that needs more approvals.
+// waveToApprove finds a wave by name. An empty name selects the first wave that needs more approvals.
 func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error) {
 	if ro.Status.Digest == "" {
 		return nil, fmt.Errorf("rollout %s has no plan yet, so there is nothing to approve", ro.Name)
@@ -81,7 +81,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 	if name == "" && ro.Status.Phase == fleetv1.RolloutAwaitingApproval {
 		name = ro.Status.Wave
 	}
-	catchingUp := ro.Status.Phase == fleetv1.RolloutCatchingUp // clusters of complete waves begin
+	catchingUp := ro.Status.Phase == fleetv1.RolloutCatchingUp // clusters of completed waves can still start
 	var gated, all []string
 	for i := range ro.Status.Waves {
 		w := &ro.Status.Waves[i]
@@ -104,7 +104,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 		strings.Join(gated, ", "))
 }
 
-// counts is what the hub says about an Approval.
+// counts returns the outcome from the status of an Approval.
 func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fleetv1.Approval) (string, error) {
 	valid := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ValidCondition)
 	switch {
@@ -135,8 +135,7 @@ func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fleetv1.Ap
 	return text + " Its clusters start in order, inside their maintenance windows.", nil
 }
 
-// showWave prints what an approval covers: the clusters of the wave, its settings, and what has changed since an
-// earlier approval.
+// showWave prints the clusters and settings of a wave, and the changes since an earlier approval.
 func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus, approvals []*fleetv1.Approval) error {
 	upgrades, err := p.upgrades(ctx, ro)
 	if err != nil {
@@ -169,7 +168,7 @@ func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv
 	return nil
 }
 
-// when is the phase of a cluster that has begun, and when another one probably begins.
+// when returns the phase of a cluster that has started, and otherwise its predicted start.
 func when(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	switch begins, urgent := cu.Spec.Predicted, cu.Spec.Urgent; {
 	case cu.Status.Phase != "" && cu.Status.Phase != fleetv1.UpgradePending:
@@ -185,12 +184,12 @@ func when(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	}
 }
 
-// settings are the rules of a wave, and the calendars, as the digest covers them.
+// settings describes the wave settings and calendars that the digest covers.
 func settings(ro *fleetv1.Rollout, wave *fleetv1.WaveStatus) string {
 	terms := forecast.Terms{
 		Canary: wave.Canary, MaxConcurrency: int(wave.MaxConcurrency), MaxFailures: int(wave.MaxFailures),
 	}
-	if wave.Approvals != nil { // the management clusters may ask for more than the policy
+	if wave.Approvals != nil { // a management cluster may require more than the policy
 		terms.Approvals = int(wave.Approvals.Needed)
 	}
 	covered, err := plan.ParseSettings(ro.Status.Settings)

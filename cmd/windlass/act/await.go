@@ -17,10 +17,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// watchAgain is the pause before a watch that has ended is started again.
+// watchAgain is the delay before a closed watch is restarted.
 const watchAgain = time.Second
 
-// await waits until the hub has answered a request.
+// await waits until the hub has processed a request.
 func (p *Person) await(ctx context.Context, r request) (string, error) {
 	ctx, stop := context.WithTimeout(ctx, p.Timeout)
 	defer stop()
@@ -37,8 +37,7 @@ func (p *Person) await(ctx context.Context, r request) (string, error) {
 	}
 }
 
-// follow reads the object of a request whenever it changes. It returns nothing if the connection ends before the
-// answer.
+// follow watches the object of a request for its result. It returns "" if the watch closes first.
 func (p *Person) follow(ctx context.Context, r request) (string, error) {
 	name := r.object.GetName()
 	changes, err := p.Hub.Watch(ctx, r.list, client.InNamespace(p.Namespace),
@@ -65,7 +64,8 @@ func (p *Person) follow(ctx context.Context, r request) (string, error) {
 	}
 }
 
-// unanswered says what exists now, and where to look. The error of the last connection may be nil.
+// unanswered returns the error for a request that the hub has not processed, with commands to investigate. last is the
+// last connection error, or nil.
 func (p *Person) unanswered(r request, last error) error {
 	name := r.object.GetName()
 	err := fmt.Errorf("the hub has not processed the request (--timeout %s). %s %s exists, and takes effect as soon as the hub runs. "+

@@ -9,25 +9,25 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// The roles that allow acts.
+// These ClusterRoles allow the rollout control commands.
 const (
 	editor    = "windlass-editor"
 	emergency = "windlass-emergency"
 )
 
-// DeniedError says that the person may not do this, in the words of the API server, and what to do about it.
+// DeniedError is an authorization or admission error from the API server, with advice on how to resolve it.
 type DeniedError struct {
 	err    error
 	advice string
 }
 
-// Error is the text of the API server with the advice.
+// Error returns the API server's message followed by the advice.
 func (e *DeniedError) Error() string { return e.err.Error() + e.advice }
 
 // Unwrap returns the error of the API server.
 func (e *DeniedError) Unwrap() error { return e.err }
 
-// denied adds to a refusal of the API server which role allows it. An admission policy says itself what to do.
+// denied adds the required role to an authorization error. The message of an admission policy already includes advice.
 func denied(err error, role string) error {
 	if !apierrors.IsForbidden(err) {
 		return err
@@ -38,8 +38,8 @@ func denied(err error, role string) error {
 	return &DeniedError{err, "; this requires the ClusterRole " + role}
 }
 
-// RefusedError says that the hub has refused an act, and why.
+// RefusedError reports that the hub rejected a request.
 type RefusedError struct{ Message string }
 
-// Error is the message of the hub.
+// Error returns the hub's message.
 func (e *RefusedError) Error() string { return "refused: " + e.Message }

@@ -22,7 +22,7 @@ const shortestDigest = 12
 // ErrChanged means that the state is not the one that Options.Digest identifies. The current one was printed.
 var ErrChanged = errors.New("the rollout has changed since you reviewed it, so the request was not applied")
 
-// checkDigest compares the digest of the state that was just printed with the one that the person has reviewed.
+// checkDigest compares the digest of the state that was just printed with the digest that the user reviewed.
 func (p *Person) checkDigest(digest string) error {
 	if strings.HasPrefix(digest, p.Digest) {
 		return nil
@@ -30,7 +30,7 @@ func (p *Person) checkDigest(digest string) error {
 	return fmt.Errorf("%w: its digest is %s now, not %s", ErrChanged, policy.ShortDigest(digest), policy.ShortDigest(p.Digest))
 }
 
-// offer prints the command that does exactly what a dry run has shown, unless another program takes it.
+// offer prints the command that applies exactly the result of a dry run, or passes it to Person.Exact if that is set.
 func (p *Person) offer(args []string) {
 	if len(args) == 0 {
 		return
@@ -41,13 +41,13 @@ func (p *Person) offer(args []string) {
 		return
 	}
 	p.say("To apply exactly this change:")
-	_, _ = io.WriteString(p.Out, format.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // as in say
+	_, _ = io.WriteString(p.Out, format.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // best effort
 }
 
 // hasDigest reports whether the effect of a verb depends on a state that its arguments do not name.
 func hasDigest(v fleetv1.Verb) bool { return v == fleetv1.VerbResume || v == fleetv1.VerbPromote }
 
-// showState prints what Resume or Promote would override, and returns its digest.
+// showState prints the state that Resume or Promote would override, and returns its digest.
 func (p *Person) showState(ctx context.Context, ro *fleetv1.Rollout) (string, error) {
 	upgrades, err := p.upgrades(ctx, ro)
 	failed := failedPaths(upgrades)

@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// rollout finds a Rollout by its own name, or by that of the policy whose current one it is.
+// rollout finds a Rollout by name, or the current Rollout of the policy with that name.
 func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (*fleetv1.Rollout, error) {
 	ro := &fleetv1.Rollout{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, ro)
@@ -55,7 +55,7 @@ func (p *Person) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Ro
 	if err == nil {
 		return ro, nil
 	}
-	policies, _ := objects.List[fleetv1.RolloutPolicy](ctx, p.Hub, client.InNamespace(p.Namespace)) // the first error says more
+	policies, _ := objects.List[fleetv1.RolloutPolicy](ctx, p.Hub, client.InNamespace(p.Namespace)) // the first error is more useful
 	for _, of := range policies {
 		current := name
 		if of.Name == name {
@@ -70,7 +70,7 @@ func (p *Person) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Ro
 	return nil, err
 }
 
-// noRollout says which policies there are.
+// noRollout returns a not-found error that lists the existing policies.
 func (p *Person) noRollout(ctx context.Context, name string) error {
 	policies, err := names[fleetv1.RolloutPolicy](ctx, p)
 	if err != nil {
@@ -92,7 +92,7 @@ func names[T any, P interface {
 	return list, err
 }
 
-// thereAre ends the message about a name that does not exist.
+// thereAre lists the existing names for a not-found error.
 func thereAre(name string, known []string) string {
 	if len(known) == 0 {
 		return "; the namespace has none; choose another namespace with --namespace"
@@ -104,7 +104,7 @@ func thereAre(name string, known []string) string {
 	return text
 }
 
-// upgrades are the clusters that a Rollout upgrades, in plan order.
+// upgrades returns the ClusterUpgrades of a Rollout in plan order.
 func (p *Person) upgrades(ctx context.Context, ro *fleetv1.Rollout) ([]*fleetv1.ClusterUpgrade, error) {
 	all, err := objects.List[fleetv1.ClusterUpgrade](ctx, p.Hub, client.InNamespace(p.Namespace))
 	all = slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
@@ -116,8 +116,8 @@ func (p *Person) upgrades(ctx context.Context, ro *fleetv1.Rollout) ([]*fleetv1.
 	return all, err
 }
 
-// Cluster finds a cluster among paths, which are <management cluster>/<namespace>/<name>. A name may be any end of the
-// path that only one cluster has, such as eu-1. where says in which place there should be one.
+// Cluster finds a cluster among paths of the form <management cluster>/<namespace>/<name>. name may be any unique suffix
+// of a path, such as eu-1. where describes the searched scope in errors.
 func Cluster(name, where string, paths []string) (string, error) {
 	var found []string
 	for _, path := range paths {
@@ -160,7 +160,7 @@ func failedPaths(all []*fleetv1.ClusterUpgrade) []string {
 	return pathsOf(slices.DeleteFunc(slices.Clone(all), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase != fleetv1.UpgradeFailed }))
 }
 
-// clusters finds several, each once.
+// clusters resolves several cluster names and removes duplicates.
 func clusters(wanted []string, where string, paths []string) ([]string, error) {
 	var found []string
 	for _, name := range wanted {

@@ -22,13 +22,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Scope is what a Freeze stops: exactly one of its fields.
+// Scope selects the upgrades that a Freeze stops. Exactly one field must be set.
 type Scope struct {
 	All                                    bool
 	Policies, Clusters, ManagementClusters []string
 }
 
-// Freeze stops upgrades. A zero from means now, a zero until that somebody has to end it.
+// Freeze creates a Freeze. A zero from means now, and a zero until means that the Freeze does not expire.
 func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) error {
 	scope, about, err := p.scope(ctx, s)
 	if err != nil {
@@ -68,7 +68,7 @@ func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 
-// covers is what the hub says about a Freeze, once its clusters hold.
+// covers returns the outcome from the status of a Freeze once its clusters are holding.
 func covers(o *fleetv1.Freeze) string {
 	active := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ActiveCondition)
 	if active == nil || o.Status.Clusters == nil || meta.IsStatusConditionFalse(o.Status.Conditions, fleetv1.HoldingCondition) {
@@ -78,7 +78,7 @@ func covers(o *fleetv1.Freeze) string {
 	return fmt.Sprintf("Freeze %s covers %s: %s.", o.Name, count, active.Message)
 }
 
-// scope finds what is to be stopped, since a misspelt name would stop nothing. about is one word for it.
+// scope resolves the names in a scope, since a misspelled name would stop nothing. about is used in the name of the Freeze.
 func (p *Person) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope, about string, err error) {
 	given := 0
 	for _, is := range []bool{s.All, len(s.Policies) > 0, len(s.Clusters) > 0, len(s.ManagementClusters) > 0} {

@@ -45,7 +45,7 @@ func (p *Person) hasClusters(ctx context.Context, rollout string, named []string
 	if err != nil {
 		return false
 	}
-	upgrades, _ := p.upgrades(ctx, ro) // without them, the user is asked for the rollout
+	upgrades, _ := p.upgrades(ctx, ro) // on error, the user must name the rollout
 	_, err = clusters(named, "", pathsOf(upgrades))
 	return err == nil
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// Thaw ends a Freeze now. The object stays, and says who ended it and why. One that has not begun is deleted, since it
-// has stopped nothing.
+// Thaw lifts a Freeze. The object is kept as a record of who lifted it and why. A Freeze that has not started is deleted,
+// since it has had no effect.
 func (p *Person) Thaw(ctx context.Context, name string) error {
 	o := &fleetv1.Freeze{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, o)
@@ -41,12 +41,12 @@ func (p *Person) Thaw(ctx context.Context, name string) error {
 	case from.After(now):
 		return p.withdraw(ctx, o)
 	case from.Equal(now):
-		now = from.Add(time.Second) // it has to end after it began
+		now = from.Add(time.Second) // the end must be after the start
 	}
 	return p.end(ctx, o, now)
 }
 
-// withdraw deletes a Freeze that has not begun.
+// withdraw deletes a Freeze that has not started.
 func (p *Person) withdraw(ctx context.Context, o *fleetv1.Freeze) error {
 	if !p.asText() {
 		return fmt.Errorf("%s has not started, so thaw would delete it; remove it from Git instead", o.Name)
@@ -58,7 +58,7 @@ func (p *Person) withdraw(ctx context.Context, o *fleetv1.Freeze) error {
 	return nil
 }
 
-// end lets a Freeze end at an instant, and notes by whom.
+// end sets the end time of a Freeze and records who lifted it.
 func (p *Person) end(ctx context.Context, o *fleetv1.Freeze, at time.Time) error {
 	by, err := p.name(ctx)
 	if err != nil {

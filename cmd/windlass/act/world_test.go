@@ -102,7 +102,7 @@ func (w world) denying(err error) client.WithWatch {
 	})
 }
 
-// person returns an operator and the output of their commands.
+// person returns a Person and the buffer that receives its output.
 func (w world) person(o act.Options) (*act.Person, *bytes.Buffer) {
 	o.Reason, o.Timeout = cmp.Or(o.Reason, "disk replaced"), cmp.Or(o.Timeout, time.Minute)
 	out := &bytes.Buffer{}

@@ -18,55 +18,55 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 )
 
-// Diagnosis is what was found.
+// Diagnosis is the result of checking a hub.
 type Diagnosis struct {
-	// ToDo must be done before the hub can do all its work.
+	// ToDo lists the actions that are required before the hub is fully functional.
 	ToDo []Finding `json:"toDo"`
-	// NotUpgraded are clusters that no policy can upgrade as they are, by reason. That may be meant.
+	// NotUpgraded groups the clusters that no policy can currently upgrade by reason. This may be intentional.
 	NotUpgraded []Clusters `json:"notUpgraded"`
 	// Warnings may need no action.
 	Warnings []string `json:"warnings,omitempty"`
-	// Fine is what needs nothing.
+	// Fine lists the checks that passed.
 	Fine []string `json:"fine"`
-	// NotLookedAt says what could not be read, and why.
+	// NotLookedAt lists the resources that could not be read, each with its error.
 	NotLookedAt []string `json:"notLookedAt"`
 	// HubUnknown means that the user may not read the Lease, so that a hub which has just stopped is not detected.
 	HubUnknown bool `json:"hubUnknown,omitempty"`
 }
 
-// Finding is something that must be done.
+// Finding is a problem that requires action.
 type Finding struct {
-	// Message says what is the matter, and with what.
+	// Message describes the problem and names the affected object.
 	Message string `json:"message"`
-	// Command that mends it, or that shows more where that is for a person to find out.
+	// Command fixes the problem, or shows details if it needs investigation.
 	Command string `json:"command"`
 	// Steps is the text of Command and its alternatives, for a finding that windlass status also lists.
 	Steps string `json:"-"`
 }
 
-// Clusters that are not upgraded for the same reason.
+// Clusters groups clusters that are not upgraded for the same reason.
 type Clusters struct {
-	// Reason is one of docs/status.md, or NoPolicy.
+	// Reason is a reason from docs/status.md, or NoPolicy.
 	Reason string `json:"reason"`
-	// Message is that of the first cluster.
+	// Message is the message of the first cluster.
 	Message string `json:"message"`
-	// Clusters as <management cluster>/<namespace>/<name>.
+	// Clusters holds paths of the form <management cluster>/<namespace>/<name>.
 	Clusters []string `json:"clusters"`
-	// Command that changes it, where one does.
+	// Command resolves the reason. It is empty if no command does.
 	Command string `json:"command,omitempty"`
 }
 
-// Own is what this program brings with it.
+// Own describes the CLI that runs the diagnosis.
 type Own struct {
-	// Version of this program; empty if it is of no release.
+	// Version is the version of the CLI. It is empty for a development build.
 	Version string
 	// HubFlags select the hub in commands. They may be empty.
 	HubFlags string
-	// CRDs of a hub of this version.
+	// CRDs are the CRDs that this version installs.
 	CRDs []apiextensionsv1.CustomResourceDefinition
 }
 
-// Judge says what must be done.
+// Judge diagnoses a hub from its observed state.
 func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	d := &Diagnosis{
 		ToDo: []Finding{}, NotUpgraded: []Clusters{}, Fine: []string{}, NotLookedAt: append([]string{}, s.Unseen...),
@@ -97,7 +97,7 @@ func Judge(s Seen, own Own, now time.Time) Diagnosis {
 	return *d
 }
 
-// finding is an item with its first cause.
+// finding converts an advice item and its first cause to a Finding.
 func finding(item advice.Item, hubFlags string) Finding {
 	f := Finding{Message: item.What}
 	if len(item.Causes) > 0 {

@@ -37,7 +37,7 @@ import (
 
 var now = time.Date(2026, 12, 1, 9, 30, 0, 0, time.UTC)
 
-// world is a hub that needs nothing, until a test changes it.
+// world is a healthy hub that tests modify.
 type world struct {
 	crds        []apiextensionsv1.CustomResourceDefinition
 	deployment  *appsv1.Deployment
@@ -49,9 +49,9 @@ type world struct {
 	withoutRule string
 	// changedPolicy lacks a validation.
 	changedPolicy string
-	// clock of the API server.
+	// clock is the time of the API server.
 	clock time.Time
-	// viewer: the person may read nothing but the hub's kinds.
+	// viewer limits the user to reading the Windlass resources.
 	viewer bool
 }
 
@@ -149,7 +149,7 @@ func TestEachAdmissionPolicyIsMissed(t *testing.T) {
 	}
 }
 
-// judge looks at the hub as a person does.
+// judge reads and diagnoses the hub as the doctor command does.
 func (w *world) judge(t *testing.T) doctor.Diagnosis {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -191,7 +191,7 @@ func (w *world) judge(t *testing.T) doctor.Diagnosis {
 	return doctor.Judge(seen, own, now)
 }
 
-// list refuses what a viewer may not read, and kinds that do not exist.
+// list fails for resources that a viewer may not read, and for kinds that are not installed.
 func (w *world) list(ctx context.Context, c client.WithWatch, all client.ObjectList, opts ...client.ListOption) error {
 	kind, err := c.GroupVersionKindFor(all)
 	switch {
@@ -225,7 +225,7 @@ func TestWhatMustBeDone(t *testing.T) {
 	const notRunning = "the hub is not running: this report may be stale, and freezes have no effect: NoLeader: "
 	for name, tc := range map[string]struct {
 		change func(*world)
-		// want are the beginnings of each message and its command.
+		// want holds the prefixes of each message and its command.
 		want [][2]string
 	}{
 		"nothing":                    {func(*world) {}, nil},

@@ -43,7 +43,7 @@ func (d *Diagnosis) members(in *hubstate.State, required []advice.Item, hubFlags
 	}
 }
 
-// are counts something, with its verb.
+// are formats a count and a noun followed by "is" or "are".
 func are(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun + " is"
@@ -51,7 +51,8 @@ func are(n int, noun string) string {
 	return format.Plural(n, noun) + " are"
 }
 
-// clusters tells which clusters no policy can upgrade. Those of a management cluster that is not ready only wait for that.
+// clusters records the clusters that no policy can upgrade. It skips those whose management cluster is not ready, since
+// they are only waiting for it.
 func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	if len(in.WorkloadClusters) == 0 {
 		return
@@ -94,7 +95,7 @@ func (d *Diagnosis) externalChanges(in *hubstate.State) {
 	}
 }
 
-// whyNot says why no policy can upgrade a cluster; without a reason if one can.
+// whyNot returns why no policy can upgrade a cluster. The reason is empty if a policy can.
 func whyNot(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy, hubFlags string) Clusters {
 	var planned *fleetv1.ClusterUpgrade // in a current rollout; ineligible only if there is no other
 	for _, cu := range s.UpgradesOf(wc.Namespace, wc.Path()) {

@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// tolerance is how far clocks may be apart.
+// tolerance is the largest acceptable clock skew.
 const tolerance = time.Minute
 
 // installed reports whether the cluster is a hub at all.
@@ -119,7 +119,7 @@ func (s Seen) hub() *appsv1.Deployment {
 	return nil
 }
 
-// version compares the versions of the hub and of this program, if both are of releases.
+// version compares the versions of the hub and the CLI if both are release builds.
 func (d *Diagnosis) version(s Seen, own, install string) {
 	if s.Deployments == nil || s.hub() == nil {
 		return
@@ -152,7 +152,7 @@ func (d *Diagnosis) clock(hubs, now time.Time) {
 	}
 }
 
-// more is a list of names of which only the first are told.
+// more lists the first names and counts the rest.
 func more(names []string, shown int) string {
 	text := strings.Join(names[:min(len(names), shown)], ", ")
 	if n := len(names) - shown; n > 0 {

@@ -25,14 +25,14 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// program is the name of the hub's Deployment, and of the Lease of the replica that leads.
+// program is the name of the hub's Deployment and of its leader election Lease.
 const program = "windlass-hub"
 
-// Seen is what was read of a hub. A list that could not be read is nil.
+// Seen is the observed state of a hub. A list that could not be read is nil.
 type Seen struct {
 	// Fleet has the hub's objects; it is nil if the cluster does not serve one of their kinds.
 	Fleet *report.Input
-	// How the hub is installed.
+	// The following lists describe the hub's installation.
 	CRDs        *apiextensionsv1.CustomResourceDefinitionList
 	Policies    *admissionv1.ValidatingAdmissionPolicyList
 	Bindings    *admissionv1.ValidatingAdmissionPolicyBindingList
@@ -41,13 +41,14 @@ type Seen struct {
 	Pods        *corev1.PodList
 	// Unreadable names the objects that cannot be decoded completely.
 	Unreadable []Finding
-	// Unseen says which lists could not be read, and why.
+	// Unseen names the lists that could not be read, each with its error.
 	Unseen []string
-	// Clock is what the clock of the API server showed last; zero if it did not say so.
+	// Clock is the time of the API server's last response, or zero if it had no Date header.
 	Clock time.Time
 }
 
-// Look reads a hub, with its objects of a namespace; an empty one means all. Who may read nothing but those gets them alone.
+// Look reads the installation of a hub and its objects in a namespace, or in all if namespace is empty. A user who may
+// only read the Windlass resources gets a partial result.
 func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error) {
 	s := Seen{}
 	scope := hubstate.Scope{Namespace: namespace, HubNamespace: config.Namespace, With: hubstate.Rollouts | hubstate.CheckRuns | hubstate.History | hubstate.Lease}
@@ -69,7 +70,7 @@ func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error
 	return s, nil
 }
 
-// list reads a list; nil if that fails.
+// list reads a list. On failure it records the error and returns nil.
 func list[L client.ObjectList](ctx context.Context, hub client.Reader, s *Seen, what string, all L, in ...client.ListOption) L {
 	err := hub.List(ctx, all, in...)
 	if err == nil {
@@ -84,13 +85,13 @@ func list[L client.ObjectList](ctx context.Context, hub client.Reader, s *Seen, 
 	return none
 }
 
-// Clock notes which time the answers of an API server have.
+// Clock is an http.RoundTripper that records the Date header of the API server's responses.
 type Clock struct {
 	http.RoundTripper
 	*time.Time
 }
 
-// RoundTrip sends a request.
+// RoundTrip implements http.RoundTripper.
 func (c Clock) RoundTrip(r *http.Request) (*http.Response, error) {
 	answer, err := c.RoundTripper.RoundTrip(r)
 	if err == nil {

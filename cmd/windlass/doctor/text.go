@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 )
 
-// Summary says whether something must be done.
+// Summary returns one line that states whether action is required.
 func (d Diagnosis) Summary() string {
 	if len(d.ToDo) == 0 && d.HubUnknown {
 		return "No problem found, but you may not check whether the hub is running."
@@ -21,7 +21,7 @@ func (d Diagnosis) Summary() string {
 	return hint.Summary(len(d.ToDo))
 }
 
-// Text writes it for people: first what must be done, each with the command for it.
+// Text writes the human-readable diagnosis, starting with the required actions and their commands.
 func (d Diagnosis) Text(w io.Writer) error {
 	var b strings.Builder
 	say := func(text, command string) {

@@ -35,14 +35,14 @@ import (
 	"github.com/windlass-dev/windlass/fleet/approval"
 )
 
-// Hub is where a hub is installed.
+// Hub is the cluster in which a hub is installed.
 type Hub struct {
 	// Getter and Client connect to the same cluster.
 	Getter genericclioptions.RESTClientGetter
 	Client client.Client
-	// Timeout is how long to wait until a replica leads.
+	// Timeout is how long to wait until a replica is the leader.
 	Timeout time.Duration
-	// Out receives what was done. It may be nil.
+	// Out receives progress messages. It may be nil.
 	Out io.Writer
 	// Flags select the cluster in printed commands. They may be empty.
 	Flags string
@@ -50,7 +50,7 @@ type Hub struct {
 
 func (h Hub) say(text string, args ...any) {
 	if h.Out != nil {
-		_, _ = io.WriteString(h.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...))) // it is done all the same
+		_, _ = io.WriteString(h.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...))) // output is best effort
 	}
 }
 
@@ -64,7 +64,7 @@ func (h Hub) print(line string) {
 // hubKey names the Deployment of the hub, and its Lease.
 var hubKey = types.NamespacedName{Namespace: config.Namespace, Name: "windlass-hub"}
 
-// helmManager is the field manager of Helm's own CLI, which must be able to change what is written here.
+// helmManager is the field manager of the Helm CLI, which must be able to change the fields that this package writes.
 const helmManager = "helm"
 
 func (h Hub) helm() (*action.Configuration, error) {
@@ -82,7 +82,7 @@ func (h Hub) deployment(ctx context.Context) (*appsv1.Deployment, error) {
 	return d, nil
 }
 
-// Install installs the chart, or upgrades what is there; values that were set earlier stay. It waits until the hub leads.
+// Install installs the chart or upgrades the existing release, keeping earlier values. It waits until a replica is the leader.
 func (h Hub) Install(ctx context.Context, c *chart.Chart, values map[string]any) error {
 	helm, err := h.helm()
 	if err != nil {
@@ -122,7 +122,8 @@ func (h Hub) Install(ctx context.Context, c *chart.Chart, values map[string]any)
 	return h.withCause(ctx, err)
 }
 
-// prepare does what Helm cannot: it creates the namespace, and converts what was installed without Helm or by an older release.
+// prepare runs the steps that Helm cannot: it creates the namespace, and converts objects that were installed without Helm
+// or by an older release.
 func (h Hub) prepare(ctx context.Context, manifests []byte) error {
 	if err := h.makeNamespace(ctx); err != nil {
 		return err
@@ -137,7 +138,7 @@ func (h Hub) prepare(ctx context.Context, manifests []byte) error {
 	return err
 }
 
-// report waits until the hub leads, if a replica is to run, and says what runs.
+// report waits for a leader, unless there are no replicas, and prints the running version or image.
 func (h Hub) report(ctx context.Context, c *chart.Chart) error {
 	d, err := h.deployment(ctx)
 	if err != nil {
@@ -169,7 +170,7 @@ func (h Hub) report(ctx context.Context, c *chart.Chart) error {
 	return nil
 }
 
-// makeNamespace makes the hub's namespace, with the rules for its pods.
+// makeNamespace creates the hub's namespace with the restricted Pod Security Standard.
 func (h Hub) makeNamespace(ctx context.Context) error {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name: config.Namespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "restricted"},
@@ -177,8 +178,8 @@ func (h Hub) makeNamespace(ctx context.Context) error {
 	return client.IgnoreAlreadyExists(h.Client.Create(ctx, namespace))
 }
 
-// last is the newest release of the hub; nil if there is none. One that somebody began and did not end, such as a program that was
-// killed, would stop all later ones: after the time that it had it counts as failed.
+// last returns the latest Helm release of the hub, or nil. A release left pending by a killed process would block all
+// later ones, so it is marked as failed after the timeout.
 func last(helm *action.Configuration, timeout time.Duration) (*release.Release, error) {
 	found, err := helm.Releases.Last(config.Release)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
@@ -202,7 +203,7 @@ func last(helm *action.Configuration, timeout time.Duration) (*release.Release, 
 func (h Hub) install(ctx context.Context, helm *action.Configuration, c *chart.Chart, values map[string]any) error {
 	i := action.NewInstall(helm)
 	i.ReleaseName, i.Namespace = config.Release, config.Namespace
-	i.Replace = true // one that was uninstalled with its history kept
+	i.Replace = true // reuse a release that was uninstalled with --keep-history
 	i.TakeOwnership, i.ForceConflicts = true, true
 	i.WaitStrategy, i.Timeout = kube.StatusWatcherStrategy, h.Timeout
 	_, err := i.RunWithContext(ctx, c, values)

@@ -25,7 +25,7 @@ import (
 
 const pollInterval = 250 * time.Millisecond
 
-// storageFormat is that of the installed CRDs; 0 if there are none.
+// storageFormat returns the storage format of the installed CRDs, or 0 if there are none.
 func (h Hub) storageFormat(ctx context.Context) (int, error) {
 	crd := &apiextensionsv1.CustomResourceDefinition{}
 	if err := h.Client.Get(ctx, client.ObjectKey{Name: "managementclusters." + fleetv1.GroupVersion.Group}, crd); err != nil {
@@ -63,8 +63,8 @@ func (h Hub) stopFormat1Hub(ctx context.Context) error {
 
 func mergePatch(text string) client.Patch { return client.RawPatch(types.MergePatchType, []byte(text)) }
 
-// Migrate converts the ManagementClusters of storage format 1, and returns how many there are. It can be repeated. One that fails does
-// not stop the others. The hub converts the rest by itself.
+// Migrate converts the ManagementClusters of storage format 1 and returns their number. It is idempotent, and continues
+// after an object fails. The hub converts all other objects itself.
 func (h Hub) Migrate(ctx context.Context) (int, error) {
 	format, err := h.storageFormat(ctx)
 	if err != nil || format == 0 {

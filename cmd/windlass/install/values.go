@@ -20,7 +20,7 @@ import (
 var errNoImage = errors.New("this build of windlass has no embedded hub image: run make deploy IMAGES=<registry> to build, push and " +
 	"install one, run make run to try a hub without one, or add --set image.repository=<repository> --set image.tag=<tag>")
 
-// image is the value of that name.
+// image is the chart value "image".
 type image struct{ repository, digest, tag string }
 
 func imageOf(values map[string]any) image {

@@ -21,15 +21,15 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// Agent says how windlass-engine is deployed in a management cluster.
+// Agent configures the deployment of windlass-engine in a management cluster.
 type Agent struct {
-	// Image has a tag or a digest, or is the repository of a mirror. Empty: the image of the release.
+	// Image has a tag or a digest, or is the repository of a mirror. It defaults to the image of the release.
 	Image string `json:"image,omitempty"`
 	// PullSecrets are names of Secrets in windlass-system.
 	PullSecrets []string `json:"pullSecrets,omitempty"`
-	// APIPorts are opened to every destination by its NetworkPolicy. Empty: those in config/engine.
+	// APIPorts are opened to every destination by the agent's NetworkPolicy. They default to the ports in config/engine.
 	APIPorts []int `json:"apiPorts,omitempty"`
-	// ControlPlaneKinds and SnapFolders are passed to the flags of these names. Empty: their defaults.
+	// ControlPlaneKinds and SnapFolders are passed to the agent's flags of the same names, unless they are empty.
 	ControlPlaneKinds []string `json:"controlPlaneKinds,omitempty"`
 	SnapFolders       []string `json:"snapFolders,omitempty"`
 	// Values configure its Pods.

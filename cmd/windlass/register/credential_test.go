@@ -23,7 +23,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// credential is what the hub has for the management cluster.
+// credential describes the hub's stored credential for the management cluster.
 type credential struct {
 	Secrets    []string
 	Used       string

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// found tells what the hub found in a management cluster that is ready, what is to be done there, and what comes next.
+// found summarizes a ready management cluster: its inventory, any warnings and the next step.
 func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.WorkloadCluster, expires time.Time, program string) []string {
 	s := &mc.Status
 	count := func(n *int32) int {
@@ -52,7 +52,7 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 	return append(lines, next)
 }
 
-// token says how the hub's token is renewed.
+// token describes how the hub's token is renewed.
 func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) string {
 	c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition)
 	switch {
@@ -64,7 +64,7 @@ func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) str
 	return fmt.Sprintf("The hub's token expires on %s. To renew it, run this command again.", day(expires))
 }
 
-// refreshers says who refreshes machines there, and what is missing for it.
+// refreshers describes which component upgrades machines, and any missing prerequisite.
 func refreshers(r Registration, s *fleetv1.EngineStatus, inPlace bool) string {
 	switch {
 	case r.Spec.ClusterAPI && !s.AgentPresent && !s.ProviderPresent:

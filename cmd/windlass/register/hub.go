@@ -29,7 +29,7 @@ type Hub struct {
 	Flags string
 }
 
-// Find returns a ManagementCluster; without a UID if there is none.
+// Find returns a ManagementCluster. If it does not exist, the result has no UID.
 func (h Hub) Find(ctx context.Context, name string) (*fleetv1.ManagementCluster, error) {
 	mc := &fleetv1.ManagementCluster{}
 	err := h.Get(ctx, client.ObjectKey{Namespace: h.Namespace, Name: name}, mc)
@@ -39,7 +39,7 @@ func (h Hub) Find(ctx context.Context, name string) (*fleetv1.ManagementCluster,
 	return mc, err
 }
 
-// upgrading are the clusters of a management cluster that upgrades have begun on, each with its rollout.
+// upgrading returns the clusters of a management cluster that have an upgrade in progress, each with its rollout.
 func (h Hub) upgrading(ctx context.Context, name string, exempt func(*fleetv1.ClusterUpgrade) bool) ([]string, error) {
 	var all fleetv1.ClusterUpgradeList
 	if err := h.List(ctx, &all, client.InNamespace(h.Namespace)); err != nil {
@@ -55,11 +55,10 @@ func (h Hub) upgrading(ctx context.Context, name string, exempt func(*fleetv1.Cl
 	return clusters, nil
 }
 
-// look is how often the hub is asked for news.
 const look = 250 * time.Millisecond
 
-// await reads a ManagementCluster until the hub has connected to it with its newest spec and has recorded its clusters. It
-// returns what is known when the time is over.
+// await polls a ManagementCluster until the hub has connected with the latest spec and has recorded its clusters. On
+// timeout it returns the clusters that are known so far.
 func (h Hub) await(ctx context.Context, mc *fleetv1.ManagementCluster, timeout time.Duration) ([]fleetv1.WorkloadCluster, error) {
 	ctx, stop := context.WithTimeout(ctx, timeout)
 	defer stop()
@@ -89,7 +88,7 @@ func (h Hub) read(ctx context.Context, mc *fleetv1.ManagementCluster) ([]fleetv1
 	case ready == nil || ready.ObservedGeneration < mc.Generation:
 		return nil, false, nil
 	case ready.Status != metav1.ConditionTrue:
-		// It may not answer yet, or not know the new rights. Anything else is for a person.
+		// The cluster may not be reachable yet, or the new RBAC permissions may not have propagated. Any other reason requires action.
 		if ready.Reason == fleetv1.UnreachableReason || ready.Reason == fleetv1.UnauthorizedReason {
 			return nil, false, nil
 		}
@@ -102,12 +101,12 @@ func (h Hub) read(ctx context.Context, mc *fleetv1.ManagementCluster) ([]fleetv1
 	clusters := slices.DeleteFunc(all.Items, func(wc fleetv1.WorkloadCluster) bool {
 		return wc.Spec.ManagementCluster != mc.Name || wc.Status.ObservedTime == nil
 	})
-	// The rules that confine the hub's writes take some seconds to be in force.
+	// The admission policies that confine the hub's writes take a few seconds to become effective.
 	confined := !meta.IsStatusConditionFalse(mc.Status.Conditions, fleetv1.WriteConfinedCondition)
 	return clusters, confined && mc.Status.Clusters != nil && len(clusters) >= int(*mc.Status.Clusters), nil
 }
 
-// notReady says why the hub does not use a ManagementCluster; nil if it does.
+// notReady returns an error that explains why a ManagementCluster is not ready, or nil if it is ready.
 func (h Hub) notReady(mc *fleetv1.ManagementCluster, waited time.Duration) error {
 	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 	switch {

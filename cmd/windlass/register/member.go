@@ -33,20 +33,20 @@ import (
 // owner is the manager of the fields that this package writes.
 const owner = client.FieldOwner("windlass-register")
 
-// Member is a management cluster, as its administrator reaches it.
+// Member is an administrator's connection to a management cluster.
 type Member struct {
 	client.Client
 	Config *rest.Config
-	// Server is the address at which the hub reaches it; empty: that of the existing registration, or else the same.
+	// Server is the address that the hub connects to. It defaults to that of the existing registration, and then to the administrator's.
 	Server string
-	// CertificateAuthority is the PEM bundle with which the hub verifies that server; nil: likewise.
+	// CertificateAuthority is the PEM bundle with which the hub verifies that server. It is defaulted like Server.
 	CertificateAuthority []byte
 
 	kept     endpoint
 	identity Identity
 }
 
-// Address is where the hub reaches the management cluster. It is an error if that is not said and cannot be guessed.
+// Address returns the address at which the hub reaches the management cluster. It fails if none was given and none can be inferred.
 func (m Member) Address() (string, error) {
 	if server := cmp.Or(m.Server, m.kept.Server); server != "" {
 		return server, nil
@@ -55,7 +55,7 @@ func (m Member) Address() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	ip, _ := netip.ParseAddr(address.Hostname()) // not valid: it is a name
+	ip, _ := netip.ParseAddr(address.Hostname()) // invalid for a host name
 	if address.Hostname() == "localhost" || ip.IsLoopback() || ip.IsUnspecified() {
 		return "", fmt.Errorf("the kubeconfig has the loopback address %s for the management cluster; specify the address at which the "+
 			"hub reaches it, for example --member-server https://mgmt.example.com:6443", m.Config.Host)
@@ -63,7 +63,7 @@ func (m Member) Address() (string, error) {
 	return m.Config.Host, nil
 }
 
-// Allow gives the hub's user in the management cluster what the registration needs, and takes from it what that no longer needs.
+// Allow applies the objects that the registration needs in the management cluster, and deletes those that it no longer needs.
 func (m Member) Allow(ctx context.Context, r Registration) error {
 	objects, err := r.MemberObjects()
 	if err != nil {
@@ -83,8 +83,8 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 	return m.remove(ctx, r.Identity.label(r.Name), needed)
 }
 
-// lacksPolicies reports whether an error means that the management cluster is older than Kubernetes 1.30, which has admission
-// policies. The hub then says that its writes are not confined.
+// lacksPolicies reports whether an error means that the management cluster predates the admission policies of Kubernetes
+// 1.30. The hub then reports that its writes are not confined.
 func lacksPolicies(kind schema.GroupVersionKind, err error) bool {
 	return kind.Group == admissionv1.GroupName && meta.IsNoMatchError(err)
 }
@@ -95,7 +95,7 @@ func key(o *unstructured.Unstructured) string {
 
 // remove deletes the objects with a value of the label madeFor, except the given ones.
 func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
-	for _, kind := range []schema.GroupVersionKind{ // the hub's user is confined to the end
+	for _, kind := range []schema.GroupVersionKind{ // in this order the hub's writes stay confined until it has no access
 		appsv1.SchemeGroupVersion.WithKind("Deployment"),
 		networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy"),
 		rbacv1.SchemeGroupVersion.WithKind("RoleBinding"),
@@ -138,7 +138,8 @@ func (m Member) deleteObject(ctx context.Context, o *unstructured.Unstructured) 
 	return client.IgnoreNotFound(m.Delete(ctx, o))
 }
 
-// Credential is a kubeconfig of the hub's user, with a new token, and when that expires. The API server may shorten it.
+// Credential returns a kubeconfig with a new token of the hub's ServiceAccount, and the token's expiry. The API server may
+// shorten the requested lifetime.
 func (m Member) Credential(ctx context.Context, name string, lasts time.Duration) ([]byte, time.Time, error) {
 	e, err := m.endpoint()
 	if err != nil {

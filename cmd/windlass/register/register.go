@@ -26,19 +26,19 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// width of the text that is printed.
+// width is the column at which output is wrapped.
 const width = 80
 
-// Person registers a management cluster, or takes that back.
+// Person registers and unregisters management clusters on behalf of a user.
 type Person struct {
-	// Hub has no client if its side is written to a file.
+	// Hub has no client if the hub's objects are written to a file.
 	Hub Hub
-	// Member is nil if the person does not say how to reach it.
+	// Member is nil if the user has not selected a management cluster.
 	Member *Member
 	Out    io.Writer
 	// Suffix makes the name of the Secret unique.
 	Suffix string
-	// Program is what the person calls this program, for hints.
+	// Program is the name of the CLI in printed commands, including the flags that select the hub.
 	Program string
 	// MemberFlags select the management cluster in printed commands.
 	MemberFlags string
@@ -46,32 +46,32 @@ type Person struct {
 	HubAddress string
 	// Adopt confirms that objects of an earlier release, or of a hub at another address, belong to this registration.
 	Adopt bool
-	// EngineImage is the image of an agent, if this program knows one.
+	// EngineImage is the agent image that is embedded in this build, if any.
 	EngineImage string
-	// Connect returns a client, with which a new credential is verified before the hub gets it. Nil: only the hub verifies it.
+	// Connect returns a client that verifies a new credential before the hub gets it. If it is nil, only the hub verifies the credential.
 	Connect func(*rest.Config) (client.WithWatch, error)
-	// Now tells whether the API server shortened a token. It may be nil.
+	// Now is the clock used to detect that the API server shortened a token. It may be nil.
 	Now func() time.Time
 }
 
-// Options of a registration, beside its settings.
+// Options holds the settings of a registration and controls how they are applied.
 type Options struct {
 	Settings
-	// TokenDuration is how long the hub's token is to last.
+	// TokenDuration is the requested lifetime of the hub's token.
 	TokenDuration time.Duration
 	// Timeout is how long to wait for the hub, and then for the agent.
 	Timeout time.Duration
-	// MemberOut and HubOut are files for what is otherwise applied to each side.
+	// MemberOut and HubOut are files to write the objects to instead of applying them.
 	MemberOut, HubOut string
 }
 
 func (p *Person) say(text string, args ...any) {
-	// If the output is closed, it is still done.
+	// A closed output stream must not fail the command.
 	_, _ = io.WriteString(p.Out, format.Wrap(width, "", "  ", fmt.Sprintf(text, args...)))
 }
 
-// Register makes both sides of a registration, the management cluster's first. Done again, it changes what is different and
-// renews the token. The ManagementCluster is as Find returns it.
+// Register creates the objects of a registration, first in the management cluster and then on the hub. Running it again
+// applies any changes and renews the token. old is the result of Hub.Find.
 func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) error {
 	r, err := o.Registration(old)
 	if err != nil {
@@ -112,7 +112,7 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 	return p.deliver(ctx, old, r, o, kubeconfig, expires)
 }
 
-// deliver gives the hub its side of the registration, or writes it to a file.
+// deliver applies the hub's objects, or writes them to a file.
 func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
@@ -182,7 +182,7 @@ func (p *Person) warnIfShortened(r Registration, o Options, expires time.Time) {
 	}
 }
 
-// check finds out, before anything is changed, what speaks against it.
+// check verifies that a registration can be applied, before anything is changed.
 func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
 	if o.HubOut != "" {
 		return nil
@@ -223,7 +223,7 @@ func (p *Person) refuse(ctx context.Context, name, because string, exempt func(*
 		strings.Join(clusters[:min(len(clusters), shown)], ", "), more, because, p.Program, p.Hub.Namespace)
 }
 
-// allow makes the management cluster's side, in the cluster or in a file.
+// allow applies the management cluster's objects, or writes them to a file.
 func (p *Person) allow(ctx context.Context, r Registration, file string) error {
 	if file == "" {
 		if err := p.Member.Allow(ctx, r); err != nil {
@@ -246,7 +246,7 @@ func (p *Person) allow(ctx context.Context, r Registration, file string) error {
 	return nil
 }
 
-// halfDone adds to an error what exists now.
+// halfDone adds to an error that the registration may be incomplete, and how to complete or remove it.
 func (p *Person) halfDone(name string, err error) error {
 	return fmt.Errorf("%w. Nothing was changed on the hub. The management cluster may be partially configured: run this command again "+
 		"to complete it, or remove it with %s", err, p.unregisterCommand(name))
@@ -268,5 +268,5 @@ func write(file string, objects ...any) error {
 	return os.WriteFile(file, all.Bytes(), 0o600)
 }
 
-// day writes an instant for people.
+// day formats a time in UTC, to the minute.
 func day(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }

@@ -22,8 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-// What each registration makes in a management cluster. Which rights its roles have is compared with what the hub asks for in
-// fleet/member.
+// The tests in fleet/member compare the rules of these roles with the hub's requests.
 func TestWhatIsMadeInAManagementCluster(t *testing.T) {
 	var text strings.Builder
 	for _, c := range []struct {
@@ -100,7 +99,7 @@ func TestSettingsThatCannotBeAreExplained(t *testing.T) {
 	}
 }
 
-// Who renews a token does not change what the hub may do, and who changes one thing leaves no right of the other behind.
+// Renewing a token does not change the hub's permissions, and changing a setting leaves no obsolete permission behind.
 func TestWhatIsNotGivenStaysAsItIs(t *testing.T) {
 	old := &fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Name: name},
@@ -151,7 +150,7 @@ func TestRegisteringAgainRenewsTheTokenAndChangesTheRights(t *testing.T) {
 	golden.Equal(t, "testdata/unregister.txt", out.String())
 }
 
-// The hub connects with the kubeconfig, and only that.
+// The kubeconfig is the only credential that the hub connects with.
 func TestTheHubGetsATokenAndNothingOfThePerson(t *testing.T) {
 	w := newWorld(t)
 	p, mc, _ := w.person()
@@ -215,7 +214,7 @@ func TestAHubThatDoesNotConnectIsAnError(t *testing.T) {
 	}
 }
 
-// The hub's marks would stay for ever.
+// Without a registration, the hub could never remove its annotations.
 func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 	w := newWorld(t, &fleetv1.ClusterUpgrade{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
@@ -255,7 +254,7 @@ func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
 	}
 }
 
-// For Git: the management cluster's side first, and the hub's when there is a user to make a token for.
+// With GitOps the management cluster's objects come first, since the hub's objects need a token of the ServiceAccount.
 func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
 	w := newWorld(t)
 	folder := t.TempDir()

@@ -23,24 +23,23 @@ import (
 )
 
 const (
-	// system is the namespace of the hub's user in a management cluster, and account its ServiceAccount. A role that it always
-	// has is named like it.
+	// system and account are the namespace and name of the hub's ServiceAccount in a management cluster. Its base role has the same name.
 	system, account = "windlass-system", "windlass-member"
-	// madeFor is the label of all that is made for a registration; see Identity.label.
+	// madeFor is set on the objects that are created for a registration; see Identity.label.
 	madeFor = "fleet.windlass.dev/registration"
 	// readRole is bound in every namespace of a registration.
 	readRole = "windlass-member-read"
 )
 
-// Registration says what a hub may do in a management cluster.
+// Registration defines the hub's access to a management cluster.
 type Registration struct {
 	// Name of the ManagementCluster.
 	Name string
 	// Spec of the ManagementCluster.
 	Spec fleetv1.ManagementClusterSpec
-	// Drain allows the hub to drain nodes. With refresh: K8sd it always may, with engine: Agent never.
+	// Drain allows the hub to drain nodes. Draining is always allowed with refresh: K8sd, and never with engine: Agent.
 	Drain bool
-	// EngineImage is that of the agent. Without one the agent's Deployment is left as it is.
+	// EngineImage is the agent's image. If it is empty, the agent's Deployment is not changed.
 	EngineImage string
 	// Agent has the settings of the agent.
 	Agent Agent
@@ -48,17 +47,16 @@ type Registration struct {
 	Identity Identity
 }
 
-// hasAgent reports whether it includes an agent.
 func (r Registration) hasAgent() bool {
 	return r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine == fleetv1.EngineAgent
 }
 
-// hosted reports whether the hub's engine works in the management cluster.
+// hosted reports whether the engine that upgrades this management cluster's machines runs in the hub.
 func (r Registration) hosted() bool {
 	return r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine != fleetv1.EngineAgent
 }
 
-// asksNodes reports whether the hub itself asks k8sd on the nodes.
+// asksNodes reports whether the hub itself calls k8sd on the nodes.
 func (r Registration) asksNodes() bool { return r.hosted() && r.Spec.Refresh == fleetv1.RefreshK8sd }
 
 // readsSecrets reports whether the hub may read Secrets in the management cluster.
@@ -66,7 +64,7 @@ func (r Registration) readsSecrets() bool {
 	return r.asksNodes() || r.hosted() && r.Drain || r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 }
 
-// roles are those that the hub needs in the namespaces with clusters. config/member/roles.yaml has their rules.
+// roles returns the roles that the hub needs in namespaces with clusters. Their rules are in config/member/roles.yaml.
 func (r Registration) roles() []string {
 	roles := []string{readRole}
 	if r.Spec.Access == fleetv1.AccessUpgrade {
@@ -87,8 +85,8 @@ func (r Registration) roles() []string {
 	return roles
 }
 
-// MemberObjects are what the registration needs in the management cluster, in the order in which to apply them: the hub's
-// user has no right before the rules are there that confine its writes.
+// MemberObjects returns the objects for the management cluster in apply order. The admission policies that confine the
+// hub's writes precede its RBAC permissions.
 func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 	manifests, err := readManifests("member")
 	if err != nil {
@@ -175,8 +173,8 @@ func readManifests(folder string) ([]*unstructured.Unstructured, error) {
 	return objects, nil
 }
 
-// HubObjects are what the registration needs on the hub. The ManagementCluster names the Secret, whose name is new each time
-// (suffix): so the hub sees at once that there is a new credential, and who registers needs no right to read or change Secrets.
+// HubObjects returns the Secret and the ManagementCluster for the hub. suffix gives the Secret a new name each time, so
+// that the hub notices a new credential immediately and the user needs no permission to read or update Secrets.
 func (r Registration) HubObjects(namespace, suffix string, kubeconfig []byte) (*corev1.Secret, *fleetv1.ManagementCluster) {
 	secret := &corev1.Secret{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
@@ -193,5 +191,5 @@ func (r Registration) HubObjects(namespace, suffix string, kubeconfig []byte) (*
 	return secret, mc
 }
 
-// secretPrefix is how the names of Secrets begin that were made for the registration.
+// secretPrefix returns the name prefix of the Secrets that are created for the registration.
 func (r Registration) secretPrefix() string { return r.Name + "-kubeconfig-" }

@@ -14,31 +14,30 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Settings are what a person asks for. What is empty stays as it is, or gets its default in a new registration.
+// Settings holds the requested changes to a registration. An empty field keeps its current value, or is defaulted in a new registration.
 type Settings struct {
 	Access, Engine, Refresh string
-	// WorkloadAccess is what checks may do in workload clusters.
+	// WorkloadAccess is the access level of checks in workload clusters.
 	WorkloadAccess string
-	// Namespaces with clusters. "*" is all of them.
+	// Namespaces lists the namespaces with clusters. "*" selects all namespaces.
 	Namespaces []string
 	Drain      *bool
 	// ClusterAPI lets the hub have Cluster API replace machines.
 	ClusterAPI *bool
 	// RenewToken lets the hub renew its token.
 	RenewToken *bool
-	// EngineImage, EnginePullSecrets and EngineAPIPorts set the fields of Agent; nil: they stay as they are.
+	// EngineImage, EnginePullSecrets and EngineAPIPorts set the fields of Agent. Nil keeps the current value.
 	EngineImage       *string
 	EnginePullSecrets []string
 	EngineAPIPorts    []int
-	// EngineControlPlaneKinds, EngineSnapFolders and EngineValues do so, too.
+	// EngineControlPlaneKinds, EngineSnapFolders and EngineValues set the fields of Agent in the same way.
 	EngineControlPlaneKinds, EngineSnapFolders []string
 	EngineValues                               *AgentValues
 }
 
-// everywhere stands for all namespaces.
 const everywhere = "*"
 
-// Registration is what the settings make of a ManagementCluster, which is new if it has no UID.
+// Registration merges the settings with those of a ManagementCluster, which is new if it has no UID.
 func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, error) {
 	old = old.DeepCopy()
 	if old.Spec.Engine == fleetv1.EngineProvider { //nolint:staticcheck // it is replaced here
@@ -55,7 +54,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	r.Spec.Engine = fleetv1.Engine(cmp.Or(s.Engine, string(old.Spec.Engine), string(fleetv1.EngineHub)))
 	refresh := string(old.Spec.Refresh)
 	if r.Spec.Engine == fleetv1.EngineAgent {
-		refresh = string(fleetv1.RefreshK8sd) // it can do nothing else
+		refresh = string(fleetv1.RefreshK8sd) // the agent supports nothing else
 	}
 	r.Spec.Refresh = fleetv1.Refresh(cmp.Or(s.Refresh, refresh))
 	switch {
@@ -73,7 +72,8 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	return r, cmp.Or(s.suit(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r))
 }
 
-// keepsSecrets reports whether the hub keeps reading Secrets after a change: not if they may have been allowed for what is withdrawn.
+// keepsSecrets reports whether the hub keeps its access to Secrets after a change. It does not if the access may have been
+// granted for a feature that is being disabled.
 func keepsSecrets(was, is fleetv1.ManagementClusterSpec) bool {
 	const read = fleetv1.WorkloadAccessRead
 	return was.Refresh == is.Refresh && was.Engine == is.Engine && (is.WorkloadAccess.Allows(read) || !was.WorkloadAccess.Allows(read))
@@ -124,7 +124,7 @@ func (s Settings) checkAgent(r Registration) error {
 	return r.Agent.validate()
 }
 
-// suit says which settings do not go together. drains: the hub may read Secrets there already.
+// suit rejects incompatible settings. drains means that the hub may already read Secrets in the management cluster.
 func (s Settings) suit(r Registration, drains bool) error {
 	switch {
 	case r.Spec.Engine == fleetv1.EngineAgent && r.Spec.Refresh != fleetv1.RefreshK8sd:
@@ -140,7 +140,7 @@ func (s Settings) suit(r Registration, drains bool) error {
 	return nil
 }
 
-// check says which setting is unknown.
+// check rejects settings with invalid values.
 func (s Settings) check() error {
 	for _, flag := range []struct {
 		name, value string

@@ -19,8 +19,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
-// Unregister takes a registration away: the management cluster's side, if the person says how to reach it, and the hub's. The
-// ManagementCluster goes last, so that the same command completes what was interrupted.
+// Unregister deletes the objects of a registration from the management cluster, if one is selected, and from the hub. The
+// ManagementCluster is deleted last, so that an interrupted command can be repeated.
 func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, force bool) error {
 	name := mc.Name
 	if mc.UID == "" && p.Member == nil {
@@ -84,7 +84,7 @@ func (p *Person) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) erro
 	return nil
 }
 
-// listRemains prints the commands that remove what Unregister has left in the management cluster.
+// listRemains prints the commands that remove the remaining objects and annotations from the management cluster.
 func (p *Person) listRemains(mc *fleetv1.ManagementCluster, force bool) {
 	if p.Member == nil {
 		until := ""

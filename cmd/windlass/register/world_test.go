@@ -42,9 +42,9 @@ const name, suffix = "mgmt-eu", "-51441c1a921feb96"
 type world struct {
 	t           *testing.T
 	hub, member client.WithWatch
-	// finds is what the hub finds in the management cluster.
+	// finds is the status that the hub reports for the management cluster.
 	finds fleetv1.ManagementClusterStatus
-	// denies is the error of the API server of the hub for each object of this kind that is written, dry runs left out.
+	// denies is a kind whose writes the hub's API server rejects, except in dry runs.
 	denies string
 	runs   int
 	// beforePatch is called before the ManagementCluster is patched, and afterSecret after a Secret is created. Both may be nil.
@@ -82,14 +82,14 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 	return w
 }
 
-// issue issues a token that ends when the API server wants it to.
+// issue returns a token whose expiry is chosen by the API server.
 func issue(ctx context.Context, c client.Client, kind string, o, request client.Object, opts ...client.SubResourceCreateOption) error {
 	err := c.SubResource(kind).Create(ctx, o, request, opts...)
 	request.(*authenticationv1.TokenRequest).Status.ExpirationTimestamp = metav1.Date(2027, 12, 1, 9, 30, 0, 0, time.UTC)
 	return err
 }
 
-// get shows a ManagementCluster as the hub has it, which answers at once.
+// get returns a ManagementCluster as if the hub had already reconciled it.
 func (w *world) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	err := c.Get(ctx, key, o, opts...)
 	if mc, is := o.(*fleetv1.ManagementCluster); is && err == nil {
@@ -137,7 +137,7 @@ func (w *world) denied(o client.Object, dryRun []string) error {
 	return apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("x").GroupResource(), o.GetName(), errors.New("no"))
 }
 
-// person returns somebody with new output, and the ManagementCluster as it is.
+// person returns a new Person, the current ManagementCluster and the output buffer.
 func (w *world) person() (*register.Person, *fleetv1.ManagementCluster, *bytes.Buffer) {
 	w.t.Helper()
 	w.runs++
@@ -162,7 +162,7 @@ func (w *world) register(o register.Options) (string, error) {
 	return out.String(), err
 }
 
-// made are the objects on both sides that were made for a registration.
+// made lists the objects that were created for a registration in both clusters.
 func (w *world) made() []string {
 	w.t.Helper()
 	var all []string

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cleanup removes what upgrades have left in a management cluster, without a hub.
+// Package cleanup removes the leftovers of upgrades from a management cluster. It does not need a hub.
 package cleanup
 
 import (
@@ -159,7 +159,7 @@ func (c Cleaner) deleteLock(ctx context.Context, o *unstructured.Unstructured) (
 	return leftovers{names: []string{"lock"}}, c.Client.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())})
 }
 
-// operation of a JSON patch.
+// operation is a JSON patch operation.
 type operation struct {
 	Op    string `json:"op"`
 	Path  string `json:"path"`

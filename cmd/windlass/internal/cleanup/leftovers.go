@@ -16,11 +16,11 @@ import (
 	"github.com/windlass-dev/windlass/fleet/drive"
 )
 
-// leftovers are what Windlass has left on one object.
+// leftovers holds the fields that Windlass has left on one object.
 type leftovers struct {
 	// paths are JSON pointers of the fields to remove.
 	paths []string
-	// names says what they are, and warnings what remains to be done.
+	// names describes those fields, and warnings lists the remaining manual steps.
 	names, warnings []string
 }
 
@@ -28,8 +28,8 @@ func annotationPath(key string) string {
 	return "/metadata/annotations/" + strings.ReplaceAll(key, "/", "~1")
 }
 
-// leftoversOf finds the leftovers on a Cluster, a Machine or a node group. The annotations of cluster owners stay, and so does
-// the release of a machine, which says what it runs.
+// leftoversOf finds the leftovers on a Cluster, a Machine or a node group. It excludes the annotations of cluster owners,
+// and the annotation that records a machine's installed release.
 func leftoversOf(o *unstructured.Unstructured) leftovers {
 	var l leftovers
 	annotations := o.GetAnnotations()
@@ -58,7 +58,7 @@ func (l *leftovers) addDeferrals(o *unstructured.Unstructured, list string) {
 	for i, item := range pools {
 		pool, _ := item.(map[string]any)
 		if by, _, _ := unstructured.NestedString(pool, "metadata", "annotations", capi.DeferAnnotation); by == capi.DeferredByWindlass {
-			// Cluster API refuses empty metadata, so the outermost field goes that has nothing else.
+			// Cluster API rejects empty metadata, so remove the outermost field that would become empty.
 			path := annotationPath(capi.DeferAnnotation)
 			if others, _, _ := unstructured.NestedMap(pool, "metadata", "annotations"); len(others) == 1 {
 				path = "/metadata/annotations"
@@ -101,10 +101,10 @@ func describe(key string) string {
 	return "upgrade annotations"
 }
 
-// warnings says what the removal of a machine's annotations does not undo.
+// warnings describes the effects that removing a machine's annotations does not undo.
 func warnings(annotations map[string]string) []string {
 	var all []string
-	attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // an unreadable one is none
+	attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // an invalid value counts as no attempt
 	if protocol.OnMachine.Read(annotations).InFlight(attempt) || protocol.Provider.Read(annotations).Busy() {
 		all = append(all, "its refresh may still be running; check on the node with: snap changes k8s")
 	}

@@ -58,7 +58,7 @@ func Steps(indent, program string, steps []advice.Step, flags string) string {
 	return b.String()
 }
 
-// Summary says how many actions are required.
+// Summary returns a sentence with the number of required actions.
 func Summary(actions int) string {
 	if actions == 0 {
 		return "No action required."

@@ -38,7 +38,7 @@ type Scope struct {
 	From, Until time.Time
 }
 
-// Exclusion is one of a MaintenanceCalendar, with its duration as users write it.
+// Exclusion is an exclusion of a MaintenanceCalendar, with its duration formatted as users write it.
 type Exclusion struct {
 	fleetv1.CalendarExclusion `json:",inline"`
 	Duration                  string `json:"duration,omitempty"`

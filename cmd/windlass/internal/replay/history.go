@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// history is the values that something has had, the oldest first.
+// history holds successive values, oldest first.
 type history[T any] []change[T]
 
 type change[T any] struct {

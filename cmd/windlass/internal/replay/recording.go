@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// Recording is the course of one simulated rollout.
+// Recording is the history of one simulated rollout.
 type Recording struct {
 	// hub has the objects as they were planned.
 	hub     observe.Hub

@@ -56,7 +56,7 @@ func load(t rapid.TB, course *replay.Replay, at time.Time) report.Input {
 	return report.InputOf(in)
 }
 
-// outcome is what a replay and a simulation that stops have in common.
+// outcome holds the fields that are compared between a replay and a simulation that stops early.
 type outcome struct {
 	Phase    string
 	Clusters map[string]string

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package survey builds the inventory of management clusters without a hub, from their API servers or from dumps.
+// Package inventory builds the inventory of management clusters without a hub, from their API servers or from dumps.
 package survey
 
 import (
@@ -24,7 +24,7 @@ import (
 
 // Source is one management cluster.
 type Source struct {
-	// Label identifies it in messages, and Name is what its ManagementCluster is named after.
+	// Label identifies the source in messages. The name of its ManagementCluster is derived from Name.
 	Label, Name string
 	// Read returns its Cluster API objects, and notes on those that are missing.
 	Read func(context.Context) (objects []*unstructured.Unstructured, notes []string, err error)
@@ -77,7 +77,7 @@ func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now 
 	return nil
 }
 
-// managementCluster returns a registration that allows both upgrade methods, so that a plan shows what a policy would do.
+// managementCluster returns a registration that allows both upgrade methods, so that a plan shows the full effect of a policy.
 func managementCluster(name, namespace string, now time.Time) *fleetv1.ManagementCluster {
 	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	mc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package trial runs checks for a user who waits, through the hub or directly, and prints their results.
+// Package preflight runs checks on demand, through the hub or directly, and prints their results.
 package trial
 
 import (
@@ -41,7 +41,8 @@ func NewRun(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec) *Run {
 	}
 }
 
-// Readiness returns the runs that tell whether a cluster is ready for an upgrade. budgets names a Check whose exemptions apply, or is empty.
+// Readiness returns the runs that check whether a cluster is ready for an upgrade. budgets optionally names a Check whose
+// exemptions apply.
 func Readiness(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec, budgets string) (runs []*Run) {
 	for _, spec.Builtin = range []fleetv1.Builtin{fleetv1.BuiltinDisruptionBudgets, fleetv1.BuiltinWebhooks, fleetv1.BuiltinRemovedAPIs} {
 		run := NewRun(wc, spec)
@@ -81,7 +82,7 @@ func Direct(ctx context.Context, management map[string]Management, runs []*Run, 
 // trialLabel has the same value on the CheckRuns of one command.
 const trialLabel = "fleet.windlass.dev/trial"
 
-// OnHub asks the hub to evaluate runs, and waits for their results until the timeout. id is unique. The hub deletes the CheckRuns.
+// OnHub creates a CheckRun for each run and waits for the results until the timeout. id must be unique. The hub deletes the CheckRuns.
 func OnHub(ctx context.Context, hub client.Client, namespace, id string, timeout time.Duration, runs []*Run) error {
 	byName, labels := map[string]*Run{}, map[string]string{trialLabel: id}
 	var requests []*fleetv1.CheckRun
