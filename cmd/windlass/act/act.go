@@ -72,11 +72,11 @@ func (o Options) Check(example string) error {
 	return nil
 }
 
-func (o Options) dry() bool { return o.DryRun == "server" }
+func (o Options) isDryRun() bool { return o.DryRun == "server" }
 
 // writer returns the client for changes, which stores nothing in a dry run.
 func (p *Person) writer() client.Writer {
-	if p.dry() {
+	if p.isDryRun() {
 		return client.NewDryRunClient(p.Hub)
 	}
 	return p.Hub
@@ -85,8 +85,8 @@ func (p *Person) writer() client.Writer {
 // asText reports whether the output is human-readable.
 func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 
-// say prints a wrapped paragraph, unless the output is JSON or YAML.
-func (p *Person) say(text string, args ...any) {
+// printf prints a wrapped paragraph, unless the output is JSON or YAML.
+func (p *Person) printf(text string, args ...any) {
 	if p.asText() {
 		// A closed output stream must not fail the action.
 		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
@@ -110,16 +110,16 @@ func (p *Person) item(text string, args ...any) {
 // unchanged is the last line of a dry run.
 const unchanged = "The API server accepted the request. Nothing was changed (--dry-run=server)."
 
-// changed prints the result of a change, or notes that a dry run changed nothing.
-func (p *Person) changed(text string, args ...any) {
-	if p.dry() {
+// printResult prints the result of a change, or notes that a dry run changed nothing.
+func (p *Person) printResult(text string, args ...any) {
+	if p.isDryRun() {
 		text, args = unchanged, nil
 	}
-	p.say(text, args...)
+	p.printf(text, args...)
 }
 
-// name returns the caller's user name from the API server. Admission accepts no other value in spec.by.
-func (p *Person) name(ctx context.Context) (string, error) {
+// userName returns the caller's user name from the API server. Admission accepts no other value in spec.by.
+func (p *Person) userName(ctx context.Context) (string, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := p.Hub.Create(ctx, review); err != nil {
 		return "", fmt.Errorf("looking up your user name: %w", err)
@@ -142,8 +142,8 @@ type request struct {
 	role string
 	// exact are the arguments for Person.Exact, if the command has any that may mean something else later.
 	exact []string
-	// answer returns the result from the object's status, or "" if there is none yet. An error means that the hub rejected the request.
-	answer func() (string, error)
+	// result returns the result from the object's status, or "" if there is none yet. An error means that the hub rejected the request.
+	result func() (string, error)
 }
 
 // submit creates the object of a request and prints the result, unless the options select a dry run or a manifest. It
@@ -151,7 +151,7 @@ type request struct {
 func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 	r.object.GetObjectKind().SetGroupVersionKind(fleetv1.GroupVersion.WithKind(r.kind))
 	printed := r.object.DeepCopyObject()
-	if p.dry() || p.asText() {
+	if p.isDryRun() || p.asText() {
 		if err := p.writer().Create(ctx, r.object); err != nil {
 			return false, denied(err, r.role)
 		}
@@ -159,15 +159,15 @@ func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 	switch {
 	case !p.asText():
 		return false, format.Print(p.Out, p.Output, printed, nil)
-	case p.dry():
-		p.say(unchanged)
-		p.offer(r.exact)
+	case p.isDryRun():
+		p.printf(unchanged)
+		p.offerExactArgs(r.exact)
 		return false, nil
 	}
 	text, err := p.await(ctx, r)
 	if err != nil {
 		return false, err
 	}
-	p.say("%s", text)
+	p.printf("%s", text)
 	return true, nil
 }

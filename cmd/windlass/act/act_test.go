@@ -20,8 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-// acts holds the commands under test, keyed by the name of the golden file.
-var acts = map[string]struct {
+// actionCases holds the commands under test, keyed by the name of the golden file.
+var actionCases = map[string]struct {
 	options act.Options
 	do      func(*testing.T, *act.Person) error
 }{
@@ -65,9 +65,9 @@ var acts = map[string]struct {
 	"thaw-before-it-begins": {do: func(t *testing.T, p *act.Person) error { return p.Thaw(t.Context(), "holidays") }},
 }
 
-func TestWhatActsPrint(t *testing.T) {
-	base := newWorld(t)
-	for name, c := range acts {
+func TestActionOutputMatchesGoldenFiles(t *testing.T) {
+	base := newFixture(t)
+	for name, c := range actionCases {
 		t.Run(name, func(t *testing.T) {
 			w := base.fork(t)
 			if strings.HasPrefix(name, "thaw") {
@@ -88,8 +88,8 @@ func TestWhatActsPrint(t *testing.T) {
 }
 
 func TestADryRunAndAPrintedObjectChangeNothing(t *testing.T) {
-	base := newWorld(t)
-	for name, c := range acts {
+	base := newFixture(t)
+	for name, c := range actionCases {
 		for _, options := range []act.Options{{DryRun: "server"}, {Output: "yaml"}} {
 			if name == "thaw-before-it-begins" && options.Output != "" {
 				continue // there is nothing to print
@@ -108,8 +108,8 @@ func TestADryRunAndAPrintedObjectChangeNothing(t *testing.T) {
 	}
 }
 
-func TestThawLeavesATrace(t *testing.T) {
-	w := newWorld(t)
+func TestThawRecordsWhoLiftedTheFreeze(t *testing.T) {
+	w := newFixture(t)
 	w.freeze()
 	p, _ := w.person(act.Options{})
 	if err := p.Thaw(t.Context(), "freeze-all-4d2kq"); err != nil {
@@ -126,8 +126,8 @@ func TestThawLeavesATrace(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeDoneIsSaid(t *testing.T) {
-	base := newWorld(t)
+func TestInvalidRequestsReturnAnExplanation(t *testing.T) {
+	base := newFixture(t)
 	base.freeze()
 	do := func(a act.Action) func(*testing.T, *act.Person) error {
 		return func(t *testing.T, p *act.Person) error { return p.Do(t.Context(), a) }
@@ -175,8 +175,8 @@ func TestWhatCannotBeDoneIsSaid(t *testing.T) {
 	}
 }
 
-func TestAHubThatDoesNotAnswerIsSaid(t *testing.T) {
-	w := newWorld(t)
+func TestAnUnprocessedRequestIsReported(t *testing.T) {
+	w := newFixture(t)
 	w.StopHub()
 	p, _ := w.person(act.Options{Timeout: time.Millisecond})
 	err := p.Do(t.Context(), act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-33"})
@@ -186,11 +186,11 @@ func TestAHubThatDoesNotAnswerIsSaid(t *testing.T) {
 	}
 }
 
-func TestWhoIsNotAllowedIsToldWhatToDo(t *testing.T) {
+func TestADeniedRequestIncludesAdvice(t *testing.T) {
 	forbidden := func(message string) error {
 		return &apierrors.StatusError{ErrStatus: metav1.Status{Reason: metav1.StatusReasonForbidden, Code: http.StatusForbidden, Message: message}}
 	}
-	w := newWorld(t)
+	w := newFixture(t)
 	for message, want := range map[string]string{
 		`rolloutactions.fleet.windlass.dev is forbidden: User "vera" cannot create resource "rolloutactions"`: "; this requires the ClusterRole windlass-editor",
 		`ValidatingAdmissionPolicy 'windlass-verbs' denied request: spec.verb: you need the verb cancel`:      "you need the verb cancel",

@@ -48,15 +48,15 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	if err != nil {
 		return err
 	}
-	named, err := p.chosen(ctx, a, ro)
+	named, err := p.selectedClusters(ctx, a, ro)
 	if err != nil {
 		return err
 	}
-	exact, err := p.exactly(ctx, a, ro, named)
+	exact, err := p.exactArgs(ctx, a, ro, named)
 	if err != nil {
 		return err
 	}
-	by, err := p.name(ctx)
+	by, err := p.userName(ctx)
 	if err != nil {
 		return err
 	}
@@ -71,14 +71,14 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	if len(named) > 0 {
 		of = strings.Join(named, ", ") + " in " + of
 	}
-	p.say("%s requests %s of %s.", by, a.Verb, of)
+	p.printf("%s requests %s of %s.", by, a.Verb, of)
 	role := editor
 	if a.Verb == fleetv1.VerbUpgradeNow {
 		role = emergency
 	}
 	done, err := p.submit(ctx, request{
 		kind: "RolloutAction", object: o, list: &fleetv1.RolloutActionList{}, role: role, exact: exact,
-		answer: func() (string, error) { return result(o) },
+		result: func() (string, error) { return actionResult(o) },
 	})
 	switch {
 	case done && a.Verb == fleetv1.VerbUpgradeNow:
@@ -96,8 +96,8 @@ func (p *Person) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, err
 	return p.rollout(ctx, a.Rollout, a.Clusters...)
 }
 
-// result returns the outcome from the status of a RolloutAction.
-func result(o *fleetv1.RolloutAction) (string, error) {
+// actionResult returns the outcome from the status of a RolloutAction.
+func actionResult(o *fleetv1.RolloutAction) (string, error) {
 	switch o.Status.Result {
 	case fleetv1.ActionDone:
 		return "Done: " + o.Status.Message, nil
@@ -107,8 +107,8 @@ func result(o *fleetv1.RolloutAction) (string, error) {
 	return "", nil
 }
 
-// chosen returns the paths of the clusters that an action applies to.
-func (p *Person) chosen(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]string, error) {
+// selectedClusters returns the paths of the clusters that an action applies to.
+func (p *Person) selectedClusters(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]string, error) {
 	if !AboutClusters(a.Verb) {
 		return nil, nil
 	}

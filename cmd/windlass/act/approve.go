@@ -49,7 +49,7 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 	if err := cmp.Or(p.showWave(ctx, ro, wave, approvals), p.checkDigest(ro.Status.Digest)); err != nil {
 		return err
 	}
-	by, err := p.name(ctx)
+	by, err := p.userName(ctx)
 	if err != nil {
 		return err
 	}
@@ -64,11 +64,11 @@ func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout
 			Reason: p.Reason, Reference: p.Reference, By: by,
 		},
 	}
-	p.say("")
+	p.printf("")
 	_, err = p.submit(ctx, request{
 		kind: "Approval", object: o, list: &fleetv1.ApprovalList{}, role: editor,
 		exact:  []string{does, ro.Name, wave.Name, "--digest=" + ro.Status.Digest},
-		answer: func() (string, error) { return counts(o, wave, approvals) },
+		result: func() (string, error) { return approvalResult(o, wave, approvals) },
 	})
 	return err
 }
@@ -96,7 +96,7 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 	}
 	switch {
 	case name != "":
-		return nil, fmt.Errorf("rollout %s has no wave %q%s", ro.Name, name, thereAre(name, all))
+		return nil, fmt.Errorf("rollout %s has no wave %q%s", ro.Name, name, listKnownNames(name, all))
 	case len(gated) == 0:
 		return nil, fmt.Errorf("no wave of rollout %s needs an approval", ro.Name)
 	}
@@ -104,8 +104,8 @@ func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error
 		strings.Join(gated, ", "))
 }
 
-// counts returns the outcome from the status of an Approval.
-func counts(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fleetv1.Approval) (string, error) {
+// approvalResult returns the outcome from the status of an Approval.
+func approvalResult(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fleetv1.Approval) (string, error) {
 	valid := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ValidCondition)
 	switch {
 	case valid == nil:
@@ -146,30 +146,30 @@ func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv
 	if ro.Spec.Target.Version != "" {
 		target += ", minimum version " + ro.Spec.Target.Version
 	}
-	p.say("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, format.Plural(len(upgrades), "cluster"), target)
+	p.printf("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, format.Plural(len(upgrades), "cluster"), target)
 	for _, cu := range upgrades[:min(len(upgrades), clustersShown)] {
-		p.item("%s%s", cu.Path(), when(cu, p.Now))
+		p.item("%s%s", cu.Path(), phaseOrStart(cu, p.Now))
 	}
 	if more := len(upgrades) - clustersShown; more > 0 {
 		p.item("and %d more; %s status %s -n %s lists all", more, p.Program, ro.Spec.Policy.Name, p.Namespace)
 	}
-	p.say("Settings: %s.", settings(ro, wave))
+	p.printf("Settings: %s.", settings(ro, wave))
 	if ro.Status.Caveat != "" {
-		p.say("Warning: %s.", ro.Status.Caveat)
+		p.printf("Warning: %s.", ro.Status.Caveat)
 	}
 	for _, e := range ro.Status.CheckHistory.Edits {
-		p.say("At %s, check %s %s.", e.Time.UTC().Format("2006-01-02 15:04 MST"), e.Check, e.Message)
+		p.printf("At %s, check %s %s.", e.Time.UTC().Format("2006-01-02 15:04 MST"), e.Check, e.Message)
 	}
 	for _, a := range approvals {
 		if valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); valid != nil && valid.Reason == fleetv1.DigestChangedReason {
-			p.say("Since %s approved it, %s.", a.Spec.By, valid.Message)
+			p.printf("Since %s approved it, %s.", a.Spec.By, valid.Message)
 		}
 	}
 	return nil
 }
 
-// when returns the phase of a cluster that has started, and otherwise its predicted start.
-func when(cu *fleetv1.ClusterUpgrade, now time.Time) string {
+// phaseOrStart returns the phase of a cluster that has started, and otherwise its predicted start.
+func phaseOrStart(cu *fleetv1.ClusterUpgrade, now time.Time) string {
 	switch begins, urgent := cu.Spec.Predicted, cu.Spec.Urgent; {
 	case cu.Status.Phase != "" && cu.Status.Phase != fleetv1.UpgradePending:
 		return ": " + string(cu.Status.Phase)

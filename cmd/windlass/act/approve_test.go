@@ -14,9 +14,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestApproveReportsARejectionThatStands(t *testing.T) {
+func TestApproveReportsAnActiveRejection(t *testing.T) {
 	const starts = "Its clusters start"
-	base := newWorld(t)
+	base := newFixture(t)
 	digest := base.rollout().Status.Digest
 	for name, c := range map[string]struct {
 		by, wave, digest string

@@ -17,28 +17,28 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// watchAgain is the delay before a closed watch is restarted.
-const watchAgain = time.Second
+// watchRetryDelay is the delay before a closed watch is restarted.
+const watchRetryDelay = time.Second
 
 // await waits until the hub has processed a request.
 func (p *Person) await(ctx context.Context, r request) (string, error) {
 	ctx, stop := context.WithTimeout(ctx, p.Timeout)
 	defer stop()
 	for {
-		text, err := p.follow(ctx, r)
+		text, err := p.watchResult(ctx, r)
 		if text != "" || errors.As(err, new(*RefusedError)) {
 			return text, err
 		}
 		select {
 		case <-ctx.Done():
-			return "", p.unanswered(r, err)
-		case <-time.After(watchAgain):
+			return "", p.unprocessedError(r, err)
+		case <-time.After(watchRetryDelay):
 		}
 	}
 }
 
-// follow watches the object of a request for its result. It returns "" if the watch closes first.
-func (p *Person) follow(ctx context.Context, r request) (string, error) {
+// watchResult watches the object of a request for its result. It returns "" if the watch closes first.
+func (p *Person) watchResult(ctx context.Context, r request) (string, error) {
 	name := r.object.GetName()
 	changes, err := p.Hub.Watch(ctx, r.list, client.InNamespace(p.Namespace),
 		client.MatchingFields{"metadata.name": name})
@@ -50,7 +50,7 @@ func (p *Person) follow(ctx context.Context, r request) (string, error) {
 		if err := p.Hub.Get(ctx, client.ObjectKeyFromObject(r.object), r.object); err != nil {
 			return "", err
 		}
-		if text, err := r.answer(); text != "" || err != nil {
+		if text, err := r.result(); text != "" || err != nil {
 			return text, err
 		}
 		select {
@@ -64,9 +64,9 @@ func (p *Person) follow(ctx context.Context, r request) (string, error) {
 	}
 }
 
-// unanswered returns the error for a request that the hub has not processed, with commands to investigate. last is the
+// unprocessedError returns the error for a request that the hub has not processed, with commands to investigate. last is the
 // last connection error, or nil.
-func (p *Person) unanswered(r request, last error) error {
+func (p *Person) unprocessedError(r request, last error) error {
 	name := r.object.GetName()
 	err := fmt.Errorf("the hub has not processed the request (--timeout %s). %s %s exists, and takes effect as soon as the hub runs. "+
 		"Check it with: %s. Check that windlass-hub is running with: %s", text.Setting(p.Timeout), r.kind, name,

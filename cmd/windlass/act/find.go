@@ -76,7 +76,7 @@ func (p *Person) noRollout(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	return fmt.Errorf("there is no rollout or policy %q in namespace %q%s", name, p.Namespace, thereAre(name, policies))
+	return fmt.Errorf("there is no rollout or policy %q in namespace %q%s", name, p.Namespace, listKnownNames(name, policies))
 }
 
 // names lists the names of all objects of a kind.
@@ -92,8 +92,8 @@ func names[T any, P interface {
 	return list, err
 }
 
-// thereAre lists the existing names for a not-found error.
-func thereAre(name string, known []string) string {
+// listKnownNames lists the existing names for a not-found error.
+func listKnownNames(name string, known []string) string {
 	if len(known) == 0 {
 		return "; the namespace has none; choose another namespace with --namespace"
 	}
@@ -131,7 +131,7 @@ func Cluster(name, where string, paths []string) (string, error) {
 	slices.Sort(found)
 	switch found = slices.Compact(found); len(found) {
 	case 0:
-		return "", fmt.Errorf("there is no cluster %q in %s%s", name, where, thereAre(name, paths))
+		return "", fmt.Errorf("there is no cluster %q in %s%s", name, where, listKnownNames(name, paths))
 	case 1:
 		return found[0], nil
 	}

@@ -34,7 +34,7 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 	if err != nil {
 		return err
 	}
-	by, err := p.name(ctx)
+	by, err := p.userName(ctx)
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 	}
 	done, err := p.submit(ctx, request{
 		kind: "Freeze", object: o, list: &fleetv1.FreezeList{}, role: editor,
-		answer: func() (string, error) { return covers(o), nil },
+		result: func() (string, error) { return freezeResult(o), nil },
 	})
 	if held := meta.FindStatusCondition(o.Status.Conditions, fleetv1.HoldingCondition); !done && held != nil {
 		return p.notHolding(o, held)
@@ -60,7 +60,7 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 
 // notHolding lists the clusters that a Freeze has not stopped in time, and returns the error for that.
 func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
-	p.say("Freeze %s is active, but %s.", o.Name, held.Message)
+	p.printf("Freeze %s is active, but %s.", o.Name, held.Message)
 	for _, c := range o.Status.NotHolding {
 		p.item("%s: %s", c.Name, c.Message)
 	}
@@ -68,8 +68,8 @@ func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 
-// covers returns the outcome from the status of a Freeze once its clusters are holding.
-func covers(o *fleetv1.Freeze) string {
+// freezeResult returns the outcome from the status of a Freeze once its clusters are holding.
+func freezeResult(o *fleetv1.Freeze) string {
 	active := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ActiveCondition)
 	if active == nil || o.Status.Clusters == nil || meta.IsStatusConditionFalse(o.Status.Conditions, fleetv1.HoldingCondition) {
 		return ""
@@ -100,7 +100,7 @@ func (p *Person) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope,
 		known, err = names[fleetv1.ManagementCluster](ctx, p)
 		scope.ManagementClusters, about = s.ManagementClusters, s.ManagementClusters[0]
 	default:
-		scope.Clusters, err = p.recorded(ctx, s.Clusters)
+		scope.Clusters, err = p.findInInventory(ctx, s.Clusters)
 		if err == nil {
 			about = scope.Clusters[0][strings.LastIndex(scope.Clusters[0], "/")+1:]
 		}
@@ -108,14 +108,14 @@ func (p *Person) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope,
 	}
 	for _, name := range slices.Concat(scope.Policies, scope.ManagementClusters) {
 		if err == nil && !slices.Contains(known, name) {
-			err = fmt.Errorf("there is no %q in namespace %q%s", name, p.Namespace, thereAre(name, known))
+			err = fmt.Errorf("there is no %q in namespace %q%s", name, p.Namespace, listKnownNames(name, known))
 		}
 	}
 	return scope, about, err
 }
 
-// recorded finds clusters in the inventory of the hub.
-func (p *Person) recorded(ctx context.Context, wanted []string) ([]string, error) {
+// findInInventory finds clusters in the inventory of the hub.
+func (p *Person) findInInventory(ctx context.Context, wanted []string) ([]string, error) {
 	all, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
 		return nil, err

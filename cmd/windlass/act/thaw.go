@@ -27,7 +27,7 @@ func (p *Person) Thaw(ctx context.Context, name string) error {
 		if err != nil {
 			return err
 		}
-		return fmt.Errorf("there is no Freeze %q in namespace %q%s", name, p.Namespace, thereAre(name, known))
+		return fmt.Errorf("there is no Freeze %q in namespace %q%s", name, p.Namespace, listKnownNames(name, known))
 	}
 	if err != nil {
 		return err
@@ -36,31 +36,31 @@ func (p *Person) Thaw(ctx context.Context, name string) error {
 	from, until := observe.FreezeSpan(&o.Spec)
 	switch {
 	case !until.IsZero() && !until.After(now):
-		p.say("Freeze %s already ended at %s. Nothing was changed.", name, until.UTC().Format(time.RFC3339))
+		p.printf("Freeze %s already ended at %s. Nothing was changed.", name, until.UTC().Format(time.RFC3339))
 		return nil
 	case from.After(now):
-		return p.withdraw(ctx, o)
+		return p.deletePendingFreeze(ctx, o)
 	case from.Equal(now):
 		now = from.Add(time.Second) // the end must be after the start
 	}
-	return p.end(ctx, o, now)
+	return p.liftFreeze(ctx, o, now)
 }
 
-// withdraw deletes a Freeze that has not started.
-func (p *Person) withdraw(ctx context.Context, o *fleetv1.Freeze) error {
+// deletePendingFreeze deletes a Freeze that has not started.
+func (p *Person) deletePendingFreeze(ctx context.Context, o *fleetv1.Freeze) error {
 	if !p.asText() {
 		return fmt.Errorf("%s has not started, so thaw would delete it; remove it from Git instead", o.Name)
 	}
 	if err := p.writer().Delete(ctx, o, client.Preconditions{UID: new(o.UID)}); err != nil {
 		return denied(err, editor)
 	}
-	p.changed("Freeze %s had not started, and was deleted.", o.Name)
+	p.printResult("Freeze %s had not started, and was deleted.", o.Name)
 	return nil
 }
 
-// end sets the end time of a Freeze and records who lifted it.
-func (p *Person) end(ctx context.Context, o *fleetv1.Freeze, at time.Time) error {
-	by, err := p.name(ctx)
+// liftFreeze sets the end time of a Freeze and records who lifted it.
+func (p *Person) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Time) error {
+	by, err := p.userName(ctx)
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func (p *Person) end(ctx context.Context, o *fleetv1.Freeze, at time.Time) error
 	if err := p.writer().Patch(ctx, o, patch); err != nil {
 		return denied(err, editor)
 	}
-	p.changed("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name,
+	p.printResult("Freeze %s ended at %s. Upgrades continue unless something else blocks them.", o.Name,
 		at.UTC().Format(time.RFC3339))
 	return nil
 }

@@ -114,7 +114,7 @@ func TestTheReportAsTextAndCSV(t *testing.T) {
 	golden.Equal(t, "testdata/report.csv", csv.String())
 }
 
-func TestWhereThereIsNoRecordTheErrorSaysWhatToDo(t *testing.T) {
+func TestAMissingRecordErrorSuggestsANextStep(t *testing.T) {
 	done := ended(t)
 	for name, c := range map[string]struct {
 		hub  *virtual.Env

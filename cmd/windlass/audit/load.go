@@ -39,7 +39,7 @@ type Report struct {
 func Load(ctx context.Context, hub client.Reader, namespace, rollout string) (Report, error) {
 	spec, err := part(ctx, hub, namespace, rollout, 1)
 	if apierrors.IsNotFound(err) {
-		return Report{}, absent(ctx, hub, namespace, rollout)
+		return Report{}, noRecordError(ctx, hub, namespace, rollout)
 	}
 	for i := 2; err == nil && i <= int(spec.Parts); i++ {
 		var next fleetv1.RolloutRecordSpec
@@ -58,8 +58,8 @@ func part(ctx context.Context, hub client.Reader, namespace, rollout string, num
 	return r.Spec, nil
 }
 
-// absent returns an error that explains why a name has no record, and suggests a next step.
-func absent(ctx context.Context, hub client.Reader, namespace, name string) error {
+// noRecordError returns an error that explains why a name has no record, and suggests a next step.
+func noRecordError(ctx context.Context, hub client.Reader, namespace, name string) error {
 	ro := &fleetv1.Rollout{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, ro)
 	if err == nil {

@@ -73,17 +73,17 @@ func (p *page) head(r Report) {
 	if r.Action != "" {
 		p.row("restart", "by RolloutAction "+r.Action)
 	}
-	p.row("started", cmp.Or(when(r.StartedAt), "never"))
-	p.row("ended", when(r.EndedAt))
+	p.row("started", cmp.Or(formatMinute(r.StartedAt), "never"))
+	p.row("ended", formatMinute(r.EndedAt))
 	if r.Plan != nil {
 		p.row("clusters", fmt.Sprintf("%d planned: %d succeeded, %d failed, %d deferred; %d already at the target, %d ineligible", r.Plan.Total, r.Done, r.Failed, r.Deferred, r.Plan.AtTarget, r.Plan.Ineligible))
 	}
-	p.row("windows", outside(r.Clusters))
+	p.row("windows", outsideWindowSummary(r.Clusters))
 	p.row("times", "in UTC")
 }
 
-// outside describes whether machines were upgraded outside a maintenance window.
-func outside(clusters []fleetv1.RecordedCluster) string {
+// outsideWindowSummary describes whether machines were upgraded outside a maintenance window.
+func outsideWindowSummary(clusters []fleetv1.RecordedCluster) string {
 	n := 0
 	for _, c := range clusters {
 		if c.OutsideWindow != "" || slices.Contains(c.Bypass, fleetv1.BypassCalendar) {
@@ -126,7 +126,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 	for _, fz := range all {
 		until := "until further notice"
 		if fz.Until != nil {
-			until = "until " + when(fz.Until)
+			until = "until " + formatMinute(fz.Until)
 		}
 		if fz.LiftedBy != "" {
 			until += ", ended by " + fz.LiftedBy
@@ -138,7 +138,7 @@ func (p *page) freezes(all []fleetv1.RecordedFreeze) {
 
 // dated writes an entry with its timestamp.
 func (p *page) dated(at *metav1.Time, text string) {
-	p.wrap(fmt.Sprintf("%s%-16s  ", indent, when(at)), strings.Repeat(" ", 20), text)
+	p.wrap(fmt.Sprintf("%s%-16s  ", indent, formatMinute(at)), strings.Repeat(" ", 20), text)
 }
 
 func reason(text, reference string) string {
@@ -148,8 +148,8 @@ func reason(text, reference string) string {
 	return text
 }
 
-// when formats a time to the minute. It returns "" for an unset time.
-func when(t *metav1.Time) string {
+// formatMinute formats a time to the minute. It returns "" for an unset time.
+func formatMinute(t *metav1.Time) string {
 	if t.IsZero() {
 		return ""
 	}

@@ -48,7 +48,7 @@ func (p *page) wave(r Report, name string) {
 
 // cluster writes the row of a cluster, followed by the details in which it differs from its wave.
 func (p *page) cluster(c fleetv1.RecordedCluster) {
-	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, when(c.StartedAt), when(c.EndedAt), c.Result, c.Name)
+	fmt.Fprintf(&p.text, "%s%-16s  %-16s  %-11s  %s\n", indent, formatMinute(c.StartedAt), formatMinute(c.EndedAt), c.Result, c.Name)
 	var notes []string
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)

@@ -62,8 +62,8 @@ var allowedFlags = []string{"-n", "--all", "--failed", "--policy", "--cluster", 
 // validName matches the name of a rollout or a wave, and the path of a cluster.
 var validName = regexp.MustCompile(`^[a-z0-9]([a-z0-9./-]*[a-z0-9])?$`)
 
-// act is the page that confirms a command and then shows its result.
-type act struct {
+// confirmation is the page that confirms a command and then shows its result.
+type confirmation struct {
 	verb
 
 	// Button is the verb of the command.
@@ -78,14 +78,14 @@ type act struct {
 	Review string
 }
 
-func (b *board) askPage(r *http.Request, _ *snapshot) (string, any, error) {
-	a, err := newAct(r.URL.Query()["w"])
+func (b *board) confirmPage(r *http.Request, _ *hubView) (string, any, error) {
+	a, err := newConfirmation(r.URL.Query()["w"])
 	if err = cmp.Or(b.writable(), err); err != nil {
 		return "", nil, err
 	}
 	text, exact, err := b.preview(r.Context(), slices.Concat(withoutDigest(a.Words), []string{"--dry-run=server", "--reason", a.Example}))
 	if err == nil && len(exact) > 0 {
-		a, err = newAct(exact)
+		a, err = newConfirmation(exact)
 	}
 	if a.Answer = text; err != nil {
 		a.Answer, a.Refused = err.Error(), true
@@ -106,11 +106,11 @@ func withoutDigest(words []string) []string {
 	return slices.DeleteFunc(slices.Clone(words), func(word string) bool { return strings.HasPrefix(word, "--digest=") })
 }
 
-func (b *board) actPage(r *http.Request, _ *snapshot) (string, any, error) {
+func (b *board) actPage(r *http.Request, _ *hubView) (string, any, error) {
 	if err := cmp.Or(b.writable(), b.readForm(r)); err != nil {
 		return "", nil, err
 	}
-	a, err := newAct(r.PostForm["w"])
+	a, err := newConfirmation(r.PostForm["w"])
 	if err != nil {
 		return "", nil, err
 	}
@@ -127,20 +127,20 @@ func (b *board) actPage(r *http.Request, _ *snapshot) (string, any, error) {
 	return a.Title, a, nil
 }
 
-// newAct validates the arguments in a request.
-func newAct(words []string) (act, error) {
+// newConfirmation validates the arguments in a request.
+func newConfirmation(words []string) (confirmation, error) {
 	if len(words) == 0 {
-		return act{}, errors.New("the request has no command")
+		return confirmation{}, errors.New("the request has no command")
 	} else if verbs[words[0]].Title == "" {
-		return act{}, fmt.Errorf("the dashboard does not support the command %q", words[0])
+		return confirmation{}, fmt.Errorf("the dashboard does not support the command %q", words[0])
 	}
 	for _, word := range words {
 		flag, value, hasValue := strings.Cut(word, "=")
 		if !validName.MatchString(word) && (!slices.Contains(allowedFlags, flag) || hasValue && !validName.MatchString(value)) {
-			return act{}, fmt.Errorf("the dashboard does not support the argument %q", word)
+			return confirmation{}, fmt.Errorf("the dashboard does not support the argument %q", word)
 		}
 	}
-	return act{verb: verbs[words[0]], Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
+	return confirmation{verb: verbs[words[0]], Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
 }
 
 func capitalize(verb string) string {
@@ -151,7 +151,7 @@ func (b *board) writable() error {
 	if b.simulation != nil {
 		return &requestError{http.StatusForbidden, "A simulation is read-only. Add approvals, freezes and failures with --events."}
 	}
-	if l, _ := b.current(); l.broken != "" || l.snapshot != nil && l.report.Hub.Problem() != "" {
+	if l, _ := b.current(); l.broken != "" || l.hubView != nil && l.report.Hub.Problem() != "" {
 		return &requestError{http.StatusConflict, "The dashboard may be stale, so it runs no commands. Wait for the hub, or use the CLI."}
 	}
 	return nil

@@ -105,8 +105,8 @@ type board struct {
 
 // latest is the newest state of the hub.
 type latest struct {
-	// snapshot is nil until everything has been read once.
-	*snapshot
+	// hubView is nil until everything has been read once.
+	*hubView
 	// broken is why the hub is unreachable; empty if it is reachable.
 	broken string
 	// version counts the changes.
@@ -119,7 +119,7 @@ func newBoard(o Options, port string) *board {
 	return b
 }
 
-// follow keeps the snapshot up to date.
+// follow keeps the view of the hub up to date.
 func (b *board) follow(ctx context.Context, s *live.Source) {
 	show := func(state live.State) {
 		b.update(func(l *latest) {
@@ -130,11 +130,11 @@ func (b *board) follow(ctx context.Context, s *live.Source) {
 		})
 	}
 	for s.Next(ctx, show) {
-		b.show(newSnapshot(s.Snapshot(ctx), s, b.Now()))
+		b.show(newHubView(s.Snapshot(ctx), s, b.Now()))
 	}
 }
 
-func (b *board) show(s *snapshot) { b.update(func(l *latest) { l.snapshot = s }) }
+func (b *board) show(s *hubView) { b.update(func(l *latest) { l.hubView = s }) }
 
 func (b *board) update(change func(*latest)) {
 	b.mu.Lock()
@@ -157,7 +157,7 @@ func (b *board) await(ctx context.Context) (latest, error) {
 	for {
 		l, changed := b.current()
 		switch {
-		case l.snapshot != nil:
+		case l.hubView != nil:
 			return l, nil
 		case l.broken != "":
 			return l, errors.New(l.broken)
@@ -177,7 +177,7 @@ func ActionsPage(read func() (*hubstate.State, time.Time)) http.HandlerFunc {
 	page := b.page("actions.html", b.actionsPage)
 	return func(w http.ResponseWriter, r *http.Request) {
 		state, now := read()
-		b.show(newSnapshot(state, nil, now))
+		b.show(newHubView(state, nil, now))
 		page(w, r)
 	}
 }

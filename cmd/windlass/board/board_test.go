@@ -49,14 +49,14 @@ func newTest(t testing.TB, in report.Input, others ...client.Object) (*board, *[
 			return "said", nil
 		},
 	}, "8765")
-	b.show(snapshotOf(t, in, readerOf(in, others)))
+	b.show(hubViewOf(t, in, readerOf(in, others)))
 	return b, &ran
 }
 
-func snapshotOf(t testing.TB, in report.Input, hub client.Reader) *snapshot {
+func hubViewOf(t testing.TB, in report.Input, hub client.Reader) *hubView {
 	s, _ := hubstate.Read(t.Context(), hub, hubstate.Scope{Namespace: in.Namespace, HubNamespace: "windlass-system", With: hubstate.Rollouts})
 	s.Leader = in.Leader
-	return newSnapshot(s, hub, noon)
+	return newHubView(s, hub, noon)
 }
 
 func readerOf(in report.Input, others memory.Reader) memory.Reader {
@@ -65,8 +65,8 @@ func readerOf(in report.Input, others memory.Reader) memory.Reader {
 		memory.Append(nil, s.Policies), memory.Append(nil, s.Rollouts), memory.Append(nil, s.ClusterUpgrades))
 }
 
-// ask sends a request. It is same-origin unless headers override that.
-func ask(b *board, method, path string, form url.Values, headers ...string) *httptest.ResponseRecorder {
+// sendRequest sends a request. It is same-origin unless headers override that.
+func sendRequest(b *board, method, path string, form url.Values, headers ...string) *httptest.ResponseRecorder {
 	r := httptest.NewRequest(method, path, strings.NewReader(form.Encode()))
 	r.Host = "localhost:8765"
 	r.AddCookie(&http.Cookie{Name: "windlass-board-8765", Value: b.secret})
@@ -112,7 +112,7 @@ func TestOtherWebPagesCannotUseTheBoard(t *testing.T) {
 		"an address that does not exist there": {http.MethodGet, "/rollout/fleet/none", nil, nil, http.StatusNotFound},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if got := ask(b, c.method, c.path, c.form, c.headers...); got.Code != c.want {
+			if got := sendRequest(b, c.method, c.path, c.form, c.headers...); got.Code != c.want {
 				t.Errorf("answered %d, want %d: %s", got.Code, c.want, got.Body)
 			}
 		})
@@ -135,7 +135,7 @@ func TestOnlyCommandsOfTheBoardAreRun(t *testing.T) {
 		"--as=admin retry k8s-1-33":                          "",
 		"":                                                   "",
 	} {
-		a, err := newAct(strings.Fields(command))
+		a, err := newConfirmation(strings.Fields(command))
 		words := a.Words
 		if got := strings.Join(words, " "); got != want || (err != nil) != (want == "") {
 			t.Errorf("%s: %q, %v", command, got, err)
@@ -206,14 +206,14 @@ func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
 	}
 }
 
-func TestABoardWithoutItsHubSaysSo(t *testing.T) {
+func TestTheDashboardReportsAnUnreachableHub(t *testing.T) {
 	b, _ := newTest(t, report.Input{})
 	b.update(func(l *latest) { l.broken = "connection refused" })
-	if got := ask(b, http.MethodGet, "/", nil); !strings.Contains(got.Body.String(), "The hub is unreachable, so this may be stale: connection refused") {
+	if got := sendRequest(b, http.MethodGet, "/", nil); !strings.Contains(got.Body.String(), "The hub is unreachable, so this may be stale: connection refused") {
 		t.Errorf("%s", got.Body)
 	}
-	b.update(func(l *latest) { l.snapshot = nil })
-	if got := ask(b, http.MethodGet, "/", nil); got.Code != http.StatusBadGateway || !strings.Contains(got.Body.String(), "connection refused") {
+	b.update(func(l *latest) { l.hubView = nil })
+	if got := sendRequest(b, http.MethodGet, "/", nil); got.Code != http.StatusBadGateway || !strings.Contains(got.Body.String(), "connection refused") {
 		t.Errorf("%d %s", got.Code, got.Body)
 	}
 }
@@ -231,7 +231,7 @@ func (f forbidding) List(ctx context.Context, list client.ObjectList, opts ...cl
 	return f.Reader.List(ctx, list, opts...)
 }
 
-func TestAPageStatesWhatItMayNotRead(t *testing.T) {
+func TestAPageListsForbiddenResources(t *testing.T) {
 	for name, c := range map[string]struct {
 		refuses func(client.ObjectList, string) bool
 		paths   []string
@@ -253,7 +253,7 @@ func TestAPageStatesWhatItMayNotRead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in, others := sample()
 			b, _ := newTest(t, in)
-			b.show(snapshotOf(t, in, forbidding{readerOf(in, others), c.refuses}))
+			b.show(hubViewOf(t, in, forbidding{readerOf(in, others), c.refuses}))
 			for _, path := range c.paths {
 				if got := strings.Join(visit(t, b, path).texts(".notice"), "\n"); !strings.Contains(got, c.want) {
 					t.Errorf("the notices of %s lack %q: %s", path, c.want, got)
@@ -263,13 +263,13 @@ func TestAPageStatesWhatItMayNotRead(t *testing.T) {
 	}
 }
 
-func TestAFormSubmitsExactlyWhatItsPageShows(t *testing.T) {
+func TestAFormSubmitsThePreviewedArguments(t *testing.T) {
 	b, _ := newTest(t, report.Input{})
 	b.Preview = func(context.Context, []string) (string, []string, error) {
 		return "1 at once", []string{"approve", "k8s-7c2f1", "rest", "--digest=0123456789ab"}, nil
 	}
 	form := url.Values{"token": {b.token}, "reason": {"x"}}
-	for _, field := range regexp.MustCompile(`name="w" value="([^"]*)"`).FindAllStringSubmatch(ask(b, http.MethodGet, "/act?w=approve&w=k8s", nil).Body.String(), -1) {
+	for _, field := range regexp.MustCompile(`name="w" value="([^"]*)"`).FindAllStringSubmatch(sendRequest(b, http.MethodGet, "/act?w=approve&w=k8s", nil).Body.String(), -1) {
 		form.Add("w", field[1])
 	}
 	b.Run = func(_ context.Context, args []string) (string, error) {
@@ -278,7 +278,7 @@ func TestAFormSubmitsExactlyWhatItsPageShows(t *testing.T) {
 		}
 		return "8 at once", commands.ErrChanged
 	}
-	page := ask(b, http.MethodPost, "/act", form).Body.String()
+	page := sendRequest(b, http.MethodPost, "/act", form).Body.String()
 	for _, want := range []string{"Not applied", "8 at once", `href="/act?w=approve&amp;w=k8s-7c2f1&amp;w=rest"`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q:\n%s", want, page)
@@ -286,16 +286,16 @@ func TestAFormSubmitsExactlyWhatItsPageShows(t *testing.T) {
 	}
 }
 
-func TestEachPageSaysThatTheHubIsNotRunning(t *testing.T) {
+func TestEachPageWarnsWhenTheHubIsNotRunning(t *testing.T) {
 	b, _ := newTest(t, report.Input{Leader: &report.Leader{Namespace: "windlass-system", Lease: &coordinationv1.LeaseSpec{}}})
 	for _, path := range []string{"/", "/actions", "/rollouts", "/clusters", "/versions", "/fleet"} {
-		if page := ask(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(page, `role="status">The hub is not running`) {
+		if page := sendRequest(b, http.MethodGet, path, nil).Body.String(); !strings.Contains(page, `role="status">The hub is not running`) {
 			t.Errorf("%s:\n%s", path, page)
 		}
 	}
 }
 
-func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
+func TestAPolicyShowsAllItsRolloutsAndNextVersions(t *testing.T) {
 	p := fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "prod", UID: "p"}}
 	in := report.Input{Namespace: "fleet"}
 	p.Spec.Target.Versions = []string{"v1.32.11", "v1.33.7"}
@@ -311,7 +311,7 @@ func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
 	p.Status.Steps = append(p.Status.Steps, fleetv1.PolicyStep{Next: "v1.34.3", Message: "it is <new>", NotBefore: new(metav1.NewTime(noon.Add(time.Hour)))})
 	in.Policies = []fleetv1.RolloutPolicy{p}
 	b, _ := newTest(t, in)
-	page := ask(b, http.MethodGet, "/", nil).Body.String()
+	page := sendRequest(b, http.MethodGet, "/", nil).Body.String()
 	for _, want := range []string{
 		"v1.32.11", "v1.33.7", "windlass resume prod-0", "windlass resume prod-1", "the value is 0.5", "v1.34.3</span> it is &lt;new&gt;; at the earliest <time datetime=\"2026-12-01T13:00:00Z\"",
 	} {
@@ -324,10 +324,10 @@ func TestAPolicyWithSeveralRolloutsShowsEachAndWhatIsNext(t *testing.T) {
 func TestAStaleDashboardRunsNoCommands(t *testing.T) {
 	in, others := sample()
 	b, ran := newTest(t, in, others...)
-	hasButtons := func() bool { return strings.Contains(ask(b, http.MethodGet, "/", nil).Body.String(), "/act?") }
+	hasButtons := func() bool { return strings.Contains(sendRequest(b, http.MethodGet, "/", nil).Body.String(), "/act?") }
 	before := hasButtons()
 	b.update(func(l *latest) { l.broken = "connection refused" })
-	response := ask(b, http.MethodPost, "/act", url.Values{"w": {"cancel", "prod-1"}, "token": {b.token}, "reason": {"test"}})
+	response := sendRequest(b, http.MethodPost, "/act", url.Values{"w": {"cancel", "prod-1"}, "token": {b.token}, "reason": {"test"}})
 	if !before || hasButtons() || response.Code != http.StatusConflict || len(*ran) > 0 {
 		t.Errorf("buttons before: %v, after: %v; status %d; ran %q", before, hasButtons(), response.Code, *ran)
 	}

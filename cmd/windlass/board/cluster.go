@@ -40,9 +40,9 @@ type clusterView struct {
 	Pager  pager
 	Checks []*fleetv1.CheckRun
 	// Findings are those of Checks and of the inventory. Preflight is the command that looks for more.
-	Findings  few[finding]
+	Findings  truncatedList[finding]
 	Preflight string
-	History   few[pastUpgrade]
+	History   truncatedList[pastUpgrade]
 	Unread    unread
 }
 
@@ -60,7 +60,7 @@ type pastUpgrade struct {
 	ended *metav1.Time
 }
 
-func (b *board) clusterPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	ctx, namespace := r.Context(), r.PathValue("namespace")
 	path := strings.Join([]string{r.PathValue("member"), r.PathValue("in"), r.PathValue("name")}, "/")
 	c := s.findCluster(namespace, path)
@@ -103,7 +103,7 @@ func sortedMachines(c *report.Cluster) []report.Machine {
 }
 
 // findCluster also finds a deleted cluster that a rollout still lists. It returns nil if there is none.
-func (s *snapshot) findCluster(namespace, path string) *cluster {
+func (s *hubView) findCluster(namespace, path string) *cluster {
 	if c := s.fleet().byKey[clusterKey{namespace, path}]; c != nil && c.Report != nil {
 		return c
 	}
@@ -118,7 +118,7 @@ func (s *snapshot) findCluster(namespace, path string) *cluster {
 }
 
 // upgradeOf returns nil for a cluster that is in no rollout.
-func (s *snapshot) upgradeOf(c *cluster) *fleetv1.ClusterUpgrade {
+func (s *hubView) upgradeOf(c *cluster) *fleetv1.ClusterUpgrade {
 	for _, cu := range s.UpgradesOf(c.Namespace, c.Path) {
 		if cu.Spec.Rollout.Name == rolloutName(c) {
 			return cu
@@ -128,7 +128,7 @@ func (s *snapshot) upgradeOf(c *cluster) *fleetv1.ClusterUpgrade {
 }
 
 // stepsForCluster returns the optional steps for a cluster that has not finished. Those for a problem are part of it.
-func (s *snapshot) stepsForCluster(c *cluster) []advice.Step {
+func (s *hubView) stepsForCluster(c *cluster) []advice.Step {
 	switch freeze := (advice.Step{Verb: "freeze", Flags: []string{"--cluster=" + c.Path}}); {
 	case c.Progress == stateAction:
 		return s.accepted(c.Namespace, freeze)
@@ -139,7 +139,7 @@ func (s *snapshot) stepsForCluster(c *cluster) []advice.Step {
 }
 
 // addStart adds when an upgrade is expected, and its start conditions.
-func (b *board) addStart(s *snapshot, page *clusterView, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) {
+func (b *board) addStart(s *hubView, page *clusterView, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) {
 	phase := policy.ClusterPhase(page.Report.Phase)
 	if page.Rollout.EndedAt != nil || phase.Ended() && phase != policy.Deferred {
 		return
@@ -157,7 +157,7 @@ func (b *board) addStart(s *snapshot, page *clusterView, cu *fleetv1.ClusterUpgr
 }
 
 // checksOf returns the latest run of each check of a cluster's upgrade, which may be nil, and then of each check that a user has run.
-func (s *snapshot) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) (checks []*fleetv1.CheckRun) {
+func (s *hubView) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleetv1.CheckRun) (checks []*fleetv1.CheckRun) {
 	if cu != nil {
 		checks = observe.Latest(s.Rollout(c.Namespace, c.Rollout.Name).Status.Checks, runs, cu)
 	}

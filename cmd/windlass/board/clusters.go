@@ -68,7 +68,7 @@ func rolloutName(c *cluster) string {
 	return c.Rollout.Name
 }
 
-func (b *board) clustersPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 	q := r.URL.Query()
 	rows, err := s.selectClusters(q)
 	if err != nil {
@@ -89,7 +89,7 @@ func (b *board) clustersPage(r *http.Request, s *snapshot) (string, any, error) 
 }
 
 // selectClusters returns the clusters that match all parameters.
-func (s *snapshot) selectClusters(q url.Values) ([]*cluster, error) {
+func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	wanted, stateErr := oneOf(q, "state", fleetStates)
 	progress, progressErr := oneOf(q, "progress", progressStates)
 	patch, patchErr := oneOf(q, "patch", []patchLevel{upToDate, behind, nearEndOfLife, patchUnknown})
@@ -129,7 +129,7 @@ func (c *cluster) matches(words []string) bool {
 }
 
 // clustersOfRollout returns a new list for a value of the parameter rollout.
-func (s *snapshot) clustersOfRollout(value string) ([]*cluster, error) {
+func (s *hubView) clustersOfRollout(value string) ([]*cluster, error) {
 	namespace, name, found := strings.Cut(value, "/")
 	switch {
 	case value == "", value == noRollout:
@@ -175,7 +175,7 @@ func plainTable(rows []*cluster) clusterTable {
 	return t
 }
 
-func (s *snapshot) filterFields(q url.Values) []field {
+func (s *hubView) filterFields(q url.Values) []field {
 	ofStates := func(list []state) (options []option) {
 		for _, one := range list {
 			options = append(options, option{Value: string(one), Label: one.Label()})

@@ -165,7 +165,7 @@ type document struct{ root *html.Node }
 // visit requests a page that must exist.
 func visit(t *testing.T, b *board, path string) document {
 	t.Helper()
-	response := ask(b, http.MethodGet, path, nil)
+	response := sendRequest(b, http.MethodGet, path, nil)
 	root, err := html.Parse(response.Body)
 	if err != nil || response.Code != http.StatusOK {
 		t.Fatalf("%s: status %d, %v: %s", path, response.Code, err, document{root}.texts("body"))

@@ -91,7 +91,7 @@ func rolloutLink(namespace, name string) string {
 	return "/rollout/" + url.PathEscape(namespace) + "/" + url.PathEscape(name)
 }
 
-func newFleet(s *snapshot, now time.Time) *fleet {
+func newFleet(s *hubView, now time.Time) *fleet {
 	objects := s.WorkloadClusters
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
 	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts)
@@ -161,15 +161,15 @@ func (f *fleet) addReports(r *report.Report) {
 		}
 		for in := range ro.Clusters {
 			c, progress := f.byKey[clusterKey{in.Namespace, in.Name}], f.progressOf(ro, in)
-			if c != nil && !in.Deleted && (c.Rollout == nil || mattersMore(ro, progress, c)) {
+			if c != nil && !in.Deleted && (c.Rollout == nil || isMoreRelevant(ro, progress, c)) {
 				c.Report, c.Rollout, c.Progress = in, ro, progress
 			}
 		}
 	}
 }
 
-// mattersMore prefers a rollout that upgrades a cluster to one that does not, then one that has not ended, then the more urgent or the later one.
-func mattersMore(ro *report.Rollout, progress state, than *cluster) bool {
+// isMoreRelevant prefers a rollout that upgrades a cluster to one that does not, then one that has not ended, then the more urgent or the later one.
+func isMoreRelevant(ro *report.Rollout, progress state, than *cluster) bool {
 	switch {
 	case (progress == stateIneligible) != (than.Progress == stateIneligible):
 		return progress != stateIneligible

@@ -45,7 +45,7 @@ func (b *board) functions() template.FuncMap {
 		"hubFlags":  func() string { return b.HubFlags },
 		"button":    b.button,
 		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },
-		"mood":      mood,
+		"mood":      phaseClass,
 		"rollout":   rolloutLink,
 		"share":     func(x float64) string { return strconv.FormatFloat(100*x/width, 'f', 2, 64) + "%" },
 		"percent":   func(part, whole int) int { return 100 * part / max(1, whole) },
@@ -82,8 +82,8 @@ func (b *board) until(why *report.Why) *moment {
 	return b.ends(why)
 }
 
-// mood returns the CSS class that colors a phase or a result.
-func mood(phase string) string {
+// phaseClass returns the CSS class that colors a phase or a result.
+func phaseClass(phase string) string {
 	switch phase {
 	case "Succeeded", "Done", "Passed":
 		return "good"

@@ -27,7 +27,7 @@ const (
 const maxOptions = 100
 
 // groups divides the fleet according to the query parameter "group".
-func (s *snapshot) groups(by string) ([]group, error) {
+func (s *hubView) groups(by string) ([]group, error) {
 	key, isLabel := strings.CutPrefix(by, groupByLabel)
 	switch {
 	case by == "", by == groupByMember:
@@ -45,7 +45,7 @@ func (s *snapshot) groups(by string) ([]group, error) {
 	return nil, badParameter("group", by, "management-cluster, wave, or a label such as label:region")
 }
 
-func (s *snapshot) memberGroup(c *cluster) (name string, query []string) {
+func (s *hubView) memberGroup(c *cluster) (name string, query []string) {
 	name = s.Qualify(c.Namespace, c.Report.ManagementCluster)
 	return name, []string{"management-cluster", name}
 }
@@ -72,7 +72,7 @@ func compareNames(a, b string) int {
 }
 
 // waveGroups returns the waves of all rollouts in order, and then the clusters that are in none.
-func (s *snapshot) waveGroups() (groups []group) {
+func (s *hubView) waveGroups() (groups []group) {
 	byRollout := map[*report.Rollout][]*cluster{}
 	for _, c := range s.fleet().clusters {
 		byRollout[c.Rollout] = append(byRollout[c.Rollout], c)

@@ -22,10 +22,10 @@ const overviewEntries = 3
 // overview is the first page.
 type overview struct {
 	Figures figures
-	Actions few[requiredAction]
+	Actions truncatedList[requiredAction]
 	// Rollouts have not ended.
-	Rollouts, Ended few[rolloutSummary]
-	Next            few[report.NextVersion]
+	Rollouts, Ended truncatedList[rolloutSummary]
+	Next            truncatedList[report.NextVersion]
 	Map             tileMap
 	Fields          []field
 	ByVersion       bool
@@ -43,7 +43,7 @@ type figures struct {
 	Upgrading, Rollouts, Actions                          int
 }
 
-func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	q, f := r.URL.Query(), s.fleet()
 	groups, err := s.groups(q.Get("group"))
 	colour, colourErr := oneOf(q, "color", []string{"state", "version"})
@@ -53,7 +53,7 @@ func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) 
 	running, ended := s.rolloutsByEnd()
 	needs := first(s.report.Required, overviewEntries)
 	page := overview{
-		Figures: figuresOf(s), Actions: few[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
+		Figures: figuresOf(s), Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
 		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
 		Next: first(s.report.NextVersions(), overviewEntries),
 		Fields: []field{
@@ -73,7 +73,7 @@ func (b *board) overviewPage(r *http.Request, s *snapshot) (string, any, error) 
 	return "Overview", page, nil
 }
 
-func figuresOf(s *snapshot) figures {
+func figuresOf(s *hubView) figures {
 	f := figures{Actions: len(s.report.Required)}
 	count := func(n *int, is bool) {
 		if is {
@@ -100,7 +100,7 @@ type requiredAction struct {
 	What string
 	// Link leads to its rollout, if it has one.
 	Link   string
-	Causes few[problem]
+	Causes truncatedList[problem]
 	Next   []advice.Step
 }
 
@@ -121,7 +121,7 @@ func problemOf(c *cluster) problem {
 }
 
 // requiredActions converts advice items for display, and limits the number of causes of each.
-func (s *snapshot) requiredActions(needs []advice.Item, causes int) (all []requiredAction) {
+func (s *hubView) requiredActions(needs []advice.Item, causes int) (all []requiredAction) {
 	for _, n := range needs {
 		a := requiredAction{What: n.What, Next: withoutDryRun(n.Steps)}
 		if n.Kind == "Rollout" {
@@ -144,7 +144,7 @@ func (s *snapshot) requiredActions(needs []advice.Item, causes int) (all []requi
 }
 
 // withFailure adds the fields of the one failed cluster that has halted a rollout. They replace the message of the halt, which has the same facts.
-func (s *snapshot) withFailure(a requiredAction, n advice.Item) requiredAction {
+func (s *hubView) withFailure(a requiredAction, n advice.Item) requiredAction {
 	if len(n.Causes) != 1 || n.Causes[0].Cluster != "" || n.Causes[0].Why == nil ||
 		!slices.Contains([]string{policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded}, n.Causes[0].Why.Reason) {
 		return a
@@ -174,7 +174,7 @@ type actions struct {
 	Pager pager
 }
 
-func (b *board) actionsPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) actionsPage(r *http.Request, s *hubView) (string, any, error) {
 	const size, causes = 12, 5
 	needs, p, err := paged(r, s.report.Required, size)
 	return "Required actions", actions{s.requiredActions(needs, causes), p}, err
@@ -185,12 +185,12 @@ type rolloutSummary struct {
 	*report.Rollout
 	Label, Link string
 	Shares      []share
-	Stages      few[stage]
+	Stages      truncatedList[stage]
 	Object      *fleetv1.Rollout
 }
 
 // rolloutsByEnd returns the current rollouts that have not ended, and the others with the latest first.
-func (s *snapshot) rolloutsByEnd() (running, ended []*report.Rollout) {
+func (s *hubView) rolloutsByEnd() (running, ended []*report.Rollout) {
 	for i := range s.report.Rollouts {
 		if ro := &s.report.Rollouts[i]; ro.EndedAt == nil {
 			running = append(running, ro)
@@ -202,9 +202,9 @@ func (s *snapshot) rolloutsByEnd() (running, ended []*report.Rollout) {
 	return running, ended
 }
 
-func (s *snapshot) summaries(rollouts []*report.Rollout, most int) few[rolloutSummary] {
+func (s *hubView) summaries(rollouts []*report.Rollout, most int) truncatedList[rolloutSummary] {
 	shown := first(rollouts, most)
-	all := few[rolloutSummary]{More: shown.More}
+	all := truncatedList[rolloutSummary]{More: shown.More}
 	for _, ro := range shown.List {
 		object := s.Rollout(ro.Namespace, ro.Name)
 		clusters := s.fleet().in(ro)
@@ -227,7 +227,7 @@ type rollouts struct {
 	Pager pager
 }
 
-func (b *board) rolloutsPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) rolloutsPage(r *http.Request, s *hubView) (string, any, error) {
 	all := slices.Clone(s.Rollouts)
 	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {
 		return cmp.Or(compareBools(a.Status.EndedAt != nil, b.Status.EndedAt != nil), b.CreationTimestamp.Compare(a.CreationTimestamp.Time), byName(a, b))

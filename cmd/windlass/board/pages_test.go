@@ -182,7 +182,7 @@ func TestABadParameterIsExplained(t *testing.T) {
 		"/clusters?label=a%3D(":  `The parameter label is "a=("; use a label selector such as region=eu,tier!=test.`,
 		"/clusters?rollout=prod": `The parameter rollout is "prod"; use <namespace>/<name>, or none.`,
 	} {
-		got := ask(b, http.MethodGet, path, nil)
+		got := sendRequest(b, http.MethodGet, path, nil)
 		if got.Code != http.StatusBadRequest || !strings.Contains(html.UnescapeString(got.Body.String()), want) {
 			t.Errorf("%s: status %d without %q:\n%s", path, got.Code, want, got.Body)
 		}
@@ -281,7 +281,7 @@ func TestButtonsHaveTheVerbsOfTheCLI(t *testing.T) {
 	}
 }
 
-func TestTheTimelineOfAHaltedRolloutShowsWhatHappened(t *testing.T) {
+func TestTheTimelineOfAHaltedRolloutSpansItsActivity(t *testing.T) {
 	in, others := sample()
 	in.Rollouts[0].Status.Phase, in.Rollouts[0].Status.Waves[0].Soak = fleetv1.RolloutHalted, nil
 	in.ClusterUpgrades = in.ClusterUpgrades[:2]

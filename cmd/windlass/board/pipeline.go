@@ -163,7 +163,7 @@ func soakOf(w *fleetv1.WaveStatus, duration time.Duration, now time.Time) *soak 
 }
 
 // checkResults counts the latest results of the checks of a rollout. When it has ended they are in its record.
-func checkResults(ctx context.Context, s *snapshot, ro *fleetv1.Rollout) (map[checkKey]checkTally, error) {
+func checkResults(ctx context.Context, s *hubView, ro *fleetv1.Rollout) (map[checkKey]checkTally, error) {
 	if len(ro.Status.Checks) == 0 {
 		return nil, nil
 	}

@@ -75,14 +75,14 @@ func newField(name, label, selected string, options []option) field {
 	return field{name, label, options}
 }
 
-// few is the start of a list, and the number of its other entries.
-type few[T any] struct {
+// truncatedList is the start of a list, and the number of its other entries.
+type truncatedList[T any] struct {
 	List []T
 	More int
 }
 
-func first[T any](list []T, most int) few[T] {
-	return few[T]{list[:min(most, len(list))], max(0, len(list)-most)}
+func first[T any](list []T, most int) truncatedList[T] {
+	return truncatedList[T]{list[:min(most, len(list))], max(0, len(list)-most)}
 }
 
 // pager describes one page of a list.

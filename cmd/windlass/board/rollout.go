@@ -28,7 +28,7 @@ type rollout struct {
 	Shares []share
 	// Commands are the steps that apply in the current phase.
 	Commands []advice.Step
-	Problems few[problem]
+	Problems truncatedList[problem]
 	Stages   []stage
 	Map      tileMap
 	Chart    chart
@@ -37,12 +37,12 @@ type rollout struct {
 	Unfinished clusterTable
 	All        string
 	// Earlier are the names of the other rollouts of the policy that have a record.
-	Earlier   few[string]
+	Earlier   truncatedList[string]
 	HasRecord bool
 	Unread    unread
 }
 
-func (b *board) rolloutPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	ro, reported, err := s.rollout(r.PathValue("namespace"), r.PathValue("name"))
 	if err != nil {
 		return "", nil, err
@@ -61,7 +61,7 @@ func (b *board) rolloutPage(r *http.Request, s *snapshot) (string, any, error) {
 	page.Unread.add(err)
 	page.Stages = stagesOf(ro, reported, clusters)
 	addGates(page.Stages, ro, f.Waves, results, b.Now())
-	page.Timeline, page.Chart = b.course(ro, f, s.UpgradesIn(ro))
+	page.Timeline, page.Chart = b.timelineAndChart(ro, f, s.UpgradesIn(ro))
 	records, err := audit.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
 	page.Unread.add(err)
 	page.Earlier = first(slices.DeleteFunc(records, func(other string) bool { return other == ro.Name }), pageSize)
@@ -74,9 +74,9 @@ func hasForecast(ro *fleetv1.Rollout) bool {
 }
 
 // problemsOf returns the clusters that have failed or require action, with their next steps.
-func (s *snapshot) problemsOf(clusters []*cluster) few[problem] {
+func (s *hubView) problemsOf(clusters []*cluster) truncatedList[problem] {
 	shown := first(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Progress != stateFailed && c.Progress != stateAction }), rolloutEntries)
-	problems := few[problem]{More: shown.More}
+	problems := truncatedList[problem]{More: shown.More}
 	for _, c := range shown.List {
 		p := problemOf(c)
 		p.Next = withoutDryRun(advice.ForCluster(s.State, s.Rollout(c.Namespace, c.Rollout.Name), s.upgradeOf(c), s.report.Time.Time))
@@ -93,7 +93,7 @@ func unfinished(clusters []*cluster) []*cluster {
 }
 
 // stepsFor returns the steps that a stopped rollout requires, and the optional ones that it accepts now.
-func (s *snapshot) stepsFor(ro *report.Rollout) (steps []advice.Step) {
+func (s *hubView) stepsFor(ro *report.Rollout) (steps []advice.Step) {
 	if len(ro.Required) > 0 && ro.Why.Until == fleetv1.UntilAct && ro.EndedAt == nil {
 		steps = slices.Clone(withoutDryRun(ro.Required[0].Steps))
 	}
@@ -111,7 +111,7 @@ func (s *snapshot) stepsFor(ro *report.Rollout) (steps []advice.Step) {
 }
 
 // recordPage shows the audit record of a rollout that has ended.
-func (b *board) recordPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) recordPage(r *http.Request, s *hubView) (string, any, error) {
 	name := r.PathValue("name")
 	if s.simulated != nil {
 		return "", nil, notFound("A simulation has no records.")

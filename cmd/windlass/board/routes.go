@@ -35,7 +35,7 @@ func (b *board) newRoutes() http.Handler {
 	routes.HandleFunc("GET /rollout/{namespace}/{name}", b.page("rollout.html", b.rolloutPage))
 	routes.HandleFunc("GET /record/{namespace}/{name}", b.page("record.html", b.recordPage))
 	routes.HandleFunc("GET /cluster/{namespace}/{member}/{in}/{name}", b.page("cluster.html", b.clusterPage))
-	routes.HandleFunc("GET /act", b.page("act.html", b.askPage))
+	routes.HandleFunc("GET /act", b.page("act.html", b.confirmPage))
 	routes.HandleFunc("POST /act", b.page("done.html", b.actPage))
 	routes.HandleFunc("POST /time", b.setTime)
 	routes.HandleFunc("GET /changes", b.changes)
@@ -115,14 +115,14 @@ func (b *board) newFrame(r *http.Request, l latest) frame {
 		section = other
 	}
 	f := frame{Section: "/" + section, URL: link(r.URL.EscapedPath(), r.URL.Query()), Namespace: b.Namespace, Broken: l.broken, Token: b.token, Clock: b.clock()}
-	if l.snapshot != nil {
+	if l.hubView != nil {
 		f.Namespace, f.Actions, f.NoLeader = l.Namespace, len(l.report.Required), l.report.Hub.Problem()
 	}
 	return f
 }
 
 // page serves a page. body returns its title and the data of its template.
-func (b *board) page(name string, body func(*http.Request, *snapshot) (title string, body any, err error)) http.HandlerFunc {
+func (b *board) page(name string, body func(*http.Request, *hubView) (title string, body any, err error)) http.HandlerFunc {
 	parse := func(name string) *template.Template {
 		return template.Must(template.New("frame.html").Funcs(b.functions()).ParseFS(assets, "assets/frame.html", "assets/parts.html", "assets/drawings.html", "assets/"+name))
 	}
@@ -134,7 +134,7 @@ func (b *board) page(name string, body func(*http.Request, *snapshot) (title str
 		}
 		use, status, f := page, http.StatusOK, b.newFrame(r, l)
 		if err == nil {
-			f.Title, f.Body, err = body(r, l.snapshot)
+			f.Title, f.Body, err = body(r, l.hubView)
 		}
 		if err != nil {
 			use, f.Title, f.Body, status = errorPage, "Request failed", err.Error(), http.StatusBadGateway

@@ -49,7 +49,7 @@ func (b *board) moveTo(ctx context.Context, at time.Time) {
 	at = policy.Later(sim.span.Start, policy.Earlier(at, sim.span.End))
 	state := sim.course.At(at)
 	in, _ := hubstate.Read(ctx, state.Objects, hubstate.Scope{Namespace: state.Namespace, With: hubstate.Rollouts}) // reading from memory does not fail
-	s := newSnapshot(in, state.Objects, at)
+	s := newHubView(in, state.Objects, at)
 	s.simulated = state.Fleets
 	sim.now.Store(&at)
 	b.show(s)

@@ -55,7 +55,7 @@ func TestTheVirtualTimeCanBeMoved(t *testing.T) {
 	} {
 		step.form.Set("token", b.token)
 		step.form.Set("back", "/clusters?sort=name")
-		if got := ask(b, http.MethodPost, "/time", step.form); got.Header().Get("Location") != "/clusters?sort=name" {
+		if got := sendRequest(b, http.MethodPost, "/time", step.form); got.Header().Get("Location") != "/clusters?sort=name" {
 			t.Fatalf("%v: status %d, %s", step.form, got.Code, got.Body)
 		}
 		visit(t, b, "/clusters?sort=name&order=descending").expect(t, map[string][]string{
@@ -87,7 +87,7 @@ func TestASimulationIsReadOnly(t *testing.T) {
 		"a way back elsewhere":   {b, http.MethodPost, "/time", url.Values{"by": {"1h"}, "token": {b.token}, "back": {"//example.com"}}, http.StatusSeeOther, "/"},
 		"the time of a real hub": {live, http.MethodPost, "/time", url.Values{"by": {"1h"}, "token": {live.token}}, http.StatusNotFound, ""},
 	} {
-		if got := ask(c.board, c.method, c.path, c.form); got.Code != c.status || got.Header().Get("Location") != c.location {
+		if got := sendRequest(c.board, c.method, c.path, c.form); got.Code != c.status || got.Header().Get("Location") != c.location {
 			t.Errorf("%s: status %d to %q: %s", name, got.Code, got.Header().Get("Location"), got.Body)
 		}
 	}

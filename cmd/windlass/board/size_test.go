@@ -86,7 +86,7 @@ func TestNoPageExceedsItsSize(t *testing.T) {
 		in := large(c.clusters, c.perMember, c.nameLength)
 		b, _ := newTest(t, in, sampleObjects()...)
 		for _, path := range pagesOf(in) {
-			if got := ask(b, http.MethodGet, path, nil); got.Code != http.StatusOK || got.Body.Len() > maxPageBytes {
+			if got := sendRequest(b, http.MethodGet, path, nil); got.Code != http.StatusOK || got.Body.Len() > maxPageBytes {
 				t.Errorf("%+v, %s: status %d with %d bytes, at most %d", c, path, got.Code, got.Body.Len(), maxPageBytes)
 			}
 		}
@@ -124,8 +124,8 @@ func BenchmarkPages(b *testing.B) {
 			dashboard, _ := newTest(b, report.Input{})
 			hub, size := readerOf(in, others), 0
 			for b.Loop() {
-				dashboard.show(snapshotOf(b, in, hub))
-				response := ask(dashboard, http.MethodGet, path, nil)
+				dashboard.show(hubViewOf(b, in, hub))
+				response := sendRequest(dashboard, http.MethodGet, path, nil)
 				if size = response.Body.Len(); response.Code != http.StatusOK || size > maxPageBytes {
 					b.Fatalf("status %d with %d bytes, at most %d", response.Code, size, maxPageBytes)
 				}

@@ -27,7 +27,7 @@ const (
 // tileMap draws clusters as tiles.
 type tileMap struct {
 	Groups []tileGroup
-	Legend few[share]
+	Legend truncatedList[share]
 	// Unit is the number of clusters that a tile stands for, rounded up so that a single failure stays visible.
 	Unit int
 	// Labelled means that the tiles are few, and show the names of their clusters.

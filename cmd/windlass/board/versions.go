@@ -28,11 +28,11 @@ const (
 // versions is the page that compares the fleet with the catalogs.
 type versions struct {
 	Clusters int
-	Shares   few[share]
-	Minors   few[minor]
+	Shares   truncatedList[share]
+	Minors   truncatedList[minor]
 	Policies []nextVersion
 	Pager    pager
-	Catalogs few[catalog]
+	Catalogs truncatedList[catalog]
 	Unread   unread
 }
 
@@ -45,7 +45,7 @@ type minor struct {
 	// Near includes Past.
 	Near, Past bool
 	Clusters   int
-	Patches    few[patch]
+	Patches    truncatedList[patch]
 }
 
 // patch is the clusters with one version. The newest release is listed even without any.
@@ -67,7 +67,7 @@ type catalog struct {
 	Problem *metav1.Condition
 }
 
-func (b *board) versionsPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 	f := s.fleet()
 	page := versions{Clusters: len(f.clusters), Shares: first(sharesOf(f.clusters, f.byVersion(), nil), maxLegend), Minors: first(s.minors(b.Now()), maxMinors)}
 	page.Unread.add(s.Unread["VersionCatalog"])
@@ -89,7 +89,7 @@ func (b *board) versionsPage(r *http.Request, s *snapshot) (string, any, error) 
 }
 
 // minors returns the minor versions of the fleet, the newest first.
-func (s *snapshot) minors(now time.Time) (all []minor) {
+func (s *hubView) minors(now time.Time) (all []minor) {
 	type key struct{ namespace, minor, catalog, newest string }
 	groups, seen, byVersion := map[key][]patch{}, map[*observe.FleetVersion]bool{}, s.fleet().byVersion()
 	for _, c := range s.fleet().clusters {
@@ -123,7 +123,7 @@ func (s *snapshot) minors(now time.Time) (all []minor) {
 }
 
 // nextVersions has a row for each step of a policy with several versions, and one for any other policy.
-func (s *snapshot) nextVersions() (all []nextVersion) {
+func (s *hubView) nextVersions() (all []nextVersion) {
 	for _, p := range s.report.Policies {
 		steps := p.Steps
 		if len(steps) == 0 {
@@ -141,7 +141,7 @@ func (s *snapshot) nextVersions() (all []nextVersion) {
 }
 
 // onlyStep describes a policy without steps like one with them.
-func (s *snapshot) onlyStep(p report.Policy) fleetv1.PolicyStep {
+func (s *hubView) onlyStep(p report.Policy) fleetv1.PolicyStep {
 	step := fleetv1.PolicyStep{Rollout: p.Rollout}
 	if ro := s.Rollout(p.Namespace, p.Rollout); ro != nil {
 		step.Minor, step.Version = version.MinorOf(ro.Spec.Target.Version), ro.Spec.Target.Version

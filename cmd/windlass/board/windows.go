@@ -48,10 +48,10 @@ type fleetView struct {
 type groupRow struct {
 	Name, Link                   string
 	Clusters, Unhealthy, Unknown int
-	Versions                     few[share]
+	Versions                     truncatedList[share]
 }
 
-func (b *board) fleetPage(r *http.Request, s *snapshot) (string, any, error) {
+func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	const size = 25
 	q := r.URL.Query()
 	page := fleetView{Fleet: s.report.Fleet, By: q.Get("by"), Search: strings.TrimSpace(q.Get("search"))}
@@ -111,7 +111,7 @@ func byName[T client.Object](a, b T) int {
 }
 
 // windowsAhead has a row for each Freeze, and for each calendar and time zone.
-func (b *board) windowsAhead(s *snapshot, calendars []*fleetv1.MaintenanceCalendar, freezes []*fleetv1.Freeze) timeline {
+func (b *board) windowsAhead(s *hubView, calendars []*fleetv1.MaintenanceCalendar, freezes []*fleetv1.Freeze) timeline {
 	now := b.Now()
 	t := timeline{axis: newAxis(window.Span{Start: now, End: now.Add(lookAhead)}, now, b.Zone)}
 	for _, f := range freezes {
@@ -133,7 +133,7 @@ func (b *board) windowsAhead(s *snapshot, calendars []*fleetv1.MaintenanceCalend
 }
 
 // zonesOf returns the time zones in which a calendar applies, or one empty name if it has its own.
-func (s *snapshot) zonesOf(cal *fleetv1.MaintenanceCalendar) []string {
+func (s *hubView) zonesOf(cal *fleetv1.MaintenanceCalendar) []string {
 	if cal.Spec.TimeZoneFrom != fleetv1.TimeZoneFromCluster {
 		return []string{""}
 	}

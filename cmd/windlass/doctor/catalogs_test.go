@@ -31,11 +31,11 @@ func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
 		}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, c := newWorld(t), &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: tc.catalog}}
+			w, c := newFixture(t), &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: tc.catalog}}
 			c.Status.Failures, c.Status.NextReadAt = 1, fleetv1.WholeSeconds(now)
 			set(&c.Status.Conditions, fleetv1.ReadyCondition, tc.ready, fleetv1.SourceUnavailableReason, "status 503")
 			w.policy.Spec.Target.Follow, w.more = &fleetv1.Follow{Catalog: "upstream"}, append(w.more, c)
-			if diff := cmp.Diff(tc.want, w.judge(t).ToDo, cmpopts.IgnoreFields(doctor.Finding{}, "Steps")); diff != "" {
+			if diff := cmp.Diff(tc.want, w.diagnose(t).ToDo, cmpopts.IgnoreFields(doctor.Finding{}, "Steps")); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

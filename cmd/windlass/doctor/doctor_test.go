@@ -37,8 +37,8 @@ import (
 
 var now = time.Date(2026, 12, 1, 9, 30, 0, 0, time.UTC)
 
-// world is a healthy hub that tests modify.
-type world struct {
+// fixture is a healthy hub that tests modify.
+type fixture struct {
 	crds        []apiextensionsv1.CustomResourceDefinition
 	deployment  *appsv1.Deployment
 	lease       *coordinationv1.Lease
@@ -55,13 +55,13 @@ type world struct {
 	viewer bool
 }
 
-func newWorld(t *testing.T) *world {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
 	all, err := admit.CRDs()
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &world{clock: now, mgmtA: member("mgmt-a"), eu1: cluster("mgmt-a", "eu-1")}
+	w := &fixture{clock: now, mgmtA: member("mgmt-a"), eu1: cluster("mgmt-a", "eu-1")}
 	for _, crd := range all {
 		w.crds = append(w.crds, *crd.DeepCopy())
 	}
@@ -125,32 +125,32 @@ func admissionPolicies(t *testing.T) []*admissionv1.ValidatingAdmissionPolicy {
 	return all
 }
 
-func TestOtherContentIsReported(t *testing.T) {
-	w := newWorld(t)
+func TestModifiedManifestsAreReported(t *testing.T) {
+	w := newFixture(t)
 	w.changedPolicy = "windlass-acts"
 	w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["by"].XValidations[0].Rule = "true"
 	want := []doctor.Finding{
 		{Message: "these CRDs are older than this CLI, or were modified: approvals.fleet.windlass.dev", Command: "windlass init"},
 		{Message: "these admission policies are older than this CLI, or were modified: windlass-acts", Command: "windlass init"},
 	}
-	if diff := cmp.Diff(want, w.judge(t).ToDo); diff != "" {
+	if diff := cmp.Diff(want, w.diagnose(t).ToDo); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 
-func TestEachAdmissionPolicyIsMissed(t *testing.T) {
+func TestEachMissingAdmissionPolicyIsReported(t *testing.T) {
 	for _, p := range admissionPolicies(t) {
 		name := p.Name
-		w := newWorld(t)
+		w := newFixture(t)
 		w.withoutRule = name
-		if got := w.judge(t).ToDo; len(got) != 1 || !strings.HasSuffix(got[0].Message, ": "+name) {
+		if got := w.diagnose(t).ToDo; len(got) != 1 || !strings.HasSuffix(got[0].Message, ": "+name) {
 			t.Errorf("without %s: %+v", name, got)
 		}
 	}
 }
 
-// judge reads and diagnoses the hub as the doctor command does.
-func (w *world) judge(t *testing.T) doctor.Diagnosis {
+// diagnose reads and diagnoses the hub as the doctor command does.
+func (w *fixture) diagnose(t *testing.T) doctor.Diagnosis {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
@@ -192,7 +192,7 @@ func (w *world) judge(t *testing.T) doctor.Diagnosis {
 }
 
 // list fails for resources that a viewer may not read, and for kinds that are not installed.
-func (w *world) list(ctx context.Context, c client.WithWatch, all client.ObjectList, opts ...client.ListOption) error {
+func (w *fixture) list(ctx context.Context, c client.WithWatch, all client.ObjectList, opts ...client.ListOption) error {
 	kind, err := c.GroupVersionKindFor(all)
 	switch {
 	case err != nil:
@@ -206,101 +206,101 @@ func (w *world) list(ctx context.Context, c client.WithWatch, all client.ObjectL
 }
 
 // get refuses the Lease to a viewer.
-func (w *world) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+func (w *fixture) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	if w.viewer {
 		return apierrors.NewForbidden(schema.GroupResource{Resource: "leases"}, key.Name, nil)
 	}
 	return c.Get(ctx, key, o, opts...)
 }
 
-func TestAViewerIsToldThatTheHubWasNotChecked(t *testing.T) {
-	w := newWorld(t)
+func TestAViewerIsWarnedThatTheHubWasNotChecked(t *testing.T) {
+	w := newFixture(t)
 	w.viewer = true
-	if got := w.judge(t).Summary(); !strings.Contains(got, "may not check whether the hub is running") {
+	if got := w.diagnose(t).Summary(); !strings.Contains(got, "may not check whether the hub is running") {
 		t.Errorf("the summary is %q", got)
 	}
 }
 
-func TestWhatMustBeDone(t *testing.T) {
+func TestRequiredActionsAreReportedWithCommands(t *testing.T) {
 	const notRunning = "the hub is not running: this report may be stale, and freezes have no effect: NoLeader: "
 	for name, tc := range map[string]struct {
-		change func(*world)
+		change func(*fixture)
 		// want holds the prefixes of each message and its command.
 		want [][2]string
 	}{
-		"nothing":                    {func(*world) {}, nil},
-		"nothing that a viewer sees": {func(w *world) { w.viewer = true }, nil},
+		"nothing":                    {func(*fixture) {}, nil},
+		"nothing that a viewer sees": {func(w *fixture) { w.viewer = true }, nil},
 		"Windlass is not installed": {
-			func(w *world) { w.crds = nil },
+			func(w *fixture) { w.crds = nil },
 			[][2]string{{"this cluster has no CRDs for fleet.windlass.dev/v1alpha1", "windlass init"}},
 		},
 		"nor does a viewer see it": {
-			func(w *world) { w.crds, w.viewer = nil, true },
+			func(w *fixture) { w.crds, w.viewer = nil, true },
 			[][2]string{{"this cluster has no CRDs for fleet.windlass.dev/v1alpha1", "windlass init"}},
 		},
 		"a CRD is missing": {
-			func(w *world) { w.crds = w.crds[1:] }, [][2]string{{"CRD approvals.fleet.windlass.dev does not exist", "windlass init"}},
+			func(w *fixture) { w.crds = w.crds[1:] }, [][2]string{{"CRD approvals.fleet.windlass.dev does not exist", "windlass init"}},
 		},
 		"a CRD is older": {
-			func(w *world) {
+			func(w *fixture) {
 				delete(w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties, "expiresAt")
 			},
 			[][2]string{{"CRD approvals.fleet.windlass.dev is older than this CLI, and lacks spec.expiresAt", "windlass init"}},
 		},
 		"a CRD is newer": {
-			func(w *world) {
+			func(w *fixture) {
 				w.crds[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["new"] = apiextensionsv1.JSONSchemaProps{}
 				w.crds[0].Annotations["fleet.windlass.dev/revision"] = "1000"
 			}, nil,
 		},
-		"nobody leads": {
-			func(w *world) { w.lease.Spec.HolderIdentity = new("") },
+		"no replica is the leader": {
+			func(w *fixture) { w.lease.Spec.HolderIdentity = new("") },
 			[][2]string{{notRunning + "no replica holds Lease", "kubectl get pods -n windlass-system"}},
 		},
 		"the leader is gone": {
-			func(w *world) { w.lease.Spec.RenewTime = new(metav1.NewMicroTime(now.Add(-2 * time.Minute))) },
+			func(w *fixture) { w.lease.Spec.RenewTime = new(metav1.NewMicroTime(now.Add(-2 * time.Minute))) },
 			[][2]string{{notRunning + "replica windlass-hub-7f9c has stopped", "kubectl get pods"}},
 		},
 		"a viewer sees that probes have stopped": {
-			func(w *world) {
+			func(w *fixture) {
 				w.viewer, w.mgmtA.Status.LastProbeTime = true, fleetv1.WholeSeconds(now.Add(-13*time.Minute))
 			},
 			[][2]string{{notRunning + "it has not updated", "kubectl get pods"}},
 		},
 		"the hub has never run": {
-			func(w *world) { w.lease.Name = "another" }, [][2]string{{notRunning + "no replica holds Lease", "kubectl get pods"}},
+			func(w *fixture) { w.lease.Name = "another" }, [][2]string{{notRunning + "no replica holds Lease", "kubectl get pods"}},
 		},
 		"the hub is not deployed": {
-			func(w *world) { w.lease.Name, w.deployment.Name = "another", "another" },
+			func(w *fixture) { w.lease.Name, w.deployment.Name = "another", "another" },
 			[][2]string{{notRunning + "no replica holds Lease", "windlass init"}},
 		},
 		"the hub is older": {
-			func(w *world) { w.deployment.Labels["app.kubernetes.io/version"] = "0.3.9" },
+			func(w *fixture) { w.deployment.Labels["app.kubernetes.io/version"] = "0.3.9" },
 			[][2]string{{"the hub has version 0.3.9, and the CLI has version v0.4.0", "windlass init"}},
 		},
 		"the hub is newer": {
-			func(w *world) { w.deployment.Labels["app.kubernetes.io/version"] = "v0.5.0" },
+			func(w *fixture) { w.deployment.Labels["app.kubernetes.io/version"] = "v0.5.0" },
 			[][2]string{{"the CLI has version v0.4.0, and the hub has version v0.5.0", "windlass version"}},
 		},
-		"the hub does not tell its version": {func(w *world) { w.deployment.Labels = nil }, nil},
+		"the hub does not report its version": {func(w *fixture) { w.deployment.Labels = nil }, nil},
 		"this machine is slow, and the hub runs": {
-			func(w *world) {
+			func(w *fixture) {
 				w.clock = now.Add(5 * time.Minute)
 				w.lease.Spec.RenewTime = new(metav1.NewMicroTime(w.clock))
 			},
 			[][2]string{{"the clock of this machine is 5m behind", "timedatectl"}},
 		},
-		"the clocks are a little apart": {func(w *world) { w.clock = now.Add(-time.Minute) }, nil},
+		"the clocks are a little apart": {func(w *fixture) { w.clock = now.Add(-time.Minute) }, nil},
 		"no management cluster": {
-			func(w *world) { w.mgmtA.Namespace = "other" },
+			func(w *fixture) { w.mgmtA.Namespace = "other" },
 			[][2]string{{"namespace fleet of the hub has no ManagementCluster", "windlass register "}},
 		},
 		"a token expires": {
-			func(w *world) { expiring(w.mgmtA) },
+			func(w *fixture) { expiring(w.mgmtA) },
 			[][2]string{{"management cluster mgmt-a: ExpiresSoon: the hub's credential expires on 2026-12-04 09:30 UTC", "windlass register mgmt-a -n fleet --member-context=…"}},
 		},
 		"the hub may not read Secrets": {
-			func(w *world) {
+			func(w *fixture) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.KubeconfigInvalidReason,
 					"the hub may not read Secrets in namespace fleet; run kubectl create rolebinding windlass-hub-secrets -n fleet")
 				w.mgmtA.Status.Command = "kubectl create rolebinding windlass-hub-secrets -n fleet"
@@ -308,13 +308,13 @@ func TestWhatMustBeDone(t *testing.T) {
 			[][2]string{{"management cluster mgmt-a: KubeconfigInvalid: the hub may not read Secrets in namespace fleet", "kubectl create rolebinding windlass-hub-secrets -n fleet"}},
 		},
 		"a management cluster wants a command to be run": {
-			func(w *world) {
+			func(w *fixture) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.UnauthorizedReason, "no; run kubectl delete ns fleet")
 			},
 			[][2]string{{"management cluster mgmt-a: Unauthorized: no; run kubectl delete", "windlass register mgmt-a"}},
 		},
-		"it lacks a right, and its writes are not confined": {
-			func(w *world) {
+		"a permission is missing and writes are not confined": {
+			func(w *fixture) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.AuthorizedCondition, metav1.ConditionFalse, fleetv1.UpgradeNotPermittedReason, "patch machines")
 				set(&w.mgmtA.Status.Conditions, fleetv1.WriteConfinedCondition, metav1.ConditionFalse, fleetv1.NotConfinedReason, "it may change all; apply that")
 			},
@@ -324,27 +324,27 @@ func TestWhatMustBeDone(t *testing.T) {
 			},
 		},
 		"it has just been registered": {
-			func(w *world) {
+			func(w *fixture) {
 				set(&w.mgmtA.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionFalse, fleetv1.ConnectingReason, "")
 			}, nil,
 		},
 		"it was registered without the permission for MachinePools": {
-			func(w *world) { w.mgmtA.Status.MachinePoolsUnread = true },
+			func(w *fixture) { w.mgmtA.Status.MachinePoolsUnread = true },
 			[][2]string{{"management cluster mgmt-a: the hub may not list MachinePools", "windlass register mgmt-a -n fleet --member-context=…"}},
 		},
-		"nobody refreshes machines": {
-			func(w *world) { w.mgmtA.Status.Engine.ProviderPresent = false },
+		"no component refreshes machines": {
+			func(w *fixture) { w.mgmtA.Status.Engine.ProviderPresent = false },
 			[][2]string{{"management cluster mgmt-a: ProviderAbsent", "windlass register mgmt-a -n fleet --member-context=… --refresh=K8sd"}},
 		},
 		"no agent runs": {
-			func(w *world) { w.mgmtA.Spec.Engine = fleetv1.EngineAgent },
+			func(w *fixture) { w.mgmtA.Spec.Engine = fleetv1.EngineAgent },
 			[][2]string{{"management cluster mgmt-a: EngineAbsent", "windlass register mgmt-a -n fleet --member-context=…"}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newFixture(t)
 			tc.change(w)
-			got := w.judge(t).ToDo
+			got := w.diagnose(t).ToDo
 			if len(got) != len(tc.want) {
 				t.Fatalf("to do: %+v, want %d", got, len(tc.want))
 			}
@@ -358,7 +358,7 @@ func TestWhatMustBeDone(t *testing.T) {
 }
 
 func TestClustersThatNoPolicyUpgrades(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	readOnly := member("mgmt-b")
 	readOnly.Spec.Access = fleetv1.AccessReadOnly
 	paused, held, odd, classy := cluster("mgmt-a", "paused"), cluster("mgmt-a", "held"), cluster("mgmt-a", "odd"), cluster("mgmt-a", "classy")
@@ -394,7 +394,7 @@ func TestClustersThatNoPolicyUpgrades(t *testing.T) {
 			Clusters: []string{"mgmt-b/shop/us-1", "mgmt-b/shop/us-2"}, Command: "windlass register mgmt-b -n fleet --member-context=… --access=Upgrade",
 		},
 	}
-	d := w.judge(t)
+	d := w.diagnose(t)
 	if diff := cmp.Diff(want, d.NotUpgraded); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -409,7 +409,7 @@ func expiring(mc *fleetv1.ManagementCluster) {
 }
 
 func TestTheTextFitsATerminal(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	e := virtual.New(t, now)
 	for name, clusters := range map[string]int{"mgmt-b": 1, "mgmt-c": 5} {
 		e.AddManagementCluster(name, virtual.ManagementCluster{})
@@ -427,9 +427,9 @@ func TestTheTextFitsATerminal(t *testing.T) {
 	for _, wc := range virtual.List[*fleetv1.WorkloadCluster](e) {
 		w.more = append(w.more, wc.DeepCopy())
 	}
-	pageIs(t, "admin", w.judge(t))
+	pageIs(t, "admin", w.diagnose(t))
 	w.viewer = true
-	pageIs(t, "viewer", w.judge(t))
+	pageIs(t, "viewer", w.diagnose(t))
 }
 
 // pageIs compares the text of a diagnosis with a file.

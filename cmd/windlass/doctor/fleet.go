@@ -39,12 +39,12 @@ func (d *Diagnosis) members(in *hubstate.State, required []advice.Item, hubFlags
 		}
 	}
 	if ready > 0 {
-		d.fine("%d of %s ready, with a token that is valid for at least two weeks", ready, are(len(in.ManagementClusters), "management cluster"))
+		d.fine("%d of %s ready, with a token that is valid for at least two weeks", ready, countWithVerb(len(in.ManagementClusters), "management cluster"))
 	}
 }
 
-// are formats a count and a noun followed by "is" or "are".
-func are(n int, noun string) string {
+// countWithVerb formats a count and a noun followed by "is" or "are".
+func countWithVerb(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun + " is"
 	}
@@ -63,7 +63,7 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 		if wc.Status.GitOpsManager != "" && slices.ContainsFunc(policies, writesVersion) {
 			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
 		}
-		why := whyNot(in, wc, policies, hubFlags)
+		why := notUpgradedReason(in, wc, policies, hubFlags)
 		if why.Reason == "" {
 			continue
 		}
@@ -95,8 +95,8 @@ func (d *Diagnosis) externalChanges(in *hubstate.State) {
 	}
 }
 
-// whyNot returns why no policy can upgrade a cluster. The reason is empty if a policy can.
-func whyNot(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy, hubFlags string) Clusters {
+// notUpgradedReason returns why no policy can upgrade a cluster. The reason is empty if a policy can.
+func notUpgradedReason(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy, hubFlags string) Clusters {
 	var planned *fleetv1.ClusterUpgrade // in a current rollout; ineligible only if there is no other
 	for _, cu := range s.UpgradesOf(wc.Namespace, wc.Path()) {
 		current := func(p *fleetv1.RolloutPolicy) bool {

@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// tolerance is the largest acceptable clock skew.
-const tolerance = time.Minute
+// maxClockSkew is the largest acceptable clock skew.
+const maxClockSkew = time.Minute
 
 // installed reports whether the cluster is a hub at all.
 func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefinition, install string) bool {
@@ -60,7 +60,7 @@ func (d *Diagnosis) crds(differences installation.Differences, install string) {
 		d.toDo(install, "CRD %s does not exist", name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(differences.MissingFields)) {
-		d.toDo(install, "CRD %s is older than this CLI, and lacks %s", name, more(differences.MissingFields[name], 1))
+		d.toDo(install, "CRD %s is older than this CLI, and lacks %s", name, abbreviateNames(differences.MissingFields[name], 1))
 	}
 	if len(differences.ChangedCRDs) > 0 {
 		d.toDo(install, "these CRDs are older than this CLI, or were modified: %s", strings.Join(differences.ChangedCRDs, ", "))
@@ -105,14 +105,14 @@ func (d *Diagnosis) leader(s Seen, l *hubstate.Leader, required []advice.Item) {
 	case l == nil || l.Lease == nil:
 		d.HubUnknown = true
 	default:
-		d.fine("%s is running, and %s is the leader", program, *l.Lease.HolderIdentity)
+		d.fine("%s is running, and %s is the leader", hubName, *l.Lease.HolderIdentity)
 	}
 }
 
 // hub is the Deployment of the hub; nil if there is none.
 func (s Seen) hub() *appsv1.Deployment {
 	for i := range s.Deployments.Items {
-		if s.Deployments.Items[i].Name == program {
+		if s.Deployments.Items[i].Name == hubName {
 			return &s.Deployments.Items[i]
 		}
 	}
@@ -141,7 +141,7 @@ func (d *Diagnosis) clock(hubs, now time.Time) {
 	switch {
 	case hubs.IsZero():
 		d.NotLookedAt = append(d.NotLookedAt, "the clock of the hub's API server: its responses have no Date header")
-	case apart.Abs() > tolerance:
+	case apart.Abs() > maxClockSkew:
 		which := "ahead of"
 		if apart < 0 {
 			which = "behind"
@@ -152,8 +152,8 @@ func (d *Diagnosis) clock(hubs, now time.Time) {
 	}
 }
 
-// more lists the first names and counts the rest.
-func more(names []string, shown int) string {
+// abbreviateNames lists the first names and counts the rest.
+func abbreviateNames(names []string, shown int) string {
 	text := strings.Join(names[:min(len(names), shown)], ", ")
 	if n := len(names) - shown; n > 0 {
 		text += fmt.Sprintf(" and %d more", n)

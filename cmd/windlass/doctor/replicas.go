@@ -19,7 +19,7 @@ const startupGrace = 2 * time.Minute
 // replicas reports the Pods that are not ready, even if another replica is the leader. It includes an agent in the hub's cluster.
 func (d *Diagnosis) replicas(s Seen, hubFlags string, now time.Time) {
 	for _, deployment := range cmp.Or(s.Deployments, &appsv1.DeploymentList{}).Items {
-		if deployment.Name != program && deployment.Name != "windlass-engine" {
+		if deployment.Name != hubName && deployment.Name != "windlass-engine" {
 			continue
 		}
 		for _, p := range pods.Problems(&deployment, cmp.Or(s.Pods, &corev1.PodList{}).Items, hubFlags) {

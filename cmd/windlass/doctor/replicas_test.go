@@ -20,7 +20,7 @@ func TestAStuckPodIsReportedWhileAnOldReplicaLeads(t *testing.T) {
 		age      time.Duration
 		required bool
 	}{{"ImagePullBackOff", time.Second, true}, {"ContainerCreating", time.Second, false}, {"ContainerCreating", time.Hour, true}} {
-		w, labels := newWorld(t), map[string]string{"app": "hub"}
+		w, labels := newFixture(t), map[string]string{"app": "hub"}
 		w.deployment.Spec.Selector = &metav1.LabelSelector{MatchLabels: labels}
 		w.more = append(w.more, &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "new", Labels: labels, CreationTimestamp: metav1.NewTime(now.Add(-c.age))},
@@ -33,7 +33,7 @@ func TestAStuckPodIsReportedWhileAnOldReplicaLeads(t *testing.T) {
 		if c.required {
 			toDo, warnings = []doctor.Finding{{Message: warnings[0], Command: "kubectl describe -n windlass-system pod/new"}}, nil
 		}
-		got := w.judge(t)
+		got := w.diagnose(t)
 		if diff := cmp.Diff(toDo, got.ToDo) + cmp.Diff(warnings, got.Warnings); diff != "" {
 			t.Errorf("%+v (-want +got):\n%s", c, diff)
 		}

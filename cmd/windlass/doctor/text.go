@@ -48,7 +48,7 @@ func (d Diagnosis) Text(w io.Writer) error {
 	title("CLUSTERS THAT NO POLICY UPGRADES", len(d.NotUpgraded))
 	for _, c := range d.NotUpgraded {
 		const shown = 3
-		say(fmt.Sprintf("%s, %s: %s (%s)", format.Plural(len(c.Clusters), "cluster"), c.Reason, c.Message, more(c.Clusters, shown)), c.Command)
+		say(fmt.Sprintf("%s, %s: %s (%s)", format.Plural(len(c.Clusters), "cluster"), c.Reason, c.Message, abbreviateNames(c.Clusters, shown)), c.Command)
 	}
 	title("PASSED", len(d.Fine))
 	for _, text := range d.Fine {

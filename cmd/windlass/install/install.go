@@ -48,7 +48,7 @@ type Hub struct {
 	Flags string
 }
 
-func (h Hub) say(text string, args ...any) {
+func (h Hub) printf(text string, args ...any) {
 	if h.Out != nil {
 		_, _ = io.WriteString(h.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...))) // output is best effort
 	}
@@ -92,7 +92,7 @@ func (h Hub) Install(ctx context.Context, c *chart.Chart, values map[string]any)
 	if err != nil {
 		return errors.Join(CheckImage(c, values), err)
 	}
-	old, err := last(helm, h.Timeout)
+	old, err := lastRelease(helm, h.Timeout)
 	if err != nil {
 		return err
 	}
@@ -145,7 +145,7 @@ func (h Hub) report(ctx context.Context, c *chart.Chart) error {
 		return err
 	}
 	if d == nil || ptr.Deref(d.Spec.Replicas, 1) == 0 {
-		h.say("The CRDs, admission policies and roles are installed. No hub runs in the cluster.")
+		h.printf("The CRDs, admission policies and roles are installed. No hub runs in the cluster.")
 		return nil
 	}
 	if err := h.awaitLeader(ctx); err != nil {
@@ -157,14 +157,14 @@ func (h Hub) report(ctx context.Context, c *chart.Chart) error {
 	embedded, image := imageOf(c.Values), d.Spec.Template.Spec.Containers[0].Image
 	switch {
 	case embedded.digest == "":
-		h.say("The hub is running, with this image:")
+		h.printf("The hub is running, with this image:")
 		h.print(image)
 	case strings.HasSuffix(image, "@"+embedded.digest):
-		h.say("The hub is running, at version %s.", c.Metadata.Version)
+		h.printf("The hub is running, at version %s.", c.Metadata.Version)
 	default:
-		h.say("The hub is running, with an image that a chart value overrides:")
+		h.printf("The hub is running, with an image that a chart value overrides:")
 		h.print(image)
-		h.say("To run version %s, add:", c.Metadata.Version)
+		h.printf("To run version %s, add:", c.Metadata.Version)
 		h.print("--set image.digest=" + embedded.digest)
 	}
 	return nil
@@ -178,9 +178,9 @@ func (h Hub) makeNamespace(ctx context.Context) error {
 	return client.IgnoreAlreadyExists(h.Client.Create(ctx, namespace))
 }
 
-// last returns the latest Helm release of the hub, or nil. A release left pending by a killed process would block all
+// lastRelease returns the latest Helm release of the hub, or nil. A release left pending by a killed process would block all
 // later ones, so it is marked as failed after the timeout.
-func last(helm *action.Configuration, timeout time.Duration) (*release.Release, error) {
+func lastRelease(helm *action.Configuration, timeout time.Duration) (*release.Release, error) {
 	found, err := helm.Releases.Last(config.Release)
 	if errors.Is(err, driver.ErrReleaseNotFound) {
 		return nil, nil //nolint:nilnil // there is none

@@ -47,7 +47,7 @@ func (h Hub) stopFormat1Hub(ctx context.Context) error {
 	if err != nil || d == nil {
 		return err
 	}
-	h.say("Stopping the hub to migrate its objects from storage format 1.")
+	h.printf("Stopping the hub to migrate its objects from storage format 1.")
 	if err := h.Client.Patch(ctx, d, mergePatch(`{"spec":{"replicas":0}}`)); err != nil {
 		return fmt.Errorf("stopping the hub: %w", err)
 	}
@@ -101,7 +101,7 @@ func (h Hub) migrate(ctx context.Context, mc *fleetv1.ManagementCluster) error {
 	} else if err := h.setRefresh(ctx, mc, refresh); err != nil {
 		return fmt.Errorf("setting spec.refresh of ManagementCluster %s: %w", name, err)
 	}
-	h.say("Migrated ManagementCluster %s: engine %s, refresh %s.", name, mc.Spec.Engine, refresh)
+	h.printf("Migrated ManagementCluster %s: engine %s, refresh %s.", name, mc.Spec.Engine, refresh)
 	return nil
 }
 

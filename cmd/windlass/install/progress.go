@@ -28,7 +28,7 @@ func (h Hub) reportPods(ctx context.Context) (stop func()) {
 			for _, p := range problems {
 				if key := p.Object + " " + p.Reason; !p.Starting && !reported[key] {
 					reported[key] = true
-					h.say("Waiting: %s", p)
+					h.printf("Waiting: %s", p)
 				}
 			}
 			return false, nil

@@ -48,20 +48,20 @@ func (h Hub) Uninstall(ctx context.Context, force bool) error {
 	u.WaitStrategy, u.Timeout = kube.StatusWatcherStrategy, h.Timeout
 	switch _, err := u.Run(config.Release); {
 	case err == nil:
-		h.say("Removed the hub, its admission policies and its roles.")
+		h.printf("Removed the hub, its admission policies and its roles.")
 	case !errors.Is(err, driver.ErrReleaseNotFound):
 		return err
 	case running != nil:
 		return fmt.Errorf("the hub was not installed with Helm or windlass init: delete Deployment %s in the way that it was installed, "+
 			"and run this command again", hubKey)
 	default:
-		h.say("No hub is installed.")
+		h.printf("No hub is installed.")
 	}
 	if err := h.removeFinalizers(ctx); err != nil {
 		return err
 	}
 	for _, name := range upgrading {
-		h.say("Upgrades in %s were interrupted. To remove their annotations run: %s", name,
+		h.printf("Upgrades in %s were interrupted. To remove their annotations run: %s", name,
 			hint.ForHub("windlass cleanup", h.Flags)+" --member-context <context> --namespaces <namespaces>")
 	}
 	return nil
@@ -103,7 +103,7 @@ func (h Hub) removeFinalizers(ctx context.Context) error {
 		return nil
 	})
 	if removed > 0 {
-		h.say("Removed the finalizer from %s.", format.Plural(removed, "Rollout"))
+		h.printf("Removed the finalizer from %s.", format.Plural(removed, "Rollout"))
 	}
 	return err
 }

@@ -38,7 +38,7 @@ func newBars(out io.Writer) *bars {
 	w.SetAutoStop(false)
 	w.SetTrackerLength(barLength)
 	w.SetTrackerPosition(progress.PositionLeft)
-	w.SetUpdateFrequency(2 * collectEvents)
+	w.SetUpdateFrequency(2 * debounceInterval)
 	w.SetSortBy(progress.SortByIndex)
 	style := progress.StyleBlocks
 	style.Options.Separator = "  "
@@ -106,7 +106,7 @@ func barsOf(r report.Report) []bar {
 	for _, ro := range r.Rollouts {
 		for _, w := range ro.Waves {
 			name := ro.Name + "/" + w.Name
-			line := fmt.Sprintf("wave %s: %d/%d clusters, %s%s", w.Name, w.Succeeded, w.Planned, w.Phase, because(w.Phase, w.Why))
+			line := fmt.Sprintf("wave %s: %d/%d clusters, %s%s", w.Name, w.Succeeded, w.Planned, w.Phase, reasonSuffix(w.Phase, w.Why))
 			put(name, line, w.Succeeded, w.Planned)
 		}
 		for c := range ro.Clusters {
@@ -117,14 +117,14 @@ func barsOf(r report.Report) []bar {
 	}
 	for _, c := range working[:min(len(working), clustersShown)] {
 		done := c.Done()
-		line := fmt.Sprintf("  %s: %s machines, %s%s", c.Name, done, c.Machine, because(c.Phase, c.Why))
+		line := fmt.Sprintf("  %s: %s machines, %s%s", c.Name, done, c.Machine, reasonSuffix(c.Phase, c.Why))
 		put(c.Namespace+"/"+c.Name, line, done.Done, done.Total)
 	}
 	return list
 }
 
-// because returns the reason in parentheses, unless it only repeats the phase.
-func because(phase string, why *report.Why) string {
+// reasonSuffix returns the reason in parentheses, unless it only repeats the phase.
+func reasonSuffix(phase string, why *report.Why) string {
 	switch {
 	case why == nil || why.Reason == phase:
 		return ""
@@ -141,7 +141,7 @@ func headlines(r report.Report) []string {
 		list = strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", "The hub is not running: "+problem)), "\n")
 	}
 	for _, ro := range r.Rollouts {
-		line := fmt.Sprintf("rollout %s: %s%s, to %s", ro.Name, ro.Phase, because(ro.Phase, ro.Why), ro.Target)
+		line := fmt.Sprintf("rollout %s: %s%s, to %s", ro.Name, ro.Phase, reasonSuffix(ro.Phase, ro.Why), ro.Target)
 		list = append(list, strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", line)), "\n")...)
 	}
 	return list
@@ -159,7 +159,7 @@ func (b *bars) close() {
 		select {
 		case <-b.ended:
 			return
-		case <-time.After(collectEvents):
+		case <-time.After(debounceInterval):
 		}
 	}
 }

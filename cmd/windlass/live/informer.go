@@ -24,8 +24,8 @@ type informer struct {
 	// failed is closed when lastError is first set.
 	failed    chan struct{}
 	lastError atomic.Pointer[error]
-	// patience is the time until which List waits for the informer to sync.
-	patience time.Time
+	// syncDeadline is the time until which List waits for the informer to sync.
+	syncDeadline time.Time
 }
 
 // newInformer adds an informer without starting it. result receives the errors of lists, and the result of each watch request.
@@ -59,9 +59,9 @@ func (s *Source) newInformer(q query, object client.Object, empty client.ObjectL
 		// Errors are reported above, since not all of them come here.
 	})
 	_, _ = i.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc:    func(any) { s.touch() },
-		UpdateFunc: func(any, any) { s.touch() },
-		DeleteFunc: func(any) { s.touch() },
+		AddFunc:    func(any) { s.markChanged() },
+		UpdateFunc: func(any, any) { s.markChanged() },
+		DeleteFunc: func(any) { s.markChanged() },
 	})
 	s.byQuery[q] = i
 	return i

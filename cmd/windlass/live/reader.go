@@ -38,7 +38,7 @@ func (s *Source) List(ctx context.Context, list client.ObjectList, opts ...clien
 		return err
 	}
 	if !i.HasSynced() {
-		ctx, cancel := context.WithDeadline(ctx, i.patience)
+		ctx, cancel := context.WithDeadline(ctx, i.syncDeadline)
 		defer cancel()
 		select {
 		case <-i.HasSyncedChecker().Done():
@@ -81,7 +81,7 @@ func (s *Source) informerFor(list client.ObjectList, options *client.ListOptions
 		}
 		s.connection.result(ctx, object, err)
 	})
-	i.patience = time.Now().Add(firstListTimeout)
+	i.syncDeadline = time.Now().Add(firstListTimeout)
 	s.run(i)
 	return i, nil
 }

@@ -66,7 +66,7 @@ func (s *Source) Start(ctx context.Context) {
 			select {
 			case <-ctx.Done():
 			case <-i.HasSyncedChecker().Done():
-				s.touch()
+				s.markChanged()
 			}
 		})
 	}
@@ -87,7 +87,7 @@ func (s *Source) followLeader(ctx context.Context) {
 		leader, err := hubstate.ReadLeader(request, s.hub, s.HubNamespace)
 		if s.connection.result(ctx, kind, err); err == nil {
 			s.leader.Store(leader)
-			s.touch()
+			s.markChanged()
 		}
 	}, leaderInterval)
 }
@@ -110,7 +110,7 @@ func (s *Source) Next(ctx context.Context, show func(State)) bool {
 		case now := <-s.connection.states:
 			show(now)
 		case <-s.changed:
-			if s.synced() && s.settle(ctx) {
+			if s.synced() && s.debounce(ctx) {
 				return true
 			}
 		}
@@ -122,12 +122,12 @@ func (s *Source) synced() bool {
 	return !slices.ContainsFunc(s.informers, behind) && (s.HubNamespace == "" || s.leader.Load() != nil)
 }
 
-// settle briefly waits for more events, so that one report covers them all. It returns false if the context is canceled.
-func (s *Source) settle(ctx context.Context) bool {
+// debounce briefly waits for more events, so that one report covers them all. It returns false if the context is canceled.
+func (s *Source) debounce(ctx context.Context) bool {
 	select {
 	case <-ctx.Done():
 		return false
-	case <-time.After(collectEvents):
+	case <-time.After(debounceInterval):
 	}
 	select {
 	case <-s.changed:
@@ -136,8 +136,8 @@ func (s *Source) settle(ctx context.Context) bool {
 	return true
 }
 
-// touch marks that an object has changed.
-func (s *Source) touch() {
+// markChanged marks that an object has changed.
+func (s *Source) markChanged() {
 	select {
 	case s.changed <- struct{}{}:
 	default:

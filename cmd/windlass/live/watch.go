@@ -20,8 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// collectEvents is how long events are collected before the screen is redrawn.
-const collectEvents = 100 * time.Millisecond
+// debounceInterval is how long events are collected before the screen is redrawn.
+const debounceInterval = 100 * time.Millisecond
 
 // Options configures the scope and output of Watch. Out is required.
 type Options struct {
@@ -67,7 +67,7 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	if err := readable(ctx, hub, o); err != nil {
+	if err := checkReadable(ctx, hub, o); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -87,8 +87,8 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	return outcome(last)
 }
 
-// readable reads everything once, so that a wrong name or a missing permission is an error at once.
-func readable(ctx context.Context, hub client.Reader, o Options) error {
+// checkReadable reads everything once, so that a wrong name or a missing permission is an error at once.
+func checkReadable(ctx context.Context, hub client.Reader, o Options) error {
 	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: o.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		return err

@@ -163,7 +163,7 @@ func watching(t *testing.T, c *fakeHub, o live.Options, line func(string)) ([]st
 	return all, <-result
 }
 
-func TestAWatchTellsEachChangeAndEndsWithTheReport(t *testing.T) {
+func TestAWatchPrintsEachChangeAndEndsWithTheReport(t *testing.T) {
 	c := hub(t, policy(), rollout(), upgrade())
 	all, err := watching(t, c, live.Options{Policy: "k8s-1-33", UntilDone: true}, func(line string) {
 		if strings.Contains(line, "mgmt-a/shop/eu-1: Progressing") {
@@ -273,7 +273,7 @@ func TestABrokenConnectionIsReportedAndRestored(t *testing.T) {
 	}
 }
 
-func TestTheEndOfTheContextIsNoError(t *testing.T) {
+func TestACanceledContextIsNotAnError(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	out := &closing{cancel: cancel}
 	if err := live.Watch(ctx, hub(t, policy(), rollout()), live.Options{Out: out, Now: now}); err != nil {
@@ -347,7 +347,7 @@ func (s *screen) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func TestNoTextOfAnObjectActsOnTheTerminal(t *testing.T) {
+func TestAWatchEscapesControlSequencesInObjects(t *testing.T) {
 	const evil = "\x1b[2J\r\nForged: all clusters are done"
 	ro, cu := rollout(), upgrade()
 	ro.Status.Waiting = &fleetv1.Waiting{Reason: "Paused" + evil, Message: evil}

@@ -28,10 +28,10 @@ func withAgent(s register.Settings) register.Options {
 	return register.Options{Settings: s}
 }
 
-// agentWorld has two available replicas of the agent, of which some are updated.
-func agentWorld(t *testing.T, updated int32) *world {
+// agentFixture has two available replicas of the agent, of which some are updated.
+func agentFixture(t *testing.T, updated int32) *fixture {
 	t.Helper()
-	w := newWorld(t)
+	w := newFixture(t)
 	w.finds.Engine.AgentPresent = true
 	w.member = interceptor.NewClient(w.member, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
@@ -55,7 +55,7 @@ func TestRegisterWaitsForTheAgent(t *testing.T) {
 		{2, false, "the hub has not seen a replica hold the Lease"},
 		{1, true, "Pod windlass-system/new with image engine:2 is not ready: Pending"},
 	} {
-		w := agentWorld(t, c.updated)
+		w := agentFixture(t, c.updated)
 		w.finds.Engine.AgentPresent = c.present
 		if err := w.member.Create(t.Context(), &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "new", Labels: map[string]string{"app.kubernetes.io/name": "windlass-engine"}},
@@ -71,7 +71,7 @@ func TestRegisterWaitsForTheAgent(t *testing.T) {
 
 func TestAgentFlagsAreKeptUntilTheyAreEmptied(t *testing.T) {
 	const set = "[--control-plane-kinds=A.example.com --snap-folders=/a,/b] high"
-	w := agentWorld(t, 2)
+	w := agentFixture(t, 2)
 	for _, c := range []struct {
 		settings register.Settings
 		want     string
@@ -96,7 +96,7 @@ func TestAgentFlagsAreKeptUntilTheyAreEmptied(t *testing.T) {
 
 func TestUnregisterDeletesOnlyTheLeaseOfItsOwnAgent(t *testing.T) {
 	for engine, want := range map[string][]string{"Agent": nil, "Hub": {"kube-system/windlass-engine"}} {
-		w := newWorld(t)
+		w := newFixture(t)
 		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "windlass-engine"}}
 		_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Engine: engine}})
 		p, mc, _ := w.person()
@@ -122,7 +122,7 @@ func TestAgentValuesAreValidated(t *testing.T) {
 		}
 		values, err := register.ReadAgentValues(file)
 		if err == nil {
-			_, err = agentWorld(t, 2).register(withAgent(register.Settings{EngineValues: values}))
+			_, err = agentFixture(t, 2).register(withAgent(register.Settings{EngineValues: values}))
 		}
 		if got := fmt.Sprint(err); !strings.Contains(got, want) || strings.Contains(got, "u:private") {
 			t.Errorf("%s: %s, want %s", text, got, want)

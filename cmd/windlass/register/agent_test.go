@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 )
 
-func TestTheAgentIsDeployedAsTheFlagsSay(t *testing.T) {
+func TestFlagsConfigureTheAgent(t *testing.T) {
 	digest := "@sha256:" + strings.Repeat("a", 64)
 	for title, c := range map[string]struct {
 		released string
@@ -35,7 +35,7 @@ func TestTheAgentIsDeployedAsTheFlagsSay(t *testing.T) {
 		"an API port":               {settings: register.Settings{EngineAPIPorts: []int{16443}}, want: "  - ports:\n    - port: 16443\n      protocol: TCP\n  - ports:\n"},
 	} {
 		t.Run(title, func(t *testing.T) {
-			p, mc, _ := newWorld(t).person()
+			p, mc, _ := newFixture(t).person()
 			p.Member, p.EngineImage = nil, c.released
 			c.settings.Access, c.settings.Engine = "Upgrade", "Agent"
 			file, got := filepath.Join(t.TempDir(), "member.yaml"), ""

@@ -44,7 +44,7 @@ func (p *Person) awaitAgent(ctx context.Context, r Registration, o Options, mc *
 
 // poll calls check until it succeeds or the timeout expires, and returns its last error.
 func poll(ctx context.Context, timeout time.Duration, check func() error) (last error) {
-	_ = wait.PollUntilContextTimeout(ctx, look, timeout, true, func(context.Context) (bool, error) {
+	_ = wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) {
 		last = check()
 		return last == nil, nil
 	})

@@ -32,12 +32,12 @@ func (h Hub) write(ctx context.Context, old *fleetv1.ManagementCluster, secret *
 	}
 	ctx, stop := uninterruptible(ctx)
 	defer stop()
-	if err := h.Create(ctx, secret, owner); err != nil {
+	if err := h.Create(ctx, secret, fieldOwner); err != nil {
 		return fmt.Errorf("creating Secret %s/%s: %w", secret.Namespace, secret.Name, err)
 	}
 	var err error
 	if old.UID == "" {
-		err = h.Create(ctx, mc, owner)
+		err = h.Create(ctx, mc, fieldOwner)
 	} else {
 		spec, s := mc.Spec, stateOf(mc)
 		old.DeepCopyInto(mc)
@@ -67,7 +67,7 @@ func (h Hub) update(ctx context.Context, mc *fleetv1.ManagementCluster, change f
 		changed := mc.DeepCopy()
 		change(changed)
 		// Not a server-side apply, which would add the namespaces to those that another manager has written.
-		err := h.Patch(ctx, changed, client.MergeFromWithOptions(mc, client.MergeFromWithOptimisticLock{}), owner)
+		err := h.Patch(ctx, changed, client.MergeFromWithOptions(mc, client.MergeFromWithOptimisticLock{}), fieldOwner)
 		if err == nil {
 			changed.DeepCopyInto(mc)
 		}

@@ -30,7 +30,7 @@ type credential struct {
 	Server, CA string
 }
 
-func (w *world) credential() credential {
+func (w *fixture) credential() credential {
 	w.t.Helper()
 	got := credential{Secrets: w.names(w.hub, &corev1.SecretList{})}
 	mc, secret := &fleetv1.ManagementCluster{}, &corev1.Secret{}
@@ -56,39 +56,39 @@ func only(suffix, server, ca string) credential {
 func TestARenewalLeavesOneWorkingCredential(t *testing.T) {
 	const direct = "https://mgmt.example.com:6443"
 	old, renewed := only("a", direct, "ca"), only("b", direct, "ca")
-	notReady := func(w *world) {
+	notReady := func(w *fixture) {
 		w.finds.Conditions[0].Status, w.finds.Conditions[0].Reason = metav1.ConditionFalse, fleetv1.UnreachableReason
 	}
 	for title, c := range map[string]struct {
-		arrange func(w *world, p *register.Person, interrupt func())
+		arrange func(w *fixture, p *register.Person, interrupt func())
 		want    credential
 		err     string
 	}{
-		"from a gateway's context": {arrange: func(*world, *register.Person, func()) {}, want: renewed},
-		"with another server and CA": {arrange: func(_ *world, p *register.Person, _ func()) {
+		"from a gateway's context": {arrange: func(*fixture, *register.Person, func()) {}, want: renewed},
+		"with another server and CA": {arrange: func(_ *fixture, p *register.Person, _ func()) {
 			p.Member.Server, p.Member.CertificateAuthority = "https://new.example.com", []byte("new")
 		}, want: only("b", "https://new.example.com", "new")},
-		"the server rejects the token": {arrange: func(_ *world, p *register.Person, _ func()) {
+		"the server rejects the token": {arrange: func(_ *fixture, p *register.Person, _ func()) {
 			p.Connect = func(*rest.Config) (client.WithWatch, error) { return nil, apierrors.NewUnauthorized("") }
 		}, want: old, err: "--member-server"},
-		"only the hub can reach the server": {arrange: func(_ *world, p *register.Person, _ func()) {
+		"only the hub can reach the server": {arrange: func(_ *fixture, p *register.Person, _ func()) {
 			p.Connect = func(*rest.Config) (client.WithWatch, error) { return nil, errors.New("no route to host") }
 		}, want: renewed},
-		"the hub cannot connect": {arrange: func(w *world, _ *register.Person, _ func()) { notReady(w) }, want: old, err: "keeps the previous one"},
-		"the patch is denied":    {arrange: func(w *world, _ *register.Person, _ func()) { w.denies = "ManagementCluster" }, want: old, err: "forbidden"},
-		"the hub writes the status meanwhile": {arrange: func(w *world, _ *register.Person, _ func()) {
+		"the hub cannot connect": {arrange: func(w *fixture, _ *register.Person, _ func()) { notReady(w) }, want: old, err: "keeps the previous one"},
+		"the patch is denied":    {arrange: func(w *fixture, _ *register.Person, _ func()) { w.denies = "ManagementCluster" }, want: old, err: "forbidden"},
+		"the hub writes the status meanwhile": {arrange: func(w *fixture, _ *register.Person, _ func()) {
 			w.beforePatch = func() error {
 				w.beforePatch = nil
 				return apierrors.NewConflict(schema.GroupResource{}, name, errors.New("modified"))
 			}
 		}, want: renewed},
-		"interrupted after the Secret is created": {arrange: func(w *world, _ *register.Person, interrupt func()) {
+		"interrupted after the Secret is created": {arrange: func(w *fixture, _ *register.Person, interrupt func()) {
 			notReady(w)
 			w.afterSecret = interrupt
 		}, want: old, err: "interrupted"},
 	} {
 		t.Run(title, func(t *testing.T) {
-			w, options := newWorld(t), register.Options{TokenDuration: time.Hour, Timeout: time.Millisecond}
+			w, options := newFixture(t), register.Options{TokenDuration: time.Hour, Timeout: time.Millisecond}
 			gateway := &rest.Config{Host: "https://rancher.example.com/k8s/clusters/c-1", TLSClientConfig: rest.TLSClientConfig{CAData: []byte("gateway")}}
 			p, mc, _ := w.person()
 			p.Member.Config, p.Member.Server, p.Member.CertificateAuthority = gateway, direct, []byte("ca")
@@ -122,7 +122,7 @@ func TestAShortenedTokenRecommendsRenewal(t *testing.T) {
 		"shortened":             {granted: 24 * time.Hour, want: true},
 		"shortened and renewed": {granted: 24 * time.Hour, renews: true},
 	} {
-		p, mc, out := newWorld(t).person()
+		p, mc, out := newFixture(t).person()
 		p.Now = func() time.Time { return expiry.Add(-c.granted) }
 		err := p.Register(t.Context(), mc, register.Options{Settings: register.Settings{RenewToken: &c.renews}, TokenDuration: year})
 		got := strings.Contains(strings.Join(strings.Fields(out.String()), " "), "shortened the token to 24h, so a rollout may outlive it")

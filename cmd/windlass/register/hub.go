@@ -55,7 +55,7 @@ func (h Hub) upgrading(ctx context.Context, name string, exempt func(*fleetv1.Cl
 	return clusters, nil
 }
 
-const look = 250 * time.Millisecond
+const pollInterval = 250 * time.Millisecond
 
 // await polls a ManagementCluster until the hub has connected with the latest spec and has recorded its clusters. On
 // timeout it returns the clusters that are known so far.
@@ -73,7 +73,7 @@ func (h Hub) await(ctx context.Context, mc *fleetv1.ManagementCluster, timeout t
 				return nil, errors.New("interrupted while waiting for the hub to connect")
 			}
 			return clusters, h.notReady(mc, timeout)
-		case <-time.After(look):
+		case <-time.After(pollInterval):
 		}
 	}
 }

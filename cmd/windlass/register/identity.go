@@ -42,7 +42,7 @@ func identityFor(mc *fleetv1.ManagementCluster, hub string) Identity {
 
 func (id Identity) account() string { return account + id.Suffix }
 
-// label is the value of madeFor. Only the legacy identity uses the name, by which the CLI of an earlier release deletes objects.
+// label is the value of registrationLabel. Only the legacy identity uses the name, by which the CLI of an earlier release deletes objects.
 func (id Identity) label(name string) string {
 	if id.Suffix == "" {
 		return name
@@ -71,7 +71,7 @@ func (r Registration) personalize(o *unstructured.Unstructured) error {
 		}
 	}
 	if o.GetKind() != "Namespace" { // others may use it
-		o.SetLabels(map[string]string{madeFor: id.label(r.Name)})
+		o.SetLabels(map[string]string{registrationLabel: id.label(r.Name)})
 	}
 	if o.GetKind() == "ServiceAccount" && id.Owner != "" {
 		o.SetAnnotations(map[string]string{ownerAnnotation: id.Owner, hubAnnotation: id.Hub})

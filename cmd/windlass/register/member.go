@@ -30,8 +30,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// owner is the manager of the fields that this package writes.
-const owner = client.FieldOwner("windlass-register")
+// fieldOwner is the manager of the fields that this package writes.
+const fieldOwner = client.FieldOwner("windlass-register")
 
 // Member is an administrator's connection to a management cluster.
 type Member struct {
@@ -75,7 +75,7 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 	}
 	for _, o := range objects {
 		needed[key(o)] = true
-		err := m.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), owner, client.ForceOwnership)
+		err := m.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), fieldOwner, client.ForceOwnership)
 		if err != nil && !lacksPolicies(o.GroupVersionKind(), err) {
 			return fmt.Errorf("applying %s: %w", key(o), err)
 		}
@@ -93,7 +93,7 @@ func key(o *unstructured.Unstructured) string {
 	return strings.TrimSpace(o.GetKind() + " " + strings.TrimPrefix(o.GetNamespace()+"/"+o.GetName(), "/"))
 }
 
-// remove deletes the objects with a value of the label madeFor, except the given ones.
+// remove deletes the objects with a value of the label registrationLabel, except the given ones.
 func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
 	for _, kind := range []schema.GroupVersionKind{ // in this order the hub's writes stay confined until it has no access
 		appsv1.SchemeGroupVersion.WithKind("Deployment"),
@@ -108,7 +108,7 @@ func (m Member) remove(ctx context.Context, label string, except map[string]bool
 	} {
 		made := &unstructured.UnstructuredList{}
 		made.SetGroupVersionKind(kind)
-		if err := m.List(ctx, made, client.MatchingLabels{madeFor: label}); lacksPolicies(kind, err) {
+		if err := m.List(ctx, made, client.MatchingLabels{registrationLabel: label}); lacksPolicies(kind, err) {
 			continue
 		} else if err != nil {
 			return fmt.Errorf("listing the objects that were created for %s: %w", label, err)

@@ -59,7 +59,7 @@ func (o *ownership) read(ctx context.Context, member client.Reader) error {
 	}
 	o.clusterID = string(kubeSystem.UID)
 	var bindings rbacv1.RoleBindingList
-	err := member.List(ctx, &bindings, client.MatchingLabels{madeFor: o.mc.Name})
+	err := member.List(ctx, &bindings, client.MatchingLabels{registrationLabel: o.mc.Name})
 	for _, b := range bindings.Items {
 		if b.RoleRef.Name == readRole {
 			o.legacyNamespaces = append(o.legacyNamespaces, b.Namespace)
@@ -97,7 +97,7 @@ func (o *ownership) ofAnotherHub(sa *corev1.ServiceAccount) bool {
 // which several tenants may use, so any doubt means no.
 func (o *ownership) ownsLegacy() bool {
 	switch owner := o.legacy.Annotations[ownerAnnotation]; {
-	case owner != "" && owner != o.fresh.Owner, cmp.Or(o.legacy.Labels[madeFor], o.mc.Name) != o.mc.Name:
+	case owner != "" && owner != o.fresh.Owner, cmp.Or(o.legacy.Labels[registrationLabel], o.mc.Name) != o.mc.Name:
 		return false
 	case o.adopt:
 		return true
@@ -123,7 +123,7 @@ func (p *Person) warnOfLegacy(o *ownership) {
 	adopted := *o
 	adopted.adopt = true
 	if o.legacy.Name != "" && o.own.Name == "" && !o.ownsLegacy() && adopted.ownsLegacy() {
-		p.say("The ServiceAccount %s/%s of an earlier release may belong to another tenant, so it and its permissions are not changed. "+
+		p.printf("The ServiceAccount %s/%s of an earlier release may belong to another tenant, so it and its permissions are not changed. "+
 			"If it belongs to %s alone, run this command again with --adopt.", system, account, o.fresh.Owner)
 	}
 }
@@ -135,7 +135,7 @@ func (o *ownership) conflict(r Registration, hubFlags string) error {
 			"choose another --member-context, or first run %s", r.Name, o.clusterID, registered,
 			hint.ForHub("windlass unregister", hubFlags)+" "+r.Name+" -n "+o.mc.Namespace)
 	}
-	label := o.agent.Labels[madeFor]
+	label := o.agent.Labels[registrationLabel]
 	unclaimed := label == "" && (o.legacy.Name == "" || r.Identity.Suffix == "")
 	if !r.hasAgent() || o.agent.Name == "" || unclaimed || label == r.Identity.label(r.Name) {
 		return nil

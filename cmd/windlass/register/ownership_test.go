@@ -45,13 +45,13 @@ func TestUnregisterRemovesOnlyItsOwnIdentity(t *testing.T) {
 		"another address of its hub":    {existing: elsewhere, namespace: "shop", clusterID: "cluster", wantRemoved: true},
 	} {
 		t.Run(title, func(t *testing.T) {
-			w := newWorld(t)
+			w := newFixture(t)
 			p, mc, out := w.person()
 			existing := register.Registration{Name: name, Identity: c.existing, Spec: fleetv1.ManagementClusterSpec{Namespaces: []string{"shop"}}}
 			if err := p.Member.Allow(t.Context(), existing); err != nil {
 				t.Fatal(err)
 			}
-			want := w.made()
+			want := w.createdObjects()
 			if c.wantRemoved {
 				want = nil
 			}
@@ -64,7 +64,7 @@ func TestUnregisterRemovesOnlyItsOwnIdentity(t *testing.T) {
 			if err := p.Unregister(t.Context(), mc, false); err != nil {
 				out.WriteString(err.Error())
 			}
-			if diff := cmp.Diff(want, w.made()); diff != "" || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), c.want) {
+			if diff := cmp.Diff(want, w.createdObjects()); diff != "" || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), c.want) {
 				t.Errorf("printed %q, want %q; objects (-want +got):\n%s", out, c.want, diff)
 			}
 		})
@@ -74,16 +74,16 @@ func TestUnregisterRemovesOnlyItsOwnIdentity(t *testing.T) {
 func TestRegisterTakesOverNoAgent(t *testing.T) {
 	// The first release did not label its objects.
 	for _, label := range []string{"", name, "windlass-member-0123456789abcdef"} {
-		w := newWorld(t)
+		w := newFixture(t)
 		for _, account := range []string{"windlass-member", "windlass-engine"} {
 			o := metav1.ObjectMeta{Namespace: "windlass-system", Name: account, Labels: map[string]string{"fleet.windlass.dev/registration": label}}
 			if err := w.member.Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: o}); err != nil {
 				t.Fatal(err)
 			}
 		}
-		want := w.made()
+		want := w.createdObjects()
 		_, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", Engine: "Agent"}})
-		if diff := cmp.Diff(want, w.made()); diff != "" || err == nil || !strings.Contains(err.Error(), "use --engine Hub") {
+		if diff := cmp.Diff(want, w.createdObjects()); diff != "" || err == nil || !strings.Contains(err.Error(), "use --engine Hub") {
 			t.Errorf("label %q: %v (-want +got):\n%s", label, err, diff)
 		}
 	}
@@ -109,7 +109,7 @@ func TestAdmissionPoliciesApplyToTheRegistrationsOwnAccounts(t *testing.T) {
 }
 
 func TestUnregisterPrintsCommandsForItsOwnNamespaces(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	if _, err := w.register(register.Options{Settings: register.Settings{Namespaces: []string{"shop"}}}); err != nil {
 		t.Fatal(err)
 	}

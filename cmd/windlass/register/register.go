@@ -65,7 +65,7 @@ type Options struct {
 	MemberOut, HubOut string
 }
 
-func (p *Person) say(text string, args ...any) {
+func (p *Person) printf(text string, args ...any) {
 	// A closed output stream must not fail the command.
 	_, _ = io.WriteString(p.Out, format.Wrap(width, "", "  ", fmt.Sprintf(text, args...)))
 }
@@ -89,17 +89,17 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 	if err := p.check(ctx, old, r, o); err != nil {
 		return err
 	}
-	if err := p.allow(ctx, r, o.MemberOut); err != nil {
+	if err := p.applyMemberObjects(ctx, r, o.MemberOut); err != nil {
 		return err
 	}
 	if p.Member == nil {
-		p.say("Apply it to the management cluster. Then run this command again with --member-context to create the hub's objects.")
+		p.printf("Apply it to the management cluster. Then run this command again with --member-context to create the hub's objects.")
 		return nil
 	}
 	p.Member.identity = r.Identity
 	kubeconfig, expires, err := p.Member.Credential(ctx, r.Name, o.TokenDuration)
 	if o.MemberOut != "" && apierrors.IsNotFound(err) {
-		p.say("Apply it to the management cluster. Then run this command again to create the hub's objects, which need a token of the " +
+		p.printf("Apply it to the management cluster. Then run this command again to create the hub's objects, which need a token of the " +
 			"new ServiceAccount.")
 		return nil
 	}
@@ -107,21 +107,21 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 		err = p.verify(ctx, kubeconfig)
 	}
 	if err != nil {
-		return p.halfDone(r.Name, err)
+		return p.incompleteError(r.Name, err)
 	}
-	return p.deliver(ctx, old, r, o, kubeconfig, expires)
+	return p.applyHubObjects(ctx, old, r, o, kubeconfig, expires)
 }
 
-// deliver applies the hub's objects, or writes them to a file.
-func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
+// applyHubObjects applies the hub's objects, or writes them to a file.
+func (p *Person) applyHubObjects(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
 		state{Account: r.Identity.account()}.writeTo(mc)
 		if err := write(o.HubOut, secret, mc); err != nil {
-			return p.halfDone(r.Name, err)
+			return p.incompleteError(r.Name, err)
 		}
-		p.say("%s contains the hub's objects, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
-			o.HubOut, day(expires))
+		p.printf("%s contains the hub's objects, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
+			o.HubOut, formatTime(expires))
 		p.warnIfShortened(r, o, expires)
 		return p.awaitAgent(ctx, r, o, mc)
 	}
@@ -133,8 +133,8 @@ func (p *Person) deliver(ctx context.Context, old *fleetv1.ManagementCluster, r 
 		p.warnIfShortened(r, o, expires)
 		return err
 	}
-	for _, line := range found(r, mc, clusters, expires, p.Program) {
-		p.say("%s", line)
+	for _, line := range summarize(r, mc, clusters, expires, p.Program) {
+		p.printf("%s", line)
 	}
 	p.warnIfShortened(r, o, expires)
 	return nil
@@ -152,7 +152,7 @@ func (p *Person) activate(
 	replaced := ownSecrets(old, append(stateOf(old).Replaced, old.Spec.KubeconfigSecretRef.Name)...)
 	state{Endpoint: e, Agent: r.Agent, Account: r.Identity.account(), Replaced: replaced}.writeTo(mc)
 	if err := p.Hub.write(ctx, old, secret, mc); err != nil {
-		return nil, p.halfDone(r.Name, err)
+		return nil, p.incompleteError(r.Name, err)
 	}
 	clusters, err := p.Hub.await(ctx, mc, timeout)
 	switch {
@@ -177,7 +177,7 @@ func (p *Person) warnIfShortened(r Registration, o Options, expires time.Time) {
 		return
 	}
 	if granted := expires.Sub(p.Now()); granted < o.TokenDuration-clockSkew {
-		p.say("Warning: the API server shortened the token to %s, so a rollout may outlive it. Run this command again with "+
+		p.printf("Warning: the API server shortened the token to %s, so a rollout may outlive it. Run this command again with "+
 			"--renew-token to let the hub renew it.", duration.HumanDuration(granted.Round(clockSkew)))
 	}
 }
@@ -191,7 +191,7 @@ func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Re
 	same.Spec.WorkloadAccess = r.Spec.WorkloadAccess // an upgrade may be waiting for it
 	dropsKind := slices.ContainsFunc(same.Agent.kinds(), func(kind string) bool { return !slices.Contains(r.Agent.kinds(), kind) })
 	if old.UID != "" && (err != nil || same.Drain != r.Drain || dropsKind || !reflect.DeepEqual(same.Spec, r.Spec)) {
-		if err := p.refuse(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {
+		if err := p.refuseWhileUpgrading(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {
 			return err
 		}
 	}
@@ -207,8 +207,8 @@ func (r Registration) unblocks(cu *fleetv1.ClusterUpgrade) bool {
 		(len(r.Spec.Namespaces) == 0 || slices.Contains(r.Spec.Namespaces, cu.Spec.Cluster.Namespace))
 }
 
-// refuse returns an error while clusters of a management cluster are being upgraded. exempt may be nil.
-func (p *Person) refuse(ctx context.Context, name, because string, exempt func(*fleetv1.ClusterUpgrade) bool) error {
+// refuseWhileUpgrading returns an error while clusters of a management cluster are being upgraded. exempt may be nil.
+func (p *Person) refuseWhileUpgrading(ctx context.Context, name, because string, exempt func(*fleetv1.ClusterUpgrade) bool) error {
 	clusters, err := p.Hub.upgrading(ctx, name, exempt)
 	if err != nil || len(clusters) == 0 {
 		return err
@@ -223,11 +223,11 @@ func (p *Person) refuse(ctx context.Context, name, because string, exempt func(*
 		strings.Join(clusters[:min(len(clusters), shown)], ", "), more, because, p.Program, p.Hub.Namespace)
 }
 
-// allow applies the management cluster's objects, or writes them to a file.
-func (p *Person) allow(ctx context.Context, r Registration, file string) error {
+// applyMemberObjects applies the management cluster's objects, or writes them to a file.
+func (p *Person) applyMemberObjects(ctx context.Context, r Registration, file string) error {
 	if file == "" {
 		if err := p.Member.Allow(ctx, r); err != nil {
-			return p.halfDone(r.Name, err)
+			return p.incompleteError(r.Name, err)
 		}
 		return nil
 	}
@@ -242,12 +242,12 @@ func (p *Person) allow(ctx context.Context, r Registration, file string) error {
 	if err := write(file, all...); err != nil {
 		return err
 	}
-	p.say("%s contains the management cluster's objects.", file)
+	p.printf("%s contains the management cluster's objects.", file)
 	return nil
 }
 
-// halfDone adds to an error that the registration may be incomplete, and how to complete or remove it.
-func (p *Person) halfDone(name string, err error) error {
+// incompleteError adds to an error that the registration may be incomplete, and how to complete or remove it.
+func (p *Person) incompleteError(name string, err error) error {
 	return fmt.Errorf("%w. Nothing was changed on the hub. The management cluster may be partially configured: run this command again "+
 		"to complete it, or remove it with %s", err, p.unregisterCommand(name))
 }
@@ -268,5 +268,5 @@ func write(file string, objects ...any) error {
 	return os.WriteFile(file, all.Bytes(), 0o600)
 }
 
-// day formats a time in UTC, to the minute.
-func day(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }
+// formatTime formats a time in UTC, to the minute.
+func formatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }

@@ -23,7 +23,7 @@ import (
 )
 
 // The tests in fleet/member compare the rules of these roles with the hub's requests.
-func TestWhatIsMadeInAManagementCluster(t *testing.T) {
+func TestEachRegistrationCreatesItsManagementClusterObjects(t *testing.T) {
 	var text strings.Builder
 	for _, c := range []struct {
 		title    string
@@ -79,7 +79,7 @@ func TestAnAgentIsInstalledWithTheImageOfTheRelease(t *testing.T) {
 	}
 }
 
-func TestSettingsThatCannotBeAreExplained(t *testing.T) {
+func TestInvalidSettingsAreExplained(t *testing.T) {
 	for says, s := range map[string]register.Settings{
 		`--access "Write" is unknown; use ReadOnly or Upgrade`: {Access: "Write"},
 		`--engine "hub" is unknown; use Hub or Agent`:          {Engine: "hub"},
@@ -100,7 +100,7 @@ func TestSettingsThatCannotBeAreExplained(t *testing.T) {
 }
 
 // Renewing a token does not change the hub's permissions, and changing a setting leaves no obsolete permission behind.
-func TestWhatIsNotGivenStaysAsItIs(t *testing.T) {
+func TestOmittedSettingsKeepTheirValues(t *testing.T) {
 	old := &fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Name: name},
 		Spec: fleetv1.ManagementClusterSpec{
@@ -127,8 +127,8 @@ func TestWhatIsNotGivenStaysAsItIs(t *testing.T) {
 	}
 }
 
-func TestRegisteringAgainRenewsTheTokenAndChangesTheRights(t *testing.T) {
-	w := newWorld(t)
+func TestRegisteringAgainRenewsTheTokenAndUpdatesRBAC(t *testing.T) {
+	w := newFixture(t)
 	text, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade"}})
 	if err != nil {
 		t.Fatal(err)
@@ -140,19 +140,19 @@ func TestRegisteringAgainRenewsTheTokenAndChangesTheRights(t *testing.T) {
 	want := []string{
 		"windlass-system/windlass-member" + suffix, "windlass-member" + suffix, "shop/windlass-member-read" + suffix, "fleet/mgmt-eu-kubeconfig-b", "fleet/mgmt-eu",
 	}
-	if diff := cmp.Diff(want, w.made()); diff != "" {
+	if diff := cmp.Diff(want, w.createdObjects()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	p, mc, out := w.person()
-	if err := p.Unregister(t.Context(), mc, false); err != nil || w.made() != nil {
-		t.Errorf("%v; left: %q", err, w.made())
+	if err := p.Unregister(t.Context(), mc, false); err != nil || w.createdObjects() != nil {
+		t.Errorf("%v; left: %q", err, w.createdObjects())
 	}
 	golden.Equal(t, "testdata/unregister.txt", out.String())
 }
 
 // The kubeconfig is the only credential that the hub connects with.
-func TestTheHubGetsATokenAndNothingOfThePerson(t *testing.T) {
-	w := newWorld(t)
+func TestTheHubGetsATokenAndNoUserCredentials(t *testing.T) {
+	w := newFixture(t)
 	p, mc, _ := w.person()
 	p.Member.Config = &rest.Config{
 		Host: "https://127.0.0.1:6443", Username: "admin", Password: "secret", TLSClientConfig: rest.TLSClientConfig{CAData: []byte("ca")},
@@ -160,7 +160,7 @@ func TestTheHubGetsATokenAndNothingOfThePerson(t *testing.T) {
 	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "--member-server https://") {
 		t.Errorf("a loopback address: %v", err)
 	}
-	if made := w.made(); made != nil {
+	if made := w.createdObjects(); made != nil {
 		t.Errorf("made in spite of that: %q", made)
 	}
 	p.Member.Server = "https://mgmt.example.com:6443"
@@ -180,18 +180,18 @@ func TestTheHubGetsATokenAndNothingOfThePerson(t *testing.T) {
 	}
 }
 
-func TestWhatFailsSaysWhatExists(t *testing.T) {
+func TestAFailedRegistrationReportsItsPartialState(t *testing.T) {
 	for denied, want := range map[string][]string{
 		"Secret":            {"windlass-system/windlass-member" + suffix, "windlass-member" + suffix, "windlass-member-read" + suffix},
 		"ManagementCluster": {"windlass-system/windlass-member" + suffix, "windlass-member" + suffix, "windlass-member-read" + suffix},
 	} {
-		w := newWorld(t)
+		w := newFixture(t)
 		w.denies = denied
 		_, err := w.register(register.Options{})
 		if err == nil || !strings.Contains(err.Error(), "Nothing was changed on the hub") {
 			t.Errorf("%s denied: %v", denied, err)
 		}
-		if diff := cmp.Diff(want, w.made()); diff != "" {
+		if diff := cmp.Diff(want, w.createdObjects()); diff != "" {
 			t.Errorf("%s denied (-want +got):\n%s", denied, diff)
 		}
 		w.denies = ""
@@ -202,7 +202,7 @@ func TestWhatFailsSaysWhatExists(t *testing.T) {
 }
 
 func TestAHubThatDoesNotConnectIsAnError(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	ready := &w.finds.Conditions[0]
 	ready.Status, ready.Reason, ready.Message = metav1.ConditionFalse, fleetv1.UnreachableReason, "dial tcp: i/o timeout"
 	if _, err := w.register(register.Options{}); err == nil || !strings.Contains(err.Error(), "not ready: Unreachable: dial tcp: i/o timeout") {
@@ -216,7 +216,7 @@ func TestAHubThatDoesNotConnectIsAnError(t *testing.T) {
 
 // Without a registration, the hub could never remove its annotations.
 func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
-	w := newWorld(t, &fleetv1.ClusterUpgrade{
+	w := newFixture(t, &fleetv1.ClusterUpgrade{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
 		Spec: fleetv1.ClusterUpgradeSpec{
 			ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1"}, Intent: fleetv1.IntentRun,
@@ -238,13 +238,13 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 	if err := p.Unregister(t.Context(), mc, false); err == nil || !strings.Contains(err.Error(), says) {
 		t.Errorf("unregister: %v", err)
 	}
-	if err := p.Unregister(t.Context(), mc, true); err != nil || w.made() != nil {
-		t.Errorf("unregister --force: %v, left %q", err, w.made())
+	if err := p.Unregister(t.Context(), mc, true); err != nil || w.createdObjects() != nil {
+		t.Errorf("unregister --force: %v, left %q", err, w.createdObjects())
 	}
 }
 
 func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
-	w := newWorld(t, &fleetv1.ManagementCluster{
+	w := newFixture(t, &fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Status: fleetv1.ManagementClusterStatus{ClusterID: "cluster"},
 	})
 	p, mc, _ := w.person()
@@ -256,15 +256,15 @@ func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
 
 // With GitOps the management cluster's objects come first, since the hub's objects need a token of the ServiceAccount.
 func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	folder := t.TempDir()
 	o := register.Options{MemberOut: filepath.Join(folder, "member.yaml"), HubOut: filepath.Join(folder, "hub.yaml")}
 	text, err := w.register(o)
 	if err != nil || !strings.Contains(text, "Apply it to the management cluster") {
 		t.Errorf("%v: %s", err, text)
 	}
-	if _, err := os.Stat(o.HubOut); err == nil || w.made() != nil {
-		t.Errorf("made %q before there is a token", w.made())
+	if _, err := os.Stat(o.HubOut); err == nil || w.createdObjects() != nil {
+		t.Errorf("made %q before there is a token", w.createdObjects())
 	}
 	user := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: "windlass-member" + suffix}}
 	if err := w.member.Create(t.Context(), user); err != nil {
@@ -283,7 +283,7 @@ func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
 			}
 		}
 	}
-	if diff := cmp.Diff([]string{"windlass-system/windlass-member" + suffix}, w.made()); diff != "" {
+	if diff := cmp.Diff([]string{"windlass-system/windlass-member" + suffix}, w.createdObjects()); diff != "" {
 		t.Errorf("applied (-want +got):\n%s", diff)
 	}
 }

@@ -25,8 +25,8 @@ import (
 const (
 	// system and account are the namespace and name of the hub's ServiceAccount in a management cluster. Its base role has the same name.
 	system, account = "windlass-system", "windlass-member"
-	// madeFor is set on the objects that are created for a registration; see Identity.label.
-	madeFor = "fleet.windlass.dev/registration"
+	// registrationLabel is set on the objects that are created for a registration; see Identity.label.
+	registrationLabel = "fleet.windlass.dev/registration"
 	// readRole is bound in every namespace of a registration.
 	readRole = "windlass-member-read"
 )
@@ -51,17 +51,19 @@ func (r Registration) hasAgent() bool {
 	return r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine == fleetv1.EngineAgent
 }
 
-// hosted reports whether the engine that upgrades this management cluster's machines runs in the hub.
-func (r Registration) hosted() bool {
+// engineRunsInHub reports whether the engine that upgrades this management cluster's machines runs in the hub.
+func (r Registration) engineRunsInHub() bool {
 	return r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine != fleetv1.EngineAgent
 }
 
-// asksNodes reports whether the hub itself calls k8sd on the nodes.
-func (r Registration) asksNodes() bool { return r.hosted() && r.Spec.Refresh == fleetv1.RefreshK8sd }
+// callsK8sd reports whether the hub itself calls k8sd on the nodes.
+func (r Registration) callsK8sd() bool {
+	return r.engineRunsInHub() && r.Spec.Refresh == fleetv1.RefreshK8sd
+}
 
 // readsSecrets reports whether the hub may read Secrets in the management cluster.
 func (r Registration) readsSecrets() bool {
-	return r.asksNodes() || r.hosted() && r.Drain || r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+	return r.callsK8sd() || r.engineRunsInHub() && r.Drain || r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 }
 
 // roles returns the roles that the hub needs in namespaces with clusters. Their rules are in config/member/roles.yaml.
@@ -76,7 +78,7 @@ func (r Registration) roles() []string {
 	if r.Spec.ClusterAPI && r.Spec.Access == fleetv1.AccessUpgrade {
 		roles = append(roles, "windlass-member-cluster-api")
 	}
-	if r.asksNodes() {
+	if r.callsK8sd() {
 		roles = append(roles, "windlass-member-k8sd")
 	}
 	if r.readsSecrets() {
@@ -179,7 +181,7 @@ func (r Registration) HubObjects(namespace, suffix string, kubeconfig []byte) (*
 	secret := &corev1.Secret{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{madeFor: r.Name, fleetv1.CredentialLabel: "true"},
+			Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{registrationLabel: r.Name, fleetv1.CredentialLabel: "true"},
 		},
 		Data: map[string][]byte{"kubeconfig": kubeconfig},
 	}

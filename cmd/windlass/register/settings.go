@@ -35,7 +35,7 @@ type Settings struct {
 	EngineValues                               *AgentValues
 }
 
-const everywhere = "*"
+const allNamespaces = "*"
 
 // Registration merges the settings with those of a ManagementCluster, which is new if it has no UID.
 func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, error) {
@@ -58,7 +58,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	}
 	r.Spec.Refresh = fleetv1.Refresh(cmp.Or(s.Refresh, refresh))
 	switch {
-	case slices.Contains(s.Namespaces, everywhere):
+	case slices.Contains(s.Namespaces, allNamespaces):
 		r.Spec.Namespaces = nil
 	case len(s.Namespaces) > 0:
 		r.Spec.Namespaces = s.Namespaces
@@ -69,7 +69,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
-	return r, cmp.Or(s.suit(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r))
+	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r))
 }
 
 // keepsSecrets reports whether the hub keeps its access to Secrets after a change. It does not if the access may have been
@@ -124,8 +124,8 @@ func (s Settings) checkAgent(r Registration) error {
 	return r.Agent.validate()
 }
 
-// suit rejects incompatible settings. drains means that the hub may already read Secrets in the management cluster.
-func (s Settings) suit(r Registration, drains bool) error {
+// checkCompatible rejects incompatible settings. drains means that the hub may already read Secrets in the management cluster.
+func (s Settings) checkCompatible(r Registration, drains bool) error {
 	switch {
 	case r.Spec.Engine == fleetv1.EngineAgent && r.Spec.Refresh != fleetv1.RefreshK8sd:
 		return errors.New("--refresh Provider does not work with --engine Agent; use --refresh K8sd")

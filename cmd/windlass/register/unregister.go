@@ -28,7 +28,7 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 			"management cluster, add --member-context", name, mc.Namespace)
 	}
 	if !force {
-		if err := p.refuse(ctx, name, "use --force if the management cluster is gone", nil); err != nil {
+		if err := p.refuseWhileUpgrading(ctx, name, "use --force if the management cluster is gone", nil); err != nil {
 			return err
 		}
 	}
@@ -49,9 +49,9 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	if err := client.IgnoreNotFound(p.Hub.Delete(ctx, mc)); err != nil {
 		return fmt.Errorf("deleting ManagementCluster %s/%s: %w; run this command again", mc.Namespace, name, err)
 	}
-	p.say("Removed ManagementCluster %s/%s from the hub.", mc.Namespace, name)
+	p.printf("Removed ManagementCluster %s/%s from the hub.", mc.Namespace, name)
 	if !slices.Contains(own, current) {
-		p.say("Its Secret %s was not created by the register command, and is kept.", current)
+		p.printf("Its Secret %s was not created by the register command, and is kept.", current)
 	}
 	p.listRemains(mc, force)
 	return nil
@@ -75,10 +75,10 @@ func (p *Person) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) erro
 			return err
 		}
 	}
-	if o.own.Name != "" || o.legacy.Labels[madeFor] == id.label(mc.Name) {
-		p.say("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
+	if o.own.Name != "" || o.legacy.Labels[registrationLabel] == id.label(mc.Name) {
+		p.printf("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
 	} else {
-		p.say("The management cluster has no ServiceAccount that was created for %s.", id.Owner)
+		p.printf("The management cluster has no ServiceAccount that was created for %s.", id.Owner)
 	}
 	p.warnOfLegacy(o)
 	return nil
@@ -89,9 +89,9 @@ func (p *Person) listRemains(mc *fleetv1.ManagementCluster, force bool) {
 	if p.Member == nil {
 		until := ""
 		if t := mc.Status.CredentialExpiry; t != nil {
-			until = " until " + day(t.Time)
+			until = " until " + formatTime(t.Time)
 		}
-		p.say("The hub's ServiceAccount still exists in the management cluster, and its token is valid%s. To remove them, run:", until)
+		p.printf("The hub's ServiceAccount still exists in the management cluster, and its token is valid%s. To remove them, run:", until)
 		_, _ = io.WriteString(p.Out, format.Command("  ", p.unregisterCommand(mc.Name)))
 	}
 	if force {
@@ -99,7 +99,7 @@ func (p *Person) listRemains(mc *fleetv1.ManagementCluster, force bool) {
 		if len(mc.Spec.Namespaces) > 0 {
 			command += " --namespaces=" + strings.Join(mc.Spec.Namespaces, ",")
 		}
-		p.say("If upgrades were interrupted, remove their annotations with:")
+		p.printf("If upgrades were interrupted, remove their annotations with:")
 		_, _ = io.WriteString(p.Out, format.Command("  ", command))
 	}
 }
@@ -116,7 +116,7 @@ func (p *Person) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) e
 	for _, wc := range clusters {
 		for _, h := range advice.HoldsOf(wc, nil) {
 			if wc.Spec.ManagementCluster == mc.Name {
-				p.say("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
+				p.printf("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
 				_, _ = io.WriteString(p.Out, format.Command("  ", h.Command))
 			}
 		}

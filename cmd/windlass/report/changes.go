@@ -168,8 +168,8 @@ func (c Cluster) line() string {
 	return join(c.Done().String()+" machines", why, machine)
 }
 
-// waitsForTurn reports whether a cluster has not started and is only queued behind others.
-func (c Cluster) waitsForTurn() bool {
+// isQueued reports whether a cluster has not started and is only queued behind others.
+func (c Cluster) isQueued() bool {
 	why := c.Why.own()
 	return c.Phase == string(fleetv1.UpgradePending) && (why == nil || why.Reason == policy.ReasonWaiting)
 }
@@ -177,7 +177,7 @@ func (c Cluster) waitsForTurn() bool {
 // uneventful reports whether a cluster is omitted from the overview and from the start of a watch.
 func (c Cluster) uneventful() bool {
 	quiet := []fleetv1.UpgradePhase{fleetv1.UpgradeSucceeded, fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved}
-	return c.waitsForTurn() || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
+	return c.isQueued() || slices.Contains(quiet, fleetv1.UpgradePhase(c.Phase))
 }
 
 // String formats the ratio as done/total.

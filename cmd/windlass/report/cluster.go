@@ -21,10 +21,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// upgraded builds the report of a cluster in a rollout. Its machines come from the ClusterUpgrade, and its counts from the inventory.
-func (x *index) upgraded(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
+// fromUpgrade builds the report of a cluster in a rollout. Its machines come from the ClusterUpgrade, and its counts from the inventory.
+func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	s, wc := &cu.Status, x.ClusterOf(cu)
-	c := x.seen(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
+	c := x.fromInventory(key{cu.Namespace, cu.Spec.ManagementCluster}, wc)
 	c.Name, c.Wave, c.Position = cu.Path(), cu.Spec.Wave, int(cu.Spec.Position)
 	c.Phase = cmp.Or(string(s.Phase), string(fleetv1.UpgradePending))
 	c.Why = upgradeWhy(cu, ofWave)
@@ -62,7 +62,7 @@ func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 	turn := s.Reason == "" || s.Reason == policy.ReasonWaiting
 	pending := s.Phase == "" || s.Phase == fleetv1.UpgradePending
 	if turn && pending && ofWave != nil {
-		return ofWave.of(OfWave)
+		return ofWave.inheritedFrom(OfWave)
 	}
 	reason := string(s.Phase)
 	if pending {
@@ -71,9 +71,9 @@ func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 	return &Why{Reason: cmp.Or(s.Reason, reason), Message: s.Message, Since: s.Since, Until: s.Until}
 }
 
-// seen builds the report of a cluster from the inventory. State that cannot currently be observed is Unknown (invariant
+// fromInventory builds the report of a cluster from the inventory. State that cannot currently be observed is Unknown (invariant
 // "Unknown is never success").
-func (x *index) seen(member key, wc *fleetv1.WorkloadCluster) Cluster {
+func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	unknown := string(metav1.ConditionUnknown)
 	c := Cluster{
 		Namespace: member.namespace, ManagementCluster: member.name, Healthy: unknown, Reachable: unknown,
@@ -224,8 +224,8 @@ func (w *Why) brief(is bool) *Why {
 	return &brief
 }
 
-// needsPerson reports whether only a user's action can end the wait.
-func (w *Why) needsPerson() bool { return w != nil && w.Until == fleetv1.UntilAct }
+// requiresAction reports whether only a user's action can end the wait.
+func (w *Why) requiresAction() bool { return w != nil && w.Until == fleetv1.UntilAct }
 
 // same reports whether other already conveys this reason.
 func (w *Why) same(other *Why) bool {

@@ -26,7 +26,7 @@ func (x *index) others(shown []Rollout) []Cluster {
 		if taken[wc] {
 			continue
 		}
-		c := x.seen(key{wc.Namespace, wc.Spec.ManagementCluster}, wc)
+		c := x.fromInventory(key{wc.Namespace, wc.Spec.ManagementCluster}, wc)
 		c.Name = wc.Path()
 		for _, o := range c.Owners {
 			c.MachinesLeftOff += o.Total

@@ -138,7 +138,7 @@ var plays = map[string]func(stage) report.Report{
 	},
 }
 
-func TestTheTextReadsAsTheGoldenPagesDo(t *testing.T) {
+func TestTextMatchesGoldenFiles(t *testing.T) {
 	for name, play := range plays {
 		t.Run(name, func(t *testing.T) {
 			var page bytes.Buffer
@@ -150,7 +150,7 @@ func TestTheTextReadsAsTheGoldenPagesDo(t *testing.T) {
 	}
 }
 
-func TestTheJSONFormStaysAsItIs(t *testing.T) {
+func TestTheJSONFormIsStable(t *testing.T) {
 	for _, name := range []string{"silent-member", "nothing-there"} {
 		t.Run(name, func(t *testing.T) {
 			got, err := json.MarshalIndent(plays[name](newStage(t)), "", "  ")
@@ -162,7 +162,7 @@ func TestTheJSONFormStaysAsItIs(t *testing.T) {
 	}
 }
 
-func TestChangesTellWhatMoved(t *testing.T) {
+func TestChangesListTheDifferencesBetweenReports(t *testing.T) {
 	text := func(before, after report.Report) (list []string) {
 		for _, c := range report.Changes(before, after) {
 			list = append(list, c.String())

@@ -31,7 +31,7 @@ func TestTheHubRunsWhileItsLeaseIsRenewed(t *testing.T) {
 		"forbidden, with a recent probe": {report.Leader{}, 5 * time.Minute, "Unknown"},
 		"forbidden, with old probes":     {report.Leader{}, 13 * time.Minute, "False"},
 	} {
-		in := happyEnd()
+		in := allSucceeded()
 		in.Leader = &c.leader
 		for i := range in.ManagementClusters {
 			in.ManagementClusters[i].Status.LastProbeTime = ago(c.probed)

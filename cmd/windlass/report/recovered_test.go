@@ -15,7 +15,7 @@ import (
 
 // A finished upgrade is never updated, so it keeps its phase after the cluster is deleted.
 func TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted(t *testing.T) {
-	in := happyEnd()
+	in := allSucceeded()
 	in.WorkloadClusters = in.WorkloadClusters[1:]
 	if f := build(t, in).Fleet; f.WorkloadClusters != 3 || f.Unknown != 0 || f.Machines != 15 {
 		t.Errorf("%d clusters, %d of them unknown, and %d machines; want 3, 0 and 15", f.WorkloadClusters, f.Unknown, f.Machines)
@@ -23,7 +23,7 @@ func TestAClusterThatIsGoneSinceItsRolloutEndedIsNotCounted(t *testing.T) {
 }
 
 // It does not matter who brought the cluster to the target.
-func TestAFailedClusterIsGreenAgain(t *testing.T) {
+func TestAFailedClusterCountsAsDoneOnceHealthyAtTheTarget(t *testing.T) {
 	type owner = fleetv1.OwnerStatus
 	every := func(wc *fleetv1.WorkloadCluster, set func(*owner)) {
 		set(wc.Status.ControlPlane)
@@ -50,11 +50,11 @@ func TestAFailedClusterIsGreenAgain(t *testing.T) {
 			every(wc, kubelets(newKubelet))
 			wc.Status.Conditions[0].Status = metav1.ConditionFalse
 		}, false},
-		"as last seen, since its management cluster is silent": {func(in *report.Input, wc *fleetv1.WorkloadCluster) {
+		"its management cluster is unreachable": {func(in *report.Input, wc *fleetv1.WorkloadCluster) {
 			every(wc, kubelets(newKubelet))
 			in.ManagementClusters[1] = member("mgmt-a", metav1.ConditionFalse)
 		}, false},
-		"it had that version before, so that only the release tells": {func(in *report.Input, wc *fleetv1.WorkloadCluster) {
+		"it had that version before, so only the release differs": {func(in *report.Input, wc *fleetv1.WorkloadCluster) {
 			every(wc, kubelets(newKubelet))
 			for i := range in.ClusterUpgrades[0].Status.Machines {
 				in.ClusterUpgrades[0].Status.Machines[i].Kubelet = newKubelet
@@ -79,7 +79,7 @@ func TestAFailedClusterIsGreenAgain(t *testing.T) {
 }
 
 func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetIsOnlyHalted(t *testing.T) {
-	in, done := canaryHalted(), happyEnd()
+	in, done := canaryHalted(), allSucceeded()
 	in.WorkloadClusters = done.WorkloadClusters
 	r := build(t, in)
 	got := map[report.Trouble]int{}

@@ -47,7 +47,7 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 		"mgmt-a", long("mgmt-a", 39), "mgmt-b", long("mgmt-b", 39), "shop", long("shop", 62), "k8s-1-33-7xk2p", long("k8s-1-33-7xk2p", 62),
 		"k8s-1-33", long("k8s-1-33", 56), "eu-1", long("eu-1", 70), "us-1", long("us-1", 120), "early", long("early", 62),
 	}
-	for name, in := range scenes() {
+	for name, in := range scenarios() {
 		for _, in := range []report.Input{in, renamed(in, names...)} {
 			for _, page := range []string{text(t, in, false), text(t, in, true)} {
 				for line := range strings.Lines(page) {
@@ -67,7 +67,7 @@ func TestEveryTextFitsOnATerminal(t *testing.T) {
 }
 
 // The rollout must accept each command in its current phase.
-func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
+func TestEachStoppedRolloutListsItsNextSteps(t *testing.T) {
 	elsewhere, removed := canaryHalted(), canaryHalted()
 	removed.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeRemoved
 	elsewhere.Rollouts[0].Status.Waves[0].Succeeded, elsewhere.Rollouts[0].Status.Waves[0].Failed = 1, 0
@@ -82,7 +82,7 @@ func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 		"another canary has succeeded": {budgetExceeded(), "Halted", policy.ReasonCanaryFailed, "retry resume cancel"},
 		"too many failed":              {budgetExceeded(), "Halted", policy.ReasonFailureBudgetExceeded, "retry resume cancel"},
 		"none succeeded":               {canaryHalted(), "Halted", policy.ReasonNothingProven, "retry cancel"},
-		"somebody else upgraded it":    {elsewhere, "Halted", policy.ReasonNothingProven, "resume cancel"},
+		"another client upgraded it":   {elsewhere, "Halted", policy.ReasonNothingProven, "resume cancel"},
 		"the channel moved":            {budgetExceeded(), "Halted", policy.ReasonTargetMoved, "resume retry cancel"},
 		"too late":                     {budgetExceeded(), "Halted", policy.ReasonDeadlineExceeded, "resume retry cancel"},
 		"the only canary is gone":      {removed, "Halted", policy.ReasonCanaryRemoved, "cancel"},
@@ -108,14 +108,14 @@ func TestEachStopNamesTheCommandsThatLeadOn(t *testing.T) {
 
 func TestAHaltedRolloutWhoseClustersAreAllAtTheTargetStillRequiresAction(t *testing.T) {
 	in := canaryHalted()
-	in.WorkloadClusters = happyEnd().WorkloadClusters
+	in.WorkloadClusters = allSucceeded().WorkloadClusters
 	if page := text(t, in, false); !strings.HasPrefix(page, "1 action required. ") {
 		t.Errorf("it says\n%s", page)
 	}
 }
 
 // A finished rollout did not upgrade the cluster, but another rollout has planned it.
-func TestWhatTheNextRolloutUpgradesNeedsNobody(t *testing.T) {
+func TestAClusterInTheNextRolloutRequiresNoAction(t *testing.T) {
 	last := canaryHalted()
 	last.Rollouts[0].Status.Phase = fleetv1.RolloutCompletedWithFailures
 	for i := range last.ClusterUpgrades[1:] {
@@ -134,8 +134,8 @@ func TestWhatTheNextRolloutUpgradesNeedsNobody(t *testing.T) {
 	}
 }
 
-func TestClustersThatAreBehindNeedAPersonUnlessTheHubUpgradesThem(t *testing.T) {
-	in := happyEnd()
+func TestClustersThatAreBehindRequireActionUnlessTheHubUpgradesThem(t *testing.T) {
+	in := allSucceeded()
 	in.Policy = ""
 	in.Policies[0].Status.Behind = &fleetv1.ClustersBehind{Count: 12, Clusters: []string{"mgmt-b/shop/new"}}
 	if page := text(t, in, false); !strings.Contains(page, "has ended without 12 clusters\n    mgmt-b/shop/new: not at the target\n    and 11 more") {
@@ -148,8 +148,8 @@ func TestClustersThatAreBehindNeedAPersonUnlessTheHubUpgradesThem(t *testing.T) 
 }
 
 // This also holds before the hub has written a reason.
-func TestNoPhaseIsWithoutItsReason(t *testing.T) {
-	all := scenes()
+func TestEveryPhaseHasAReason(t *testing.T) {
+	all := scenarios()
 	fresh := midWay()
 	fresh.Rollouts[0].Status = fleetv1.RolloutStatus{Phase: fleetv1.RolloutProgressing}
 	for i := range fresh.ClusterUpgrades {
@@ -172,8 +172,8 @@ func TestNoPhaseIsWithoutItsReason(t *testing.T) {
 	}
 }
 
-func TestReportDoesNotDependOnTheOrderOfWhatItReads(t *testing.T) {
-	for name, in := range scenes() {
+func TestReportDoesNotDependOnInputOrder(t *testing.T) {
+	for name, in := range scenarios() {
 		want := build(t, in)
 		random := rand.New(rand.NewSource(1))
 		for range 20 {
@@ -191,7 +191,7 @@ func shuffle[T any](random *rand.Rand, list []T) {
 	random.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 
-func TestFleetSumsUpWhatIsKnown(t *testing.T) {
+func TestFleetTotalsCountTheObservedState(t *testing.T) {
 	counts := func(name string, n int, more ...report.Count) []report.Count {
 		return append([]report.Count{{Name: name, Count: n}}, more...)
 	}
@@ -199,12 +199,12 @@ func TestFleetSumsUpWhatIsKnown(t *testing.T) {
 		in   report.Input
 		want report.Fleet
 	}{
-		"all is done": {happyEnd(), report.Fleet{
+		"all is done": {allSucceeded(), report.Fleet{
 			ManagementClusters: 2, Reachable: 2, WorkloadClusters: 4, Healthy: 4, Machines: 20,
 			Upgrades:  report.Upgrades{Done: 4, Total: 4},
 			ByRelease: counts(newRelease, 20), ByKubelet: counts(newKubelet, 20),
 		}},
-		"what a silent member holds is unknown, not healthy": {silentMember(), report.Fleet{
+		"clusters of an unreachable management cluster are unknown": {unreachableMember(), report.Fleet{
 			ManagementClusters: 2, Reachable: 1, WorkloadClusters: 4, Healthy: 2, Unknown: 2, Machines: 20,
 			Upgrades:  report.Upgrades{Done: 1, Total: 4, Active: 1},
 			ByRelease: counts(oldRelease, 12, report.Count{Name: newRelease, Count: 8}),
@@ -225,7 +225,7 @@ func TestFleetSumsUpWhatIsKnown(t *testing.T) {
 	}
 }
 
-func TestEachClusterSaysWhyItWaits(t *testing.T) {
+func TestEachWaitingClusterHasAReason(t *testing.T) {
 	in := midWay()
 	in.ClusterUpgrades[3].Spec.Ineligible = &fleetv1.Ineligible{Reason: "Unsupported", Message: "a MachinePool"}
 	got := map[string]report.Why{}
@@ -255,7 +255,7 @@ func TestAClusterSharesTheReasonOfItsWave(t *testing.T) {
 	}
 }
 
-func TestAHaltedRolloutIsTheReasonOfAllThatWaits(t *testing.T) {
+func TestWaitsInheritTheReasonOfAHaltedRollout(t *testing.T) {
 	ro := build(t, canaryHalted()).Rollouts[0]
 	for _, w := range ro.Waves[1:] {
 		for _, why := range []*report.Why{w.Why, w.Clusters[0].Why} {
@@ -266,7 +266,7 @@ func TestAHaltedRolloutIsTheReasonOfAllThatWaits(t *testing.T) {
 	}
 }
 
-func TestAMachineIsDoneOnlyAtTheReleaseAskedFor(t *testing.T) {
+func TestAMachineIsDoneOnlyAtTheRequestedRelease(t *testing.T) {
 	states := map[string]string{}
 	for _, c := range build(t, canaryHalted()).Rollouts[0].Waves[0].Clusters {
 		for _, m := range c.Machines {
@@ -282,7 +282,7 @@ func TestAMachineIsDoneOnlyAtTheReleaseAskedFor(t *testing.T) {
 	}
 }
 
-func TestMachinesBeyondTheListAreCountedByOwner(t *testing.T) {
+func TestUnlistedMachinesAreCountedByNodeGroup(t *testing.T) {
 	in := midWay()
 	for i := range in.ClusterUpgrades {
 		if cu := &in.ClusterUpgrades[i]; len(cu.Status.Machines) > 0 {
@@ -311,7 +311,7 @@ func TestMachinesThatWereReplacedAreNotListed(t *testing.T) {
 	}
 }
 
-func TestAClusterOfAnotherIdentityLendsNothing(t *testing.T) {
+func TestTheHealthOfAClusterWithAnotherUIDIsIgnored(t *testing.T) {
 	in := midWay()
 	for i := range in.WorkloadClusters {
 		in.WorkloadClusters[i].Spec.Cluster.UID = types.UID("reborn")
@@ -340,7 +340,7 @@ func TestADeletedClusterIsNotCounted(t *testing.T) {
 	}
 }
 
-func TestAMemberThatMayOnlyBeReadSaysWhatIsMissing(t *testing.T) {
+func TestAManagementClusterReportsMissingUpgradePermissions(t *testing.T) {
 	in := overview()
 	for i := range in.ManagementClusters {
 		mc := &in.ManagementClusters[i]
@@ -384,7 +384,7 @@ func TestADeletedPolicysRolloutIsStillFound(t *testing.T) {
 	}
 }
 
-func TestAMistypedPolicyIsAnsweredWithTheClosestNames(t *testing.T) {
+func TestAnUnknownPolicyErrorSuggestsTheClosestNames(t *testing.T) {
 	for name, tc := range map[string]struct {
 		asked string
 		in    report.Input
@@ -418,14 +418,14 @@ func TestAMistypedPolicyIsAnsweredWithTheClosestNames(t *testing.T) {
 	}
 }
 
-func TestTroublesAreFoundByClass(t *testing.T) {
+func TestFindReturnsProblemsByKind(t *testing.T) {
 	for name, tc := range map[string]struct {
 		in   report.Input
 		want map[report.Trouble]int
 	}{
-		"happy end":     {happyEnd(), map[report.Trouble]int{}},
+		"happy end":     {allSucceeded(), map[report.Trouble]int{}},
 		"canary halted": {canaryHalted(), map[report.Trouble]int{report.Halted: 1, report.Failed: 1, report.Stalled: 1}},
-		"silent member": {silentMember(), map[report.Trouble]int{report.Unreachable: 1, report.Stalled: 1}},
+		"silent member": {unreachableMember(), map[report.Trouble]int{report.Unreachable: 1, report.Stalled: 1}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := map[report.Trouble]int{}
@@ -444,7 +444,7 @@ func TestTroublesAreFoundByClass(t *testing.T) {
 	}
 }
 
-func TestAMemberWithTooManyClustersNeedsAPerson(t *testing.T) {
+func TestAManagementClusterWithTooManyClustersRequiresAction(t *testing.T) {
 	in := overview()
 	mc := &in.ManagementClusters[0]
 	mc.Status.Clusters = new(int32(2000))

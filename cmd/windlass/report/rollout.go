@@ -49,7 +49,7 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 	r.Required = slices.DeleteFunc(slices.Clone(required), func(i advice.Item) bool {
 		return i.Kind != "Rollout" || i.Namespace != ro.Namespace || i.Name != ro.Name
 	})
-	r.Waves = x.waves(ro, stopping(r))
+	r.Waves = x.waves(ro, stopReason(r))
 	for i := range r.Waves {
 		r.Waves[i].recount(&r.Upgrades)
 	}
@@ -99,17 +99,17 @@ func waiting(w *fleetv1.Waiting) *Why {
 	return why
 }
 
-// stopping returns why the whole rollout starts no upgrades. It returns nil if the rollout is progressing or has finished.
-func stopping(r Rollout) *Why {
+// stopReason returns why the whole rollout starts no upgrades. It returns nil if the rollout is progressing or has finished.
+func stopReason(r Rollout) *Why {
 	stopped := []fleetv1.RolloutPhase{fleetv1.RolloutPlanning, fleetv1.RolloutAwaitingApproval, fleetv1.RolloutPaused, fleetv1.RolloutHalted}
 	if slices.Contains(stopped, fleetv1.RolloutPhase(r.Phase)) {
-		return r.Why.of(OfRollout)
+		return r.Why.inheritedFrom(OfRollout)
 	}
 	return nil
 }
 
-// of returns a copy of a reason that is marked as inherited from the wave or rollout.
-func (w *Why) of(whom string) *Why {
+// inheritedFrom returns a copy of a reason that is marked as inherited from the wave or rollout.
+func (w *Why) inheritedFrom(whom string) *Why {
 	if w == nil {
 		return nil
 	}
@@ -134,7 +134,7 @@ func (x *index) waves(ro *fleetv1.Rollout, stopped *Why) []Wave {
 				Clusters: []Cluster{},
 			})
 		}
-		c := x.upgraded(cu, waves[i].Why)
+		c := x.fromUpgrade(cu, waves[i].Why)
 		c.AtTarget = x.Recovered(ro, cu)
 		waves[i].Clusters = append(waves[i].Clusters, c)
 	}

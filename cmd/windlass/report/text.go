@@ -35,7 +35,7 @@ const (
 func (r Report) Text(w io.Writer, all bool) error {
 	p := &page{Report: r}
 	p.head()
-	p.needs()
+	p.requiredActions()
 	switch {
 	case len(r.Policies)+len(r.Rollouts) == 0:
 		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
@@ -54,7 +54,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 		if all {
 			p.everything()
 		} else {
-			p.more(waiting)
+			p.detailHints(waiting)
 		}
 	}
 	_, err := io.WriteString(w, p.text.String())
@@ -139,7 +139,7 @@ func counted(counts ...Count) string {
 	return strings.Join(texts, ", ")
 }
 
-func (p *page) needs() {
+func (p *page) requiredActions() {
 	if len(p.Required) > 0 {
 		p.wrap("\n", "", "ACTION REQUIRED")
 	}
@@ -149,7 +149,7 @@ func (p *page) needs() {
 		}
 		p.wrap("  ", "  ", n.What)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
-			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.because((*Why)(of.Why)), ": "))
+			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.formatReason((*Why)(of.Why)), ": "))
 		}
 		if more := max(0, len(n.Causes)-shown) + n.More; more > 0 {
 			p.wrap("    ", "    ", fmt.Sprintf("and %d more", more))
@@ -158,8 +158,8 @@ func (p *page) needs() {
 	}
 }
 
-// because formats a reason with its start, end and message.
-func (p *page) because(why *Why) string {
+// formatReason formats a reason with its start, end and message.
+func (p *page) formatReason(why *Why) string {
 	if why == nil {
 		return "not at the target"
 	}
@@ -187,7 +187,7 @@ func (p *page) overview() (waits bool) {
 			continue
 		}
 		why := ro.Why.line()
-		if ro.Why.needsPerson() {
+		if ro.Why.requiresAction() {
 			why = ro.Why.Reason // its message is printed above
 		}
 		done := Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
@@ -197,7 +197,7 @@ func (p *page) overview() (waits bool) {
 		running = append(running, p.rows(ro, Cluster.running, func(c Cluster) []string {
 			return []string{c.Done().String(), p.since(c.Why)}
 		})...)
-		waits := func(c Cluster) bool { return c.waiting() || c.halfWay() && c.Why.same(ro.Why) }
+		waits := func(c Cluster) bool { return c.waiting() || c.isHolding() && c.Why.same(ro.Why) }
 		waiting = append(waiting, p.rows(ro, waits, func(c Cluster) []string {
 			return []string{p.since(c.Why), p.until(c.Why)}
 		})...)
@@ -213,7 +213,7 @@ func (p *page) partiallyUpgraded() {
 	var names []string
 	for _, ro := range p.Rollouts {
 		for c := range ro.Clusters {
-			if c.PartiallyUpgraded && c.halfWay() {
+			if c.PartiallyUpgraded && c.isHolding() {
 				names = append(names, p.name(c.Namespace, c.Name))
 			}
 		}
@@ -253,7 +253,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 			reasons = append(reasons, why.Reason)
 		}
 		name := p.name(c.Namespace, c.Name)
-		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(*c), []string{c.because(ro)})})
+		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(*c), []string{c.listReason(ro)})})
 	}
 	for _, reason := range reasons {
 		if more := left[reason] - shown; more > 0 {
@@ -264,20 +264,20 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 	return rows
 }
 
-// because formats the reason of a cluster for a list. It omits a message that is printed above.
-func (c Cluster) because(ro Rollout) string {
+// listReason formats the reason of a cluster for a list. It omits a message that is printed above.
+func (c Cluster) listReason(ro Rollout) string {
 	why := *c.whyWithError()
-	told := why.Reason == policy.ReasonMemberUnreachable || c.halfWay() && why.same(ro.Why)
+	told := why.Reason == policy.ReasonMemberUnreachable || c.isHolding() && why.same(ro.Why)
 	why.Until = "" // it has a column of its own
 	text := why.brief(told).line()
-	if c.halfWay() {
+	if c.isHolding() {
 		text = fmt.Sprintf("started, %s machines done: %s", c.Done(), text)
 	}
 	return text
 }
 
-// more prints the commands that show details.
-func (p *page) more(waiting bool) {
+// detailHints prints the commands that show details.
+func (p *page) detailHints(waiting bool) {
 	ended := 0
 	for _, ro := range p.Rollouts {
 		if ro.ended() {
@@ -313,12 +313,12 @@ func (c Cluster) running() bool {
 	return c.Phase == string(fleetv1.UpgradeProgressing) || c.Phase == string(fleetv1.UpgradeVerifying)
 }
 
-// halfWay reports whether an upgrade has started but is not starting further machines.
-func (c Cluster) halfWay() bool { return c.Phase == string(fleetv1.UpgradeHolding) }
+// isHolding reports whether an upgrade has started but is not starting further machines.
+func (c Cluster) isHolding() bool { return c.Phase == string(fleetv1.UpgradeHolding) }
 
 // waiting reports whether a cluster is waiting for a reason of its own that requires no action.
 func (c Cluster) waiting() bool {
-	return !c.uneventful() && !c.running() && !c.settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.needsPerson()
+	return !c.uneventful() && !c.running() && !c.settled() && c.Phase != string(fleetv1.UpgradeFailed) && !c.Why.requiresAction()
 }
 
 func (p *page) since(why *Why) string {

@@ -20,7 +20,7 @@ import (
 func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+ro.Phase)
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
-	about("why", p.because(ro.Why.brief(ro.Why.needsPerson()))) // its message is printed above
+	about("why", p.formatReason(ro.Why.brief(ro.Why.requiresAction()))) // its message is printed above
 	target := ro.Target
 	if !strings.Contains(target, ro.Version) {
 		target = join(target, ro.Version)
@@ -69,15 +69,15 @@ func (p *page) cluster(c Cluster) string {
 	}
 	text := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
 	why := c.whyWithError()
-	text += wrap("  ", "  ", p.because(why.brief(why.own() == nil))) // a shared message is printed with the wave
+	text += wrap("  ", "  ", p.formatReason(why.brief(why.own() == nil))) // a shared message is printed with the wave
 	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
-		text += wrap("  ", "  ", "This may be stale: "+p.lastAnswer(c))
+		text += wrap("  ", "  ", "This may be stale: "+p.lastReachable(c))
 	}
 	return text
 }
 
-// lastAnswer describes when the management cluster of a cluster was last reachable.
-func (p *page) lastAnswer(c Cluster) string {
+// lastReachable describes when the management cluster of a cluster was last reachable.
+func (p *page) lastReachable(c Cluster) string {
 	at := slices.IndexFunc(p.ManagementClusters, func(mc ManagementCluster) bool {
 		return mc.Namespace == c.Namespace && mc.Name == c.ManagementCluster
 	})

@@ -157,7 +157,7 @@ type Rollout struct {
 	// Namespace and Name of the object on the hub.
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Policy is the name of the policy. Number numbers its rollouts.
+	// Policy is the name of the policy. Number is the sequence number of this rollout.
 	Policy string `json:"policy"`
 	Number int64  `json:"number"`
 	// Current means that this is the policy's current rollout.

@@ -18,13 +18,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// answer is the width of the column with yes, no, or a time, with its gap.
-const answer = len(time.RFC3339) - len("07:00") + 2
+// resultWidth is the width of the column with yes, no, or a time, with its gap.
+const resultWidth = len(time.RFC3339) - len("07:00") + 2
 
 // page accumulates the text of an explanation.
 type page struct{ b strings.Builder }
 
-func (p *page) say(text string, args ...any) {
+func (p *page) printf(text string, args ...any) {
 	p.b.WriteString(format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 }
 
@@ -32,31 +32,31 @@ func (p *page) say(text string, args ...any) {
 func (c Cluster) Text(w io.Writer, program string) error {
 	p := &page{}
 	if c.Unread != "" {
-		p.say("Warning: %s", c.Unread)
+		p.printf("Warning: %s", c.Unread)
 	}
 	for i, in := range c.Rollouts {
 		if i > 0 {
-			p.say("")
+			p.printf("")
 		}
 		p.inRollout(c.Path, in)
 		p.b.WriteString(hint.Steps("", program, in.steps, c.HubFlags))
 	}
 	if len(c.Rollouts) == 0 {
 		runs := cmp.Or(strings.Join(c.Kubelets, ", "), "an unknown version")
-		p.say("%s is in no rollout. It runs %s.", c.Path, runs)
+		p.printf("%s is in no rollout. It runs %s.", c.Path, runs)
 	}
 	if len(c.Rollouts)+len(c.Behind)+len(c.policies) == 0 {
-		p.say("No policy selects it.")
+		p.printf("No policy selects it.")
 	}
 	for _, name := range c.Behind {
-		p.say("It is behind the target of policy %s, whose last rollout does not upgrade it.", name)
+		p.printf("It is behind the target of policy %s, whose last rollout does not upgrade it.", name)
 	}
 	for _, line := range c.policies {
-		p.say("%s", line)
+		p.printf("%s", line)
 	}
 	for _, item := range c.required {
-		p.say("")
-		p.say("Action required: %s.", item.What)
+		p.printf("")
+		p.printf("Action required: %s.", item.What)
 		p.b.WriteString(hint.Steps("", program, item.Steps, c.HubFlags))
 	}
 	_, err := io.WriteString(w, p.b.String())
@@ -69,17 +69,17 @@ func (p *page) inRollout(path string, in InRollout) {
 	switch {
 	case cu.Spec.Ineligible != nil:
 		no := cu.Spec.Ineligible
-		p.say("%s is not upgraded by rollout %s. %s: %s", path, in.Rollout.Name, no.Reason, no.Message)
+		p.printf("%s is not upgraded by rollout %s. %s: %s", path, in.Rollout.Name, no.Reason, no.Message)
 	case in.recovered && cu.Status.Phase == fleetv1.UpgradeFailed:
-		p.say("%s has recovered: it is healthy at the target, after %s in %s.", path, cu.Status.Reason, where)
+		p.printf("%s has recovered: it is healthy at the target, after %s in %s.", path, cu.Status.Reason, where)
 	case len(in.Conditions) == 0:
-		p.begun(path, where, in)
+		p.started(path, where, in)
 	default:
-		p.say("%s has not started. It is in %s.", path, where)
+		p.printf("%s has not started. It is in %s.", path, where)
 		p.conditions(in.Conditions)
 		if predicted := cu.Spec.Predicted; predicted != nil && predicted.Window != "" {
-			p.say("")
-			p.say("It is expected to start in the window %s.", predicted.Window)
+			p.printf("")
+			p.printf("It is expected to start in the window %s.", predicted.Window)
 		}
 	}
 }
@@ -87,11 +87,11 @@ func (p *page) inRollout(path string, in InRollout) {
 // conditions prints a table. The first condition that is not met is why the cluster waits.
 func (p *page) conditions(all []policy.Condition) {
 	if unmet := slices.IndexFunc(all, func(c policy.Condition) bool { return c.Waiting != nil }); unmet < 0 {
-		p.say("All start conditions are met: it starts at the hub's next reconcile.")
+		p.printf("All start conditions are met: it starts at the hub's next reconcile.")
 	} else {
-		p.say("It is waiting because of %s, the first condition that is not met.", all[unmet].Waiting.Reason)
+		p.printf("It is waiting because of %s, the first condition that is not met.", all[unmet].Waiting.Reason)
 	}
-	fmt.Fprintf(&p.b, "\n%-*s%s\n", answer, "MET", "CONDITION")
+	fmt.Fprintf(&p.b, "\n%-*s%s\n", resultWidth, "MET", "CONDITION")
 	said := map[string]bool{}
 	for _, c := range all {
 		met := "yes"
@@ -101,7 +101,7 @@ func (p *page) conditions(all []policy.Condition) {
 				met = c.Waiting.Until.UTC().Format(time.RFC3339)
 			}
 		}
-		fmt.Fprintf(&p.b, "%-*s%s\n", answer, met, c.Name)
+		fmt.Fprintf(&p.b, "%-*s%s\n", resultWidth, met, c.Name)
 		if c.Waiting == nil {
 			continue
 		}
@@ -110,15 +110,15 @@ func (p *page) conditions(all []policy.Condition) {
 			text = c.Waiting.Reason + ", as above"
 		}
 		said[text] = true
-		indent := strings.Repeat(" ", answer+2)
+		indent := strings.Repeat(" ", resultWidth+2)
 		p.b.WriteString(format.Wrap(format.Width, indent, indent, text))
 	}
 }
 
-// begun prints the progress or result of an upgrade that has started.
-func (p *page) begun(path, where string, in InRollout) {
+// started prints the progress or result of an upgrade that has started.
+func (p *page) started(path, where string, in InRollout) {
 	s := &in.Upgrade.Status
-	p.say("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
+	p.printf("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
 	row := func(name, value string) {
 		if value != "" {
 			first := fmt.Sprintf("  %-12s", name)

@@ -20,8 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// scene runs the real controllers. Its canary eu-1 succeeds just before the window closes, and no policy selects eu-4.
-func scene(t *testing.T) *virtual.Env {
+// newEnv runs the real controllers. Its canary eu-1 succeeds just before the window closes, and no policy selects eu-4.
+func newEnv(t *testing.T) *virtual.Env {
 	t.Helper()
 	e := virtual.New(t, time.Date(2026, 12, 1, 2, 0, 0, 0, time.UTC))
 	e.RefreshTime, e.Releases["channel=1.33-classic/stable"] = 5*time.Minute, "v1.33.9"
@@ -43,7 +43,7 @@ func scene(t *testing.T) *virtual.Env {
 	return e
 }
 
-func TestWhatIsSaidOfACluster(t *testing.T) {
+func TestExplanationsMatchGoldenFiles(t *testing.T) {
 	anyTime := func(p *fleetv1.RolloutPolicy) { p.Spec.Calendars, p.Spec.AnyTime = nil, new(true) }
 	for name, c := range map[string]struct {
 		cluster string
@@ -74,7 +74,7 @@ func TestWhatIsSaidOfACluster(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := scene(t)
+			e := newEnv(t)
 			c.change(e)
 			found, err := why.Find(t.Context(), e.Operator(), why.In{Namespace: "fleet", HubNamespace: "windlass-system"}, c.cluster, e.Clock.Now())
 			var out bytes.Buffer

@@ -15,15 +15,15 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// happyEnd returns four clusters that are all verified at the target.
-func happyEnd() report.Input {
+// allSucceeded returns four clusters that are all verified at the target.
+func allSucceeded() report.Input {
 	done := func(name string, canary bool, n int32) fleetv1.WaveStatus {
 		return fleetv1.WaveStatus{
 			Name: name, Canary: canary, Phase: fleetv1.WaveSucceeded, Planned: n, Succeeded: n, MaxConcurrency: 1,
 			StartedAt: ago(time.Hour), CompletedAt: ago(10 * time.Minute),
 		}
 	}
-	return world(fleetv1.RolloutStatus{
+	return newInput(fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutSucceeded, Progress: "4/4", Done: 4, EndedAt: ago(10 * time.Minute),
 		Waves:  []fleetv1.WaveStatus{done("canaries", true, 1), done("early", false, 1), done("rest", false, 2)},
 		Proven: []fleetv1.ProvenVersion{{Architecture: "amd64", Version: newKubelet}},
@@ -60,7 +60,7 @@ func canaryHalted() report.Input {
 			"\"1.33-classic/stable\": connection refused; 3 other clusters were not started. Next: windlass retry k8s-1-33-7xk2p --failed or " +
 			"windlass cancel k8s-1-33-7xk2p",
 	}
-	return world(fleetv1.RolloutStatus{
+	return newInput(fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutHalted, Wave: "canaries", Progress: "0/4", Failed: 1, Waiting: why, Until: fleetv1.UntilAct,
 		Waves: []fleetv1.WaveStatus{
 			{Name: "canaries", Canary: true, Phase: fleetv1.WaveHalted, Planned: 1, Failed: 1, MaxConcurrency: 1, Waiting: why},
@@ -92,7 +92,7 @@ func midWay() report.Input {
 	why := &fleetv1.Waiting{
 		Reason: "MaxConcurrency", Message: "1 of 1 clusters of wave early in progress", Since: ago(50 * time.Minute),
 	}
-	return world(fleetv1.RolloutStatus{
+	return newInput(fleetv1.RolloutStatus{
 		Phase: fleetv1.RolloutProgressing, Wave: "early", Progress: "1/4", Done: 1, Active: 1, Waiting: why,
 		Proven: []fleetv1.ProvenVersion{{Architecture: "amd64", Version: newKubelet}},
 		Waves: []fleetv1.WaveStatus{
@@ -123,8 +123,8 @@ func replacing() report.Input {
 	return in
 }
 
-// silentMember is like midWay, but mgmt-b is unreachable while one of its clusters is being upgraded.
-func silentMember() report.Input {
+// unreachableMember is like midWay, but mgmt-b is unreachable while one of its clusters is being upgraded.
+func unreachableMember() report.Input {
 	in := midWay()
 	in.ManagementClusters[0] = member("mgmt-b", metav1.ConditionFalse)
 	for i := range in.ClusterUpgrades {
@@ -203,9 +203,9 @@ func both(a, b report.Input) report.Input {
 
 // twelveEnded returns four clusters that twelve successive policies have finished upgrading.
 func twelveEnded() report.Input {
-	all := happyEnd()
+	all := allSucceeded()
 	for i := range 11 {
-		next := happyEnd()
+		next := allSucceeded()
 		next.ManagementClusters, next.WorkloadClusters = nil, nil
 		month := fmt.Sprintf("k8s-2026-%02d", i+1)
 		all = both(all, renamed(next, "k8s-1-33", month, "uid-policy", "uid-"+month, "uid-rollout", "uid-ro-"+month))
@@ -219,14 +219,14 @@ func inRegion(region, policy string, fleet report.Input) report.Input {
 		"eu-2", region+"-21", "us-2", region+"-22", "k8s-1-33", policy, "uid-policy", "uid-"+region, "uid-rollout", "uid-ro-"+region)
 }
 
-// badNight returns four rollouts: one with a failed canary, one that continues with a failed and a paused cluster, one
+// manyProblems returns four rollouts: one with a failed canary, one that continues with a failed and a paused cluster, one
 // that awaits approval, and one that finished without two clusters. In addition, a policy cannot be planned and a
 // management cluster is unreachable.
-func badNight() report.Input {
+func manyProblems() report.Input {
 	put := func(in report.Input, i int, t tenant) {
 		in.ClusterUpgrades[i], in.WorkloadClusters[i] = t.upgrade(), t.recorded()
 	}
-	running := silentMember()
+	running := unreachableMember()
 	put(running, 2, failed("mgmt-a", "eu-2", "early", 3))
 	running.Rollouts[0].Status.Failed = 1
 	paused := pending("mgmt-b", "us-2", "early", 4)
@@ -243,7 +243,7 @@ func badNight() report.Input {
 	}
 	s := &approval.Rollouts[0].Status
 	s.Phase, s.Active, s.Waiting, s.Until, s.Waves[1].Waiting = fleetv1.RolloutAwaitingApproval, 0, why, fleetv1.UntilAct, why
-	ended := happyEnd()
+	ended := allSucceeded()
 	put(ended, 2, failed("mgmt-a", "eu-2", "rest", 3))
 	ended.Rollouts[0].Status.Phase, ended.Rollouts[0].Status.Failed = fleetv1.RolloutCompletedWithFailures, 1
 	ended.Policies[0].Status.Behind = &fleetv1.ClustersBehind{Count: 2, Clusters: []string{"mgmt-a/shop/eu-2", "mgmt-b/shop/late"}}
@@ -258,12 +258,12 @@ func badNight() report.Input {
 		inRegion("sa", "k8s-sa", ended)), wrong)
 }
 
-// scenes returns all test inputs by name.
-func scenes() map[string]report.Input {
+// scenarios returns all test inputs by name.
+func scenarios() map[string]report.Input {
 	return map[string]report.Input{
-		"happy-end": happyEnd(), "replacing": replacing(), "canary-halted": canaryHalted(), "mid-way": midWay(), "silent-member": silentMember(),
+		"happy-end": allSucceeded(), "replacing": replacing(), "canary-halted": canaryHalted(), "mid-way": midWay(), "silent-member": unreachableMember(),
 		"overview": overview(), "nothing-there": {Namespace: "fleet"}, "twelve-ended": twelveEnded(),
-		"twelve-ended-all": twelveEnded(), "bad-night": badNight(), "window-closed": windowClosed(), "budget-exceeded": budgetExceeded(),
+		"twelve-ended-all": twelveEnded(), "bad-night": manyProblems(), "window-closed": windowClosed(), "budget-exceeded": budgetExceeded(),
 		"docs": both(inRegion("eu", "k8s-eu", canaryHalted()), inRegion("us", "k8s-us", midWay())),
 	}
 }

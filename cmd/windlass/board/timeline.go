@@ -129,8 +129,8 @@ func soakSpan(ro *fleetv1.Rollout, wave int) window.Span {
 	return window.Span{Start: w.CompletedAt.Time, End: policy.Earlier(end, fleetv1.Instant(ro.Status.EndedAt))}
 }
 
-// course returns the timeline of the waves of a rollout, and its chart on the same axis.
-func (b *board) course(ro *fleetv1.Rollout, f policy.Fleet, upgrades []*fleetv1.ClusterUpgrade) (timeline, chart) {
+// timelineAndChart returns the timeline of the waves of a rollout, and its chart on the same axis.
+func (b *board) timelineAndChart(ro *fleetv1.Rollout, f policy.Fleet, upgrades []*fleetv1.ClusterUpgrade) (timeline, chart) {
 	now := b.Now()
 	a := activityOf(ro, upgrades, now)
 	t := timeline{axis: newAxis(a.span(ro, now), now, b.Zone)}

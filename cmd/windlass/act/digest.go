@@ -30,8 +30,8 @@ func (p *Person) checkDigest(digest string) error {
 	return fmt.Errorf("%w: its digest is %s now, not %s", ErrChanged, policy.ShortDigest(digest), policy.ShortDigest(p.Digest))
 }
 
-// offer prints the command that applies exactly the result of a dry run, or passes it to Person.Exact if that is set.
-func (p *Person) offer(args []string) {
+// offerExactArgs prints the command that applies exactly the result of a dry run, or passes it to Person.Exact if that is set.
+func (p *Person) offerExactArgs(args []string) {
 	if len(args) == 0 {
 		return
 	}
@@ -40,7 +40,7 @@ func (p *Person) offer(args []string) {
 		p.Exact(args)
 		return
 	}
-	p.say("To apply exactly this change:")
+	p.printf("To apply exactly this change:")
 	_, _ = io.WriteString(p.Out, format.Command("  ", p.Program+" "+strings.Join(args, " ")+` --reason="…"`)) // best effort
 }
 
@@ -53,17 +53,17 @@ func (p *Person) showState(ctx context.Context, ro *fleetv1.Rollout) (string, er
 	failed := failedPaths(upgrades)
 	state := []string{string(ro.UID), ro.Status.Digest, ro.Status.Wave}
 	if why := ro.Status.Waiting; why != nil {
-		p.say("Rollout %s is %s: %s.", ro.Name, ro.Status.Phase, strings.TrimSuffix(why.Message, "."))
+		p.printf("Rollout %s is %s: %s.", ro.Name, ro.Status.Phase, strings.TrimSuffix(why.Message, "."))
 		state = append(state, why.Reason)
 	}
 	if len(failed) > 0 {
-		p.say("Failed: %s.", strings.Join(failed, ", "))
+		p.printf("Failed: %s.", strings.Join(failed, ", "))
 	}
 	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, state, failed))), err
 }
 
-// exactly returns the arguments that name the rollout, the clusters and the state of an action.
-func (p *Person) exactly(ctx context.Context, a Action, ro *fleetv1.Rollout, clusters []string) ([]string, error) {
+// exactArgs returns the arguments that name the rollout, the clusters and the state of an action.
+func (p *Person) exactArgs(ctx context.Context, a Action, ro *fleetv1.Rollout, clusters []string) ([]string, error) {
 	args := append([]string{Command(a.Verb), ro.Name}, clusters...)
 	if a.Verb == fleetv1.VerbUpgradeNow {
 		return nil, nil // it names its clusters, and has flags of its own

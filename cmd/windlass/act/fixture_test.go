@@ -22,14 +22,14 @@ import (
 
 var now = time.Date(2026, 12, 1, 3, 12, 0, 0, time.UTC)
 
-// world is a hub that runs the real controllers.
-type world struct{ *virtual.Env }
+// fixture is a hub that runs the real controllers.
+type fixture struct{ *virtual.Env }
 
-// newWorld runs a rollout until now. Two clusters of wave first have failed. Wave early needs another approval, because
+// newFixture runs a rollout until now. Two clusters of wave first have failed. Wave early needs another approval, because
 // one of its two is for an earlier plan.
-func newWorld(t *testing.T) world {
+func newFixture(t *testing.T) fixture {
 	t.Helper()
-	w := world{virtual.New(t, now.Add(-3*time.Hour))}
+	w := fixture{virtual.New(t, now.Add(-3*time.Hour))}
 	w.Releases["channel=1.33-classic/stable"] = "v1.33.9"
 	w.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
 	w.AddManagementCluster("mgmt-b", virtual.ManagementCluster{})
@@ -66,32 +66,32 @@ func newWorld(t *testing.T) world {
 	return w
 }
 
-func (w world) fork(t *testing.T) world {
+func (w fixture) fork(t *testing.T) fixture {
 	t.Helper()
 	e := w.Fork(t)
 	e.StartHub()
 	e.Settle()
-	return world{e}
+	return fixture{e}
 }
 
-func (w world) rollout() *fleetv1.Rollout { return virtual.List[*fleetv1.Rollout](w.Env)[0] }
+func (w fixture) rollout() *fleetv1.Rollout { return virtual.List[*fleetv1.Rollout](w.Env)[0] }
 
 // approval returns an Approval of wave early for the current plan.
-func (w world) approval(name, by string) *fleetv1.Approval {
+func (w fixture) approval(name, by string) *fleetv1.Approval {
 	return &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.ApprovalSpec{
 		Rollout: w.rollout().Name, Wave: "early", PlanDigest: w.rollout().Status.Digest, Decision: fleetv1.DecisionApproved, By: by, Reason: "reviewed",
 	}}
 }
 
 // freeze stops all clusters until further notice.
-func (w world) freeze() {
+func (w fixture) freeze() {
 	w.CreateFromYAML(&fleetv1.Freeze{}, `{metadata: {name: freeze-all-4d2kq},
   spec: {scope: {all: true}, reason: nodes lose their disks, by: jane@example.com}}`)
 	w.Settle()
 }
 
 // denying returns a client that fails to create RolloutActions.
-func (w world) denying(err error) client.WithWatch {
+func (w fixture) denying(err error) client.WithWatch {
 	return interceptor.NewClient(w.Operator(), interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
 			if _, is := o.(*fleetv1.RolloutAction); is {
@@ -103,7 +103,7 @@ func (w world) denying(err error) client.WithWatch {
 }
 
 // person returns a Person and the buffer that receives its output.
-func (w world) person(o act.Options) (*act.Person, *bytes.Buffer) {
+func (w fixture) person(o act.Options) (*act.Person, *bytes.Buffer) {
 	o.Reason, o.Timeout = cmp.Or(o.Reason, "disk replaced"), cmp.Or(o.Timeout, time.Minute)
 	out := &bytes.Buffer{}
 	return &act.Person{

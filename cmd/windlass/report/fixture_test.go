@@ -191,8 +191,8 @@ func rolloutObject(s fleetv1.RolloutStatus) fleetv1.Rollout {
 	}
 }
 
-// world builds a rollout of four clusters in two management clusters.
-func world(s fleetv1.RolloutStatus, memberB metav1.ConditionStatus, tenants ...tenant) report.Input {
+// newInput builds a rollout of four clusters in two management clusters.
+func newInput(s fleetv1.RolloutStatus, memberB metav1.ConditionStatus, tenants ...tenant) report.Input {
 	in := report.Input{
 		Namespace: "fleet", Policy: "k8s-1-33",
 		ManagementClusters: []fleetv1.ManagementCluster{member("mgmt-b", memberB), member("mgmt-a", metav1.ConditionTrue)},

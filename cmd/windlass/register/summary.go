@@ -18,8 +18,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// found summarizes a ready management cluster: its inventory, any warnings and the next step.
-func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.WorkloadCluster, expires time.Time, program string) []string {
+// summarize summarizes a ready management cluster: its inventory, any warnings and the next step.
+func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.WorkloadCluster, expires time.Time, program string) []string {
 	s := &mc.Status
 	count := func(n *int32) int {
 		if n == nil {
@@ -35,7 +35,7 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 		lines = append(lines, fmt.Sprintf("The hub has read %d of the %d clusters so far.", len(clusters), n))
 	}
 	inPlace := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return observe.SupportsInPlace(&wc) })
-	lines = append(lines, refreshers(r, cmp.Or(s.Engine, &fleetv1.EngineStatus{}), inPlace))
+	lines = append(lines, describeEngine(r, cmp.Or(s.Engine, &fleetv1.EngineStatus{}), inPlace))
 	if r.hasAgent() && len(r.Agent.ControlPlaneKinds)+len(r.Agent.SnapFolders) > 0 {
 		lines = append(lines, "The hub's own --control-plane-kinds and --snap-folders must include those of the agent; set them in the chart value args.")
 	}
@@ -44,7 +44,7 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 			lines = append(lines, "Warning: "+c.Reason+": "+c.Message)
 		}
 	}
-	lines = append(lines, token(r, mc, expires))
+	lines = append(lines, describeToken(r, mc, expires))
 	next := "Next: " + program + " policy new -n " + mc.Namespace + " generates a starter policy for its clusters (docs/first-policy.md)."
 	if r.Spec.Access != fleetv1.AccessUpgrade {
 		next += " The hub has read-only access; to allow upgrades, register again with --access Upgrade."
@@ -52,8 +52,8 @@ func found(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.Wor
 	return append(lines, next)
 }
 
-// token describes how the hub's token is renewed.
-func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) string {
+// describeToken describes how the hub's token is renewed.
+func describeToken(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) string {
 	c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition)
 	switch {
 	case c != nil && c.Reason == fleetv1.RenewalFailedReason:
@@ -61,11 +61,11 @@ func token(r Registration, mc *fleetv1.ManagementCluster, expires time.Time) str
 	case r.Spec.RenewToken:
 		return "The hub renews its token when half of its lifetime has passed."
 	}
-	return fmt.Sprintf("The hub's token expires on %s. To renew it, run this command again.", day(expires))
+	return fmt.Sprintf("The hub's token expires on %s. To renew it, run this command again.", formatTime(expires))
 }
 
-// refreshers describes which component upgrades machines, and any missing prerequisite.
-func refreshers(r Registration, s *fleetv1.EngineStatus, inPlace bool) string {
+// describeEngine describes which component upgrades machines, and any missing prerequisite.
+func describeEngine(r Registration, s *fleetv1.EngineStatus, inPlace bool) string {
 	switch {
 	case r.Spec.ClusterAPI && !s.AgentPresent && !s.ProviderPresent:
 		return "Policies with target.clusterAPI may upgrade its clusters by replacing machines."

@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// snapshot is the hub at one instant. It is never modified.
-type snapshot struct {
+// hubView is the hub at one instant. It is never modified.
+type hubView struct {
 	*hubstate.State
 	report report.Report
 	// hub reads the kinds that only some pages need, from memory.
@@ -29,15 +29,15 @@ type snapshot struct {
 	simulated map[string]policy.Fleet
 }
 
-func newSnapshot(state *hubstate.State, hub client.Reader, now time.Time) *snapshot {
-	s := &snapshot{State: state, hub: hub}
+func newHubView(state *hubstate.State, hub client.Reader, now time.Time) *hubView {
+	s := &hubView{State: state, hub: hub}
 	s.report, _ = report.Of(state, "", now) // it fails only for a named policy
 	s.fleet = sync.OnceValue(func() *fleet { return newFleet(s, now) })
 	return s
 }
 
 // rollout returns a Rollout and its report, also if it is no longer the newest of its policy.
-func (s *snapshot) rollout(namespace, name string) (*fleetv1.Rollout, *report.Rollout, error) {
+func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *report.Rollout, error) {
 	ro := s.Rollout(namespace, name)
 	if ro == nil {
 		return nil, nil, notFound("There is no rollout %s in namespace %s. If it has ended, see its record.", name, namespace)
@@ -49,7 +49,7 @@ func (s *snapshot) rollout(namespace, name string) (*fleetv1.Rollout, *report.Ro
 }
 
 // accepted returns those of the steps in a namespace that the hub would carry out.
-func (s *snapshot) accepted(namespace string, steps ...advice.Step) (all []advice.Step) {
+func (s *hubView) accepted(namespace string, steps ...advice.Step) (all []advice.Step) {
 	for _, step := range steps {
 		if step.Namespace = namespace; advice.Accepts(s.State, step, s.report.Time.Time) {
 			all = append(all, step)

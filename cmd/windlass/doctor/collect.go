@@ -25,8 +25,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// program is the name of the hub's Deployment and of its leader election Lease.
-const program = "windlass-hub"
+// hubName is the name of the hub's Deployment and of its leader election Lease.
+const hubName = "windlass-hub"
 
 // Seen is the observed state of a hub. A list that could not be read is nil.
 type Seen struct {

@@ -38,8 +38,8 @@ import (
 // suffix identifies the registration fleet/mgmt-eu. It must be the same in every release.
 const name, suffix = "mgmt-eu", "-51441c1a921feb96"
 
-// world is a hub and a management cluster with two clusters.
-type world struct {
+// fixture is a hub and a management cluster with two clusters.
+type fixture struct {
 	t           *testing.T
 	hub, member client.WithWatch
 	// finds is the status that the hub reports for the management cluster.
@@ -52,9 +52,9 @@ type world struct {
 	afterSecret func()
 }
 
-func newWorld(t *testing.T, objects ...client.Object) *world {
+func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	t.Helper()
-	w := &world{t: t, finds: fleetv1.ManagementClusterStatus{
+	w := &fixture{t: t, finds: fleetv1.ManagementClusterStatus{
 		ServerVersion: "v1.33.1", Clusters: new(int32(2)), Machines: new(int32(9)), Engine: &fleetv1.EngineStatus{ProviderPresent: true},
 		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.AvailableReason}},
 	}}
@@ -90,7 +90,7 @@ func issue(ctx context.Context, c client.Client, kind string, o, request client.
 }
 
 // get returns a ManagementCluster as if the hub had already reconciled it.
-func (w *world) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+func (w *fixture) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	err := c.Get(ctx, key, o, opts...)
 	if mc, is := o.(*fleetv1.ManagementCluster); is && err == nil {
 		mc.Status = *w.finds.DeepCopy()
@@ -99,7 +99,7 @@ func (w *world) get(ctx context.Context, c client.WithWatch, key client.ObjectKe
 	return err
 }
 
-func (w *world) create(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
+func (w *fixture) create(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
 	given := client.CreateOptions{}
 	if err := w.denied(o, given.ApplyOptions(opts).DryRun); err != nil {
 		return err
@@ -113,7 +113,7 @@ func (w *world) create(ctx context.Context, c client.WithWatch, o client.Object,
 	return nil
 }
 
-func (w *world) patch(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+func (w *fixture) patch(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 	given := client.PatchOptions{}
 	given.ApplyOptions(opts)
 	if err := w.denied(o, given.DryRun); err != nil {
@@ -130,7 +130,7 @@ func (w *world) patch(ctx context.Context, c client.WithWatch, o client.Object, 
 	return c.Patch(ctx, o, p, opts...)
 }
 
-func (w *world) denied(o client.Object, dryRun []string) error {
+func (w *fixture) denied(o client.Object, dryRun []string) error {
 	if _, is := o.(*corev1.Secret); w.denies == "" || is != (w.denies == "Secret") || len(dryRun) > 0 {
 		return nil
 	}
@@ -138,7 +138,7 @@ func (w *world) denied(o client.Object, dryRun []string) error {
 }
 
 // person returns a new Person, the current ManagementCluster and the output buffer.
-func (w *world) person() (*register.Person, *fleetv1.ManagementCluster, *bytes.Buffer) {
+func (w *fixture) person() (*register.Person, *fleetv1.ManagementCluster, *bytes.Buffer) {
 	w.t.Helper()
 	w.runs++
 	out := &bytes.Buffer{}
@@ -154,7 +154,7 @@ func (w *world) person() (*register.Person, *fleetv1.ManagementCluster, *bytes.B
 	return p, mc, out
 }
 
-func (w *world) register(o register.Options) (string, error) {
+func (w *fixture) register(o register.Options) (string, error) {
 	w.t.Helper()
 	p, mc, out := w.person()
 	o.TokenDuration, o.Timeout = time.Hour, time.Millisecond
@@ -162,8 +162,8 @@ func (w *world) register(o register.Options) (string, error) {
 	return out.String(), err
 }
 
-// made lists the objects that were created for a registration in both clusters.
-func (w *world) made() []string {
+// createdObjects lists the objects that were created for a registration in both clusters.
+func (w *fixture) createdObjects() []string {
 	w.t.Helper()
 	var all []string
 	for _, list := range []client.ObjectList{
@@ -177,7 +177,7 @@ func (w *world) made() []string {
 	return all
 }
 
-func (w *world) names(c client.Client, list client.ObjectList) []string {
+func (w *fixture) names(c client.Client, list client.ObjectList) []string {
 	w.t.Helper()
 	if err := c.List(w.t.Context(), list); err != nil {
 		w.t.Fatal(err)

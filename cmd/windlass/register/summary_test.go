@@ -15,7 +15,7 @@ func TestK8sdIsRecommendedOnlyWhereAClusterCanBeUpgradedInPlace(t *testing.T) {
 	mc := &fleetv1.ManagementCluster{}
 	for notInPlace, want := range map[string]string{"": "--refresh K8sd", "it runs RKE2": "--cluster-api"} {
 		clusters := []fleetv1.WorkloadCluster{{Status: fleetv1.WorkloadClusterStatus{NotInPlace: notInPlace}}}
-		if got := found(Registration{}, mc, clusters, time.Time{}, "windlass")[1]; !strings.HasSuffix(got, "register again with "+want+".") {
+		if got := summarize(Registration{}, mc, clusters, time.Time{}, "windlass")[1]; !strings.HasSuffix(got, "register again with "+want+".") {
 			t.Errorf("with notInPlace %q: %s", notInPlace, got)
 		}
 	}
