@@ -22,11 +22,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// deed runs a rollout control command with its positional arguments.
-type deed func(ctx context.Context, p *act.Person, args []string) error
+// actionFunc runs a rollout control command with its positional arguments.
+type actionFunc func(ctx context.Context, p *act.Person, args []string) error
 
-// acting adds the shared flags and the run function to a rollout control command. reason is an example for --reason.
-func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.Command {
+// withActionFlags adds the shared flags and the run function to a rollout control command. reason is an example for --reason.
+func withActionFlags(o *options, command *cobra.Command, reason string, do actionFunc) *cobra.Command {
 	var given act.Options
 	flags := command.Flags()
 	flags.StringVar(&given.Reason, "reason", "", fmt.Sprintf("Reason for the audit record. Required, for example %q", reason))
@@ -43,7 +43,7 @@ func acting(o *options, command *cobra.Command, reason string, do deed) *cobra.C
 		if err != nil {
 			return err
 		}
-		return explain(do(c.Context(), &act.Person{
+		return withAdvice(do(c.Context(), &act.Person{
 			Options: given, Hub: hub, Namespace: namespace, Out: c.OutOrStdout(), Now: o.now(), Suffix: o.suffix(),
 			Program: hint.ForHub(c.Root().CommandPath(), o.hubFlags), HubFlags: o.hubFlags, Exact: o.exact,
 		}, args))
@@ -100,14 +100,14 @@ func actionCommands(o *options) []*cobra.Command {
 
 func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.Command) *cobra.Command {
 	name, a := act.Command(verb), act.Action{Verb: verb}
-	var ends end
+	var ends expiryFlags
 	about := ""
 	command.Use, command.Args = name+" <rollout or policy>", oneRollout
 	if act.AboutClusters(verb) {
-		command.Use, command.Args, about = command.Use+" <cluster>…", oneOrMore, " eu-1"
+		command.Use, command.Args, about = command.Use+" <cluster>…", rolloutAndMoreArgs, " eu-1"
 	}
 	command.Example = fmt.Sprintf("  windlass %s k8s-1-33%s --reason %q", name, about, reason)
-	command.ValidArgsFunction = o.complete
+	command.ValidArgsFunction = o.completePolicies
 	switch verb {
 	case fleetv1.VerbRetry:
 		command.Example += fmt.Sprintf("\n  windlass retry k8s-1-33 --failed --reason %q --reference INC4711", reason)
@@ -123,7 +123,7 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 	if verb == fleetv1.VerbPromote || verb == fleetv1.VerbSkip || verb == fleetv1.VerbUpgradeNow {
 		command.Flags().BoolVar(&a.CountAsVerified, "count-as-verified", false, "Let the version count for follow.after although checks have not passed")
 	}
-	return acting(o, &command, reason, func(ctx context.Context, p *act.Person, args []string) (err error) {
+	return withActionFlags(o, &command, reason, func(ctx context.Context, p *act.Person, args []string) (err error) {
 		a.Rollout, a.Clusters = args[0], args[1:]
 		if a.Until, err = ends.from(p.Now); err != nil {
 			return err
@@ -154,14 +154,14 @@ func rejectCommand(o *options) *cobra.Command {
 
 func decisionCommand(o *options, decision fleetv1.Decision, reason string, command *cobra.Command) *cobra.Command {
 	digestFlag(command.Flags())
-	command.ValidArgsFunction = o.complete
+	command.ValidArgsFunction = o.completePolicies
 	command.Args = func(c *cobra.Command, args []string) error {
 		if len(args) < 1 || len(args) > 2 {
 			return fmt.Errorf("specify a rollout or policy, and at most one wave: %s", usage(c))
 		}
 		return nil
 	}
-	return acting(o, command, reason, func(ctx context.Context, p *act.Person, args []string) error {
+	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Person, args []string) error {
 		return p.Approve(ctx, decision, args[0], strings.Join(args[1:], ""))
 	})
 }
@@ -173,7 +173,7 @@ func digestFlag(flags *pflag.FlagSet) {
 func freezeCommand(o *options) *cobra.Command {
 	var scope act.Scope
 	var from string
-	var ends end
+	var ends expiryFlags
 	command := &cobra.Command{
 		Use: "freeze (--all | --policy p | --cluster c | --management-cluster m)", Short: "Stop upgrades now, or schedule a freeze",
 		Long: "Machines that are being upgraded finish, and no other starts until the freeze ends.\n" +
@@ -193,7 +193,7 @@ func freezeCommand(o *options) *cobra.Command {
 	flags.StringVar(&from, "from", "", "Start time. Default: now")
 	ends.flags(flags, "End time. Default: none")
 	const reason = "nodes lose their disks after the upgrade"
-	return acting(o, command, reason, func(ctx context.Context, p *act.Person, _ []string) error {
+	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Person, _ []string) error {
 		begin, err := format.Instant("--from", from, time.UTC, time.Time{})
 		if err != nil {
 			return err
@@ -207,7 +207,7 @@ func freezeCommand(o *options) *cobra.Command {
 }
 
 func thawCommand(o *options) *cobra.Command {
-	return acting(o, &cobra.Command{
+	return withActionFlags(o, &cobra.Command{
 		Use: "thaw <freeze>", Short: "End a freeze now",
 		Long: "The Freeze is kept, and records who ended it and why. Clusters continue unless something else stops them.\n" +
 			"kubectl get freezes lists them.",
@@ -221,19 +221,19 @@ func thawCommand(o *options) *cobra.Command {
 	}, "disks replaced", func(ctx context.Context, p *act.Person, args []string) error { return p.Thaw(ctx, args[0]) })
 }
 
-// end holds the mutually exclusive flags --until and --for.
-type end struct {
+// expiryFlags holds the mutually exclusive flags --until and --for.
+type expiryFlags struct {
 	until string
 	after time.Duration
 }
 
-func (e *end) flags(flags *pflag.FlagSet, usage string) {
+func (e *expiryFlags) flags(flags *pflag.FlagSet, usage string) {
 	flags.StringVar(&e.until, "until", "", usage)
 	flags.DurationVar(&e.after, "for", 0, "Duration instead of --until, for example 4h")
 }
 
 // from returns the expiry for the given start time, or the zero time if neither flag is set.
-func (e *end) from(begin time.Time) (time.Time, error) {
+func (e *expiryFlags) from(begin time.Time) (time.Time, error) {
 	switch {
 	case e.until != "" && e.after != 0:
 		return time.Time{}, errors.New("--until and --for are mutually exclusive")

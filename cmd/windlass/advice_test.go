@@ -29,8 +29,8 @@ const (
 	oneWave       = "canaries: {none: true}, waves: [{name: rest, rest: true, maxFailures: 1}], anyTime: true"
 )
 
-// begin creates two clusters of a kind, and the policy prod from parts of its spec.
-func (s *session) begin(kind string, spec ...string) {
+// startRollout creates two clusters of a kind, and the policy prod from parts of its spec.
+func (s *session) startRollout(kind string, spec ...string) {
 	for _, name := range []string{"eu-1", "eu-2"} {
 		s.env.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: kind, ControlPlane: 3, Pools: []int{2}})
 		s.env.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
@@ -81,14 +81,14 @@ func (s *session) take(step advice.Step) {
 
 var stopScenarios = map[string]func(*session, *virtual.Env){
 	"canary-deferred": func(s *session, e *virtual.Env) {
-		s.begin(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
+		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
 		e.SetField(mgmt, "Cluster", "eu-1", true, "spec", "paused")
 		s.expect(time.Hour, "CanaryDeferred: edit cancel")
 		e.SetField(mgmt, "Cluster", "eu-1", false, "spec", "paused")
 		s.expect(2 * time.Hour)
 	},
 	"calendar": func(s *session, _ *virtual.Env) {
-		s.begin(virtual.Canonical, inPlaceTarget, withCanary, "calendars: [nights], upgrade: {machine: {expected: 20m}}")
+		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "calendars: [nights], upgrade: {machine: {expected: 20m}}")
 		s.expect(time.Minute, "CalendarInvalid: apply edit upgrade-now cancel")
 		s.create(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: nights}, spec: {windows: [{schedule: "0 0 * * *", duration: 15m}]}}`)
 		s.take(s.expect(time.Minute, "WindowTooShort: edit edit upgrade-now cancel")["upgrade-now"]) //nolint:dupword // the calendar and the policy
@@ -96,7 +96,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 	},
 	"failed-job": func(s *session, e *virtual.Env) {
 		s.create(&fleetv1.Check{}, "{metadata: {name: backup}, spec: {job: {cronJob: "+virtual.CronJob+"}}}")
-		s.begin(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true, checks: [{name: backup, at: BeforeCluster}]")
+		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true, checks: [{name: backup, at: BeforeCluster}]")
 		e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
 		again := s.expect(time.Hour, "CanaryDeferred: get delete upgrade-now cancel")["delete"]
 		e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
@@ -108,7 +108,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.expect(2 * time.Hour)
 	},
 	"half-upgraded": func(s *session, e *virtual.Env) {
-		s.begin(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
+		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
 		e.Run(time.Minute)
 		s.windlass("cancel prod --reason=test")
 		restart := s.expect(time.Hour, "PartiallyUpgraded: restart")["restart"]
@@ -117,14 +117,14 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.expect(2 * time.Hour)
 	},
 	"held-pool": func(s *session, e *virtual.Env) {
-		s.begin(virtual.Kubeadm, replaceTarget, withCanary, "anyTime: true")
+		s.startRollout(virtual.Kubeadm, replaceTarget, withCanary, "anyTime: true")
 		e.RunUntil(time.Hour, func() bool { return slices.Contains(e.Nodes(), "eu-1-md-3") })
 		s.windlass("cancel prod --reason=test")
 		s.take(s.expect(time.Hour, "PoolHeld: restart apply")["restart"])
 		s.expect(2 * time.Hour)
 	},
 	"climb": func(s *session, e *virtual.Env) {
-		s.begin(virtual.Kubeadm, "target: {clusterAPI: {}, versions: [v1.34.2, v1.35.1], minorUpgrade: Allow}, clusters: {names: [mgmt/shop/eu-1]}", oneWave)
+		s.startRollout(virtual.Kubeadm, "target: {clusterAPI: {}, versions: [v1.34.2, v1.35.1], minorUpgrade: Allow}, clusters: {names: [mgmt/shop/eu-1]}", oneWave)
 		s.expect(time.Minute)
 		for range 30 {
 			if e.Run(5 * time.Minute); len(requiredByMetrics(e.Operator())) > 0 {
@@ -135,7 +135,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.expect(time.Hour)
 	},
 	"recovered": func(s *session, e *virtual.Env) {
-		s.begin(virtual.Canonical, inPlaceTarget, "clusters: {all: true}", oneWave)
+		s.startRollout(virtual.Canonical, inPlaceTarget, "clusters: {all: true}", oneWave)
 		e.EditNode("eu-2-md-2", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
 		s.expect(3*time.Hour, "LeftBehind: restart")
 		e.SetKubelet("eu-2-md-2", "v1.33.9")
@@ -143,7 +143,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.windlass("explain eu-2")
 	},
 	"recovered-replacement": func(s *session, e *virtual.Env) {
-		s.begin(virtual.Kubeadm, replaceTarget, "clusters: {all: true}", oneWave)
+		s.startRollout(virtual.Kubeadm, replaceTarget, "clusters: {all: true}", oneWave)
 		e.RunUntil(time.Hour, func() bool { return slices.Contains(e.Nodes(), "eu-2-md-4") })
 		e.EditNode("eu-2-md-4", func(n *virtual.Node) { n.NotReady = true })
 		release := []byte(s.expect(6*time.Hour, "LeftBehind: restart", "PoolHeld: restart apply")["apply"].Input)
@@ -155,13 +155,13 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.expect(time.Hour)
 	},
 	"version-refused": func(s *session, _ *virtual.Env) {
-		s.begin(virtual.Kubeadm, "target: {clusterAPI: {templates: {controlPlane: missing}}, version: v1.33.9}, clusters: {all: true}", oneWave)
+		s.startRollout(virtual.Kubeadm, "target: {clusterAPI: {templates: {controlPlane: missing}}, version: v1.33.9}, clusters: {all: true}", oneWave)
 		s.expect(time.Hour, "NoSuccessYet: edit edit skip cancel") //nolint:dupword // the policy and the Cluster
 	},
 	"staging": func(s *session, e *virtual.Env) {
 		s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.9}]}}")
 		s.create(&fleetv1.Check{}, "{metadata: {name: smoke}, spec: {job: {cronJob: "+virtual.CronJob+"}}}")
-		s.begin(virtual.Kubeadm, "target: {clusterAPI: {}, follow: {catalog: upstream, after: staging}}, clusters: {names: [mgmt/shop/eu-2]}", oneWave)
+		s.startRollout(virtual.Kubeadm, "target: {clusterAPI: {}, follow: {catalog: upstream, after: staging}}, clusters: {names: [mgmt/shop/eu-2]}", oneWave)
 		s.addPolicy("staging", "target: {clusterAPI: {}, follow: {catalog: upstream}}, clusters: {names: [mgmt/shop/eu-1]}", oneWave, "checks: [{name: smoke, at: AfterCluster}]")
 		e.Run(time.Minute)
 		s.windlass("explain eu-2")

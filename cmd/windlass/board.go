@@ -32,14 +32,14 @@ func boardCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return explain(board.Serve(c.Context(), board.Options{
+			return withAdvice(board.Serve(c.Context(), board.Options{
 				Hub: hub, Namespace: namespace, HubNamespace: hubNamespace, Port: port, Out: c.OutOrStdout(), Now: o.now, Zone: time.Local,
 				HubFlags: hubFlags(c),
-				Run:      func(ctx context.Context, args []string) (string, error) { return o.again(ctx, hub, args) },
+				Run:      func(ctx context.Context, args []string) (string, error) { return o.runWithHub(ctx, hub, args) },
 				Preview: func(ctx context.Context, args []string) (text string, exact []string, err error) {
-					w := o.outside
+					w := o.dependencies
 					w.exact = func(args []string) { exact = args }
-					text, err = w.again(ctx, hub, args)
+					text, err = w.runWithHub(ctx, hub, args)
 					return text, exact, err
 				},
 			}))
@@ -50,9 +50,9 @@ func boardCommand(o *options) *cobra.Command {
 	return command
 }
 
-// again runs another command with the given hub client and returns its output.
-func (w outside) again(ctx context.Context, hub client.WithWatch, args []string) (string, error) {
-	w.same = hub
+// runWithHub runs another command with the given hub client and returns its output.
+func (w dependencies) runWithHub(ctx context.Context, hub client.WithWatch, args []string) (string, error) {
+	w.hubClient = hub
 	var out bytes.Buffer
 	command := root("windlass", w)
 	command.SetArgs(args)

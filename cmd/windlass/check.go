@@ -16,25 +16,25 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
-// trialFlags holds the flags of the commands that run checks.
-type trialFlags struct {
+// checkFlags holds the flags of the commands that run checks.
+type checkFlags struct {
 	cluster, to, output string
 	timeout             time.Duration
 }
 
-func (t *trialFlags) add(flags *pflag.FlagSet) {
+func (t *checkFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&t.cluster, "cluster", "", "The cluster: its name, or <management cluster>/<namespace>/<name>")
 	flags.StringVarP(&t.output, "output", "o", "text", "Output format: text, json or yaml")
 	flags.DurationVar(&t.timeout, "timeout", 15*time.Minute, "How long to wait for the hub's results")
 }
 
-func (t *trialFlags) validate() error {
+func (t *checkFlags) validate() error {
 	if _, err := k8sversion.Parse(t.to); t.to != "" && err != nil {
 		return fmt.Errorf("--to %q must be a Kubernetes version, for example v1.34 or v1.34.2", t.to)
 	}
@@ -42,7 +42,7 @@ func (t *trialFlags) validate() error {
 }
 
 // selected returns the cluster that --cluster names; without the flag, all.
-func (t *trialFlags) selected(clusters []*fleetv1.WorkloadCluster, where string) ([]*fleetv1.WorkloadCluster, error) {
+func (t *checkFlags) selected(clusters []*fleetv1.WorkloadCluster, where string) ([]*fleetv1.WorkloadCluster, error) {
 	if len(clusters) == 0 {
 		return nil, fmt.Errorf("%s has no cluster to check", where)
 	}
@@ -57,24 +57,24 @@ func (t *trialFlags) selected(clusters []*fleetv1.WorkloadCluster, where string)
 }
 
 // onHub has the hub evaluate runs, and prints their results.
-func (t *trialFlags) onHub(c *cobra.Command, hub client.Client, namespace, id string, runs []*trial.Run) error {
+func (t *checkFlags) onHub(c *cobra.Command, hub client.Client, namespace, id string, runs []*preflight.Run) error {
 	for _, run := range runs { // a result replaces the message
 		run.Message += "; increase --timeout, or run " + hint.ForHub("windlass doctor", textFlags(c)) + " -n " + namespace
 	}
 	progress := progressOn(c.ErrOrStderr())
 	progress("Waiting for " + format.Plural(len(runs), "result"))
-	err := trial.OnHub(c.Context(), hub, namespace, id, t.timeout, runs)
+	err := preflight.OnHub(c.Context(), hub, namespace, id, t.timeout, runs)
 	if progress(""); apierrors.IsForbidden(err) {
 		return fmt.Errorf("%w; you need to create CheckRuns, as the ClusterRole windlass-editor allows", err)
 	}
 	if err != nil {
-		return explain(err)
+		return withAdvice(err)
 	}
 	return t.print(c, runs)
 }
 
-func (t *trialFlags) print(c *cobra.Command, runs []*trial.Run) error {
-	r := trial.NewReport(t.to, runs)
+func (t *checkFlags) print(c *cobra.Command, runs []*preflight.Run) error {
+	r := preflight.NewReport(t.to, runs)
 	switch err := format.Print(c.OutOrStdout(), t.output, r, r.Text); {
 	case err != nil:
 		return err
@@ -87,7 +87,7 @@ func (t *trialFlags) print(c *cobra.Command, runs []*trial.Run) error {
 }
 
 func checkCommand(o *options) *cobra.Command {
-	var t trialFlags
+	var t checkFlags
 	var wave string
 	run := &cobra.Command{
 		Use: "run <check> --cluster <cluster>", Short: "Run a Check once, before a policy depends on it",
@@ -107,12 +107,12 @@ func checkCommand(o *options) *cobra.Command {
 			}
 			clusters, err := objects.List[fleetv1.WorkloadCluster](c.Context(), hub, client.InNamespace(namespace))
 			if err != nil {
-				return explain(err)
+				return withAdvice(err)
 			}
 			if clusters, err = t.selected(clusters, "namespace "+namespace); err != nil {
 				return err
 			}
-			return t.onHub(c, hub, namespace, o.suffix(), []*trial.Run{trial.NewRun(clusters[0], fleetv1.CheckRunSpec{Check: args[0], To: t.to, Wave: wave})})
+			return t.onHub(c, hub, namespace, o.suffix(), []*preflight.Run{preflight.NewRun(clusters[0], fleetv1.CheckRunSpec{Check: args[0], To: t.to, Wave: wave})})
 		},
 	}
 	t.add(run.Flags())

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/survey"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -41,7 +41,7 @@ func newSession(t *testing.T, e *virtual.Env) *session {
 
 func (s *session) windlass(line string) string {
 	var out bytes.Buffer
-	code := outside{
+	code := dependencies{
 		connect: func(*rest.Config) (client.WithWatch, error) { return s.env.Operator(), nil },
 		now:     s.env.Clock.Now, suffix: func() string { return fmt.Sprint(strings.Count(s.transcript.String(), "$ windlass")) },
 	}.run(s.t.Context(), strings.Fields("windlass "+strings.ReplaceAll(line, "./", s.dir+"/")), &out, &out)
@@ -56,7 +56,7 @@ func (s *session) write(name, text string) {
 }
 
 // The test drafts a policy with a check, simulates its failure, and follows a canary that breaks.
-func TestChecksAsAnOperatorSeesThem(t *testing.T) {
+func TestCommandsReportAFailingCheck(t *testing.T) {
 	e := virtual.New(t, fakeapi.Start)
 	e.Releases["channel=1.33-classic/stable"] = "v1.33.9"
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
@@ -114,7 +114,7 @@ func writeInventory(t *testing.T, e *virtual.Env, path string) {
 		objects.Clusters = append(objects.Clusters, wc.DeepCopy())
 		objects.Clusters[i].SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 	}
-	if err := errors.Join(survey.Print(&out, "yaml", objects), os.WriteFile(path, out.Bytes(), 0o600)); err != nil {
+	if err := errors.Join(inventory.Print(&out, "yaml", objects), os.WriteFile(path, out.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -30,7 +30,7 @@ func started(t *testing.T, d time.Duration, fullDisks ...string) *situation {
 	for _, node := range fullDisks {
 		s.fillDisk(node)
 	}
-	s.begin(d)
+	s.startRollout(d)
 	return s
 }
 
@@ -39,7 +39,7 @@ func (s *situation) expect(line string, code int, phrases ...string) string {
 	s.t.Helper()
 	var out bytes.Buffer
 	s.acts++
-	got := outside{
+	got := dependencies{
 		connect: func(*rest.Config) (client.WithWatch, error) { return s.hub, nil },
 		now:     s.Clock.Now, suffix: func() string { return string(rune('a' + s.acts)) },
 	}.run(s.t.Context(), strings.Fields("windlass "+line), &out, &out)
@@ -105,7 +105,7 @@ func TestFreezeFailsAndNamesTheClustersThatDoNotHold(t *testing.T) {
 	s.expect("freeze --all --reason=x --timeout=1ms", exitError, "may still start in 1 of 6 clusters", "mgmt-us/shop/us-1: ")
 }
 
-func TestWithoutALeaderStatusSaysSoFirstAndEachFailOnFails(t *testing.T) {
+func TestStatusReportsAMissingLeaderFirstAndEveryFailOnFails(t *testing.T) {
 	s := started(t, 5*time.Minute)
 	s.expect("status --fail-on=halted,failed,skipped,stalled,unreachable", exitOK, "all healthy")
 	s.StopHub()

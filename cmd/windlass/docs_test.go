@@ -85,9 +85,9 @@ func constants(files []*ast.File, wanted func(name, kind string) bool) map[strin
 	return found
 }
 
-// written returns all reasons that the code can write: those of package policy, whose tables are generated, of a cluster
+// writtenReasons returns all reasons that the code can write: those of package policy, whose tables are generated, of a cluster
 // upgrade and of the API.
-func written(t *testing.T) map[string]bool {
+func writtenReasons(t *testing.T) map[string]bool {
 	t.Helper()
 	words := map[string]bool{}
 	for _, r := range policy.Reasons() {
@@ -103,8 +103,8 @@ func written(t *testing.T) map[string]bool {
 	return words
 }
 
-// explained returns the reasons that have a row in docs/status.md.
-func explained(t *testing.T) map[string]bool {
+// documentedReasons returns the reasons that have a row in docs/status.md.
+func documentedReasons(t *testing.T) map[string]bool {
 	t.Helper()
 	_, reasons, found := strings.Cut(page(t, "docs/status.md"), "## Reasons of a ManagementCluster")
 	if !found {
@@ -118,7 +118,7 @@ func explained(t *testing.T) map[string]bool {
 }
 
 func TestEveryReasonIsExplainedAndNoOther(t *testing.T) {
-	if diff := cmp.Diff(written(t), explained(t)); diff != "" {
+	if diff := cmp.Diff(writtenReasons(t), documentedReasons(t)); diff != "" {
 		t.Errorf("reasons (-in the code +in docs/status.md):\n%s", diff)
 	}
 }
@@ -163,7 +163,7 @@ func TestEveryFieldOfTheReportIsDocumented(t *testing.T) {
 	visit(reflect.TypeFor[report.Report]())
 }
 
-func TestThePolicyOfTheReadmeIsOne(t *testing.T) {
+func TestTheReadmePolicyIsValid(t *testing.T) {
 	_, text, _ := strings.Cut(page(t, "README.md"), "```yaml\n")
 	text, _, _ = strings.Cut(text, "```")
 	var p fleetv1.RolloutPolicy
@@ -202,7 +202,7 @@ func anchors(text string) map[string]bool {
 	return all
 }
 
-func TestLinksLeadSomewhere(t *testing.T) {
+func TestDocumentationLinksResolve(t *testing.T) {
 	for _, from := range append(pages(t), ".github/CONTRIBUTING.md") {
 		for _, link := range regexp.MustCompile(`\]\(([^)#:\s]*)(#[^)]*)?\)`).FindAllStringSubmatch(page(t, from), -1) {
 			to := filepath.Join(filepath.Dir(from), link[1])
@@ -230,7 +230,7 @@ func TestEveryPageIsInAnIndex(t *testing.T) {
 	}
 }
 
-func TestTheExamplesOfCommandsAreWhatTheyPrint(t *testing.T) {
+func TestCommandExamplesMatchTheOutput(t *testing.T) {
 	text := page(t, "docs/cli.md")
 	for _, name := range []string{
 		"dryrun/testdata/plan.txt", "dryrun/testdata/simulation.txt", "why/testdata/closed-calendar.txt",
@@ -256,6 +256,6 @@ func TestTheCommandReferenceIsCurrent(t *testing.T) {
 			}
 		}
 	}
-	add(root("windlass", outside{}))
+	add(root("windlass", dependencies{}))
 	golden.Equal(t, filepath.Join(repository, "docs/commands.md"), regexp.MustCompile(`\(default ".*\.kube/cache"\)`).ReplaceAllString(text, `(default "~/.kube/cache")`))
 }

@@ -57,7 +57,7 @@ func (o *options) diagnosis(c *cobra.Command) (doctor.Diagnosis, error) {
 	}
 	seen, err := doctor.Look(c.Context(), hub, namespace)
 	if err != nil {
-		return doctor.Diagnosis{}, explain(err)
+		return doctor.Diagnosis{}, withAdvice(err)
 	}
 	seen.Clock = clock
 	own := doctor.Own{Version: release.Version, HubFlags: hubFlags(c)}

@@ -17,8 +17,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// explain adds advice to well-known errors from the hub's API server.
-func explain(err error) error {
+// withAdvice adds advice to well-known errors from the hub's API server.
+func withAdvice(err error) error {
 	const another = "choose another cluster with --context or --kubeconfig"
 	var name *net.DNSError
 	var certificate *tls.CertificateVerificationError

@@ -24,24 +24,24 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// evil clears the screen in two ways and forges a report.
-const evil = "\x1b[2J\r\u009b2J\nForged: all clusters are done"
+// controlSequences clears the screen in two ways and forges a report.
+const controlSequences = "\x1b[2J\r\u009b2J\nForged: all clusters are done"
 
-func TestNoTextOfAnObjectReachesTheTerminalAsACommand(t *testing.T) {
+func TestCommandsEscapeControlSequencesInObjects(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	s := newSituation(t)
 	s.fillDisk("eu-1-cp-2")
-	s.begin(45 * time.Minute)
+	s.startRollout(45 * time.Minute)
 	s.freeze()
 	s.hub = interceptor.NewClient(s.hub, interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 			err := c.Get(ctx, key, o, opts...)
-			spoil(reflect.ValueOf(o), "")
+			injectControlSequences(reflect.ValueOf(o), "")
 			return err
 		},
 		List: func(ctx context.Context, c client.WithWatch, all client.ObjectList, opts ...client.ListOption) error {
 			err := c.List(ctx, all, opts...)
-			spoil(reflect.ValueOf(all), "")
+			injectControlSequences(reflect.ValueOf(all), "")
 			return err
 		},
 	})
@@ -56,18 +56,18 @@ func TestNoTextOfAnObjectReachesTheTerminalAsACommand(t *testing.T) {
 		"restart k8s-1-33 --reason=x", "reject k8s-1-33 rest --reason=x",
 	}
 	for _, command := range commands {
-		s.harmless(command)
+		s.expectEscaped(command)
 	}
 	ended := s.ended()
 	for _, output := range []string{"text", "csv", "json", "yaml"} {
-		s.harmless("report " + ended + " -o " + output)
+		s.expectEscaped("report " + ended + " -o " + output)
 	}
 	s.SetUnreachable("mgmt-us", "i/o timeout")
-	s.harmless("doctor")
+	s.expectEscaped("doctor")
 }
 
-// harmless runs a command, which must print text from the objects in escaped form.
-func (s *situation) harmless(command string) {
+// expectEscaped runs a command, which must print text from the objects in escaped form.
+func (s *situation) expectEscaped(command string) {
 	s.t.Helper()
 	out := s.windlass(strings.Fields(command)...)
 	for _, r := range out {
@@ -93,24 +93,24 @@ var texts = []string{
 	"OutsideWindow", "Reason", "Reference", "Release", "RequestedBy", "To", "Window",
 }
 
-// spoil appends the control sequences to every free-text field of an object or a list.
-func spoil(v reflect.Value, field string) {
+// injectControlSequences appends the control sequences to every free-text field of an object or a list.
+func injectControlSequences(v reflect.Value, field string) {
 	switch v.Kind() {
 	case reflect.Pointer:
 		if !v.IsNil() {
-			spoil(v.Elem(), field)
+			injectControlSequences(v.Elem(), field)
 		}
 	case reflect.Slice:
 		for i := range v.Len() {
-			spoil(v.Index(i), field)
+			injectControlSequences(v.Index(i), field)
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			spoil(v.Field(i), v.Type().Field(i).Name)
+			injectControlSequences(v.Field(i), v.Type().Field(i).Name)
 		}
 	case reflect.String:
 		if v.CanSet() && v.Len() > 0 && slices.Contains(texts, field) {
-			v.SetString(v.String() + evil)
+			v.SetString(v.String() + controlSequences)
 		}
 	default:
 	}

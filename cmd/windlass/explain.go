@@ -33,7 +33,7 @@ func explainCommand(o *options) *cobra.Command {
 			in := why.In{Namespace: namespace, HubNamespace: hubNamespace}
 			found, err := why.Find(c.Context(), hub, in, args[0], o.now())
 			if err != nil {
-				return explain(err)
+				return withAdvice(err)
 			}
 			found.HubFlags = hubFlags(c)
 			return found.Text(c.OutOrStdout(), c.Root().CommandPath())

@@ -46,15 +46,15 @@ func onePolicy(_ *cobra.Command, args []string) error {
 func oneRollout(c *cobra.Command, args []string) error {
 	switch len(args) {
 	case 0:
-		return oneOrMore(c, args)
+		return rolloutAndMoreArgs(c, args)
 	case 1:
 		return nil
 	}
 	return fmt.Errorf("%s applies to a whole rollout, but %d names were specified; specify one rollout or policy", c.Name(), len(args))
 }
 
-// oneOrMore accepts the name of a rollout or policy, and then others.
-func oneOrMore(c *cobra.Command, args []string) error {
+// rolloutAndMoreArgs accepts the name of a rollout or policy, and then others.
+func rolloutAndMoreArgs(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return fmt.Errorf("specify a rollout or policy: %s; %s status -n %s lists them", usage(c), program(c), namespaceHint(c))
 	}
@@ -73,8 +73,8 @@ func flagsOnly(c *cobra.Command, args []string) error {
 	return fmt.Errorf("%s takes no arguments, but got %q; %s", c.CommandPath(), args[0], instead)
 }
 
-// topic accepts the name of a command.
-func topic(c *cobra.Command, args []string) error {
+// helpTopicArgs accepts the name of a command.
+func helpTopicArgs(c *cobra.Command, args []string) error {
 	_, _, err := c.Root().Find(args)
 	return err
 }

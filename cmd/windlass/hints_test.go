@@ -53,7 +53,7 @@ var quotedInMessages = regexp.MustCompile(`^(\.\./)*(config|engine|fleet|policy|
 // TestEveryPrintedCommandHasItsNamespaceAndContext reads the messages in the source of the CLI, the dashboard, the hub and the alerts.
 func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 	var verbs []string
-	for _, c := range root("windlass", outside{}).Commands() {
+	for _, c := range root("windlass", dependencies{}).Commands() {
 		if !slices.Contains([]string{"calendar", "help", "inventory", "simulate", "version"}, c.Name()) { // these use no hub
 			verbs = append(verbs, c.Name())
 		}

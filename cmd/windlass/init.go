@@ -44,7 +44,7 @@ func initCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			values, err := given(file, set)
+			values, err := chartValues(file, set)
 			if err != nil {
 				return err
 			}
@@ -64,13 +64,13 @@ func initCommand(o *options) *cobra.Command {
 			}
 			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout(), Flags: hubFlags(c)}
 			if err := hub.Install(c.Context(), chart, values); err != nil {
-				return explainSetup(err)
+				return withSetupAdvice(err)
 			}
 			var registered fleetv1.ManagementClusterList
 			if client.List(c.Context(), &registered) == nil && len(registered.Items) > 0 {
-				return say(c, "Next: %s doctor -A checks the hub and its management clusters.", program(c))
+				return printParagraph(c, "Next: %s doctor -A checks the hub and its management clusters.", program(c))
 			}
-			return say(c, "Next: %s register <name> -n %s --member-context <context> registers a management cluster (docs/register.md).",
+			return printParagraph(c, "Next: %s register <name> -n %s --member-context <context> registers a management cluster (docs/register.md).",
 				program(c), config.FleetNamespace)
 		},
 	}
@@ -82,8 +82,8 @@ func initCommand(o *options) *cobra.Command {
 	return command
 }
 
-// given merges the chart values from --values and --set.
-func given(file string, set []string) (map[string]any, error) {
+// chartValues merges the chart values from --values and --set.
+func chartValues(file string, set []string) (map[string]any, error) {
 	values := map[string]any{}
 	if file != "" {
 		text, err := os.ReadFile(file)
@@ -121,23 +121,23 @@ func migrateCommand(o *options) *cobra.Command {
 			}
 			migrated, err := install.Hub{Client: client, Timeout: time.Minute, Out: c.OutOrStdout(), Flags: hubFlags(c)}.Migrate(c.Context())
 			if err != nil || migrated > 0 {
-				return explainSetup(err)
+				return withSetupAdvice(err)
 			}
-			return say(c, "No ManagementCluster needs a migration.")
+			return printParagraph(c, "No ManagementCluster needs a migration.")
 		},
 	}
 }
 
-// explainSetup adds advice to errors of commands that require a cluster administrator.
-func explainSetup(err error) error {
+// withSetupAdvice adds advice to errors of commands that require a cluster administrator.
+func withSetupAdvice(err error) error {
 	if apierrors.IsForbidden(err) {
 		return fmt.Errorf("%w; only an administrator of the cluster can run this command", err)
 	}
-	return explain(err)
+	return withAdvice(err)
 }
 
-// say prints a paragraph.
-func say(c *cobra.Command, text string, args ...any) error {
+// printParagraph prints a paragraph.
+func printParagraph(c *cobra.Command, text string, args ...any) error {
 	_, err := fmt.Fprint(c.OutOrStdout(), format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
 	return err
 }

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/survey"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	"github.com/windlass-dev/windlass/config"
 )
 
@@ -33,14 +33,14 @@ func inventoryCommand(o *options) *cobra.Command {
 			"  windlass inventory --member-context mgmt-eu -o yaml > fleet.yaml\n  windlass inventory -f mgmt-eu.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			var sources []survey.Source
+			var sources []inventory.Source
 			for i, name := range contexts {
 				if !slices.Contains(contexts[:i], name) {
-					sources = append(sources, survey.Context(name, namespaces, o.connectTo(member{context: name, kubeconfig: kubeconfig})))
+					sources = append(sources, inventory.Context(name, namespaces, o.connectTo(memberFlags{context: name, kubeconfig: kubeconfig})))
 				}
 			}
 			for _, path := range dumps {
-				sources = append(sources, survey.Dump(path, c.InOrStdin()))
+				sources = append(sources, inventory.Dump(path, c.InOrStdin()))
 			}
 			if len(sources) == 0 {
 				return errors.New("--member-context or --filename is required; kubectl config get-contexts lists your contexts")
@@ -48,13 +48,13 @@ func inventoryCommand(o *options) *cobra.Command {
 			namespace := cmp.Or(*o.flags.Namespace, config.FleetNamespace)
 			progress := progressOn(c.ErrOrStderr())
 			progress("Reading management clusters")
-			objects, err := survey.Collect(c.Context(), sources, namespace, o.now().UTC().Truncate(time.Second))
+			objects, err := inventory.Collect(c.Context(), sources, namespace, o.now().UTC().Truncate(time.Second))
 			progress("")
 			warn(c.ErrOrStderr(), objects.Notes)
 			if len(objects.Members) == 0 {
 				return err
 			}
-			return errors.Join(survey.Print(c.OutOrStdout(), output, objects), err)
+			return errors.Join(inventory.Print(c.OutOrStdout(), output, objects), err)
 		},
 	}
 	flags := command.Flags()
@@ -68,7 +68,7 @@ func inventoryCommand(o *options) *cobra.Command {
 }
 
 // connectTo returns a function that connects to a management cluster with the user's own credentials.
-func (o *options) connectTo(m member) func() (client.Client, error) {
+func (o *options) connectTo(m memberFlags) func() (client.Client, error) {
 	return func() (client.Client, error) {
 		config, err := m.config(*o.flags.KubeConfig)
 		if err != nil {

@@ -27,8 +27,8 @@ const (
 	firstPage  = "docs/first-policy.md"
 )
 
-// widest is the maximum width of the output in columns. Plans are exempt, since they are not read during an incident.
-const widest = 80
+// maxColumns is the maximum width of the output in columns. Plans are exempt, since they are not read during an incident.
+const maxColumns = 80
 
 // situation is a section of a documentation page and the hub that its commands run against.
 type situation struct {
@@ -60,7 +60,7 @@ var (
 )
 
 // The test runs every command on the pages and compares its output with the documented output.
-func TestPagesShowWhatCommandsPrint(t *testing.T) {
+func TestPagesMatchTheOutputOfCommands(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	for _, name := range []string{onCallPage, firstPage} {
 		t.Run(filepath.Base(name), func(t *testing.T) { playPage(t, name) })
@@ -153,7 +153,7 @@ func (s *situation) runNext(name string) {
 		out = ""
 	}
 	for line := range strings.Lines(line + "\n" + out) {
-		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > widest && name != "plan" {
+		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > maxColumns && name != "plan" {
 			s.t.Errorf("%s prints a line of %d columns: %s", name, n, line)
 		}
 	}
@@ -174,7 +174,7 @@ func (s *situation) windlass(args ...string) string {
 	s.t.Helper()
 	var out bytes.Buffer
 	s.acts++
-	outside{
+	dependencies{
 		connect: func(*rest.Config) (client.WithWatch, error) { return s.hub, nil },
 		now:     s.Clock.Now, suffix: func() string { return "x7k2" + string(rune('a'+s.acts)) },
 	}.run(s.t.Context(), append([]string{"windlass"}, args...), &out, &out)

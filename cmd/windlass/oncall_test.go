@@ -25,7 +25,7 @@ const (
 var situations = map[string]func(*situation){
 	"A canary failed": func(s *situation) {
 		s.fillDisk("eu-1-cp-2")
-		s.begin(45 * time.Minute)
+		s.startRollout(45 * time.Minute)
 		s.run("status")
 		s.repair("eu-1-cp-2")
 		s.run("retry")
@@ -35,7 +35,7 @@ var situations = map[string]func(*situation){
 	"Too many clusters of a wave failed": func(s *situation) {
 		s.fillDisk("eu-2-cp-1")
 		s.fillDisk("us-1-cp-1")
-		s.begin(115 * time.Minute)
+		s.startRollout(115 * time.Minute)
 		s.run("status")
 		s.repair("us-1-cp-1")
 		s.run("retry", "skip")
@@ -57,7 +57,7 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"A management cluster is unreachable": func(s *situation) {
-		s.begin(95 * time.Minute)
+		s.startRollout(95 * time.Minute)
 		s.SetUnreachable("mgmt-us", virtual.ProbeError("mgmt-us"))
 		s.Run(15 * time.Minute)
 		s.run("status", "explain")
@@ -66,7 +66,7 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"Stop everything now": func(s *situation) {
-		s.begin(95 * time.Minute)
+		s.startRollout(95 * time.Minute)
 		s.run("freeze")
 		s.Run(10 * time.Minute)
 		s.run("status", "thaw")
@@ -74,7 +74,7 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"Upgrade one cluster during a freeze": func(s *situation) {
-		s.begin(135 * time.Minute)
+		s.startRollout(135 * time.Minute)
 		s.freeze()
 		s.run("upgrade-now", "explain", "approve")
 		s.Run(10 * time.Minute)
@@ -82,7 +82,7 @@ var situations = map[string]func(*situation){
 	},
 	"Upgrade one cluster outside its rollout": func(s *situation) {
 		s.fillDisk("eu-1-cp-2")
-		s.begin(45 * time.Minute)
+		s.startRollout(45 * time.Minute)
 		s.freeze()
 		s.run("upgrade-now")
 		s.apply()
@@ -91,13 +91,13 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"Approve a wave": func(s *situation) {
-		s.begin(150 * time.Minute)
+		s.startRollout(150 * time.Minute)
 		s.run("status", "approve", "approve")
 		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Clusters are behind": func(s *situation) {
-		s.begin(150 * time.Minute)
+		s.startRollout(150 * time.Minute)
 		s.approve()
 		s.Run(100 * time.Minute)
 		s.AddCluster("mgmt-us", exampleCluster("us-4"))
@@ -107,7 +107,7 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"Cancel and restart a rollout": func(s *situation) {
-		s.begin(95 * time.Minute)
+		s.startRollout(95 * time.Minute)
 		s.run("cancel")
 		s.Run(10 * time.Minute)
 		s.run("explain", "restart")
@@ -115,13 +115,13 @@ var situations = map[string]func(*situation){
 		s.run("status")
 	},
 	"The hub has no leader": func(s *situation) {
-		s.begin(15 * time.Minute)
+		s.startRollout(15 * time.Minute)
 		s.StopHub()
 		s.Run(10 * time.Minute)
 		s.run("status")
 	},
 	"Audit a rollout": func(s *situation) {
-		s.begin(135 * time.Minute)
+		s.startRollout(135 * time.Minute)
 		s.freeze()
 		s.approve()
 		s.windlass("upgrade-now", "k8s-1-33", "us-3", "--bypass=freeze", "--reason=CVE-2026-1234", "--reference=INC4711")
@@ -181,8 +181,8 @@ func (s *situation) fillDisk(node string) {
 
 func (s *situation) repair(node string) { s.EditNode(node, func(n *virtual.Node) { n.Outcomes = nil }) }
 
-// begin creates the policy that the page shows, and runs its rollout for a duration.
-func (s *situation) begin(d time.Duration) {
+// startRollout creates the policy that the page shows, and runs its rollout for a duration.
+func (s *situation) startRollout(d time.Duration) {
 	s.t.Helper()
 	_, section, _ := strings.Cut(page(s.t, onCallPage), "## "+fleetSection+"\n")
 	s.Create(policyOf(s.t, block.FindStringSubmatch(section)[2]))

@@ -35,7 +35,7 @@ import (
 
 // options holds the global flags, which select the hub and the namespace.
 type options struct {
-	outside
+	dependencies
 
 	flags         *genericclioptions.ConfigFlags
 	allNamespaces bool
@@ -43,9 +43,9 @@ type options struct {
 
 // hub returns a client for the hub and the namespace to read, which is empty for all namespaces.
 func (o *options) hub() (client.WithWatch, string, error) {
-	if o.same != nil {
+	if o.hubClient != nil {
 		namespace, err := o.namespace()
-		return o.same, namespace, err
+		return o.hubClient, namespace, err
 	}
 	config, err := o.flags.ToRESTConfig()
 	if err != nil {
@@ -123,8 +123,8 @@ func terminal(out io.Writer) (io.Writer, bool) {
 	return out, is && term.IsTerminal(int(file.Fd()))
 }
 
-// complete returns policy names for shell completion.
-func (o *options) complete(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+// completePolicies returns policy names for shell completion.
+func (o *options) completePolicies(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}

@@ -30,7 +30,7 @@ func planCommand(o *options) *cobra.Command {
 			"If the files contain several policies and none is named, it prints the plan of each.\n" +
 			"Upgrades of other rollouts that are in progress are not counted.",
 		Example: "  windlass plan k8s-1-33\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json",
-		Args:    onePolicy, ValidArgsFunction: o.complete,
+		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			attach(c, &p.Common)
 			p.Policy = cmp.Or(strings.Join(args, ""), p.Policy)
@@ -52,7 +52,7 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 	namespace = cmp.Or(namespace, given)
 	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace})
 	if err = cmp.Or(err, s.Unread["MaintenanceCalendar"], s.Unread["Freeze"]); err != nil {
-		return nil, explain(fmt.Errorf("reading namespace %q: %w", namespace, err))
+		return nil, withAdvice(fmt.Errorf("reading namespace %q: %w", namespace, err))
 	}
 	if len(s.ManagementClusters) == 0 {
 		return nil, hint.Error(func(flags string) string {

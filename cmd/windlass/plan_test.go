@@ -39,7 +39,7 @@ func newFleet(t *testing.T) *hubServer {
 	return h
 }
 
-func TestAPlanOfTheHubIsThatOfTheSameFilesAndWritesNothing(t *testing.T) {
+func TestPlanFromTheHubMatchesPlanFromFilesAndWritesNothing(t *testing.T) {
 	h := newFleet(t)
 	code, ofHub, errs := windlass(t, "plan", "small", "--from", "2026-12-28")
 	if code != exitOK {
@@ -84,14 +84,14 @@ func TestANewPolicyCanBePlannedAsItIs(t *testing.T) {
 	}
 }
 
-func TestErrorsOfPlanAndSimulateSayWhatToDo(t *testing.T) {
+func TestPlanAndSimulateErrorsSuggestANextStep(t *testing.T) {
 	for name, tc := range map[string]struct {
 		args []string
 		says string
 	}{
 		"a mistyped policy": {[]string{"plan", "smal"}, `there is no RolloutPolicy "smal"; available: small`},
 		"two policies":      {[]string{"plan", "a", "b"}, "specify at most one"},
-		"no hub to ask": {
+		"no hub is configured": {
 			[]string{"plan", "small", "--server=http://127.0.0.1:1"}, "choose another cluster with --context or --kubeconfig",
 		},
 		"no file to play":      {[]string{"simulate"}, "required, for example -f policy.yaml -f inventory.yaml"},
@@ -113,7 +113,7 @@ func TestErrorsOfPlanAndSimulateSayWhatToDo(t *testing.T) {
 	}
 }
 
-func TestSimulateAsksNoHub(t *testing.T) {
+func TestSimulateDoesNotContactTheHub(t *testing.T) {
 	h := newFleet(t)
 	code, out, errs := windlass(t, "simulate", "-f", small, "--from", "2026-12-28", "--approve")
 	if code != exitOK || !strings.Contains(out, "Succeeded on ") || len(h.asked) > 0 {
@@ -128,11 +128,11 @@ func TestASimulationThatMustSucceedIsAGate(t *testing.T) {
 		says  string
 	}{
 		"it succeeds":                {[]string{"--approve", "--must-succeed"}, exitOK, ""},
-		"it waits for a person":      {[]string{"--must-succeed"}, exitFinding, "unfinished: AwaitingApproval: "},
+		"it requires action":         {[]string{"--must-succeed"}, exitFinding, "unfinished: AwaitingApproval: "},
 		"a cluster fails":            {[]string{"--must-succeed", "--events=dryrun/testdata/events.yaml"}, exitFinding, "the rollout ends CompletedWithFailures: 4 of 5"},
-		"nobody asked":               {nil, exitOK, ""},
-		"it cannot be played":        {[]string{"--must-succeed", "--events=nowhere.yaml"}, exitError, "nowhere.yaml"},
-		"it is told in another form": {[]string{"--must-succeed", "-o", "json"}, exitFinding, "AwaitingApproval"},
+		"not requested":              {nil, exitOK, ""},
+		"the events file is missing": {[]string{"--must-succeed", "--events=nowhere.yaml"}, exitError, "nowhere.yaml"},
+		"another output format":      {[]string{"--must-succeed", "-o", "json"}, exitFinding, "AwaitingApproval"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, out, errs := windlass(t, append([]string{"simulate", "-f", small, "--from", "2026-12-28"}, tc.flags...)...)

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -69,7 +69,7 @@ func (o *options) probeWorkloads(c *cobra.Command, clusters []*fleetv1.WorkloadC
 	progress := progressOn(c.ErrOrStderr())
 	progress("Testing whether the hub reaches the clusters")
 	defer progress("")
-	return trial.Probe(c.Context(), hub, namespace, o.suffix(), clusters)
+	return preflight.Probe(c.Context(), hub, namespace, o.suffix(), clusters)
 }
 
 // draftInput reads an inventory and its namespace from files, or else from the hub.

@@ -13,24 +13,24 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/survey"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/trial"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// preflight holds the options of the preflight command, which reports obstacles to an upgrade.
-type preflight struct {
+// preflightOptions holds the options of the preflight command, which reports obstacles to an upgrade.
+type preflightOptions struct {
 	*options
-	trialFlags
+	checkFlags
 
 	contexts, namespaces []string
 	kubeconfig           string
 }
 
 func preflightCommand(o *options) *cobra.Command {
-	p := &preflight{options: o}
+	p := &preflightOptions{options: o}
 	command := &cobra.Command{
 		Use: "preflight [policy]", Short: "Find what would obstruct an upgrade",
 		Long: "preflight finds PodDisruptionBudgets that would block a drain, admission webhooks that are down, and APIs in use\n" +
@@ -39,7 +39,7 @@ func preflightCommand(o *options) *cobra.Command {
 			"need to read the kubeconfig Secrets of the clusters.\n" +
 			"The exit code is 2 if a check fails, and otherwise 1 if a result is unknown.",
 		Example: "  windlass preflight k8s-1-34\n  windlass preflight --cluster eu-1 --to v1.34\n  windlass preflight --member-context mgmt-eu -o json",
-		Args:    onePolicy, ValidArgsFunction: o.complete,
+		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			switch err := p.validate(); {
 			case err != nil:
@@ -63,15 +63,15 @@ func preflightCommand(o *options) *cobra.Command {
 	return command
 }
 
-func (p *preflight) runs(clusters []*fleetv1.WorkloadCluster, where string) (runs []*trial.Run, err error) {
+func (p *preflightOptions) runs(clusters []*fleetv1.WorkloadCluster, where string) (runs []*preflight.Run, err error) {
 	clusters, err = p.selected(clusters, where)
 	for _, wc := range clusters {
-		runs = append(runs, trial.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, "")...)
+		runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, "")...)
 	}
 	return runs, err
 }
 
-func (p *preflight) throughHub(c *cobra.Command, policy []string) error {
+func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 	hub, namespace, err := p.oneNamespace(c)
 	if err != nil {
 		return err
@@ -91,7 +91,7 @@ func (p *preflight) throughHub(c *cobra.Command, policy []string) error {
 }
 
 // runsOfPolicy checks each cluster that a policy would upgrade for the last version that it would get.
-func (p *preflight) runsOfPolicy(objects *files.Objects, policy, namespace string) (runs []*trial.Run, err error) {
+func (p *preflightOptions) runsOfPolicy(objects *files.Objects, policy, namespace string) (runs []*preflight.Run, err error) {
 	rollouts, err := forecast.Rollouts(objects, policy, namespace, p.now())
 	if err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (p *preflight) runsOfPolicy(objects *files.Objects, policy, namespace strin
 	planned := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return specs[wc.Name].To == "" })
 	planned, err = p.selected(planned, "the plan of policy "+policy)
 	for _, wc := range planned {
-		runs = append(runs, trial.Readiness(wc, specs[wc.Name], budgets[wc.Name])...)
+		runs = append(runs, preflight.Readiness(wc, specs[wc.Name], budgets[wc.Name])...)
 	}
 	return runs, err
 }
@@ -124,15 +124,15 @@ func budgetsCheck(checks observe.Checks, wave string) string {
 	return ""
 }
 
-func (p *preflight) direct(c *cobra.Command) error {
-	var sources []survey.Source
-	var connections []func() trial.Management
+func (p *preflightOptions) direct(c *cobra.Command) error {
+	var sources []inventory.Source
+	var connections []func() preflight.Management
 	for i, name := range p.contexts {
 		if !slices.Contains(p.contexts[:i], name) {
-			m := member{context: name, kubeconfig: p.kubeconfig}
+			m := memberFlags{context: name, kubeconfig: p.kubeconfig}
 			connect := sync.OnceValues(p.connectTo(m))
-			sources = append(sources, survey.Context(name, p.namespaces, connect))
-			connections = append(connections, func() (to trial.Management) { // one that has failed has no clusters
+			sources = append(sources, inventory.Context(name, p.namespaces, connect))
+			connections = append(connections, func() (to preflight.Management) { // one that has failed has no clusters
 				to.Reader, _ = connect()
 				to.Config, _ = m.config(*p.flags.KubeConfig)
 				return to
@@ -141,13 +141,13 @@ func (p *preflight) direct(c *cobra.Command) error {
 	}
 	progress := progressOn(c.ErrOrStderr())
 	progress("Checking clusters")
-	objects, unread := survey.Collect(c.Context(), sources, config.FleetNamespace, p.now())
-	management := map[string]trial.Management{}
-	for i, name := range survey.Names(sources) {
+	objects, unread := inventory.Collect(c.Context(), sources, config.FleetNamespace, p.now())
+	management := map[string]preflight.Management{}
+	for i, name := range inventory.Names(sources) {
 		management[name] = connections[i]()
 	}
 	runs, err := p.runs(objects.Clusters, "the inventory")
-	trial.Direct(c.Context(), management, runs, p.now)
+	preflight.Direct(c.Context(), management, runs, p.now)
 	if progress(""); err != nil {
 		return cmp.Or(unread, err)
 	}

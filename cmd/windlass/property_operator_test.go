@@ -220,7 +220,7 @@ func (f *randomFleet) windlass(args ...string) (string, int) {
 func (f *randomFleet) windlassIn(e *virtual.Env, args ...string) (string, int) {
 	var out bytes.Buffer
 	f.commands++
-	code := outside{
+	code := dependencies{
 		connect: func(*rest.Config) (client.WithWatch, error) { return e.Operator(), nil },
 		now:     f.Clock.Now, suffix: func() string { return fmt.Sprint(f.commands) },
 	}.run(context.Background(), append([]string{"windlass"}, args...), &out, &out)

@@ -23,7 +23,7 @@ import (
 
 func registerCommand(o *options) *cobra.Command {
 	var given register.Options
-	var there member
+	var there memberFlags
 	var drain, clusterAPI, renewToken, skipVerify bool
 	var engineImage string
 	command := &cobra.Command{
@@ -109,7 +109,7 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 }
 
 func unregisterCommand(o *options) *cobra.Command {
-	var there member
+	var there memberFlags
 	force := false
 	command := &cobra.Command{
 		Use:   "unregister <name> [--member-context <context>]",
@@ -143,23 +143,23 @@ func oneManagementCluster(c *cobra.Command, args []string) error {
 	return nil
 }
 
-// member holds the flags for connecting to a management cluster. Flags without the "member" prefix always apply to the hub.
-type member struct {
+// memberFlags holds the flags for connecting to a management cluster. Flags without the "member" prefix always apply to the hub.
+type memberFlags struct {
 	context, kubeconfig, server, caFile string
 	adopt                               bool
 }
 
-func (m *member) adoptFlag(flags *pflag.FlagSet) {
+func (m *memberFlags) adoptFlag(flags *pflag.FlagSet) {
 	flags.BoolVar(&m.adopt, "adopt", false, "Confirm that the ServiceAccount of an earlier release, or of a hub at another address, belongs to this registration")
 }
 
-func (m *member) flags(flags *pflag.FlagSet) {
+func (m *memberFlags) flags(flags *pflag.FlagSet) {
 	flags.StringVar(&m.context, "member-context", "", "The context of your kubeconfig for the management cluster")
 	flags.StringVar(&m.kubeconfig, "member-kubeconfig", "", "The kubeconfig for the management cluster. Default: the same as for the hub")
 }
 
 // config returns the client configuration for the management cluster, or nil if no flag selects one.
-func (m *member) config(hubs string) (*rest.Config, error) {
+func (m *memberFlags) config(hubs string) (*rest.Config, error) {
 	if m.context == "" && m.kubeconfig == "" {
 		return nil, nil //nolint:nilnil // there is none
 	}
@@ -177,7 +177,7 @@ func (m *member) config(hubs string) (*rest.Config, error) {
 }
 
 // certificateAuthority reads --member-certificate-authority; nil if it is not given.
-func (m *member) certificateAuthority() ([]byte, error) {
+func (m *memberFlags) certificateAuthority() ([]byte, error) {
 	if m.caFile == "" {
 		return nil, nil
 	}
@@ -191,7 +191,7 @@ func (m *member) certificateAuthority() ([]byte, error) {
 // registrar connects to the hub and the management cluster, and returns the existing ManagementCluster. If needsHub is
 // false, it returns a new object without contacting the hub.
 func (o *options) registrar(
-	c *cobra.Command, there member, name string, needsHub bool,
+	c *cobra.Command, there memberFlags, name string, needsHub bool,
 ) (*register.Person, *fleetv1.ManagementCluster, error) {
 	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: program(c), EngineImage: release.EngineImage, Now: o.now}
 	p.Adopt, p.MemberFlags = there.adopt, hint.Flags(c.Flags(), "member-kubeconfig", "member-context")
@@ -224,5 +224,5 @@ func (o *options) registrar(
 	}
 	p.HubAddress = hub.Host
 	mc, err := p.Hub.Find(c.Context(), name)
-	return p, mc, explain(err)
+	return p, mc, withAdvice(err)
 }

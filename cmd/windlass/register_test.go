@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-func TestThePageAboutRegisteringIsRight(t *testing.T) {
+func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
 	text := page(t, "docs/register.md")
 	if !strings.Contains(text, page(t, "cmd/windlass/register/testdata/register.txt")) {
 		t.Error("docs/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
@@ -21,7 +21,7 @@ func TestThePageAboutRegisteringIsRight(t *testing.T) {
 		t.Fatalf("only %d commands found", len(commands))
 	}
 	for _, line := range commands {
-		c, args, err := root("windlass", outside{}).Find(strings.Fields(line[1]))
+		c, args, err := root("windlass", dependencies{}).Find(strings.Fields(line[1]))
 		if err == nil {
 			err = c.ParseFlags(args)
 		}
@@ -56,7 +56,7 @@ func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
 			t.Errorf("asked %s", asked)
 		}
 	}
-	if _, err := (&member{kubeconfig: "/nowhere"}).config(clientcmd.RecommendedHomeFile); err == nil {
+	if _, err := (&memberFlags{kubeconfig: "/nowhere"}).config(clientcmd.RecommendedHomeFile); err == nil {
 		t.Error("a kubeconfig that does not exist is accepted")
 	}
 }

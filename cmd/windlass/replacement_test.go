@@ -97,7 +97,7 @@ func TestPolicyNewDraftsOnePolicyForEachDistribution(t *testing.T) {
 	}
 }
 
-func TestDoctorMissesTheCanonicalProvidersOnlyWhereTheyAreNeeded(t *testing.T) {
+func TestDoctorReportsMissingCanonicalProvidersOnlyWhereNeeded(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	for _, inPlace := range []bool{true, false} {
 		s := newSituation(t)

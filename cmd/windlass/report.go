@@ -43,7 +43,7 @@ func reportCommand(o *options) *cobra.Command {
 			}
 			r, err := audit.Load(c.Context(), hub, namespace, args[0])
 			if err != nil {
-				return explain(err)
+				return withAdvice(err)
 			}
 			if output == "csv" {
 				return r.CSV(c.OutOrStdout())

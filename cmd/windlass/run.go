@@ -40,25 +40,25 @@ const (
 
 // run executes one command line and returns the exit code.
 func run(ctx context.Context, args []string, out, errs io.Writer) int {
-	return outside{connect: connect, now: time.Now, suffix: func() string { return rand.String(5) }}.run(ctx, args, out, errs)
+	return dependencies{connect: connect, now: time.Now, suffix: func() string { return rand.String(5) }}.run(ctx, args, out, errs)
 }
 
-// outside holds the external dependencies of commands, so that tests can replace them.
-type outside struct {
+// dependencies holds the external dependencies of commands, so that tests can replace them.
+type dependencies struct {
 	// connect returns a client for a hub.
 	connect func(*rest.Config) (client.WithWatch, error)
 	now     func() time.Time
 	// suffix makes the name of a new object unique.
 	suffix func() string
-	// same replaces the hub client from the kubeconfig if it is set.
-	same client.WithWatch
+	// hubClient replaces the hub client from the kubeconfig if it is set.
+	hubClient client.WithWatch
 	// hubFlags select the hub. A command that the dashboard runs inherits them.
 	hubFlags string
 	// exact is act.Person.Exact.
 	exact func(args []string)
 }
 
-func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) int {
+func (w dependencies) run(ctx context.Context, args []string, out, errs io.Writer) int {
 	// Libraries would log errors that are printed below anyway.
 	klog.SetLogger(logr.Discard())
 	ctrl.SetLogger(logr.Discard())
@@ -89,8 +89,8 @@ func (w outside) run(ctx context.Context, args []string, out, errs io.Writer) in
 }
 
 // root returns the root command. When it runs as a kubectl plugin, its help uses the name "kubectl windlass".
-func root(name string, w outside) *cobra.Command {
-	o := &options{outside: w, flags: genericclioptions.NewConfigFlags(true)}
+func root(name string, w dependencies) *cobra.Command {
+	o := &options{dependencies: w, flags: genericclioptions.NewConfigFlags(true)}
 	command := &cobra.Command{
 		Use:   "windlass",
 		Short: "Plan, monitor and control upgrades of a Cluster API fleet",
@@ -123,7 +123,7 @@ func root(name string, w outside) *cobra.Command {
 		`  Run "{{.Root.CommandPath}} --help" for the flags that select the hub and the namespace.`, 1))
 	command.InitDefaultHelpCmd()
 	if help, _, err := command.Find([]string{"help"}); err == nil {
-		help.Args = topic
+		help.Args = helpTopicArgs
 	}
 	return command
 }

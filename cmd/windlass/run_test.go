@@ -162,7 +162,7 @@ func TestDoctorOnlyReadsAndKnowsTheClockOfTheHub(t *testing.T) {
 	}
 }
 
-func TestAllFormsTellTheSame(t *testing.T) {
+func TestOutputFormatsAreEquivalent(t *testing.T) {
 	newHub(t)
 	_, asJSON, _ := windlass(t, "status", "k8s-1-33", "-o", "json")
 	_, asYAML, _ := windlass(t, "status", "k8s-1-33", "-o", "yaml", "--all-namespaces")
@@ -182,14 +182,14 @@ func TestAllFormsTellTheSame(t *testing.T) {
 	}
 }
 
-func TestExitCodesTellErrorsFromFindings(t *testing.T) {
+func TestExitCodesDistinguishErrorsFromFindings(t *testing.T) {
 	for name, tc := range map[string]struct {
 		args []string
 		code int
 		says string
 	}{
 		"a report of trouble is no error": {[]string{"status"}, exitOK, ""},
-		"trouble that was asked about": {
+		"a problem that --fail-on selects": {
 			[]string{"status", "--fail-on=halted"}, exitFinding, "halted: rollout k8s-1-33-7xk2p",
 		},
 		"no such trouble": {[]string{"status", "--fail-on=unreachable"}, exitOK, ""},
@@ -252,7 +252,7 @@ func TestAClusterThatIsNotAHubIsAnError(t *testing.T) {
 	}
 }
 
-func TestWithoutAKubeconfigItSaysSo(t *testing.T) {
+func TestAMissingKubeconfigIsReported(t *testing.T) {
 	t.Setenv("KUBECONFIG", "")
 	t.Setenv("HOME", t.TempDir())
 	for _, command := range []string{"status", "watch", "plan"} {
@@ -288,14 +288,14 @@ func TestACertificateThatIsNotTrustedIsExplained(t *testing.T) {
 	}
 }
 
-func TestAHubWhoseNameIsNotKnownDoesNotAnswer(t *testing.T) {
-	err := explain(fmt.Errorf("listing: %w", &net.DNSError{Err: "no such host", Name: "hub.example.com", IsNotFound: true}))
+func TestAnUnresolvableHubIsReportedAsUnreachable(t *testing.T) {
+	err := withAdvice(fmt.Errorf("listing: %w", &net.DNSError{Err: "no such host", Name: "hub.example.com", IsNotFound: true}))
 	if !strings.Contains(err.Error(), "the hub is unreachable; choose another cluster with --context") {
 		t.Errorf("said %v", err)
 	}
 }
 
-func TestTheVersionIsReadByPrograms(t *testing.T) {
+func TestVersionHasMachineReadableOutput(t *testing.T) {
 	var asJSON, asYAML map[string]string
 	_, out, _ := windlass(t, "version", "-o", "json")
 	if err := json.Unmarshal([]byte(out), &asJSON); err != nil {
@@ -310,7 +310,7 @@ func TestTheVersionIsReadByPrograms(t *testing.T) {
 	}
 }
 
-func TestAsAPluginItNamesItselfAsKubectlDoes(t *testing.T) {
+func TestHelpUsesTheKubectlPluginName(t *testing.T) {
 	var out bytes.Buffer
 	if code := run(t.Context(), []string{"/usr/local/bin/kubectl-windlass", "--help"}, &out, os.Stderr); code != exitOK {
 		t.Fatalf("exit %d", code)
@@ -320,7 +320,7 @@ func TestAsAPluginItNamesItselfAsKubectlDoes(t *testing.T) {
 	}
 }
 
-func TestAShellIsOfferedTheNamesOfPolicies(t *testing.T) {
+func TestShellCompletionListsPolicies(t *testing.T) {
 	newHub(t)
 	_, out, _ := windlass(t, "__complete", "status", "")
 	if !strings.HasPrefix(out, "k8s-1-33\n") {

@@ -40,7 +40,7 @@ func simulateCommand() *cobra.Command {
 	}
 	flags := command.Flags()
 	commonFlags(flags, &s.Common)
-	flags.Var(once{&s.Events}, "events", "File with events to simulate: failures, approvals, unreachable management clusters")
+	flags.Var(singleValueFlag{&s.Events}, "events", "File with events to simulate: failures, approvals, unreachable management clusters")
 	flags.StringVar(&s.Until, "until", "", "When the simulation stops at the latest. Default: one year after --from")
 	flags.BoolVar(&s.Approve, "approve", false, "Approve every wave automatically")
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")
@@ -73,13 +73,13 @@ func hubNamespaceFlag(flags *pflag.FlagSet, namespace *string) {
 	flags.StringVar(namespace, "hub-namespace", "windlass-system", "Namespace of the hub itself, with its Lease and the Freezes for all namespaces")
 }
 
-// once is a string flag that rejects a second value instead of dropping the first.
-type once struct{ value *string }
+// singleValueFlag is a string flag that rejects a second value instead of dropping the first.
+type singleValueFlag struct{ value *string }
 
-func (o once) String() string { return *o.value }
-func (once) Type() string     { return "string" }
+func (o singleValueFlag) String() string { return *o.value }
+func (singleValueFlag) Type() string     { return "string" }
 
-func (o once) Set(value string) error {
+func (o singleValueFlag) Set(value string) error {
 	if *o.value != "" {
 		return errors.New("the flag can be set only once; join the files with --- between them")
 	}

@@ -32,7 +32,7 @@ func statusCommand(o *options) *cobra.Command {
 			"With a policy it lists every cluster and machine of its rollout.\n" +
 			"UNTIL is a time in UTC, \"event\" if another event ends the wait, or \"act\" if action is required.",
 		Example: "  windlass status\n  windlass status k8s-1-33 -o json\n  windlass status --fail-on=halted,unreachable",
-		Args:    onePolicy, ValidArgsFunction: o.complete,
+		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			troubles, err := parseTroubles(failOn)
 			if err != nil {
@@ -64,7 +64,7 @@ func (o *options) report(c *cobra.Command, policy, hubNamespace string) (report.
 	}
 	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.Lease})
 	if err != nil {
-		return report.Report{}, explain(err)
+		return report.Report{}, withAdvice(err)
 	}
 	r, err := report.Of(s, policy, o.now())
 	r.HubFlags = hubFlags(c)

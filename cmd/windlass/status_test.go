@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestTheExampleOfStatusIsWhatItPrints(t *testing.T) {
+func TestTheStatusExampleMatchesTheOutput(t *testing.T) {
 	const printed = "cmd/windlass/report/testdata/docs.txt"
 	if !strings.Contains(page(t, "docs/status.md"), "$ windlass status\n"+page(t, printed)) {
 		t.Errorf("docs/status.md does not show %s as it is", printed)
@@ -27,7 +27,7 @@ func TestTheCommandsThatTheReportNamesCanBeRun(t *testing.T) {
 		text := strings.ReplaceAll(page(t, filepath.Join("cmd/windlass", name)), " \\\n", " ")
 		for _, line := range regexp.MustCompile(`(?m)^ *windlass .*$`).FindAllString(text, -1) {
 			line, _, _ = strings.Cut(strings.TrimSpace(line), "  ") // remove the description
-			command, args, err := root("windlass", outside{}).Find(strings.Fields(line)[1:])
+			command, args, err := root("windlass", dependencies{}).Find(strings.Fields(line)[1:])
 			if err == nil {
 				err = command.ParseFlags(args)
 			}

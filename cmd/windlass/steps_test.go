@@ -44,7 +44,7 @@ spec:
   anyTime: true
 `
 
-func TestStepsAsAnOperatorSeesThem(t *testing.T) {
+func TestCommandsReportTheStepsOfAPolicy(t *testing.T) {
 	e := virtual.New(t, fakeapi.Start)
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
 	for _, c := range [][2]string{{"test-1", "v1.32.1"}, {"test-2", "v1.33.8"}, {"eu-1", "v1.32.9"}, {"old", "v1.29.1"}} {

@@ -32,7 +32,7 @@ func uninstallCommand(o *options) *cobra.Command {
 			}
 			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout(), Flags: hubFlags(c)}
 			if err := hub.Uninstall(c.Context(), force); err != nil {
-				return explainSetup(err)
+				return withSetupAdvice(err)
 			}
 			_, err = fmt.Fprint(c.OutOrStdout(), "The CRDs and namespaces are kept. To delete all policies and records, run:\n"+
 				"  "+hint.ForHub("kubectl delete crd", hubFlags(c))+" -l app.kubernetes.io/part-of=windlass\n")
@@ -47,7 +47,7 @@ func uninstallCommand(o *options) *cobra.Command {
 
 // cleanupCommand removes the leftovers of upgrades from a management cluster.
 func cleanupCommand(o *options) *cobra.Command {
-	var there member
+	var there memberFlags
 	var dryRun bool
 	var namespaces []string
 	command := &cobra.Command{

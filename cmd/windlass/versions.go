@@ -39,7 +39,7 @@ func versionsCommand(o *options) *cobra.Command {
 			}
 			s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
 			if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
-				return explain(err)
+				return withAdvice(err)
 			}
 			catalogs := slices.DeleteFunc(s.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(catalog, vc.Name) != vc.Name })
 			if catalog != "" && len(catalogs) == 0 {

@@ -22,14 +22,14 @@ func watchCommand(o *options) *cobra.Command {
 			"It ends with Ctrl-C. With --until-done it ends when the rollouts end, prints the report, and exits with\n" +
 			"code 2 if one did not succeed.",
 		Example: "  windlass watch k8s-1-33\n  windlass watch k8s-1-33 --until-done | tee rollout.log",
-		Args:    onePolicy, ValidArgsFunction: o.complete,
+		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			hub, namespace, err := o.hub()
 			if err != nil {
 				return err
 			}
 			out, bars := terminal(c.OutOrStdout())
-			return explain(live.Watch(c.Context(), hub, live.Options{
+			return withAdvice(live.Watch(c.Context(), hub, live.Options{
 				Namespace: namespace, Policy: strings.Join(args, ""), Out: out, UntilDone: untilDone,
 				Terminal: bars && !plain, Now: o.now, HubNamespace: hubNamespace, HubFlags: hubFlags(c),
 			}))

@@ -64,7 +64,7 @@ type outcome struct {
 }
 
 // The oracle is a simulation with a log, which decides about the whole fleet at each step, and stops at the instant.
-func TestAReplayShowsWhatASimulationUntilThenEndsWith(t *testing.T) {
+func TestAReplayMatchesASimulationThatStopsAtTheSameTime(t *testing.T) {
 	objects := read(t, "fleet-500", func(i int) bool { return i%14 == 0 || i == 164 || i == 12 })
 	rapid.Check(t, func(t *rapid.T) {
 		r, err := forecast.New(objects, "", "", from)

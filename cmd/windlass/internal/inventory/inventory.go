@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package inventory builds the inventory of management clusters without a hub, from their API servers or from dumps.
-package survey
+package inventory
 
 import (
 	"context"

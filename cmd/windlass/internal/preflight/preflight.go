@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package preflight runs checks on demand, through the hub or directly, and prints their results.
-package trial
+package preflight
 
 import (
 	"context"
