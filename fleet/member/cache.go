@@ -22,9 +22,10 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// objectCache is the cache of a management cluster: a few kinds, read as unstructured, and found by their Cluster. The goroutine
-// that watches a kind also keeps its objects and calls the handlers. That of controller-runtime has some ten for each
-// kind, and a buffer for each handler, which was most of what a management cluster cost (docs/architecture.md).
+// objectCache caches a few kinds of one management cluster as unstructured objects, indexed by their Cluster. The
+// goroutine that watches a kind also stores its objects and calls the handlers. The controller-runtime cache needs
+// about ten goroutines per kind and a buffer per handler, which would dominate the cost of a management cluster
+// (docs/architecture.md).
 type objectCache struct {
 	kinds map[schema.GroupVersionKind]*kindCache
 }
@@ -34,7 +35,7 @@ var (
 	_ cache.Informer = &kindCache{}
 )
 
-// newObjectCache returns a cache of these kinds in some namespaces; none: in all.
+// newObjectCache returns a cache of the given kinds. An empty list of namespaces means all namespaces.
 func newObjectCache(kinds []schema.GroupVersionKind, namespaces []string, from origin) objectCache {
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
@@ -53,8 +54,8 @@ func newObjectCache(kinds []schema.GroupVersionKind, namespaces []string, from o
 	return c
 }
 
-// clusterIndex finds objects by "<namespace>/<name>" of their Cluster. Without it, each look at a cluster would go through the
-// machines of all clusters in its namespace.
+// clusterIndex finds objects by "<namespace>/<name>" of their Cluster. Without it, each read of a cluster would
+// scan the machines of all clusters in its namespace.
 const clusterIndex = "cluster"
 
 func clusterOf(o any) ([]string, error) {
@@ -127,12 +128,12 @@ func (c objectCache) GetInformer(_ context.Context, o client.Object, _ ...cache.
 	return c.kind(o.GetObjectKind().GroupVersionKind())
 }
 
-// GetInformerForKind is GetInformer.
+// GetInformerForKind is like GetInformer, but takes a GroupVersionKind.
 func (c objectCache) GetInformerForKind(_ context.Context, gvk schema.GroupVersionKind, _ ...cache.InformerGetOption) (cache.Informer, error) {
 	return c.kind(gvk)
 }
 
-// RemoveInformer does nothing: a cache ends as a whole.
+// RemoveInformer does nothing, because the cache can only be stopped as a whole.
 func (objectCache) RemoveInformer(context.Context, client.Object) error { return nil }
 
 // IndexField is not supported.
@@ -157,7 +158,7 @@ func (c objectCache) Start(ctx context.Context) error {
 	return nil
 }
 
-// WaitForCacheSync waits until all kinds have been listed; false: ctx has ended first.
+// WaitForCacheSync waits until all kinds have been listed. It returns false if ctx is done first.
 func (c objectCache) WaitForCacheSync(ctx context.Context) bool {
 	for _, k := range c.kinds {
 		select {
@@ -169,23 +170,23 @@ func (c objectCache) WaitForCacheSync(ctx context.Context) bool {
 	return true
 }
 
-// kindCache are the objects of a kind, and who wants to know of their changes.
+// kindCache holds the objects and the event handlers of one kind.
 type kindCache struct {
 	objects toolscache.Indexer
 	watches []*kindWatch
 	synced  chan struct{}
 	stopped atomic.Bool
 
-	// mu puts changes and new handlers in order.
+	// mu serializes events and the registration of handlers.
 	mu       sync.Mutex
-	unlisted int // namespaces
+	unlisted int // This counts the namespaces that have not been listed yet.
 	handlers map[*registration]toolscache.ResourceEventHandler
 }
 
-// registration of a handler. It has got what was there when it returns.
+// registration identifies a handler, which has received all cached objects by the time it is registered.
 type registration struct{ *kindCache }
 
-// find returns what the options select.
+// find returns the objects that match the options.
 func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 	all := k.objects.List
 	if o.LabelSelector != nil && o.Namespace != "" {
@@ -208,7 +209,8 @@ func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 	return selected, nil
 }
 
-// AddEventHandler tells a handler of all objects, and then of each change. It must not block: the watch waits for it.
+// AddEventHandler calls the handler for all cached objects, and then for each change. The handler must not block,
+// because the watch waits for it.
 func (k *kindCache) AddEventHandler(h toolscache.ResourceEventHandler) (toolscache.ResourceEventHandlerRegistration, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -220,21 +222,21 @@ func (k *kindCache) AddEventHandler(h toolscache.ResourceEventHandler) (toolscac
 	return r, nil
 }
 
-// AddEventHandlerWithResyncPeriod is AddEventHandler: nothing is told twice.
+// AddEventHandlerWithResyncPeriod calls AddEventHandler. The cache never resyncs.
 func (k *kindCache) AddEventHandlerWithResyncPeriod(
 	h toolscache.ResourceEventHandler, _ time.Duration,
 ) (toolscache.ResourceEventHandlerRegistration, error) {
 	return k.AddEventHandler(h)
 }
 
-// AddEventHandlerWithOptions is AddEventHandler.
+// AddEventHandlerWithOptions calls AddEventHandler and ignores the options.
 func (k *kindCache) AddEventHandlerWithOptions(
 	h toolscache.ResourceEventHandler, _ toolscache.HandlerOptions,
 ) (toolscache.ResourceEventHandlerRegistration, error) {
 	return k.AddEventHandler(h)
 }
 
-// RemoveEventHandler ends what AddEventHandler has begun.
+// RemoveEventHandler unregisters a handler.
 func (k *kindCache) RemoveEventHandler(r toolscache.ResourceEventHandlerRegistration) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -250,10 +252,10 @@ func (*kindCache) AddIndexers(toolscache.Indexers) error { return errNoIndex }
 // HasSynced reports whether the kind has been listed.
 func (k *kindCache) HasSynced() bool { return toolscache.IsDone(k) }
 
-// HasSyncedChecker returns what is done when the kind has been listed.
+// HasSyncedChecker returns a checker that is done once the kind has been listed.
 func (k *kindCache) HasSyncedChecker() toolscache.DoneChecker { return k }
 
-// Name is for logs.
+// Name identifies the cache in logs.
 func (*kindCache) Name() string { return "the cache of a management cluster" }
 
 // Done is closed when the kind has been listed.
@@ -262,7 +264,7 @@ func (k *kindCache) Done() <-chan struct{} { return k.synced }
 // IsStopped reports whether the cache has ended.
 func (k *kindCache) IsStopped() bool { return k.stopped.Load() }
 
-// failingSince returns since when a kind has not been up to date; zero if all are.
+// failingSince returns the earliest time since which a watch has been failing, or zero if all watches work.
 func (c objectCache) failingSince() (first time.Time) {
 	for _, k := range c.kinds {
 		for _, w := range k.watches {

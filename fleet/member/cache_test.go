@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// A look of the hub or of its engine at a cluster costs the same, however many others are in its namespace.
-func TestTheCostOfALookDoesNotGrowWithTheNamespace(t *testing.T) {
+// Reading a cluster costs the hub and its engine the same, however many other clusters are in its namespace.
+func TestCostOfReadingAClusterDoesNotGrowWithTheNamespace(t *testing.T) {
 	cost := func(clusters int) float64 {
 		p, _ := started(t, member.Options{})
 		s := serve(t, func(s *server) {
@@ -40,13 +40,13 @@ func TestTheCostOfALookDoesNotGrowWithTheNamespace(t *testing.T) {
 			}
 		})
 	}
-	if few, many := cost(2), cost(400); many > 3*few { // watches that have just begun allocate, too
+	if few, many := cost(2), cost(400); many > 3*few { // Newly started watches allocate, too.
 		t.Errorf("%.0f allocations among 2 clusters, %.0f among 400", few, many)
 	}
 }
 
-// The cache finds the objects of a cluster by an index. Other labels count all the same.
-func TestAListHeedsEveryLabelOfItsSelector(t *testing.T) {
+// The cache finds the objects of a cluster through an index, but must still match the other labels.
+func TestListMatchesEveryLabelOfTheSelector(t *testing.T) {
 	p, _ := started(t, member.Options{})
 	s := serve(t, func(s *server) { s.machines, s.clusters = 2, []string{"eu-1", "eu-2"} })
 	if err := p.Connect(t.Context(), "fleet/a", to(s, "1")); err != nil {

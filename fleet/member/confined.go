@@ -17,7 +17,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// confinement is whether a management cluster refuses writes of the hub that upgrades do not need, and when that was tried.
+// confinement records whether a management cluster denies the hub the writes that upgrades do not need, and when
+// that was last tested.
 type confinement struct {
 	condition metav1.Condition
 	tried     time.Time
@@ -26,11 +27,11 @@ type confinement struct {
 // writesPolicy is the admission policy in config/member/writes.yaml. A refusal names it.
 const writesPolicy = "windlass-member-writes"
 
-// forbiddenWrite is one that the admission policy must refuse. It is never carried out.
+// forbiddenWrite is a patch that the admission policy must deny. It is only sent as a dry run.
 var forbiddenWrite = client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"windlass.dev/write-confined":"tried"}}}`))
 
-// tryWrites tells whether the API server of a management cluster refuses what the hub must not write there. It tries that,
-// as a dry run: what matters is the effect for the hub's user, and to try it needs no further right.
+// tryWrites reports whether the API server of a management cluster denies a forbidden write. It sends the write as
+// a dry run, which tests the actual effect on the hub's user and needs no additional permission.
 func tryWrites(ctx context.Context, c client.Client, kinds capi.Kinds) (metav1.Condition, error) {
 	is := metav1.Condition{Type: fleetv1.WriteConfinedCondition, Status: metav1.ConditionUnknown, Reason: fleetv1.NotObservedReason}
 	list := capi.List(kinds.Cluster)
@@ -55,13 +56,14 @@ func tryWrites(ctx context.Context, c client.Client, kinds capi.Kinds) (metav1.C
 	return is, nil
 }
 
-// writeConfined is the condition WriteConfined of a connected management cluster that the hub may upgrade. It is tried
-// each time until it is True, since a policy takes some seconds to be in force, and then every ten minutes.
+// writeConfined returns the WriteConfined condition of a connected management cluster with upgrade access. An
+// admission policy takes some seconds to take effect, so the test runs on every call until the condition is True,
+// and then every ten minutes.
 func (e *entry) writeConfined(ctx context.Context, now time.Time) (*metav1.Condition, error) {
-	if e.rights.spec.Access != fleetv1.AccessUpgrade {
+	if e.permissions.spec.Access != fleetv1.AccessUpgrade {
 		return nil, nil //nolint:nilnil // the hub writes nothing there
 	}
-	known := &e.rights.confinement
+	known := &e.permissions.confinement
 	if known.condition.Status != metav1.ConditionTrue || now.Sub(known.tried) >= 10*time.Minute {
 		is, err := tryWrites(ctx, e.Cluster.GetClient(), e.Kinds)
 		if err != nil {

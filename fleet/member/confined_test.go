@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestAMemberSaysWhetherItConfinesTheHubsWrites(t *testing.T) {
+func TestWriteConfinedReportsWhetherForbiddenWritesAreDenied(t *testing.T) {
 	s := serve(t, func(s *server) { s.clusters = []string{"eu-1"} })
 	h := newHub(t, kubeconfigFor(s))
 	if c := meta.FindStatusCondition(h.reconcile().Conditions, fleetv1.WriteConfinedCondition); c != nil || s.tried.Load() != 0 {
@@ -23,8 +23,8 @@ func TestAMemberSaysWhetherItConfinesTheHubsWrites(t *testing.T) {
 	is := func(want, part string) {
 		t.Helper()
 		got := h.reconcile()
-		if text := message(got, fleetv1.WriteConfinedCondition); says(got)[fleetv1.WriteConfinedCondition] != want || !strings.Contains(text, part) {
-			t.Errorf("%v: %s", says(got), text)
+		if text := message(got, fleetv1.WriteConfinedCondition); conditionSummary(got)[fleetv1.WriteConfinedCondition] != want || !strings.Contains(text, part) {
+			t.Errorf("%v: %s", conditionSummary(got), text)
 		}
 	}
 	is("False NotConfined", "register the management cluster again")
@@ -41,10 +41,10 @@ func TestAMemberSaysWhetherItConfinesTheHubsWrites(t *testing.T) {
 	is("False NotConfined", "may change every field")
 }
 
-func TestAMemberWithoutClustersCannotTellYet(t *testing.T) {
+func TestWriteConfinedIsUnknownWithoutClusters(t *testing.T) {
 	h := newHub(t, kubeconfigFor(serve(t, nil)))
 	h.edit(upgrades)
-	if got := says(h.reconcile())[fleetv1.WriteConfinedCondition]; got != "Unknown NotObserved" {
+	if got := conditionSummary(h.reconcile())[fleetv1.WriteConfinedCondition]; got != "Unknown NotObserved" {
 		t.Error(got)
 	}
 }

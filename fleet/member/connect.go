@@ -35,19 +35,20 @@ import (
 // errNotStarted is returned while the manager has not started the provider, because this replica is not the leader.
 var errNotStarted = errors.New("the multicluster provider has not started")
 
-// Connection says how to connect to a management cluster.
+// Connection describes how to connect to a management cluster.
 type Connection struct {
 	Config *rest.Config
 	// Hash identifies the connection: if it changes, the management cluster is connected again.
 	Hash string
-	// Spec of the registration. It says which namespaces to watch, and which rights the hub needs.
+	// Spec determines which namespaces are watched and which permissions the hub needs.
 	Spec fleetv1.ManagementClusterSpec
-	// Urgent: clusters of it are being upgraded.
+	// Urgent means that the management cluster has upgrades in progress.
 	Urgent bool
 }
 
-// connectQueue is where a management cluster waits until it is dialled, and then until it is read. A hub that starts would otherwise read
-// all at once, and so slowly that they look silent. Those of one queue never wait for those of another.
+// connectQueue limits how many management clusters are dialed, and how many are read, at once. A starting hub
+// would otherwise read all of them together, so slowly that they appear unreachable. Queues are independent of
+// each other.
 type connectQueue struct{ dialing, reading *semaphore.Weighted }
 
 func (p *Provider) queueOf(name multicluster.ClusterName, c Connection) connectQueue {
@@ -80,7 +81,7 @@ func (p *Provider) Connect(ctx context.Context, name multicluster.ClusterName, c
 		return err
 	}
 	e.synced = p.opts.Clock.Now()
-	p.recordAnswer(name, version) // the controllers ask for it as soon as they are told
+	p.recordSuccess(name, version) // The controllers read the health as soon as they are engaged.
 	if err := p.engage(name, e); err != nil {
 		p.recordFailure(name, err)
 		return err
@@ -139,7 +140,7 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		o.Scheme, o.HTTPClient = p.opts.Scheme, requests
 		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mapper, nil }
 		o.NewCache = func(*rest.Config, cache.Options) (cache.Cache, error) {
-			e.cache = newObjectCache(e.Kinds.All(), c.Spec.Namespaces, origin{stream, mapper, p.takeFor(e), p.watchFailed(e), p.opts.Clock})
+			e.cache = newObjectCache(e.Kinds.All(), c.Spec.Namespaces, origin{stream, mapper, p.transformFor(e), p.watchFailed(e), p.opts.Clock})
 			return e.cache, nil
 		}
 		o.Client.Cache = &client.CacheOptions{Unstructured: true}
@@ -147,14 +148,14 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 	if err != nil {
 		return nil, "", err
 	}
-	if e.rights, err = newRights(&c.Spec, e.Kinds, mapper); err != nil {
+	if e.permissions, err = newPermissions(&c.Spec, e.Kinds, mapper); err != nil {
 		return nil, "", err
 	}
 	return e, version, p.sync(ctx, e)
 }
 
-// discover finds the kinds of Cluster API that a management cluster serves. The mapper that it returns knows these, and asks when it
-// needs another one: most management clusters serve a hundred that the hub never does.
+// discover finds the Cluster API kinds that a management cluster serves. The returned mapper holds only these and
+// discovers others on demand, because most management clusters serve a hundred kinds that the hub never uses.
 func (p *Provider) discover(
 	ctx context.Context, e *entry, cfg *rest.Config, requests *http.Client, d discovery.DiscoveryInterface, spec *fleetv1.ManagementClusterSpec,
 ) (meta.RESTMapper, error) {
@@ -187,7 +188,7 @@ func (p *Provider) discover(
 	return meta.FirstHitRESTMapper{MultiRESTMapper: meta.MultiRESTMapper{known, coreKinds, later}}, err
 }
 
-// chooseOptionalKinds leaves out the kinds that registrations of earlier releases may not list.
+// chooseOptionalKinds omits the kinds that registrations of earlier releases may not list.
 func (m *Member) chooseOptionalKinds(ctx context.Context, c client.Client, mapper meta.RESTMapper, spec *fleetv1.ManagementClusterSpec) error {
 	gvk := m.Kinds.Cluster.GroupVersion().WithKind("MachinePool")
 	switch found, err := listable(ctx, c, mapper, []schema.GroupVersionKind{gvk}, spec.Namespaces); {
@@ -225,8 +226,8 @@ var coreKinds = func() meta.RESTMapper {
 	return m
 }()
 
-// watchFailed keeps why a kind could not be watched. client-go would log each try of each kind, with a stack trace, for as long as a
-// member is silent.
+// watchFailed returns a callback that records why a kind could not be watched. client-go would log a stack trace
+// for every retry of every kind while a management cluster is unreachable.
 func (p *Provider) watchFailed(e *entry) func(context.Context, error) {
 	return func(ctx context.Context, err error) {
 		p.recordWatchError(e.Name, err)
@@ -234,10 +235,10 @@ func (p *Provider) watchFailed(e *entry) func(context.Context, error) {
 	}
 }
 
-// sync starts the caches of a management cluster and waits until they have synced. After an error they are stopped. It
-// asks first whether the hub may read what they hold: without that right they would never sync.
+// sync starts the caches of a management cluster and waits until they have synced. After an error they are
+// stopped. It checks the hub's read permissions first, because without them the caches would never sync.
 func (p *Provider) sync(ctx context.Context, e *entry) error {
-	if _, err := e.rights.check(ctx, e.Cluster.GetClient(), p.opts.Clock.Now()); err != nil {
+	if _, err := e.permissions.check(ctx, e.Cluster.GetClient(), p.opts.Clock.Now()); err != nil {
 		return err
 	}
 	run, cancel := p.newContext()
@@ -250,12 +251,12 @@ func (p *Provider) sync(ctx context.Context, e *entry) error {
 }
 
 func (p *Provider) startCaches(ctx context.Context, e *entry) error {
-	go func() { _ = e.Cluster.Start(e.run) }() // it ends with e.run
+	go func() { _ = e.Cluster.Start(e.run) }() // It stops when e.run is done.
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(e.run, cancel)()
 	if !e.Cluster.GetCache().WaitForCacheSync(ctx) {
-		if e.taken.Load() > p.opts.MaxCached {
+		if e.cachedBytes.Load() > p.opts.MaxCached {
 			return errTooManyObjects
 		}
 		return fmt.Errorf("caches have not synced within %s%s", text.Duration(p.opts.ConnectTimeout), p.lastWatchError(e.Name))
@@ -263,7 +264,7 @@ func (p *Provider) startCaches(ctx context.Context, e *entry) error {
 	return nil
 }
 
-// engage adds a management cluster to the provider first, so that the controllers find it, and then tells them.
+// engage adds a management cluster to the provider first, so that the controllers find it, and then notifies them.
 func (p *Provider) engage(name multicluster.ClusterName, e *entry) error {
 	p.mu.Lock()
 	old := p.members[name]

@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// otherControlPlanes are the kinds of control planes that a management cluster serves beside those that can be upgraded in place,
-// each in the version that it prefers.
+// otherControlPlanes returns the preferred versions of the served control plane kinds that cannot be upgraded in
+// place.
 func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVersionKind) ([]schema.GroupVersionKind, error) {
 	groups, err := d.ServerGroups()
 	if err != nil {
@@ -59,7 +59,7 @@ func listable(
 		if err != nil {
 			return nil, err
 		}
-		_, may, err := allowed(ctx, c, right{verb: "list", resource: mapping.Resource.GroupResource()}, namespaces)
+		_, may, err := allowed(ctx, c, permission{verb: "list", resource: mapping.Resource.GroupResource()}, namespaces)
 		if err != nil {
 			return nil, err
 		}

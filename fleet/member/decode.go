@@ -30,8 +30,8 @@ func newWatchClient(cfg *rest.Config, c *http.Client) (dynamic.Interface, error)
 	return dynamic.New(requests), nil
 }
 
-// eventDecoder parses an event of a watch once, and its object once. client-go does both several times to find out their kinds, which
-// was a quarter of what a changed machine cost. Lists and errors are left to it.
+// eventDecoder parses a watch event and its object once each. client-go parses both several times to determine
+// their kinds, which is a quarter of the cost of a Machine event. Lists and errors are left to client-go.
 type eventDecoder struct{ runtime.Serializer }
 
 // Decode implements runtime.Decoder.

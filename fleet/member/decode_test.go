@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-func TestAWatchTellsWhatThatOfClientGoTells(t *testing.T) {
+func TestWatchReturnsTheSameEventsAsClientGo(t *testing.T) {
 	const (
 		machine = `{"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Machine","metadata":%s}`
 		expired = `{"apiVersion":"v1","kind":"Status","status":"Failure","reason":"Expired","message":"too old","code":410}`

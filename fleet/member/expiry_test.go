@@ -51,15 +51,15 @@ func TestCredentialExpiry(t *testing.T) {
 		cfg  rest.Config
 		want time.Time
 	}{
-		"a client certificate":                {certificateOnly(certificate(t, july)), july},
-		"a ServiceAccount's token":            {rest.Config{BearerToken: until(june)}, june},
-		"both: the first":                     {both, june},
-		"a token that does not expire":        {rest.Config{BearerToken: token(`{"sub":"hub"}`)}, time.Time{}},
-		"a token that is no JWT":              {rest.Config{BearerToken: "s3cr3t"}, time.Time{}},
-		"a token with two dots that is none":  {rest.Config{BearerToken: "a.b.c"}, time.Time{}},
-		"a token whose expiry is no number":   {rest.Config{BearerToken: token(`{"exp":"soon"}`)}, time.Time{}},
-		"a certificate that cannot be parsed": {certificateOnly([]byte("x")), time.Time{}},
-		"neither":                             {rest.Config{}, time.Time{}},
+		"a client certificate":                    {certificateOnly(certificate(t, july)), july},
+		"a ServiceAccount's token":                {rest.Config{BearerToken: until(june)}, june},
+		"the earlier of certificate and token":    {both, june},
+		"a token that does not expire":            {rest.Config{BearerToken: token(`{"sub":"hub"}`)}, time.Time{}},
+		"a token that is not a JWT":               {rest.Config{BearerToken: "s3cr3t"}, time.Time{}},
+		"a token with two dots that is not a JWT": {rest.Config{BearerToken: "a.b.c"}, time.Time{}},
+		"a token whose expiry is not a number":    {rest.Config{BearerToken: token(`{"exp":"soon"}`)}, time.Time{}},
+		"a certificate that cannot be parsed":     {certificateOnly([]byte("x")), time.Time{}},
+		"neither":                                 {rest.Config{}, time.Time{}},
 	} {
 		got := credentialExpiry(&c.cfg)
 		if got == nil {
@@ -71,16 +71,16 @@ func TestCredentialExpiry(t *testing.T) {
 	}
 }
 
-func TestACredentialIsToBeRenewedTwoWeeksBeforeItsEnd(t *testing.T) {
+func TestCredentialExpiryIsReportedTwoWeeksAhead(t *testing.T) {
 	now := time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
 	for name, c := range map[string]struct {
 		expires *metav1.Time
 		want    string
 	}{
-		"it does not say when it ends": {},
-		"in two weeks and a second":    {expires: new(metav1.NewTime(now.Add(14*24*time.Hour + time.Second)))},
-		"in less":                      {new(metav1.NewTime(now.Add(48 * time.Hour))), "the hub's credential expires on 2026-12-03 00:00 UTC; register the management cluster again to renew it"},
-		"it has ended":                 {new(metav1.NewTime(now.Add(-48 * time.Hour))), "the hub's credential expires on 2026-11-29 00:00 UTC; register the management cluster again to renew it"},
+		"the expiry is unknown":     {},
+		"in two weeks and a second": {expires: new(metav1.NewTime(now.Add(14*24*time.Hour + time.Second)))},
+		"in less than two weeks":    {new(metav1.NewTime(now.Add(48 * time.Hour))), "the hub's credential expires on 2026-12-03 00:00 UTC; register the management cluster again to renew it"},
+		"already expired":           {new(metav1.NewTime(now.Add(-48 * time.Hour))), "the hub's credential expires on 2026-11-29 00:00 UTC; register the management cluster again to renew it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := fleetv1.ManagementClusterStatus{}

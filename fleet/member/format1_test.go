@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestARegistrationOfFormat1(t *testing.T) {
+func TestFormat1RegistrationIsRecognized(t *testing.T) {
 	const ready = "True Available"
 	for name, c := range map[string]struct {
 		engine            fleetv1.Engine
@@ -38,7 +38,7 @@ func TestARegistrationOfFormat1(t *testing.T) {
 				t.Fatal(err)
 			}
 			status := h.reconcile()
-			if got := says(status)[fleetv1.ReadyCondition]; got != c.ready || status.Engine.KeyPrefix != c.wantPrefix {
+			if got := conditionSummary(status)[fleetv1.ReadyCondition]; got != c.ready || status.Engine.KeyPrefix != c.wantPrefix {
 				t.Errorf("Ready is %s, and keyPrefix %q", got, status.Engine.KeyPrefix)
 			}
 		})

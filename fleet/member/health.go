@@ -19,20 +19,20 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 )
 
-// State says whether a management cluster answers.
+// State is the state of the connection to a management cluster.
 type State string
 
-// The states of a member.
+// These are the connection states.
 const (
-	// Connecting: there was no answer yet.
+	// Connecting means that the management cluster has not responded yet.
 	Connecting State = "Connecting"
-	// Ready: it answered the last probe.
+	// Ready means that the last probe succeeded.
 	Ready State = "Ready"
-	// Unreachable: it does not answer, so its caches are old.
+	// Unreachable means that the management cluster does not respond, so its caches are stale.
 	Unreachable State = "Unreachable"
-	// Unauthorized: it rejected the credential, or the hub may not read it.
+	// Unauthorized means that the credential was rejected or lacks read permissions.
 	Unauthorized State = "Unauthorized"
-	// APIMissing: it answers, but does not serve Cluster API.
+	// APIMissing means that the cluster is reachable, but does not serve Cluster API.
 	APIMissing State = "APIMissing"
 )
 
@@ -40,15 +40,15 @@ const (
 type Health struct {
 	State   State
 	Message string
-	// LastAnswer is when it last answered; zero if it has not since this process started.
+	// LastAnswer is the time of the last successful probe, or zero if there was none since this process started.
 	LastAnswer time.Time
-	// Failures since the last answer.
+	// Failures counts the failures since LastAnswer.
 	Failures int
-	// Returns counts how often it has answered again after a failure.
+	// Returns counts how often the connection has recovered from a failure.
 	Returns        int
 	ServerVersion  string
 	lastWatchError string
-	// cause of the last error, for the log; Message does not tell it.
+	// cause is the cause of the last error. It is logged, but not included in Message.
 	cause string
 	// messageSince is when Message last changed.
 	messageSince time.Time
@@ -73,16 +73,16 @@ func (p *Provider) Probe(ctx context.Context, name multicluster.ClusterName) Hea
 	}
 	version, err := p.serverVersion(ctx, e.probe)
 	if err != nil {
-		e.info = info{} // another cluster may answer next time
+		e.info = info{} // A different cluster may respond at this address next time.
 		p.recordFailure(name, err)
 	} else {
-		p.recordAnswer(name, version)
+		p.recordSuccess(name, version)
 		p.measure(ctx, e)
 	}
 	return p.Health(name)
 }
 
-// serverVersion reads the version of an API server, which is the cheapest way to find out whether it answers.
+// serverVersion reads the version of an API server, which is the cheapest way to find out whether it is reachable.
 func (p *Provider) serverVersion(ctx context.Context, c rest.Interface) (string, error) {
 	ctx, done := context.WithTimeout(ctx, p.opts.ProbeTimeout)
 	defer done()
@@ -97,7 +97,7 @@ func (p *Provider) serverVersion(ctx context.Context, c rest.Interface) (string,
 	return info.GitVersion, nil
 }
 
-func (p *Provider) recordAnswer(name multicluster.ClusterName, version string) {
+func (p *Provider) recordSuccess(name multicluster.ClusterName, version string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	h := p.health[name]
@@ -113,7 +113,8 @@ func (p *Provider) recordFailure(name multicluster.ClusterName, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	h, now := p.health[name], p.opts.Clock.Now()
-	// Different errors may alternate while it does not answer. Keep one of them for a while (law 18).
+	// Different errors may alternate during an outage. Keep one message for a while (invariant "Bounded objects
+	// and writes").
 	if state := stateOf(err); h.State != state || h.Message == "" || now.Sub(h.messageSince) >= probeTimeInterval {
 		h.State, h.Message, h.messageSince = state, stableText(err), now
 	}
@@ -125,8 +126,8 @@ func (p *Provider) recordFailure(name multicluster.ClusterName, err error) {
 // localPort matches the addresses of a connection. Our own port is different for each connection.
 var localPort = regexp.MustCompile(`(\S+:\d+)->(\S+:\d+)`)
 
-// stableText is the text of an error without our own port. Otherwise the message would change each time, and cause a
-// status write here and on every object that repeats it (law 18).
+// stableText returns the text of an error without the local port. Otherwise the message would change each time,
+// and cause a status write here and on every object that repeats it (invariant "Bounded objects and writes").
 func stableText(err error) string { return localPort.ReplaceAllString(err.Error(), "$2") }
 
 func stateOf(err error) State {

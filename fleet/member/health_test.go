@@ -13,7 +13,7 @@ import (
 )
 
 // Our port is different for each connection, and each new text causes a status write.
-func TestLaw18TheSameErrorHasTheSameText(t *testing.T) {
+func TestErrorTextOmitsTheLocalPort(t *testing.T) {
 	for text, want := range map[string]string{
 		`Get "https://10.0.0.1:6443/version": read tcp 10.1.2.3:50924->10.0.0.1:6443: read: connection reset by peer`: `Get "https://10.0.0.1:6443/version": read tcp 10.0.0.1:6443: read: connection reset by peer`,
 		"write tcp [fd00::1]:50924->[fd00::2]:6443: broken pipe":                                                      "write tcp [fd00::2]:6443: broken pipe",
@@ -26,7 +26,7 @@ func TestLaw18TheSameErrorHasTheSameText(t *testing.T) {
 	}
 }
 
-func TestLaw18AlternatingErrorsKeepOneMessage(t *testing.T) {
+func TestAlternatingErrorsKeepOneMessage(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC))
 	p := NewProvider(Options{Clock: clock})
 	refused, expired := errors.New("connection refused"), errors.New("deadline exceeded")
@@ -50,7 +50,7 @@ func TestLaw18AlternatingErrorsKeepOneMessage(t *testing.T) {
 			t.Errorf("%d: %+v", i, h)
 		}
 	}
-	p.recordAnswer("fleet/a", "v1")
+	p.recordSuccess("fleet/a", "v1")
 	p.recordFailure("fleet/a", expired)
 	if h := p.Health("fleet/a"); h.Message != "deadline exceeded" {
 		t.Errorf("after an answer: %+v", h)

@@ -48,15 +48,15 @@ func TestAnInternalServiceIsNotShown(t *testing.T) {
 	}
 }
 
-// Its cluster may have the identity, or only say so.
-func TestARegistrationInAnotherNamespaceTakesNothingAway(t *testing.T) {
+// The other registration's cluster may only pretend to have the same identity.
+func TestRegistrationInAnotherNamespaceDoesNotDisplaceThisOne(t *testing.T) {
 	for _, created := range []time.Time{now.Add(-time.Hour), now.Add(time.Hour)} {
 		other := registered("0", created)
 		other.Namespace, other.UID, other.Status.ClusterID = "tenant", "other", "system-1"
 		h := newHub(t, kubeconfigFor(serve(t, nil)), other)
 		status := h.reconcile()
 		want := conditions("True AlsoRegistered", "True Reachable", "True Authorized", "True Installed")
-		if diff := cmp.Diff(want, says(status)); diff != "" {
+		if diff := cmp.Diff(want, conditionSummary(status)); diff != "" {
 			t.Errorf("made %s (-want +got):\n%s", created, diff)
 		}
 		ready := meta.FindStatusCondition(status.Conditions, fleetv1.ReadyCondition)
@@ -66,10 +66,10 @@ func TestARegistrationInAnotherNamespaceTakesNothingAway(t *testing.T) {
 	}
 }
 
-func TestWhoTakesTheCredentialAwayEndsTheConnection(t *testing.T) {
+func TestRevokingTheCredentialClosesTheConnection(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(t *testing.T, h *hub, s *corev1.Secret)
-		says   string
+		change      func(t *testing.T, h *hub, s *corev1.Secret)
+		wantMessage string
 	}{
 		"the Secret is deleted": {
 			func(t *testing.T, h *hub, s *corev1.Secret) { check(t, h.client.Delete(t.Context(), s)) }, "there is no such Secret",
@@ -96,10 +96,10 @@ func TestWhoTakesTheCredentialAwayEndsTheConnection(t *testing.T) {
 			}, "run kubectl create rolebinding windlass-hub-secrets -n fleet --clusterrole=windlass-hub-secrets",
 		},
 	} {
-		for _, unknown := range []string{`{}`, `{"namspaces":["shop"]}`} { // also of a registration that is not acted on
+		for _, unknown := range []string{`{}`, `{"namspaces":["shop"]}`} { // This also holds for a registration with an unknown field.
 			t.Run(name+" "+unknown, func(t *testing.T) {
 				h := newHub(t, kubeconfigFor(serve(t, nil)))
-				if diff := cmp.Diff(allTrue, says(h.reconcile())); diff != "" {
+				if diff := cmp.Diff(allTrue, conditionSummary(h.reconcile())); diff != "" {
 					t.Fatalf("(-want +got):\n%s", diff)
 				}
 				secret := &corev1.Secret{}
@@ -107,7 +107,7 @@ func TestWhoTakesTheCredentialAwayEndsTheConnection(t *testing.T) {
 				c.change(t, h, secret)
 				h.patchSpecs(unknown)
 				reachable := meta.FindStatusCondition(h.reconcile().Conditions, fleetv1.ReachableCondition)
-				if reachable.Reason != fleetv1.KubeconfigInvalidReason || !strings.Contains(reachable.Message, c.says) {
+				if reachable.Reason != fleetv1.KubeconfigInvalidReason || !strings.Contains(reachable.Message, c.wantMessage) {
 					t.Errorf("Reachable says %s, %q", reachable.Reason, reachable.Message)
 				}
 				if _, connected := h.reconciler.Provider.Member("fleet/a"); connected {
@@ -118,8 +118,8 @@ func TestWhoTakesTheCredentialAwayEndsTheConnection(t *testing.T) {
 	}
 }
 
-func TestAMemberTakesNoMoreMemoryThanItMay(t *testing.T) {
-	const each = 1_000 // a cluster of the test's server takes about this much
+func TestCacheMemoryIsLimitedPerManagementCluster(t *testing.T) {
+	const each = 1_000 // This is roughly the size of one Cluster of the fake server.
 	p, _ := started(t, member.Options{MaxCached: 100 * each})
 	s := serve(t, func(s *server) { s.clusters = slices.Repeat([]string{"eu"}, 200) })
 	err := p.Connect(t.Context(), "fleet/a", to(s, "1"))
@@ -137,7 +137,7 @@ func TestAMemberTakesNoMoreMemoryThanItMay(t *testing.T) {
 			synctest.Wait()
 		}
 		connect()
-		for range 10 { // what replaces something takes no more memory
+		for range 10 { // Updates of a cached object take no additional memory.
 			s.changes <- 40
 			synctest.Wait()
 			p.Probe(t.Context(), "fleet/a")

@@ -19,15 +19,15 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// infoInterval is how often info is read again in which nothing is missing.
+// infoInterval is how often info is refreshed while all expected controllers are running.
 const infoInterval = time.Minute
 
-// info is what a management cluster has beside the objects of Cluster API.
+// info holds the facts about a management cluster that do not come from Cluster API objects.
 type info struct {
 	// clusterID is the UID of its namespace kube-system.
 	clusterID string
-	// provider means that a provider's controllers are running there; agent, that windlass-engine is; drain, that nodes
-	// can be drained.
+	// provider and agent report whether a provider's controllers and windlass-engine are running. drain reports
+	// whether nodes can be drained.
 	provider, agent, drain bool
 	// format1Agent means that the Lease of the agent lacks the label that agents set since format 2.
 	format1Agent bool
@@ -35,13 +35,14 @@ type info struct {
 	readAt time.Time
 }
 
-// isFresh reports whether it need not be read again now. Controllers that should run there and do not are looked for at each probe.
+// isFresh reports whether the info can be reused. It is never fresh while an expected controller is missing, so
+// that each probe checks for that controller.
 func (s info) isFresh(spec *fleetv1.ManagementClusterSpec, now time.Time) bool {
 	return now.Sub(s.readAt) < infoInterval && (s.provider || spec.Refresher() == fleetv1.RefreshK8sd) &&
 		(s.agent || spec.Engine != fleetv1.EngineAgent)
 }
 
-// readInfo reads what it can until the first error.
+// readInfo stops at the first error and returns the fields that it has read so far.
 func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.ManagementClusterSpec) (info, error) {
 	var s info
 	system, live := &corev1.Namespace{}, m.Cluster.GetAPIReader()
@@ -61,7 +62,7 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 		s.agent = isRenewed(leases, r.Clock.Now())
 		s.format1Agent = !slices.ContainsFunc(leases, func(l coordinationv1.Lease) bool { return l.Labels[protocol.FormatLabel] != "" })
 	}
-	secrets := right{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
+	secrets := permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 	if _, s.drain, err = allowed(ctx, m.Cluster.GetClient(), secrets, spec.Namespaces); err != nil {
 		return s, fmt.Errorf("checking access to the kubeconfig Secrets of workload clusters: %w", err)
 	}

@@ -23,8 +23,8 @@ import (
 // SecretKeys are the keys of a Secret that may contain a kubeconfig; the first one found is used.
 var SecretKeys = [...]string{"kubeconfig", "value"}
 
-// ParseKubeconfig reads the kubeconfig of a Secret, if the rules allow it. The text that it returns with it is another one
-// for each kubeconfig.
+// ParseKubeconfig parses the kubeconfig in a Secret, if the rules allow it. It also returns a hash of the
+// kubeconfig.
 func ParseKubeconfig(data map[string][]byte, rules outbound.Rules) (*rest.Config, string, error) {
 	for _, key := range SecretKeys {
 		text, found := data[key]
@@ -41,8 +41,8 @@ func ParseKubeconfig(data map[string][]byte, rules outbound.Rules) (*rest.Config
 	return nil, "", fmt.Errorf("the Secret has no key %q or %q with a kubeconfig", SecretKeys[0], SecretKeys[1])
 }
 
-// credentialExpiry is when the client certificate or the token of a connection expires, whichever is first. It is nil
-// if neither says so.
+// credentialExpiry returns when the client certificate or the token of a connection expires, whichever is first.
+// It is nil if neither has an expiry.
 func credentialExpiry(cfg *rest.Config) *metav1.Time {
 	var first *metav1.Time
 	for _, end := range [...]time.Time{certificateExpiry(cfg.CertData), claimsOf(cfg.BearerToken).expiry()} {
@@ -66,7 +66,7 @@ func certificateExpiry(data []byte) time.Time {
 	return cert.NotAfter
 }
 
-// tokenClaims are the claims of a ServiceAccount token, which is a JWT. Only the API server can tell whether it is valid.
+// tokenClaims are the claims of a ServiceAccount token, which is a JWT. Only the API server can validate it.
 type tokenClaims struct {
 	Subject  string  `json:"sub"`
 	IssuedAt float64 `json:"iat"`

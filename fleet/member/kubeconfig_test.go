@@ -46,11 +46,11 @@ func TestParseKubeconfig(t *testing.T) {
 }
 
 // Otherwise anyone who can write the Secret could run programs or read files in the hub.
-func TestParseKubeconfigRefuses(t *testing.T) {
+func TestParseKubeconfigRejectsUnsafeOrInvalidInput(t *testing.T) {
 	exec := "exec: {apiVersion: client.authentication.k8s.io/v1, command: /bin/sh, interactiveMode: Never}"
 	cases := map[string]struct {
-		data map[string]string
-		says []string
+		data        map[string]string
+		wantMessage []string
 	}{
 		"an exec plugin": {
 			map[string]string{"kubeconfig": kubeconfig(address, exec)},
@@ -95,7 +95,7 @@ func TestParseKubeconfigRefuses(t *testing.T) {
 			if err == nil || cfg != nil || hash != "" {
 				t.Fatalf("read as %v, %v", cfg, err)
 			}
-			for _, part := range c.says {
+			for _, part := range c.wantMessage {
 				if !strings.Contains(err.Error(), part) {
 					t.Errorf("it does not say %q: %v", part, err)
 				}

@@ -28,12 +28,12 @@ func Key(name multicluster.ClusterName) types.NamespacedName {
 	return types.NamespacedName{Namespace: namespace, Name: rest}
 }
 
-// Request is for a cluster of a management cluster.
+// Request returns the reconcile request for a cluster in a management cluster.
 func Request(name multicluster.ClusterName, cluster types.NamespacedName) mcreconcile.Request {
 	return mcreconcile.Request{ClusterName: name, Request: reconcile.Request{NamespacedName: cluster}}
 }
 
-// RequestFor is for the cluster of a ClusterUpgrade.
+// RequestFor returns the reconcile request for the cluster of a ClusterUpgrade.
 func RequestFor(cu *fleetv1.ClusterUpgrade) mcreconcile.Request {
 	return Request(Name(cu.Namespace, cu.Spec.ManagementCluster), cu.Spec.Cluster.Key())
 }
@@ -50,8 +50,8 @@ func ClusterKey(o *unstructured.Unstructured) types.NamespacedName {
 	return key
 }
 
-// Accepted reports whether a ManagementCluster may be used: it is reachable, serves Cluster API, is no duplicate, and
-// has no unknown field.
+// Accepted reports whether a ManagementCluster may be used: it is reachable, serves Cluster API, is not a
+// duplicate, and has no unknown field.
 func Accepted(mc *fleetv1.ManagementCluster) bool {
 	return len(mc.Spec.Unknown) == 0 && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition)
 }

@@ -27,16 +27,17 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// Options of a Provider. Zero fields get the defaults below.
+// Options configures a Provider. Zero fields get the defaults below.
 type Options struct {
-	// Scheme of the clients. The kinds of client-go are enough: Cluster API objects are read as unstructured.
+	// Scheme is used by the clients. The kinds of client-go are enough: Cluster API objects are read as
+	// unstructured.
 	Scheme *runtime.Scheme
 	// ControlPlanes are the control plane kinds to watch where they are served. Default CK8sControlPlane.
 	ControlPlanes []schema.GroupKind
-	// ConnectTimeout limits one Connect, from when it is its turn. Default 30 s.
+	// ConnectTimeout limits one Connect, excluding its time in the queue. Default 30 s.
 	ConnectTimeout time.Duration
-	// MaxDialing limits how many management clusters of each connectQueue are asked for their first answer at once. It is high, since
-	// one that is silent keeps its place for ProbeTimeout. Default 128.
+	// MaxDialing limits the concurrent first probes of each connectQueue. It is high because an unreachable
+	// management cluster occupies its slot for ProbeTimeout. Default 128.
 	MaxDialing int
 	// MaxConnecting limits how many management clusters of each connectQueue are read for the first time at once. Default 16.
 	MaxConnecting int
@@ -80,11 +81,11 @@ type Member struct {
 	MachinePoolsUnread bool
 }
 
-// Members are the connected management clusters, for controllers that work in them: a Provider, or a test's.
+// Members gives controllers access to the connected management clusters. Provider and test fakes implement it.
 type Members interface {
-	// Member returns a connected management cluster, even if it does not answer now.
+	// Member returns a connected management cluster, even if it is currently unreachable.
 	Member(name multicluster.ClusterName) (Member, bool)
-	// Health says whether a management cluster answers.
+	// Health reports whether a management cluster is reachable.
 	Health(name multicluster.ClusterName) Health
 }
 
@@ -96,20 +97,20 @@ type entry struct {
 	run    context.Context //nolint:containedctx // it ends with the provider or with cancel
 	cancel context.CancelFunc
 	probe  rest.Interface
-	// taken is the memory that its caches got since they were last measured.
-	taken atomic.Int64
-	cache objectCache
+	// cachedBytes is the last measured size of the cache, plus the size of all objects received since.
+	cachedBytes atomic.Int64
+	cache       objectCache
 	// synced is when its cache was filled. confirmed is the value of ConfirmedAt, and confirming is set while Confirm waits for an answer.
 	synced     time.Time
 	confirmed  atomic.Pointer[time.Time]
 	confirming atomic.Bool
 
 	// These are used only by the reconcile of this member.
-	discovered time.Time
-	rediscover func(context.Context) (capi.Kinds, error)
-	rights     *rights
-	info       info
-	credential credential
+	discovered  time.Time
+	rediscover  func(context.Context) (capi.Kinds, error)
+	permissions *permissions
+	info        info
+	credential  credential
 }
 
 // Provider holds the connected management clusters. It implements multicluster.Provider and
@@ -134,7 +135,7 @@ var (
 	_ multicluster.ProviderRunnable = &Provider{}
 )
 
-// NewProvider returns a provider that knows no member yet.
+// NewProvider returns a provider without connections.
 func NewProvider(opts Options) *Provider {
 	p := &Provider{
 		opts:    opts.withDefaults(),
@@ -166,7 +167,7 @@ func (p *Provider) Get(_ context.Context, name multicluster.ClusterName) (cluste
 	return m.Cluster, nil
 }
 
-// Member returns a connected management cluster, even if it does not answer now (see Health).
+// Member returns a connected management cluster, even if it is currently unreachable (see Health).
 func (p *Provider) Member(name multicluster.ClusterName) (Member, bool) {
 	if e := p.entry(name); e != nil {
 		return e.Member, true

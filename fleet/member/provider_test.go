@@ -24,7 +24,7 @@ func to(s *server, hash string) member.Connection {
 	return member.Connection{Config: s.config(), Hash: hash}
 }
 
-func TestConnectEngagesAMember(t *testing.T) {
+func TestConnectEngagesTheManagementCluster(t *testing.T) {
 	p, e := started(t, member.Options{})
 	s := serve(t, func(s *server) { s.clusters = []string{"eu-1", "eu-2"} })
 	if h := p.Health("fleet/a"); h.State != member.Connecting {
@@ -68,10 +68,10 @@ func TestControlPlanesOfEveryProviderAreRead(t *testing.T) {
 	}
 }
 
-// It accepts connections and never answers, as behind a firewall.
-func TestASilentMemberBlocksNoOther(t *testing.T) {
+// The server accepts connections but never responds, as if behind a firewall.
+func TestUnreachableManagementClusterDoesNotBlockOthers(t *testing.T) {
 	p, _ := started(t, member.Options{})
-	address, connected := silentListener(t)
+	address, connected := hangingListener(t)
 	ctx, giveUp := context.WithCancel(t.Context())
 	result := make(chan error, 1)
 	go func() {
@@ -100,15 +100,15 @@ func TestASilentMemberBlocksNoOther(t *testing.T) {
 
 func TestConnectHasATimeout(t *testing.T) {
 	const short = 200 * time.Millisecond
-	t.Run("nothing is answered", func(t *testing.T) {
+	t.Run("all requests hang", func(t *testing.T) {
 		p, _ := started(t, member.Options{ProbeTimeout: short})
-		address, _ := silentListener(t)
+		address, _ := hangingListener(t)
 		c := member.Connection{Config: &rest.Config{Host: address}, Hash: "1"}
 		if err := p.Connect(t.Context(), "fleet/a", c); err == nil {
 			t.Error("it is connected")
 		}
 	})
-	t.Run("lists are not answered", func(t *testing.T) {
+	t.Run("list requests hang", func(t *testing.T) {
 		p, e := started(t, member.Options{ConnectTimeout: 5 * time.Second})
 		s := serve(t, func(s *server) { s.mute = true })
 		err := p.Connect(t.Context(), "fleet/a", to(s, "1"))
@@ -118,15 +118,15 @@ func TestConnectHasATimeout(t *testing.T) {
 	})
 }
 
-func TestHealth(t *testing.T) {
+func TestHealthClassifiesConnectionErrors(t *testing.T) {
 	cases := map[string]struct {
 		change func(*server)
 		want   member.State
 	}{
-		"it refuses the credential":           {func(s *server) { s.status = http.StatusUnauthorized }, member.Unauthorized},
-		"C149: it forbids to ask":             {func(s *server) { s.status = http.StatusForbidden }, member.Unauthorized},
-		"it is not well":                      {func(s *server) { s.status = http.StatusServiceUnavailable }, member.Unreachable},
-		"C149: it does not serve Cluster API": {func(s *server) { s.withoutAPI = true }, member.APIMissing},
+		"it refuses the credential":   {func(s *server) { s.status = http.StatusUnauthorized }, member.Unauthorized},
+		"requests are forbidden":      {func(s *server) { s.status = http.StatusForbidden }, member.Unauthorized},
+		"the server returns an error": {func(s *server) { s.status = http.StatusServiceUnavailable }, member.Unreachable},
+		"Cluster API is not served":   {func(s *server) { s.withoutAPI = true }, member.APIMissing},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -256,7 +256,7 @@ func TestOnlyTheLeaderConnects(t *testing.T) {
 	}
 }
 
-func TestControlPlanesThatTheHubMayNotListAreLeftOut(t *testing.T) {
+func TestControlPlanesThatTheHubMayNotListAreSkipped(t *testing.T) {
 	p, _ := started(t, member.Options{})
 	s := serve(t, func(s *server) { s.kubeadm = true })
 	s.deny("list kubeadmcontrolplanes.controlplane.cluster.x-k8s.io")

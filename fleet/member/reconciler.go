@@ -44,21 +44,21 @@ type Reconciler struct {
 	Hub      client.Client
 	Live     client.Reader
 	Provider *Provider
-	// Outbound says which API servers may be connected to.
+	// Outbound restricts the API servers that the hub connects to.
 	Outbound outbound.Rules
 	Clock    clock.PassiveClock
-	// ProbeInterval is how often a management cluster is probed in which nothing is wrong. Default 30 s.
+	// ProbeInterval is how often a healthy management cluster is probed. Default 30 s.
 	ProbeInterval time.Duration
-	// MaxClusters is how many clusters of one management cluster are taken up: the oldest ones. 0: all.
+	// MaxClusters limits the managed clusters per management cluster to the oldest ones. Zero means no limit.
 	MaxClusters int
 	// InFlight reports whether clusters of a management cluster are being upgraded. It may be nil.
 	InFlight func(context.Context, *fleetv1.ManagementCluster) bool
-	// Events tells people that a management cluster is silent, and that it is back. It may be nil.
+	// Events records when a management cluster becomes unreachable and when it recovers. It may be nil.
 	Events events.EventRecorder
 }
 
-// Reconcile returns no error for a management cluster that does not answer: that is reported as a condition, and it is
-// probed again after the interval.
+// Reconcile returns no error for a management cluster that is unreachable: that is reported as a condition, and it
+// is probed again after the interval.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	mc := &fleetv1.ManagementCluster{}
 	name := Name(req.Namespace, req.Name)
@@ -80,12 +80,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	report(&status, mc.Generation, f, r.Clock.Now())
 	_, err = objects.WriteStatus(ctx, r.Hub, mc, &mc.Status, status, client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {
-		return reconcile.Result{RequeueAfter: time.Second}, nil // it was read before the last write, and people may have been told
+		return reconcile.Result{RequeueAfter: time.Second}, nil // The cached object is stale, and the event may already be recorded.
 	}
 	if err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	r.recordSilence(mc, silent)
+	r.recordOutageEvent(mc, silent)
 	if now := ready(f); now.Reason != before {
 		log.FromContext(ctx).Info("management cluster: "+now.Reason, "ready", now.Status, "message", now.Message,
 			"cause", f.health.cause)
@@ -93,7 +93,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: r.nextProbe(mc)}, nil
 }
 
-// nextProbe is soon where something is wrong, so that what people do about it is seen soon; but not after a long silence.
+// nextProbe returns the delay until the next probe. It is short while there is a problem, so that a fix is noticed
+// quickly, except during a long outage.
 func (r *Reconciler) nextProbe(mc *fleetv1.ManagementCluster) time.Duration {
 	interval := cmp.Or(r.ProbeInterval, 30*time.Second)
 	confined := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.WriteConfinedCondition)
@@ -106,8 +107,9 @@ func (r *Reconciler) nextProbe(mc *fleetv1.ManagementCluster) time.Duration {
 	return interval
 }
 
-// recordSilence tells once that a management cluster is silent, and that it is back: the status that was written remembers it.
-func (r *Reconciler) recordSilence(mc *fleetv1.ManagementCluster, before *metav1.Time) {
+// recordOutageEvent records one event when a long outage is detected and one when it ends. The stored status
+// prevents duplicates.
+func (r *Reconciler) recordOutageEvent(mc *fleetv1.ManagementCluster, before *metav1.Time) {
 	since := mc.Status.SilentSince
 	switch {
 	case r.Events == nil:
@@ -142,7 +144,7 @@ func (r *Reconciler) inspect(
 	}
 	registered, err := r.readCredential(ctx, name, mc)
 	if _, is := errors.AsType[*credentialError](err); is {
-		r.Provider.Disconnect(name) // who takes the credential away ends its use
+		r.Provider.Disconnect(name) // Revoking the credential also closes the existing connection.
 		f.credential = err
 		return f, nil
 	}
@@ -170,7 +172,7 @@ func (r *Reconciler) inspect(
 	}
 	if err != nil {
 		f.health = r.Provider.Health(name)
-		return f, nil //nolint:nilerr // a member that does not answer is a finding
+		return f, nil //nolint:nilerr // an unreachable management cluster is a finding
 	}
 	r.Provider.entry(name).credential = registered
 	f.health = r.Provider.Probe(ctx, name)
@@ -189,7 +191,7 @@ func needsMigration(mc *fleetv1.ManagementCluster) bool {
 		mc.Spec.Engine == fleetv1.EngineHub && mc.Spec.Refresh != fleetv1.RefreshK8sd
 }
 
-// credentialError says why the Secret of a registration is not used.
+// credentialError explains why the Secret of a registration is not used.
 type credentialError struct {
 	error
 
@@ -202,12 +204,12 @@ type credential struct {
 	config  *rest.Config
 	hash    string
 	expires *metav1.Time
-	// secret is its UID and version.
+	// secret is the UID and resourceVersion of the Secret.
 	secret string
 }
 
-// readCredential reads the kubeconfig of a registration, unless its Secret is the one of the connection. What the Secret lacks is a
-// credentialError.
+// readCredential returns the kubeconfig of a registration, and parses it only if the Secret differs from that of
+// the current connection. A missing or unusable Secret is a credentialError.
 func (r *Reconciler) readCredential(
 	ctx context.Context, of multicluster.ClusterName, mc *fleetv1.ManagementCluster,
 ) (credential, error) {
@@ -245,7 +247,7 @@ func (r *Reconciler) readCredential(
 	return c, nil
 }
 
-// readDetails reads which controllers refresh machines in a management cluster, what the hub may do there, and what it has.
+// readDetails reads the running controllers, the hub's permissions and the object counts of a management cluster.
 func (r *Reconciler) readDetails(
 	ctx context.Context, name multicluster.ClusterName, mc *fleetv1.ManagementCluster, f *findings,
 ) error {
@@ -255,7 +257,7 @@ func (r *Reconciler) readDetails(
 	}
 	f.served, f.machinePoolsUnread = []string{e.Kinds.Cluster.Version}, e.MachinePoolsUnread
 	now := r.Clock.Now()
-	if f.notUpgraded, f.readError = e.rights.check(ctx, e.Cluster.GetClient(), now); f.readError != nil {
+	if f.notUpgraded, f.readError = e.permissions.check(ctx, e.Cluster.GetClient(), now); f.readError != nil {
 		return nil //nolint:nilerr // it is part of the findings
 	}
 	if !e.info.isFresh(&mc.Spec, now) {

@@ -75,7 +75,7 @@ func (h *hub) reconcile() fleetv1.ManagementClusterStatus {
 		h.t.Fatal(err)
 	}
 	next := 10 * time.Second
-	if says(mc.Status)[fleetv1.ReadyCondition] == "True "+fleetv1.AvailableReason || mc.Status.SilentSince != nil {
+	if conditionSummary(mc.Status)[fleetv1.ReadyCondition] == "True "+fleetv1.AvailableReason || mc.Status.SilentSince != nil {
 		next = 30 * time.Second
 	}
 	if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.WriteConfinedCondition); c != nil && c.Reason == fleetv1.NotConfinedReason &&
@@ -83,13 +83,13 @@ func (h *hub) reconcile() fleetv1.ManagementClusterStatus {
 		next = 2 * time.Second
 	}
 	if result.RequeueAfter != next {
-		h.t.Fatalf("%+v: %+v", says(mc.Status), result)
+		h.t.Fatalf("%+v: %+v", conditionSummary(mc.Status), result)
 	}
 	return mc.Status
 }
 
-// says returns each condition as "status reason".
-func says(s fleetv1.ManagementClusterStatus) map[string]string {
+// conditionSummary returns each condition as "status reason".
+func conditionSummary(s fleetv1.ManagementClusterStatus) map[string]string {
 	all := map[string]string{}
 	for _, c := range s.Conditions {
 		all[c.Type] = string(c.Status) + " " + c.Reason
@@ -108,7 +108,7 @@ func kubeconfigFor(s *server) string { return kubeconfig("server: '"+s.URL+"'", 
 
 var allTrue = conditions("True Available", "True Reachable", "True Authorized", "True Installed")
 
-func TestAHealthyMember(t *testing.T) {
+func TestHealthyManagementClusterIsReady(t *testing.T) {
 	h := newHub(t, kubeconfigFor(serve(t, func(s *server) { s.clusters = []string{"eu-1", "eu-2"} })))
 	got := h.reconcile()
 	want := fleetv1.ManagementClusterStatus{
@@ -119,7 +119,7 @@ func TestAHealthyMember(t *testing.T) {
 	if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(want, "Conditions"), sameInstant); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	if diff := cmp.Diff(allTrue, says(got)); diff != "" {
+	if diff := cmp.Diff(allTrue, conditionSummary(got)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
@@ -143,7 +143,7 @@ func TestConditionsReportTheFirstProblem(t *testing.T) {
 			conditions("False KubeconfigInvalid", "Unknown KubeconfigInvalid", "Unknown Unreachable", "Unknown Unreachable"),
 			"file references are not allowed",
 		},
-		"nobody is there": {
+		"the server is unreachable": {
 			func(t *testing.T) string { return kubeconfigFor(serve(t, func(s *server) { s.status = 503 })) },
 			conditions("False Unreachable", "False Unreachable", "Unknown Unreachable", "Unknown Unreachable"), "",
 		},
@@ -153,7 +153,7 @@ func TestConditionsReportTheFirstProblem(t *testing.T) {
 			},
 			conditions("False Unauthorized", "True Reachable", "False Unauthorized", "Unknown Unreachable"), "",
 		},
-		"C149: it is no management cluster": {
+		"it is not a management cluster": {
 			func(t *testing.T) string { return kubeconfigFor(serve(t, func(s *server) { s.withoutAPI = true })) },
 			conditions("False NotAManagementCluster", "True Reachable", "True Authorized", "False NotAManagementCluster"),
 			"Cluster",
@@ -162,7 +162,7 @@ func TestConditionsReportTheFirstProblem(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			got := newHub(t, c.kubeconfig(t)).reconcile()
-			if diff := cmp.Diff(c.want, says(got)); diff != "" {
+			if diff := cmp.Diff(c.want, conditionSummary(got)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			ready := meta.FindStatusCondition(got.Conditions, fleetv1.ReadyCondition)
@@ -173,7 +173,7 @@ func TestConditionsReportTheFirstProblem(t *testing.T) {
 	}
 }
 
-// It depends on the Leases of the provider's controllers, and on the permissions of the hub.
+// The engine status depends on the Leases of the provider's controllers, and on the permissions of the hub.
 func TestEngineStatus(t *testing.T) {
 	const minute = time.Minute
 	for name, c := range map[string]struct {
@@ -183,18 +183,18 @@ func TestEngineStatus(t *testing.T) {
 		agent      bool // engine: Agent, and it is the Lease of windlass-engine
 		want       fleetv1.EngineStatus
 	}{
-		"an agent is at work":                      {renewed: minute / 2, agent: true, want: fleetv1.EngineStatus{AgentPresent: true}},
-		"an agent was":                             {renewed: minute, agent: true},
-		"nothing is there, nothing is allowed":     {},
-		"the controllers are at work":              {renewed: 50 * time.Second, want: fleetv1.EngineStatus{ProviderPresent: true}},
-		"their clock is fast":                      {renewed: -time.Second, want: fleetv1.EngineStatus{ProviderPresent: true}},
-		"they were at work":                        {renewed: minute},
-		"all Secrets may be read":                  {secrets: []string{""}, want: fleetv1.EngineStatus{Drain: true}},
-		"those of a namespace, and all are served": {secrets: []string{"shop"}},
-		"those of each that is served": {
+		"the agent is running":                                       {renewed: minute / 2, agent: true, want: fleetv1.EngineStatus{AgentPresent: true}},
+		"the agent's Lease is stale":                                 {renewed: minute, agent: true},
+		"no controllers and no permissions":                          {},
+		"the provider is running":                                    {renewed: 50 * time.Second, want: fleetv1.EngineStatus{ProviderPresent: true}},
+		"the provider's clock is ahead":                              {renewed: -time.Second, want: fleetv1.EngineStatus{ProviderPresent: true}},
+		"the provider's Lease is stale":                              {renewed: minute},
+		"all Secrets may be read":                                    {secrets: []string{""}, want: fleetv1.EngineStatus{Drain: true}},
+		"Secrets are readable in one namespace, but all are watched": {secrets: []string{"shop"}},
+		"Secrets are readable in each watched namespace": {
 			namespaces: []string{"shop", "lab"}, secrets: []string{"lab", "shop"}, want: fleetv1.EngineStatus{Drain: true},
 		},
-		"those of one of two": {namespaces: []string{"shop", "lab"}, secrets: []string{"shop"}},
+		"Secrets are readable in one of two namespaces": {namespaces: []string{"shop", "lab"}, secrets: []string{"shop"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHub(t, kubeconfigFor(serve(t, func(s *server) {
@@ -250,23 +250,23 @@ func (h *hub) register(kubeconfig string) {
 }
 
 // The old token is refused as soon as the new one is in the Secret.
-func TestC085_AMemberStaysReadyWhileItsCredentialIsRotated(t *testing.T) {
+func TestManagementClusterStaysReadyDuringCredentialRotation(t *testing.T) {
 	s := serve(t, func(s *server) { s.tls = true })
 	h := newHub(t, "not yet one")
 	for _, token := range []string{"first", "second", "third"} {
 		s.token.Store(token)
 		h.register(kubeconfig("insecure-skip-tls-verify: true, server: '"+s.URL+"'", "token: "+token))
-		if diff := cmp.Diff(allTrue, says(h.reconcile())); diff != "" {
+		if diff := cmp.Diff(allTrue, conditionSummary(h.reconcile())); diff != "" {
 			t.Errorf("with the %s token (-want +got):\n%s", token, diff)
 		}
 	}
 	s.token.Store("fourth")
-	if got := says(h.reconcile())[fleetv1.ReadyCondition]; got != "False Unauthorized" {
+	if got := conditionSummary(h.reconcile())[fleetv1.ReadyCondition]; got != "False Unauthorized" {
 		t.Errorf("with a token that is refused Ready is %s", got)
 	}
 }
 
-func TestAnUnreachableMemberKeepsItsStatus(t *testing.T) {
+func TestUnreachableManagementClusterKeepsItsStatus(t *testing.T) {
 	s := serve(t, func(s *server) { s.clusters = []string{"eu-1"} })
 	h := newHub(t, kubeconfigFor(s))
 	before := h.reconcile()
@@ -276,16 +276,16 @@ func TestAnUnreachableMemberKeepsItsStatus(t *testing.T) {
 		t.Errorf("(-before +after):\n%s", diff)
 	}
 	want := conditions("False Unreachable", "False Unreachable", "Unknown Unreachable", "Unknown Unreachable")
-	if diff := cmp.Diff(want, says(after)); diff != "" {
+	if diff := cmp.Diff(want, conditionSummary(after)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	s.gone.Store(false)
-	if diff := cmp.Diff(allTrue, says(h.reconcile())); diff != "" {
+	if diff := cmp.Diff(allTrue, conditionSummary(h.reconcile())); diff != "" {
 		t.Errorf("when it is back (-want +got):\n%s", diff)
 	}
 }
 
-func TestAHealthyMemberIsProbedWithOneRequest(t *testing.T) {
+func TestHealthyManagementClusterIsProbedWithOneRequest(t *testing.T) {
 	s := serve(t, func(s *server) { s.clusters, s.renewed = []string{"eu-1"}, now.UTC().Format(metav1.RFC3339Micro) })
 	h := newHub(t, kubeconfigFor(s))
 	s.confined.Store(true)
@@ -300,7 +300,7 @@ func TestAHealthyMemberIsProbedWithOneRequest(t *testing.T) {
 	}
 }
 
-func TestAPartlyReadableMemberKeepsItsStatus(t *testing.T) {
+func TestPartlyReadableManagementClusterKeepsItsStatus(t *testing.T) {
 	s := serve(t, func(s *server) {
 		s.clusters, s.renewed = []string{"eu-1"}, now.UTC().Format(metav1.RFC3339Micro)
 	})
@@ -313,7 +313,7 @@ func TestAPartlyReadableMemberKeepsItsStatus(t *testing.T) {
 		t.Errorf("(-before +after):\n%s", diff)
 	}
 	want := conditions("False Unauthorized", "True Reachable", "False Unauthorized", "True Installed")
-	if diff := cmp.Diff(want, says(after)); diff != "" {
+	if diff := cmp.Diff(want, conditionSummary(after)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
@@ -326,7 +326,7 @@ func TestAnotherClusterAtTheAddressIsRejected(t *testing.T) {
 	for range 2 {
 		after := h.reconcile()
 		want := conditions("False IdentityChanged", "True Reachable", "True Authorized", "True Installed")
-		if diff := cmp.Diff(want, says(after)); diff != "" {
+		if diff := cmp.Diff(want, conditionSummary(after)); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 		if after.ClusterID != "system-1" {
@@ -342,8 +342,8 @@ func TestAnotherClusterAtTheAddressIsRejected(t *testing.T) {
 	}
 }
 
-// The identity of a cluster is read once a minute, and at once when it did not answer before (law 1).
-func TestAnotherClusterThatAnswersAfterSilenceIsRejected(t *testing.T) {
+// The identity of a cluster is read once a minute, and immediately after an outage (invariant "Identity").
+func TestDifferentClusterAfterAnOutageIsRejected(t *testing.T) {
 	s := serve(t, func(s *server) { s.clusters, s.renewed = []string{"eu-1"}, now.UTC().Format(metav1.RFC3339Micro) })
 	h := newHub(t, kubeconfigFor(s))
 	h.reconcile()
@@ -351,26 +351,26 @@ func TestAnotherClusterThatAnswersAfterSilenceIsRejected(t *testing.T) {
 	h.reconcile()
 	s.replaced.Store(true)
 	s.gone.Store(false)
-	if got := says(h.reconcile())[fleetv1.ReadyCondition]; got != "False "+fleetv1.IdentityChangedReason {
+	if got := conditionSummary(h.reconcile())[fleetv1.ReadyCondition]; got != "False "+fleetv1.IdentityChangedReason {
 		t.Errorf("Ready is %s", got)
 	}
 }
 
 // Both watch the same namespace of the same management cluster.
-func TestTheYoungerOfTwoIsTheDuplicate(t *testing.T) {
+func TestNewerRegistrationIsTheDuplicate(t *testing.T) {
 	cases := map[string]struct {
 		created    time.Time
 		namespaces []string
 		clusterID  string
 		want       string
 	}{
-		"an older one of the same member":     {now.Add(-time.Hour), nil, "system-1", "False Duplicate"},
-		"a younger one":                       {now.Add(time.Hour), nil, "system-1", "True Available"},
-		"one of the same age, first by name":  {now, nil, "system-1", "False Duplicate"},
-		"an older one of another member":      {now.Add(-time.Hour), nil, "system-2", "True Available"},
-		"an older one, never looked at":       {now.Add(-time.Hour), nil, "", "True Available"},
-		"an older one with other namespaces":  {now.Add(-time.Hour), []string{"lab"}, "system-1", "True Available"},
-		"an older one with a namespace of it": {now.Add(-time.Hour), []string{"lab", "shop"}, "system-1", "False Duplicate"},
+		"an older one of the same cluster":     {now.Add(-time.Hour), nil, "system-1", "False Duplicate"},
+		"a younger one":                        {now.Add(time.Hour), nil, "system-1", "True Available"},
+		"one of the same age, first by name":   {now, nil, "system-1", "False Duplicate"},
+		"an older one of another cluster":      {now.Add(-time.Hour), nil, "system-2", "True Available"},
+		"an older one, never reconciled":       {now.Add(-time.Hour), nil, "", "True Available"},
+		"an older one with other namespaces":   {now.Add(-time.Hour), []string{"lab"}, "system-1", "True Available"},
+		"an older one with a shared namespace": {now.Add(-time.Hour), []string{"lab", "shop"}, "system-1", "False Duplicate"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -380,14 +380,15 @@ func TestTheYoungerOfTwoIsTheDuplicate(t *testing.T) {
 			if c.namespaces != nil {
 				h.serves([]string{"shop"})
 			}
-			if got := says(h.reconcile())[fleetv1.ReadyCondition]; got != c.want {
+			if got := conditionSummary(h.reconcile())[fleetv1.ReadyCondition]; got != c.want {
 				t.Errorf("Ready is %s", got)
 			}
 		})
 	}
 }
 
-// They are written with other changes, else at most every 5 minutes (law 18).
+// Probe times are written with other changes, and otherwise at most every 5 minutes (invariant "Bounded objects
+// and writes").
 func TestProbeTimesAreWrittenRarely(t *testing.T) {
 	h := newHub(t, kubeconfigFor(serve(t, nil)))
 	h.reconcile()
@@ -401,7 +402,7 @@ func TestProbeTimesAreWrittenRarely(t *testing.T) {
 	}
 }
 
-func TestADeletedMemberIsDisconnected(t *testing.T) {
+func TestDeletedManagementClusterIsDisconnected(t *testing.T) {
 	h := newHub(t, kubeconfigFor(serve(t, nil)))
 	h.reconcile()
 	mc := registered("a", now)
@@ -417,8 +418,7 @@ func TestADeletedMemberIsDisconnected(t *testing.T) {
 	}
 }
 
-// TestAMemberWithTooManyClustersSaysSo, and all else is as before.
-func TestAMemberWithTooManyClustersSaysSo(t *testing.T) {
+func TestTooManyClustersAreReportedWhileReadyStaysTrue(t *testing.T) {
 	h := newHub(t, kubeconfigFor(serve(t, func(s *server) { s.clusters = []string{"eu-1", "eu-2", "eu-3", "eu-4"} })))
 	for most, want := range map[int]struct {
 		ready    string
@@ -430,8 +430,8 @@ func TestAMemberWithTooManyClustersSaysSo(t *testing.T) {
 	} {
 		h.reconciler.MaxClusters = most
 		got := h.reconcile()
-		if says(got)[fleetv1.ReadyCondition] != want.ready || *got.Clusters != want.clusters || !got.ClustersUntil.Equal(want.until) {
-			t.Errorf("at most %d: %v, %d clusters until %v", most, says(got), *got.Clusters, got.ClustersUntil)
+		if conditionSummary(got)[fleetv1.ReadyCondition] != want.ready || *got.Clusters != want.clusters || !got.ClustersUntil.Equal(want.until) {
+			t.Errorf("at most %d: %v, %d clusters until %v", most, conditionSummary(got), *got.Clusters, got.ClustersUntil)
 		}
 	}
 	const message = "it has 4 clusters, and the hub manages only the oldest 3 per management cluster: limit spec.namespaces, or start " +

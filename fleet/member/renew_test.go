@@ -106,7 +106,7 @@ func TestTokenRenewal(t *testing.T) {
 				}
 				status := h.reconcile()
 				got := state{
-					says(status)[fleetv1.ReadyCondition], says(status)[fleetv1.CredentialExpiresCondition],
+					conditionSummary(status)[fleetv1.ReadyCondition], conditionSummary(status)[fleetv1.CredentialExpiresCondition],
 					status.CredentialExpiry.Sub(now), tokens.issued.Load(),
 				}
 				if diff := cmp.Diff(step.want, got); diff != "" {

@@ -17,37 +17,41 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// probeTimeInterval limits how often a status is written only to update the time of the last answer (law 18).
+// probeTimeInterval limits how often a status is written only to update the time of the last probe (invariant
+// "Bounded objects and writes").
 const probeTimeInterval = 5 * time.Minute
 
-// silentAfter is how long a management cluster does not answer before people are told. The alert WindlassMemberSilent waits as long.
-const silentAfter = 15 * time.Minute
+// outageEventDelay is how long a management cluster must be unreachable before an event is recorded. It matches
+// the alert WindlassMemberSilent.
+const outageEventDelay = 15 * time.Minute
 
-// findings are what was found out about a management cluster.
+// findings is the result of inspecting a management cluster.
 type findings struct {
-	// unknown says which fields of the registration are unknown. Such a registration is not used.
+	// unknown describes the unknown fields of the registration. Such a registration is not used.
 	unknown string
-	// credential says why no connection is possible; readError, why a management cluster that answers could not be
-	// read.
+	// credential is the error that prevents a connection. readError is the error from reading a reachable
+	// management cluster.
 	credential, readError error
 	health                Health
-	// notUpgraded says which rights are missing to upgrade its clusters.
+	// notUpgraded describes the missing permissions for upgrades.
 	notUpgraded string
-	// confined is the condition WriteConfined. Nil: the hub writes nothing there.
+	// confined is the WriteConfined condition, or nil if the hub has read-only access.
 	confined *metav1.Condition
 	// registeredID is the identity that was found first. The current one, in info, is empty if it was not read.
 	registeredID string
 	info
 	// duplicateOf is an older ManagementCluster of the same namespace for the same management cluster.
 	duplicateOf string
-	// alsoRegistered means that one of another namespace is for the same management cluster, or that its cluster says so.
+	// alsoRegistered means that a ManagementCluster in another namespace reports the same identity, which may be
+	// forged.
 	alsoRegistered bool
 
 	served             []string
 	clusters, machines int32
-	// clustersUntil is when the newest cluster was created that is taken up, if others are left out: so many.
+	// clustersUntil is the creation time of the newest managed cluster if others exceed the limit. overLimit
+	// counts those others.
 	clustersUntil *metav1.Time
-	leftOut       int
+	overLimit     int
 	expires       *metav1.Time
 	// renewAt is when the hub renews its token next; zero if it has renewed none. renewalError is why that failed just now.
 	renewAt      time.Time
@@ -58,17 +62,17 @@ type findings struct {
 	unmigrated bool
 }
 
-// identityChanged reports whether another cluster answers than the one that was registered.
+// identityChanged reports whether the connected cluster differs from the registered one.
 func (f findings) identityChanged() bool {
 	return f.registeredID != "" && f.clusterID != f.registeredID
 }
 
-// report writes findings into a status. What could not be read keeps its last value, also when another cluster answers
-// at the address.
+// report writes findings into a status. Fields keep their last value if they could not be read, or if a different
+// cluster responds at the address.
 func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, now time.Time) {
 	s.ObservedGeneration = generation
 	for _, c := range [...]metav1.Condition{reachable(f), authorized(f), clusterAPIInstalled(f), ready(f)} {
-		set(s, generation, c.Type, &c, now)
+		setCondition(s, generation, c.Type, &c, now)
 	}
 	setSilent(s, now)
 	s.Command = ""
@@ -76,7 +80,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 		s.Command = err.command
 	}
 	s.CredentialExpiry = f.expires
-	set(s, generation, fleetv1.CredentialExpiresCondition, credentialExpires(f, now), now)
+	setCondition(s, generation, fleetv1.CredentialExpiresCondition, credentialExpires(f, now), now)
 	if f.clusterID == "" || f.identityChanged() {
 		return
 	}
@@ -84,7 +88,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	if f.readError != nil {
 		return
 	}
-	set(s, generation, fleetv1.WriteConfinedCondition, f.confined, now)
+	setCondition(s, generation, fleetv1.WriteConfinedCondition, f.confined, now)
 	s.ServerVersion, s.ClusterAPIVersions, s.MachinePoolsUnread = f.health.ServerVersion, f.served, f.machinePoolsUnread
 	s.Engine = engineStatus(s.Engine, f.info)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
@@ -107,13 +111,13 @@ func setSilent(s *fleetv1.ManagementClusterStatus, now time.Time) {
 	switch {
 	case c.Status == metav1.ConditionTrue:
 		s.SilentSince = nil
-	case c.Status == metav1.ConditionFalse && s.SilentSince == nil && now.Sub(c.LastTransitionTime.Time) >= silentAfter:
+	case c.Status == metav1.ConditionFalse && s.SilentSince == nil && now.Sub(c.LastTransitionTime.Time) >= outageEventDelay:
 		s.SilentSince = c.LastTransitionTime.DeepCopy()
 	}
 }
 
-// set sets a condition of that kind, or takes it away if there is none.
-func set(s *fleetv1.ManagementClusterStatus, generation int64, kind string, is *metav1.Condition, now time.Time) {
+// setCondition sets the condition of the given type, or removes it if the condition is nil.
+func setCondition(s *fleetv1.ManagementClusterStatus, generation int64, kind string, is *metav1.Condition, now time.Time) {
 	if is == nil {
 		meta.RemoveStatusCondition(&s.Conditions, kind)
 		return
@@ -127,25 +131,24 @@ func set(s *fleetv1.ManagementClusterStatus, generation int64, kind string, is *
 func credentialExpires(f findings, now time.Time) *metav1.Condition {
 	switch {
 	case f.renewalError != nil:
-		c := holds(fleetv1.CredentialExpiresCondition, fleetv1.RenewalFailedReason)
+		c := trueCondition(fleetv1.CredentialExpiresCondition, fleetv1.RenewalFailedReason)
 		c.Message = "the hub cannot renew its token: " + stableText(f.renewalError) + "; register the management cluster again with --renew-token"
 		return &c
 	case now.Before(f.renewAt), f.expires == nil, f.expires.Sub(now) >= 14*24*time.Hour: // as in the alert WindlassCredentialExpires
 		return nil
 	}
-	c := holds(fleetv1.CredentialExpiresCondition, fleetv1.ExpiresSoonReason)
+	c := trueCondition(fleetv1.CredentialExpiresCondition, fleetv1.ExpiresSoonReason)
 	c.Message = "the hub's credential expires on " + f.expires.UTC().Format("2006-01-02 15:04 UTC") +
 		"; register the management cluster again to renew it"
 	return &c
 }
 
-// holds is a condition that is True.
-func holds(kind, reason string) metav1.Condition {
+func trueCondition(kind, reason string) metav1.Condition {
 	return metav1.Condition{Type: kind, Status: metav1.ConditionTrue, Reason: reason}
 }
 
 func reachable(f findings) metav1.Condition {
-	c := holds(fleetv1.ReachableCondition, fleetv1.ReachableReason)
+	c := trueCondition(fleetv1.ReachableCondition, fleetv1.ReachableReason)
 	switch {
 	case f.unmigrated:
 		c.Status, c.Reason = metav1.ConditionUnknown, fleetv1.MigrationRequiredReason
@@ -161,7 +164,7 @@ func reachable(f findings) metav1.Condition {
 }
 
 func authorized(f findings) metav1.Condition {
-	c := holds(fleetv1.AuthorizedCondition, fleetv1.AuthorizedReason)
+	c := trueCondition(fleetv1.AuthorizedCondition, fleetv1.AuthorizedReason)
 	switch {
 	case f.health.State == Unauthorized:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UnauthorizedReason, f.health.Message
@@ -176,7 +179,7 @@ func authorized(f findings) metav1.Condition {
 }
 
 func clusterAPIInstalled(f findings) metav1.Condition {
-	c := holds(fleetv1.ClusterAPIInstalledCondition, fleetv1.InstalledReason)
+	c := trueCondition(fleetv1.ClusterAPIInstalledCondition, fleetv1.InstalledReason)
 	switch {
 	case f.health.State == APIMissing:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.NotAManagementClusterReason, f.health.Message
@@ -186,10 +189,11 @@ func clusterAPIInstalled(f findings) metav1.Condition {
 	return c
 }
 
-// ready is the summary: the first problem, in the order in which they should be solved. If only rights for upgrades are
-// missing it is True, since its clusters can be read, and says so (see ManagementCluster.WhyReadOnly).
+// ready returns the Ready condition, which reports the first problem in the order in which problems should be
+// fixed. If only permissions for upgrades are missing, the clusters can still be read, so it is True with a reason
+// that reports this (see ManagementCluster.WhyReadOnly).
 func ready(f findings) metav1.Condition {
-	c := holds(fleetv1.ReadyCondition, fleetv1.AvailableReason)
+	c := trueCondition(fleetv1.ReadyCondition, fleetv1.AvailableReason)
 	if f.unknown != "" {
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UnknownFieldReason, f.unknown
 		return c
@@ -212,21 +216,21 @@ func ready(f findings) metav1.Condition {
 		c.Message = "ManagementCluster " + f.duplicateOf + " is the same management cluster and covers the same namespaces"
 	case f.notUpgraded != "":
 		c.Reason, c.Message = fleetv1.UpgradeNotPermittedReason, f.notUpgraded
-	case f.leftOut > 0:
+	case f.overLimit > 0:
 		c.Reason = fleetv1.TooManyClustersReason
 		c.Message = fmt.Sprintf("it has %d clusters, and the hub manages only the oldest %d per management cluster: limit "+
-			"spec.namespaces, or start the hub with a higher --max-clusters-per-member", int(f.clusters)+f.leftOut,
+			"spec.namespaces, or start the hub with a higher --max-clusters-per-member", int(f.clusters)+f.overLimit,
 			f.clusters)
 	case f.alsoRegistered:
-		c.Reason = fleetv1.AlsoRegisteredReason // who reads this may not be allowed to know whose it is
+		c.Reason = fleetv1.AlsoRegisteredReason // The message omits the other namespace, which the reader may not be allowed to know.
 		c.Message = "a ManagementCluster in another namespace has the same status.clusterID; if this is not intended, delete one of the two"
 	}
 	return c
 }
 
-// findDuplicates looks for other registrations of the same management cluster. The older one of a namespace keeps its right.
-// One of another namespace takes nothing away, since its cluster may only claim the identity; the claims on clusters keep two
-// from upgrading one.
+// findDuplicates finds other registrations of the same management cluster. Within a namespace, the oldest one
+// wins. A registration in another namespace never displaces this one, because its identity may be forged. Claims
+// prevent both from upgrading the same cluster.
 func (f *findings) findDuplicates(mc *fleetv1.ManagementCluster, others []*fleetv1.ManagementCluster) {
 	for _, other := range others {
 		if other.UID == mc.UID || !isSameMember(other, mc, f.clusterID) {
@@ -235,7 +239,7 @@ func (f *findings) findDuplicates(mc *fleetv1.ManagementCluster, others []*fleet
 		switch name := other.Namespace + "/" + other.Name; {
 		case other.Namespace != mc.Namespace:
 			f.alsoRegistered = true
-		case isOlder(other, mc) && (f.duplicateOf == "" || name < f.duplicateOf): // the same one, whatever the order of the list
+		case isOlder(other, mc) && (f.duplicateOf == "" || name < f.duplicateOf): // The result is independent of the list order.
 			f.duplicateOf = name
 		}
 	}

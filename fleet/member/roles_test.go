@@ -18,8 +18,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// `windlass register` allows what the hub asks for, and nothing else.
-func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
+func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 	upgrade := func(engine fleetv1.Engine, refresh fleetv1.Refresh) fleetv1.ManagementClusterSpec {
 		return fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: engine, Refresh: refresh}
 	}
@@ -28,22 +27,22 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 	read := []string{machinePools, "azure" + infrastructure, "azureaso" + infrastructure, "gcp" + infrastructure}
 	const templates = "configtemplates.bootstrap.cluster.x-k8s.io"
 	bootstrapTemplates := []string{"ck8s" + templates, "k0sworker" + templates, "kthrees" + templates, "k0sworkerconfigs.bootstrap.cluster.x-k8s.io", "kthreesconfigs.bootstrap.cluster.x-k8s.io"}
-	optional := func(verb string, resources ...string) (all []right) {
+	optional := func(verb string, resources ...string) (all []permission) {
 		for _, resource := range resources {
-			all = append(all, right{verb: verb, resource: schema.ParseGroupResource(resource)})
+			all = append(all, permission{verb: verb, resource: schema.ParseGroupResource(resource)})
 		}
 		return all
 	}
-	drain := right{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
+	drain := permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 	for name, c := range map[string]struct {
 		spec   fleetv1.ManagementClusterSpec
 		drain  bool
-		beside []right
+		beside []permission
 	}{
 		"access: ReadOnly":            {fleetv1.ManagementClusterSpec{}, false, nil},
 		"access: ReadOnly, and K8sd":  {fleetv1.ManagementClusterSpec{Refresh: fleetv1.RefreshK8sd}, true, nil},
 		"refresh: Provider":           {upgrade(fleetv1.EngineHub, fleetv1.RefreshProvider), false, nil},
-		"refresh: Provider, to drain": {upgrade(fleetv1.EngineHub, fleetv1.RefreshProvider), true, []right{drain}},
+		"refresh: Provider, to drain": {upgrade(fleetv1.EngineHub, fleetv1.RefreshProvider), true, []permission{drain}},
 		"refresh: K8sd":               {upgrade(fleetv1.EngineHub, fleetv1.RefreshK8sd), false, nil},
 		"refresh: K8sd, to drain":     {upgrade(fleetv1.EngineHub, fleetv1.RefreshK8sd), true, nil},
 		"clusterAPI: true": {
@@ -61,7 +60,7 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 				inPlace := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "ck8scontrolplanes"}}
 				other := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
 				var needed []string
-				for _, r := range slices.Concat(rightsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...)) {
+				for _, r := range slices.Concat(permissionsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...)) {
 					where := namespaces
 					if r.everywhere || namespaces == nil {
 						where = []string{""}
@@ -73,7 +72,7 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 				allowed := allowedBy(t, register.Registration{Name: "a", Spec: c.spec, Drain: c.drain})
 				slices.Sort(needed)
 				slices.Sort(allowed)
-				allowed = slices.Compact(allowed) // two roles may give the same
+				allowed = slices.Compact(allowed) // Two roles may grant the same permission.
 				if diff := cmp.Diff(needed, allowed); diff != "" {
 					t.Errorf("in %q (-needed +allowed):\n%s", namespaces, diff)
 				}
@@ -82,7 +81,8 @@ func TestARegistrationAllowsWhatTheHubNeeds(t *testing.T) {
 	}
 }
 
-// allowedBy lists the rights that a registration gives the hub, each with the namespace; "" is all.
+// allowedBy lists the permissions that a registration grants the hub, each with its namespace ("" for
+// cluster-wide).
 func allowedBy(t *testing.T, r register.Registration) []string {
 	t.Helper()
 	objects, err := r.MemberObjects()
@@ -90,7 +90,7 @@ func allowedBy(t *testing.T, r register.Registration) []string {
 		t.Fatal(err)
 	}
 	roles := map[string][]string{}
-	var rights []string
+	var permissions []string
 	for _, o := range objects {
 		switch o.GetKind() {
 		case "ClusterRole":
@@ -98,21 +98,21 @@ func allowedBy(t *testing.T, r register.Registration) []string {
 			if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(o.Object, &role, true); err != nil {
 				t.Fatal(err)
 			}
-			roles[role.Name] = rightsOf(role)
+			roles[role.Name] = permissionsOf(role)
 		case "ClusterRoleBinding", "RoleBinding":
 			if subjects, _, _ := unstructured.NestedSlice(o.Object, "subjects"); subjects[0].(map[string]any)["name"] != "windlass-member" {
-				continue // an agent has its own
+				continue // The agent has its own permissions.
 			}
-			for _, right := range roles[o.Object["roleRef"].(map[string]any)["name"].(string)] {
-				rights = append(rights, right+" in "+o.GetNamespace())
+			for _, permission := range roles[o.Object["roleRef"].(map[string]any)["name"].(string)] {
+				permissions = append(permissions, permission+" in "+o.GetNamespace())
 			}
 		}
 	}
-	return rights
+	return permissions
 }
 
-func rightsOf(role rbacv1.ClusterRole) []string {
-	var rights []string
+func permissionsOf(role rbacv1.ClusterRole) []string {
+	var permissions []string
 	for _, rule := range role.Rules {
 		resources := rule.Resources
 		if rule.APIGroups[0] == capi.ControlPlaneGroup && slices.Equal(resources, []string{"*"}) { // every control plane
@@ -120,12 +120,12 @@ func rightsOf(role rbacv1.ClusterRole) []string {
 		}
 		for _, resource := range resources {
 			for _, verb := range rule.Verbs {
-				r := right{verb: verb, resource: schema.GroupResource{Group: rule.APIGroups[0], Resource: resource}}
+				r := permission{verb: verb, resource: schema.GroupResource{Group: rule.APIGroups[0], Resource: resource}}
 				for _, name := range append(rule.ResourceNames, "")[:max(1, len(rule.ResourceNames))] {
-					rights = append(rights, r.String()+name)
+					permissions = append(permissions, r.String()+name)
 				}
 			}
 		}
 	}
-	return rights
+	return permissions
 }

@@ -36,9 +36,10 @@ import (
 type server struct {
 	*httptest.Server
 
-	// UID of kube-system, and when the provider's Lease was renewed; empty if there is none.
+	// uid is the UID of kube-system. renewed is the renew time of the provider's Lease, or empty if there is no
+	// Lease.
 	uid, renewed string
-	// lease is the only one that was renewed; empty: each was.
+	// lease names the only renewed Lease. If it is empty, all Leases were renewed.
 	lease string
 	// status is the HTTP status of every response; 0 means a normal response.
 	status int
@@ -51,36 +52,36 @@ type server struct {
 	secrets []string
 	// gone means that only the load balancer in front of it answers.
 	gone atomic.Bool
-	// replaced: another cluster has its address now.
+	// replaced means that a different cluster now has this address.
 	replaced atomic.Bool
 	// reserved means that nobody may read Leases.
 	reserved atomic.Bool
 	// token is the only one that is accepted, if there is one. Clients send it only with TLS.
 	token atomic.Value
 	tls   bool
-	// denied are the rights that the hub lacks, such as "patch machines.cluster.x-k8s.io"; in one namespace with
-	// " in <namespace>" behind it. reviews counts the questions about rights, without those about Secrets.
+	// denied lists the permissions that the hub lacks, such as "patch machines.cluster.x-k8s.io", optionally
+	// followed by " in <namespace>". reviews counts the access reviews, except those for Secrets.
 	denied  atomic.Pointer[[]string]
 	reviews atomic.Int32
-	// confined: it refuses what config/member/writes.yaml does. tried counts these writes.
+	// confined makes the server deny the same writes as config/member/writes.yaml. tried counts these writes.
 	confined atomic.Bool
 	tried    atomic.Int32
-	// answered counts all answers, without watches.
+	// answered counts the responses, excluding watches.
 	answered atomic.Int32
-	// kubeadm: it serves the control planes of kubeadm.
+	// kubeadm makes the server serve KubeadmControlPlanes.
 	kubeadm bool
 	// tokens handles requests before the rest of the server, and reports whether it has answered.
 	tokens func(http.ResponseWriter, *http.Request) bool
 	// leaseLabels are those of every Lease.
 	leaseLabels map[string]string
-	// changes are sent for the first cluster, as many as it says.
+	// changes receives the number of watch events to send for the first cluster.
 	changes chan int
 	// dial replaces the network.
 	dial func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// deny takes rights away, and gives all others back.
-func (s *server) deny(rights ...string) { s.denied.Store(&rights) }
+// deny revokes the given permissions and restores all others.
+func (s *server) deny(permissions ...string) { s.denied.Store(&permissions) }
 
 func serve(t *testing.T, change func(*server)) *server {
 	t.Helper()
@@ -96,7 +97,7 @@ func serve(t *testing.T, change func(*server)) *server {
 	} else {
 		s.Start()
 	}
-	t.Cleanup(func() { end(); s.CloseClientConnections(); s.Close() }) // watches begin again until it is closed
+	t.Cleanup(func() { end(); s.CloseClientConnections(); s.Close() }) // Watches restart until the server is closed.
 	return s
 }
 
@@ -170,7 +171,7 @@ func (s *server) change(ctx context.Context, w http.ResponseWriter) {
 
 type object map[string]any
 
-// patch answers a write, which the hub may only try here.
+// patch handles a write, which must be a dry run.
 func (s *server) patch(w http.ResponseWriter, r *http.Request) {
 	s.tried.Add(1)
 	switch {
@@ -201,7 +202,7 @@ func (s *server) leases(selector string) []object {
 	return []object{{"metadata": object{"name": "l", "namespace": "x", "labels": s.leaseLabels}, "spec": object{"renewTime": s.renewed}}}
 }
 
-// review answers whether the hub has a right.
+// review handles a SelfSubjectAccessReview.
 func (s *server) review(w http.ResponseWriter, r *http.Request) {
 	asked := &authorizationv1.SelfSubjectAccessReview{}
 	body, err := io.ReadAll(r.Body)
@@ -213,14 +214,14 @@ func (s *server) review(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	about := asked.Spec.ResourceAttributes
-	right := about.Verb + " " + schema.GroupResource{Group: about.Group, Resource: about.Resource}.String()
-	if right == "get secrets" {
+	permission := about.Verb + " " + schema.GroupResource{Group: about.Group, Resource: about.Resource}.String()
+	if permission == "get secrets" {
 		asked.Status.Allowed = slices.Contains(s.secrets, about.Namespace)
 	} else {
 		s.reviews.Add(1)
 		denied := s.denied.Load()
 		asked.Status.Allowed = denied == nil ||
-			!slices.Contains(*denied, right) && !slices.Contains(*denied, right+" in "+about.Namespace)
+			!slices.Contains(*denied, permission) && !slices.Contains(*denied, permission+" in "+about.Namespace)
 	}
 	reply(w, http.StatusCreated, object{
 		"kind": "SelfSubjectAccessReview", "apiVersion": "authorization.k8s.io/v1", "status": asked.Status,
@@ -300,8 +301,8 @@ func (s *server) discover(w http.ResponseWriter, path string) {
 	}
 }
 
-// silentListener accepts connections and never answers. It reports each connection.
-func silentListener(t *testing.T) (address string, connected <-chan struct{}) {
+// hangingListener accepts connections and never answers. It reports each connection.
+func hangingListener(t *testing.T) (address string, connected <-chan struct{}) {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -352,7 +353,7 @@ func started(t *testing.T, opts member.Options) (*member.Provider, *engaged) {
 	return startedWith(t, opts, e), e
 }
 
-// startedWith tells another than engaged of each management cluster.
+// startedWith is like started, but engages management clusters with e.
 func startedWith(t *testing.T, opts member.Options, e multicluster.Aware) *member.Provider {
 	t.Helper()
 	const patient = 10 * time.Minute

@@ -18,15 +18,15 @@ import (
 // clusterIDField indexes ManagementClusters, to find those for the same cluster.
 const clusterIDField = "status.clusterID"
 
-// Setup adds the controller to the hub's manager. It has a worker for each management cluster, so that none waits for others
-// that do not answer.
+// Setup adds the controller to the hub's manager. It has a worker for each management cluster, so that none waits
+// for others that are unreachable.
 func (r *Reconciler) Setup(ctx context.Context, mgr ctrl.Manager) error {
-	const mostMembers = 1000
+	const maxMembers = 1000
 	err := objects.Index(ctx, mgr.GetFieldIndexer(), clusterIDField, func(mc *fleetv1.ManagementCluster) string { return mc.Status.ClusterID })
 	if err != nil {
 		return err
 	}
-	return objects.NewController(mgr, "managementcluster", "member", mostMembers).
+	return objects.NewController(mgr, "managementcluster", "member", maxMembers).
 		For(&fleetv1.ManagementCluster{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Complete(watchdog.Track("managementcluster", r))
 }

@@ -31,7 +31,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// workers of each controller that works in management clusters. They are many, since most of them wait for responses.
+// workers is the number of workers of each multicluster controller. It is high because most of them wait for
+// responses.
 const workers = 256
 
 // Map returns the requests for an object of a management cluster.
@@ -45,20 +46,20 @@ type Controller struct {
 	members []memberWatch
 }
 
-// memberWatch says which kinds are watched in every management cluster, and what their events cause.
+// memberWatch selects the kinds to watch in every management cluster, and maps their events to requests.
 type memberWatch struct {
-	members Members
-	pick    func(capi.Kinds) []schema.GroupVersionKind
-	wake    Map
+	members    Members
+	pick       func(capi.Kinds) []schema.GroupVersionKind
+	toRequests Map
 }
 
 // WatchMembers watches some kinds in every management cluster, in the version that it serves. It must be called before
 // the manager starts.
-func (c *Controller) WatchMembers(members Members, pick func(capi.Kinds) []schema.GroupVersionKind, wake Map) {
-	c.members = append(c.members, memberWatch{members, pick, wake})
+func (c *Controller) WatchMembers(members Members, pick func(capi.Kinds) []schema.GroupVersionKind, toRequests Map) {
+	c.members = append(c.members, memberWatch{members, pick, toRequests})
 }
 
-// Engage watches a management cluster until ctx ends. It never blocks: one that does not answer is retried in the
+// Engage watches a management cluster until ctx ends. It never blocks: an unreachable one is retried in the
 // background.
 func (c *Controller) Engage(ctx context.Context, name multicluster.ClusterName, cl cluster.Cluster) error {
 	for _, w := range c.members {
@@ -76,7 +77,7 @@ func (c *Controller) Engage(ctx context.Context, name multicluster.ClusterName, 
 // source watches the kinds of one management cluster until ctx ends. It does not wait for their caches.
 func (w memberWatch) source(ctx context.Context, m Member, cl cluster.Cluster) source.TypedFunc[mcreconcile.Request] {
 	h := handler.TypedEnqueueRequestsFromMapFunc(func(ctx context.Context, object *unstructured.Unstructured) []mcreconcile.Request {
-		return w.wake(ctx, m.Name, object)
+		return w.toRequests(ctx, m.Name, object)
 	})
 	return func(_ context.Context, q workqueue.TypedRateLimitingInterface[mcreconcile.Request]) error {
 		for _, gvk := range w.pick(m.Kinds) {
@@ -88,9 +89,9 @@ func (w memberWatch) source(ctx context.Context, m Member, cl cluster.Cluster) s
 	}
 }
 
-// NewController returns a controller whose requests name a management cluster, and a cluster of it or a ClusterUpgrade for
-// it. Each log line names both, the latter under key, also those that controller-runtime writes about errors. share is how
-// many requests for one management cluster are worked on at once.
+// NewController returns a controller whose requests name a management cluster, and a cluster of it or a
+// ClusterUpgrade for it. Each log line names both, the latter under key, also those that controller-runtime writes
+// about errors. share is how many requests for one management cluster are reconciled at once.
 func NewController(
 	mgr mcmanager.Manager, name, key string, r mcreconcile.Reconciler, share int, firstRetry, lastRetry time.Duration,
 ) (*Controller, error) {
@@ -104,7 +105,8 @@ func NewController(
 		Logger:                  logger,
 		NewQueue: func(string, workqueue.TypedRateLimiter[mcreconcile.Request]) workqueue.TypedRateLimitingInterface[mcreconcile.Request] {
 			queue := workqueue.NewTypedRateLimitingQueueWithConfig(retry, workqueue.TypedRateLimitingQueueConfig[mcreconcile.Request]{Name: name})
-			// While half of the workers are busy, each management cluster gets one, so that the others get one, too.
+			// Once half of the workers are busy, each management cluster is limited to one worker, so that none
+			// starves.
 			return fairqueue.New(queue, func(r mcreconcile.Request) string { return string(r.ClusterName) },
 				func(own, all int) bool { return own < share && all < workers/2 })
 		},
@@ -124,18 +126,18 @@ func NewController(
 
 // Local is a source for a kind on the hub, for controllers whose requests name a management cluster.
 func Local[T client.Object](
-	c cache.Cache, object T, wake func(context.Context, T) []mcreconcile.Request, only ...predicate.TypedPredicate[T],
+	c cache.Cache, object T, toRequests func(context.Context, T) []mcreconcile.Request, only ...predicate.TypedPredicate[T],
 ) source.TypedSource[mcreconcile.Request] {
-	return source.TypedKind(c, object, handler.TypedEnqueueRequestsFromMapFunc(wake), only...)
+	return source.TypedKind(c, object, handler.TypedEnqueueRequestsFromMapFunc(toRequests), only...)
 }
 
-// Changes is a source for changes of ManagementClusters. A new time of the last probe is none.
-func Changes[R comparable](c cache.Cache, wake func(context.Context, *fleetv1.ManagementCluster) []R) source.TypedSource[R] {
-	return source.TypedKind(c, &fleetv1.ManagementCluster{}, handler.TypedEnqueueRequestsFromMapFunc(wake),
-		predicate.TypedFuncs[*fleetv1.ManagementCluster]{UpdateFunc: moreThanProbed})
+// Changes is a source for changes of ManagementClusters. It ignores updates of only status.lastProbeTime.
+func Changes[R comparable](c cache.Cache, toRequests func(context.Context, *fleetv1.ManagementCluster) []R) source.TypedSource[R] {
+	return source.TypedKind(c, &fleetv1.ManagementCluster{}, handler.TypedEnqueueRequestsFromMapFunc(toRequests),
+		predicate.TypedFuncs[*fleetv1.ManagementCluster]{UpdateFunc: changedBeyondProbeTime})
 }
 
-func moreThanProbed(e event.TypedUpdateEvent[*fleetv1.ManagementCluster]) bool {
+func changedBeyondProbeTime(e event.TypedUpdateEvent[*fleetv1.ManagementCluster]) bool {
 	before, after := e.ObjectOld, *e.ObjectNew
 	after.ResourceVersion, after.ManagedFields = before.ResourceVersion, before.ManagedFields
 	after.Status.LastProbeTime = before.Status.LastProbeTime

@@ -12,15 +12,15 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestTheTimeOfAProbeWakesNoCluster(t *testing.T) {
+func TestProbeTimeUpdateTriggersNoReconcile(t *testing.T) {
 	after := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{ResourceVersion: "2", ManagedFields: make([]metav1.ManagedFieldsEntry, 1)}}
 	after.Status.LastProbeTime = new(metav1.Unix(1, 0))
 	e := event.TypedUpdateEvent[*fleetv1.ManagementCluster]{ObjectOld: &fleetv1.ManagementCluster{}, ObjectNew: after}
-	if moreThanProbed(e) {
+	if changedBeyondProbeTime(e) {
 		t.Error("it counts as a change")
 	}
 	after.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
-	if !moreThanProbed(e) {
+	if !changedBeyondProbeTime(e) {
 		t.Error("that the management cluster is ready counts as none")
 	}
 }

@@ -26,9 +26,9 @@ import (
 type origin struct {
 	client dynamic.Interface
 	mapper meta.RESTMapper
-	// take makes an object as small as it is kept.
-	take toolscache.TransformFunc
-	// failed is told why a kind could not be listed or watched. That is tried again.
+	// transform trims an object before it is cached.
+	transform toolscache.TransformFunc
+	// failed is called when a list or watch fails, before it is retried.
 	failed func(ctx context.Context, err error)
 	clock  clock.PassiveClock
 }
@@ -48,7 +48,7 @@ type kindWatch struct {
 const (
 	// listPageSize limits how many untrimmed objects are in memory at once.
 	listPageSize = 100
-	// minWatchTimeout is the shortest time after which the API server is asked to close a watch.
+	// minWatchTimeout is the shortest server-side timeout of a watch.
 	minWatchTimeout = 5 * time.Minute
 )
 
@@ -60,10 +60,10 @@ func (w *kindWatch) run(ctx context.Context) {
 		return
 	}
 	of := w.client.Resource(mapping.Resource).Namespace(w.namespace)
-	again := wait.Backoff{Duration: 800 * time.Millisecond, Cap: 30 * time.Second, Steps: 10, Factor: 2, Jitter: 1}.
+	backoff := wait.Backoff{Duration: 800 * time.Millisecond, Cap: 30 * time.Second, Steps: 10, Factor: 2, Jitter: 1}.
 		DelayWithReset(clock.RealClock{}, 2*time.Minute)
 	version := ""
-	_ = again.Until(ctx, true, false, func(ctx context.Context) (bool, error) { // it ends with ctx
+	_ = backoff.Until(ctx, true, false, func(ctx context.Context) (bool, error) { // it ends with ctx
 		var err error
 		if version == "" {
 			if version, err = w.list(ctx, of); err == nil {
@@ -94,14 +94,14 @@ func (w *kindWatch) list(ctx context.Context, of dynamic.ResourceInterface) (str
 			return "", err
 		}
 		for _, item := range page.Items {
-			small, err := w.take(&item)
+			trimmed, err := w.transform(&item)
 			if err != nil {
 				return "", err
 			}
-			all = append(all, small)
+			all = append(all, trimmed)
 		}
 		if err := ctx.Err(); err != nil {
-			return "", err // take may have ended the connection
+			return "", err // transform may have closed the connection.
 		}
 		if options.Continue = page.GetContinue(); options.Continue == "" {
 			return page.GetResourceVersion(), w.replace(all)
@@ -141,7 +141,7 @@ func (w *kindWatch) watch(ctx context.Context, of dynamic.ResourceInterface, ver
 
 // apply stores or forgets the object of an event, and calls the handlers.
 func (w *kindWatch) apply(e watch.Event) error {
-	o, err := w.take(e.Object)
+	o, err := w.transform(e.Object)
 	if err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func (w *kindWatch) apply(e watch.Event) error {
 	return w.put(o, false)
 }
 
-// put stores an object that was made small and tells the handlers, unless it is from a list and was known.
+// put stores a trimmed object and calls the handlers, unless a list returned the object unchanged.
 func (w *kindWatch) put(o any, fromList bool) error {
 	before, known, err := w.objects.Get(o)
 	if err != nil {
@@ -175,31 +175,31 @@ func (w *kindWatch) put(o any, fromList bool) error {
 	return nil
 }
 
-// drop forgets an object. told is what the handlers get.
-func (w *kindWatch) drop(o, told any) error {
+// drop removes an object from the cache and passes lastState to the handlers.
+func (w *kindWatch) drop(o, lastState any) error {
 	if err := w.objects.Delete(o); err != nil {
 		return err
 	}
 	for _, h := range w.handlers {
-		h.OnDelete(told)
+		h.OnDelete(lastState)
 	}
 	return nil
 }
 
-// replace makes these all objects of the namespace.
+// replace replaces all cached objects of the watched namespace.
 func (w *kindWatch) replace(all []any) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	there := map[string]bool{}
+	present := map[string]bool{}
 	for _, o := range all {
-		there[toolscache.MetaObjectToName(o.(*unstructured.Unstructured)).String()] = true
+		present[toolscache.MetaObjectToName(o.(*unstructured.Unstructured)).String()] = true
 		if err := w.put(o, true); err != nil {
 			return err
 		}
 	}
 	for _, o := range w.objects.List() {
 		name := toolscache.MetaObjectToName(o.(*unstructured.Unstructured))
-		if there[name.String()] || w.namespace != "" && w.namespace != name.Namespace {
+		if present[name.String()] || w.namespace != "" && w.namespace != name.Namespace {
 			continue
 		}
 		if err := w.drop(o, toolscache.DeletedFinalStateUnknown{Key: name.String(), Obj: o}); err != nil {

@@ -24,9 +24,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// After a watch was broken everything is listed again. What was deleted meanwhile must not stay, or a deleted cluster would be upgraded
-// (law 1), and what has not changed wakes nobody.
-func TestAListAfterABrokenWatch(t *testing.T) {
+// A broken watch causes a relist. Objects deleted in the meantime must be dropped, or a deleted cluster would be
+// upgraded (invariant "Identity"). Unchanged objects cause no event.
+func TestRelistDropsDeletedObjectsAndSkipsUnchangedOnes(t *testing.T) {
 	machine := schema.GroupVersionKind{Group: "cluster.x-k8s.io", Version: "v1beta2", Kind: "Machine"}
 	object := func(namespace, name, version string) any {
 		u := &unstructured.Unstructured{}
@@ -35,7 +35,7 @@ func TestAListAfterABrokenWatch(t *testing.T) {
 		u.SetResourceVersion(version)
 		return u
 	}
-	keep := origin{take: func(o any) (any, error) { return o, nil }}
+	keep := origin{transform: func(o any) (any, error) { return o, nil }}
 	kind := newObjectCache([]schema.GroupVersionKind{machine}, []string{"shop", "bank"}, keep).kinds[machine]
 	var told []string
 	tell := func(what string, o any) {
@@ -57,7 +57,7 @@ func TestAListAfterABrokenWatch(t *testing.T) {
 		{name: "one namespace is listed", do: func() error {
 			return shop.replace([]any{object("shop", "a", "1"), object("shop", "b", "1"), object("shop", "c", "1")})
 		}},
-		{name: "both are", synced: true, do: func() error { return bank.replace([]any{object("bank", "a", "1")}) }},
+		{name: "both namespaces are listed", synced: true, do: func() error { return bank.replace([]any{object("bank", "a", "1")}) }},
 		{name: "a handler comes later", synced: true, told: []string{"added bank/a", "added shop/a", "added shop/b", "added shop/c"}, do: func() error {
 			_, err := kind.AddEventHandler(handler)
 			return err

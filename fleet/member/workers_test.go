@@ -26,9 +26,9 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// TestAMemberIsConnectedWhileOthersNeverAnswer: no probe ends here before the healthy one is ready.
-func TestAMemberIsConnectedWhileOthersNeverAnswer(t *testing.T) {
-	silent, _ := silentListener(t)
+// No probe times out before the healthy management cluster is ready.
+func TestManagementClusterIsConnectedWhileOthersHang(t *testing.T) {
+	silent, _ := hangingListener(t)
 	var objects []client.Object
 	add := func(name, server string) {
 		mc := registered(name, now)
@@ -73,9 +73,9 @@ func TestAMemberIsConnectedWhileOthersNeverAnswer(t *testing.T) {
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- mgr.Start(t.Context()) }()
-	again := time.NewTicker(100 * time.Millisecond) // an informer of the fake tells only those that listen already
+	again := time.NewTicker(100 * time.Millisecond) // The fake informer notifies only handlers that are already registered.
 	defer again.Stop()
-	stuck := time.After(time.Minute) // it takes a part of a second
+	stuck := time.After(time.Minute) // The test normally takes less than a second.
 	for {
 		select {
 		case <-again.C:

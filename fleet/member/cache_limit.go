@@ -17,12 +17,12 @@ import (
 var errTooManyObjects = errors.New("it has more objects than the hub caches per management cluster, which is enough for 50,000 " +
 	"machines; limit them with spec.namespaces")
 
-// takeFor returns what trims the objects of a management cluster for its cache and counts their memory. One must not take that of all:
-// it is disconnected when its cache got more than Options.MaxCached since it was last measured.
-func (p *Provider) takeFor(e *entry) toolscache.TransformFunc {
+// transformFor returns a function that trims objects for the cache and counts their size. So that one management
+// cluster cannot exhaust the hub's memory, it is disconnected when the count exceeds Options.MaxCached.
+func (p *Provider) transformFor(e *entry) toolscache.TransformFunc {
 	return func(obj any) (any, error) {
 		obj, err := capi.Trim(obj)
-		if u, is := obj.(*unstructured.Unstructured); is && e.taken.Add(sizeOf(u.Object)) > p.opts.MaxCached {
+		if u, is := obj.(*unstructured.Unstructured); is && e.cachedBytes.Add(sizeOf(u.Object)) > p.opts.MaxCached {
 			p.recordWatchError(e.Name, errTooManyObjects)
 			e.cancel()
 		}
@@ -30,10 +30,10 @@ func (p *Provider) takeFor(e *entry) toolscache.TransformFunc {
 	}
 }
 
-// measure sets what a management cluster has taken to what its caches hold, when it may be near the limit: most of what
-// was sent has replaced something.
+// measure resets cachedBytes to the actual size of the cache once it reaches half of the limit. The count
+// overestimates the size, because most received objects replace an earlier version.
 func (p *Provider) measure(ctx context.Context, e *entry) {
-	if e.taken.Load() < p.opts.MaxCached/2 {
+	if e.cachedBytes.Load() < p.opts.MaxCached/2 {
 		return
 	}
 	var held int64
@@ -46,7 +46,7 @@ func (p *Provider) measure(ctx context.Context, e *entry) {
 			held += sizeOf(list.Items[i].Object)
 		}
 	}
-	e.taken.Store(held)
+	e.cachedBytes.Store(held)
 }
 
 // sizeOf estimates the memory of a value in bytes.

@@ -33,7 +33,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// pipes is a network in memory, so that time can pass at once (see testing/synctest). While it is cut nobody answers.
+// pipes is an in-memory network, which allows testing/synctest to advance time. While it is cut, the server is
+// unreachable.
 type pipes struct {
 	accepted chan net.Conn
 	closed   chan struct{}
@@ -102,7 +103,7 @@ func serveInMemory(t *testing.T) (*server, *pipes) {
 	return s, network
 }
 
-// log are the lines that were logged at the default level.
+// log holds the lines that were logged at the default level.
 var log = &lines{}
 
 type lines struct {
@@ -130,8 +131,8 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-// client-go says once of each watch that its connection was lost. The hub says once that the member does not answer.
-func TestASilentMemberDoesNotFillTheLog(t *testing.T) {
+// client-go logs the lost connection once per watch, and the hub logs the outage once.
+func TestOutageDoesNotFloodTheLog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, network := serveInMemory(t)
 		p, _ := started(t, member.Options{ProbeTimeout: time.Second, RequestTimeout: time.Second})
@@ -196,7 +197,7 @@ func TestARotatedCredentialLeavesNothingRunning(t *testing.T) {
 				t.Fatal(err)
 			}
 			<-seen
-			time.Sleep(2 * time.Minute) // connections that nobody uses are closed
+			time.Sleep(2 * time.Minute) // Idle connections are closed.
 			synctest.Wait()
 			running = append(running, fmt.Sprint(inBubble()))
 		}

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// limitClusters leaves all clusters out but the oldest ones, if there are more than a hub takes up of one management
-// cluster. Those that were created in the same second are not told apart.
+// limitClusters excludes the newest clusters if there are more than the hub manages per management cluster.
+// Clusters created in the same second are included or excluded together.
 func (f *findings) limitClusters(all []unstructured.Unstructured, most int) {
 	if most <= 0 || len(all) <= most {
 		return
@@ -27,6 +27,6 @@ func (f *findings) limitClusters(all []unstructured.Unstructured, most int) {
 		most++
 	}
 	if most < len(created) {
-		f.clusters, f.clustersUntil, f.leftOut = int32(most), new(metav1.NewTime(last)), len(created)-most
+		f.clusters, f.clustersUntil, f.overLimit = int32(most), new(metav1.NewTime(last)), len(created)-most
 	}
 }

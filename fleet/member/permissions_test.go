@@ -19,18 +19,18 @@ func message(s fleetv1.ManagementClusterStatus, condition string) string {
 
 func upgrades(s *fleetv1.ManagementClusterSpec) { s.Access = fleetv1.AccessUpgrade }
 
-func TestAMemberWithoutTheRightsForUpgradesIsStillRead(t *testing.T) {
+func TestManagementClusterWithoutUpgradePermissionsIsStillRead(t *testing.T) {
 	s := serve(t, func(s *server) { s.clusters = []string{"eu-1", "eu-2"} })
 	h := newHub(t, kubeconfigFor(s))
 	s.deny("patch clusters.cluster.x-k8s.io", "list events")
-	if diff := cmp.Diff(allTrue, says(h.reconcile())); diff != "" {
+	if diff := cmp.Diff(allTrue, conditionSummary(h.reconcile())); diff != "" {
 		t.Errorf("access: ReadOnly needs none of them (-want +got):\n%s", diff)
 	}
 	h.edit(upgrades)
 	got := h.reconcile()
 	want := conditions("True UpgradeNotPermitted", "True Reachable", "False UpgradeNotPermitted", "True Installed")
 	want[fleetv1.WriteConfinedCondition] = "False NotConfined"
-	if diff := cmp.Diff(want, says(got)); diff != "" {
+	if diff := cmp.Diff(want, conditionSummary(got)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	const missing = "the hub's ServiceAccount may not patch clusters.cluster.x-k8s.io, list events; register the " +
@@ -44,18 +44,18 @@ func TestAMemberWithoutTheRightsForUpgradesIsStillRead(t *testing.T) {
 	}
 	s.deny()
 	want[fleetv1.ReadyCondition], want[fleetv1.AuthorizedCondition] = "True Available", "True Authorized"
-	if diff := cmp.Diff(want, says(h.reconcile())); diff != "" {
+	if diff := cmp.Diff(want, conditionSummary(h.reconcile())); diff != "" {
 		t.Errorf("after the role was applied (-want +got):\n%s", diff)
 	}
 }
 
-func TestAMemberThatMayNotBeReadNamesTheRight(t *testing.T) {
+func TestMissingReadPermissionIsNamed(t *testing.T) {
 	s := serve(t, nil)
 	s.deny("list machines.cluster.x-k8s.io")
 	h := newHub(t, kubeconfigFor(s))
 	got := h.reconcile()
 	want := conditions("False Unauthorized", "True Reachable", "False Unauthorized", "Unknown Unreachable")
-	if diff := cmp.Diff(want, says(got)); diff != "" {
+	if diff := cmp.Diff(want, conditionSummary(got)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	const missing = "the hub's ServiceAccount may not list machines.cluster.x-k8s.io; register the management " +
@@ -64,23 +64,23 @@ func TestAMemberThatMayNotBeReadNamesTheRight(t *testing.T) {
 		t.Errorf("Ready says %q", text)
 	}
 	s.deny()
-	if diff := cmp.Diff(allTrue, says(h.reconcile())); diff != "" {
+	if diff := cmp.Diff(allTrue, conditionSummary(h.reconcile())); diff != "" {
 		t.Errorf("after the role was applied (-want +got):\n%s", diff)
 	}
 }
 
-func TestARightIsNeededInEachNamespaceThatIsWatched(t *testing.T) {
+func TestPermissionsAreNeededInEachWatchedNamespace(t *testing.T) {
 	const everywhere, shop = "create configmaps in ", "create configmaps in shop"
 	const apply = `; register the management cluster again`
 	for name, c := range map[string]struct {
 		namespaces, denied []string
-		says               string
+		wantMessage        string
 	}{
-		"all, and it has it in all":        {nil, nil, ""},
-		"all, and it has it in some":       {nil, []string{everywhere}, "create configmaps" + apply},
-		"some, and it has it in these":     {[]string{"lab", "shop"}, []string{everywhere}, ""},
-		"some, and it lacks it in another": {[]string{"lab"}, []string{everywhere, shop}, ""},
-		"some, and it lacks it in one": {
+		"all watched, granted cluster-wide":         {nil, nil, ""},
+		"all watched, granted in some":              {nil, []string{everywhere}, "create configmaps" + apply},
+		"some watched, granted in those":            {[]string{"lab", "shop"}, []string{everywhere}, ""},
+		"some watched, missing in an unwatched one": {[]string{"lab"}, []string{everywhere, shop}, ""},
+		"some watched, missing in one of them": {
 			[]string{"lab", "shop"}, []string{everywhere, shop}, "create configmaps in namespace shop" + apply,
 		},
 	} {
@@ -91,7 +91,7 @@ func TestARightIsNeededInEachNamespaceThatIsWatched(t *testing.T) {
 			h.edit(func(s *fleetv1.ManagementClusterSpec) {
 				s.Access, s.Refresh, s.Namespaces = fleetv1.AccessUpgrade, fleetv1.RefreshK8sd, c.namespaces
 			})
-			want := c.says
+			want := c.wantMessage
 			if want != "" {
 				want = "the hub's ServiceAccount may not " + want
 			}
@@ -102,7 +102,7 @@ func TestARightIsNeededInEachNamespaceThatIsWatched(t *testing.T) {
 	}
 }
 
-func TestRightsAreAskedForRarely(t *testing.T) {
+func TestPermissionsAreRecheckedRarely(t *testing.T) {
 	s := serve(t, nil)
 	h := newHub(t, kubeconfigFor(s))
 	asked := func(after time.Duration) int32 {

@@ -35,7 +35,7 @@ func (h *hub) patchSpecs(patch string) {
 	})
 }
 
-func TestLaw21ARegistrationWithAnUnknownFieldIsNotUsed(t *testing.T) {
+func TestRegistrationWithAnUnknownFieldIsNotUsed(t *testing.T) {
 	for patch, field := range map[string]string{
 		`{"namspaces":["shop"]}`:                "spec.namspaces",
 		`{"maxConcurentClusters":1}`:            "spec.maxConcurentClusters",
@@ -48,7 +48,7 @@ func TestLaw21ARegistrationWithAnUnknownFieldIsNotUsed(t *testing.T) {
 			h.patchSpecs(patch)
 			got := h.reconcile()
 			want := conditions("False UnknownField", "Unknown UnknownField", "Unknown Unreachable", "Unknown Unreachable")
-			if diff := cmp.Diff(want, says(got)); diff != "" {
+			if diff := cmp.Diff(want, conditionSummary(got)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			if _, engaged := h.reconciler.Provider.Member("fleet/a"); engaged {
@@ -62,13 +62,13 @@ func TestLaw21ARegistrationWithAnUnknownFieldIsNotUsed(t *testing.T) {
 	}
 }
 
-func TestLaw21AnUnknownFieldKeepsTheOldConnection(t *testing.T) {
+func TestUnknownFieldKeepsTheOldConnection(t *testing.T) {
 	h := newHub(t, kubeconfigFor(serve(t, func(s *server) { s.clusters = []string{"eu-1"} })))
 	before := h.reconcile()
 	h.patchSpecs(`{"namspaces":["shop"]}`)
 	after := h.reconcile()
 	want := conditions("False UnknownField", "True Reachable", "True Authorized", "True Installed")
-	if diff := cmp.Diff(want, says(after)); diff != "" {
+	if diff := cmp.Diff(want, conditionSummary(after)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	if diff := cmp.Diff(before, after, cmpopts.IgnoreFields(before, "Conditions"), sameInstant); diff != "" {
@@ -78,12 +78,12 @@ func TestLaw21AnUnknownFieldKeepsTheOldConnection(t *testing.T) {
 		t.Error("it was disconnected")
 	}
 	h.reconciler.Hub = h.client
-	if diff := cmp.Diff(allTrue, says(h.reconcile())); diff != "" {
+	if diff := cmp.Diff(allTrue, conditionSummary(h.reconcile())); diff != "" {
 		t.Errorf("put right (-want +got):\n%s", diff)
 	}
 }
 
-func TestLaw21AnUnknownFieldIsNeverAccepted(t *testing.T) {
+func TestUnknownFieldIsNeverAccepted(t *testing.T) {
 	mc := registered("a", now)
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 	if !member.Accepted(mc) {

@@ -21,14 +21,15 @@ type World = workload.ClusterState
 // Owner is a control plane or a MachineDeployment.
 type Owner = workload.NodeGroup
 
-// Read reads a workload cluster from the cache. A cluster with another UID counts as missing (law 1); without a UID it
-// is the one that has this name now. Before it is reported as missing it is read live, because the cache may be old.
+// Read reads a workload cluster from the cache. A cluster with another UID counts as missing (invariant
+// "Identity"), and an empty uid matches any cluster with this name. Before it is reported as missing it is read
+// live, because the cache may be stale.
 func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UID) (World, error) {
 	object := capi.Object(m.Kinds.Cluster)
 	another := func() bool { return uid != "" && object.GetUID() != uid }
 	err := m.Cluster.GetClient().Get(ctx, key, object, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) || (err == nil && another()) {
-		object = capi.Object(m.Kinds.Cluster) // the first belongs to the cache
+		object = capi.Object(m.Kinds.Cluster) // The previous object is shared with the cache.
 		err = m.Cluster.GetAPIReader().Get(ctx, key, object)
 	}
 	switch {

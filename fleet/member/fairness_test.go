@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// crowd counts what a controller does for each management cluster.
-type crowd struct {
+// countingReconciler counts the reconciles for each management cluster.
+type countingReconciler struct {
 	takes func(multicluster.ClusterName) time.Duration
 
 	mu         sync.Mutex
@@ -32,7 +32,7 @@ type crowd struct {
 	twice      bool
 }
 
-func (c *crowd) Reconcile(_ context.Context, r mcreconcile.Request) (reconcile.Result, error) {
+func (c *countingReconciler) Reconcile(_ context.Context, r mcreconcile.Request) (reconcile.Result, error) {
 	c.mu.Lock()
 	c.twice = c.twice || c.working[r]
 	c.working[r] = true
@@ -48,8 +48,8 @@ func (c *crowd) Reconcile(_ context.Context, r mcreconcile.Request) (reconcile.R
 	return reconcile.Result{}, nil
 }
 
-// done returns how many requests of a management cluster were worked on.
-func (c *crowd) done(name multicluster.ClusterName) int {
+// done returns how many requests of a management cluster were reconciled.
+func (c *countingReconciler) done(name multicluster.ClusterName) int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := 0
@@ -61,11 +61,11 @@ func (c *crowd) done(name multicluster.ClusterName) int {
 	return n
 }
 
-// TestNoMemberWaitsForAnother: one has 20,000 clusters, and 150 do not answer before a time-out of 10 s.
-func TestNoMemberWaitsForAnother(t *testing.T) {
+// One management cluster has 20,000 clusters, and requests to 150 others time out after 10 s.
+func TestNoManagementClusterWaitsForAnother(t *testing.T) {
 	const huge, healthy, silent, clusters, share = "fleet/huge", "fleet/healthy", 150, 20_000, 4
 	synctest.Test(t, func(t *testing.T) {
-		c := &crowd{
+		c := &countingReconciler{
 			busy: map[multicluster.ClusterName]int{}, most: map[multicluster.ClusterName]int{},
 			working: map[mcreconcile.Request]bool{}, times: map[mcreconcile.Request]int{},
 			takes: func(name multicluster.ClusterName) time.Duration {
@@ -102,7 +102,7 @@ func TestNoMemberWaitsForAnother(t *testing.T) {
 			}
 		}
 		synctest.Wait()
-		for n := range 100 { // at any time: one change each second
+		for n := range 100 { // One change arrives each second.
 			queue.Add(request(healthy, n))
 			time.Sleep(time.Second)
 			synctest.Wait()

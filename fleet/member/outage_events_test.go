@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-func TestASilentMemberIsToldOnce(t *testing.T) {
+func TestOutageEventIsRecordedOnce(t *testing.T) {
 	s := serve(t, nil)
 	h := newHub(t, kubeconfigFor(s))
 	told := events.NewFakeRecorder(10)
@@ -62,8 +62,8 @@ func TestASilentMemberIsToldOnce(t *testing.T) {
 	}
 }
 
-// A hub that has just begun to lead may read an object as it was before the last one wrote it.
-func TestASilentMemberIsNotToldAgainFromAnOldCache(t *testing.T) {
+// A new leader may read an object from before the previous leader's last write.
+func TestStaleCacheDoesNotRepeatTheOutageEvent(t *testing.T) {
 	s := serve(t, nil)
 	h := newHub(t, kubeconfigFor(s))
 	told := events.NewFakeRecorder(10)

@@ -19,25 +19,25 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// nobody is told of management clusters, and keeps nothing of them.
-type nobody struct{}
+// noopAware ignores engaged management clusters, so it retains no memory.
+type noopAware struct{}
 
-func (nobody) Engage(context.Context, multicluster.ClusterName, cluster.Cluster) error { return nil }
+func (noopAware) Engage(context.Context, multicluster.ClusterName, cluster.Cluster) error { return nil }
 
 // The server has neither Secrets nor ConfigMaps: a cache of these would never sync.
-func TestC138_MembersThatAreRemovedLeaveNeitherMemoryNorGoroutines(t *testing.T) {
+func TestRemovedManagementClustersLeakNeitherMemoryNorGoroutines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, network := serveInMemory(t)
 		s.machines = 200
-		p := startedWith(t, member.Options{}, nobody{})
+		p := startedWith(t, member.Options{}, noopAware{})
 		heap := func() int64 {
 			var stats runtime.MemStats
 			runtime.GC()
-			runtime.GC() // empties pools
+			runtime.GC() // This empties the sync.Pools.
 			runtime.ReadMemStats(&stats)
 			return int64(stats.HeapAlloc)
 		}
-		goroutines, empty, taken := inBubble(), heap(), int64(0)
+		goroutines, empty, allocated := inBubble(), heap(), int64(0)
 		for round := range 10 {
 			before := heap()
 			for n := range 30 {
@@ -45,24 +45,24 @@ func TestC138_MembersThatAreRemovedLeaveNeitherMemoryNorGoroutines(t *testing.T)
 					t.Fatal(err)
 				}
 			}
-			taken += heap() - before
+			allocated += heap() - before
 			for _, m := range p.Members() {
 				p.Disconnect(m.Name)
 			}
-			time.Sleep(2 * time.Minute) // connections that nobody uses are closed
+			time.Sleep(2 * time.Minute) // Idle connections are closed.
 			synctest.Wait()
 			network.all = nil
 		}
-		if left := heap() - empty; left > taken/10 || inBubble() > goroutines {
-			t.Errorf("%d of %d bytes and %d goroutines are left", left, taken, inBubble()-goroutines)
+		if left := heap() - empty; left > allocated/10 || inBubble() > goroutines {
+			t.Errorf("%d of %d bytes and %d goroutines are left", left, allocated, inBubble()-goroutines)
 		}
 	})
 }
 
-func TestC143_AHubThatStartsDialsAndReadsFewMembersAtOnceAndUrgentOnesFirst(t *testing.T) {
+func TestStartupLimitsConcurrentConnectsAndPrefersUrgentOnes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const most, mostDials = 4, 128
-		p := startedWith(t, member.Options{MaxConnecting: most}, nobody{})
+		p := startedWith(t, member.Options{MaxConnecting: most}, noopAware{})
 		connect := func(name string, c member.Connection) (connected bool) {
 			go func() { _ = p.Connect(t.Context(), member.Name("fleet", name), c) }()
 			synctest.Wait()

@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package member
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// permission is an RBAC permission that the hub needs in a management cluster.
+type permission struct {
+	verb     string
+	resource schema.GroupResource
+	// name limits it to one object.
+	name string
+	// everywhere means that it is needed cluster-wide, regardless of the watched namespaces.
+	everywhere bool
+	// upgrade means that it is needed only to upgrade clusters, and not to read them.
+	upgrade bool
+}
+
+// String is, for example, "patch machines.cluster.x-k8s.io".
+func (r permission) String() string { return r.verb + " " + r.resource.String() }
+
+// permissionsFor lists the permissions that the hub needs in a management cluster. controlPlanes can be upgraded
+// in place, and others cannot. A test checks that the roles in config/member grant the same permissions.
+func permissionsFor(spec *fleetv1.ManagementClusterSpec, controlPlanes, others []schema.GroupResource) []permission {
+	var all []permission
+	need := func(like permission, resource string, verbs ...string) {
+		for _, verb := range verbs {
+			like.verb, like.resource = verb, schema.ParseGroupResource(resource)
+			all = append(all, like)
+		}
+	}
+	const clusters, machines = "clusters.cluster.x-k8s.io", "machines.cluster.x-k8s.io"
+	owners := []string{"machinedeployments.cluster.x-k8s.io"}
+	for _, resource := range controlPlanes {
+		owners = append(owners, resource.String())
+	}
+	for _, resource := range append([]string{clusters, machines, "machinesets.cluster.x-k8s.io"}, owners...) {
+		need(permission{}, resource, "list", "watch")
+	}
+	for _, resource := range others {
+		need(permission{}, resource.String(), "list", "watch")
+	}
+	need(permission{}, clusters, "get")
+	need(permission{everywhere: true}, "leases.coordination.k8s.io", "list")
+	need(permission{everywhere: true, name: "kube-system"}, "namespaces", "get")
+	if spec.Access != fleetv1.AccessUpgrade {
+		return all
+	}
+	need(permission{upgrade: true}, clusters, "patch")
+	need(permission{upgrade: true}, machines, "patch")
+	for _, resource := range owners {
+		need(permission{upgrade: true}, resource, "get", "patch")
+	}
+	if spec.ClusterAPI {
+		need(permission{upgrade: true}, clusters, "replace") // writes.yaml requires this verb for version changes.
+		need(permission{upgrade: true}, "*.infrastructure.cluster.x-k8s.io", "get")
+		for _, resource := range others {
+			need(permission{upgrade: true}, resource.String(), "get", "patch")
+		}
+	}
+	if spec.Engine == fleetv1.EngineAgent {
+		return all
+	}
+	need(permission{upgrade: true}, machines, "get")
+	if spec.Refresh != fleetv1.RefreshK8sd {
+		need(permission{upgrade: true}, "events", "list")
+	} else {
+		need(permission{upgrade: true}, "secrets", "get")
+		need(permission{upgrade: true}, "configmaps", "get", "create", "delete")
+		need(permission{upgrade: true}, "events.events.k8s.io", "create")
+	}
+	return all
+}
+
+// permissionsInterval is how often all permissions are rechecked, which takes about 25 requests.
+const permissionsInterval = time.Hour
+
+// permissions tracks the permissions that the hub needs in one management cluster, and those missing at the last
+// check.
+type permissions struct {
+	spec      *fleetv1.ManagementClusterSpec
+	needed    []permission
+	missing   []missingPermission
+	checkedAt time.Time
+
+	confinement confinement
+}
+
+// newPermissions returns the permissions needed in a management cluster that serves these kinds.
+func newPermissions(spec *fleetv1.ManagementClusterSpec, kinds capi.Kinds, mapper meta.RESTMapper) (*permissions, error) {
+	var of [2][]schema.GroupResource
+	for i, list := range [...][]schema.GroupVersionKind{kinds.ControlPlanes, kinds.OtherControlPlanes} {
+		for _, gvk := range list {
+			mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
+			if err != nil {
+				return nil, err
+			}
+			of[i] = append(of[i], mapping.Resource.GroupResource())
+		}
+	}
+	return &permissions{spec: spec, needed: permissionsFor(spec, of[0], of[1])}, nil
+}
+
+// missingPermission is a permission that the hub lacks in a namespace, or cluster-wide if the namespace is empty.
+type missingPermission struct {
+	permission
+	namespace string
+}
+
+func (m missingPermission) String() string {
+	if m.namespace == "" {
+		return m.permission.String()
+	}
+	return m.permission.String() + " in namespace " + m.namespace
+}
+
+// notPermittedError lists the missing permissions for reading a management cluster.
+type notPermittedError struct{ text string }
+
+func (e *notPermittedError) Error() string { return e.text }
+
+// check finds the missing permissions, unless it did so recently. Missing ones are rechecked on every call, so
+// that a new role takes effect quickly. It returns the reason why clusters cannot be upgraded, or an error if the
+// management cluster cannot even be read.
+func (r *permissions) check(ctx context.Context, c client.Client, now time.Time) (notUpgraded string, err error) {
+	ask := r.needed
+	switch {
+	case len(r.missing) > 0:
+		ask = nil
+		for _, m := range r.missing {
+			ask = append(ask, m.permission)
+		}
+	case !r.checkedAt.IsZero() && now.Sub(r.checkedAt) < permissionsInterval:
+		return "", nil
+	}
+	var missing []missingPermission
+	for _, needed := range ask {
+		namespace, allowed, err := allowed(ctx, c, needed, r.spec.Namespaces)
+		if err != nil {
+			return "", fmt.Errorf("checking whether the hub may %s there: %w", needed, err)
+		}
+		if !allowed {
+			missing = append(missing, missingPermission{needed, namespace})
+		}
+	}
+	r.missing, r.checkedAt = missing, now
+	why := r.explain()
+	if slices.ContainsFunc(missing, func(m missingPermission) bool { return !m.upgrade }) {
+		return "", &notPermittedError{why}
+	}
+	return why, nil
+}
+
+// explain describes the missing permissions and how to grant them.
+func (r *permissions) explain() string {
+	if len(r.missing) == 0 {
+		return ""
+	}
+	const shown = 6
+	var words []string
+	for _, m := range r.missing[:min(len(r.missing), shown)] {
+		words = append(words, m.String())
+	}
+	if more := len(r.missing) - shown; more > 0 {
+		words = append(words, fmt.Sprintf("and %d more", more))
+	}
+	return fmt.Sprintf("the hub's ServiceAccount may not %s; register the management cluster again", strings.Join(words, ", "))
+}
+
+// allowed checks whether the hub has a permission in the given namespaces, or cluster-wide if there are none. If
+// not, it returns the first namespace in which the permission is missing.
+func allowed(ctx context.Context, c client.Client, r permission, namespaces []string) (notIn string, ok bool, err error) {
+	ask := func(namespace string) (bool, error) {
+		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
+			ResourceAttributes: &authorizationv1.ResourceAttributes{
+				Namespace: namespace, Verb: r.verb, Group: r.resource.Group, Resource: r.resource.Resource, Name: r.name,
+			},
+		}}
+		err := c.Create(ctx, review)
+		return review.Status.Allowed, err
+	}
+	// Most registrations use a ClusterRoleBinding, so one review covers any number of namespaces.
+	ok, err = ask(metav1.NamespaceAll)
+	if ok || err != nil || r.everywhere {
+		return "", ok, err
+	}
+	for _, namespace := range namespaces {
+		if ok, err = ask(namespace); !ok || err != nil {
+			return namespace, false, err
+		}
+	}
+	return "", len(namespaces) > 0, nil
+}
