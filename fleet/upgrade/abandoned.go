@@ -20,7 +20,7 @@ import (
 // markAbandoned marks a hosted control plane or a MachinePool as stalled if it has not reached the version of an earlier upgrade. Some
 // providers report a refused version exactly like an upgrade in progress. The earlier upgrade must have ended: even if it is
 // cancelled, it waits for the provider until its deadline.
-func (s *snapshot) markAbandoned(ctx context.Context, hub client.Reader) error {
+func (s *clusterSnapshot) markAbandoned(ctx context.Context, hub client.Reader) error {
 	for i, o := range s.Observation.Owners {
 		if !movesToOtherVersion(o) {
 			continue
@@ -40,7 +40,7 @@ func (s *snapshot) markAbandoned(ctx context.Context, hub client.Reader) error {
 }
 
 // awaitsProvider reports whether a step waits for a rollout that may be abandoned later, which causes no event for this upgrade.
-func (s *snapshot) awaitsProvider(step cluster.Step) bool {
+func (s *clusterSnapshot) awaitsProvider(step cluster.Step) bool {
 	return step.Reason == policy.ReasonForeignUpgrade && slices.ContainsFunc(s.Observation.Owners, movesToOtherVersion)
 }
 

@@ -27,7 +27,7 @@ type Checks = check.Reconciler
 type CheckedCluster = builtin.Cluster
 
 // readChecks adds the checks of a rollout to a snapshot.
-func (r *Reconciler) readChecks(ctx context.Context, s *snapshot, ro *fleetv1.Rollout, now time.Time) error {
+func (r *Reconciler) readChecks(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout, now time.Time) error {
 	cu := s.Object
 	if len(ro.Status.Checks) == 0 || ro.UID != cu.Spec.Rollout.UID {
 		return nil
@@ -62,8 +62,9 @@ func verifiedMachines(owners []cluster.Owner) string {
 	return strings.Join(all, ",")
 }
 
-// requestChecks asks for the runs that a step waits for, and stops the others. Their names follow from the stored status of cu.
-func (r *Reconciler) requestChecks(ctx context.Context, s *snapshot, cu *fleetv1.ClusterUpgrade, step cluster.Step, now time.Time) error {
+// requestChecks requests the runs that a step waits for, and stops the others. Their names follow from the stored
+// status of cu.
+func (r *Reconciler) requestChecks(ctx context.Context, s *clusterSnapshot, cu *fleetv1.ClusterUpgrade, step cluster.Step, now time.Time) error {
 	wanted := slices.DeleteFunc(s.checks.OfUpgrade(cu, now), func(run *fleetv1.CheckRun) bool {
 		unclaimed := step.Phase == policy.Deferred && s.checks.Runs[run.Name] == nil
 		return policy.CheckPoint(run.Spec.At) != step.Checks || unclaimed

@@ -10,12 +10,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// A write that ends with a timeout or a lost connection may or may not have taken effect, and so may one that a crash interrupts. If
-// its result is missing later, another client has reverted it only if it was acknowledged or observed (invariant 16). Repeating it is
-// safe: both requests have the same resourceVersion, so at most one succeeds.
+// A write that ends with a timeout or a lost connection may or may not have taken effect, and so may one that a
+// crash interrupts. If its result is missing later, another client has reverted it only if it was acknowledged or
+// observed (invariant "Other clients are respected"). Repeating it is safe: both requests have the same
+// resourceVersion, so at most one succeeds.
 
 // markUnconfirmed finds the node groups whose upgrade request is not known to have taken effect.
-func (s *snapshot) markUnconfirmed(known *uncached) {
+func (s *clusterSnapshot) markUnconfirmed(known *uncached) {
 	for i := range s.Observation.Owners {
 		o := &s.Observation.Owners[i]
 		observed := s.Progress(*o).Phase != fleetv1.UpgradePending || s.Observation.Reason == policy.ReasonChangedByOther

@@ -25,17 +25,17 @@ const workloadInterval = 30 * time.Second
 
 const noWorkloadAccess = "the hub may not read the workload cluster: register its management cluster with --workload-access Read --namespaces <all namespaces with clusters>"
 
-// addEvidence applies the evidence of the management cluster, and what is stored of the workload cluster.
-func (s *snapshot) addEvidence() {
+// addEvidence applies the evidence of the management cluster, and the stored evidence of the workload cluster.
+func (s *clusterSnapshot) addEvidence() {
 	if s.reach.WorkloadAccess {
-		s.weigh(nil, "")
+		s.applyEvidence(nil, "")
 	} else {
-		s.weigh(nil, noWorkloadAccess)
+		s.applyEvidence(nil, noWorkloadAccess)
 	}
 }
 
 // addWorkloadEvidence reads the workload cluster if the next step depends on it. The only error is errBusy.
-func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *snapshot) error {
+func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *clusterSnapshot) error {
 	if !s.reach.WorkloadAccess || !s.State.Present || !s.needsWorkload() {
 		return nil
 	}
@@ -44,17 +44,17 @@ func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *snapshot) error
 	case errors.Is(err, errBusy):
 		return err
 	case err != nil:
-		s.weigh(nil, unreadable(err))
+		s.applyEvidence(nil, unreadable(err))
 	default:
 		s.countWorkloadVersions(w)
-		s.weigh(w, "")
+		s.applyEvidence(w, "")
 	}
 	s.workloadRead = true
 	return nil
 }
 
 // workloadOf returns a recent read of the workload cluster. A snapshot has at most one.
-func (r *Reconciler) workloadOf(ctx context.Context, s *snapshot) (*evidence.Workload, error) {
+func (r *Reconciler) workloadOf(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
 	if s.workloadRead {
 		return s.poolNodes.workload, s.poolNodes.err
 	}
@@ -71,8 +71,9 @@ func unreadable(err error) string {
 	return "the workload cluster could not be read: " + fleetv1.BoundTo(200, err.Error())
 }
 
-// needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits for what was read there.
-func (s *snapshot) needsWorkload() bool {
+// needsWorkload is true before a node group starts, when all are upgraded, and while the cluster waits because of
+// an earlier read of the workload cluster.
+func (s *clusterSnapshot) needsWorkload() bool {
 	o, unfinished := s.Observation, method.Unfinished(s.Observation.Owners)
 	switch {
 	case cluster.Final(o.Phase):
@@ -93,15 +94,16 @@ func waitsForWorkload(reason string) bool {
 }
 
 // nextWorkloadRead is when to reconcile again for the sake of the workload cluster; 0 if that is not needed.
-func (s *snapshot) nextWorkloadRead(step cluster.Step) time.Duration {
+func (s *clusterSnapshot) nextWorkloadRead(step cluster.Step) time.Duration {
 	if s.workloadRead && (waitsForWorkload(step.Reason) || s.awaitsPoolNodes()) {
 		return workloadInterval
 	}
 	return 0
 }
 
-// countWorkloadVersions makes the guard consider what only the workload cluster knows.
-func (s *snapshot) countWorkloadVersions(w *evidence.Workload) {
+// countWorkloadVersions adds the versions that only the workload cluster reports to the input of the version
+// guard.
+func (s *clusterSnapshot) countWorkloadVersions(w *evidence.Workload) {
 	o := &s.Observation
 	for _, n := range w.Unmanaged(&s.State) {
 		o.OtherKubelets[cluster.Workers] = append(o.OtherKubelets[cluster.Workers], n.Kubelet)
@@ -113,9 +115,9 @@ func (s *snapshot) countWorkloadVersions(w *evidence.Workload) {
 	}
 }
 
-// weigh applies the evidence to the node groups whose machines are upgraded. w is nil unless the workload cluster was just read; unread
+// applyEvidence applies the evidence to the node groups whose machines are upgraded. w is nil unless the workload cluster was just read; unread
 // is why it cannot be read, if that is known.
-func (s *snapshot) weigh(w *evidence.Workload, unread string) {
+func (s *clusterSnapshot) applyEvidence(w *evidence.Workload, unread string) {
 	o := &s.Observation
 	s.evidence = map[string][]fleetv1.Evidence{}
 	var all []fleetv1.Evidence
@@ -142,7 +144,7 @@ func (s *snapshot) weigh(w *evidence.Workload, unread string) {
 }
 
 // requireAllMachines keeps a cluster from succeeding while it has machines that belong to no node group, or pools that cannot be read.
-func (s *snapshot) requireAllMachines() {
+func (s *clusterSnapshot) requireAllMachines() {
 	owners := s.Observation.Owners
 	if i := slices.IndexFunc(owners, func(g cluster.Owner) bool { return !g.Gone }); i >= 0 && !method.Unfinished(s.Observation.Owners) {
 		remaining := s.State.WithoutDeletedPools()
@@ -152,14 +154,14 @@ func (s *snapshot) requireAllMachines() {
 }
 
 // earlierEvidence returns the stored results of the workload cluster, for as long as the hub may read it again.
-func (s *snapshot) earlierEvidence(g cluster.Owner) []fleetv1.Evidence {
+func (s *clusterSnapshot) earlierEvidence(g cluster.Owner) []fleetv1.Evidence {
 	return slices.DeleteFunc(slices.Clone(ptr.Deref(s.Progress(g).Evidence, nil)), func(e fleetv1.Evidence) bool {
 		return !evidence.FromWorkload(e) || !s.reach.WorkloadAccess
 	})
 }
 
 // refuseUnverifiable keeps a node group from getting a target that no source could confirm.
-func (s *snapshot) refuseUnverifiable(g cluster.Owner, subject evidence.Subject, unread string) {
+func (s *clusterSnapshot) refuseUnverifiable(g cluster.Owner, subject evidence.Subject, unread string) {
 	if subject.NeedsWorkload() && unread != "" && g.Replacement.Spec == cluster.SpecOutdated {
 		s.Observation.Refused = cmp.Or(s.Observation.Refused, subject.Unverified(nil)+", so its upgrade could not be verified; "+unread)
 	}

@@ -24,7 +24,7 @@ func hasFormat1Agent(mc *fleetv1.ManagementCluster) bool {
 
 // migrations returns the conversions from storage format 1 that must precede the next decision. Until then the annotations of this
 // upgrade would look like those of another controller.
-func (s *snapshot) migrations(now time.Time) []drive.Migration {
+func (s *clusterSnapshot) migrations(now time.Time) []drive.Migration {
 	if !s.reach.Ready || !s.reach.Access || len(s.Groups) == 0 {
 		return nil
 	}

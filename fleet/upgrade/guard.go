@@ -16,7 +16,7 @@ import (
 )
 
 // applyGuarded is apply, unless the step gives a node group its target and the current versions no longer allow that.
-func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *snapshot) (result reconcile.Result, refused bool, err error) {
+func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *clusterSnapshot) (result reconcile.Result, refused bool, err error) {
 	if step.Action != cluster.GrantOwner {
 		return r.apply(ctx, step, s)
 	}
@@ -33,7 +33,7 @@ func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *sna
 
 // readUncached observes the cluster as it is now. The resourceVersion of a write covers only the object that is written, not its
 // machines or the other node groups.
-func (s *snapshot) readUncached(ctx context.Context) (cluster.Observation, error) {
+func (s *clusterSnapshot) readUncached(ctx context.Context) (cluster.Observation, error) {
 	key, object := s.State.Cluster.Key(), capi.Object(s.Writer.Kinds.Cluster)
 	if err := s.Writer.Live.Get(ctx, key, object); err != nil {
 		return cluster.Observation{}, fmt.Errorf("reading cluster %s: %w", key, err)

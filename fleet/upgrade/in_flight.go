@@ -18,20 +18,20 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// InFlight reports whether a cluster of a management cluster is being upgraded, or may begin.
+// InFlight reports whether a cluster of a management cluster is being upgraded, or may start.
 func (r *Reconciler) InFlight(ctx context.Context, mc *fleetv1.ManagementCluster) bool {
 	list, err := r.listUpgrades(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
 	return err == nil && slices.ContainsFunc(list, hubobserve.InFlight)
 }
 
-// listUpgrades returns the upgrades that an index finds. They are the cache's own, and must not be changed.
+// listUpgrades returns the upgrades that an index finds. They are shared with the cache and must not be changed.
 func (r *Reconciler) listUpgrades(ctx context.Context, namespace string, by client.MatchingFields) ([]*fleetv1.ClusterUpgrade, error) {
 	return objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(namespace), by, client.UnsafeDisableDeepCopy)
 }
 
-// IsUpToDate reports whether nothing is left to write on the clusters that are being upgraded in place in a management cluster. Until then
-// they may carry a permission that people have ended while no hub could write there (law 22). decided tells whether the intents of a Rollout
-// are those of this leader.
+// IsUpToDate reports whether nothing is left to write on the clusters that are being upgraded in place in a
+// management cluster. Until then they may carry a permission that was revoked while no hub could write there
+// (invariant "Every stop counts"). decided reports whether the intents of a Rollout were decided by this leader.
 func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementCluster, decided func(types.NamespacedName) bool) bool {
 	list, err := r.listUpgrades(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
 	if err != nil {

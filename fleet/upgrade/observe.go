@@ -24,15 +24,16 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// Reach is what the hub knows about the management cluster.
+// Reach describes the hub's access to a management cluster.
 type Reach struct {
-	// Ready means that it answers and is accepted, Access that the hub may write there. Message says why not.
+	// Ready means that it is reachable and accepted, and Access that the hub may write to it. Otherwise Message
+	// gives the reason.
 	Ready, Access bool
 	Message       string
-	// Connecting means that its ManagementCluster is ready, and this process has no answer of it: the hub has just started, or is
-	// about to report that it is silent.
+	// Connecting means that the ManagementCluster is Ready, but this process has no working connection: the hub
+	// has just started, or is about to report an outage.
 	Connecting bool
-	// SilentSince is since when it does not answer or is not accepted; zero if it does.
+	// SilentSince is when it became unreachable or stopped being accepted, and zero otherwise.
 	SilentSince time.Time
 	// WaveOpen means that the wave of the cluster is open, so that its upgrade may start at any time.
 	WaveOpen bool
@@ -46,9 +47,9 @@ type Reach struct {
 	Hub string
 }
 
-// snapshot is the state of a cluster at one moment: the input of the decision, and the objects that the writes refer
+// clusterSnapshot is the state of a cluster at one moment: the input of the decision, and the objects that the writes refer
 // to.
-type snapshot struct {
+type clusterSnapshot struct {
 	method.Upgrade
 
 	reach  Reach
@@ -70,8 +71,8 @@ func holdOf(w *fleetv1.Waiting) policy.Waiting {
 	return policy.Waiting{Reason: w.Reason, Message: w.Message, Until: fleetv1.Instant(w.Until)}
 }
 
-// endRole is the role of the machines that the end of the intent (notAfter) is calculated for.
-func endRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
+// notAfterRole is the role of the machines that the end of the intent (notAfter) is calculated for.
+func notAfterRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 	if cu.Spec.NotAfter == nil {
 		return ""
 	}
@@ -79,9 +80,9 @@ func endRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 }
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
-func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *snapshot {
+func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *clusterSnapshot {
 	w.WorkloadAccess = reach.WorkloadAccess
-	s := &snapshot{reach: reach, method: registry.For(cu), Upgrade: method.Upgrade{
+	s := &clusterSnapshot{reach: reach, method: registry.For(cu), Upgrade: method.Upgrade{
 		Object: cu, Groups: owners(cu, w), State: w, Writer: d,
 		Engine: method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
 	}}
@@ -90,7 +91,7 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 		Intent:           policy.Intent(cu.Spec.Intent),
 		Hold:             holdOf(cu.Spec.Hold),
 		NotAfter:         fleetv1.Instant(cu.Spec.NotAfter),
-		NotAfterFor:      endRole(cu),
+		NotAfterFor:      notAfterRole(cu),
 		NotAfterPool:     cu.Spec.NotAfterPool,
 		Recheck:          cu.Spec.Recheck,
 		Order:            policy.Order(cu.Spec.Upgrade.Order),
@@ -137,7 +138,8 @@ func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Me
 	return s
 }
 
-// deferralMax is how long the request of the cluster's owner to wait is honoured: not at all where a person bypasses it.
+// deferralMax returns how long the cluster owner may defer the upgrade. It is zero if an urgent upgrade bypasses
+// deferrals.
 func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 	if u := cu.Spec.Urgent; u != nil && slices.Contains(u.Bypass, fleetv1.BypassDeferral) {
 		return 0
@@ -145,8 +147,8 @@ func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 	return ptr.Deref(cu.Spec.Upgrade.DeferralMax, metav1.Duration{Duration: fleetv1.DefaultDeferralMax}).Duration
 }
 
-// owners are the planned owners and the pools that were added later: the upgrade is not done until their machines are
-// proven, too (law 3).
+// owners returns the planned node groups and the pools that were added later, whose machines must also be verified
+// before the upgrade succeeds (invariant "Unknown is never success").
 func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 	planned := cu.Spec.Owners
 	if cu.Spec.Upgrade.Order == fleetv1.OrderControlPlaneOnly || len(planned) == 0 {
@@ -169,7 +171,7 @@ func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 }
 
 // otherKubelets are the kubelet versions of machines that are not upgraded.
-func (s *snapshot) otherKubelets() map[cluster.Role][]string {
+func (s *clusterSnapshot) otherKubelets() map[cluster.Role][]string {
 	versions := map[cluster.Role][]string{}
 	var planned []member.Owner
 	for _, p := range s.Groups {
@@ -209,7 +211,7 @@ func hasProgressed(cu *fleetv1.ClusterUpgrade, owners []cluster.Owner) bool {
 	return done > 0
 }
 
-// claimOn reads the claim on a cluster. An unreadable claim belongs to somebody else.
+// claimOn reads the claim on a cluster. An unreadable claim counts as another holder's.
 func claimOn(c capi.Cluster, h drive.Holder) cluster.Claim {
 	claim, found, err := drive.ClaimOf(c)
 	switch {

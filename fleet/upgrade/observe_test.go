@@ -61,8 +61,8 @@ func healthy(name, pool, kubelet string, annotations map[string]string) capi.Mac
 
 func release(text string) map[string]string { return map[string]string{keys.Release: text} }
 
-// worldOf is a healthy cluster with these machines.
-func worldOf(machines ...capi.Machine) member.World {
+// stateWith returns a healthy cluster with these machines.
+func stateWith(machines ...capi.Machine) member.World {
 	good := capi.Verdict{Status: capi.True}
 	w := member.World{Present: true, Machines: machines, Owners: []member.Owner{
 		{Meta: capi.Meta{Name: "cp"}, GVK: cpKind, ControlPlane: true, Replicas: new(int32(3)), Health: good},
@@ -89,7 +89,7 @@ func patchesOf(t *testing.T, cu *fleetv1.ClusterUpgrade, w member.World, step cl
 			return err
 		},
 	})
-	if err := observe(cu, reachable, w, d).carryOut(t.Context(), step, start); err != nil {
+	if err := observe(cu, reachable, w, d).execute(t.Context(), step, start); err != nil {
 		t.Fatal(err)
 	}
 	return written
@@ -134,7 +134,8 @@ func TestObserveReadsTheClusterUpgrade(t *testing.T) {
 	}
 }
 
-// An unreadable claim belongs to somebody else; one for another object is ignored (law 2).
+// An unreadable claim counts as another holder's, and a claim for another Cluster UID is ignored (invariant "One
+// claim").
 func TestObserveReadsTheClaim(t *testing.T) {
 	claim := func(hub, uid, of string) string {
 		return `{"v":1,"hub":"` + hub + `","rollout":"fleet/ro","uid":"` + uid + `","cluster":"` + of +
@@ -159,7 +160,7 @@ func TestObserveReadsTheClaim(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := worldOf()
+			w := stateWith()
 			if c.text != "" {
 				w.Cluster.Annotations = map[string]string{drive.ClaimKey: c.text}
 			}
@@ -171,7 +172,7 @@ func TestObserveReadsTheClaim(t *testing.T) {
 }
 
 func TestObserveReadsTheCluster(t *testing.T) {
-	w := worldOf()
+	w := stateWith()
 	w.Cluster.SpecPaused, w.Cluster.Deleting = true, true
 	w.Cluster.Annotations = map[string]string{protocol.StartBeforeKey: "2026-11-30T02:00:00Z"}
 	got := observe(planned("v1.33.9"), reachable, w, ours).Observation
@@ -187,7 +188,7 @@ func TestObserveReadsTheCluster(t *testing.T) {
 	}
 }
 
-func TestObserveReadsOwners(t *testing.T) {
+func TestObserveReadsNodeGroups(t *testing.T) {
 	cu := planned("v1.33.9")
 	cu.Status.Owners = []fleetv1.OwnerProgress{
 		{Kind: "MachineDeployment", Name: "md", GrantedAt: new(metav1.NewTime(start))},
@@ -196,8 +197,8 @@ func TestObserveReadsOwners(t *testing.T) {
 		{Name: "md-1", Owner: "md", StartedAt: new(metav1.NewTime(start.Add(time.Minute)))},
 		{Name: "cp-1", Owner: "cp", EndedAt: new(metav1.NewTime(start.Add(2 * time.Minute)))},
 	}
-	plan := planFor(t, cu, cu.Spec.Owners[1], worldOf()).Format()
-	w := worldOf()
+	plan := planFor(t, cu, cu.Spec.Owners[1], stateWith()).Format()
+	w := stateWith()
 	w.Owners[1].Annotations = map[string]string{
 		keys.To: target, keys.Status: protocol.StatusInProgress, protocol.HolderKey: "hub-1/cu-1", protocol.PlanKey: plan,
 	}
@@ -229,12 +230,12 @@ func TestObserveReadsOwners(t *testing.T) {
 	}
 }
 
-// The hub may not have run meanwhile, so the time in which it saw no machine begin says nothing.
-func TestLaw15AMachineThatEndedSinceTheLastStatusCountsAsProgress(t *testing.T) {
+// The hub may have been down in the meantime, so the time without an observed start does not prove a blockage.
+func TestMachineFinishedSinceTheLastStatusCountsAsProgress(t *testing.T) {
 	cu := planned("v1.33.9")
 	cu.Status.BlockedSeconds, cu.Status.BlockedSince = 60, new(metav1.NewTime(start))
 	cu.Status.Owners = []fleetv1.OwnerProgress{{Kind: "CK8sControlPlane", Name: "cp", Done: 1}}
-	w := worldOf(healthy("cp-1", "", "v1.33.9", release(target)), healthy("cp-2", "", "v1.33.4", nil))
+	w := stateWith(healthy("cp-1", "", "v1.33.9", release(target)), healthy("cp-2", "", "v1.33.4", nil))
 	want := policy.Clock{Elapsed: time.Minute, Since: start}
 	if got := observe(cu, reachable, w, ours).Observation.Blocked; got != want {
 		t.Errorf("no machine has ended since: %+v", got)
@@ -272,8 +273,8 @@ func TestObserveReadsMachines(t *testing.T) {
 		"the right release and an older kubelet": {
 			healthy("m", "md", "v1.33.4", release(target)), cluster.Machine{},
 		},
-		"asked, not sent": {healthy("m", "md", "v1.33.4", to), cluster.Machine{Requested: true, Leftovers: true}},
-		"asked, and sent before a crash": {
+		"requested, not sent": {healthy("m", "md", "v1.33.4", to), cluster.Machine{Requested: true, Leftovers: true}},
+		"requested, and sent before a crash": {
 			healthy("m", "md", "v1.33.4", with(to, attempt(sent))),
 			cluster.Machine{Requested: true, InFlight: true, EndsBy: start.Add(30 * time.Minute), Leftovers: true, Attempts: 1},
 		},
@@ -284,7 +285,7 @@ func TestObserveReadsMachines(t *testing.T) {
 		"withdrawn while it runs": {
 			healthy("m", "md", "v1.33.4", running), cluster.Machine{InFlight: true, Leftovers: true},
 		},
-		"failed, to be tried again": {
+		"failed, to be retried": {
 			healthy("m", "md", "v1.33.4", with(to, attempt(failed))),
 			cluster.Machine{Requested: true, Preparing: true, Leftovers: true, Attempts: 2, LastError: "refused"},
 		},
@@ -303,7 +304,7 @@ func TestObserveReadsMachines(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := observe(planned("v1.33.9"), reachable, worldOf(c.m), ours).Observation.Owners[1].Machines
+			got := observe(planned("v1.33.9"), reachable, stateWith(c.m), ours).Observation.Owners[1].Machines
 			if len(got) != 1 {
 				t.Fatalf("%+v", got)
 			}
@@ -324,14 +325,14 @@ func TestObserveReadsMachines(t *testing.T) {
 
 func TestAnInvalidAttemptIsTheLastError(t *testing.T) {
 	m := healthy("m", "md", "v1.33.4", map[string]string{protocol.AttemptKey: "once"})
-	got := observe(planned("v1.33.9"), reachable, worldOf(m), ours).Observation.Owners[1].Machines[0]
+	got := observe(planned("v1.33.9"), reachable, stateWith(m), ours).Observation.Owners[1].Machines[0]
 	if got.LastError == "" || !got.Leftovers || got.Quarantined {
 		t.Errorf("%+v", got)
 	}
 }
 
 // If the target is only a minor version, older machines are refreshed again.
-func TestMachinesOfAnOwnerMustHaveTheSameKubelet(t *testing.T) {
+func TestMachinesOfANodeGroupMustHaveTheSameKubelet(t *testing.T) {
 	at := func(name, kubelet, architecture string) capi.Machine {
 		m := healthy(name, "md", kubelet, release(target))
 		m.Architecture = architecture
@@ -362,10 +363,10 @@ func TestMachinesOfAnOwnerMustHaveTheSameKubelet(t *testing.T) {
 			[]string{"md-1", "md-2"},
 			"v1.33",
 		},
-		"one that is not proven is no measure": {
+		"an unverified machine is not the reference": {
 			"v1.33", []capi.Machine{at("md-1", "v1.33.9", "amd64"), old}, []string{"md-1"}, "v1.33",
 		},
-		"a patch is wanted, which each fits": {
+		"the target is a patch version that all satisfy": {
 			"v1.33.9",
 			[]capi.Machine{at("md-1", "v1.33.9", "amd64"), at("md-2", "v1.33.10", "amd64")},
 			[]string{"md-1", "md-2"},
@@ -374,7 +375,7 @@ func TestMachinesOfAnOwnerMustHaveTheSameKubelet(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			s := observe(planned(c.version), reachable, worldOf(c.machines...), ours)
+			s := observe(planned(c.version), reachable, stateWith(c.machines...), ours)
 			var proven []string
 			for _, m := range s.Observation.Owners[1].Machines {
 				if m.Proven.Good() {
@@ -393,7 +394,7 @@ func TestMachinesOfAnOwnerMustHaveTheSameKubelet(t *testing.T) {
 
 func TestOnlyIdleMachinesAreCleanedUp(t *testing.T) {
 	running := map[string]string{keys.To: target, keys.Status: protocol.StatusInProgress, keys.ChangeID: "7"}
-	s := observe(planned("v1.33.9"), reachable, worldOf(
+	s := observe(planned("v1.33.9"), reachable, stateWith(
 		healthy("cp-1", "", "v1.33.9", map[string]string{protocol.HolderKey: "hub-1/cu-1"}),
 		healthy("md-1", "md", "v1.33.4", running), healthy("md-2", "md", "v1.33.9", release(target)),
 		healthy("md-3", "md", "v1.33.4", map[string]string{keys.To: target}),
@@ -420,16 +421,16 @@ func TestPlanFor(t *testing.T) {
 		ExpectedVersion: "v1.33.9", Timeout: protocol.Duration(30 * time.Minute), MaxAttempts: 5,
 		Backoff: protocol.Duration(time.Minute), MaxConcurrentMachines: 1, AllowSingleControlPlane: true,
 	}
-	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[0], worldOf())); diff != "" {
+	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[0], stateWith())); diff != "" {
 		t.Errorf("of a control plane, which is always one at a time (-want +got):\n%s", diff)
 	}
 	want.MaxConcurrentMachines, want.AllowSingleControlPlane = 2, false
-	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[1], worldOf())); diff != "" {
+	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[1], stateWith())); diff != "" {
 		t.Errorf("of workers (-want +got):\n%s", diff)
 	}
 	cu.Spec.Upgrade.Drain = &fleetv1.Drain{Timeout: &metav1.Duration{Duration: time.Hour}}
 	want.Drain = &protocol.Drain{Timeout: protocol.Duration(time.Hour)}
-	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[1], worldOf())); diff != "" {
+	if diff := cmp.Diff(want, planFor(t, cu, cu.Spec.Owners[1], stateWith())); diff != "" {
 		t.Errorf("with drains (-want +got):\n%s", diff)
 	}
 }
@@ -450,8 +451,8 @@ func TestReach(t *testing.T) {
 		health  member.Health
 		want    Reach
 	}{
-		"it answers and is accepted": {mc(metav1.ConditionTrue), true, up, Reach{Ready: true, Access: true}},
-		"it answers, and the hub lacks rights for upgrades": {
+		"reachable and accepted": {mc(metav1.ConditionTrue), true, up, Reach{Ready: true, Access: true}},
+		"reachable, but without upgrade permissions": {
 			func() *fleetv1.ManagementCluster {
 				mc := mc(metav1.ConditionTrue)
 				mc.Status.Conditions[0].Reason = fleetv1.UpgradeNotPermittedReason
@@ -461,13 +462,13 @@ func TestReach(t *testing.T) {
 		"it is not registered": {
 			&fleetv1.ManagementCluster{}, false, member.Health{}, Reach{Message: "its ManagementCluster does not exist"},
 		},
-		"it was not looked at": {
+		"not reconciled yet": {
 			mc(""), true, up, Reach{Message: "its ManagementCluster has not been reconciled yet", Access: true},
 		},
-		"it is not accepted, though it answers": {
+		"reachable, but not accepted": {
 			mc(metav1.ConditionFalse), true, up, Reach{Message: "management cluster a: R: m", Access: true},
 		},
-		"it does not answer any more": {
+		"no longer reachable": {
 			mc(metav1.ConditionTrue), true, down, Reach{Connecting: true, Message: "management cluster a: Unreachable: refused", Access: true},
 		},
 		"this process has not connected to it yet": {

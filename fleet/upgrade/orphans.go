@@ -33,9 +33,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// Orphans cleans up after upgrades of this hub that were deleted or have ended too early: a Rollout may end while a management cluster
-// is unreachable, and be deleted while a machine is in progress (law 20). The claim and the annotations that remain name their upgrade.
-// Orphans also removes holds that an upgrade left on purpose, once they protect nothing.
+// Orphans cleans up after upgrades of this hub that were deleted or have ended too early: a Rollout may end while
+// a management cluster is unreachable, and be deleted while a machine is in progress (invariant "Bounded
+// deletion"). The claim and the annotations that remain name their upgrade. Orphans also removes holds that an
+// upgrade left on purpose, once they protect nothing.
 type Orphans struct {
 	// Upgrades reads clusters.
 	Upgrades *Reconciler
@@ -53,7 +54,7 @@ const (
 	unknown = "unknown"
 	// obsoleteHolds stands for the upgrade where only such holds are left. Their removal needs no claim.
 	obsoleteHolds types.UID = "obsolete-holds"
-	// orphanInterval is how often an unfinished cleanup is tried again without an event.
+	// orphanInterval is how often an unfinished cleanup is retried without an event.
 	orphanInterval = time.Hour
 )
 
@@ -65,7 +66,7 @@ func (o *Orphans) Reconcile(ctx context.Context, req mcreconcile.Request) (recon
 		return reconcile.Result{}, nil
 	}
 	if r.Members.Health(req.ClusterName).State != member.Ready {
-		return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, nil // usually its ManagementCluster tells sooner that it is back
+		return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, nil // A ManagementCluster event usually signals the recovery sooner.
 	}
 	w, err := m.Read(ctx, req.NamespacedName, "")
 	if err != nil {
@@ -83,7 +84,7 @@ func (o *Orphans) Reconcile(ctx context.Context, req mcreconcile.Request) (recon
 }
 
 // cleanUp takes the claim, has every method clean up, and releases the claim last.
-func cleanUp(ctx context.Context, s *snapshot, now time.Time) (reconcile.Result, error) {
+func cleanUp(ctx context.Context, s *clusterSnapshot, now time.Time) (reconcile.Result, error) {
 	seen := s.Observation
 	if !seen.Reachable || !seen.Access || !seen.Present || seen.Claim.State == cluster.ClaimOther {
 		return reconcile.Result{RequeueAfter: orphanInterval}, nil
@@ -173,7 +174,8 @@ func (o *Orphans) isAlive(ctx context.Context, uid, cluster types.UID) (alive, c
 	return !ended, true, err
 }
 
-// leftoverUpgrades are the upgrades of a hub that are named on a cluster, beginning with the claim's.
+// leftoverUpgrades returns the upgrades of a hub that are named on a cluster, starting with the holder of the
+// claim.
 func leftoverUpgrades(hub string, w member.World) []types.UID {
 	if !w.Present {
 		return nil
@@ -188,12 +190,12 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 	if claimed && err == nil && claim.Hub == hub {
 		add(claim.UID)
 	}
-	add(markedBy(hub, w.Cluster.Annotations))
+	add(holderUID(hub, w.Cluster.Annotations))
 	for _, o := range w.Owners {
-		add(markedBy(hub, o.Annotations))
+		add(holderUID(hub, o.Annotations))
 	}
 	for _, m := range w.Machines {
-		add(markedBy(hub, m.Annotations))
+		add(holderUID(hub, m.Annotations))
 	}
 	if copied := drive.CopiedClaimOf(w.Cluster); copied.Hub == hub {
 		add(copied.UID)
@@ -213,8 +215,8 @@ func hasObsoleteAnnotations(w member.World) bool {
 	return slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools() || record && !w.Cluster.IsPaused()
 }
 
-// markedBy is the upgrade of this hub that the annotations of an object name; empty if there is none.
-func markedBy(hub string, annotations map[string]string) types.UID {
+// holderUID returns the upgrade of this hub that the annotations of an object name; empty if there is none.
+func holderUID(hub string, annotations map[string]string) types.UID {
 	uid, ours := strings.CutPrefix(cmp.Or(annotations[protocol.HolderKey], annotations[workload.ReplacingKey]), hub+"/")
 	if !ours {
 		return ""
@@ -236,7 +238,7 @@ func deletedUpgrade(req mcreconcile.Request, uid types.UID, w member.World) *fle
 
 // upgradesNamedBy are the upgrades that one object of a management cluster names.
 func upgradesNamedBy(hub string, o client.Object) []types.UID {
-	uids := []types.UID{markedBy(hub, o.GetAnnotations())}
+	uids := []types.UID{holderUID(hub, o.GetAnnotations())}
 	c := capi.Cluster{Meta: capi.Meta{UID: o.GetUID(), Annotations: o.GetAnnotations()}}
 	if claim, found, err := drive.ClaimOf(c); found && err == nil && claim.Hub == hub {
 		uids = append(uids, claim.UID)

@@ -25,8 +25,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
-// Setup adds the controller to the manager. It runs when a ClusterUpgrade is deleted, when a ManagementCluster changes
-// (it may answer again), and when an object of a management cluster names an upgrade that the cache does not contain.
+// Setup adds the controller to the manager. It runs when a ClusterUpgrade is deleted, when a ManagementCluster
+// changes (it may be reachable again), and when an object of a management cluster names an upgrade that the cache
+// does not contain.
 func (o *Orphans) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	local := mgr.GetLocalManager()
 	err := objects.Index(ctx, local.GetFieldIndexer(), uidField, func(cu *fleetv1.ClusterUpgrade) string {
@@ -39,7 +40,7 @@ func (o *Orphans) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	if err != nil {
 		return err
 	}
-	c.WatchMembers(o.Upgrades.Members, capi.Kinds.All, o.atCluster)
+	c.WatchMembers(o.Upgrades.Members, capi.Kinds.All, o.requestsForObject)
 	gone := predicate.TypedFuncs[*fleetv1.ClusterUpgrade]{
 		CreateFunc: func(event.TypedCreateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
 		UpdateFunc: func(event.TypedUpdateEvent[*fleetv1.ClusterUpgrade]) bool { return false },
@@ -55,8 +56,8 @@ func clusterOfDeleted(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconci
 	return []mcreconcile.Request{member.RequestFor(cu)}
 }
 
-// atCluster returns a request for the cluster of an object if it names an unknown upgrade, or is being cleaned up.
-func (o *Orphans) atCluster(
+// requestsForObject returns a request for the cluster of an object if it names an unknown upgrade, or is being cleaned up.
+func (o *Orphans) requestsForObject(
 	ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	req := member.Request(name, member.ClusterKey(object))
@@ -90,7 +91,7 @@ func (o *Orphans) clustersOfMember(ctx context.Context, mc *fleetv1.ManagementCl
 			continue // its cache has stopped; the next status of the management cluster triggers another try
 		}
 		for i := range list.Items {
-			requests = append(requests, o.atCluster(ctx, name, &list.Items[i])...)
+			requests = append(requests, o.requestsForObject(ctx, name, &list.Items[i])...)
 		}
 	}
 	return requests

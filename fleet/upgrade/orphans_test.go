@@ -77,15 +77,15 @@ func (a *orphan) mark(name string, change func(map[string]string)) {
 	})
 }
 
-// world is the current state of the cluster.
-func (a *orphan) world() member.World {
+// clusterState returns the current state of the cluster.
+func (a *orphan) clusterState() member.World {
 	a.t.Helper()
 	one := func(name, pool string) capi.Machine {
 		m := healthy(name, pool, "v1.33.4", nil)
 		m.Meta = capi.ParseMachine(a.server.Get(kinds.Machine, name)).Meta
 		return m
 	}
-	w := worldOf(one("cp-1", ""), one("md-1", "md"), one("md-2", "md"))
+	w := stateWith(one("cp-1", ""), one("md-1", "md"), one("md-2", "md"))
 	w.Cluster = capi.ParseCluster(a.server.Get(kinds.Cluster, "eu-1"))
 	w.Owners[0].Meta = capi.ParseControlPlane(a.server.Get(cpKind, "cp")).Meta
 	w.Owners[1].Meta = capi.ParseMachineDeployment(a.server.Get(mdKind, "md")).Meta
@@ -104,7 +104,7 @@ func (a *orphan) run() []string {
 	a.t.Helper()
 	a.server.Writes = nil
 	for range 20 {
-		w := a.world()
+		w := a.clusterState()
 		uids := slices.DeleteFunc(leftoverUpgrades("hub-1", w), func(uid types.UID) bool { return uid == "cu-2" }) // which still exists
 		if len(uids) == 0 {
 			return a.writes()
@@ -122,10 +122,10 @@ func (a *orphan) run() []string {
 	return nil
 }
 
-// after are the annotations of every object.
+// after returns the annotations of every object.
 func (a *orphan) after() map[string]map[string]string {
 	a.t.Helper()
-	w, all := a.world(), map[string]map[string]string{}
+	w, all := a.clusterState(), map[string]map[string]string{}
 	add := func(m capi.Meta) {
 		if len(m.Annotations) > 0 {
 			all[m.Name] = m.Annotations
@@ -159,9 +159,9 @@ func by(holder string, marks map[string]string) map[string]string {
 	return all
 }
 
-// The target of the owner is removed first, then the annotations of the machine in flight after its end, then the
-// claim (law 11). Annotations of others stay.
-func TestLaw20ADeletedUpgradeIsCleanedUp(t *testing.T) {
+// The node group's target is removed first, then the annotations of the machine in progress once it finishes, and
+// then the claim (invariant "Nothing is left behind"). Annotations of other holders stay.
+func TestDeletedUpgradeIsCleanedUp(t *testing.T) {
 	granted := map[string]string{keys.To: target, protocol.PlanKey: "{}"}
 	theirs := map[string]map[string]string{
 		"md":   by("hub-2/cu-1", granted),
@@ -195,7 +195,7 @@ func TestLaw20ADeletedUpgradeIsCleanedUp(t *testing.T) {
 }
 
 // A missing claim is taken first; a claim of somebody else stops the cleanup.
-func TestLaw2CleaningUpNeedsTheClaim(t *testing.T) {
+func TestCleanupNeedsTheClaim(t *testing.T) {
 	for name, c := range map[string]struct {
 		claim map[string]string
 		want  []string
@@ -216,7 +216,7 @@ func TestLaw2CleaningUpNeedsTheClaim(t *testing.T) {
 
 // A claim for another object is ignored.
 func TestLeftoverUpgrades(t *testing.T) {
-	w := worldOf(healthy("cp-1", "", "v1.33.4", by("hub-1/cu-3", nil)),
+	w := stateWith(healthy("cp-1", "", "v1.33.4", by("hub-1/cu-3", nil)),
 		healthy("md-1", "md", "v1.33.4", by("hub-10/cu-4", nil)))
 	w.Cluster.UID, w.Cluster.Annotations = "uid-eu-1", claimBy("hub-1", "cu-1")
 	w.Owners[0].Annotations = by("hub-1/cu-2", nil)
@@ -230,7 +230,7 @@ func TestLeftoverUpgrades(t *testing.T) {
 	}
 }
 
-func TestLaw4AnUpgradeMissingOnlyInTheCacheIsNotDeleted(t *testing.T) {
+func TestUpgradeMissingOnlyFromTheCacheIsNotAnOrphan(t *testing.T) {
 	hub := func(uids ...types.UID) client.Client {
 		var objects []client.Object
 		for _, uid := range uids {
@@ -245,15 +245,15 @@ func TestLaw4AnUpgradeMissingOnlyInTheCacheIsNotDeleted(t *testing.T) {
 		cache, live client.Client
 		want        types.UID
 	}{
-		"both hold it":              {hub("cu-1"), hub("cu-1"), ""},
-		"the cache is behind":       {hub(), hub("cu-1"), ""},
-		"it is gone":                {hub("cu-9"), hub("cu-9"), "cu-1"},
-		"it is gone from the cache": {hub(), hub(), "cu-1"},
+		"in the cache and the API server": {hub("cu-1"), hub("cu-1"), ""},
+		"the cache is behind":             {hub(), hub("cu-1"), ""},
+		"it is gone":                      {hub("cu-9"), hub("cu-9"), "cu-1"},
+		"it is gone from the cache":       {hub(), hub(), "cu-1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := newOrphan(t, map[string]map[string]string{"eu-1": claimBy("hub-1", "cu-1")})
 			a.Upgrades.Hub, a.Live = c.cache, c.live
-			got, err := a.findOrphan(t.Context(), orphaned, a.world())
+			got, err := a.findOrphan(t.Context(), orphaned, a.clusterState())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -38,7 +38,7 @@ func TestPoolsThatJoinedAfterPlanningAreUpgradedToo(t *testing.T) {
 		"workers only": {
 			fleetv1.OrderWorkersOnly, []fleetv1.UpgradeOwner{old}, []fleetv1.UpgradeOwner{old, late},
 		},
-		"workers are left alone where only the control plane is meant": {
+		"workers are skipped in a control-plane-only upgrade": {
 			fleetv1.OrderControlPlaneOnly, []fleetv1.UpgradeOwner{cp}, []fleetv1.UpgradeOwner{cp},
 		},
 	} {

@@ -15,7 +15,7 @@ import (
 )
 
 // withPoolNodes observes a cluster again with the versions of its Nodes, if a MachinePool reports none. The only error is errBusy.
-func (r *Reconciler) withPoolNodes(ctx context.Context, s *snapshot) (*snapshot, error) {
+func (r *Reconciler) withPoolNodes(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
 	if !s.reach.WorkloadAccess || !slices.ContainsFunc(s.State.Owners, workload.NodeGroup.NeedsNodes) {
 		return s, nil
 	}
@@ -33,7 +33,7 @@ func (r *Reconciler) withPoolNodes(ctx context.Context, s *snapshot) (*snapshot,
 
 // refuseUnreadPools keeps all node groups from starting while the guard lacks the versions of a pool's Nodes. Instances that have not
 // joined do not count, since the target may be their fix.
-func (s *snapshot) refuseUnreadPools() {
+func (s *clusterSnapshot) refuseUnreadPools() {
 	why := "not all Nodes in its status.nodeRefs were found in the workload cluster"
 	if !s.reach.WorkloadAccess {
 		why = noWorkloadAccess
@@ -48,7 +48,7 @@ func (s *snapshot) refuseUnreadPools() {
 }
 
 // awaitsPoolNodes reports whether the Nodes of a pool are unknown or behind its spec. No event announces their change.
-func (s *snapshot) awaitsPoolNodes() bool {
+func (s *clusterSnapshot) awaitsPoolNodes() bool {
 	return slices.ContainsFunc(s.State.Owners, func(g workload.NodeGroup) bool {
 		return g.UnreadNodes() > 0 || g.NeedsNodes() && s.State.Behind(g) > 0
 	})

@@ -15,16 +15,16 @@ import (
 )
 
 // The provider refreshes a machine without a request from our engine.
-func TestFault09b_AnUpgradeThatIsNotOursIsSeen(t *testing.T) {
+func TestForeignProviderUpgradeIsDetected(t *testing.T) {
 	theirs := protocol.Provider
 	for name, c := range map[string]struct {
 		machine capi.Machine
 		want    string
 	}{
-		"asked by somebody else": {healthy("cp-1", "", "v1", map[string]string{theirs.To: "channel=9/edge"}), "cp-1"},
-		"of no owner":            {healthy("m", "other", "v1", map[string]string{theirs.To: "channel=9/edge"}), "m"},
-		"a change alone":         {healthy("cp-1", "", "v1", map[string]string{theirs.ChangeID: ""}), "cp-1"},
-		"asked by our engine": {
+		"requested by another client": {healthy("cp-1", "", "v1", map[string]string{theirs.To: "channel=9/edge"}), "cp-1"},
+		"in no node group":            {healthy("m", "other", "v1", map[string]string{theirs.To: "channel=9/edge"}), "m"},
+		"a change alone":              {healthy("cp-1", "", "v1", map[string]string{theirs.ChangeID: ""}), "cp-1"},
+		"requested by our engine": {
 			healthy("cp-1", "", "v1", map[string]string{
 				theirs.To: "channel=9/edge", keys.To: "channel=9/edge",
 				protocol.RequestKey: protocol.Request{Target: "channel=9/edge"}.Format(),
@@ -33,11 +33,11 @@ func TestFault09b_AnUpgradeThatIsNotOursIsSeen(t *testing.T) {
 		"a change that our engine left behind": {
 			healthy("cp-1", "", "v1", map[string]string{theirs.ChangeID: "7", protocol.RequestKey: "{}"}), "",
 		},
-		"under our own keys":               {healthy("cp-1", "", "v1", map[string]string{keys.To: "channel=9/edge"}), ""},
-		"a release alone asks for nothing": {healthy("m", "other", "v1", release("x")), ""},
+		"under our own keys":                          {healthy("cp-1", "", "v1", map[string]string{keys.To: "channel=9/edge"}), ""},
+		"a release annotation alone is not a request": {healthy("m", "other", "v1", release("x")), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := observe(planned("v1.33.9"), reachable, worldOf(c.machine), ours)
+			s := observe(planned("v1.33.9"), reachable, stateWith(c.machine), ours)
 			if got := s.Observation.ForeignMachine; got != c.want {
 				t.Errorf("it is %q", got)
 			}
@@ -45,13 +45,13 @@ func TestFault09b_AnUpgradeThatIsNotOursIsSeen(t *testing.T) {
 	}
 }
 
-// All owners are included, planned or not.
-func TestFault03_WhatOwnersTellAProvider(t *testing.T) {
+// All node groups are included, planned or not.
+func TestProviderRequestsOnNodeGroupsAreObserved(t *testing.T) {
 	cu := planned("v1.33.9")
 	cu.Spec.Owners = cu.Spec.Owners[:1]
 	cu.Spec.Upgrade.Order = fleetv1.OrderControlPlaneOnly
 	cu.Status.Owners = []fleetv1.OwnerProgress{{Kind: "CK8sControlPlane", Name: "cp", PreviousRelease: target}}
-	w := worldOf(
+	w := stateWith(
 		healthy("cp-1", "", "v1.33.9", release(target)), healthy("md-1", "md", "v1.33.4", release("channel=1.31/stable")),
 		healthy("md-2", "md", "v1.33.4", nil),
 	)
@@ -73,14 +73,14 @@ func TestFault03_WhatOwnersTellAProvider(t *testing.T) {
 	}
 }
 
-func TestLaw17AMissingAgentIsReported(t *testing.T) {
+func TestMissingAgentIsReported(t *testing.T) {
 	for name, c := range map[string]struct {
 		engine fleetv1.Engine
 		status *fleetv1.EngineStatus
 		want   bool
 	}{
-		"it is alive":                {fleetv1.EngineAgent, &fleetv1.EngineStatus{AgentPresent: true}, false},
-		"it is not":                  {fleetv1.EngineAgent, &fleetv1.EngineStatus{}, true},
+		"the agent is running":       {fleetv1.EngineAgent, &fleetv1.EngineStatus{AgentPresent: true}, false},
+		"the agent is not running":   {fleetv1.EngineAgent, &fleetv1.EngineStatus{}, true},
 		"nobody has looked for one":  {fleetv1.EngineAgent, nil, true},
 		"the engine runs in the hub": {fleetv1.EngineHub, &fleetv1.EngineStatus{}, false},
 	} {
@@ -94,17 +94,17 @@ func TestLaw17AMissingAgentIsReported(t *testing.T) {
 	}
 }
 
-func TestLaw17AMissingProviderIsReported(t *testing.T) {
+func TestMissingProviderIsReported(t *testing.T) {
 	alive := &fleetv1.EngineStatus{ProviderPresent: true}
 	for name, c := range map[string]struct {
 		refresh fleetv1.Refresh
 		status  *fleetv1.EngineStatus
 		want    bool
 	}{
-		"a provider is alive":            {fleetv1.RefreshProvider, alive, false},
-		"a provider was alive":           {fleetv1.RefreshProvider, &fleetv1.EngineStatus{}, true},
-		"nobody has looked for one":      {fleetv1.RefreshProvider, nil, true},
-		"k8sd is asked, without another": {fleetv1.RefreshK8sd, &fleetv1.EngineStatus{}, false},
+		"a provider is alive":       {fleetv1.RefreshProvider, alive, false},
+		"a provider was alive":      {fleetv1.RefreshProvider, &fleetv1.EngineStatus{}, true},
+		"nobody has looked for one": {fleetv1.RefreshProvider, nil, true},
+		"k8sd needs no provider":    {fleetv1.RefreshK8sd, &fleetv1.EngineStatus{}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			mc := &fleetv1.ManagementCluster{}

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package upgrade upgrades one workload cluster of a rollout: it reads the cluster from its management cluster, asks
-// policy/cluster for the next step, carries it out and reports it. It is the only writer of a ClusterUpgrade's
+// Package upgrade upgrades one workload cluster of a rollout: it reads the cluster from its management cluster,
+// gets the next step from policy/cluster, executes it and reports it. It is the only writer of a ClusterUpgrade's
 // status, and never writes its spec.
 package upgrade
 
@@ -37,7 +37,7 @@ import (
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=clusterupgrades,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=clusterupgrades/status,verbs=patch
 
-// Reconciler carries out ClusterUpgrades.
+// Reconciler executes ClusterUpgrades.
 type Reconciler struct {
 	// Hub is the hub's cached client.
 	Hub     client.Client
@@ -54,29 +54,29 @@ type Reconciler struct {
 	// Connect replaces the connections to workload clusters in simulations. It is nil in the hub.
 	Connect func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
 
-	memory    memory
-	workloads workloadReader
+	uncachedStore uncachedStore
+	workloads     workloadReader
 	// stopping counts the stops that are being written, and latestStop is the last one of any upgrade.
 	stopping   atomic.Int32
 	latestStop atomic.Pointer[writtenStop]
 }
 
-// retryDelay is how soon to try again after a conflict, or after a write that may cause no event.
+// retryDelay is how soon to retry after a conflict, or after a write that may cause no event.
 const retryDelay = 500 * time.Millisecond
 
-// askAgain is how soon Cluster API is asked again whether it accepts a version.
-const askAgain = time.Minute
+// refusalRecheckInterval is how often to recheck whether Cluster API accepts a version.
+const refusalRecheckInterval = time.Minute
 
-// connectDelay is how soon to look again whether a management cluster is connected. Usually an event comes first.
+// connectDelay is how soon to recheck whether a management cluster is connected. Usually an event comes first.
 const connectDelay = 10 * time.Second
 
 // Reconcile takes one step.
 func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
-	known, cu := r.memory.take(req.NamespacedName), &fleetv1.ClusterUpgrade{}
+	known, cu := r.uncachedStore.take(req.NamespacedName), &fleetv1.ClusterUpgrade{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, cu); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	defer r.memory.keep(req.NamespacedName, known)
+	defer r.uncachedStore.keep(req.NamespacedName, known)
 	if !known.catchUp(cu) {
 		return reconcile.Result{}, nil // the event of our own last write is still to come
 	}
@@ -90,14 +90,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		l := report.Input{Step: ineligibleStep(cu.Spec.Ineligible)}
 		return reconcile.Result{}, r.writeStatus(ctx, cu, report.Upgrade(cu, l, r.Clock.Now()), known)
 	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
-		return reconcile.Result{}, nil // its rollout is paused, and says why
-	case isOver(cu):
+		return reconcile.Result{}, nil // The Rollout is paused and reports the reason.
+	case isTerminal(cu):
 		known.status, known.acknowledged = nil, ""
-		return reconcile.Result{}, r.takeUp(ctx, cu)
+		return reconcile.Result{}, r.applyRetryOrSkip(ctx, cu)
 	}
 	if ended, err := r.rolloutEnded(ctx, cu); err != nil || ended {
 		known.status, known.acknowledged = nil, ""
-		return reconcile.Result{}, err // what is left on the member is removed by Orphans
+		return reconcile.Result{}, err // Orphans removes any remaining annotations.
 	}
 	result, err := r.step(ctx, cu, known)
 	if apierrors.IsConflict(err) {
@@ -130,17 +130,17 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 }
 
 // act takes the step that follows from a snapshot.
-func (r *Reconciler) act(ctx context.Context, s *snapshot, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
+func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	cu, now := s.Object, r.Clock.Now()
 	l := s.decide(now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
-		return reconcile.Result{}, nil // it is as it failed: the status says more than the cluster does now
+		return reconcile.Result{}, nil // The status keeps the failure details, which the cluster no longer shows.
 	}
 	if wait := r.stopFirst(ctx, s, l.Step, known, now); wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
 	status := report.Upgrade(cu, l, now)
-	later := known.delay(stored.Status, status, r.memory.count(), now)
+	later := known.delay(stored.Status, status, r.uncachedStore.count(), now)
 	if later == 0 {
 		if wait := r.RateLimit.Wait(cu.UID); wait > 0 && canWait(stored, l, now) {
 			return reconcile.Result{RequeueAfter: ratelimit.Soonest(wait, l.Step.Wait(now))}, nil
@@ -157,9 +157,9 @@ func (r *Reconciler) act(ctx context.Context, s *snapshot, stored *fleetv1.Clust
 	return result, err
 }
 
-// report writes the status, and then asks for the checks that belong to it.
+// report writes the status, and then requests the checks that belong to it.
 func (r *Reconciler) report(
-	ctx context.Context, s *snapshot, stored *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached, step cluster.Step,
+	ctx context.Context, s *clusterSnapshot, stored *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached, step cluster.Step,
 ) error {
 	if err := r.writeStatus(ctx, stored, status, known); err != nil {
 		return err
@@ -172,17 +172,17 @@ func isFinished(cu *fleetv1.ClusterUpgrade) bool {
 	return cluster.Final(policy.ClusterPhase(cu.Status.Phase)) && cu.Status.Settled
 }
 
-// mayRecover reports whether the upgrade has failed and nobody has asked for another try. If the cluster is found at the
-// target later, it has succeeded.
+// mayRecover reports whether the upgrade has failed and was neither retried nor skipped. If the cluster is found
+// at the target later, it has succeeded.
 func mayRecover(cu *fleetv1.ClusterUpgrade) bool {
 	return isFinished(cu) && cu.Status.Phase == fleetv1.UpgradeFailed && !cu.TriedAgain() && !cu.LeftOut()
 }
 
-// isOver reports whether nothing that happens to the cluster changes the upgrade any more.
-func isOver(cu *fleetv1.ClusterUpgrade) bool { return isFinished(cu) && !mayRecover(cu) }
+// isTerminal reports whether nothing that happens to the cluster changes the upgrade any more.
+func isTerminal(cu *fleetv1.ClusterUpgrade) bool { return isFinished(cu) && !mayRecover(cu) }
 
-// takeUp writes what a person asked for after a cluster had failed: that it is tried again, or left out.
-func (r *Reconciler) takeUp(ctx context.Context, cu *fleetv1.ClusterUpgrade) error {
+// applyRetryOrSkip updates the status of a failed upgrade that a user has retried or skipped.
+func (r *Reconciler) applyRetryOrSkip(ctx context.Context, cu *fleetv1.ClusterUpgrade) error {
 	if !cu.TriedAgain() && !cu.LeftOut() {
 		return nil
 	}
@@ -207,8 +207,8 @@ func (r *Reconciler) rolloutEnded(ctx context.Context, cu *fleetv1.ClusterUpgrad
 	return ro.UID == cu.Spec.Rollout.UID && ro.Status.EndedAt != nil, client.IgnoreNotFound(err)
 }
 
-// readMember reads the management cluster, and what the hub knows about it.
-func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade) (*snapshot, error) {
+// readMember builds a snapshot from the management cluster and the related hub objects.
+func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade) (*clusterSnapshot, error) {
 	mc := &fleetv1.ManagementCluster{}
 	key := types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}
 	if err := r.Hub.Get(ctx, key, mc); client.IgnoreNotFound(err) != nil {
@@ -217,7 +217,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	name := member.Name(cu.Namespace, cu.Spec.ManagementCluster)
 	m, engaged := r.Members.Member(name)
 	reach := reachOf(mc, engaged, r.Members.Health(name), cu.Spec.ClusterAPI)
-	reach.SilentSince = silentSince(mc, cu)
+	reach.SilentSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
 	if mc.Spec.Engine != fleetv1.EngineAgent {
 		reach.Hub = r.HubID
@@ -257,7 +257,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 }
 
 // decide returns the next step, with everything that is reported about it.
-func (s *snapshot) decide(now time.Time) report.Input {
+func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	l := report.Input{
 		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
 		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0, Evidence: s.evidence,
@@ -269,7 +269,8 @@ func (s *snapshot) decide(now time.Time) report.Input {
 	return l
 }
 
-// reachOf decides whether a management cluster may be read, and written to upgrade its clusters in this way.
+// reachOf decides whether a management cluster may be read, and written to upgrade its clusters with the given
+// method.
 func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, replaced *fleetv1.ClusterAPITarget) Reach {
 	readOnly := mc.WhyReadOnly(replaced)
 	reach := Reach{Access: readOnly == "", WorkloadAccess: mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)}
@@ -311,21 +312,21 @@ func ineligibleStep(why *fleetv1.Ineligible) cluster.Step {
 	}
 }
 
-// apply carries out a step in the management cluster. The event of the write triggers the next reconcile. refused: it was not
-// written, since the cluster has changed.
-func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *snapshot) (result reconcile.Result, refused bool, err error) {
+// apply executes a step in the management cluster. The event of the write triggers the next reconcile. refused
+// means that nothing was written because the cluster has changed.
+func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSnapshot) (result reconcile.Result, refused bool, err error) {
 	now := r.Clock.Now()
 	switch {
 	case step.Action == cluster.None && (s.Observation.Refused != "" || s.Observation.Replacement.Blocker.ActionRequired || s.awaitsProvider(step)):
-		return reconcile.Result{RequeueAfter: ratelimit.Soonest(askAgain, step.Wait(now))}, false, nil // no event says that a request would be accepted now
+		return reconcile.Result{RequeueAfter: ratelimit.Soonest(refusalRecheckInterval, step.Wait(now))}, false, nil // No event signals that a request would now be accepted.
 	case step.Action == cluster.None && step.Checks != "":
-		return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.MaxRequeue, step.Wait(now))}, false, nil // another run may have the name of one
+		return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.MaxRequeue, step.Wait(now))}, false, nil // Another CheckRun may still occupy a required name.
 	case step.Action == cluster.None:
 		return reconcile.Result{RequeueAfter: min(step.Wait(now), ratelimit.MaxRequeue)}, false, nil
 	}
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
-	err = s.carryOut(ctx, step, now)
+	err = s.execute(ctx, step, now)
 	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {
 		return reconcile.Result{}, false, fmt.Errorf("%s: %w", step.Action, err)
 	}

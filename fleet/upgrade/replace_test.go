@@ -15,9 +15,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/method"
 )
 
-// Cluster API is at work on an owner from the moment when the version stands where it reads it, until there are as many machines as
-// there should be, all of them made for that version and healthy. Its conditions are not asked: they are late.
-func TestClusterAPIIsAtWorkUntilEachMachineIsNew(t *testing.T) {
+// A node group is in progress from the moment the version is in the field that Cluster API reads, until it has the
+// desired number of machines, all healthy and created for that version. Cluster API's conditions are ignored
+// because they lag.
+func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 	made := func(name, version string) capi.Machine {
 		m := healthy(name, "", version, nil)
 		m.Version = version
@@ -36,19 +37,19 @@ func TestClusterAPIIsAtWorkUntilEachMachineIsNew(t *testing.T) {
 	}
 	type state struct{ Asked, AtWork, Next, Done bool }
 	for name, c := range map[string]struct {
-		world    func(*member.World)
-		machines []capi.Machine
-		want     state
+		clusterState func(*member.World)
+		machines     []capi.Machine
+		want         state
 	}{
-		"it was not asked yet": {plain(before), []capi.Machine{made("a", before)}, state{Next: true}},
-		"it was just asked":    {plain(after), []capi.Machine{made("a", before)}, state{Asked: true, AtWork: true}},
-		"it was asked through the topology, and has not told the control plane": {
+		"not requested yet": {plain(before), []capi.Machine{made("a", before)}, state{Next: true}},
+		"just requested":    {plain(after), []capi.Machine{made("a", before)}, state{Asked: true, AtWork: true}},
+		"requested in the topology, but not propagated to the control plane": {
 			topology(after), []capi.Machine{made("a", before)}, state{Asked: true, AtWork: true},
 		},
 		"only the control plane has the version of a ClusterClass cluster": {
 			func(w *member.World) { plain(after)(w); topology(before)(w) }, []capi.Machine{made("a", after)}, state{Next: true},
 		},
-		"there is one machine more": {both, []capi.Machine{made("a", after), made("b", before)}, state{Asked: true, AtWork: true}},
+		"a surge machine exists": {both, []capi.Machine{made("a", after), made("b", before)}, state{Asked: true, AtWork: true}},
 		"the new machine is not ready": {both, []capi.Machine{func() capi.Machine {
 			m := made("a", after)
 			m.NodeReady = capi.False
@@ -57,7 +58,7 @@ func TestClusterAPIIsAtWorkUntilEachMachineIsNew(t *testing.T) {
 		"all is done": {both, []capi.Machine{made("a", after)}, state{Done: true}},
 		"it has the version, and another machine template": {from("ubuntu-v1.33.4"), []capi.Machine{made("a", after)}, state{Next: true}},
 		"it has both": {from("ubuntu-v1.34.2"), []capi.Machine{made("a", after)}, state{Done: true}},
-		"it has both, which nobody has looked at yet": {
+		"it has both, but is not reconciled yet": {
 			func(w *member.World) { from("ubuntu-v1.34.2")(w); w.Owners[0].SpecNotObserved = true },
 			[]capi.Machine{made("a", after)},
 			state{Asked: true},
@@ -73,10 +74,10 @@ func TestClusterAPIIsAtWorkUntilEachMachineIsNew(t *testing.T) {
 			cu.Spec.ClusterAPI, cu.Spec.Owners = &fleetv1.ClusterAPITarget{}, cu.Spec.Owners[:1]
 			cu.Spec.ClusterAPI.Templates.ControlPlane = "ubuntu-v1.34.2"
 			cu.Spec.Upgrade.Order = fleetv1.OrderControlPlaneOnly
-			w := worldOf(c.machines...)
+			w := stateWith(c.machines...)
 			w.Owners = w.Owners[:1]
 			w.Owners[0].Replicas, w.Owners[0].Template.Name = new(int32(1)), "ubuntu-v1.34.2"
-			c.world(&w)
+			c.clusterState(&w)
 			w.Cluster.UID, w.Cluster.Annotations = "uid-eu-1", claimBy("hub-1", "cu-1")
 			cu.Status.Owners = []fleetv1.OwnerProgress{{Kind: cpKind.Kind, Name: "cp", GrantedAt: fleetv1.WholeSeconds(start)}}
 			s := observe(cu, reachable, w, ours)
@@ -109,7 +110,7 @@ func TestANewBuildOfTheSameVersionIsRolledOut(t *testing.T) {
 		cu.Spec.ClusterAPI, cu.Spec.Owners, cu.Spec.Upgrade.Order = &fleetv1.ClusterAPITarget{}, cu.Spec.Owners[:1], fleetv1.OrderControlPlaneOnly
 		m := healthy("a", "", "v1.33.4", nil) // its kubelet does not report the build
 		m.Version = c.machine
-		w := worldOf(m)
+		w := stateWith(m)
 		w.Owners = w.Owners[:1]
 		w.Owners[0].Replicas, w.Owners[0].Version = new(int32(1)), c.owner
 		s := observe(cu, reachable, w, ours)
@@ -120,12 +121,12 @@ func TestANewBuildOfTheSameVersionIsRolledOut(t *testing.T) {
 	}
 }
 
-// A pool without machines would else keep its old version, and could not grow any more.
+// A pool without machines would otherwise keep its old version, and could not scale up.
 func TestAPoolWithoutMachinesIsGivenTheVersionToo(t *testing.T) {
 	const before, after = "v1.33.4", "v1.34.2"
 	m := healthy("a", "", after, nil)
 	m.Version = after
-	cu, w := planned(after), worldOf(m)
+	cu, w := planned(after), stateWith(m)
 	cu.Spec.ClusterAPI = &fleetv1.ClusterAPITarget{}
 	w.Owners[0].Version, w.Owners[0].Replicas = after, new(int32(1))
 	w.Owners[1].Version, w.Owners[1].Replicas = before, new(int32(0))

@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Indexes of ClusterUpgrades.
+// These are the field indexes of ClusterUpgrades.
 const (
 	// clusterField is the Cluster of an upgrade that has not ended, or that failed.
 	clusterField = "place"
@@ -41,7 +41,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		rolloutField: rolloutToWatch,
 	} {
 		err := objects.Index(ctx, local.GetFieldIndexer(), field, func(cu *fleetv1.ClusterUpgrade) string {
-			if isOver(cu) {
+			if isTerminal(cu) {
 				return ""
 			}
 			return of(cu)
@@ -57,7 +57,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	if err != nil {
 		return err
 	}
-	c.WatchMembers(r.Members, capi.Kinds.All, r.atCluster)
+	c.WatchMembers(r.Members, capi.Kinds.All, r.requestsForObject)
 	return objects.Join(
 		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
@@ -96,8 +96,8 @@ func requestFor(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Req
 	}
 }
 
-// atCluster returns requests for the upgrades of the cluster that an object belongs to.
-func (r *Reconciler) atCluster(
+// requestsForObject returns requests for the upgrades of the cluster that an object belongs to.
+func (r *Reconciler) requestsForObject(
 	ctx context.Context, name multicluster.ClusterName, o *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	key := member.Request(name, member.ClusterKey(o)).String()

@@ -20,18 +20,19 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// progressDelay is how long the progress of a cluster is collected for one write, while that of so many others waits, too. So a
-// canary is shown closely, and a large wave does not keep the API server busy (docs/architecture.md).
+// progressDelay returns how long progress is batched into one status write, given the number of other clusters
+// with pending writes. A canary is thus reported promptly, and a large wave does not overload the API server
+// (docs/architecture.md).
 func progressDelay(others int) time.Duration {
 	return min(time.Duration(1+others)*3*time.Second, time.Minute)
 }
 
-// uncached is what this process knows of a ClusterUpgrade, and its cache does not.
+// uncached holds the state of a ClusterUpgrade that is not in the cache yet.
 type uncached struct {
 	uid types.UID
 	// written is the resourceVersion of our last write, until the cache has it.
 	written string
-	// status is not written yet; nil: there is none. since is when it began to wait.
+	// status is the pending status, or nil. since is when its write was first delayed.
 	status *fleetv1.ClusterUpgradeStatus
 	since  time.Time
 	// stop is nil unless the cluster has just been stopped.
@@ -40,13 +41,13 @@ type uncached struct {
 	acknowledged string
 }
 
-// memory keeps that between two reconciles.
-type memory struct {
+// uncachedStore keeps the uncached state of each ClusterUpgrade between reconciles.
+type uncachedStore struct {
 	mu  sync.Mutex
 	all map[types.NamespacedName]*uncached
 }
 
-func (m *memory) take(key types.NamespacedName) *uncached {
+func (m *uncachedStore) take(key types.NamespacedName) *uncached {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	u := m.all[key]
@@ -54,7 +55,7 @@ func (m *memory) take(key types.NamespacedName) *uncached {
 	return cmp.Or(u, &uncached{})
 }
 
-func (m *memory) keep(key types.NamespacedName, u *uncached) {
+func (m *uncachedStore) keep(key types.NamespacedName, u *uncached) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.all == nil {
@@ -65,13 +66,13 @@ func (m *memory) keep(key types.NamespacedName, u *uncached) {
 	}
 }
 
-func (m *memory) count() int {
+func (m *uncachedStore) count() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return len(m.all)
 }
 
-// catchUp forgets what the cache knows now, and reports whether it has our last write.
+// catchUp drops the state that the cache has made obsolete, and reports whether the cache has our last write.
 func (u *uncached) catchUp(cached *fleetv1.ClusterUpgrade) bool {
 	if u.uid != cached.UID {
 		*u = uncached{uid: cached.UID}
@@ -92,14 +93,15 @@ func (u *uncached) newest(stored *fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrad
 	return &cu
 }
 
-// delay remembers a status that tells only progress, and returns how long its write may wait; 0: not at all.
+// delay stores a status that reports only progress, and returns how long its write may wait. Zero means that it is
+// due.
 func (u *uncached) delay(stored, next fleetv1.ClusterUpgradeStatus, others int, now time.Time) time.Duration {
 	if !report.OnlyProgress(stored, next) || equality.Semantic.DeepEqual(stored, next) {
 		return 0
 	}
 	u.since = cmp.Or(u.since, now)
 	wait := max(0, progressDelay(others)-now.Sub(u.since))
-	if wait > 0 { // else its step is taken only if it can be written
+	if wait > 0 { // A due status is not stored, because its step runs only if the write succeeds.
 		u.status = &next
 	}
 	return wait
@@ -118,9 +120,9 @@ func (r *Reconciler) writeStatus(ctx context.Context, cu *fleetv1.ClusterUpgrade
 	return err
 }
 
-// firstStatusAt spreads the first statuses of a large plan over time, in the order of the plan: all at once they would keep the API server
-// from the rest of the plan and from other rollouts. Zero: at once. No rollout waits for a cluster that is not eligible, so that one
-// would get its status after the end.
+// firstStatusAt spreads the first status writes of a large plan over time, in plan order, so that they do not
+// delay the rest of the plan or other rollouts. Zero means immediately. Ineligible clusters are exempt: no rollout
+// waits for them, so they would get their status after it has ended.
 func firstStatusAt(cu *fleetv1.ClusterUpgrade) time.Time {
 	const atOnce, perSecond, planning = 100, 50, 30 * time.Second
 	if cu.Status.Phase != "" || cu.Spec.Intent != fleetv1.IntentWait || cu.Spec.Position < atOnce || cu.Spec.Ineligible != nil {

@@ -32,7 +32,7 @@ func TestANewAttemptIsWrittenAtOnce(t *testing.T) {
 	}
 }
 
-func TestLaw18ProgressIsCollectedForOneWrite(t *testing.T) {
+func TestProgressIsBatchedIntoOneWrite(t *testing.T) {
 	stored := &fleetv1.ClusterUpgrade{Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeProgressing, Reason: policy.ReasonUpgrading}}
 	known := &uncached{}
 	for _, after := range []time.Duration{0, time.Second, 59 * time.Second} {
@@ -82,7 +82,8 @@ func TestOnlyClustersFarBackInAPlanWaitForTheirFirstStatus(t *testing.T) {
 	}
 }
 
-// If its write fails, its step is not taken. A grant that was remembered all the same would make the next one count as a rewrite (law 16).
+// If the status write fails, the step does not run. Remembering its start anyway would make the next start count
+// as a rewrite (invariant "Other clients are respected").
 func TestAStatusThatIsDueIsNotRemembered(t *testing.T) {
 	stored := &fleetv1.ClusterUpgrade{Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeProgressing, Reason: policy.ReasonUpgrading}}
 	known, next := &uncached{since: start}, stored.Status

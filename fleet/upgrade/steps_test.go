@@ -23,7 +23,7 @@ import (
 // advance takes one step of an upgrade, as Reconcile does with a hub.
 func (a *orphan) advance(cu *fleetv1.ClusterUpgrade) error {
 	a.t.Helper()
-	w, d, now := a.world(), a.driver(cu), a.server.Clock.Now()
+	w, d, now := a.clusterState(), a.driver(cu), a.server.Clock.Now()
 	w.Owners[0].Replicas = new(int32(1))
 	s := observe(cu, a.reach, w, d)
 	l := s.decide(now)
@@ -44,7 +44,7 @@ func TestAConflictIsARefusedWrite(t *testing.T) {
 	a.server.AtWrite = func() error {
 		return apierrors.NewConflict(schema.GroupResource{Resource: "clusters"}, "eu", errors.New("changed"))
 	}
-	w, d := a.world(), a.driver(cu)
+	w, d := a.clusterState(), a.driver(cu)
 	w.Owners[0].Replicas = new(int32(1))
 	s := observe(cu, a.reach, w, d)
 	if _, refused, err := a.Upgrades.apply(t.Context(), s.decide(a.server.Clock.Now()).Step, s); err != nil || !refused {
@@ -52,19 +52,19 @@ func TestAConflictIsARefusedWrite(t *testing.T) {
 	}
 }
 
-func TestWritesThatAMemberRefusesForAWhileAreRepeated(t *testing.T) {
+func TestTemporarilyRejectedWritesAreRetried(t *testing.T) {
 	for name, c := range map[string]struct {
 		refusal error
-		// quiet: the refusal is no error of ours.
+		// quiet means that the rejection is not returned as an error.
 		quiet bool
 	}{
-		"C129: somebody else writes all the time": {
+		"another client keeps causing conflicts": {
 			apierrors.NewConflict(schema.GroupResource{Resource: "machinedeployments"}, "md", errors.New("changed")), true,
 		},
-		"C148: the webhook of Cluster API does not answer": {
+		"the Cluster API webhook is unreachable": {
 			apierrors.NewInternalError(errors.New("failed calling webhook: connection refused")), false,
 		},
-		"C149: the hub may not write there": {
+		"the hub lacks write permission": {
 			apierrors.NewForbidden(schema.GroupResource{Resource: "clusters"}, "eu-1", errors.New("no role")), false,
 		},
 	} {
@@ -98,13 +98,13 @@ func TestWritesThatAMemberRefusesForAWhileAreRepeated(t *testing.T) {
 	}
 }
 
-// marks are annotations of objects, by name.
-type marks map[string]map[string]string
+// annotationsByName maps object names to their annotations.
+type annotationsByName map[string]map[string]string
 
 // and adds annotations to a copy.
-func (m marks) and(more marks) marks {
-	all := marks{}
-	for _, some := range []marks{m, more} {
+func (m annotationsByName) and(more annotationsByName) annotationsByName {
+	all := annotationsByName{}
+	for _, some := range []annotationsByName{m, more} {
 		for object, annotations := range some {
 			if all[object] == nil {
 				all[object] = map[string]string{}
@@ -115,26 +115,26 @@ func (m marks) and(more marks) marks {
 	return all
 }
 
-// People have paused the cluster and protected a machine from health checks. Another machine is protected by us.
-func TestC088_OnlyOurMarksGoWhicheverWayAnUpgradeEnds(t *testing.T) {
-	theirs := marks{"md": {"team": "shop"}, "md-1": {capi.SkipRemediationAnnotation: ""}}
-	paused := theirs.and(marks{"eu-1": {capi.PausedAnnotation: ""}})
-	proven := marks{"cp-1": release(target), "md-1": release(target), "md-2": release(target)}
-	ours := marks{
+// A user has paused the cluster and excluded one machine from remediation. The hub has excluded another one.
+func TestOnlyOwnAnnotationsAreRemovedHoweverAnUpgradeEnds(t *testing.T) {
+	theirs := annotationsByName{"md": {"team": "shop"}, "md-1": {capi.SkipRemediationAnnotation: ""}}
+	paused := theirs.and(annotationsByName{"eu-1": {capi.PausedAnnotation: ""}})
+	proven := annotationsByName{"cp-1": release(target), "md-1": release(target), "md-2": release(target)}
+	ours := annotationsByName{
 		"eu-1": claimBy("hub-1", "cu-1"), "cp": by("hub-1/cu-1", map[string]string{protocol.PlanKey: "{}"}),
 		"cp-1": by("hub-1/cu-1", map[string]string{
 			capi.SkipRemediationAnnotation: "", protocol.SkipRemediationKey: protocol.SkipRemediationSet,
 		}),
-	}.and(marks{"eu-1": {protocol.StartBeforeKey: "2026-11-30T02:00:00Z"}})
+	}.and(annotationsByName{"eu-1": {protocol.StartBeforeKey: "2026-11-30T02:00:00Z"}})
 	quarantined := protocol.Attempt{Target: target, Count: 3, Quarantined: true}.Format()
 	for name, c := range map[string]struct {
 		intent      fleetv1.Intent
-		stays, goes marks
+		stays, goes annotationsByName
 		want        fleetv1.UpgradePhase
 	}{
 		"success": {fleetv1.IntentRun, theirs.and(proven), ours, fleetv1.UpgradeSucceeded},
 		"failure": {
-			fleetv1.IntentRun, paused, ours.and(marks{"cp-1": {protocol.AttemptKey: quarantined}}), fleetv1.UpgradeFailed,
+			fleetv1.IntentRun, paused, ours.and(annotationsByName{"cp-1": {protocol.AttemptKey: quarantined}}), fleetv1.UpgradeFailed,
 		},
 		"cancel": {fleetv1.IntentWithdraw, paused, ours, fleetv1.UpgradeSkipped},
 	} {
@@ -147,7 +147,7 @@ func TestC088_OnlyOurMarksGoWhicheverWayAnUpgradeEnds(t *testing.T) {
 				}
 				a.server.Clock.Step(cluster.ConfirmAfter)
 			}
-			if diff := cmp.Diff(c.stays, marks(a.after())); diff != "" || cu.Status.Phase != c.want {
+			if diff := cmp.Diff(c.stays, annotationsByName(a.after())); diff != "" || cu.Status.Phase != c.want {
 				t.Errorf("%s(%s), and what stays (-want +got):\n%s", cu.Status.Phase, cu.Status.Reason, diff)
 			}
 		})
@@ -155,7 +155,7 @@ func TestC088_OnlyOurMarksGoWhicheverWayAnUpgradeEnds(t *testing.T) {
 	t.Run("delete", func(t *testing.T) {
 		a := newOrphan(t, paused.and(ours))
 		a.run()
-		if diff := cmp.Diff(paused, marks(a.after())); diff != "" {
+		if diff := cmp.Diff(paused, annotationsByName(a.after())); diff != "" {
 			t.Errorf("what stays (-want +got):\n%s", diff)
 		}
 	})

@@ -16,10 +16,10 @@ import (
 
 // A Freeze stops many clusters at once. The writes that stop them come first, and the status writes that follow from them wait.
 const (
-	// stopsPause is how long no cluster must have been stopped for such a series to be over.
-	stopsPause = 300 * time.Millisecond
-	// stopPatience is how long an upgrade waits at most after its stop: for the cache to show it, and for the other stops.
-	stopPatience = 3 * time.Second
+	// stopQuietPeriod is how long no cluster must have been stopped for such a series to be over.
+	stopQuietPeriod = 300 * time.Millisecond
+	// maxWaitAfterStop is how long an upgrade waits at most after its stop: for the cache to show it, and for the other stops.
+	maxWaitAfterStop = 3 * time.Second
 )
 
 // writtenStop is a step that has stopped a cluster.
@@ -38,7 +38,7 @@ func stopsMachines(cu *fleetv1.ClusterUpgrade, step cluster.Step) bool {
 
 // recent returns the stop if it belongs to the current spec of the upgrade and is still worth waiting for; otherwise nil.
 func (w *writtenStop) recent(cu *fleetv1.ClusterUpgrade, now time.Time) *writtenStop {
-	if w == nil || w.generation != cu.Generation || now.Sub(w.at) >= stopPatience {
+	if w == nil || w.generation != cu.Generation || now.Sub(w.at) >= maxWaitAfterStop {
 		return nil
 	}
 	return w
@@ -50,14 +50,14 @@ func (w *writtenStop) delayAfter(cu *fleetv1.ClusterUpgrade, step cluster.Step, 
 	case stopsMachines(cu, step) && step.Action == cluster.SetPermission && w.action == step.Action:
 		return retryDelay // the cache does not show the write yet, and another one would have a later time
 	case step.Action == cluster.None && othersAreStopping:
-		return stopsPause
+		return stopQuietPeriod
 	}
 	return 0
 }
 
 // stopFirst takes a step that stops machines before any status is written, since a slow or conflicting write must not delay it. It returns
 // how long the rest of the reconcile waits; 0 means that it continues, which it also does after an error.
-func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.Step, known *uncached, now time.Time) time.Duration {
+func (r *Reconciler) stopFirst(ctx context.Context, s *clusterSnapshot, step cluster.Step, known *uncached, now time.Time) time.Duration {
 	cu := s.Object
 	if known.stop = known.stop.recent(cu, now); known.stop != nil {
 		if wait := known.stop.delayAfter(cu, step, r.othersAreStopping(cu.UID, now)); wait > 0 {
@@ -80,5 +80,5 @@ func (r *Reconciler) stopFirst(ctx context.Context, s *snapshot, step cluster.St
 // othersAreStopping reports whether a series of stops continues after that of an upgrade.
 func (r *Reconciler) othersAreStopping(stopped types.UID, now time.Time) bool {
 	latest := r.latestStop.Load()
-	return r.stopping.Load() > 0 || latest.upgrade != stopped && now.Sub(latest.at) < stopsPause
+	return r.stopping.Load() > 0 || latest.upgrade != stopped && now.Sub(latest.at) < stopQuietPeriod
 }

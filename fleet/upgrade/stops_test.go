@@ -44,10 +44,10 @@ func TestStatusWritesWaitForTheStopsOfOtherClusters(t *testing.T) {
 	}{
 		"a single cluster reports at once":   {[]turn{{0, "a", stop}, {ms, "a", status}}, "1 false"},
 		"an outdated cache repeats no write": {[]turn{{0, "a", stop}, {ms, "a", stop}}, "1 true"},
-		"a write that was lost is repeated":  {[]turn{{0, "a", stop}, {stopPatience, "a", stop}}, "2 true"},
+		"a write that was lost is repeated":  {[]turn{{0, "a", stop}, {maxWaitAfterStop, "a", stop}}, "2 true"},
 		"another cluster has just stopped":   {[]turn{{0, "a", stop}, {ms, "b", stop}, {2 * ms, "a", status}}, "2 true"},
-		"the stops are over":                 {[]turn{{0, "a", stop}, {ms, "b", stop}, {ms + stopsPause, "a", status}}, "2 false"},
-		"the stops do not end":               {[]turn{{0, "a", stop}, {stopPatience - ms, "b", stop}, {stopPatience, "a", status}}, "2 false"},
+		"the stops are over":                 {[]turn{{0, "a", stop}, {ms, "b", stop}, {ms + stopQuietPeriod, "a", status}}, "2 false"},
+		"the stops do not end":               {[]turn{{0, "a", stop}, {maxWaitAfterStop - ms, "b", stop}, {maxWaitAfterStop, "a", status}}, "2 false"},
 		"a cluster that was not stopped":     {[]turn{{0, "b", stop}, {ms, "a", status}}, "1 false"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestStatusWritesWaitForTheStopsOfOtherClusters(t *testing.T) {
 				cu := &fleetv1.ClusterUpgrade{}
 				cu.UID, cu.Generation, cu.Spec.Intent, cu.Status.StartedAt = turn.upgrade, 2, fleetv1.IntentHold, fleetv1.WholeSeconds(start)
 				clock.SetTime(start.Add(turn.at))
-				s := &snapshot{Upgrade: method.Upgrade{Object: cu}, method: m}
+				s := &clusterSnapshot{Upgrade: method.Upgrade{Object: cu}, method: m}
 				wait = r.stopFirst(t.Context(), s, cluster.Step{Action: turn.action, Phase: policy.Holding}, known[turn.upgrade], clock.Now())
 			}
 			if diff := cmp.Diff(c.want, fmt.Sprint(m.writes, wait > 0)); diff != "" {

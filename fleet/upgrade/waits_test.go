@@ -12,7 +12,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// A cluster that failed is watched: it may be brought to the target by hand. One that a person decided about is not.
+// A failed cluster may still be upgraded manually, so it is watched until it is retried or skipped.
 func TestAClusterThatFailedIsStillWatched(t *testing.T) {
 	for name, c := range map[string]struct {
 		phase         fleetv1.UpgradePhase
@@ -20,26 +20,26 @@ func TestAClusterThatFailedIsStillWatched(t *testing.T) {
 		retries       int32
 		want          bool
 	}{
-		"at work":           {phase: fleetv1.UpgradeProgressing},
-		"deferred":          {phase: fleetv1.UpgradeDeferred, settled: true},
-		"being cleaned up":  {phase: fleetv1.UpgradeSucceeded},
-		"succeeded":         {phase: fleetv1.UpgradeSucceeded, settled: true, want: true},
-		"failed":            {phase: fleetv1.UpgradeFailed, settled: true},
-		"failed, left out":  {phase: fleetv1.UpgradeFailed, settled: true, skip: true, want: true},
-		"failed, try again": {phase: fleetv1.UpgradeFailed, settled: true, retries: 1, want: true},
+		"in progress":      {phase: fleetv1.UpgradeProgressing},
+		"deferred":         {phase: fleetv1.UpgradeDeferred, settled: true},
+		"being cleaned up": {phase: fleetv1.UpgradeSucceeded},
+		"succeeded":        {phase: fleetv1.UpgradeSucceeded, settled: true, want: true},
+		"failed":           {phase: fleetv1.UpgradeFailed, settled: true},
+		"failed, skipped":  {phase: fleetv1.UpgradeFailed, settled: true, skip: true, want: true},
+		"failed, retried":  {phase: fleetv1.UpgradeFailed, settled: true, retries: 1, want: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cu := &fleetv1.ClusterUpgrade{}
 			cu.Status.Phase, cu.Status.Settled = c.phase, c.settled
 			cu.Spec.Skip, cu.Spec.Retries = c.skip, c.retries
-			if got := isOver(cu); got != c.want {
+			if got := isTerminal(cu); got != c.want {
 				t.Errorf("over: %t", got)
 			}
 		})
 	}
 }
 
-func TestLaw17TheWaitsOfTheEngineArePassedOn(t *testing.T) {
+func TestEngineWaitReasonsArePropagated(t *testing.T) {
 	for name, c := range map[string]struct {
 		text string
 		want [2]string
@@ -49,15 +49,15 @@ func TestLaw17TheWaitsOfTheEngineArePassedOn(t *testing.T) {
 			protocol.Waiting{Reason: "RolloutRunning", Message: "pool md is replacing its machines"}.Format(),
 			[2]string{"RolloutRunning: pool md is replacing its machines", ""},
 		},
-		"a wait without words": {protocol.Waiting{Reason: "NotReady"}.Format(), [2]string{"NotReady", ""}},
+		"a wait without a message": {protocol.Waiting{Reason: "NotReady"}.Format(), [2]string{"NotReady", ""}},
 		"a plan that the engine cannot read": {
 			protocol.Waiting{Reason: protocol.WaitingInvalid, Message: "annotation windlass.dev/plan: unknown field"}.Format(),
 			[2]string{"", "annotation windlass.dev/plan: unknown field"},
 		},
-		"what is none": {"{", [2]string{}},
+		"invalid JSON": {"{", [2]string{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := worldOf()
+			w := stateWith()
 			w.Owners[0].Annotations = by("hub-1/cu-1", map[string]string{protocol.WaitingKey: c.text})
 			o := observe(planned("v1.33.9"), reachable, w, ours).Observation.Owners[0]
 			if diff := cmp.Diff(c.want, [2]string{o.EngineWaits, o.EngineError}); diff != "" {

@@ -29,9 +29,9 @@ func isWaveOpen(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 		mine >= 0 && (mine <= now || ro.Status.Waves[mine].StartedAt != nil)
 }
 
-// silentSince is since when a management cluster does not answer or is not accepted; zero if it does. If its
-// ManagementCluster was deleted, it is since when that is reported.
-func silentSince(mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade) time.Time {
+// unreachableSince returns when a management cluster became unreachable or stopped being accepted, and zero
+// otherwise. If its ManagementCluster was deleted, it returns when that was first reported.
+func unreachableSince(mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade) time.Time {
 	if mc.UID == "" {
 		if cu.Status.Reason == policy.ReasonMemberUnreachable {
 			return fleetv1.Instant(cu.Status.Since)

@@ -23,17 +23,17 @@ func TestIsWaveOpen(t *testing.T) {
 		change func(*fleetv1.Rollout)
 		want   bool
 	}{
-		"its turn has come":    {func(ro *fleetv1.Rollout) { ro.Status.Wave = "two" }, true},
-		"it has not":           {func(*fleetv1.Rollout) {}, false},
-		"a later one's has":    {func(ro *fleetv1.Rollout) { ro.Status.Wave = "three" }, true},
-		"it had begun":         {func(ro *fleetv1.Rollout) { ro.Status.Waves[1].StartedAt = new(metav1.NewTime(start)) }, true},
-		"catch-up":             {func(ro *fleetv1.Rollout) { ro.Status.Phase, ro.Status.Wave = fleetv1.RolloutCatchingUp, "" }, true},
-		"the rollout halted":   {func(ro *fleetv1.Rollout) { ro.Status.Phase, ro.Status.Wave = fleetv1.RolloutHalted, "two" }, false},
-		"it is paused":         {func(ro *fleetv1.Rollout) { ro.Status.Phase, ro.Status.Wave = fleetv1.RolloutPaused, "two" }, false},
-		"another rollout":      {func(ro *fleetv1.Rollout) { ro.UID, ro.Status.Wave = "ro-2", "two" }, false},
-		"a wave nobody knows":  {func(ro *fleetv1.Rollout) { ro.Status.Wave = "two"; ro.Status.Waves[1].Name = "2" }, false},
-		"the hub is cut off":   {func(ro *fleetv1.Rollout) { ro.Status.Wave, ro.Status.Waiting.Reason = "two", policy.ReasonHubIsolated }, false},
-		"no rollout was found": {func(ro *fleetv1.Rollout) { *ro = fleetv1.Rollout{} }, false},
+		"the wave is current":        {func(ro *fleetv1.Rollout) { ro.Status.Wave = "two" }, true},
+		"an earlier wave is current": {func(*fleetv1.Rollout) {}, false},
+		"a later wave is current":    {func(ro *fleetv1.Rollout) { ro.Status.Wave = "three" }, true},
+		"the wave started earlier":   {func(ro *fleetv1.Rollout) { ro.Status.Waves[1].StartedAt = new(metav1.NewTime(start)) }, true},
+		"catch-up":                   {func(ro *fleetv1.Rollout) { ro.Status.Phase, ro.Status.Wave = fleetv1.RolloutCatchingUp, "" }, true},
+		"the rollout halted":         {func(ro *fleetv1.Rollout) { ro.Status.Phase, ro.Status.Wave = fleetv1.RolloutHalted, "two" }, false},
+		"it is paused":               {func(ro *fleetv1.Rollout) { ro.Status.Phase, ro.Status.Wave = fleetv1.RolloutPaused, "two" }, false},
+		"another rollout":            {func(ro *fleetv1.Rollout) { ro.UID, ro.Status.Wave = "ro-2", "two" }, false},
+		"an unknown wave":            {func(ro *fleetv1.Rollout) { ro.Status.Wave = "two"; ro.Status.Waves[1].Name = "2" }, false},
+		"the hub is isolated":        {func(ro *fleetv1.Rollout) { ro.Status.Wave, ro.Status.Waiting.Reason = "two", policy.ReasonHubIsolated }, false},
+		"no rollout was found":       {func(ro *fleetv1.Rollout) { *ro = fleetv1.Rollout{} }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cu := planned("v1.33.9")
@@ -51,7 +51,7 @@ func TestIsWaveOpen(t *testing.T) {
 	}
 }
 
-func TestLaw14SilentSince(t *testing.T) {
+func TestUnreachableSinceIsTheStartOfTheOutage(t *testing.T) {
 	ready := func(status metav1.ConditionStatus) *fleetv1.ManagementCluster {
 		mc := &fleetv1.ManagementCluster{}
 		mc.UID = "mc"
@@ -69,14 +69,14 @@ func TestLaw14SilentSince(t *testing.T) {
 		cu   *fleetv1.ClusterUpgrade
 		want time.Time
 	}{
-		"not ready":                      {ready(metav1.ConditionFalse), cu, start},
-		"ready":                          {ready(metav1.ConditionTrue), cu, time.Time{}},
-		"not reconciled yet":             {fresh, cu, time.Time{}},
-		"gone, and not said yet":         {&fleetv1.ManagementCluster{}, planned("v1.33.9"), time.Time{}},
-		"gone, since that was said once": {&fleetv1.ManagementCluster{}, cu, start.Add(time.Hour)},
+		"not ready":                    {ready(metav1.ConditionFalse), cu, start},
+		"ready":                        {ready(metav1.ConditionTrue), cu, time.Time{}},
+		"not reconciled yet":           {fresh, cu, time.Time{}},
+		"deleted, not reported yet":    {&fleetv1.ManagementCluster{}, planned("v1.33.9"), time.Time{}},
+		"deleted and already reported": {&fleetv1.ManagementCluster{}, cu, start.Add(time.Hour)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, silentSince(c.mc, c.cu)); diff != "" {
+			if diff := cmp.Diff(c.want, unreachableSince(c.mc, c.cu)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -84,11 +84,11 @@ func TestLaw14SilentSince(t *testing.T) {
 }
 
 // The upgrade continues when the annotation is removed. The status is stored between the steps.
-func TestC155AMarkOnTheMembersClusterPutsItOff(t *testing.T) {
+func TestClusterAnnotationDefersTheUpgrade(t *testing.T) {
 	cu := planned("v1.33.9")
 	cu.Spec.Upgrade.DeferralMax = &metav1.Duration{Duration: 48 * time.Hour}
 	cu.Spec.Intent = fleetv1.IntentWait
-	w := worldOf(healthy("cp-1", "", "v1.33.4", nil), healthy("cp-2", "", "v1.33.4", nil),
+	w := stateWith(healthy("cp-1", "", "v1.33.4", nil), healthy("cp-2", "", "v1.33.4", nil),
 		healthy("cp-3", "", "v1.33.4", nil),
 		healthy("md-1", "md", "v1.33.4", nil), healthy("md-2", "md", "v1.33.4", nil))
 	reach := reachable
@@ -131,19 +131,19 @@ func TestC155AMarkOnTheMembersClusterPutsItOff(t *testing.T) {
 	}
 }
 
-func TestC109MarkedClustersMayLoseTheirAPIForAWhile(t *testing.T) {
+func TestMarkedClustersAllowAPIServerDowntime(t *testing.T) {
 	for name, c := range map[string]struct {
 		answer fleetv1.SingleControlPlane
 		mark   string
 		want   bool
 	}{
 		"Refuse": {fleetv1.SingleControlPlaneRefuse, "true", false}, "Allow": {fleetv1.SingleControlPlaneAllow, "", true},
-		"AllowMarked, marked":      {fleetv1.SingleControlPlaneAllowMarked, "true", true},
-		"AllowMarked, not marked":  {fleetv1.SingleControlPlaneAllowMarked, "", false},
-		"AllowMarked, marked else": {fleetv1.SingleControlPlaneAllowMarked, "yes", false},
+		"AllowMarked, marked":        {fleetv1.SingleControlPlaneAllowMarked, "true", true},
+		"AllowMarked, not marked":    {fleetv1.SingleControlPlaneAllowMarked, "", false},
+		"AllowMarked, another value": {fleetv1.SingleControlPlaneAllowMarked, "yes", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cu, w := planned("v1.33.9"), worldOf()
+			cu, w := planned("v1.33.9"), stateWith()
 			cu.Spec.Upgrade.SingleControlPlane = c.answer
 			w.Cluster.Annotations = map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: c.mark}
 			got := observe(cu, reachable, w, ours).Observation.AllowSingleControlPlane
@@ -158,7 +158,7 @@ func TestAClusterClassThatCameLaterIsRefusedUnlessItIsAllowed(t *testing.T) {
 	for answer, want := range map[fleetv1.ManagedTopology]string{
 		"": "quick-start", fleetv1.ManagedTopologyRefuse: "quick-start", fleetv1.ManagedTopologyAllow: "",
 	} {
-		cu, w := planned("v1.33.9"), worldOf()
+		cu, w := planned("v1.33.9"), stateWith()
 		cu.Spec.Upgrade.ManagedTopology, w.Cluster.Class = answer, "quick-start"
 		if got := observe(cu, reachable, w, ours).Observation.RefusedClass; got != want {
 			t.Errorf("%q refuses %q, want %q", answer, got, want)
@@ -166,8 +166,8 @@ func TestAClusterClassThatCameLaterIsRefusedUnlessItIsAllowed(t *testing.T) {
 	}
 }
 
-func TestLaw3RefreshedAfterIgnoresOldReleases(t *testing.T) {
-	w := worldOf(healthy("cp-1", "", "v1.33.9", release(target)), healthy("cp-2", "", "v1.33.9", nil),
+func TestRefreshedAfterIgnoresOldReleases(t *testing.T) {
+	w := stateWith(healthy("cp-1", "", "v1.33.9", release(target)), healthy("cp-2", "", "v1.33.9", nil),
 		healthy("md-1", "md", "v1.33.9", release(target)))
 	proven := func(cu *fleetv1.ClusterUpgrade) map[string]cluster.Status {
 		of := map[string]cluster.Status{}

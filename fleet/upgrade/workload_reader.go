@@ -86,7 +86,7 @@ func (w *workloadReader) unlocked(read func() (*evidence.Workload, error)) (*evi
 }
 
 // readWorkload reads the versions of the API server and of all Nodes.
-func (r *Reconciler) readWorkload(ctx context.Context, s *snapshot) (*evidence.Workload, error) {
+func (r *Reconciler) readWorkload(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
 	ctx, cancel := context.WithTimeout(ctx, workloadTimeout)
 	defer cancel()
 	c, err := r.connect(ctx, s)
@@ -113,7 +113,7 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *snapshot) (*evidence.W
 	return w, nil
 }
 
-func (r *Reconciler) connect(ctx context.Context, s *snapshot) (*builtin.Cluster, error) {
+func (r *Reconciler) connect(ctx context.Context, s *clusterSnapshot) (*builtin.Cluster, error) {
 	if r.Connect != nil {
 		return r.Connect(s.Object)
 	}

@@ -21,7 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// Law 18. A new phase is written at once.
+// A new phase is written immediately, but details are not (invariant "Bounded objects and writes").
 func TestDetailsOfAStatusAreRateLimited(t *testing.T) {
 	now := clocktesting.NewFakeClock(time.Date(2026, 11, 30, 0, 0, 0, 0, time.UTC))
 	cu := &fleetv1.ClusterUpgrade{

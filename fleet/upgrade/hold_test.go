@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-func TestLaw17TheReasonOfAHoldIsPassedOn(t *testing.T) {
+func TestHoldReasonIsPropagated(t *testing.T) {
 	until := time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC)
 	cu := &fleetv1.ClusterUpgrade{}
 	cu.Spec.Intent = fleetv1.IntentHold
@@ -24,12 +24,12 @@ func TestLaw17TheReasonOfAHoldIsPassedOn(t *testing.T) {
 		told *fleetv1.Waiting
 		want policy.Waiting
 	}{
-		"it does not say": {nil, policy.Waiting{}},
+		"no reason is given": {nil, policy.Waiting{}},
 		"until an instant": {
 			&fleetv1.Waiting{Reason: "WindowClosed", Message: "closed", Until: new(metav1.NewTime(until))},
 			policy.Waiting{Reason: "WindowClosed", Message: "closed", Until: until},
 		},
-		"until a person acts": {
+		"until a user acts": {
 			&fleetv1.Waiting{Reason: "Frozen", Message: "of alice"}, policy.Waiting{Reason: "Frozen", Message: "of alice"},
 		},
 	} {
@@ -43,8 +43,9 @@ func TestLaw17TheReasonOfAHoldIsPassedOn(t *testing.T) {
 	}
 }
 
-// Their ten minutes begin when their wave opens, and only an event of the Rollout tells them that (law 15).
-func TestLaw15WhoCannotBeginIsWokenWhenItsWaveOpens(t *testing.T) {
+// The ten minutes until a blocked cluster is deferred start when its wave opens, which only a Rollout event
+// signals (invariant "Fixed membership").
+func TestBlockedUpgradeIsReconciledWhenItsWaveOpens(t *testing.T) {
 	for reason, want := range map[string]string{
 		policy.ReasonClusterUnhealthy: "k8s", policy.ReasonAccessReadOnly: "k8s", policy.ReasonDeferredByOwner: "k8s",
 		policy.ReasonWaiting: "", policy.ReasonProven: "",

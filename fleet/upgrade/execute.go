@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// carryOut makes the writes of a step.
-func (s *snapshot) carryOut(ctx context.Context, step cluster.Step, now time.Time) error {
+// execute performs the writes of a step.
+func (s *clusterSnapshot) execute(ctx context.Context, step cluster.Step, now time.Time) error {
 	group, found := s.State.Group(step.Owner)
 	if step.Owner != "" && !found {
 		return drive.ErrStale

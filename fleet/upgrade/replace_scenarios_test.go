@@ -27,24 +27,25 @@ import (
 
 const was, next = "v1.33.4", "v1.34.2"
 
-// replacedWorld is a cluster with three control plane machines and the pools a and b of two machines each. Cluster API replaces one
+// replacementFixture is a cluster with three control plane machines and the pools a and b of two machines each. Cluster API replaces one
 // machine a minute, the control plane first, and the pools of a ClusterClass one after another,
 // b first.
-type replacedWorld struct {
+type replacementFixture struct {
 	t      *testing.T
 	server *fakeapi.Server
 	cu     *fleetv1.ClusterUpgrade
-	// machines of each owner, by their version; broken is an owner whose new machines never start.
+	// machines holds the machine versions of each node group. broken is a node group whose new machines never
+	// start.
 	machines map[string][]string
 	broken   string
-	// ill is a machine that is not healthy until it is replaced.
-	ill string
-	log strings.Builder
+	// unhealthyMachine is a machine that is not healthy until it is replaced.
+	unhealthyMachine string
+	log              strings.Builder
 }
 
-func newReplacedWorld(t *testing.T, class bool) *replacedWorld {
+func newReplacementFixture(t *testing.T, class bool) *replacementFixture {
 	t.Helper()
-	w := &replacedWorld{t: t, machines: map[string][]string{"cp": {was, was, was}, "a": {was, was}, "b": {was, was}}}
+	w := &replacementFixture{t: t, machines: map[string][]string{"cp": {was, was, was}, "a": {was, was}, "b": {was, was}}}
 	c, pool := fakeapi.Object(kinds.Cluster, "eu-1"), func(name string) *unstructured.Unstructured {
 		o := fakeapi.Object(mdKind, name)
 		o.Object["spec"] = map[string]any{"template": map[string]any{"spec": map[string]any{"version": was}}}
@@ -80,19 +81,19 @@ func poolsInGit() map[string]any {
 	return map[string]any{"machineDeployments": []any{map[string]any{"name": "b"}, map[string]any{"name": "a"}}}
 }
 
-func (w *replacedWorld) version(kind schema.GroupVersionKind, name string, path ...string) string {
+func (w *replacementFixture) version(kind schema.GroupVersionKind, name string, path ...string) string {
 	text, _, _ := unstructured.NestedString(w.server.Get(kind, name).Object, append([]string{"spec"}, path...)...)
 	return text
 }
 
-func (w *replacedWorld) set(kind schema.GroupVersionKind, name string, value any, path ...string) {
+func (w *replacementFixture) set(kind schema.GroupVersionKind, name string, value any, path ...string) {
 	w.server.Change(kind, name, func(o *unstructured.Unstructured) {
 		_ = unstructured.SetNestedField(o.Object, value, append([]string{"spec"}, path...)...)
 	})
 }
 
-// clusterAPI does what Cluster API does in a minute.
-func (w *replacedWorld) clusterAPI() {
+// clusterAPI simulates one minute of Cluster API.
+func (w *replacementFixture) clusterAPI() {
 	asked := w.version(kinds.Cluster, "eu-1", "topology", "version")
 	if asked != "" {
 		w.set(cpKind, "cp", asked, "version")
@@ -102,10 +103,10 @@ func (w *replacedWorld) clusterAPI() {
 	}
 	order := []string{"b", "a"}
 	if w.version(mdKind, "a", "template", "spec", "version") == next {
-		slices.Reverse(order) // a pool that has begun is finished first
+		slices.Reverse(order) // A pool in progress is finished first.
 	}
 	for _, pool := range order {
-		if slices.Contains(w.world().Cluster.Pools, capi.TopologyPool{Name: pool, Held: true}) {
+		if slices.Contains(w.clusterState().Cluster.Pools, capi.TopologyPool{Name: pool, Held: true}) {
 			continue
 		}
 		if asked != "" {
@@ -120,7 +121,7 @@ func (w *replacedWorld) clusterAPI() {
 	}
 }
 
-func (w *replacedWorld) old(owner, wants string) int {
+func (w *replacementFixture) old(owner, wants string) int {
 	for i, v := range w.machines[owner] {
 		if v != wants {
 			return i
@@ -129,7 +130,7 @@ func (w *replacedWorld) old(owner, wants string) int {
 	return -1
 }
 
-func (w *replacedWorld) replaceOne(owner, wants string) bool {
+func (w *replacementFixture) replaceOne(owner, wants string) bool {
 	i := w.old(owner, wants)
 	if i >= 0 && w.broken != owner {
 		w.machines[owner][i] = wants
@@ -137,8 +138,8 @@ func (w *replacedWorld) replaceOne(owner, wants string) bool {
 	return i >= 0
 }
 
-// world is what the hub reads.
-func (w *replacedWorld) world() member.World {
+// clusterState returns the cluster as the hub reads it.
+func (w *replacementFixture) clusterState() member.World {
 	good := capi.Verdict{Status: capi.True}
 	seen := member.World{Present: true, Cluster: capi.ParseCluster(w.server.Get(kinds.Cluster, "eu-1"))}
 	for _, name := range []string{"cp", "a", "b"} {
@@ -158,7 +159,7 @@ func (w *replacedWorld) world() member.World {
 			}
 			m := healthy(fmt.Sprintf("%s-%d", name, i), pool, v, nil)
 			m.Version = v
-			if m.Name == w.ill && v == was {
+			if m.Name == w.unhealthyMachine && v == was {
 				m.NodeHealthy = capi.False
 			}
 			seen.Machines = append(seen.Machines, m)
@@ -167,8 +168,8 @@ func (w *replacedWorld) world() member.World {
 	return seen
 }
 
-// minute is one of the hub and one of Cluster API.
-func (w *replacedWorld) minute() {
+// minute runs the hub and Cluster API for one minute.
+func (w *replacementFixture) minute() {
 	w.t.Helper()
 	r := &Reconciler{Clock: w.server.Clock, HubID: "hub-1"}
 	d := drive.Member{
@@ -177,10 +178,10 @@ func (w *replacedWorld) minute() {
 	}
 	for range 20 {
 		now := w.server.Clock.Now()
-		s := observe(w.cu, reachable, w.world(), d)
+		s := observe(w.cu, reachable, w.clusterState(), d)
 		l := s.decide(now)
 		w.cu.Status = report.Upgrade(w.cu, l, now)
-		w.say(l.Step)
+		w.logf(l.Step)
 		if l.Step.Action == cluster.None {
 			break
 		}
@@ -192,7 +193,7 @@ func (w *replacedWorld) minute() {
 	w.server.Clock.Step(time.Minute)
 }
 
-func (w *replacedWorld) say(step cluster.Step) {
+func (w *replacementFixture) logf(step cluster.Step) {
 	var machines strings.Builder
 	for _, name := range []string{"cp", "a", "b"} {
 		done := 0
@@ -212,49 +213,48 @@ func (w *replacedWorld) say(step cluster.Step) {
 	}
 }
 
-// TestStoriesOfReplacedMachines plays clusters whose machines Cluster API replaces, and compares what happens with a text that a person
-// can read.
-func TestStoriesOfReplacedMachines(t *testing.T) {
-	closes := func(role fleetv1.OwnerRole) func(*replacedWorld) { // a window has an end
-		return func(w *replacedWorld) {
+// Each scenario upgrades a cluster whose machines Cluster API replaces.
+func TestReplacementScenariosMatchGoldenLogs(t *testing.T) {
+	closes := func(role fleetv1.OwnerRole) func(*replacementFixture) { // a window has an end
+		return func(w *replacementFixture) {
 			w.cu.Spec.Intent, w.cu.Spec.Hold = fleetv1.IntentRun, nil
 			w.cu.Spec.NotAfter, w.cu.Spec.NotAfterFor = fleetv1.WholeSeconds(start.Add(time.Hour)), role
 		}
 	}
-	closed := func(w *replacedWorld) {
+	closed := func(w *replacementFixture) {
 		w.cu.Spec.Intent, w.cu.Spec.Hold = fleetv1.IntentHold, &fleetv1.Waiting{Reason: "WindowClosed", Message: "closed until 02:00"}
 	}
-	cancelled := func(w *replacedWorld) { w.cu.Spec.Intent = fleetv1.IntentWithdraw }
-	reverted := func(w *replacedWorld) { w.set(cpKind, "cp", was, "version") }
-	ill := func(w *replacedWorld) { w.ill = "b-0" }
+	cancelled := func(w *replacementFixture) { w.cu.Spec.Intent = fleetv1.IntentWithdraw }
+	reverted := func(w *replacementFixture) { w.set(cpKind, "cp", was, "version") }
+	unhealthyMachine := func(w *replacementFixture) { w.unhealthyMachine = "b-0" }
 	for name, c := range map[string]struct {
 		class bool
-		at    map[int]func(*replacedWorld)
+		at    map[int]func(*replacementFixture)
 	}{
 		"classy-at-any-time": {true, nil},
-		"classy-in-two-openings": {true, map[int]func(*replacedWorld){
+		"classy-in-two-openings": {true, map[int]func(*replacementFixture){
 			0: closes(fleetv1.RoleControlPlane), 3: closes(fleetv1.RoleWorkers), 6: closed, 8: closes(fleetv1.RoleWorkers),
 		}},
-		"classy-cancelled": {true, map[int]func(*replacedWorld){0: closes(fleetv1.RoleControlPlane), 1: cancelled}},
-		"classy-frozen-then-released-by-a-person": {true, map[int]func(*replacedWorld){
-			4: closed, 7: func(w *replacedWorld) { w.server.Annotate(mdKind, "a", nil, capi.PausedAnnotation) },
+		"classy-cancelled": {true, map[int]func(*replacementFixture){0: closes(fleetv1.RoleControlPlane), 1: cancelled}},
+		"classy-frozen-then-released-by-a-person": {true, map[int]func(*replacementFixture){
+			4: closed, 7: func(w *replacementFixture) { w.server.Annotate(mdKind, "a", nil, capi.PausedAnnotation) },
 		}},
-		"classy-with-an-image-that-does-not-start": {true, map[int]func(*replacedWorld){0: func(w *replacedWorld) { w.broken = "cp" }}},
-		"classy-with-a-broken-worker":              {true, map[int]func(*replacedWorld){1: ill}},
-		"classy-whose-holds-git-removes": {true, map[int]func(*replacedWorld){
-			1: func(w *replacedWorld) { w.set(kinds.Cluster, "eu-1", poolsInGit(), "topology", "workers") },
+		"classy-with-an-image-that-does-not-start": {true, map[int]func(*replacementFixture){0: func(w *replacementFixture) { w.broken = "cp" }}},
+		"classy-with-a-broken-worker":              {true, map[int]func(*replacementFixture){1: unhealthyMachine}},
+		"classy-whose-holds-git-removes": {true, map[int]func(*replacementFixture){
+			1: func(w *replacementFixture) { w.set(kinds.Cluster, "eu-1", poolsInGit(), "topology", "workers") },
 			4: closed, 7: closes(fleetv1.RoleWorkers),
 		}},
-		"plain-with-a-broken-worker":                  {false, map[int]func(*replacedWorld){4: ill}},
-		"plain-with-a-broken-worker-between-openings": {false, map[int]func(*replacedWorld){3: closed, 4: ill, 6: closes(fleetv1.RoleWorkers)}},
-		"plain-in-two-openings": {false, map[int]func(*replacedWorld){
+		"plain-with-a-broken-worker":                  {false, map[int]func(*replacementFixture){4: unhealthyMachine}},
+		"plain-with-a-broken-worker-between-openings": {false, map[int]func(*replacementFixture){3: closed, 4: unhealthyMachine, 6: closes(fleetv1.RoleWorkers)}},
+		"plain-in-two-openings": {false, map[int]func(*replacementFixture){
 			0: closes(fleetv1.RoleControlPlane), 3: closes(fleetv1.RoleWorkers), 4: closed, 7: closes(fleetv1.RoleWorkers),
 		}},
-		"plain-whose-version-git-writes-back": {false, map[int]func(*replacedWorld){1: reverted, 2: reverted, 3: reverted}},
-		"plain-cancelled":                     {false, map[int]func(*replacedWorld){4: cancelled}},
+		"plain-whose-version-git-writes-back": {false, map[int]func(*replacementFixture){1: reverted, 2: reverted, 3: reverted}},
+		"plain-cancelled":                     {false, map[int]func(*replacementFixture){4: cancelled}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newReplacedWorld(t, c.class)
+			w := newReplacementFixture(t, c.class)
 			for minute := range 40 {
 				if change := c.at[minute]; change != nil {
 					change(w)
