@@ -27,7 +27,7 @@ type Claim struct {
 	Hub string `json:"hub"`
 	// Rollout is "<namespace>/<name>".
 	Rollout string `json:"rollout"`
-	// UID is the ClusterUpgrade's.
+	// UID is the UID of the ClusterUpgrade.
 	UID types.UID `json:"uid"`
 	// Cluster is the UID of the Cluster object: a claim that was restored onto another object is ignored.
 	Cluster types.UID `json:"cluster"`
@@ -44,8 +44,8 @@ type Holder struct {
 // String is the value of protocol.HolderKey.
 func (h Holder) String() string { return h.Hub + "/" + string(h.UID) }
 
-// ClaimOf reads the claim on a cluster. A claim that names another Cluster object is ignored. An unreadable claim is
-// returned with an error and its text as Rollout: it belongs to somebody else.
+// ClaimOf reads the claim on a cluster. A claim that names another Cluster object is ignored. An unreadable claim
+// is returned with an error and its text as Rollout, and counts as another holder's.
 func ClaimOf(c capi.Cluster) (Claim, bool, error) {
 	text, found := c.Annotations[ClaimKey]
 	if !found {
@@ -81,7 +81,7 @@ func (c Claim) By() string {
 // HeldBy reports whether a claim is that of a holder.
 func (c Claim) HeldBy(h Holder) bool { return c.Hub == h.Hub && c.UID == h.UID }
 
-// newClaim is the text of a new claim.
+// newClaim returns the annotation value of a new claim.
 func newClaim(h Holder, cluster types.UID, now time.Time) string {
 	text, err := json.Marshal(Claim{
 		V: claimVersion, Hub: h.Hub, Rollout: h.Rollout.String(), UID: h.UID, Cluster: cluster,

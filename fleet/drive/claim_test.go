@@ -20,27 +20,27 @@ import (
 const written = `{"v":1,"hub":"hub-1","rollout":"fleet/k8s-x","uid":"cu-1","cluster":"uid-eu-1",` +
 	`"since":"2026-11-30T02:00:00Z"}`
 
-// otherClaims are claims that are not ours, and what the error must contain.
+// otherClaims are foreign claims, each with the text that the error must contain.
 var otherClaims = map[string]struct {
-	claim map[string]string
-	says  string
+	claim       map[string]string
+	wantMessage string
 }{
-	"of another hub":           {claim("hub-2", "cu-1", "uid-eu-1"), "rollout fleet/k8s-x of hub hub-2"},
-	"of another upgrade":       {claim("hub-1", "cu-2", "uid-eu-1"), "rollout fleet/k8s-x of hub hub-1"},
-	"that is no JSON":          {map[string]string{drive.ClaimKey: "alice"}, `"alice"`},
-	"of a version of tomorrow": {map[string]string{drive.ClaimKey: `{"v":2,"uid":"cu-1"}`}, "is not a claim"},
-	"that names no upgrade":    {map[string]string{drive.ClaimKey: `{"v":1,"hub":"hub-1"}`}, "is not a claim"},
-	"that is empty":            {map[string]string{drive.ClaimKey: ""}, "is not a claim"},
+	"of another hub":        {claim("hub-2", "cu-1", "uid-eu-1"), "rollout fleet/k8s-x of hub hub-2"},
+	"of another upgrade":    {claim("hub-1", "cu-2", "uid-eu-1"), "rollout fleet/k8s-x of hub hub-1"},
+	"that is not JSON":      {map[string]string{drive.ClaimKey: "alice"}, `"alice"`},
+	"of a future version":   {map[string]string{drive.ClaimKey: `{"v":2,"uid":"cu-1"}`}, "is not a claim"},
+	"that names no upgrade": {map[string]string{drive.ClaimKey: `{"v":1,"hub":"hub-1"}`}, "is not a claim"},
+	"that is empty":         {map[string]string{drive.ClaimKey: ""}, "is not a claim"},
 }
 
-func TestTakeClaimWritesItWhereThereIsNone(t *testing.T) {
+func TestTakeClaimClaimsAnUnclaimedCluster(t *testing.T) {
 	for name, before := range map[string]map[string]string{
 		"no claim":                                nil,
 		"a claim restored from another object":    claim("hub-2", "cu-9", "uid-of-before"),
 		"our own claim of an object that is gone": claim("hub-1", "cu-1", "uid-of-before"),
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, object(kinds.Cluster, "eu-1", before, foreign))
+			w := newFixture(t, object(kinds.Cluster, "eu-1", before, foreign))
 			if err := w.member.TakeClaim(t.Context(), w.cluster(), now.Add(300)); err != nil {
 				t.Fatal(err)
 			}
@@ -53,20 +53,20 @@ func TestTakeClaimWritesItWhereThereIsNone(t *testing.T) {
 	}
 }
 
-func TestTakeClaimOfOursWritesNothing(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()))
+func TestTakeClaimWritesNothingIfAlreadyHeld(t *testing.T) {
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()))
 	if err := w.member.TakeClaim(t.Context(), w.cluster(), now); err != nil || len(w.Writes) != 0 {
 		t.Errorf("%v, %+v", err, w.Writes)
 	}
 }
 
-func TestTakeClaimKeepsTheClaimOfSomebodyElse(t *testing.T) {
+func TestTakeClaimKeepsAForeignClaim(t *testing.T) {
 	for name, c := range otherClaims {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, object(kinds.Cluster, "eu-1", c.claim))
+			w := newFixture(t, object(kinds.Cluster, "eu-1", c.claim))
 			err := w.member.TakeClaim(t.Context(), w.cluster(), now)
-			if err == nil || !strings.Contains(err.Error(), c.says) {
-				t.Errorf("it does not say %s: %v", c.says, err)
+			if err == nil || !strings.Contains(err.Error(), c.wantMessage) {
+				t.Errorf("it does not say %s: %v", c.wantMessage, err)
 			}
 			if len(w.Writes) != 0 {
 				t.Errorf("written: %+v", w.Writes)
@@ -75,9 +75,9 @@ func TestTakeClaimKeepsTheClaimOfSomebodyElse(t *testing.T) {
 	}
 }
 
-// If two hubs saw no claim, only the first one gets it (law 2).
+// If two hubs saw no claim, only the first one gets it (invariant "One claim").
 func TestTakeClaimIsCompareAndSwap(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1"))
+	w := newFixture(t, object(kinds.Cluster, "eu-1"))
 	theirs := claim("hub-2", "cu-9", "uid-eu-1")
 	w.once(func() {
 		w.Change(kinds.Cluster, "eu-1", func(o *unstructured.Unstructured) { o.SetAnnotations(theirs) })
@@ -95,7 +95,7 @@ func TestTakeClaimIsCompareAndSwap(t *testing.T) {
 }
 
 func TestTakeClaimReadsLive(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", claim("hub-2", "cu-9", "uid-eu-1")))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", claim("hub-2", "cu-9", "uid-eu-1")))
 	seen := w.cluster()
 	seen.Annotations, seen.ResourceVersion = nil, "1"
 	if err := w.member.TakeClaim(t.Context(), seen, now); !errors.Is(err, drive.ErrClaimLost) || len(w.Writes) != 0 {
@@ -105,8 +105,8 @@ func TestTakeClaimReadsLive(t *testing.T) {
 
 func TestReleaseClaim(t *testing.T) {
 	permission := map[string]string{"windlass.dev/start-before": "2026-11-30T03:00:00Z"}
-	t.Run("ours goes with the permission", func(t *testing.T) {
-		w := newWorld(t, object(kinds.Cluster, "eu-1", ours(), permission, foreign))
+	t.Run("removes our claim and the permission", func(t *testing.T) {
+		w := newFixture(t, object(kinds.Cluster, "eu-1", ours(), permission, foreign))
 		if err := w.member.ReleaseClaim(t.Context(), w.cluster()); err != nil {
 			t.Fatal(err)
 		}
@@ -114,15 +114,15 @@ func TestReleaseClaim(t *testing.T) {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 	})
-	t.Run("none is nothing to do", func(t *testing.T) {
-		w := newWorld(t, object(kinds.Cluster, "eu-1", permission))
+	t.Run("does nothing without a claim", func(t *testing.T) {
+		w := newFixture(t, object(kinds.Cluster, "eu-1", permission))
 		if err := w.member.ReleaseClaim(t.Context(), w.cluster()); err != nil || len(w.Writes) != 0 {
 			t.Errorf("%v, %+v", err, w.Writes)
 		}
 	})
 	for name, c := range otherClaims {
 		t.Run("a claim "+name+" stays", func(t *testing.T) {
-			w := newWorld(t, object(kinds.Cluster, "eu-1", c.claim, permission))
+			w := newFixture(t, object(kinds.Cluster, "eu-1", c.claim, permission))
 			_ = w.member.ReleaseClaim(t.Context(), w.cluster())
 			if len(w.Writes) != 0 {
 				t.Errorf("written: %+v", w.Writes)

@@ -26,8 +26,8 @@ type Migration struct {
 	changes changes
 }
 
-// Migrations returns the conversions that the objects of this holder need, owners first. hub is the ID of the hub whose engine
-// works in the management cluster, or empty for an agent. target is that of the upgrade.
+// Migrations returns the conversions that the objects of this holder need, node groups first. hub is the ID of the
+// hub whose engine works in the management cluster, or empty for an agent. target is that of the upgrade.
 func (m Member) Migrations(w member.World, hub, target string, now time.Time) []Migration {
 	if m.Format1Agent {
 		return nil
@@ -63,7 +63,7 @@ func (m Member) Migrate(ctx context.Context, all []Migration) error {
 }
 
 func migrateOwner(annotations map[string]string, hub string) changes {
-	c := nameHub(annotations, hub)
+	c := addHubToPlan(annotations, hub)
 	if own := protocol.Own.Read(annotations); !own.HasTo && own.Status == "" {
 		c.move(annotations, ownerKeys)
 	}
@@ -72,7 +72,7 @@ func migrateOwner(annotations map[string]string, hub string) changes {
 
 func migrateMachine(m capi.Machine, hub, target string, now time.Time) changes {
 	_, planned := m.Annotations[protocol.PlanKey]
-	c, own := nameHub(m.Annotations, hub), protocol.Own.Read(m.Annotations)
+	c, own := addHubToPlan(m.Annotations, hub), protocol.Own.Read(m.Annotations)
 	switch format1 := protocol.IsFormat1(m.Annotations); {
 	case format1 && planned:
 		c.move(m.Annotations, machineKeys)
@@ -101,8 +101,8 @@ func adoptRequest(m capi.Machine, hub, target string, now time.Time) changes {
 	}
 }
 
-// nameHub adds the hub to a plan that names none.
-func nameHub(annotations map[string]string, hub string) changes {
+// addHubToPlan adds the hub to a plan that names none.
+func addHubToPlan(annotations map[string]string, hub string) changes {
 	text, planned := annotations[protocol.PlanKey]
 	if !planned || hub == "" {
 		return changes{}
@@ -115,7 +115,8 @@ func nameHub(annotations map[string]string, hub string) changes {
 	return set(protocol.PlanKey, plan.Format())
 }
 
-// The keys that differ between the formats, from format 1 to the current one. The release of a machine has the same key in both.
+// These map the annotation keys of format 1 to the current ones. The release of a machine has the same key in both
+// formats.
 var (
 	ownerKeys = map[string]string{
 		protocol.Provider.To: protocol.Own.To, protocol.Provider.Status: protocol.Own.Status, protocol.Provider.Release: protocol.Own.Release,
@@ -142,10 +143,10 @@ func (m Member) View(w member.World) member.World {
 		return w
 	}
 	for i := range w.Owners {
-		w.Owners[i].Annotations = exchanged(w.Owners[i].Annotations, ownerKeys)
+		w.Owners[i].Annotations = swapKeys(w.Owners[i].Annotations, ownerKeys)
 	}
 	for i := range w.Machines {
-		w.Machines[i].Annotations = exchanged(w.Machines[i].Annotations, machineKeys)
+		w.Machines[i].Annotations = swapKeys(w.Machines[i].Annotations, machineKeys)
 	}
 	return w
 }
@@ -156,13 +157,13 @@ func (m Member) stored(gvk schema.GroupVersionKind, c changes) changes {
 	case !m.Format1Agent:
 		return c
 	case gvk == m.Kinds.Machine:
-		return exchanged(c, machineKeys)
+		return swapKeys(c, machineKeys)
 	}
-	return exchanged(c, ownerKeys)
+	return swapKeys(c, ownerKeys)
 }
 
-// exchanged returns a copy in which the keys of each pair have changed places.
-func exchanged[V any](in map[string]V, pairs map[string]string) map[string]V {
+// swapKeys returns a copy in which the keys of each pair are swapped.
+func swapKeys[V any](in map[string]V, pairs map[string]string) map[string]V {
 	out := maps.Clone(in)
 	for a, b := range pairs {
 		delete(out, a)

@@ -47,7 +47,7 @@ func TestAMachineOfFormat1IsMigratedOnce(t *testing.T) {
 		"used by an old agent": {before: format1Machine(us.String()), want: format1Machine(us.String()), oldAgent: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, fakeapi.Machine("m", "n", "v1.33.4", maps.Clone(c.before)))
+			w := newFixture(t, fakeapi.Machine("m", "n", "v1.33.4", maps.Clone(c.before)))
 			w.member.Format1Agent = c.oldAgent
 			pending := func() int {
 				all := w.member.Migrations(member.World{Machines: []capi.Machine{w.machine("m")}}, "hub-1", format1Target, now)
@@ -65,7 +65,7 @@ func TestAMachineOfFormat1IsMigratedOnce(t *testing.T) {
 }
 
 func TestTheAnnotationsOfAnOldAgentAreReadAsOurs(t *testing.T) {
-	w := newWorld(t, fakeapi.Machine("m", "n", "v1.33.4", format1Machine(us.String())))
+	w := newFixture(t, fakeapi.Machine("m", "n", "v1.33.4", format1Machine(us.String())))
 	w.member.Format1Agent = true
 	got := w.member.View(member.World{Machines: []capi.Machine{w.machine("m")}}).Machines[0].Annotations
 	if own := keys.Read(got); own.To != format1Target || own.ChangeID != "7" || protocol.Foreign(got) {

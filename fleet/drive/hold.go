@@ -29,7 +29,7 @@ func (m Member) SetDeferred(ctx context.Context, seen capi.Cluster, pool Owner, 
 	if this != seen.Pool(pool.Meta) {
 		return fmt.Errorf("pool %s: %w", pool.Key(), ErrStale)
 	}
-	workers := object{} // all of ours: what an apply leaves out is released
+	workers := object{} // List all our holds, because server-side apply removes the omitted ones.
 	for _, p := range c.Pools {
 		list := "machineDeployments"
 		if p.MachinePool {

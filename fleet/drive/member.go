@@ -32,18 +32,19 @@ type Member struct {
 	Format1Agent bool
 }
 
-// Owner is an owner as it was observed, and what is granted to it.
+// Owner is an observed node group, with the target and plan to write to it.
 type Owner struct {
 	capi.Meta
 	GVK    schema.GroupVersionKind
 	Target string
 	Plan   protocol.Plan
-	// Template is the machine template to move to when Cluster API replaces the machines. Without a name the owner keeps its own.
+	// Template is the machine template to move to when Cluster API replaces the machines. Without a name the node
+	// group keeps its own.
 	Template capi.Template
 }
 
 // TakeClaim writes our claim on a cluster that has none. The cluster is read live, and the write fails if it has
-// changed since. ErrClaimLost means that somebody else holds the claim.
+// changed since. ErrClaimLost means that another upgrade holds the claim.
 func (m Member) TakeClaim(ctx context.Context, seen capi.Cluster, now time.Time) error {
 	c, claim, found, err := m.readClaim(ctx, seen)
 	switch {
@@ -77,22 +78,22 @@ func (m Member) SetPermission(ctx context.Context, seen capi.Cluster, until time
 	return m.patch(ctx, m.Kinds.Cluster, c.Meta, permission)
 }
 
-// Grant sets the target of an owner and the plan for the engine, in one patch.
+// Grant sets the target of a node group and the plan for the engine, in one patch.
 func (m Member) Grant(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, changes{
 		protocol.Own.To: &o.Target, protocol.PlanKey: new(o.Plan.Format()), protocol.HolderKey: new(m.Holder.String()),
 	})
 }
 
-// Withdraw removes an owner's target. The engine finishes the current machine and then stops.
+// Withdraw removes a node group's target. The engine finishes the current machine and then stops.
 func (m Member) Withdraw(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, remove(
 		protocol.Own.To, protocol.Own.Status, protocol.PlanKey, protocol.HolderKey, protocol.WaitingKey))
 }
 
-// Settle cleans up after an upgrade that has ended: our annotations on owners, those of the protocol on machines that
-// are not being refreshed, and the permission. Owners are first, then machines (law 11). The release stays, because it
-// is what the machine runs.
+// Settle cleans up after a finished upgrade. It removes our annotations from node groups, then the protocol
+// annotations from machines that are not being refreshed, and then the permission (invariant "Nothing is left
+// behind"). The release annotation stays, because it describes the installed release.
 func (m Member) Settle(ctx context.Context, seen capi.Cluster, owners []Owner, machines []capi.Machine) error {
 	c, err := m.readClaimed(ctx, seen)
 	if err != nil {
@@ -120,7 +121,7 @@ func leftovers(annotations map[string]string) changes {
 	keys := []string{protocol.PlanKey, protocol.HolderKey, protocol.AttemptKey}
 	if _, ours := annotations[protocol.SkipRemediationKey]; ours {
 		keys = append(keys, protocol.SkipRemediationKey)
-		if annotations[capi.SkipRemediationAnnotation] == "" { // a person has set any other value
+		if annotations[capi.SkipRemediationAnnotation] == "" { // Any other value was set by a user.
 			keys = append(keys, capi.SkipRemediationAnnotation)
 		}
 	}
@@ -135,8 +136,8 @@ func leftovers(annotations map[string]string) changes {
 	return write
 }
 
-// unrevokedRequest removes a request to the provider that the engine has not revoked in time, as in a paused cluster. Without the
-// engine's annotations beside it, it would count as that of another client for ever.
+// unrevokedRequest removes a request to the provider that the engine has not revoked in time, as in a paused
+// cluster. Without the engine's annotations beside it, it would count as that of another client forever.
 func unrevokedRequest(annotations map[string]string) changes {
 	theirs, request := protocol.Provider, protocol.ParseRequest(annotations[protocol.RequestKey])
 	marks := theirs.Read(annotations)
@@ -151,7 +152,7 @@ func HasLeftovers(machine capi.Machine) bool {
 	return len(leftovers(machine.Annotations).withoutUnchanged(machine.Annotations)) > 0
 }
 
-// ReleaseClaim removes our claim from a cluster. It never removes the claim of somebody else.
+// ReleaseClaim removes our claim from a cluster. It never removes another holder's claim.
 func (m Member) ReleaseClaim(ctx context.Context, seen capi.Cluster) error {
 	c, claim, found, err := m.readClaim(ctx, seen)
 	if err != nil || !found || !claim.HeldBy(m.Holder) {
@@ -160,8 +161,8 @@ func (m Member) ReleaseClaim(ctx context.Context, seen capi.Cluster) error {
 	return m.patch(ctx, m.Kinds.Cluster, c.Meta, remove(ClaimKey, protocol.StartBeforeKey))
 }
 
-// readClaimed reads the cluster live and fails if the claim is not ours: law 2 requires this before every write after
-// the first.
+// readClaimed reads the cluster without the cache and fails if the claim is not ours. It must precede every write
+// after the first (invariant "One claim").
 func (m Member) readClaimed(ctx context.Context, seen capi.Cluster) (capi.Cluster, error) {
 	c, claim, found, err := m.readClaim(ctx, seen)
 	switch {
@@ -176,7 +177,8 @@ func (m Member) readClaimed(ctx context.Context, seen capi.Cluster) (capi.Cluste
 	return c, nil
 }
 
-// readClaim reads the cluster and its claim without the cache. It fails if another object has its name now (law 1).
+// readClaim reads the cluster and its claim without the cache. It fails if another object has its name now
+// (invariant "Identity").
 func (m Member) readClaim(ctx context.Context, seen capi.Cluster) (capi.Cluster, Claim, bool, error) {
 	o := capi.Object(m.Kinds.Cluster)
 	if err := m.Live.Get(ctx, seen.Key(), o); err != nil {

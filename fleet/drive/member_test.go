@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// granted are our annotations on an owner.
+// granted are our annotations on a node group.
 var granted = map[string]string{
 	keys.To: "channel=1.33/stable", protocol.PlanKey: `{"expectedVersion":"v1.33.9"}`, protocol.HolderKey: "hub-1/cu-1",
 }
@@ -36,31 +36,31 @@ var mayRun = map[string]string{protocol.Provider.ChangeID: "8", "windlass.dev/pr
 var permission = map[string]string{protocol.StartBeforeKey: "2026-11-30T01:00:00Z"}
 
 // writes are all writes that need the claim.
-var writes = map[string]func(context.Context, *world) error{
-	"SetPermission": func(ctx context.Context, w *world) error {
+var writes = map[string]func(context.Context, *fixture) error{
+	"SetPermission": func(ctx context.Context, w *fixture) error {
 		return w.member.SetPermission(ctx, w.cluster(), now)
 	},
-	"Grant": func(ctx context.Context, w *world) error {
+	"Grant": func(ctx context.Context, w *fixture) error {
 		return w.member.Grant(ctx, w.cluster(), w.owner(kinds.MachineDeployment, "eu-1-md"))
 	},
-	"Withdraw": func(ctx context.Context, w *world) error {
+	"Withdraw": func(ctx context.Context, w *fixture) error {
 		return w.member.Withdraw(ctx, w.cluster(), w.owner(cp, "eu-1-cp"))
 	},
-	"Settle": func(ctx context.Context, w *world) error {
+	"Settle": func(ctx context.Context, w *fixture) error {
 		return w.member.Settle(ctx, w.cluster(), []drive.Owner{w.owner(cp, "eu-1-cp")},
 			[]capi.Machine{w.machine("eu-1-md-a")})
 	},
 }
 
 // inProgress is a cluster in the middle of an upgrade, with a claim.
-func inProgress(t *testing.T, claim map[string]string) *world {
-	return newWorld(t,
+func inProgress(t *testing.T, claim map[string]string) *fixture {
+	return newFixture(t,
 		object(kinds.Cluster, "eu-1", claim, permission), object(cp, "eu-1-cp", granted),
 		object(kinds.MachineDeployment, "eu-1-md"), object(kinds.Machine, "eu-1-md-a", failed),
 	)
 }
 
-// The claim is read again before every write after the first (law 2).
+// The claim is read again before every write after the first (invariant "One claim").
 func TestNoWriteWithoutTheClaim(t *testing.T) {
 	claims := map[string]map[string]string{"vanished": nil, "of another object": claim("hub-1", "cu-1", "before")}
 	for name, c := range otherClaims {
@@ -93,10 +93,10 @@ func TestErrClaimLost(t *testing.T) {
 
 func TestAHubThatMayNotLeadWritesNothing(t *testing.T) {
 	all := maps.Clone(writes)
-	all["ReleaseClaim"] = func(ctx context.Context, w *world) error {
+	all["ReleaseClaim"] = func(ctx context.Context, w *fixture) error {
 		return w.member.ReleaseClaim(ctx, w.cluster())
 	}
-	all["TakeClaim"] = func(ctx context.Context, w *world) error {
+	all["TakeClaim"] = func(ctx context.Context, w *fixture) error {
 		seen := w.cluster()
 		w.member.Holder.UID = "cu-7"
 		w.Change(kinds.Cluster, "eu-1", func(o *unstructured.Unstructured) { o.SetAnnotations(nil) })
@@ -117,7 +117,7 @@ func TestAHubThatMayNotLeadWritesNothing(t *testing.T) {
 	}
 }
 
-// Law 1.
+// A cluster with a new UID is a different cluster (invariant "Identity").
 func TestARecreatedClusterIsStale(t *testing.T) {
 	w := inProgress(t, ours())
 	seen := w.cluster()
@@ -140,9 +140,9 @@ func TestARecreatedClusterIsStale(t *testing.T) {
 	}
 }
 
-// It contains the uid and resourceVersion that the decision was based on.
+// The patch contains the uid and resourceVersion that the decision was based on.
 func TestGrantIsOnePatch(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp", foreign))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp", foreign))
 	o := w.owner(cp, "eu-1-cp")
 	if err := w.member.Grant(t.Context(), w.cluster(), o); err != nil {
 		t.Fatal(err)
@@ -168,7 +168,7 @@ func TestGrantIsOnePatch(t *testing.T) {
 }
 
 func TestAWriteToAChangedObjectIsStale(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp"))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp"))
 	o := w.owner(cp, "eu-1-cp")
 	changed := w.Get(cp, "eu-1-cp")
 	changed.SetAnnotations(foreign)
@@ -202,8 +202,8 @@ func TestOnlyChangesAreWritten(t *testing.T) {
 			}
 		})
 	}
-	t.Run("a grant of another target leaves the plan out", func(t *testing.T) {
-		w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp", granted))
+	t.Run("a new target omits the unchanged plan", func(t *testing.T) {
+		w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp", granted))
 		o := w.owner(cp, "eu-1-cp")
 		o.Target = "channel=1.34/stable"
 		if err := w.member.Grant(t.Context(), w.cluster(), o); err != nil {
@@ -218,7 +218,7 @@ func TestOnlyChangesAreWritten(t *testing.T) {
 
 func TestWithdrawRemovesTheTargetAndKeepsTheRelease(t *testing.T) {
 	release := map[string]string{keys.Release: "channel=1.32/stable"}
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()),
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()),
 		object(cp, "eu-1-cp", granted, release, foreign, map[string]string{keys.Status: protocol.StatusInProgress}))
 	if err := w.member.Withdraw(t.Context(), w.cluster(), w.owner(cp, "eu-1-cp")); err != nil {
 		t.Fatal(err)
@@ -230,7 +230,7 @@ func TestWithdrawRemovesTheTargetAndKeepsTheRelease(t *testing.T) {
 }
 
 func TestSetPermissionWritesUTC(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()))
 	if err := w.member.SetPermission(t.Context(), w.cluster(), now); err != nil {
 		t.Fatal(err)
 	}
@@ -245,7 +245,7 @@ func TestAPermissionIsWrittenDespiteAnOutdatedCacheButNotWithoutTheClaim(t *test
 		want error
 	}{"the claim is still ours": {ours(), nil}, "the claim was removed": {nil, drive.ErrClaimLost}} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, object(kinds.Cluster, "eu-1", c.live))
+			w := newFixture(t, object(kinds.Cluster, "eu-1", c.live))
 			seen := w.cluster()
 			seen.Annotations, seen.ResourceVersion = ours(), "12345678"
 			err := w.member.SetPermission(t.Context(), seen, now)
@@ -256,10 +256,10 @@ func TestAPermissionIsWrittenDespiteAnOutdatedCacheButNotWithoutTheClaim(t *test
 	}
 }
 
-// endedUpgrade is a cluster at the end of an upgrade. Some owners and machines have our annotations.
-func endedUpgrade(t *testing.T) *world {
+// endedUpgrade is a cluster at the end of an upgrade. Some node groups and machines have our annotations.
+func endedUpgrade(t *testing.T) *fixture {
 	release := map[string]string{keys.Release: "channel=1.33/stable", keys.Status: protocol.StatusDone}
-	return newWorld(t,
+	return newFixture(t,
 		object(kinds.Cluster, "eu-1", ours(), permission, foreign),
 		object(cp, "eu-1-cp", granted, release, foreign),
 		object(kinds.MachineDeployment, "eu-1-md", map[string]string{keys.To: "channel=9/edge"}, foreign),
@@ -269,13 +269,13 @@ func endedUpgrade(t *testing.T) *world {
 	)
 }
 
-func settle(ctx context.Context, w *world) error {
+func settle(ctx context.Context, w *fixture) error {
 	return w.member.Settle(ctx, w.cluster(),
 		[]drive.Owner{w.owner(cp, "eu-1-cp"), w.owner(kinds.MachineDeployment, "eu-1-md")},
 		[]capi.Machine{w.machine("eu-1-cp-a"), w.machine("eu-1-md-a"), w.machine("eu-1-md-b")})
 }
 
-// Owners are first, then machines, then the permission (law 11).
+// Node groups are cleaned up first, then machines, then the permission (invariant "Nothing is left behind").
 func TestSettleRemovesOnlyOurAnnotations(t *testing.T) {
 	w := endedUpgrade(t)
 	if err := settle(t.Context(), w); err != nil {
@@ -309,8 +309,8 @@ func TestSettleRemovesOnlyOurAnnotations(t *testing.T) {
 	}
 }
 
-// An owner with our target would annotate the machine again.
-func TestSettleStopsIfAnOwnerCannotBeChanged(t *testing.T) {
+// While a node group has our target, the engine would annotate the machine again.
+func TestSettleStopsIfANodeGroupCannotBePatched(t *testing.T) {
 	w := endedUpgrade(t)
 	w.once(func() {
 		w.Annotate(cp, "eu-1-cp", map[string]string{"changed": "meanwhile"})
@@ -332,19 +332,19 @@ func TestHasLeftovers(t *testing.T) {
 		annotations map[string]string
 		want        bool
 	}{
-		"none":                        {nil, false},
-		"foreign ones":                {foreign, false},
-		"a release and a last status": {map[string]string{keys.Release: "x", keys.Status: protocol.StatusDone}, false},
-		"a failed status":             {map[string]string{keys.Status: protocol.StatusFailed}, true},
-		"a target":                    {map[string]string{keys.To: ""}, true},
-		"a change id":                 {map[string]string{keys.ChangeID: ""}, true},
-		"a failure of before":         {map[string]string{keys.LastFailed: "x"}, true},
-		"our record of attempts":      {map[string]string{protocol.AttemptKey: "{}"}, true},
-		"our plan":                    {map[string]string{protocol.PlanKey: "{}"}, true},
-		"our holder":                  {map[string]string{protocol.HolderKey: "hub-1/cu-1"}, true},
-		"our protection":              {map[string]string{protocol.SkipRemediationKey: "set"}, true},
-		"a person's protection":       {map[string]string{capi.SkipRemediationAnnotation: ""}, false},
-		"what the engine has asked a provider for": {mayRun, false},
+		"none":                               {nil, false},
+		"foreign ones":                       {foreign, false},
+		"a release and a last status":        {map[string]string{keys.Release: "x", keys.Status: protocol.StatusDone}, false},
+		"a failed status":                    {map[string]string{keys.Status: protocol.StatusFailed}, true},
+		"a target":                           {map[string]string{keys.To: ""}, true},
+		"a change id":                        {map[string]string{keys.ChangeID: ""}, true},
+		"an earlier failure":                 {map[string]string{keys.LastFailed: "x"}, true},
+		"our record of attempts":             {map[string]string{protocol.AttemptKey: "{}"}, true},
+		"our plan":                           {map[string]string{protocol.PlanKey: "{}"}, true},
+		"our holder":                         {map[string]string{protocol.HolderKey: "hub-1/cu-1"}, true},
+		"our skip-remediation":               {map[string]string{protocol.SkipRemediationKey: "set"}, true},
+		"a user's skip-remediation":          {map[string]string{capi.SkipRemediationAnnotation: ""}, false},
+		"the engine's request to a provider": {mayRun, false},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -356,7 +356,7 @@ func TestHasLeftovers(t *testing.T) {
 	}
 }
 
-// If a person has set another value, it stays.
+// A value that a user has set is kept.
 func TestSettleRemovesOnlyOurSkipRemediation(t *testing.T) {
 	for value, want := range map[string]bool{"": false, "by hand": true} {
 		w := endedUpgrade(t)

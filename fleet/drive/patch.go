@@ -20,7 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// Errors that are expected.
+// These errors occur in normal operation.
 var (
 	// ErrStale means that the object has changed since it was read. Read it again.
 	ErrStale = errors.New("the object has changed since it was read")
@@ -41,7 +41,7 @@ func remove(keys ...string) changes {
 	return c
 }
 
-// withoutUnchanged leaves out annotations that already have the new value.
+// withoutUnchanged omits annotations that already have the new value.
 func (c changes) withoutUnchanged(now map[string]string) changes {
 	small := changes{}
 	for k, v := range c {
@@ -53,7 +53,7 @@ func (c changes) withoutUnchanged(now map[string]string) changes {
 	return small
 }
 
-// patchOwner writes annotations to an owner, if the claim on its cluster is still ours.
+// patchOwner writes annotations to a node group, if the claim on its cluster is still ours.
 func (m Member) patchOwner(ctx context.Context, seen capi.Cluster, o Owner, c changes) error {
 	if _, err := m.readClaimed(ctx, seen); err != nil {
 		return err
@@ -101,7 +101,7 @@ func (m Member) merge(ctx context.Context, gvk schema.GroupVersionKind, seen cap
 		append([]client.PatchOption{client.FieldOwner(fieldOwner)}, options...)...)
 }
 
-// isStale says that merge was refused because the object has changed or is gone.
+// isStale reports whether merge was refused because the object has changed or is gone.
 func isStale(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsNotFound(err) || apierrors.IsInvalid(err)
 }

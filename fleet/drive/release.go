@@ -11,14 +11,15 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Retire removes everything from an owner that a provider's controllers would obey: its target, status and release.
-// They are removed in one patch, not set to empty: an empty target has an effect, too.
+// Retire removes the annotations of a node group that a provider's controllers act on: its target, status and
+// release. They are removed in one patch, not set to empty: an empty target has an effect, too.
 func (m Member) Retire(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, remove(protocol.Provider.OnOwner()...))
 }
 
-// ClearReleases removes the release from an owner and then from its machines, so that they are refreshed again. A machine that is
-// newer than the plan's version keeps a record of it, without which the engine would refuse the refresh as a downgrade.
+// ClearReleases removes the release from a node group and then from its machines, so that they are refreshed
+// again. A machine that is newer than the plan's version keeps a record of it, without which the engine would
+// refuse the refresh as a downgrade.
 func (m Member) ClearReleases(ctx context.Context, seen capi.Cluster, o Owner, machines []capi.Machine) error {
 	if err := m.patchOwner(ctx, seen, o, remove(protocol.Own.Release)); err != nil {
 		return err
@@ -36,7 +37,7 @@ func (m Member) ClearReleases(ctx context.Context, seen capi.Cluster, o Owner, m
 	return nil
 }
 
-// ReturnRelease restores the release that Retire removed from an owner.
+// ReturnRelease restores the release that Retire removed from a node group.
 func (m Member) ReturnRelease(ctx context.Context, seen capi.Cluster, o Owner, release string) error {
 	return m.patchOwner(ctx, seen, o, set(protocol.Provider.Release, release))
 }

@@ -27,10 +27,10 @@ func with(parts ...map[string]string) map[string]string {
 }
 
 // The target is removed, not set to empty, and the annotations of our own engine stay.
-func TestFault03_RetireIsOnePatch(t *testing.T) {
+func TestRetireIsOnePatch(t *testing.T) {
 	own, provider := protocol.Own, protocol.Provider
 	stays := with(foreign, map[string]string{own.To: wanted, own.Release: "channel=1.32/stable"})
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp", stays, map[string]string{
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp", stays, map[string]string{
 		provider.To: "", provider.Status: protocol.StatusFailed, provider.Release: "channel=1.31/stable",
 	}))
 	retire := func() error { return w.member.Retire(t.Context(), w.cluster(), w.owner(cp, "eu-1-cp")) }
@@ -43,7 +43,7 @@ func TestFault03_RetireIsOnePatch(t *testing.T) {
 	if diff := cmp.Diff(stays, w.annotations(cp, "eu-1-cp")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	t.Run("and gets its release back", func(t *testing.T) {
+	t.Run("ReturnRelease restores the release", func(t *testing.T) {
 		err := w.member.ReturnRelease(t.Context(), w.cluster(), w.owner(cp, "eu-1-cp"), "channel=1.31/stable")
 		if err != nil {
 			t.Fatal(err)
@@ -55,15 +55,15 @@ func TestFault03_RetireIsOnePatch(t *testing.T) {
 	})
 }
 
-func TestLaw11ReleasesAreRemovedFromTheOwnerFirst(t *testing.T) {
+func TestReleasesAreRemovedFromTheNodeGroupFirst(t *testing.T) {
 	done := with(foreign, map[string]string{keys.Status: protocol.StatusDone})
-	fresh := func(marks ...map[string]string) *world {
-		return newWorld(t,
+	fresh := func(marks ...map[string]string) *fixture {
+		return newFixture(t,
 			object(kinds.Cluster, "eu-1", marks...), object(cp, "eu-1-cp", done, map[string]string{protocol.Own.Release: wanted}),
 			object(kinds.Machine, "m", done, map[string]string{keys.Release: wanted}),
 		)
 	}
-	do := func(w *world) error {
+	do := func(w *fixture) error {
 		return w.member.ClearReleases(t.Context(), w.cluster(), w.owner(cp, "eu-1-cp"), []capi.Machine{w.machine("m")})
 	}
 	w := fresh(ours())

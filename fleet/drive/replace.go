@@ -19,18 +19,18 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// Version is what Cluster API is asked for.
+// Version is the target that is requested from Cluster API.
 type Version struct {
-	// Version of all machines, such as v1.34.2.
+	// Version is the Kubernetes version of all machines, such as v1.34.2.
 	Version string
-	// Class is the ClusterClass to move to with it. Empty: the cluster keeps its own.
+	// Class is the ClusterClass to switch to. If it is empty, the cluster keeps its current class.
 	Class string
 	// PreviousTemplate is recorded on a MachineDeployment that gets another template, if it is not empty.
 	PreviousTemplate string
 }
 
-// Replace has Cluster API replace the machines of an owner by ones of a version. Where the cluster has a ClusterClass it is asked
-// for the whole cluster: Cluster API then upgrades one owner after another.
+// Replace makes Cluster API replace the machines of a node group with machines of the given version. With a
+// ClusterClass, the version is set for the whole cluster, and Cluster API upgrades one node group after another.
 func (m Member) Replace(ctx context.Context, seen capi.Cluster, o Owner, v Version) error {
 	if _, err := m.readClaimed(ctx, seen); err != nil {
 		return err
@@ -38,7 +38,7 @@ func (m Member) Replace(ctx context.Context, seen capi.Cluster, o Owner, v Versi
 	if err := m.MayWrite(); err != nil {
 		return fmt.Errorf("requesting %s: %w", v.Version, err)
 	}
-	err := m.ask(ctx, seen, o, v)
+	err := m.writeVersion(ctx, seen, o, v)
 	if isStale(err) {
 		return fmt.Errorf("requesting %s: %w", v.Version, ErrStale)
 	}
@@ -58,13 +58,13 @@ func (m Member) ForgetTemplate(ctx context.Context, seen capi.Cluster, o Owner) 
 // Refusal returns why Cluster API would refuse a Replace, or warns against it; empty if it does neither. It changes nothing.
 func (m Member) Refusal(ctx context.Context, seen capi.Cluster, o Owner, v Version) (string, error) {
 	var warnings []string
-	err := m.ask(member.CollectWarnings(ctx, &warnings), seen, o, v, client.DryRunAll)
+	err := m.writeVersion(member.CollectWarnings(ctx, &warnings), seen, o, v, client.DryRunAll)
 	if err == nil && len(warnings) > 0 {
 		return m.relevantWarning(ctx, seen, o, warnings)
 	}
 	refused := apierrors.APIStatus(nil)
 	switch {
-	case err == nil, apierrors.IsConflict(err), apierrors.IsNotFound(err): // which another look will show
+	case err == nil, apierrors.IsConflict(err), apierrors.IsNotFound(err): // The next reconcile sees the changed object.
 		return "", nil
 	case apierrors.IsInvalid(err) && errors.As(err, &refused):
 		return "Cluster API rejected the change: " + refused.Status().Message, nil
@@ -92,8 +92,8 @@ func (m Member) relevantWarning(ctx context.Context, seen capi.Cluster, o Owner,
 	return "", nil
 }
 
-// ask writes a version where Cluster API reads it.
-func (m Member) ask(ctx context.Context, seen capi.Cluster, o Owner, v Version, options ...client.PatchOption) error {
+// writeVersion writes a version to the field from which Cluster API reads it.
+func (m Member) writeVersion(ctx context.Context, seen capi.Cluster, o Owner, v Version, options ...client.PatchOption) error {
 	kind, of, spec := o.GVK, o.Meta, object{"version": v.Version}
 	switch {
 	case seen.Class != "":

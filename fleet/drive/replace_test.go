@@ -32,7 +32,7 @@ func TestReplaceWritesTheVersionWhereClusterAPIReadsIt(t *testing.T) {
 		"a pool":          {"", "eu-1-md", nil, map[string]any{"template": map[string]any{"spec": version}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp"), object(kinds.MachineDeployment, "eu-1-md"))
+			w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp"), object(kinds.MachineDeployment, "eu-1-md"))
 			seen, kind := w.cluster(), cp
 			seen.Class = c.class
 			if c.owner == "eu-1-md" {
@@ -55,7 +55,7 @@ func TestReplaceWritesTheVersionWhereClusterAPIReadsIt(t *testing.T) {
 
 func TestAPoolIsHeldUntilItIsReleased(t *testing.T) {
 	pool := kinds.MachineDeployment
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(pool, "eu-1-md", foreign))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(pool, "eu-1-md", foreign))
 	look := func() (bool, any, map[string]string) {
 		o := w.Get(pool, "eu-1-md")
 		paused, _, _ := unstructured.NestedFieldNoCopy(o.Object, "metadata", "annotations", capi.PausedAnnotation)
@@ -77,7 +77,7 @@ func TestAPoolIsHeldUntilItIsReleased(t *testing.T) {
 }
 
 func TestReplaceNeedsTheClaim(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", claim("hub-2", "cu-9", "uid-eu-1")), object(cp, "eu-1-cp"))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", claim("hub-2", "cu-9", "uid-eu-1")), object(cp, "eu-1-cp"))
 	err := w.member.Replace(t.Context(), w.cluster(), w.owner(cp, "eu-1-cp"), drive.Version{Version: "v1.34.2"})
 	if !errors.Is(err, drive.ErrClaimLost) || len(w.Writes) != 0 {
 		t.Errorf("%v, %+v", err, w.Writes)
@@ -86,7 +86,7 @@ func TestReplaceNeedsTheClaim(t *testing.T) {
 
 // A version and its machine template in two writes would be two rollouts.
 func TestReplaceWritesTheMachineTemplateWithTheVersion(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp"), object(kinds.MachineDeployment, "eu-1-md"))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(cp, "eu-1-cp"), object(kinds.MachineDeployment, "eu-1-md"))
 	reference := map[string]any{"infrastructureRef": map[string]any{"name": "ubuntu-v1.34.2"}}
 	with := func(more map[string]any) map[string]any {
 		more["version"] = "v1.34.2"
@@ -137,7 +137,7 @@ func (m mapped) RESTMapper() meta.RESTMapper { return m.serves }
 
 func TestAMachineTemplateMustExist(t *testing.T) {
 	template := schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "DevMachineTemplate"}
-	w := newWorld(t, object(cp, "eu-1-cp"), object(kinds.MachineDeployment, "eu-1-md"), object(template, "ubuntu-v1.34.2"))
+	w := newFixture(t, object(cp, "eu-1-cp"), object(kinds.MachineDeployment, "eu-1-md"), object(template, "ubuntu-v1.34.2"))
 	serves := meta.NewDefaultRESTMapper([]schema.GroupVersion{template.GroupVersion()})
 	serves.Add(template, meta.RESTScopeNamespace)
 	w.member.Client = mapped{w.Controller, serves}
@@ -151,7 +151,7 @@ func TestAMachineTemplateMustExist(t *testing.T) {
 	}{
 		"both stay":  {capi.Template{}, capi.Template{}, ""},
 		"both exist": {to("ubuntu-v1.34.2", field), to("ubuntu-v1.34.2", field), ""},
-		"that of the pool does not, which is said before the control plane is upgraded": {
+		"the pool's is missing, which is reported before the control plane is upgraded": {
 			to("ubuntu-v1.34.2", field), to("ubuntu-v1.34.3", field),
 			"DevMachineTemplate shop/ubuntu-v1.34.3, the machine template for eu-1-md, does not exist: create it, or change " +
 				"target.clusterAPI.templates",
@@ -173,8 +173,8 @@ func TestAMachineTemplateMustExist(t *testing.T) {
 	}
 }
 
-func TestLaw2HoldsNeedTheClaim(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", claim("hub-2", "cu-9", "uid-eu-1")), object(kinds.MachineDeployment, "eu-1-md"))
+func TestHoldsNeedTheClaim(t *testing.T) {
+	w := newFixture(t, object(kinds.Cluster, "eu-1", claim("hub-2", "cu-9", "uid-eu-1")), object(kinds.MachineDeployment, "eu-1-md"))
 	pool := w.owner(kinds.MachineDeployment, "eu-1-md")
 	for _, hold := range []bool{true, false} {
 		for _, err := range []error{
@@ -188,7 +188,7 @@ func TestLaw2HoldsNeedTheClaim(t *testing.T) {
 }
 
 func TestNoHoldIsRemovedFromAClusterThatWasPausedSinceItWasRead(t *testing.T) {
-	w := newWorld(t, object(kinds.Cluster, "eu-1", ours()), object(kinds.MachineDeployment, "eu-1-md"))
+	w := newFixture(t, object(kinds.Cluster, "eu-1", ours()), object(kinds.MachineDeployment, "eu-1-md"))
 	seen, pool := w.cluster(), w.owner(kinds.MachineDeployment, "eu-1-md")
 	w.Change(kinds.Cluster, "eu-1", func(o *unstructured.Unstructured) { o.Object["spec"] = map[string]any{"paused": true} })
 	sent := len(w.Writes)

@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// MissingTemplate says which machine template an owner cannot be moved to, and what to do; empty: all are there. Cluster API accepts
-// the name of one that does not exist, and then makes no machine.
+// MissingTemplate describes the first machine template that a node group cannot switch to, and the fix. It returns
+// an empty string if all exist. Cluster API accepts the name of a missing template, and then creates no machine.
 func (m Member) MissingTemplate(ctx context.Context, owners []Owner) (string, error) {
 	for _, o := range owners {
 		t := o.Template
@@ -87,7 +87,7 @@ func (m Member) PinnedSnap(ctx context.Context, pool Owner) (template, field str
 	}
 }
 
-// withTemplate adds the name of a machine template to a change of its owner's spec.
+// withTemplate adds the name of a machine template to a patch of a node group's spec.
 func withTemplate(spec object, t capi.Template) object {
 	if t.Name != "" {
 		_ = unstructured.SetNestedField(object{"spec": spec}, t.Name, append(slices.Clone(t.Field), "name")...)

@@ -17,8 +17,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// LastWriter says who else wrote last to a cluster and its owners, for people; empty if nobody is known (law 16). Managed
-// fields are not in the cache, so the objects are read live.
+// LastWriter describes the other client that last wrote to a cluster or its node groups, or returns an empty
+// string if none is known (invariant "Other clients are respected"). The cache drops managedFields, so the objects
+// are read live.
 func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owner) (string, error) {
 	last, text := metav1.ManagedFieldsEntry{}, ""
 	for _, of := range append([]Owner{{Meta: seen.Meta, GVK: m.Kinds.Cluster}}, owners...) {
@@ -41,11 +42,11 @@ func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owne
 
 // compareEntries puts those that hold an annotation of ours after the others, then compares their times.
 func compareEntries(a, b metav1.ManagedFieldsEntry) int {
-	return cmp.Or(holdsOurs(a)-holdsOurs(b), fleetv1.Instant(a.Time).Compare(fleetv1.Instant(b.Time)))
+	return cmp.Or(ownsWindlassAnnotation(a)-ownsWindlassAnnotation(b), fleetv1.Instant(a.Time).Compare(fleetv1.Instant(b.Time)))
 }
 
-// holdsOurs is 1 if a manager has written an annotation that only Windlass writes, else 0.
-func holdsOurs(e metav1.ManagedFieldsEntry) int {
+// ownsWindlassAnnotation is 1 if a manager has written an annotation that only Windlass writes, else 0.
+func ownsWindlassAnnotation(e metav1.ManagedFieldsEntry) int {
 	if e.FieldsV1 == nil {
 		return 0
 	}

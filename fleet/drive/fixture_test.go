@@ -31,17 +31,17 @@ var (
 // errNotLeading is the error of MayWrite when the hub may no longer be the leader.
 var errNotLeading = errors.New("the lease is old")
 
-// world is a management cluster, and the hub that writes to it.
-type world struct {
+// fixture is a management cluster, and the hub that writes to it.
+type fixture struct {
 	*fakeapi.Server
 
 	member drive.Member
 	gate   error
 }
 
-func newWorld(t *testing.T, objects ...client.Object) *world {
+func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	t.Helper()
-	w := &world{Server: fakeapi.New(t, objects...)}
+	w := &fixture{Server: fakeapi.New(t, objects...)}
 	w.member = drive.Member{
 		Client: w.Controller, Live: w.Controller, Kinds: kinds, Holder: us,
 		MayWrite: func() error { return w.gate },
@@ -49,8 +49,8 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 	return w
 }
 
-// once calls another writer before the next write.
-func (w *world) once(other func()) {
+// once runs a concurrent write just before the next write.
+func (w *fixture) once(other func()) {
 	w.AtWrite = func() error {
 		w.AtWrite = func() error { return nil }
 		other()
@@ -59,7 +59,7 @@ func (w *world) once(other func()) {
 }
 
 // objects are the names of the objects that were written, in order.
-func (w *world) objects() []string {
+func (w *fixture) objects() []string {
 	var names []string
 	for _, sent := range w.Writes {
 		names = append(names, sent.Object)
@@ -68,22 +68,22 @@ func (w *world) objects() []string {
 }
 
 // annotations are the current annotations of an object.
-func (w *world) annotations(gvk schema.GroupVersionKind, name string) map[string]string {
+func (w *fixture) annotations(gvk schema.GroupVersionKind, name string) map[string]string {
 	return w.Get(gvk, name).GetAnnotations()
 }
 
-func (w *world) cluster() capi.Cluster {
+func (w *fixture) cluster() capi.Cluster {
 	return capi.ParseCluster(w.Get(kinds.Cluster, "eu-1"))
 }
 
-func (w *world) owner(gvk schema.GroupVersionKind, name string) drive.Owner {
+func (w *fixture) owner(gvk schema.GroupVersionKind, name string) drive.Owner {
 	return drive.Owner{
 		Meta: capi.ParseControlPlane(w.Get(gvk, name)).Meta, GVK: gvk, Target: "channel=1.33/stable",
 		Plan: protocol.Plan{ExpectedVersion: "v1.33.9"},
 	}
 }
 
-func (w *world) machine(name string) capi.Machine {
+func (w *fixture) machine(name string) capi.Machine {
 	return capi.ParseMachine(w.Get(kinds.Machine, name))
 }
 

@@ -25,7 +25,7 @@ func (w writers) Get(_ context.Context, key client.ObjectKey, o client.Object, _
 
 func (writers) List(context.Context, client.ObjectList, ...client.ListOption) error { return nil }
 
-func TestLaw16WhoWroteLastIsNamed(t *testing.T) {
+func TestLastWriterNamesTheOtherFieldManager(t *testing.T) {
 	wrote := func(manager string, minute int, fields string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{
 			Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate,
@@ -40,13 +40,13 @@ func TestLaw16WhoWroteLastIsNamed(t *testing.T) {
 		cluster, owner []metav1.ManagedFieldsEntry
 		want           string
 	}{
-		"nobody else": {[]metav1.ManagedFieldsEntry{us, status}, []metav1.ManagedFieldsEntry{us, engine}, ""},
+		"no other manager": {[]metav1.ManagedFieldsEntry{us, status}, []metav1.ManagedFieldsEntry{us, engine}, ""},
 		"the last of several": {
 			[]metav1.ManagedFieldsEntry{wrote("kubectl", 1, "{}"), us},
 			[]metav1.ManagedFieldsEntry{wrote("terraform", 2, "{}"), wrote("argocd", 3, "{}"), us, status},
 			`"argocd" last wrote CK8sControlPlane cp at 2026-11-30T02:03:00Z`,
 		},
-		"rather one that wrote an annotation of ours": {
+		"a manager of our annotations takes precedence": {
 			[]metav1.ManagedFieldsEntry{wrote("kubectl", 5, hold)},
 			[]metav1.ManagedFieldsEntry{wrote("script", 2, to), us},
 			`"script" last wrote CK8sControlPlane cp at 2026-11-30T02:02:00Z`,
