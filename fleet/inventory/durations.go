@@ -21,7 +21,7 @@ type measurement struct {
 	endedAt  metav1.Time
 }
 
-// Durations adds the machines of new ClusterUpgrades to the durations that are known of a cluster.
+// Durations adds the machines of new ClusterUpgrades to the recorded durations of a cluster.
 func Durations(before []fleetv1.RoleDuration, upgrades []*fleetv1.ClusterUpgrade) []fleetv1.RoleDuration {
 	var next []fleetv1.RoleDuration
 	for _, role := range [...]fleetv1.OwnerRole{fleetv1.RoleControlPlane, fleetv1.RoleWorkers} {
@@ -56,8 +56,8 @@ func addDurations(s *fleetv1.WorkloadClusterStatus, upgrades []*fleetv1.ClusterU
 	}
 }
 
-// measurementsSince returns the machines of a role that ended after a time, sorted by their end. Machines that took
-// longer than all their attempts may take are left out, since nobody watched them in the meantime.
+// measurementsSince returns the machines of a role that ended after a time, sorted by their end. Machines that
+// took longer than all their attempts may take are skipped, because they were not observed in the meantime.
 func measurementsSince(last *metav1.Time, role fleetv1.OwnerRole, upgrades []*fleetv1.ClusterUpgrade) []measurement {
 	var all []measurement
 	for _, cu := range upgrades {
@@ -71,8 +71,8 @@ func measurementsSince(last *metav1.Time, role fleetv1.OwnerRole, upgrades []*fl
 				missedTarget(cu, m) {
 				continue
 			}
-			if took := m.EndedAt.Sub(m.StartedAt.Time); took > 0 && took <= longest {
-				all = append(all, measurement{took, *m.EndedAt})
+			if elapsed := m.EndedAt.Sub(m.StartedAt.Time); elapsed > 0 && elapsed <= longest {
+				all = append(all, measurement{elapsed, *m.EndedAt})
 			}
 		}
 	}

@@ -21,10 +21,10 @@ var two = time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC)
 
 func minute(n int) *metav1.Time { return new(metav1.NewTime(two.Add(time.Duration(n) * time.Minute))) }
 
-// took returns a machine that began and ended at these minutes.
-func took(owner string, began, ended int) fleetv1.MachineProgress {
+// timedMachine returns a machine that started and ended at these minutes.
+func timedMachine(owner string, started, ended int) fleetv1.MachineProgress {
 	return fleetv1.MachineProgress{
-		Name: fmt.Sprintf("%s-%d-%d", owner, began, ended), Owner: owner, Release: target, StartedAt: minute(began),
+		Name: fmt.Sprintf("%s-%d-%d", owner, started, ended), Owner: owner, Release: target, StartedAt: minute(started),
 		EndedAt: minute(ended),
 	}
 }
@@ -51,8 +51,8 @@ func measurement(role fleetv1.OwnerRole, p90 int, samples int32, last int, recen
 	}
 }
 
-func TestLaw10MachinesAreMeasuredByRole(t *testing.T) {
-	unseen, waits, lost := took("cp", 0, 5), took("cp", 0, 5), took("md", 0, 90)
+func TestMachineDurationsAreMeasuredByRole(t *testing.T) {
+	unseen, waits, lost := timedMachine("cp", 0, 5), timedMachine("cp", 0, 5), timedMachine("md", 0, 90)
 	unseen.StartedAt, waits.EndedAt, lost.Release = nil, nil, "channel=1.32-classic/stable"
 	before := []fleetv1.RoleDuration{measurement(fleetv1.RoleControlPlane, 9, 30, 10, 7, 9)}
 	for name, c := range map[string]struct {
@@ -63,20 +63,20 @@ func TestLaw10MachinesAreMeasuredByRole(t *testing.T) {
 		"nothing": {},
 		"each role on its own, in the order in which machines ended": {
 			nil,
-			[]*fleetv1.ClusterUpgrade{upgrade(took("md", 20, 50), took("cp", 10, 18), took("cp", 0, 6))},
+			[]*fleetv1.ClusterUpgrade{upgrade(timedMachine("md", 20, 50), timedMachine("cp", 10, 18), timedMachine("cp", 0, 6))},
 			[]fleetv1.RoleDuration{
 				measurement(fleetv1.RoleControlPlane, 8, 2, 18, 6, 8), measurement(fleetv1.RoleWorkers, 30, 1, 50, 30),
 			},
 		},
 		"earlier durations are kept, and no machine counts twice": {
 			before,
-			[]*fleetv1.ClusterUpgrade{upgrade(took("cp", 1, 10), took("cp", 10, 14))},
+			[]*fleetv1.ClusterUpgrade{upgrade(timedMachine("cp", 1, 10), timedMachine("cp", 10, 14))},
 			[]fleetv1.RoleDuration{measurement(fleetv1.RoleControlPlane, 9, 31, 14, 7, 9, 4)},
 		},
 		"the upgrades were deleted": {before, nil, before},
 		"several upgrades": {
 			nil,
-			[]*fleetv1.ClusterUpgrade{upgrade(took("cp", 20, 25)), upgrade(took("cp", 0, 6))},
+			[]*fleetv1.ClusterUpgrade{upgrade(timedMachine("cp", 20, 25)), upgrade(timedMachine("cp", 0, 6))},
 			[]fleetv1.RoleDuration{measurement(fleetv1.RoleControlPlane, 6, 2, 25, 6, 5)},
 		},
 		"machines without a start, an end or the target": {
@@ -84,10 +84,10 @@ func TestLaw10MachinesAreMeasuredByRole(t *testing.T) {
 		},
 		"a machine that took longer than all its attempts may take": {
 			nil,
-			[]*fleetv1.ClusterUpgrade{upgrade(took("md", 0, 91), took("md", 100, 190))},
+			[]*fleetv1.ClusterUpgrade{upgrade(timedMachine("md", 0, 91), timedMachine("md", 100, 190))},
 			[]fleetv1.RoleDuration{measurement(fleetv1.RoleWorkers, 90, 1, 190, 90)},
 		},
-		"C133: a machine that ended before it began": {nil, []*fleetv1.ClusterUpgrade{upgrade(took("md", 5, 0))}, nil},
+		"a machine that ended before it started": {nil, []*fleetv1.ClusterUpgrade{upgrade(timedMachine("md", 5, 0))}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if diff := cmp.Diff(c.want, inventory.Durations(c.before, c.upgrades)); diff != "" {
@@ -97,10 +97,10 @@ func TestLaw10MachinesAreMeasuredByRole(t *testing.T) {
 	}
 }
 
-func TestLaw18TheLastTwentyAreKept(t *testing.T) {
+func TestLastTwentyDurationsAreKept(t *testing.T) {
 	var known []fleetv1.RoleDuration
 	for i := range 50 {
-		known = inventory.Durations(known, []*fleetv1.ClusterUpgrade{upgrade(took("md", i*100, i*100+i+1))})
+		known = inventory.Durations(known, []*fleetv1.ClusterUpgrade{upgrade(timedMachine("md", i*100, i*100+i+1))})
 	}
 	want := measurement(fleetv1.RoleWorkers, 48, 50, 49*100+50)
 	for i := range int32(20) {

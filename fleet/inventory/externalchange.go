@@ -14,7 +14,7 @@ import (
 )
 
 // ExternalChange returns a condition if machines have another kubelet version than before although no rollout
-// upgraded the cluster. A person or an automatic refresh of the snap has done that. It returns false if there is no
+// upgraded the cluster. A user or an automatic refresh of the snap has done that. It returns false if there is no
 // such machine, or if this is not known.
 func ExternalChange(before, now fleetv1.WorkloadClusterStatus) (metav1.Condition, bool) {
 	if before.ObservedTime == nil || before.ClaimedBy != "" || now.ClaimedBy != "" {

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/inventory"
 )
 
-func TestC103_MachinesThatMovedWithoutARolloutAreReported(t *testing.T) {
+func TestVersionChangesWithoutARolloutAreReported(t *testing.T) {
 	seen := metav1.NewTime(time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
 	pool := func(versions ...fleetv1.VersionCount) fleetv1.WorkloadClusterStatus {
 		return fleetv1.WorkloadClusterStatus{
@@ -46,7 +46,7 @@ func TestC103_MachinesThatMovedWithoutARolloutAreReported(t *testing.T) {
 		"a machine deleted":                 {pool(at("v1.32.8", 3)), pool(at("v1.32.8", 2)), ""},
 		"a machine reports no version":      {pool(at("v1.32.8", 3)), pool(at("v1.32.8", 2), at(inventory.Unknown, 1)), ""},
 		"a new machine reports its version": {pool(at("v1.32.8", 2), at(inventory.Unknown, 1)), pool(at("v1.32.8", 2), at("v1.33.4", 1)), ""},
-		"a new owner":                       {fleetv1.WorkloadClusterStatus{ObservedTime: &seen}, pool(at("v1.33.4", 3)), ""},
+		"a new node group":                  {fleetv1.WorkloadClusterStatus{ObservedTime: &seen}, pool(at("v1.33.4", 3)), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			condition, found := inventory.ExternalChange(c.before, c.now)

@@ -30,9 +30,9 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// oneMember is a management cluster that answers.
+// oneMember is a single reachable management cluster.
 type oneMember struct {
-	cluster.Cluster // nil: the rest is not used
+	cluster.Cluster // It is nil, because its other methods are not used.
 
 	client client.Client
 }
@@ -48,8 +48,8 @@ func (o oneMember) Health(multicluster.ClusterName) member.Health {
 	return member.Health{State: member.Ready}
 }
 
-// TestOfTooManyClustersTheOldestAreTakenUp, and those that are known stay.
-func TestOfTooManyClustersTheOldestAreTakenUp(t *testing.T) {
+// Clusters that already have a WorkloadCluster keep it.
+func TestOnlyTheOldestClustersAreRecordedAboveTheLimit(t *testing.T) {
 	now := time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)
 	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
 	mc.Status.ClusterID, mc.Status.ClustersUntil = "system", new(metav1.NewTime(now.Add(time.Minute)))
@@ -100,7 +100,7 @@ func newReconciler(t *testing.T, now time.Time, clusters []client.Object, onHub 
 }
 
 // A name has 10 digits of a hash, and a management cluster chooses the UIDs of its clusters.
-func TestNoClusterIsRecordedAsAnother(t *testing.T) {
+func TestNameCollisionDoesNotOverwriteAnotherCluster(t *testing.T) {
 	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
 	mc.Status.ClusterID = "system"
 	mc.Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
@@ -147,7 +147,7 @@ func TestTheEndOfAnUpgradeIsAwaitedOnlyIfItIsNear(t *testing.T) {
 		intent        fleetv1.Intent
 		claimed, want bool
 	}{
-		"at work":     {fleetv1.UpgradeProgressing, fleetv1.IntentRun, true, true},
+		"in progress": {fleetv1.UpgradeProgressing, fleetv1.IntentRun, true, true},
 		"verifying":   {fleetv1.UpgradeVerifying, fleetv1.IntentRun, true, true},
 		"ended":       {fleetv1.UpgradeSucceeded, fleetv1.IntentRun, true, false},
 		"held":        {fleetv1.UpgradeProgressing, fleetv1.IntentHold, true, false},
@@ -186,13 +186,13 @@ func TestFewClustersAreRecordedAtOnce(t *testing.T) {
 		atOnce := sent.Load()
 		close(answer)
 		synctest.Wait()
-		if atOnce != writesAtOnce || sent.Load() != 20 {
+		if atOnce != maxConcurrentWrites || sent.Load() != 20 {
 			t.Errorf("%d writes at once, %d in all", atOnce, sent.Load())
 		}
 	})
 }
 
-func TestOnlyTheEventOfItsOwnStatusWakesNobody(t *testing.T) {
+func TestOnlyEventsOfOwnStatusWritesAreFiltered(t *testing.T) {
 	r, wc := newReconciler(t, time.Unix(0, 0), nil), &fleetv1.WorkloadCluster{}
 	wakes := func(after *fleetv1.WorkloadCluster) bool {
 		return r.notOwnWrite(t.Context()).Update(event.TypedUpdateEvent[*fleetv1.WorkloadCluster]{ObjectOld: wc, ObjectNew: after})

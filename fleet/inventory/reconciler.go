@@ -32,27 +32,27 @@ import (
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=workloadclusters,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=workloadclusters/status,verbs=patch
 
-// Reconciler keeps one WorkloadCluster for each Cluster of the members.
+// Reconciler keeps one WorkloadCluster for each Cluster in the management clusters.
 type Reconciler struct {
 	// Hub reads from the cache.
 	Hub     client.Client
 	Members member.Members
 	Clock   clock.PassiveClock
 
-	// RateLimit of writes.
+	// RateLimit limits the writes for each cluster.
 	RateLimit *ratelimit.Limiter[mcreconcile.Request]
 
-	// writing has an element for each cluster that is recorded now.
+	// writing is a semaphore that limits concurrent writes.
 	writing chan struct{}
 	once    sync.Once
 }
 
-// writesAtOnce is how many clusters are recorded at a time. When many management clusters are registered, all workers together would keep
-// the hub's API server from answering people, and from renewing the hub's Lease.
-const writesAtOnce = 8
+// maxConcurrentWrites is how many clusters are recorded at a time. When many management clusters are registered, all
+// workers together would keep the hub's API server from serving users, and from renewing the hub's Lease.
+const maxConcurrentWrites = 8
 
-// Reconcile updates the WorkloadCluster of a Cluster. If the member does not answer, nothing changes, since the
-// Cluster may still be there.
+// Reconcile updates the WorkloadCluster of a Cluster. If the management cluster is unreachable, nothing changes,
+// since the Cluster may still exist.
 func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
 	if wait := r.RateLimit.Wait(req); wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
@@ -62,24 +62,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		return reconcile.Result{}, nil
 	}
 	if r.Members.Health(req.ClusterName).State != member.Ready {
-		return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, nil // usually its ManagementCluster tells sooner that it is back
+		return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, nil // A ManagementCluster event usually signals the recovery sooner.
 	}
 	mc := &fleetv1.ManagementCluster{}
 	if err := r.Hub.Get(ctx, member.Key(req.ClusterName), mc, client.UnsafeDisableDeepCopy); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	if mc.Status.ClusterID == "" || !member.Accepted(mc) {
-		return reconcile.Result{}, nil // the controller of members says why, and its next status update leads here again
+		return reconcile.Result{}, nil // The ManagementCluster reports the reason, and its next status update triggers a reconcile.
 	}
-	if leftOut, err := r.isLeftOut(ctx, m, mc, req.NamespacedName); err != nil || leftOut {
+	if overLimit, err := r.isOverLimit(ctx, m, mc, req.NamespacedName); err != nil || overLimit {
 		return reconcile.Result{}, err
 	}
 	w, err := m.Read(ctx, req.NamespacedName, "")
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	r.once.Do(func() { r.writing = make(chan struct{}, writesAtOnce) })
-	r.writing <- struct{}{} // only now: a member that does not answer must not keep a place
+	r.once.Do(func() { r.writing = make(chan struct{}, maxConcurrentWrites) })
+	r.writing <- struct{}{} // Acquire after the read, so that an unreachable management cluster holds no slot.
 	defer func() { <-r.writing }()
 	if err := r.deleteReplaced(ctx, mc, req.NamespacedName, w.Cluster.UID); err != nil || !w.Present {
 		return reconcile.Result{}, err
@@ -91,9 +91,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	return reconcile.Result{RequeueAfter: later}, err
 }
 
-// isLeftOut reports whether a cluster is not taken up because the management cluster has too many. One that is recorded
-// stays.
-func (r *Reconciler) isLeftOut(
+// isOverLimit reports whether a cluster is skipped because its management cluster has too many. A cluster that is
+// already recorded is never skipped.
+func (r *Reconciler) isOverLimit(
 	ctx context.Context, m member.Member, mc *fleetv1.ManagementCluster, key types.NamespacedName,
 ) (bool, error) {
 	if mc.Status.ClustersUntil == nil {
@@ -122,7 +122,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 		err = r.Hub.Create(ctx, wc)
 	}
 	if err == nil && (wc.Spec.ManagementCluster != mc.Name || wc.Spec.Cluster != ref) {
-		err = fmt.Errorf("WorkloadCluster %s belongs to another cluster", key.Name) // somebody chose a UID that makes the names equal
+		err = fmt.Errorf("WorkloadCluster %s belongs to another cluster", key.Name) // A crafted UID can cause a name collision.
 	}
 	if err != nil {
 		return false, 0, fmt.Errorf("recording cluster %s: %w", w.Cluster.Key(), err)
@@ -150,25 +150,26 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	return r.writeStatus(ctx, wc, status)
 }
 
-// isEnding reports whether the last status of an upgrade is still to come when its claim is gone. It has the durations of the machines.
+// isEnding reports whether an upgrade that has released its claim has yet to write its final status, which
+// contains the machine durations.
 func isEnding(cu *fleetv1.ClusterUpgrade) bool {
-	atWork := cu.Status.Phase == fleetv1.UpgradeProgressing || cu.Status.Phase == fleetv1.UpgradeVerifying
-	return atWork && cu.Status.Claimed && cu.Spec.Intent == fleetv1.IntentRun
+	inProgress := cu.Status.Phase == fleetv1.UpgradeProgressing || cu.Status.Phase == fleetv1.UpgradeVerifying
+	return inProgress && cu.Status.Claimed && cu.Spec.Intent == fleetv1.IntentRun
 }
 
-// machinesInterval is how often the machines of a cluster are counted anew while a rollout upgrades it. Its ClusterUpgrade tells
-// more, and sooner.
+// machinesInterval is how often the machines of a cluster are recounted while a rollout upgrades it. Its
+// ClusterUpgrade reports the progress sooner and in more detail.
 const machinesInterval = 2 * time.Minute
 
-// onlyMachines reports whether nothing but the versions and durations of machines has changed.
-func onlyMachines(before, after fleetv1.WorkloadClusterStatus) bool {
+// onlyMachinesChanged reports whether nothing but the versions and durations of machines has changed.
+func onlyMachinesChanged(before, after fleetv1.WorkloadClusterStatus) bool {
 	after.ControlPlane, after.Pools, after.Machines = before.ControlPlane, before.Pools, before.Machines
 	after.Kubelets, after.Template = before.Kubelets, before.Template
 	after.Durations, after.Replacements = before.Durations, before.Replacements
 	return equality.Semantic.DeepEqual(before, after)
 }
 
-// writeStatus writes the status if it has changed, or returns when to look again.
+// writeStatus writes the status if it has changed, or returns when to requeue.
 func (r *Reconciler) writeStatus(ctx context.Context, wc *fleetv1.WorkloadCluster, next fleetv1.WorkloadClusterStatus) (
 	wrote bool, later time.Duration, err error,
 ) {
@@ -190,7 +191,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, wc *fleetv1.WorkloadCluste
 	if equality.Semantic.DeepEqual(wc.Status, next) {
 		return false, 0, nil
 	}
-	if wait := machinesInterval - now.Sub(fleetv1.Instant(next.ObservedTime)); wait > 0 && next.ClaimedBy != "" && onlyMachines(wc.Status, next) {
+	if wait := machinesInterval - now.Sub(fleetv1.Instant(next.ObservedTime)); wait > 0 && next.ClaimedBy != "" && onlyMachinesChanged(wc.Status, next) {
 		return false, wait, nil
 	}
 	next.ObservedTime = &now

@@ -29,13 +29,14 @@ import (
 // ManagementClusterLabel is the label of a WorkloadCluster with the name of its ManagementCluster.
 const ManagementClusterLabel = "fleet.windlass.dev/management-cluster"
 
-// Hash returns 10 hex digits that are different for every cluster, also if it has the name of a deleted one (law 1).
+// Hash returns 10 hex digits that are different for every cluster, even if it has the name of a deleted one
+// (invariant "Identity").
 func Hash(clusterID string, c fleetv1.ObjectRef) string {
 	sum := sha256.Sum256([]byte(strings.Join([]string{clusterID, c.Namespace, c.Name, string(c.UID)}, "\x00")))
 	return hex.EncodeToString(sum[:5])
 }
 
-// Name returns the name of a WorkloadCluster. People can read it, and its hash makes it unique.
+// Name returns a readable name for a WorkloadCluster, made unique by a hash.
 func Name(managementCluster, clusterID string, c fleetv1.ObjectRef) string {
 	const cut = 60
 	name := strings.TrimRight(c.Name[:min(len(c.Name), cut)], ".-")
@@ -68,7 +69,8 @@ func Labels(managementCluster string, c capi.Cluster) map[string]string {
 	return labels
 }
 
-// Status is what a WorkloadCluster says of a cluster, but for the times, which change only with the rest.
+// Status returns the status of a WorkloadCluster without its timestamps, which change only together with other
+// fields.
 func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterStatus {
 	machines, kubelets := countKubelets(w)
 	s := fleetv1.WorkloadClusterStatus{
@@ -109,7 +111,8 @@ const maxManager = 128
 // maxPinned is the longest text of OwnerStatus.Pinned.
 const maxPinned = 128
 
-// holds returns the objects on which Windlass has a hold. Those of an upgrade in progress are left out, since they come and go.
+// holds returns the objects on which Windlass has a hold. Those of an upgrade in progress are omitted because they
+// are transient.
 func holds(w member.World) []fleetv1.Hold {
 	if _, claimed, _ := drive.ClaimOf(w.Cluster); claimed {
 		return nil
@@ -129,7 +132,7 @@ func holds(w member.World) []fleetv1.Hold {
 // noReason is shown if the owner of a cluster gives no reason.
 const noReason = "no reason was reported"
 
-// setOwnerRequest shows what the owner of a cluster asks for. A time that cannot be read counts as a hold.
+// setOwnerRequest reports the cluster owner's deferral or hold. An invalid time counts as a hold.
 func setOwnerRequest(s *fleetv1.WorkloadClusterStatus, c capi.Cluster) {
 	w := cluster.ReadOwnerRequest(c.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
 	s.DeferReason = fleetv1.BoundTo(fleetv1.MaxText, w.DeferReason)
@@ -141,8 +144,8 @@ func setOwnerRequest(s *fleetv1.WorkloadClusterStatus, c capi.Cluster) {
 	}
 }
 
-// TimeZone returns the time zone of a cluster, or else that of its management cluster. It is not checked, so that
-// people see what is written.
+// TimeZone returns the time zone of a cluster, or else that of its management cluster. It is not validated, so
+// that the status shows the value as written.
 func TimeZone(mc *fleetv1.ManagementCluster, c capi.Cluster) string {
 	zone, found := c.Annotations[fleetv1.TimeZoneAnnotation]
 	if !found {

@@ -25,8 +25,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// TestNameIsIdentity: whatever changes in the identity is another name (law 1), and so nothing is inherited.
-func TestNameIsIdentity(t *testing.T) {
+// A cluster with another identity gets another name, so it inherits nothing (invariant "Identity").
+func TestNameChangesWithTheIdentity(t *testing.T) {
 	ref := fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1", UID: "u1"}
 	name := inventory.Name("mgmt-a", "system-1", ref)
 	if want := "mgmt-a-eu-1-" + inventory.Hash("system-1", ref); name != want {
@@ -40,10 +40,10 @@ func TestNameIsIdentity(t *testing.T) {
 		clusterID string
 		ref       fleetv1.ObjectRef
 	}{
-		"a new UID":         {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1", UID: "u2"}},
-		"another namespace": {"system-1", fleetv1.ObjectRef{Namespace: "lab", Name: "eu-1", UID: "u1"}},
-		"another name":      {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-2", UID: "u1"}},
-		"another member":    {"system-2", ref},
+		"a new UID":                                {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-1", UID: "u2"}},
+		"another namespace":                        {"system-1", fleetv1.ObjectRef{Namespace: "lab", Name: "eu-1", UID: "u1"}},
+		"another name":                             {"system-1", fleetv1.ObjectRef{Namespace: "shop", Name: "eu-2", UID: "u1"}},
+		"another management cluster":               {"system-2", ref},
 		"the same characters, divided differently": {"system-1", fleetv1.ObjectRef{Namespace: "shope", Name: "u-1", UID: "u1"}},
 	} {
 		name := inventory.Name("mgmt-a", other.clusterID, other.ref)
@@ -54,8 +54,8 @@ func TestNameIsIdentity(t *testing.T) {
 	}
 }
 
-// TestNameFits: a name has 40 characters of the member, 60 of the cluster and 10 of the hash at most, and is valid.
-func TestNameFits(t *testing.T) {
+// A name has at most 40 characters from the management cluster, 60 from the cluster and 10 from the hash.
+func TestNameIsValidAndBounded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		mc := rapid.StringMatching(`[a-z]([-a-z0-9]{0,38}[a-z0-9])?`).Draw(t, "member")
 		name := rapid.StringMatching(`[a-z0-9]([-.a-z0-9]{0,250}[a-z0-9])?`).Draw(t, "cluster")
@@ -75,7 +75,7 @@ func TestNameFits(t *testing.T) {
 	})
 }
 
-func TestLabelsAreThoseOfTheClusterWithoutThoseOfTools(t *testing.T) {
+func TestLabelsOmitThoseOfDeploymentTools(t *testing.T) {
 	c := capi.Cluster{Meta: capi.Meta{Labels: map[string]string{
 		"tier": "prod", "example.com/site": "a", "app.kubernetes.io/name": "shop",
 		"app.kubernetes.io/instance": "argo", "argocd.argoproj.io/instance": "x", "workflows.argoproj.io/w": "x",
@@ -112,8 +112,8 @@ func machine(name, pool, kubelet, release string) capi.Machine {
 	return m
 }
 
-// world is a healthy cluster with a control plane and one pool.
-func world(change func(*member.World)) member.World {
+// healthyState returns a healthy cluster with a control plane and one pool.
+func healthyState(change func(*member.World)) member.World {
 	w := member.World{
 		Present: true, Cluster: capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu-1", UID: "u1"}},
 		Owners: []member.Owner{
@@ -135,8 +135,8 @@ func world(change func(*member.World)) member.World {
 	return w
 }
 
-func TestStatusCountsMachinesByWhatTheyShow(t *testing.T) {
-	got := inventory.Status("mgmt-a", world(func(w *member.World) {
+func TestStatusCountsMachinesByReportedValues(t *testing.T) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Cluster.Class, w.Owners[0].Template.Name = "quick-start", "ubuntu"
 	}))
 	amd64 := func(n int32) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: "amd64", Count: n}} }
@@ -163,8 +163,8 @@ func TestStatusCountsMachinesByWhatTheyShow(t *testing.T) {
 	}
 }
 
-func TestAClusterThatCannotBeUpgradedInPlaceIsHealthyAllTheSame(t *testing.T) {
-	got := inventory.Status("mgmt-a", world(func(w *member.World) {
+func TestClusterThatCannotBeUpgradedInPlaceIsStillHealthy(t *testing.T) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Owners[0].GVK.Kind, w.Owners[0].InPlace = "KubeadmControlPlane", false
 	}))
 	const want = "machines of a KubeadmControlPlane cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
@@ -173,7 +173,7 @@ func TestAClusterThatCannotBeUpgradedInPlaceIsHealthyAllTheSame(t *testing.T) {
 	}
 }
 
-func TestStatusJudgesHealth(t *testing.T) {
+func TestStatusReportsHealth(t *testing.T) {
 	cases := map[string]struct {
 		change func(*member.World)
 		status metav1.ConditionStatus
@@ -199,13 +199,13 @@ func TestStatusJudgesHealth(t *testing.T) {
 		"the connection probe fails": {
 			func(w *member.World) { w.Cluster.Connected = capi.False }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
-		"workers without a known owner": {
+		"workers without a known node group": {
 			func(w *member.World) { w.Owners = w.Owners[:1] }, metav1.ConditionFalse, fleetv1.UnhealthyReason,
 		},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := inventory.Status("mgmt-a", world(c.change)).Conditions[0]
+			got := inventory.Status("mgmt-a", healthyState(c.change)).Conditions[0]
 			if got.Status != c.status || got.Reason != c.reason || (got.Message == "") != (c.status == metav1.ConditionTrue) {
 				t.Errorf("%+v", got)
 			}
@@ -213,8 +213,8 @@ func TestStatusJudgesHealth(t *testing.T) {
 	}
 }
 
-func TestStatusSaysWhoHoldsItAndWhatStopsIt(t *testing.T) {
-	got := inventory.Status("mgmt-a", world(func(w *member.World) {
+func TestStatusReportsClaimAndPause(t *testing.T) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Cluster.SpecPaused = true
 		w.Cluster.Annotations = map[string]string{
 			drive.ClaimKey: `{"v":1,"hub":"hub-2","rollout":"fleet/k8s-x","uid":"cu-1","cluster":"u1"}`,
@@ -230,7 +230,7 @@ func TestStatusSaysWhoHoldsItAndWhatStopsIt(t *testing.T) {
 	if got.Unsupported != "machine md-1 belongs to no MachineDeployment or MachinePool" {
 		t.Errorf("unsupported: %q", got.Unsupported)
 	}
-	void := inventory.Status("mgmt-a", world(func(w *member.World) {
+	void := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Cluster.Annotations = map[string]string{
 			drive.ClaimKey: `{"v":1,"hub":"hub-2","rollout":"fleet/k8s-x","uid":"cu-1","cluster":"another"}`,
 		}
@@ -238,7 +238,7 @@ func TestStatusSaysWhoHoldsItAndWhatStopsIt(t *testing.T) {
 	if void.ClaimedBy != "" {
 		t.Errorf("a void claim: claimed by %q", void.ClaimedBy)
 	}
-	unread := inventory.Status("mgmt-a", world(func(w *member.World) {
+	unread := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Cluster.Annotations = map[string]string{drive.ClaimKey: strings.Repeat("ä", 5000)}
 	}))
 	if n := utf8.RuneCountInString(unread.ClaimedBy); n == 0 || n > 512 {
@@ -246,9 +246,9 @@ func TestStatusSaysWhoHoldsItAndWhatStopsIt(t *testing.T) {
 	}
 }
 
-// TestStatusIsBounded: no list grows without limit (law 18), and the most frequent versions are kept.
+// No list grows without limit (invariant "Bounded objects and writes"), and the most frequent versions are kept.
 func TestStatusIsBounded(t *testing.T) {
-	got := inventory.Status("mgmt-a", world(func(w *member.World) {
+	got := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		for i := range 300 {
 			pool := w.Owners[1]
 			pool.Name = fmt.Sprintf("pool-%03d", i)
@@ -260,7 +260,7 @@ func TestStatusIsBounded(t *testing.T) {
 	if len(got.Pools) != fleetv1.MaxPools || got.Machines != 303 {
 		t.Errorf("%d pools, %d machines", len(got.Pools), got.Machines)
 	}
-	long := inventory.Status("mgmt-a", world(func(w *member.World) {
+	long := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Machines = []capi.Machine{
 			machine("a", "", "v1", strings.Repeat("x", 600)+"a"),
 			machine("b", "", "v1", strings.Repeat("x", 600)+"b"),
@@ -278,8 +278,8 @@ func TestStatusIsBounded(t *testing.T) {
 	}
 }
 
-// TestC155TheWishOfAnOwnerIsShown: a time that cannot be read counts as a hold.
-func TestC155TheWishOfAnOwnerIsShown(t *testing.T) {
+// An invalid time counts as a hold.
+func TestStatusReportsTheClusterOwnersRequests(t *testing.T) {
 	type shown struct {
 		Until         *metav1.Time
 		Reason, Holds string
@@ -291,20 +291,20 @@ func TestC155TheWishOfAnOwnerIsShown(t *testing.T) {
 		want  shown
 	}{
 		"nothing": {},
-		"C155: deferred": {
+		"deferred": {
 			map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-27T00:00Z; sale"}, shown{Until: sunday, Reason: "sale"},
 		},
 		"held":                  {map[string]string{fleetv1.HoldAnnotation: "audit"}, shown{Holds: "audit"}},
 		"held without a reason": {map[string]string{fleetv1.HoldAnnotation: ""}, shown{Holds: "no reason was reported"}},
-		"what cannot be read": {map[string]string{fleetv1.DeferUntilAnnotation: "soon"}, shown{
+		"an invalid time": {map[string]string{fleetv1.DeferUntilAnnotation: "soon"}, shown{
 			Holds: `fleet.windlass.dev/defer-until "soon" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
-		"C109: its API may be away": {
+		"API server downtime is allowed": {
 			map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"}, shown{Single: true},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := inventory.Status("mgmt-a", world(func(w *member.World) { w.Cluster.Annotations = c.marks }))
+			s := inventory.Status("mgmt-a", healthyState(func(w *member.World) { w.Cluster.Annotations = c.marks }))
 			if diff := cmp.Diff(c.want, shown{s.DeferUntil, s.DeferReason, s.Hold, s.SingleControlPlaneAllowed}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
@@ -317,11 +317,11 @@ func TestTheTimeZoneIsThatOfTheClusterOrElseOfItsManagementCluster(t *testing.T)
 		cluster, member map[string]string
 		want            string
 	}{
-		"neither":                      {nil, nil, ""},
-		"that of the cluster":          {zone("Europe/Berlin"), zone("Asia/Tokyo"), "Europe/Berlin"},
-		"that of its member":           {nil, zone("Asia/Tokyo"), "Asia/Tokyo"},
-		"the empty one of the cluster": {zone(""), zone("Asia/Tokyo"), ""},
-		"one that is too long":         {zone(strings.Repeat("x", 100)), nil, strings.Repeat("x", 63) + "…"},
+		"neither":                        {nil, nil, ""},
+		"that of the cluster":            {zone("Europe/Berlin"), zone("Asia/Tokyo"), "Europe/Berlin"},
+		"that of its management cluster": {nil, zone("Asia/Tokyo"), "Asia/Tokyo"},
+		"the empty one of the cluster":   {zone(""), zone("Asia/Tokyo"), ""},
+		"one that is too long":           {zone(strings.Repeat("x", 100)), nil, strings.Repeat("x", 63) + "…"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			mc := &fleetv1.ManagementCluster{}
@@ -363,14 +363,14 @@ func TestUnsupportedClusters(t *testing.T) {
 		},
 		"machines without a template that the hub can read": {func(w *member.World) { w.Owners[0].InPlace = false }, ""},
 	} {
-		if got := inventory.Status("mgmt-a", world(c.change)).Unsupported; got != c.want {
+		if got := inventory.Status("mgmt-a", healthyState(c.change)).Unsupported; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
 }
 
 func TestMachinesOfAnEarlierBuildAreOutdated(t *testing.T) {
-	s := inventory.Status("mgmt-a", world(func(w *member.World) {
+	s := inventory.Status("mgmt-a", healthyState(func(w *member.World) {
 		w.Owners[0].Version, w.Machines[0].Version, w.Machines[1].Version = "v1.33.9+k3s2", "v1.33.9+k3s1", "v1.33.9+k3s2"
 	}))
 	if s.ControlPlane.Outdated != 1 || s.Pools[0].Outdated != 0 {

@@ -38,7 +38,7 @@ func clusterPath(managementCluster string, key types.NamespacedName) string {
 	return managementCluster + "/" + key.String()
 }
 
-// Setup adds the controller to the manager. It watches the Cluster API objects of every member, and
+// Setup adds the controller to the manager. It watches the Cluster API objects of every management cluster, and
 // WorkloadClusters, ClusterUpgrades and ManagementClusters on the hub.
 func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	local := mgr.GetLocalManager()
@@ -81,13 +81,13 @@ func (r *Reconciler) notOwnWrite(ctx context.Context) predicate.TypedPredicate[*
 	}}
 }
 
-// clusterOf returns the cluster that an object of a member belongs to.
+// clusterOf returns the cluster that an object of a management cluster belongs to.
 func clusterOf(_ context.Context, name multicluster.ClusterName, o *unstructured.Unstructured) []mcreconcile.Request {
 	return []mcreconcile.Request{member.Request(name, member.ClusterKey(o))}
 }
 
-// clusterOfRecord returns the cluster of a WorkloadCluster. So it is noticed if the Cluster was deleted while the
-// hub did not run.
+// clusterOfRecord returns the cluster of a WorkloadCluster. This detects a Cluster that was deleted while the hub
+// was down.
 func clusterOfRecord(_ context.Context, wc *fleetv1.WorkloadCluster) []mcreconcile.Request {
 	return []mcreconcile.Request{
 		member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), wc.Spec.Cluster.Key()),
@@ -105,8 +105,8 @@ func clusterOfUpgrade(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconci
 	return []mcreconcile.Request{member.RequestFor(cu)}
 }
 
-// clustersOfMember returns all clusters of a member that has changed on the hub, since it may be reachable or
-// accepted again. This includes clusters that only the hub knows: they may belong to an earlier member with the same
+// clustersOfMember returns all clusters of a changed ManagementCluster, since it may be reachable or accepted
+// again. This includes clusters that only the hub knows: they may belong to an earlier registration with the same
 // name.
 func (r *Reconciler) clustersOfMember(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
 	name := member.Name(mc.Namespace, mc.Name)
@@ -116,7 +116,7 @@ func (r *Reconciler) clustersOfMember(ctx context.Context, mc *fleetv1.Managemen
 	}
 	clusters := capi.List(m.Kinds.Cluster)
 	if err := m.Cluster.GetCache().List(ctx, clusters, client.UnsafeDisableDeepCopy); err != nil {
-		return nil // the cache has stopped; the next status update of the member leads here again
+		return nil // The cache has stopped. The next ManagementCluster update triggers a retry.
 	}
 	known, err := objects.List[fleetv1.WorkloadCluster](ctx, r.Hub, client.InNamespace(mc.Namespace),
 		client.MatchingFields{memberField: mc.Name}, client.UnsafeDisableDeepCopy)
@@ -126,7 +126,7 @@ func (r *Reconciler) clustersOfMember(ctx context.Context, mc *fleetv1.Managemen
 	return allClusters(ctx, name, clusters.Items, known)
 }
 
-// allClusters returns the clusters that a member has and those that the hub knows of it.
+// allClusters returns requests for the Clusters of a management cluster and for its recorded WorkloadClusters.
 func allClusters(
 	ctx context.Context, name multicluster.ClusterName, has []unstructured.Unstructured,
 	known []*fleetv1.WorkloadCluster,

@@ -12,9 +12,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// TestLaw1AMemberOfTheSameNameInheritsNoClusters: WorkloadClusters of an earlier member are checked too, and so
-// deleted.
-func TestLaw1AMemberOfTheSameNameInheritsNoClusters(t *testing.T) {
+// The WorkloadClusters of an earlier registration are reconciled too, and so deleted (invariant "Identity").
+func TestManagementClusterWithAReusedNameInheritsNoClusters(t *testing.T) {
 	has := make([]unstructured.Unstructured, 1)
 	has[0].SetNamespace("shop")
 	has[0].SetName("new")

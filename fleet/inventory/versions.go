@@ -34,7 +34,7 @@ func countKubelets(w member.World) (machines int32, byVersion map[string]int32) 
 	return machines, byVersion
 }
 
-// kubeletsText is which kubelet versions run, for a column: "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
+// kubeletsText formats the kubelet versions for a printer column: "v1.33.9" or "v1.33.9 (5), v1.33.4 (1)".
 func kubeletsText(count map[string]int32) string {
 	const shown = 3
 	list := counts(count)
@@ -51,8 +51,8 @@ func kubeletsText(count map[string]int32) string {
 	return fleetv1.BoundTo(fleetv1.MaxText, strings.Join(texts, ", "))
 }
 
-// templateText is the version of the next machine, of owners that have machines with another one. It is empty if there
-// are none: an upgrade in place leaves the template as it was.
+// templateText lists the spec versions of the node groups whose machines run a different version, as they do after
+// an in-place upgrade. New machines would get these versions. It is empty if there are no such node groups.
 func templateText(w member.World) string {
 	var versions []string
 	for _, o := range w.Owners {

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-func TestAClusterShowsWhichVersionsRunAndWhichTheNextMachineHas(t *testing.T) {
+func TestStatusReportsKubeletAndTemplateVersions(t *testing.T) {
 	type shown struct{ Kubelets, Template string }
 	run := func(versions ...string) func(*member.World) {
 		return func(w *member.World) {
@@ -28,11 +28,11 @@ func TestAClusterShowsWhichVersionsRunAndWhichTheNextMachineHas(t *testing.T) {
 		change func(*member.World)
 		want   shown
 	}{
-		"as its template says":     {run("v1.33.4", "v1.33.4", "v1.33.4"), shown{"v1.33.4", ""}},
-		"upgraded in place":        {run("v1.33.9", "v1.33.9", "v1.33.9"), shown{"v1.33.9", "v1.33.4"}},
-		"half-way":                 {run("v1.33.9", "v1.33.4", "v1.33.4"), shown{"v1.33.4 (2), v1.33.9 (1)", "v1.33.4"}},
-		"built by a vendor":        {run("v1.33.4+k8s1", "v1.33.4+k8s1", "v1.33.4+k8s1"), shown{"v1.33.4+k8s1", ""}},
-		"a machine without a node": {run("v1.33.4", "v1.33.4", ""), shown{"v1.33.4 (2), unknown (1)", ""}},
+		"kubelets match the template": {run("v1.33.4", "v1.33.4", "v1.33.4"), shown{"v1.33.4", ""}},
+		"upgraded in place":           {run("v1.33.9", "v1.33.9", "v1.33.9"), shown{"v1.33.9", "v1.33.4"}},
+		"half-way":                    {run("v1.33.9", "v1.33.4", "v1.33.4"), shown{"v1.33.4 (2), v1.33.9 (1)", "v1.33.4"}},
+		"built by a vendor":           {run("v1.33.4+k8s1", "v1.33.4+k8s1", "v1.33.4+k8s1"), shown{"v1.33.4+k8s1", ""}},
+		"a machine without a node":    {run("v1.33.4", "v1.33.4", ""), shown{"v1.33.4 (2), unknown (1)", ""}},
 		"templates that differ": {func(w *member.World) {
 			run("v1.33.9", "v1.33.9", "v1.33.9")(w)
 			w.Owners[1].Version = "v1.32.8"
@@ -46,13 +46,13 @@ func TestAClusterShowsWhichVersionsRunAndWhichTheNextMachineHas(t *testing.T) {
 		}, shown{"v1.33.9 (2), unknown (1), v1.33.0 (1), …", ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := inventory.Status("mgmt-a", world(tc.change))
+			s := inventory.Status("mgmt-a", healthyState(tc.change))
 			if diff := cmp.Diff(tc.want, shown{s.Kubelets, s.Template}); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
 	}
-	long := inventory.Status("mgmt-a", world(run(strings.Repeat("x", 600), strings.Repeat("y", 600)))).Kubelets
+	long := inventory.Status("mgmt-a", healthyState(run(strings.Repeat("x", 600), strings.Repeat("y", 600)))).Kubelets
 	if n := len([]rune(long)); n > fleetv1.MaxText {
 		t.Errorf("%d characters, more than the hub's API takes", n)
 	}
