@@ -108,7 +108,7 @@ func channels(latest string) pages {
 		{"id": "v1.34", "latest": "` + latest + `"}]}`}
 }
 
-func TestEachFormat(t *testing.T) {
+func TestEachSourceFormatIsParsed(t *testing.T) {
 	entry := func(track, risk, architecture, version string) string {
 		return fmt.Sprintf(`{"channel": {"track": %q, "risk": %q, "name": %[2]q, "architecture": %q, "released-at": "2026-01-01T00:00:00Z"}, "revision": 29, "version": %q}`,
 			track, risk, architecture, version)
@@ -133,7 +133,7 @@ func TestEachFormat(t *testing.T) {
 	}
 }
 
-func TestASourceThatErrsChangesNothing(t *testing.T) {
+func TestFailingSourceChangesNothing(t *testing.T) {
 	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceK3s, URL: "$/channels"})
 	s.want(channels("v1.34.1+k3s1"), "v1.34.1+k3s1@1 Available")
 	const known = "v1.34.2+k3s1@2 v1.34.1+k3s1@1 "

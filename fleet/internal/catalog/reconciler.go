@@ -96,14 +96,14 @@ func maxAge(p *fleetv1.RolloutPolicy) time.Duration {
 	return interval
 }
 
-// reading is what the sources have answered.
-type reading struct {
+// readResult holds the responses of the sources.
+type readResult struct {
 	newest               offers
 	minors               []fleetv1.CatalogMinor
 	sourceErr, minorsErr error
 }
 
-func (r *Reconciler) read(ctx context.Context, c *fleetv1.VersionCatalog) (read reading) {
+func (r *Reconciler) read(ctx context.Context, c *fleetv1.VersionCatalog) (read readResult) {
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(r.Timeout, time.Minute))
 	defer cancel()
 	if c.Spec.WhyUnknown() != "" {

@@ -82,7 +82,7 @@ func (f fetcher) get(ctx context.Context, url string) ([]byte, error) {
 	if err != nil {
 		return nil, errors.New("the URL is not valid")
 	}
-	req.Header.Set("Snap-Device-Series", "16") // which the snap store requires
+	req.Header.Set("Snap-Device-Series", "16") // The snap store requires this header.
 	req.Header.Set("Accept", "application/json, text/plain")
 	c := http.Client{
 		Transport: f,

@@ -19,7 +19,7 @@ import (
 )
 
 // status returns the status of a catalog after a read.
-func (read reading) status(c *fleetv1.VersionCatalog, started, now time.Time) fleetv1.VersionCatalogStatus {
+func (read readResult) status(c *fleetv1.VersionCatalog, started, now time.Time) fleetv1.VersionCatalogStatus {
 	s := *c.Status.DeepCopy()
 	if s.ObservedGeneration != c.Generation {
 		s.ObservedGeneration, s.Failures = c.Generation, 0
@@ -45,7 +45,7 @@ func (read reading) status(c *fleetv1.VersionCatalog, started, now time.Time) fl
 }
 
 // record stores the usable responses.
-func (read reading) record(c *fleetv1.VersionCatalog, s *fleetv1.VersionCatalogStatus, at time.Time) {
+func (read readResult) record(c *fleetv1.VersionCatalog, s *fleetv1.VersionCatalogStatus, at time.Time) {
 	if s.Source != c.Spec.Source {
 		s.Source, s.ReadAt = c.Spec.Source, nil
 	}
@@ -64,7 +64,7 @@ func (read reading) record(c *fleetv1.VersionCatalog, s *fleetv1.VersionCatalogS
 	}
 }
 
-func (read reading) reason(c *fleetv1.VersionCatalog, versions []fleetv1.SeenVersion) (reason, message string) {
+func (read readResult) reason(c *fleetv1.VersionCatalog, versions []fleetv1.SeenVersion) (reason, message string) {
 	undecided := slices.IndexFunc(versions, func(v fleetv1.SeenVersion) bool {
 		return v.Withdrawn && read.newest.behind(v.Version) && !c.Blocks(v.Version) && !c.Accepts(v.Version)
 	})
@@ -85,7 +85,7 @@ func (read reading) reason(c *fleetv1.VersionCatalog, versions []fleetv1.SeenVer
 }
 
 // backoff doubles with each failure up to the normal interval. A longer Retry-After takes precedence.
-func (read reading) backoff(failures int32) time.Duration {
+func (read readResult) backoff(failures int32) time.Duration {
 	wait := min(minInterval<<min(max(failures-1, 0), 16), interval)
 	for _, err := range []error{read.sourceErr, read.minorsErr} {
 		if limited, is := errors.AsType[*statusError](err); is {

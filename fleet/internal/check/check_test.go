@@ -71,7 +71,7 @@ func TestAdvance(t *testing.T) {
 	}
 }
 
-func TestSubstitute(t *testing.T) {
+func TestQueryPlaceholdersAreSubstituted(t *testing.T) {
 	s := subject{
 		run:     &fleetv1.CheckRun{Spec: fleetv1.CheckRunSpec{Wave: "a\"'`\\"}},
 		cluster: &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"example.com/site": "eu.1"}}},
@@ -97,7 +97,7 @@ func TestSubstitute(t *testing.T) {
 	}
 }
 
-func TestResponses(t *testing.T) {
+func TestEndpointResponsesAreEvaluated(t *testing.T) {
 	const private = "private text"
 	const vector = `{"status": "success", %s "data": {"resultType": "vector", "result": [{"metric": {"a": "1"}, "value": [1, "0.5"]}, {"metric": {"a": "2"}, "value": [1, "%s"]}]}}`
 	const neither = `Unknown: the webhook returned neither {"result": "Passed"} nor {"result": "Failed"}`
@@ -177,7 +177,7 @@ func TestEndpointsThatAreRefused(t *testing.T) {
 	}
 }
 
-func TestObjects(t *testing.T) {
+func TestObjectsCheckEvaluatesItsExpression(t *testing.T) {
 	config := func(name string, data map[string]string) *corev1.ConfigMap {
 		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name}, Data: data}
 	}
@@ -208,7 +208,7 @@ func TestObjects(t *testing.T) {
 	}
 }
 
-func TestHeaders(t *testing.T) {
+func TestSecretHeadersAreValidated(t *testing.T) {
 	for name, c := range map[string]struct{ scheme, headers, token, want string }{
 		"a tenant over http": {"http", "x-scope-orgid: a|b\r\n\n", "", "map[X-Scope-Orgid:[a|b]]"},
 		"a key over http":    {"http", "X-Key: private", "", "an http URL would send the credential in clear text"},
@@ -231,7 +231,7 @@ func TestHeaders(t *testing.T) {
 }
 
 func TestSwappedBoundsAreUnknown(t *testing.T) {
-	got := describe(judgeSeries(model.Vector{{Value: 3}}, &fleetv1.PrometheusCheck{Min: "5", Max: "1"}))
+	got := describe(evaluateSeries(model.Vector{{Value: 3}}, &fleetv1.PrometheusCheck{Min: "5", Max: "1"}))
 	if diff := cmp.Diff("Unknown: prometheus.min: 5 is above max 1, so no value can pass; swap them, or remove one", got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

@@ -113,7 +113,7 @@ type leaderClient struct {
 	mayWrite func() error
 }
 
-// Create creates an object.
+// Create creates an object, unless this hub may no longer be the leader.
 func (c leaderClient) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
 	if err := c.mayWrite(); err != nil {
 		return err

@@ -20,9 +20,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 )
 
-// The hub keeps a run until it has deleted its Job. Users may delete a run earlier, and a finalizer could neither wait for an
-// unreachable cluster nor be removed while the hub is down (invariant 20). So the hub also remembers its Jobs in memory, and each Job
-// has a deadline and a TTL, by which its cluster removes it without the hub.
+// The hub keeps a run until it has deleted its Job. Users may delete a run earlier, and a finalizer could neither
+// wait for an unreachable cluster nor be removed while the hub is down (invariant "Bounded deletion"). So the hub
+// also remembers its Jobs in memory, and each Job has a deadline and a TTL, by which its cluster removes it
+// without the hub.
 
 // knownJobs has the last subject of each run with a Job, by the name of the run. A deleted run shares that with its successor.
 type knownJobs struct {
@@ -110,7 +111,7 @@ func (r *Reconciler) removeOrphanedJobs(ctx context.Context, name types.Namespac
 	return retry, nil
 }
 
-// tryDeleteJob returns when to try again; zero if the Job is gone, or is left to its TTL.
+// tryDeleteJob returns when to retry; zero if the Job is gone, or is left to its TTL.
 func (r *Reconciler) tryDeleteJob(ctx context.Context, run *fleetv1.CheckRun, now time.Time) (time.Duration, error) {
 	s, err := r.rememberJob(ctx, run)
 	if err != nil {

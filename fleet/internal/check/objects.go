@@ -72,7 +72,8 @@ func holds(ctx context.Context, program cel.Program, expression string, o *unstr
 	return result, nil
 }
 
-// selection returns what to list. If confinedTo is not empty, only that namespace may be read.
+// selection returns the list and its options for a check. If confinedTo is not empty, only that namespace may be
+// read.
 func selection(c client.Client, spec *fleetv1.ObjectsCheck, confinedTo string) (*unstructured.UnstructuredList, []client.ListOption, error) {
 	kind := schema.FromAPIVersionAndKind(spec.APIVersion, spec.Kind)
 	mapping, err := c.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
@@ -97,7 +98,7 @@ func selection(c client.Client, spec *fleetv1.ObjectsCheck, confinedTo string) (
 	return list, opts, nil
 }
 
-// checkObjects evaluates an expression for each selected object. A failure counts before an error.
+// checkObjects evaluates an expression for each selected object. A failure takes precedence over an error.
 func checkObjects(ctx context.Context, c client.Client, spec *fleetv1.ObjectsCheck, confinedTo string) (builtin.Result, error) {
 	program, err := compile(spec.Expression)
 	if err != nil {

@@ -49,7 +49,7 @@ func checkPrometheus(ctx context.Context, e endpoint, spec *fleetv1.PrometheusCh
 	if err != nil {
 		return builtin.Result{}, err
 	}
-	return judgeSeries(series, spec)
+	return evaluateSeries(series, spec)
 }
 
 // failure returns an error unless the response has complete data. It quotes only errors of the query API: other texts may be private.
@@ -110,8 +110,8 @@ func bounds(spec *fleetv1.PrometheusCheck) (lowest, highest float64, err error) 
 	return lowest, highest, err
 }
 
-// judgeSeries judges every series. One that is out of bounds counts before one that has no number.
-func judgeSeries(series model.Vector, spec *fleetv1.PrometheusCheck) (builtin.Result, error) {
+// evaluateSeries evaluates every series. One that is out of bounds takes precedence over one that has no number.
+func evaluateSeries(series model.Vector, spec *fleetv1.PrometheusCheck) (builtin.Result, error) {
 	const maxLabels = 120
 	lowest, highest, err := bounds(spec)
 	if err != nil {

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package check evaluates CheckRuns and is the only writer of their status. Other controllers ask for runs and read their results, so
-// no decision waits for a check.
+// Package check evaluates CheckRuns and is the only writer of their status. Other controllers request runs and
+// read their results, so no decision waits for a check.
 package check
 
 import (
@@ -38,7 +38,8 @@ import (
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=checkruns/status,verbs=patch
 
 const (
-	// retryDelay is how soon a run is tried again whose management cluster is still connecting, or that has changed since it was read.
+	// retryDelay is how soon a run is retried if its management cluster is still connecting, or if it has changed
+	// since it was read.
 	retryDelay = time.Second
 	// keepManual is how long a manual run is kept after its result.
 	keepManual = 10 * time.Minute

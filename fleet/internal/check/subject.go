@@ -25,7 +25,7 @@ type subject struct {
 	cluster *fleetv1.WorkloadCluster
 }
 
-// readSubject reads what a run refers to. spec is never nil, even with an error.
+// readSubject reads the Check and the cluster of a run. spec is never nil, even with an error.
 func readSubject(ctx context.Context, hub client.Reader, run *fleetv1.CheckRun) (subject, error) {
 	s := subject{run: run, spec: &fleetv1.CheckSpec{Builtin: run.Spec.Builtin}}
 	if run.Spec.Unreadable != "" {

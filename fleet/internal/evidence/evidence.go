@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Names of the sources, as statuses have them.
+// These are the names of the sources as they appear in statuses.
 const (
 	Kubelets        = "Kubelets"
 	Status          = "Status"
@@ -36,7 +36,7 @@ type Subject struct {
 	Workload *Workload
 }
 
-// finding is the result of one source. The zero value says nothing.
+// finding is the result of one source. The zero value neither confirms nor contradicts.
 type finding struct {
 	confirms      bool
 	contradiction string
@@ -66,7 +66,7 @@ func Collect(s Subject, earlier []fleetv1.Evidence) (all []fleetv1.Evidence) {
 // FromWorkload reports whether a source is in the workload cluster.
 func FromWorkload(e fleetv1.Evidence) bool { return e.Source == APIServer || e.Source == Nodes }
 
-// Contradiction returns the first one; empty if there is none.
+// Contradiction returns the first contradiction, or an empty string.
 func Contradiction(all []fleetv1.Evidence) string {
 	if i := slices.IndexFunc(all, func(e fleetv1.Evidence) bool { return e.Contradiction != "" }); i >= 0 {
 		return all[i].Contradiction

@@ -53,7 +53,7 @@ func providerVersion(s Subject) finding {
 	return finding{confirms: g.Hosted() && !s.NeedsWorkload()}
 }
 
-// status never confirms: counters and conditions say nothing about versions.
+// status never confirms: counters and conditions contain no versions.
 func status(s Subject) finding {
 	switch g := s.Group; {
 	case g.Health.Status == capi.False:
@@ -64,8 +64,9 @@ func status(s Subject) finding {
 	return finding{}
 }
 
-// Lagging reports whether the status of a node group shows machines that are outdated or not ready. Cluster API counts a machine as
-// outdated for as long as its kubelet version differs from its spec as text, such as v1.34.2+k0s; that status says nothing.
+// Lagging reports whether the status of a node group shows machines that are outdated or not ready. Cluster API
+// counts a machine as outdated for as long as its kubelet version differs from its spec as text, such as
+// v1.34.2+k0s; that status is ignored.
 func Lagging(state *workload.ClusterState, g workload.NodeGroup) bool {
 	return g.Pending != "" && !slices.ContainsFunc(state.Machines, func(m capi.Machine) bool {
 		return g.Owns(m) && m.SpecUpToDate == capi.True && m.KubeletVersion != m.Version

@@ -21,7 +21,8 @@ var descriptions = [...]struct{ source, text string }{
 	{Nodes, "Nodes"},
 }
 
-// Summary names the evidence for a cluster, and what it does not cover. unread is why the workload cluster was not read, if it was not.
+// Summary describes the evidence for a cluster and its gaps. unread is why the workload cluster was not read, if
+// it was not.
 func Summary(state *workload.ClusterState, all []fleetv1.Evidence, w *Workload, unread string) string {
 	has := func(source string) bool {
 		return slices.ContainsFunc(all, func(e fleetv1.Evidence) bool { return e.Source == source })

@@ -25,7 +25,7 @@ import (
 type Method interface {
 	// Observe completes the observation of an upgrade. It makes no request.
 	Observe(Upgrade) cluster.Observation
-	// Inspect completes it further with what only requests can tell, such as a dry run. It changes nothing.
+	// Inspect adds the observations that need requests, such as a dry run. It changes nothing.
 	Inspect(context.Context, Upgrade) (cluster.Observation, error)
 	// Prepare carries out an action that only this method has.
 	Prepare(context.Context, Upgrade, cluster.Step) error
@@ -33,10 +33,11 @@ type Method interface {
 	Start(context.Context, Upgrade, workload.NodeGroup) error
 	// Stop keeps further machines of a node group from starting.
 	Stop(context.Context, Upgrade, workload.NodeGroup) error
-	// Finish removes what is no longer needed at the end of an upgrade. It may take several calls.
+	// Finish removes the annotations and holds that are no longer needed at the end of an upgrade. It may take
+	// several calls.
 	Finish(context.Context, Upgrade, cluster.Step) error
-	// Cleanup takes one step to stop and remove what a deleted upgrade has left, whichever method that had. Upgrade.Object is nil. It
-	// returns when to be called again, or 0 when it is done.
+	// Cleanup takes one step to stop a deleted upgrade and remove its leftovers, whichever method it used.
+	// Upgrade.Object is nil. It returns when to be called again, or 0 when it is done.
 	Cleanup(ctx context.Context, u Upgrade, now time.Time) (time.Duration, error)
 }
 
@@ -49,7 +50,7 @@ type Upgrade struct {
 	// Groups are the planned node groups, and pools that were added since.
 	Groups []fleetv1.UpgradeOwner
 	State  workload.ClusterState
-	// Observation has what does not depend on the method, and later the results of Observe and Inspect.
+	// Observation holds the method-independent fields, and later the results of Observe and Inspect.
 	Observation cluster.Observation
 	Engine      Engine
 	Writer      drive.Member
@@ -72,7 +73,7 @@ func Planned(g workload.NodeGroup, target, version string) fleetv1.UpgradeOwner 
 	return fleetv1.UpgradeOwner{Kind: g.GVK.Kind, Name: g.Name, Role: role, Target: target, Version: version}
 }
 
-// ObserveGroup finds a planned node group, and returns what all methods observe of it.
+// ObserveGroup finds a planned node group, and returns the observation that all methods share.
 func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, cluster.Owner) {
 	o := cluster.Owner{Kind: p.Kind, Name: p.Name, Role: cluster.Role(p.Role), Target: p.Target, Version: p.Version}
 	o.GrantedAt = fleetv1.Instant(u.Progress(o).GrantedAt)

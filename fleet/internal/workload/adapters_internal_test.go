@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-func TestAControlPlaneIsUnavailableOnlyIfItSaysSo(t *testing.T) {
+func TestControlPlaneIsUnavailableOnlyIfAvailableIsFalse(t *testing.T) {
 	type outcome struct {
 		Unavailable    bool
 		StatusReplicas int32

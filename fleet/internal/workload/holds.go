@@ -26,7 +26,7 @@ const (
 	PreviousTemplateKey = "windlass.dev/previous-template"
 )
 
-// Hold is what keeps Cluster API from replacing the machines of a node group.
+// Hold describes the pauses and deferrals that keep Cluster API from replacing the machines of a node group.
 type Hold struct {
 	// Paused means that Windlass has paused the MachineDeployment, and Deferred that it has deferred its entry in spec.topology.
 	Paused, Deferred bool
@@ -63,13 +63,13 @@ func (w *ClusterState) Idle(g NodeGroup) bool {
 	if g.Summary != nil {
 		return !g.SpecNotObserved && w.Behind(g) == 0
 	}
-	// The controller does not observe a paused group. Its machines report whether they are up to date all the same.
+	// The controller does not observe a paused group. Its machines still report whether they are up to date.
 	machines := w.MachinesOf(g)
 	return (!g.SpecNotObserved || g.Paused) && !slices.ContainsFunc(machines, g.Outdated) && !w.mayBeMoving(g, machines)
 }
 
-// mayBeMoving reports whether the machines of a paused group may be incomplete. clusterctl move creates and deletes them one by one,
-// and leaves out the status of all objects.
+// mayBeMoving reports whether the machines of a paused group may be incomplete. clusterctl move creates and
+// deletes them one by one, and omits the status of all objects.
 func (w *ClusterState) mayBeMoving(g NodeGroup, machines []capi.Machine) bool {
 	if !w.Cluster.IsPaused() && !g.Paused && !g.SpecPaused {
 		return false

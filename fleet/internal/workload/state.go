@@ -22,7 +22,7 @@ type ClusterState struct {
 	Cluster capi.Cluster
 	// Owners are the control plane, if its kind is served, and then the MachineDeployments and the MachinePools, each by name.
 	Owners []NodeGroup
-	// Machines leaves out those of a control plane without Nodes.
+	// Machines excludes the machines of a control plane without Nodes.
 	Machines []capi.Machine
 	// Excluded are the node groups with fleetv1.ExcludeAnnotation, and ExcludedMachines their machines. Neither are in the lists above.
 	Excluded         []NodeGroup
@@ -40,22 +40,22 @@ type NodeGroup struct {
 	GVK schema.GroupVersionKind
 	// ControlPlane is false for workers.
 	ControlPlane bool
-	// InPlace: it is a control plane whose machines can be upgraded in place.
+	// InPlace means that it is a control plane whose machines can be upgraded in place.
 	InPlace       bool
 	Version       string
 	Replicas      *int32
 	ReadyReplicas int32
-	// Template is that of its machines.
+	// Template is the machine template.
 	Template capi.Template
-	// SpecNotObserved: its controller has not processed its latest spec yet.
+	// SpecNotObserved means that its controller has not processed its latest spec yet.
 	SpecNotObserved bool
 	// Health of a MachineDeployment is always True: that of its machines counts.
 	Health capi.Verdict
-	// SpecPaused as in capi.MachineDeployment.
+	// SpecPaused is copied from capi.MachineDeployment.
 	SpecPaused bool
-	// DeletesFirst as in capi.MachineDeployment.
+	// DeletesFirst is copied from capi.MachineDeployment.
 	DeletesFirst int32
-	// OnDelete and GitOpsManager as in capi.MachineDeployment.
+	// OnDelete and GitOpsManager have the same meaning as in capi.MachineDeployment.
 	OnDelete      bool
 	GitOpsManager string
 	// Etcd is the health of a control plane's etcd cluster.
@@ -64,14 +64,15 @@ type NodeGroup struct {
 	Unavailable bool
 	// StatusReplicas is how many machines a control plane had when it wrote its conditions.
 	StatusReplicas int32
-	// Pinned and Problem as in capi.ControlPlane. PinnedKind is the kind of the config that pins workers.
+	// Pinned and Problem have the same meaning as in capi.ControlPlane. PinnedKind is the kind of the config that
+	// pins workers.
 	Pinned, PinnedKind string
 	Problem            capi.Problem
 	// Configs are the bootstrap config and the infrastructure pool of workers, if their kinds can pin a version.
 	Configs []capi.Ref
 	// RestartsInPlace means that the provider upgrades a control plane of one or two machines without a surge.
 	RestartsInPlace bool
-	// Recreates and Preinstalled as in capi.ControlPlane.
+	// Recreates and Preinstalled have the same meaning as in capi.ControlPlane.
 	Recreates, Preinstalled bool
 	// StatusVersion is the version that the provider of a control plane reports.
 	StatusVersion string
@@ -81,7 +82,7 @@ type NodeGroup struct {
 	Summary *Summary
 }
 
-// Summary is what a provider reports about a node group.
+// Summary is the provider's report about a node group.
 type Summary struct {
 	// Versions counts the kubelets of a MachinePool. A control plane counts as one.
 	Versions map[string]int32
@@ -89,7 +90,8 @@ type Summary struct {
 	//
 	// Deprecated: Use NodeGroup.Pending.
 	Busy string
-	// Unverifiable says why no upgrade of the group could be verified without workload access; empty if one can.
+	// Unverifiable explains why no upgrade of the group could be verified without workload access; empty if one
+	// can.
 	Unverifiable string
 	// FromNodes means that only the workload cluster has the versions of a MachinePool. Until it is read, they are empty in Versions.
 	FromNodes bool
@@ -115,7 +117,7 @@ func (o NodeGroup) UnreadNodes() int {
 	return int(o.Summary.Versions[""])
 }
 
-// Provider is that of the cluster's control plane.
+// Provider returns the provider of the cluster's control plane.
 func (w *ClusterState) Provider() capi.Provider {
 	return capi.ProviderOf(w.Cluster.ControlPlaneRef.Kind)
 }
@@ -156,7 +158,7 @@ func (w *ClusterState) Behind(o NodeGroup) (n int32) {
 	return n
 }
 
-// Runs reports whether a version in the summary of the group fulfils a wanted one.
+// Runs reports whether a version in the summary of the group satisfies a wanted one.
 func (o NodeGroup) Runs(reported, want string) bool {
 	if o.ControlPlane {
 		return version.SpecFits(reported, want)
@@ -167,7 +169,7 @@ func (o NodeGroup) Runs(reported, want string) bool {
 // ID is "Kind/Name".
 func (o NodeGroup) ID() string { return o.GVK.Kind + "/" + o.Name }
 
-// Owns reports whether a machine of the same cluster is one of this owner.
+// Owns reports whether a machine of the same cluster belongs to this node group.
 func (o NodeGroup) Owns(m capi.Machine) bool {
 	if o.GVK.Kind == capi.MachinePoolKind {
 		return m.Pool == o.Name
@@ -175,7 +177,7 @@ func (o NodeGroup) Owns(m capi.Machine) bool {
 	return m.ControlPlane == o.ControlPlane && (o.ControlPlane || m.Deployment == o.Name)
 }
 
-// MachinesOf are the machines of one owner.
+// MachinesOf returns the machines of a node group.
 func (w *ClusterState) MachinesOf(o NodeGroup) []capi.Machine {
 	var of []capi.Machine
 	for _, m := range w.Machines {
@@ -186,7 +188,8 @@ func (w *ClusterState) MachinesOf(o NodeGroup) []capi.Machine {
 	return of
 }
 
-// NotInPlace says why only Cluster API can upgrade the cluster; empty: it can be upgraded in place.
+// NotInPlace explains why only Cluster API can upgrade the cluster. It is empty if the cluster can be upgraded in
+// place.
 func (w *ClusterState) NotInPlace() string {
 	const advice = " cannot be upgraded in place, only replaced by Cluster API (target.clusterAPI)"
 	for _, o := range w.Owners {
@@ -197,7 +200,8 @@ func (w *ClusterState) NotInPlace() string {
 	return ""
 }
 
-// Unaccounted says which part of the cluster cannot be verified; empty if there is none. Such a cluster never succeeds.
+// Unaccounted describes which part of the cluster cannot be verified; empty if there is none. Such a cluster never
+// succeeds.
 func (w *ClusterState) Unaccounted() string {
 	if len(w.Owners) == 0 || !w.Owners[0].ControlPlane {
 		return missingControlPlane(w.Cluster.ControlPlaneRef)
@@ -233,7 +237,7 @@ func missingControlPlane(ref capi.Ref) string {
 	return fmt.Sprintf("control plane %s %s.%s does not exist, or the hub may not read it", ref.Name, ref.Kind, ref.Group)
 }
 
-// unreadPools says that the cluster has MachinePools that were not read; empty if it has none.
+// unreadPools returns a message if the cluster has MachinePools that were not read.
 func (w *ClusterState) unreadPools() string {
 	const advice = ", and the hub may not list MachinePools: register the management cluster again"
 	others, workers := w.Cluster.DesiredWorkers, slices.Concat(w.Owners[1:], w.Excluded)
@@ -331,7 +335,8 @@ func (w *ClusterState) HasTopology(g NodeGroup) bool {
 	return w.Cluster.Class == "" || version.SpecFits(g.Version, w.Cluster.TopologyVersion)
 }
 
-// TopologyApplied reports whether that holds for all node groups, and Cluster API has reconciled the current spec.topology.
+// TopologyApplied reports whether HasTopology holds for all node groups, and Cluster API has reconciled the
+// current spec.topology.
 func (w *ClusterState) TopologyApplied() bool {
 	behind := func(g NodeGroup) bool { return !w.HasTopology(g) }
 	return w.Cluster.Class == "" || !w.Cluster.Topology.Pending() && !slices.ContainsFunc(w.Owners, behind)

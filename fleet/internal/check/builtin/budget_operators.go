@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// requiresAllPods judges a budget that allows no eviction although its Pods are ready. Some operators use such a budget to delay a drain,
-// and release it after the node is cordoned.
+// requiresAllPods evaluates a budget that allows no eviction although its Pods are ready. Some operators use such
+// a budget to delay a drain, and release it after the node is cordoned.
 func requiresAllPods(b *policyv1.PodDisruptionBudget, pods []pod) fleetv1.Finding {
 	f := fleetv1.Finding{
 		Problem: fmt.Sprintf("never allows an eviction: it requires %d of %s", b.Status.DesiredHealthy, text.Count(b.Status.ExpectedPods, "Pod")),

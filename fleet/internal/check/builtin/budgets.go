@@ -48,7 +48,7 @@ func disruptionBudgets(ctx context.Context, c *Cluster, r Request) (Result, erro
 		if err != nil {
 			return Result{}, err
 		}
-		found, outdated := judgeBudgets(byNamespace[namespace], pods, r.ExemptBudgets)
+		found, outdated := evaluateBudgets(byNamespace[namespace], pods, r.ExemptBudgets)
 		findings, stale = append(findings, found...), cmp.Or(stale, outdated)
 	}
 	result := Judge(findings, text.Count(len(budgets), "PodDisruptionBudget")+" checked")
@@ -73,9 +73,9 @@ func evictedPods(ctx context.Context, c client.Reader, namespace string) (pods [
 	return pods, err
 }
 
-// judgeBudgets judges the budgets of one namespace. disruptionsAllowed alone is wrong both ways: it is 0 without Pods, and positive for
-// overlapping budgets. stale names a budget that cannot be judged yet.
-func judgeBudgets(budgets []*policyv1.PodDisruptionBudget, pods []pod, exemptions []string) (findings []fleetv1.Finding, stale string) {
+// evaluateBudgets evaluates the budgets of one namespace. disruptionsAllowed alone is wrong both ways: it is 0
+// without Pods, and positive for overlapping budgets. stale names a budget that cannot be evaluated yet.
+func evaluateBudgets(budgets []*policyv1.PodDisruptionBudget, pods []pod, exemptions []string) (findings []fleetv1.Finding, stale string) {
 	selectedBy := make([]string, len(pods))
 	for _, b := range budgets {
 		selected, name, exempt := selectedPods(b, pods), Name("PodDisruptionBudget", b), isExempt(b, exemptions)

@@ -21,7 +21,7 @@ import (
 // Result is the outcome of one evaluation: a status without its times.
 type Result = fleetv1.CheckRunStatus
 
-// Request asks for one evaluation.
+// Request is the input of one evaluation.
 type Request struct {
 	// Spec has the builtin and its parameters.
 	Spec fleetv1.CheckRunSpec
@@ -73,7 +73,8 @@ func Unknown(err error) Result {
 	return NewResult(fleetv1.CheckUnknown, "%v", err)
 }
 
-// Judge fails if a finding is more than a warning, and names the first ones. Otherwise the message is passed.
+// Judge returns a failed result that names the first findings if any is more than a warning. Otherwise it uses
+// passed as the message.
 func Judge(findings []fleetv1.Finding, passed string) Result {
 	const named = 3
 	findings = slices.SortedFunc(slices.Values(findings), func(a, b fleetv1.Finding) int { return cmp.Compare(a.Object, b.Object) })

@@ -106,14 +106,14 @@ func TestRemovedAPIs(t *testing.T) {
 		reads       []read
 		want        string
 	}{
-		"only reads":               {"1.37", "v1.37.1", 1, []read{{0, 1, 0}}, "Passed+warning"},
-		"no removal is planned":    {"", "v1.37.1", 1, []read{{0, 1, 5}}, "Passed"},
-		"versions are not texts":   {"1.100", "v1.37", 1, []read{{0, 1, 5}}, "Passed"},
-		"the next minor version":   {"1.37", "", 1, []read{{0, 1, 5}, {1, 1, 6}}, "Unknown>Failed"},
-		"writes that have stopped": {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 1, 6}, {5, 1, 6}, {11, 1, 6}}, "Unknown>Failed>Failed>Passed+warning"},
-		"a restart":                {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 2, 9}, {2, 2, 9}}, "Unknown>Unknown>Passed+warning"},
-		"behind a load balancer":   {"1.37", "v1.37", 3, []read{{0, 1, 0}, {0, 2, 5}, {0, 2, 6}, {0, 3, 0}}, "Unknown>Unknown>Failed>Failed"},
-		"a server is never seen":   {"1.37", "v1.37", 3, []read{{0, 1, 0}, {1, 1, 0}}, "Unknown>Passed+warning"},
+		"only reads":                        {"1.37", "v1.37.1", 1, []read{{0, 1, 0}}, "Passed+warning"},
+		"no removal is planned":             {"", "v1.37.1", 1, []read{{0, 1, 5}}, "Passed"},
+		"versions are compared numerically": {"1.100", "v1.37", 1, []read{{0, 1, 5}}, "Passed"},
+		"the next minor version":            {"1.37", "", 1, []read{{0, 1, 5}, {1, 1, 6}}, "Unknown>Failed"},
+		"writes that have stopped":          {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 1, 6}, {5, 1, 6}, {11, 1, 6}}, "Unknown>Failed>Failed>Passed+warning"},
+		"a restart":                         {"1.37", "v1.37", 1, []read{{0, 1, 5}, {1, 2, 9}, {2, 2, 9}}, "Unknown>Unknown>Passed+warning"},
+		"behind a load balancer":            {"1.37", "v1.37", 3, []read{{0, 1, 0}, {0, 2, 5}, {0, 2, 6}, {0, 3, 0}}, "Unknown>Unknown>Failed>Failed"},
+		"a server is never seen":            {"1.37", "v1.37", 3, []read{{0, 1, 0}, {1, 1, 0}}, "Unknown>Passed+warning"},
 	} {
 		var last Result
 		var got []string

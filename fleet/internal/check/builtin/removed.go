@@ -65,7 +65,7 @@ func countAPIServers(ctx context.Context, c client.Reader, now time.Time) (n int
 // writers returns the field managers that last wrote objects through an API version, as far as they can be found.
 func writers(ctx context.Context, c *Cluster, api schema.GroupVersionResource) []string {
 	kinds, _ := c.RESTMapper().KindsFor(api.GroupResource().WithVersion(""))
-	i := slices.IndexFunc(kinds, func(k schema.GroupVersionKind) bool { return k.Version != api.Version }) // which would count as a read
+	i := slices.IndexFunc(kinds, func(k schema.GroupVersionKind) bool { return k.Version != api.Version }) // A request to the removed version would count as a read.
 	if i < 0 {
 		return nil
 	}

@@ -16,7 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/version"
 )
 
-// usage is what one API server process reports about the APIs that a target version removes.
+// usage holds the metrics of one API server process for the APIs that a target version removes.
 type usage struct {
 	started time.Time
 	// target is a minor version.
@@ -32,7 +32,7 @@ type removedAPI struct {
 	writers       []string
 }
 
-// The metrics of an API server that usage is read from.
+// These are the API server metrics from which usage is read.
 const (
 	deprecatedMetric = "apiserver_requested_deprecated_apis"
 	requestsMetric   = "apiserver_request_total"

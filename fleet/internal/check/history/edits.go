@@ -18,12 +18,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// AfterUpgrade reports whether the checks of a point judge the result of an upgrade.
+// AfterUpgrade reports whether the checks of a point evaluate the result of an upgrade.
 func AfterUpgrade(at fleetv1.CheckPoint) bool {
 	return at == fleetv1.AfterCluster || at == fleetv1.Soak
 }
 
-// Judges reports whether a wave has such a check.
+// Judges reports whether a wave has a check that evaluates the result of an upgrade.
 func Judges(rules []fleetv1.PolicyCheck, wave string) bool {
 	return slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return AfterUpgrade(r.At) && r.AppliesTo(wave) })
 }
@@ -124,7 +124,8 @@ func editOfContent(was fleetv1.CheckRevision, name string, checks []*fleetv1.Che
 	return is, edit{message: "was restored; no other content was evaluated"}
 }
 
-// restartSoak resets the soak of the last wave that has started, if some rules judge it.
+// restartSoak resets the soak of the last wave that has started, if one of the rules checks the result of its
+// upgrades.
 func restartSoak(waves []fleetv1.WaveStatus, rules []fleetv1.PolicyCheck) {
 	for i := range slices.Backward(waves) {
 		if w := &waves[i]; w.Planned > 0 && w.StartedAt != nil {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package runs creates and stops the CheckRuns that decisions ask for.
+// Package runs creates and stops the CheckRuns that decisions require.
 package runs
 
 import (
@@ -35,7 +35,8 @@ func OfUpgrade(ctx context.Context, hub client.Reader, namespace, name string) (
 	return objects.List[fleetv1.CheckRun](ctx, hub, client.InNamespace(namespace), client.MatchingFields{upgradeField: name}, client.UnsafeDisableDeepCopy)
 }
 
-// IsOfUpgrade reports whether the controller of ClusterUpgrades asks for a run, rather than that of Rollouts.
+// IsOfUpgrade reports whether a run is requested by the ClusterUpgrade controller rather than the Rollout
+// controller.
 func IsOfUpgrade(run *fleetv1.CheckRun) bool {
 	return run.Spec.At == fleetv1.BeforeCluster || run.Spec.At == fleetv1.AfterCluster
 }

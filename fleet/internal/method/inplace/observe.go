@@ -70,8 +70,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	return o, plan
 }
 
-// parseWaiting reads what an owner waits for and what is wrong with it, as reported by the engine. Unreadable text is
-// ignored.
+// parseWaiting returns the wait and the problem that the engine reports for a node group. Invalid text is ignored.
 func parseWaiting(text string) (waiting, wrong string) {
 	w, err := protocol.ParseWaiting(text)
 	switch {

@@ -9,7 +9,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 )
 
-// planFor is what the engine must know about one owner.
+// planFor returns the engine's plan for one node group.
 func planFor(upgrade method.Upgrade, o fleetv1.UpgradeOwner) protocol.Plan {
 	u := upgrade.Object.Spec.Upgrade
 	p := protocol.Plan{

@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// foreignMachine is a machine that somebody else upgrades through a provider's controllers.
+// foreignMachine returns a machine that another client is upgrading through a provider's controllers.
 func foreignMachine(w workload.ClusterState) string {
 	for _, m := range w.Machines {
 		if protocol.Foreign(m.Annotations) {
@@ -21,7 +21,7 @@ func foreignMachine(w workload.ClusterState) string {
 	return ""
 }
 
-// providerOrders are the instructions for a provider's controllers on the owners of a cluster.
+// providerOrders returns the instructions for a provider's controllers on the node groups of a cluster.
 func providerOrders(cu *fleetv1.ClusterUpgrade, w workload.ClusterState) []cluster.ProviderOrders {
 	var all []cluster.ProviderOrders
 	for _, o := range w.Owners {

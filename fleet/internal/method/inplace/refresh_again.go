@@ -14,8 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// refreshAgain implements refreshedAfter. Nothing records when a machine was refreshed, so an existing release proves
-// nothing (law 3). The releases are removed first; a machine that has one after that was refreshed.
+// refreshAgain implements refreshedAfter. Nothing records when a machine was refreshed, so an existing release
+// proves nothing (invariant "Unknown is never success"). The releases are removed first; a machine that has one
+// after that was refreshed.
 func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 	after := cu.Spec.Upgrade.RefreshedAfter
 	cleared := slices.ContainsFunc(cu.Status.Owners, func(p fleetv1.OwnerProgress) bool {
@@ -33,7 +34,7 @@ func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 	}
 }
 
-// machinesWithRelease are the machines of an owner that have its target as their release.
+// machinesWithRelease returns the machines of a node group that have its target as their release.
 func machinesWithRelease(u method.Upgrade, id string) []capi.Machine {
 	var names []string
 	for _, o := range u.Observation.Owners {
@@ -46,9 +47,9 @@ func machinesWithRelease(u method.Upgrade, id string) []capi.Machine {
 	return machinesNamed(u, names)
 }
 
-// requireSameKubelet marks a machine as not proven if its kubelet is older than that of proven machines with the same
-// architecture. This matters when the expected version is only a minor version: then all machines must have the same
-// patch version. It returns the version that the older machines must reach, or an empty string.
+// requireSameKubelet marks a machine as unverified if its kubelet is older than that of verified machines with the
+// same architecture. This matters when the expected version is only a minor version: then all machines must have
+// the same patch version. It returns the version that the older machines must reach, or an empty string.
 func requireSameKubelet(machines []cluster.Machine, expected string) (behind string) {
 	if !version.OnlyMinor(expected) {
 		return ""

@@ -19,13 +19,13 @@ import (
 
 const correctImage = "correct target.clusterAPI in the policy"
 
-// machineRules find what a machine keeps its rollout waiting for, the most specific cause first.
+// machineRules find the reason why a machine blocks its rollout, the most specific cause first.
 var machineRules = [...]func(group, capi.Machine) cluster.Blocker{
 	wrongKubelet, blockedDrain, missingNode, unhealthyEtcd, unhealthyNode, pendingDeletion,
 }
 
-// findBlocker returns what Cluster API is waiting for. Its conditions have no reason of their own for a blocking hook or for a
-// PodDisruptionBudget, so these are recognized by their messages.
+// findBlocker returns the reason why Cluster API is waiting. Its conditions have no reason of their own for a
+// blocking hook or for a PodDisruptionBudget, so these are recognized by their messages.
 func findBlocker(state *workload.ClusterState, rolling []group) cluster.Blocker {
 	c := state.Cluster
 	if c.Topology.Failed() {
@@ -80,7 +80,8 @@ func textComparison(state *workload.ClusterState, rolling []group) cluster.Block
 
 const neverFinishesAdvice = "Use a release of Cluster API that fixes its issue 14086, or a node image whose kubelet reports exactly that version"
 
-// neverFinishes describes a pool that has its version, and that Cluster API reports as upgrading all the same; empty if there is none.
+// neverFinishes describes a pool that has its version, and that Cluster API still reports as upgrading; empty if
+// there is none.
 func neverFinishes(state *workload.ClusterState) string {
 	for _, g := range state.Owners {
 		kubelets := slices.Sorted(maps.Keys(state.Kubelets(g)))
@@ -146,11 +147,11 @@ func unhealthyEtcd(g group, m capi.Machine) cluster.Blocker {
 	if etcd.Status != capi.False || !m.Health().Good() {
 		return cluster.Blocker{}
 	}
-	return cluster.Blocker{Cause: etcd.Message, Advice: "If that persists, repair the member" + orDelete(g), Routine: m.EtcdMember != capi.False}
+	return cluster.Blocker{Cause: etcd.Message, Advice: "If that persists, repair the member" + deletionAdvice(g), Routine: m.EtcdMember != capi.False}
 }
 
-// orDelete offers to delete a machine, unless etcd would lose its quorum or its data.
-func orDelete(g group) string {
+// deletionAdvice offers to delete a machine, unless etcd would lose its quorum or its data.
+func deletionAdvice(g group) string {
 	if g.ControlPlane && len(g.machines) < 3 {
 		return ""
 	}
@@ -159,7 +160,7 @@ func orDelete(g group) string {
 
 func unhealthyNode(g group, m capi.Machine) cluster.Blocker {
 	if health := m.Health(); !health.Good() && !m.Deleting {
-		return cluster.Blocker{Cause: health.Message, Advice: "Repair the node" + orDelete(g), Routine: true}
+		return cluster.Blocker{Cause: health.Message, Advice: "Repair the node" + deletionAdvice(g), Routine: true}
 	}
 	return cluster.Blocker{}
 }

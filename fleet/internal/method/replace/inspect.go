@@ -29,7 +29,7 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 	case o.Replacement.Obstruction != "" && o.Access:
 		o.Replacement, err = checkDeletion(ctx, u)
 	case o.Access && (u.Object.Spec.Intent == fleetv1.IntentRun || o.Reason == "" || o.Reason == policy.ReasonVersionRefused):
-		o.Refused, err = refusal(ctx, u) // when the plan is new, when its turn has come, and for as long as it is refused
+		o.Refused, err = refusal(ctx, u) // This runs for a new plan, when the cluster may start, and while it is refused.
 	}
 	return o, err
 }
@@ -52,7 +52,7 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 	if len(outdated) == 0 {
 		return "", nil
 	}
-	if why, err := cannotWork(ctx, u, outdated); err != nil || why != "" {
+	if why, err := unmetPrecondition(ctx, u, outdated); err != nil || why != "" {
 		return why, err
 	}
 	if missing, err := u.Writer.MissingTemplate(ctx, writes); err != nil || missing != "" {
@@ -64,9 +64,9 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 	return refusalOfWrite(ctx, u, outdated)
 }
 
-// cannotWork repeats the checks of the plan before the first write, since the cluster may have changed. Before each write it reads the
+// unmetPrecondition repeats the checks of the plan before the first write, since the cluster may have changed. Before each write it reads the
 // configs of the node groups, which the inventory does not have.
-func cannotWork(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
+func unmetPrecondition(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
 	if !slices.ContainsFunc(u.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() }) {
 		target := observe.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
 		if w := observe.ReplacementRefusal(new(inventory.Status("", u.State.WithoutDeletedPools())), target); w.Reason != "" {

@@ -205,8 +205,8 @@ func (g group) newTemplate() capi.Template {
 	return t
 }
 
-// reverted reports whether another client has changed what this upgrade wrote. The status records a write before it is made, so that
-// record alone is no evidence.
+// reverted reports whether another client has changed a field that this upgrade wrote. The status records a write
+// before it is made, so that record alone is no evidence.
 func (g group) reverted() bool {
 	o := g.observed
 	if g.upgrade.Progress(o).Written && o.Replacement.Spec == cluster.SpecOutdated && !g.versionWritten() && version.Downgrades(o.Version, g.Version) {

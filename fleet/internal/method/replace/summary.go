@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// summarize verifies a group by what its provider reports.
+// summarize verifies a group from its provider's status.
 func (g group) summarize(written bool) *cluster.Summary {
 	want := g.upgrade.Subject(g.NodeGroup, g.planned).Expected()
 	s := &cluster.Summary{Versions: slices.Sorted(maps.Keys(g.Summary.Versions))}
@@ -43,7 +43,7 @@ func (g group) summarize(written bool) *cluster.Summary {
 	return s
 }
 
-// contradiction returns what the management cluster shows against the target of the group; empty if nothing.
+// contradiction returns the management cluster's evidence against the target of the group, or an empty string.
 func (g group) contradiction() string {
 	return evidence.Contradiction(evidence.Collect(g.upgrade.Subject(g.NodeGroup, g.planned), nil))
 }

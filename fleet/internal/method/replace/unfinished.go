@@ -54,7 +54,8 @@ func annotateCommand(c capi.Cluster) string {
 	return fmt.Sprintf("kubectl --context=… annotate clusters.%s %s -n %s %s", capi.Group, c.Name, c.Namespace, capi.SkipVersionCheckAnnotation)
 }
 
-// reminder asks to turn the version check on again, which the hub may not do itself; empty if it is on.
+// reminder returns advice to re-enable the version check, which the hub may not do itself. It is empty if the
+// check is enabled.
 func reminder(c capi.Cluster) string {
 	if c.Class == "" || !skipsVersionCheck(c) {
 		return ""
