@@ -28,7 +28,7 @@ import (
 // stepTimeout is how long a step in the browser may take.
 const stepTimeout = time.Minute
 
-// origin is that of the dashboard that is under test.
+// origin is the origin of the dashboard under test.
 var origin string
 
 // start runs the CLI until the end of the container, and opens the URL that it prints. All later pages rely on the cookie.

@@ -62,7 +62,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		inspect("500-fleet", "/fleet", someScreens, "weeknights in Europe/Berlin")
 	})
 
-	It("regroups and recolours the map, and keeps that in the URL", func() {
+	It("regroups and recolors the map, and keeps that in the URL", func() {
 		open("/")
 		press("[name=group]", kb.ArrowDown)
 		Eventually(text(".group h3")).Should(Equal("canaries 2 | early 45 | europe 143 | world 294 | Ineligible 7 | In no rollout 9"))

@@ -15,8 +15,8 @@ import (
 	simulated "github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// impatience is how long a node may be not ready before the health check replaces its machine.
-const impatience = time.Second
+// unhealthyTimeout is how long a node may be not ready before the health check replaces its machine.
+const unhealthyTimeout = time.Second
 
 func healthCheck(cluster string) *clusterv1.MachineHealthCheck {
 	return &clusterv1.MachineHealthCheck{
@@ -29,7 +29,7 @@ func healthCheck(cluster string) *clusterv1.MachineHealthCheck {
 			Checks: clusterv1.MachineHealthCheckChecks{
 				UnhealthyNodeConditions: []clusterv1.UnhealthyNodeCondition{{
 					Type: corev1.NodeReady, Status: corev1.ConditionFalse,
-					TimeoutSeconds: new(int32(impatience.Seconds())),
+					TimeoutSeconds: new(int32(unhealthyTimeout.Seconds())),
 				}},
 			},
 		},
@@ -37,12 +37,12 @@ func healthCheck(cluster string) *clusterv1.MachineHealthCheck {
 }
 
 var _ = Describe("MachineHealthCheck", func() {
-	It("fault 16: does not replace a machine whose node is not ready while it is upgraded, and does so afterwards", func(ctx SpecContext) {
+	It("does not replace a machine whose node is not ready while it is upgraded, and does so afterwards", func(ctx SpecContext) {
 		workers := group{sick, false}
 		before := machines(ctx, workers)
 		first := before[0].Name
 		Expect(stack.Client.Create(ctx, healthCheck(sick))).To(Succeed())
-		Expect(stack.Sim().Script(first, simulated.Done(time.Second).Blip(6*impatience))).To(Succeed())
+		Expect(stack.Sim().Script(first, simulated.Done(time.Second).Blip(6*unhealthyTimeout))).To(Succeed())
 
 		grant(ctx, pool(sick))
 		awaitDone(ctx, pool(sick))

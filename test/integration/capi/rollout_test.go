@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// slowTemplate is a machine template whose machines take their time to start.
+// slowTemplate returns a machine template whose machines start slowly.
 func slowTemplate(namespace, name string) *unstructured.Unstructured {
 	o := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"template": map[string]any{
 		"spec": map[string]any{"backend": map[string]any{"inMemory": map[string]any{"vm": map[string]any{
@@ -29,10 +29,10 @@ func slowTemplate(namespace, name string) *unstructured.Unstructured {
 }
 
 var _ = Describe("rollout of a template in mid-upgrade", func() {
-	It("fault 2, C114: is waited for (RolloutRunning); then the machines that it made are upgraded, once each", func(ctx SpecContext) {
+	It("is awaited with RolloutRunning, and its new machines are then upgraded once each", func(ctx SpecContext) {
 		workers := group{rollout, false}
 		before := machines(ctx, workers)
-		letGo := held(before[0].Name)
+		unblock := blockRefresh(before[0].Name)
 		Expect(stack.Client.Create(ctx, slowTemplate(rollout, "slow"))).To(Succeed())
 		grant(ctx, pool(rollout))
 		awaitRefresh(before[0].Name)
@@ -47,7 +47,7 @@ var _ = Describe("rollout of a template in mid-upgrade", func() {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(waiting.Reason).To(Equal("RolloutRunning"))
 		}).Should(Succeed())
-		letGo()
+		unblock()
 		awaitDone(ctx, pool(rollout))
 
 		expectUpgraded(ctx, workers, 2)

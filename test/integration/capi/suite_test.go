@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package capi_test claims that the engine upgrades machines in place beside the real controllers of Cluster API: what
-// those do meanwhile to owners and machines breaks neither an upgrade nor a cluster.
+// Package capi_test tests in-place upgrades alongside the real Cluster API controllers, whose concurrent changes
+// to node groups and machines must break neither an upgrade nor a cluster.
 package capi_test
 
 import (
@@ -27,13 +27,13 @@ import (
 	simulated "github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// What the machines run at first, and what they are asked for.
+// These are the initial and the target versions of the machines.
 const (
 	oldVersion      = "v1.35.0"
 	target, version = "channel=1.35-classic/stable", "v1.35.1"
 )
 
-// The clusters, one for each story, in namespaces of their names. They are made at the same time.
+// Each scenario has its own cluster, in a namespace of the same name. The clusters are created concurrently.
 const (
 	whole   = "whole"
 	grow    = "grow"
@@ -54,11 +54,11 @@ func clusters() []capistack.ClusterSpec {
 	}
 }
 
-// What all specs share; written once, before the first.
+// These are shared by all specs, and are set once before the first.
 var (
-	world *env.World
-	stack *capistack.Stack
-	seen  *witness
+	testEnv *env.World
+	stack   *capistack.Stack
+	seen    *machineObserver
 )
 
 func TestCapi(t *testing.T) {
@@ -75,10 +75,10 @@ var _ = BeforeSuite(func() {
 	defer cancel()
 	begin := time.Now()
 	var err error
-	world, err = env.Start(ctx, env.Options{Log: os.Stderr})
+	testEnv, err = env.Start(ctx, env.Options{Log: os.Stderr})
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() error { return world.Close() })
-	stack, err = capistack.Start(ctx, world, "management")
+	DeferCleanup(func() error { return testEnv.Close() })
+	stack, err = capistack.Start(ctx, testEnv, "management")
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return stack.Close() })
 	stack.Sim().Release(target, version)
@@ -115,13 +115,13 @@ func startEngine() {
 	})
 }
 
-// What the controllers said is what a failure is understood from.
+// The controller logs are needed to diagnose a failure.
 var _ = JustAfterEach(func() {
 	Expect(stack.Ended()).To(Succeed(), "no controller of Cluster API has ended")
 	if !CurrentSpecReport().Failed() {
 		return
 	}
-	logs, err := filepath.Glob(filepath.Join(world.Dir(), "management-*.log"))
+	logs, err := filepath.Glob(filepath.Join(testEnv.Dir(), "management-*.log"))
 	Expect(err).NotTo(HaveOccurred())
 	for _, log := range logs {
 		text, err := os.ReadFile(log)

@@ -30,33 +30,33 @@ var _ = Describe("in-place upgrade", func() {
 		}
 	})
 
-	It("C092: upgrades a machine that joins a pool in mid-upgrade, in its turn", func(ctx SpecContext) {
+	It("upgrades a machine that joins a pool in mid-upgrade, in order", func(ctx SpecContext) {
 		workers := group{grow, false}
 		first := machines(ctx, workers)[0]
-		letGo := held(first.Name)
+		unblock := blockRefresh(first.Name)
 		grant(ctx, pool(grow))
 		awaitRefresh(first.Name)
 
 		patch(ctx, pool(grow), replicas(3))
 		Eventually(func() []clusterv1.Machine { return machines(ctx, workers) }).Should(HaveLen(3))
-		letGo()
+		unblock()
 		awaitDone(ctx, pool(grow))
 
 		expectUpgraded(ctx, workers, 3)
 	})
 
-	It("forgets a machine that leaves a pool in mid-upgrade, and refreshes it never", func(ctx SpecContext) {
+	It("never refreshes a machine that leaves a pool in mid-upgrade", func(ctx SpecContext) {
 		workers := group{shrink, false}
 		before := machines(ctx, workers)
 		first, last := before[0], before[2]
-		letGo := held(first.Name)
+		unblock := blockRefresh(first.Name)
 		patch(ctx, &last, annotations(map[string]string{clusterv1.DeleteMachineAnnotation: ""}))
 		grant(ctx, pool(shrink))
 		awaitRefresh(first.Name)
 
 		patch(ctx, pool(shrink), replicas(2))
-		Eventually(func() []string { return names(staying(machines(ctx, workers))) }).ShouldNot(ContainElement(last.Name))
-		letGo()
+		Eventually(func() []string { return names(notDeleting(machines(ctx, workers))) }).ShouldNot(ContainElement(last.Name))
+		unblock()
 		awaitDone(ctx, pool(shrink))
 
 		expectUpgraded(ctx, workers, 2)

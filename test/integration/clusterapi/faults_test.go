@@ -24,7 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var _ = It("gets clusters through faults and changes by their owners, upgrades a mixed fleet, and climbs two minor versions", func(ctx SpecContext) {
+var _ = It("gets clusters through faults and changes by their owners, upgrades a mixed fleet, and crosses two minor versions", func(ctx SpecContext) {
 	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, upgradeAMixedFleet, climbTwoMinors,
 		removeAPoolAndSkipAVersion, freezeAPoolWithoutSurge)
 }, SpecTimeout(12*time.Minute))

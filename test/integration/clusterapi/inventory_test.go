@@ -23,7 +23,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-var _ = It("windlass inventory reads through an exec plugin what the hub records, although another context fails", func(ctx SpecContext) {
+var _ = It("windlass inventory uses an exec plugin and matches the hub's inventory, although another context fails", func(ctx SpecContext) {
 	cli, err := hub.World.Build(ctx, "windlass")
 	Expect(err).NotTo(HaveOccurred())
 	kubeconfig, err := clientcmd.Load(stack.Kubeconfig())

@@ -25,11 +25,11 @@ import (
 
 const modelPool, modelImage, modelClass = "model-pool", "model-image", "model-class"
 
-func modelledClusters() []capistack.ClusterSpec {
+func modeledClusters() []capistack.ClusterSpec {
 	return []capistack.ClusterSpec{{Name: modelPool, Workers: 3}, {Name: modelImage}, {Name: modelClass, ClusterClass: true, Workers: 1}}
 }
 
-// States of a cluster with three workers.
+// These are states of a cluster with three workers.
 const (
 	drainingSecond = "control plane v1.34.3, worker v1.33.4, worker v1.33.4 deleting, worker v1.34.3, worker v1.34.3"
 	oneLeft        = "control plane v1.34.3, worker v1.33.4, worker v1.34.3, worker v1.34.3"
@@ -90,7 +90,7 @@ func compareTopology(ctx context.Context) {
 	t.agree()
 }
 
-// twins are a real cluster and a modelled one of the same shape.
+// twins pairs a real cluster and a modeled one of the same shape.
 type twins struct {
 	ctx   context.Context //nolint:containedctx // of one scenario
 	name  string
@@ -98,7 +98,7 @@ type twins struct {
 }
 
 func newTwins(ctx context.Context, name string) twins {
-	all := modelledClusters()
+	all := modeledClusters()
 	spec := all[slices.IndexFunc(all, func(c capistack.ClusterSpec) bool { return c.Name == name })]
 	t := twins{ctx, name, virtual.New(GinkgoT(), fakeapi.Start)}
 	t.model.AddManagementCluster(member, virtual.ManagementCluster{})

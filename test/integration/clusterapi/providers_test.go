@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Clusters whose workers are in a MachinePool, without and with a ClusterClass.
+// These clusters have their workers in a MachinePool, without and with a ClusterClass.
 const pooled, pooledClass = "pooled", "pooled-class"
 
 func upgradeAMixedFleet(ctx context.Context) {

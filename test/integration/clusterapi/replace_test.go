@@ -29,8 +29,9 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// create makes a policy that has Cluster API bring clusters to a version, while a calendar is open: the first as canary, each other
-// in a wave of its own. Those without a ClusterClass get the machine template image-<version>.
+// create creates a policy that upgrades clusters through Cluster API while a calendar is open. The first cluster
+// is the canary, and each other one has its own wave. Clusters without a ClusterClass get the machine template
+// image-<version>.
 func create(ctx context.Context, name, version string, clusters ...string) {
 	GinkgoHelper()
 	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}}
@@ -83,8 +84,8 @@ func closedFrom(at time.Time) []fleetv1.CalendarExclusion {
 	return []fleetv1.CalendarExclusion{{From: instant(at), To: instant(at.Add(24 * time.Hour))}}
 }
 
-// closes says from when on the calendar of a policy is closed.
-func closes(ctx context.Context, name string, at time.Time) {
+// closeCalendarAt closes the calendar of a policy from the given time.
+func closeCalendarAt(ctx context.Context, name string, at time.Time) {
 	GinkgoHelper()
 	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name}}
 	Eventually(func() error {
@@ -96,14 +97,14 @@ func closes(ctx context.Context, name string, at time.Time) {
 	}).WithContext(ctx).Should(Succeed())
 }
 
-// pools are the MachineDeployments of a cluster.
+// pools returns the MachineDeployments of a cluster.
 func pools(ctx context.Context, name string) ([]clusterv1.MachineDeployment, error) {
 	list := &clusterv1.MachineDeploymentList{}
 	err := stack.Client.List(ctx, list, client.InNamespace(name))
 	return list.Items, err
 }
 
-// deferred are the pools that spec.topology of a cluster keeps at their version.
+// deferred returns the pools that spec.topology of a cluster keeps at their version.
 func deferred(ctx context.Context, name string) ([]string, error) {
 	c := &clusterv1.Cluster{}
 	err := stack.Client.Get(ctx, client.ObjectKey{Namespace: name, Name: name}, c)
@@ -116,10 +117,10 @@ func deferred(ctx context.Context, name string) ([]string, error) {
 	return names, err
 }
 
-// held is a MachineDeployment of which no further machine is replaced.
+// held matches a paused MachineDeployment.
 func held() types.GomegaMatcher { return HaveField("Annotations", HaveKey(clusterv1.PausedAnnotation)) }
 
-// upgrades are the ClusterUpgrades of a policy as "<cluster> <phase> <reason>: <message>".
+// upgrades returns the ClusterUpgrades of a policy as "<cluster> <phase> <reason>: <message>".
 func upgrades(ctx context.Context, name string) ([]string, error) {
 	list := &fleetv1.ClusterUpgradeList{}
 	err := hub.Hub.List(ctx, list, client.InNamespace(env.HubNamespace), client.MatchingLabels{"fleet.windlass.dev/policy": name})
@@ -130,21 +131,21 @@ func upgrades(ctx context.Context, name string) ([]string, error) {
 	return all, err
 }
 
-var _ = It("upgrades a canary with a ClusterClass in two openings, then a wave with one and a wave without, and leaves nothing behind", func(ctx SpecContext) {
+var _ = It("upgrades a canary with a ClusterClass in two maintenance windows, then a wave with one and a wave without, and leaves nothing behind", func(ctx SpecContext) {
 	makeImage(ctx, plain)
 	create(ctx, "replace", after, classy, second, plain)
-	By("killing the hub when it has held the workers, so that it has or has not asked for the version")
+	By("killing the hub after it has held the workers, before or after it writes the version")
 	Eventually(deferred).WithContext(ctx).WithArguments(classy).Should(ConsistOf("md"))
 	hub.KillHub()
 	Expect(hub.StartHub()).To(Succeed())
 
 	By("closing the calendar when the first worker is being replaced")
 	Eventually(machines).WithContext(ctx).WithArguments(classy).Should(ContainElements(after, after))
-	closes(ctx, "replace", time.Now())
+	closeCalendarAt(ctx, "replace", time.Now())
 	Eventually(upgrades).WithContext(ctx).WithArguments("replace").Should(ContainElement(
 		HavePrefix(classy + " Holding " + policy.ReasonWindowClosed)))
 	Eventually(pools).WithContext(ctx).WithArguments(classy).Should(ConsistOf(held()))
-	Eventually(stack.Kubelets).WithContext(ctx).WithArguments(classy).ShouldNot(ContainElement("")) // what began has ended
+	Eventually(stack.Kubelets).WithContext(ctx).WithArguments(classy).ShouldNot(ContainElement("")) // The replacement in progress has finished.
 	begun := func(versions []string) int {
 		return len(slices.DeleteFunc(versions, func(version string) bool { return version != after }))
 	}
@@ -154,9 +155,9 @@ var _ = It("upgrades a canary with a ClusterClass in two openings, then a wave w
 		And(ContainElement(before), WithTransform(begun, Equal(begun(now)))))
 
 	By("opening it again")
-	closes(ctx, "replace", time.Now().Add(24*time.Hour))
+	closeCalendarAt(ctx, "replace", time.Now().Add(24*time.Hour))
 
-	By("seeing that pools are released one after another")
+	By("checking that pools are released one after another")
 	Eventually(deferred).WithContext(ctx).WithArguments(second).Should(HaveExactElements("more", "md"))
 	Eventually(deferred).WithContext(ctx).WithArguments(second).Should(HaveLen(1))
 	Eventually(upgrades).WithContext(ctx).WithArguments("replace").Should(ConsistOf(HavePrefix(classy+" Succeeded "+policy.ReasonProven),
@@ -179,7 +180,7 @@ var _ = It("upgrades a canary with a ClusterClass in two openings, then a wave w
 	Expect(machines.Items).To(HaveEach(madeOf))
 }, SpecTimeout(8*time.Minute))
 
-var _ = It("says in the words of Cluster API why a version is refused, and writes nothing to that cluster", func(ctx SpecContext) {
+var _ = It("reports Cluster API's reason for rejecting a version, and writes nothing to that cluster", func(ctx SpecContext) {
 	create(ctx, "refused", "v1.34.1", listed)
 	Eventually(upgrades).WithContext(ctx).WithArguments("refused").Should(ConsistOf(
 		MatchRegexp("^" + listed + " Pending " + policy.ReasonVersionRefused + ": .*must match one of the versions")))
@@ -188,7 +189,7 @@ var _ = It("says in the words of Cluster API why a version is refused, and write
 	Expect(c.Annotations).NotTo(HaveKey(ContainSubstring("windlass")))
 }, SpecTimeout(time.Minute))
 
-var _ = It("names who writes the old version back, and does not fight", func(ctx SpecContext) {
+var _ = It("names the field manager that reverts the version, and does not rewrite it", func(ctx SpecContext) {
 	owner := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "controlplane.cluster.x-k8s.io/v1beta2", "kind": "KubeadmControlPlane",
 		"metadata": map[string]any{"namespace": synced, "name": synced + "-cp"},
@@ -228,8 +229,9 @@ var _ = It("leaves clusters alone that a policy for upgrades in place selects", 
 	Expect(hub.Hub.Delete(ctx, p)).To(Succeed())
 }, SpecTimeout(time.Minute))
 
-// The controllers of Canonical Kubernetes do not run here, so the hub is told that kubeadm's control planes are of that kind.
-var _ = It("upgrades in place on the same management cluster, and takes only the clusters that this suits", func(ctx SpecContext) {
+// The Canonical Kubernetes providers do not run here, so the hub is configured to upgrade KubeadmControlPlanes in
+// place.
+var _ = It("upgrades in place on the same management cluster, and only the clusters that support it", func(ctx SpecContext) {
 	restart := func(flags ...string) {
 		hub.KillHub()
 		Expect(hub.StartHub(flags...)).To(Succeed())
@@ -280,7 +282,8 @@ func recorded(ctx context.Context) ([]fleetv1.WorkloadCluster, error) {
 }
 
 var _ = It("may set versions and name machine templates in the management cluster, and nothing else of a spec", func(ctx SpecContext) {
-	// An API server applies new admission policies a moment after they were created. The hub says when these are in force.
+	// An API server applies new admission policies a moment after they were created. The hub reports when these
+	// are in force.
 	mc := &fleetv1.ManagementCluster{}
 	Eventually(func(g Gomega) {
 		g.Expect(hub.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: member}, mc)).To(Succeed())

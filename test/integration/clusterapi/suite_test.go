@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package clusterapi_test claims that a policy with target.clusterAPI upgrades clusters by replacing their machines, with the real
-// controllers of Cluster API: clusters with a ClusterClass and others alike.
+// Package clusterapi_test verifies that a policy with target.clusterAPI upgrades clusters by replacing their
+// machines, with the real controllers of Cluster API, both with and without a ClusterClass.
 package clusterapi_test
 
 import (
@@ -32,13 +32,13 @@ import (
 const (
 	member        = "mgmt"
 	before, after = "v1.33.4", "v1.34.3"
-	// The clusters, each in a namespace of its name.
+	// Each cluster is in a namespace of the same name.
 	classy   = "classy"   // has a ClusterClass
-	second   = "second"   // has one, and two pools
-	listed   = "listed"   // has one that allows before and after only
-	plain    = "plain"    // has none
-	synced   = "synced"   // has none either, and Git writes its version
-	edge     = "edge"     // has none, and is upgraded in place
+	second   = "second"   // has a ClusterClass and two pools
+	listed   = "listed"   // has a ClusterClass that allows only the versions before and after
+	plain    = "plain"    // has no ClusterClass
+	synced   = "synced"   // has no ClusterClass, and a GitOps tool writes its version
+	edge     = "edge"     // has no ClusterClass, and is upgraded in place
 	climbing = "climbing" // is two minor versions behind
 	// These get a fault each.
 	frozen    = "frozen"
@@ -50,7 +50,7 @@ const (
 	surgeless = "surgeless"
 )
 
-// A hub, and a management cluster with these clusters. Written once.
+// The hub and the management cluster are shared by all specs, and are set once.
 var (
 	hub   *fleet.Fleet
 	stack *capistack.Stack
@@ -79,7 +79,7 @@ var _ = BeforeSuite(func() {
 	DeferCleanup(func() error { return stack.Close() })
 	var made errgroup.Group
 	made.SetLimit(5) // all at once make requests to the API server time out
-	for _, c := range append(modelledClusters(), []capistack.ClusterSpec{
+	for _, c := range append(modeledClusters(), []capistack.ClusterSpec{
 		{Name: pooled, PoolWorkers: 2},
 		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
 		{Name: climbing, Workers: 1, Version: "v1.32.3"},
@@ -107,7 +107,7 @@ var _ = BeforeSuite(func() {
 	Expect(hub.StartHub()).To(Succeed())
 })
 
-// What the hub says is what a failure is understood from.
+// The hub's output is needed to diagnose a failure.
 var _ = JustAfterEach(func(ctx SpecContext) {
 	if !CurrentSpecReport().Failed() {
 		return
@@ -125,7 +125,7 @@ var _ = JustAfterEach(func(ctx SpecContext) {
 	}
 }, NodeTimeout(time.Minute))
 
-// machines are the versions for which the machines of a cluster are made, whether they are ready or not.
+// machines returns the spec versions of a cluster's machines, whether they are ready or not.
 func machines(ctx context.Context, name string) ([]string, error) {
 	list := &clusterv1.MachineList{}
 	err := stack.Client.List(ctx, list, client.InNamespace(name))

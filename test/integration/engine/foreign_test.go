@@ -11,13 +11,13 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-var _ = Describe("a machine that the existing controllers work on", func() {
-	It("fault 9b: is waited for and not touched, and then upgraded once", func(ctx SpecContext) {
+var _ = Describe("a machine that the providers are upgrading", func() {
+	It("is waited for and not touched, and then upgraded once", func(ctx SpecContext) {
 		s := given(ctx, notYetUpgraded(pool))
-		letGo := s.held("eu-a-1")
+		unblock := s.blockRefresh("eu-a-1")
 		s.annotate(ctx, "eu-a-1", map[string]any{theirs.To: theirTarget})
 		s.inFlight(ctx, theirs, "eu-a-1")
-		s.ask(ctx, "eu-a")
+		s.requestUpgrade(ctx, "eu-a")
 
 		Eventually(func(g Gomega) {
 			a := s.object(ctx, g, "eu-a").GetAnnotations()
@@ -26,20 +26,20 @@ var _ = Describe("a machine that the existing controllers work on", func() {
 		Expect(s.marks(ctx, Default, theirs, "eu-a-1").State()).To(Equal(protocol.InProgress), "it is still at work")
 		Expect(s.refreshes("eu-a-0")).To(BeEmpty(), "it counts as at work")
 		Expect(s.marks(ctx, Default, ours, "eu-a-1")).To(Equal(protocol.Marks{}))
-		letGo()
-		s.finished(ctx, "eu-a")
+		unblock()
+		s.awaitDone(ctx, "eu-a")
 
 		Expect(s.refreshes("eu-a-0")).To(Equal([]string{ourTarget}))
 		Expect(s.targets("eu-a-1")).To(Equal([]string{theirTarget, ourTarget}))
 		Expect(s.refreshes("eu-a-2")).To(Equal([]string{ourTarget}))
-		s.retired(ctx, Default, "eu-a")
+		s.expectRetired(ctx, Default, "eu-a")
 	})
 
-	It("is waited for as long as it keeps a change-id of theirs, whether or not they go on with it", func(ctx SpecContext) {
+	It("is waited for as long as it has their change-id, whether or not they continue", func(ctx SpecContext) {
 		s := given(ctx, pool)
 		s.annotate(ctx, "eu-a-1", map[string]any{theirs.ChangeID: "7", theirs.Status: protocol.StatusInProgress})
 		before := s.object(ctx, Default, "eu-a-1").GetAnnotations()
-		s.ask(ctx, "eu-a")
+		s.requestUpgrade(ctx, "eu-a")
 
 		Consistently(func(g Gomega) {
 			g.Expect(s.object(ctx, g, "eu-a-1").GetAnnotations()).To(Equal(before))
@@ -48,34 +48,34 @@ var _ = Describe("a machine that the existing controllers work on", func() {
 			}
 		}).WithContext(ctx).Should(Succeed())
 		s.annotate(ctx, "eu-a-1", map[string]any{theirs.ChangeID: nil, theirs.Status: nil})
-		s.finished(ctx, "eu-a")
+		s.awaitDone(ctx, "eu-a")
 		for _, m := range poolMachines {
 			Expect(s.refreshes(m)).To(Equal([]string{ourTarget}), m)
 		}
 	})
 
-	It("fault 13, fault 14: is the boundary at which an owner is taken over, its lock included", func(ctx SpecContext) {
+	It("is the boundary at which the engine takes over a node group and its lock", func(ctx SpecContext) {
 		s := given(ctx, notYetUpgraded(func(c build.ClusterSpec) build.ClusterSpec { return c.ControlPlane(3) }))
 		machines := []string{"eu-cp-0", "eu-cp-1", "eu-cp-2"}
-		letGo := s.held(machines...)
+		unblock := s.blockRefresh(machines...)
 		s.annotate(ctx, "eu-cp", map[string]any{theirs.To: theirTarget})
 		first := s.inFlight(ctx, theirs, machines...)
-		s.ask(ctx, "eu-cp")
-		Eventually(func(g Gomega) { s.retired(ctx, g, "eu-cp") }).WithContext(ctx).Should(Succeed())
-		letGo()
-		s.finished(ctx, "eu-cp")
+		s.requestUpgrade(ctx, "eu-cp")
+		Eventually(func(g Gomega) { s.expectRetired(ctx, g, "eu-cp") }).WithContext(ctx).Should(Succeed())
+		unblock()
+		s.awaitDone(ctx, "eu-cp")
 
-		s.retired(ctx, Default, "eu-cp")
-		s.unlocked(ctx)
+		s.expectRetired(ctx, Default, "eu-cp")
+		s.expectUnlocked(ctx)
 		Expect(s.targets(first)).To(Equal([]string{theirTarget, ourTarget}))
 		for _, m := range machines {
 			Expect(s.targets(m)).To(Or(Equal([]string{ourTarget}), Equal([]string{theirTarget, ourTarget})), m)
-			Expect(world.Sim().Version(s.Node(m))).To(Equal(ourVersion), m)
+			Expect(testEnv.Sim().Version(s.Node(m))).To(Equal(ourVersion), m)
 		}
 		Consistently(func(g Gomega) {
 			for _, m := range machines {
 				g.Expect(s.refreshes(m)).To(HaveEach(BeElementOf(theirTarget, ourTarget)), m)
-				g.Expect(world.Sim().Version(s.Node(m))).To(Equal(ourVersion), m)
+				g.Expect(testEnv.Sim().Version(s.Node(m))).To(Equal(ourVersion), m)
 			}
 		}).WithContext(ctx).Should(Succeed())
 	})

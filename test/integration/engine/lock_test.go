@@ -28,11 +28,11 @@ const acquirers = 200
 
 var _ = Describe("A lock that two engines share", func() {
 	It("is taken by one of 200 machines that want it at once, and by no more", func(ctx SpecContext) {
-		cluster, machines := wanting(ctx)
+		cluster, machines := createContenders(ctx)
 		replicas := [2]lock.Lock{replica(), replica()}
 		held := make([]bool, acquirers)
 		together(func(i int) error {
-			return settled(func() (err error) {
+			return retryOnConflict(func() (err error) {
 				held[i], err = replicas[i%2].Acquire(ctx, cluster, machines[i])
 				return err
 			})
@@ -40,9 +40,9 @@ var _ = Describe("A lock that two engines share", func() {
 		Expect(held).To(WithTransform(count, Equal(1)))
 		Expect(replicas[0].Holder(ctx, cluster)).To(HaveField("Name", machines[slices.Index(held, true)].Name))
 
-		By("Giving it back at once too")
+		By("Releasing it concurrently")
 		together(func(i int) error {
-			return settled(func() error { return replicas[i%2].Release(ctx, cluster, holderOf(machines[i])) })
+			return retryOnConflict(func() error { return replicas[i%2].Release(ctx, cluster, holderOf(machines[i])) })
 		})
 		Expect(replicas[1].Holder(ctx, cluster)).To(BeNil())
 	}, NodeTimeout(3*time.Minute))
@@ -51,24 +51,24 @@ var _ = Describe("A lock that two engines share", func() {
 // replica is the lock of one engine, with a connection of its own.
 func replica() lock.Lock {
 	GinkgoHelper()
-	c, err := client.New(world.member.Config, client.Options{Scheme: world.member.Client.Scheme()})
+	c, err := client.New(testEnv.member.Config, client.Options{Scheme: testEnv.member.Client.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
 	return lock.Lock{Member: member.Member{
-		Cache: c, Live: c, Writer: c, Kinds: world.kinds, Clock: clock.RealClock{},
+		Cache: c, Live: c, Writer: c, Kinds: testEnv.kinds, Clock: clock.RealClock{},
 	}}
 }
 
-// wanting makes machines that want the lock of a cluster.
-func wanting(ctx context.Context) (capi.Cluster, []capi.Machine) {
+// createContenders creates machines that compete for the lock of a cluster.
+func createContenders(ctx context.Context) (capi.Cluster, []capi.Machine) {
 	GinkgoHelper()
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "locks-"}}
-	Expect(world.member.Client.Create(ctx, namespace)).To(Succeed())
+	Expect(testEnv.member.Client.Create(ctx, namespace)).To(Succeed())
 	spec := build.Cluster(namespace.Name, "race").ControlPlane(acquirers)
 	machines := make([]capi.Machine, acquirers)
 	made := spec.Machines()
 	together(func(i int) error {
-		made[i].OwnerReferences = nil // whoever owns them is not there
-		if err := world.member.Client.Create(ctx, made[i]); err != nil {
+		made[i].OwnerReferences = nil // Their owners do not exist.
+		if err := testEnv.member.Client.Create(ctx, made[i]); err != nil {
 			return err
 		}
 		machines[i] = capi.Machine{Meta: capi.Meta{Namespace: namespace.Name, Name: made[i].Name, UID: made[i].UID}}
@@ -77,7 +77,7 @@ func wanting(ctx context.Context) (capi.Cluster, []capi.Machine) {
 	return capi.Cluster{Meta: capi.Meta{Namespace: namespace.Name, Name: "race", UID: "uid-race"}}, machines
 }
 
-// together does something for each at once.
+// together calls do for all acquirers concurrently.
 func together(do func(i int) error) {
 	GinkgoHelper()
 	failures := make([]error, acquirers)
@@ -89,8 +89,8 @@ func together(do func(i int) error) {
 	Expect(errors.Join(failures...)).To(Succeed())
 }
 
-// settled repeats what somebody else was faster at.
-func settled(do func() error) error {
+// retryOnConflict repeats do for as long as it returns ErrStale.
+func retryOnConflict(do func() error) error {
 	for {
 		if err := do(); !errors.Is(err, member.ErrStale) {
 			return err

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package engine_test claims that the engine and the existing controllers can live on the same member: exactly one of
-// them refreshes a machine, and neither undoes what the other did.
+// Package engine_test verifies that the engine and the Canonical Kubernetes providers can run in the same
+// management cluster: exactly one of them refreshes a machine, and neither undoes the other's work.
 package engine_test
 
 import (
@@ -25,7 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/test/provider"
 )
 
-// What clusters run at first, what the others are asked for, and what the engine is asked for.
+// These are the initial version, the providers' target and the engine's target.
 const (
 	oldTarget, oldVersion     = "channel=1.33-classic/old", "v1.33.4"
 	theirTarget, theirVersion = "channel=1.33-classic/stable", "v1.33.9"
@@ -33,22 +33,23 @@ const (
 )
 
 const (
-	// theirPause is how long the existing controllers wait between two looks at what is under way.
-	theirPause = 100 * time.Millisecond
-	// theirResync is how often they look at everything.
-	theirResync = time.Second
-	// theirChance is long enough for them to look at everything several times, and to act on it.
-	theirChance = 3 * theirResync
+	// providerRequeue is how often the providers reconcile an upgrade in progress.
+	providerRequeue = 100 * time.Millisecond
+	// providerResync is how often they reconcile all objects.
+	providerResync = time.Second
+	// providerReactionTime is long enough for them to reconcile all objects several times.
+	providerReactionTime = 3 * providerResync
 )
 
-// A lease that a busy machine does not lose: nobody else wants it here.
+// The Lease is long enough to survive a busy machine. Nothing competes for it here.
 const (
 	leaseDuration = 2 * time.Minute
 	renewDeadline = time.Minute
 )
 
-// world is one member on which both live. It is written once, before the first spec.
-var world struct { //nolint:gochecknoglobals // BeforeSuite has no other way to hand it on
+// testEnv has one management cluster that runs the engine and the providers. It is set once, before the first
+// spec.
+var testEnv struct { //nolint:gochecknoglobals // BeforeSuite has no other way to hand it on
 	*env.World
 
 	member *env.Management
@@ -56,7 +57,7 @@ var world struct { //nolint:gochecknoglobals // BeforeSuite has no other way to 
 	kinds  capi.Kinds
 }
 
-func TestEngineBesideTheExistingControllers(t *testing.T) {
+func TestEngineAlongsideTheProviders(t *testing.T) {
 	RegisterFailHandler(Fail)
 	RunSpecs(t, "Engine")
 }
@@ -67,29 +68,29 @@ var _ = BeforeSuite(func() {
 	SetDefaultEventuallyTimeout(3 * time.Minute) // on a busy machine
 	SetDefaultEventuallyPollingInterval(200 * time.Millisecond)
 	SetDefaultConsistentlyPollingInterval(100 * time.Millisecond)
-	SetDefaultConsistentlyDuration(theirChance)
+	SetDefaultConsistentlyDuration(providerReactionTime)
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
 	defer cancel()
 	var err error
-	world.World, err = env.Start(ctx, env.Options{Log: GinkgoWriter})
+	testEnv.World, err = env.Start(ctx, env.Options{Log: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(world.Close)
-	world.Sim().Default(k8sd.Done(200 * time.Millisecond))
-	world.Sim().Release(oldTarget, oldVersion)
-	world.Sim().Release(theirTarget, theirVersion)
-	world.Sim().Release(ourTarget, ourVersion)
-	world.member, err = world.Management(ctx, "member")
+	DeferCleanup(testEnv.Close)
+	testEnv.Sim().Default(k8sd.Done(200 * time.Millisecond))
+	testEnv.Sim().Release(oldTarget, oldVersion)
+	testEnv.Sim().Release(theirTarget, theirVersion)
+	testEnv.Sim().Release(ourTarget, ourVersion)
+	testEnv.member, err = testEnv.Management(ctx, "member")
 	Expect(err).NotTo(HaveOccurred())
-	world.watch, err = client.NewWithWatch(world.member.Config, client.Options{Scheme: world.member.Client.Scheme()})
+	testEnv.watch, err = client.NewWithWatch(testEnv.member.Config, client.Options{Scheme: testEnv.member.Client.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
-	world.kinds, err = capi.Discover(world.member.Client.RESTMapper(), capi.DefaultControlPlanes())
+	testEnv.kinds, err = capi.Discover(testEnv.member.Client.RESTMapper(), capi.DefaultControlPlanes())
 	Expect(err).NotTo(HaveOccurred())
-	playProvider(ctx)
+	startProviders(ctx)
 	hostEngine()
 })
 
-// running runs something until the suite ends, and claims that it ends well.
-func running(run func(context.Context) error) {
+// runInBackground runs a function until the suite ends, and asserts that it succeeds.
+func runInBackground(run func(context.Context) error) {
 	GinkgoHelper()
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
@@ -100,28 +101,28 @@ func running(run func(context.Context) error) {
 	})
 }
 
-func playProvider(ctx context.Context) {
+func startProviders(ctx context.Context) {
 	GinkgoHelper()
-	p := provider.New(world.member.Config, provider.Options{
-		Requeue: theirPause, Resync: theirResync, Logger: GinkgoLogr.WithName("provider"),
+	p := provider.New(testEnv.member.Config, provider.Options{
+		Requeue: providerRequeue, Resync: providerResync, Logger: GinkgoLogr.WithName("provider"),
 	})
-	running(p.Run)
+	runInBackground(p.Run)
 	Eventually(func(g Gomega) {
 		for _, key := range provider.Leases() {
-			g.Expect(world.member.Client.Get(ctx, key, &coordinationv1.Lease{})).To(Succeed())
+			g.Expect(testEnv.member.Client.Get(ctx, key, &coordinationv1.Lease{})).To(Succeed())
 		}
 	}).WithContext(ctx).Should(Succeed())
 }
 
-// hostEngine runs an agent's engine beside them.
+// hostEngine runs an agent's engine alongside the providers.
 func hostEngine() {
 	GinkgoHelper()
-	cl, err := cluster.New(world.member.Config, func(o *cluster.Options) {
+	cl, err := cluster.New(testEnv.member.Config, func(o *cluster.Options) {
 		o.Cache = cache.Options{DefaultTransform: capi.Trim}
 	})
 	Expect(err).NotTo(HaveOccurred())
-	running(cl.Start)
-	running(func(ctx context.Context) error {
+	runInBackground(cl.Start)
+	runInBackground(func(ctx context.Context) error {
 		return engine.Host(ctx, cl, engine.Options{
 			LeaseDuration: leaseDuration, RenewDeadline: renewDeadline, Logger: GinkgoLogr.WithName("engine"),
 			Outbound: env.Outbound(),

@@ -31,11 +31,11 @@ var _ = Describe("In a cluster that cannot pull images", Ordered, func() {
 	var values string
 	BeforeAll(func(ctx SpecContext) {
 		var err error
-		cluster, err = world.APIServer(ctx, "no-images", fleetv1.AddToScheme)
+		cluster, err = testEnv.APIServer(ctx, "no-images", fleetv1.AddToScheme)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(world.RunControllerManager(ctx, cluster, "deployment-controller", "replicaset-controller")).To(Succeed())
+		Expect(testEnv.RunControllerManager(ctx, cluster, "deployment-controller", "replicaset-controller")).To(Succeed())
 		admin = shell{dir: GinkgoT().TempDir(), kubeconfig: kubeconfigOf(cluster), bin: filepath.Dir(program("windlass")), member: &env.Management{Server: cluster}}
-		values = filepath.Join(world.Root(), "config", "testdata", "pod-values.yaml")
+		values = filepath.Join(testEnv.Root(), "config", "testdata", "pod-values.yaml")
 	})
 	fails := func(ctx context.Context, line string) string {
 		GinkgoHelper()

@@ -31,9 +31,10 @@ import (
 
 var (
 	hubImage = regexp.MustCompile(regexp.QuoteMeta(images) + `/windlass-hub@(\S+)`)
-	// command is one with what it prints, in a block of the page.
+	// command matches a command and its output in a code block of the page.
 	command = regexp.MustCompile("(?m)^\\$ (.*)\n((?:[^$`\n].*\n|\n)*)")
-	// varies is what differs in each run: times, durations that are rounded, and the version of the API server.
+	// varies matches the text that differs in each run: times, durations that are rounded, and the version of the
+	// API server.
 	varies = regexp.MustCompile(`(Mon|Tue|Wed|Thu|Fri|Sat|Sun) |\d{4}-\d\d-\d\d|\d\d:\d\d|\d+h\d+m|Kubernetes v[\d.]+`)
 )
 
@@ -45,7 +46,7 @@ func run(ctx context.Context, dir, line string) string {
 
 var _ = Describe("A hub", Ordered, func() {
 	It("is installed, and plans for a registered management cluster, with at most five commands of docs/install.md", func(ctx SpecContext) {
-		page := filepath.Join(world.Root(), "docs", "install.md")
+		page := filepath.Join(testEnv.Root(), "docs", "install.md")
 		text, err := os.ReadFile(page)
 		Expect(err).NotTo(HaveOccurred())
 		dir := GinkgoT().TempDir()
@@ -79,7 +80,7 @@ var _ = Describe("A hub", Ordered, func() {
 		}
 	}, SpecTimeout(2*time.Minute))
 
-	It("keeps its values and its approvals when it is upgraded, and brings its kinds up to date", func(ctx SpecContext) {
+	It("keeps its values and its approvals when it is upgraded, and updates its CRDs", func(ctx SpecContext) {
 		before := guardChanged(ctx)
 		kind := &apiextensionsv1.CustomResourceDefinition{}
 		name := client.ObjectKey{Name: "freezes.fleet.windlass.dev"}
@@ -104,15 +105,15 @@ var _ = Describe("A hub", Ordered, func() {
 		back.WaitStrategy, back.Timeout = kube.StatusWatcherStrategy, time.Minute
 		Expect(back.Run(config.Release)).To(Succeed())
 		Expect(deployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
-		fleetIsThere(ctx)
+		expectFleetExists(ctx)
 
 		helmUninstall(kubeconfig)
 		Expect(apierrors.IsNotFound(hub.Client.Get(ctx, client.ObjectKey{Namespace: config.Namespace, Name: "windlass-hub"}, &appsv1.Deployment{}))).
 			To(BeTrue())
-		fleetIsThere(ctx)
+		expectFleetExists(ctx)
 
 		run(ctx, "", "windlass init")
-		fleetIsThere(ctx)
+		expectFleetExists(ctx)
 	}, SpecTimeout(2*time.Minute))
 })
 
@@ -150,8 +151,8 @@ func guardChanged(ctx context.Context) []time.Time {
 	return all
 }
 
-// fleetIsThere expects the namespace and what the first commands have registered in it.
-func fleetIsThere(ctx context.Context) {
+// expectFleetExists expects the fleet namespace and the registration that the first commands created in it.
+func expectFleetExists(ctx context.Context) {
 	GinkgoHelper()
 	Expect(hub.Client.Get(ctx, client.ObjectKey{Name: config.FleetNamespace}, &corev1.Namespace{})).To(Succeed())
 	Expect(hub.Client.Get(ctx, client.ObjectKey{Namespace: config.FleetNamespace, Name: member}, &fleetv1.ManagementCluster{})).To(Succeed())
@@ -165,12 +166,12 @@ var _ = It("Chart, install.yaml and the CLI install the same", func(ctx SpecCont
 	Expect(err).NotTo(HaveOccurred())
 	Expect(config.Manifests(chart, nil)).To(Equal(objects))
 	written := filepath.Join(GinkgoT().TempDir(), "hub.yaml")
-	said(ctx, "windlass", "init", "--out", written)
+	outputOf(ctx, "windlass", "init", "--out", written)
 	Expect(os.ReadFile(written)).To(Equal(objects))
 })
 
-var _ = DescribeTable("A program of a release names it with --version", func(ctx SpecContext, name string) {
-	Expect(said(ctx, name, "--version")).To(Equal(name + " version " + version + " commit " + commit + "\n"))
+var _ = DescribeTable("A release binary prints its release with --version", func(ctx SpecContext, name string) {
+	Expect(outputOf(ctx, name, "--version")).To(Equal(name + " version " + version + " commit " + commit + "\n"))
 },
 	Entry(nil, "windlass"),
 	Entry(nil, "windlass-hub"),

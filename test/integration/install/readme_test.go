@@ -38,20 +38,20 @@ import (
 // checkout starts an empty cluster with a controller manager, and a management cluster with providers and two workload clusters.
 func checkout(ctx context.Context, member string) shell {
 	GinkgoHelper()
-	s := shell{dir: GinkgoT().TempDir(), bin: filepath.Join(world.Dir(), "gobin")}
+	s := shell{dir: GinkgoT().TempDir(), bin: filepath.Join(testEnv.Dir(), "gobin")}
 	var err error
-	s.hub, err = world.APIServer(ctx, "hub-of-"+member, fleetv1.AddToScheme)
+	s.hub, err = testEnv.APIServer(ctx, "hub-of-"+member, fleetv1.AddToScheme)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(s.hub.Stop)
-	Expect(world.RunControllerManager(ctx, s.hub)).To(Succeed())
-	s.member, err = world.Management(ctx, member)
+	Expect(testEnv.RunControllerManager(ctx, s.hub)).To(Succeed())
+	s.member, err = testEnv.Management(ctx, member)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(s.member.Stop)
 	for _, name := range []string{"eu-1", "eu-2"} {
 		Expect(s.member.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1))).Error().NotTo(HaveOccurred())
 	}
-	world.Sim().Default(k8sd.Done(100 * time.Millisecond))
-	world.Sim().Release("channel=1.33-classic/stable", "v1.33.9")
+	testEnv.Sim().Default(k8sd.Done(100 * time.Millisecond))
+	testEnv.Sim().Release("channel=1.33-classic/stable", "v1.33.9")
 	running, stop := context.WithCancel(context.Background())
 	DeferCleanup(stop)
 	go func() {
@@ -79,7 +79,7 @@ var codeBlock = regexp.MustCompile("(?s)```\n(.*?)\n```")
 // quickStart returns the commands of that section of the README, without their comments.
 func quickStart() []string {
 	GinkgoHelper()
-	text, err := os.ReadFile(filepath.Join(world.Root(), "README.md"))
+	text, err := os.ReadFile(filepath.Join(testEnv.Root(), "README.md"))
 	Expect(err).NotTo(HaveOccurred())
 	Expect(string(text)).To(ContainSubstring("\nmake install "))
 	_, section, _ := strings.Cut(string(text), "\n## Quick start\n")
@@ -99,7 +99,7 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 	s := checkout(ctx, "mgmt-a")
 	memory := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
 	DeferCleanup(memory.Close)
-	DeferCleanup(kubelet.Start(world, s.hub, pull))
+	DeferCleanup(kubelet.Start(testEnv, s.hub, pull))
 
 	s.run(ctx, "make install")
 	out, err := s.try(ctx, "windlass init")
@@ -121,7 +121,7 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 
 	for _, cluster := range []string{"eu-1", "eu-2"} {
 		for _, machine := range []string{"cp-0", "cp-1", "cp-2", "a-0"} {
-			Expect(world.Sim().Version(cluster + "-" + machine + ".shop.mgmt-a")).To(Equal("v1.33.9"))
+			Expect(testEnv.Sim().Version(cluster + "-" + machine + ".shop.mgmt-a")).To(Equal("v1.33.9"))
 		}
 	}
 	Expect(clusterScoped(ctx, s.hub)).NotTo(ContainElement(ContainSubstring("windlass")))

@@ -39,7 +39,7 @@ var _ = Describe("With the hub of make run", Ordered, func() {
 	upgrade := func(ctx context.Context, namespace, cluster string) (finish func()) {
 		GinkgoHelper()
 		node, gate := cluster+"-cp-0.shop."+member, make(chan struct{})
-		Expect(world.Sim().Script(node, k8sd.Done(0).Until(gate))).To(Succeed())
+		Expect(testEnv.Sim().Script(node, k8sd.Done(0).Until(gate))).To(Succeed())
 		s.run(ctx, "windlass register mgmt-b --member-context mgmt-b --access Upgrade --refresh K8sd --namespaces shop -n "+namespace)
 		Expect(os.WriteFile(filepath.Join(s.dir, "policy.yaml"), fmt.Appendf(nil, `
 apiVersion: fleet.windlass.dev/v1alpha1
@@ -53,7 +53,7 @@ spec:
   anyTime: true
 `, namespace, cluster), 0o600)).To(Succeed())
 		s.run(ctx, "kubectl apply -f policy.yaml")
-		Eventually(ctx, func() int { return world.Sim().Refreshes(node) }).Should(Equal(1))
+		Eventually(ctx, func() int { return testEnv.Sim().Refreshes(node) }).Should(Equal(1))
 		return func() { close(gate) }
 	}
 
@@ -76,7 +76,7 @@ spec:
 		s.run(ctx, "kubectl delete namespace team")
 	}, NodeTimeout(2*time.Minute))
 
-	It("windlass uninstall lets a namespace go that the hub left in the middle of a rollout", func(ctx SpecContext) {
+	It("windlass uninstall unblocks the deletion of a namespace that the hub left in the middle of a rollout", func(ctx SpecContext) {
 		s.run(ctx, "windlass cleanup --member-context mgmt-b") // the credential was deleted with the namespace
 		s.run(ctx, "windlass unregister mgmt-b --member-context mgmt-b -n team")
 		upgrade(ctx, "fleet", "eu-2")

@@ -44,7 +44,7 @@ func (s shell) command(ctx context.Context, line string) *exec.Cmd {
 	c := exec.CommandContext(ctx, "bash", "-c", line)
 	c.Dir = s.dir
 	if strings.HasPrefix(line, "make ") {
-		c.Dir = world.Root()
+		c.Dir = testEnv.Root()
 	}
 	c.Env = append(os.Environ(), "KUBECONFIG="+s.kubeconfig, "GOBIN="+s.bin, "PATH="+s.bin+":"+os.Getenv("PATH"))
 	return c

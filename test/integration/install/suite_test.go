@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package install_test claims that a stranger gets from an empty cluster to a plan for a fleet with a release and the page
-// docs/install.md, and that what is installed can be upgraded, rolled back and removed without a loss. It also follows the README
-// from a checkout to a finished rollout, and back to an empty cluster.
+// Package install_test verifies that a new user gets from an empty cluster to a plan for a fleet with a release
+// and the page docs/install.md, and that the installation can be upgraded, rolled back and removed without a loss.
+// It also follows the README from a checkout to a finished rollout, and back to an empty cluster.
 package install_test
 
 import (
@@ -38,10 +38,10 @@ const (
 	member  = "mgmt-eu"
 )
 
-// The world is written once: an empty cluster for the hub, a management cluster, a release for this machine alone, and the
-// kubeconfig of an administrator of both, in the context of the hub.
+// These are set once: an empty cluster for the hub, a management cluster, a release for this machine alone, and
+// the kubeconfig of an administrator of both, in the context of the hub.
 var (
-	world      *env.World
+	testEnv    *env.World
 	hub        *env.Server
 	management *env.Management
 	made       release.Release
@@ -63,18 +63,18 @@ var _ = BeforeSuite(func() {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
 	defer cancel()
 	var err error
-	world, err = env.Start(ctx, env.Options{Log: GinkgoWriter})
+	testEnv, err = env.Start(ctx, env.Options{Log: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(world.Close)
+	DeferCleanup(testEnv.Close)
 	made = release.Release{
 		Version: version, Commit: commit, Time: time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), Images: images,
-		Root: world.Root(), Dist: filepath.Join(world.Dir(), "dist"), Log: GinkgoWriter,
+		Root: testEnv.Root(), Dist: filepath.Join(testEnv.Dir(), "dist"), Log: GinkgoWriter,
 	}
 	var parts errgroup.Group
 	parts.Go(func() error { return made.Make(ctx, []v1.Platform{platform}) })
-	parts.Go(func() (err error) { hub, err = world.APIServer(ctx, "hub", fleetv1.AddToScheme); return err })
+	parts.Go(func() (err error) { hub, err = testEnv.APIServer(ctx, "hub", fleetv1.AddToScheme); return err })
 	parts.Go(func() (err error) {
-		if management, err = world.Management(ctx, member); err != nil {
+		if management, err = testEnv.Management(ctx, member); err != nil {
 			return err
 		}
 		for _, name := range []string{"eu-1", "eu-2"} {
@@ -86,10 +86,10 @@ var _ = BeforeSuite(func() {
 	})
 	Expect(parts.Wait()).To(Succeed())
 
-	Expect(world.RunControllerManager(ctx, hub)).To(Succeed())
+	Expect(testEnv.RunControllerManager(ctx, hub)).To(Succeed())
 	kubeconfig = kubeconfigOf(hub, management.Server)
 	name, released := image(ctx)
-	DeferCleanup(kubelet.Start(world, hub, func(image, root string) (v1.Config, error) {
+	DeferCleanup(kubelet.Start(testEnv, hub, func(image, root string) (v1.Config, error) {
 		if image != name {
 			return v1.Config{}, fmt.Errorf("there is no image %s, but %s", image, name)
 		}
@@ -107,28 +107,28 @@ func kubeconfigOf(servers ...*env.Server) string {
 		all.Clusters[s.Name], all.AuthInfos[s.Name], all.Contexts[s.Name] = one.Clusters[s.Name], one.AuthInfos[s.Name], one.Contexts[s.Name]
 	}
 	all.CurrentContext = servers[0].Name
-	file := filepath.Join(world.Dir(), all.CurrentContext+".kubeconfig")
+	file := filepath.Join(testEnv.Dir(), all.CurrentContext+".kubeconfig")
 	Expect(clientcmd.WriteToFile(*all, file)).To(Succeed())
 	return file
 }
 
-// program is the path of a program of the release.
+// program returns the path of a binary of the release.
 func program(name string) string {
 	return filepath.Join(made.Dist, "bin", "linux_"+runtime.GOARCH, name)
 }
 
-// said is what a program of the release prints.
-func said(ctx context.Context, name string, args ...string) string {
+// outputOf runs a binary of the release and returns its output.
+func outputOf(ctx context.Context, name string, args ...string) string {
 	GinkgoHelper()
 	out, err := exec.CommandContext(ctx, program(name), args...).CombinedOutput()
 	Expect(err).NotTo(HaveOccurred(), string(out))
 	return string(out)
 }
 
-// image is that of the hub, and its name, as the CLI of the release knows it.
+// image returns the hub's image and its name, as the CLI of the release reports it.
 func image(ctx context.Context) (string, v1.Image) {
 	GinkgoHelper()
-	name := hubImage.FindStringSubmatch(said(ctx, "windlass", "version"))
+	name := hubImage.FindStringSubmatch(outputOf(ctx, "windlass", "version"))
 	Expect(name).To(HaveLen(2))
 	all, err := layout.ImageIndexFromPath(filepath.Join(made.Dist, "images"))
 	Expect(err).NotTo(HaveOccurred())

@@ -14,30 +14,30 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-var _ = Describe("refresh: K8sd beside the existing controllers", func() {
-	It("faults 3, 9b: has keys of its own, retires the owners, and refreshes each machine once", func(ctx SpecContext) {
+var _ = Describe("refresh: K8sd alongside the providers", func() {
+	It("uses its own keys, removes the providers' annotations from node groups, and refreshes each machine once", func(ctx SpecContext) {
 		const name = "beside"
 		path := clusterFor(ctx, name, beside)
 		w := watch(ctx, beside, name)
 		mc := &fleetv1.ManagementCluster{}
-		Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: beside}, mc)).To(Succeed())
+		Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: beside}, mc)).To(Succeed())
 		Expect(mc.Status.Engine).To(Equal(&fleetv1.EngineStatus{ProviderPresent: true, Drain: true}))
 
-		Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
 		phase(ctx, name, fleetv1.RolloutSucceeded)
 		done := func(g Gomega) {
 			g.Expect(posts(ctx, g, path)).To(HaveEach(1))
-			finished(ctx, g, path)
-			settled(ctx, g, path)
+			expectUpgraded(ctx, g, path)
+			expectCleanedUp(ctx, g, path)
 			machines, _ := releases(ctx, g, path, ownKeys)
 			g.Expect(machines).To(HaveEach(nextTarget))
 			g.Expect(w.times()).To(BeEmpty(), "machines that were asked under the keys of the controllers")
-			w.nothingWrong(g)
+			w.expectNoViolations(g)
 		}
 		Eventually(done).WithContext(ctx).Should(Succeed())
 		for _, o := range upgradeOf(ctx, Default, name).Status.Owners {
 			Expect(o.PreviousRelease).To(Equal(oldTarget), o.Name)
 		}
-		Consistently(done).WithContext(ctx).WithTimeout(patience).Should(Succeed())
+		Consistently(done).WithContext(ctx).WithTimeout(quietPeriod).Should(Succeed())
 	}, SpecTimeout(5*time.Minute))
 })

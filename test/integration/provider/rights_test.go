@@ -23,25 +23,26 @@ import (
 	"github.com/windlass-dev/windlass/test/rights"
 )
 
-// refreshBy changes who refreshes the machines of a member, and returns its condition Ready when that has a reason.
+// refreshBy sets spec.refresh of a ManagementCluster, and returns its Ready condition once that has the given
+// reason.
 func refreshBy(ctx context.Context, member string, who fleetv1.Refresh, reason string) *metav1.Condition {
 	GinkgoHelper()
 	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: member}}
 	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"refresh":%q}}`, who))
-	Expect(world.Hub.Patch(ctx, mc, patch)).To(Succeed())
+	Expect(testEnv.Hub.Patch(ctx, mc, patch)).To(Succeed())
 	var ready *metav1.Condition
 	Eventually(func(g Gomega) {
-		g.Expect(world.Hub.Get(ctx, client.ObjectKeyFromObject(mc), mc)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, client.ObjectKeyFromObject(mc), mc)).To(Succeed())
 		ready = meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
 		g.Expect(ready).To(And(HaveField("ObservedGeneration", mc.Generation), HaveField("Reason", reason)))
 	}).WithContext(ctx).Should(Succeed())
 	return ready
 }
 
-var _ = Describe("a hub that lacks rights in a management cluster", func() {
-	It("names them, reads the clusters there, and begins none", func(ctx SpecContext) {
+var _ = Describe("a hub that lacks permissions in a management cluster", func() {
+	It("names them, reads the clusters there, and starts no upgrade", func(ctx SpecContext) {
 		const name = "rights"
-		// The hub's user has what refresh: K8sd needs there.
+		// The hub's user has only the permissions for refresh: K8sd there.
 		DeferCleanup(func(ctx SpecContext) { refreshBy(ctx, beside, fleetv1.RefreshK8sd, fleetv1.AvailableReason) })
 		ready := refreshBy(ctx, beside, fleetv1.RefreshProvider, fleetv1.UpgradeNotPermittedReason)
 		Expect(ready.Status).To(Equal(metav1.ConditionTrue))
@@ -49,27 +50,29 @@ var _ = Describe("a hub that lacks rights in a management cluster", func() {
 
 		clusterFor(ctx, name, beside)
 		p := policyFor(name)
-		Expect(world.Hub.Create(ctx, p)).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
 		Eventually(func(g Gomega) {
 			g.Expect(rolloutOf(ctx, g, name).Status.Waiting).To(HaveField("Reason", policy.ReasonAccessReadOnly))
 		}).WithContext(ctx).Should(Succeed())
-		Expect(world.Hub.Delete(ctx, p)).To(Succeed())
+		Expect(testEnv.Hub.Delete(ctx, p)).To(Succeed())
 	}, SpecTimeout(2*time.Minute))
 })
 
-// allow gives the hub's user in the member through its rights, as windlass register does, with --drain or without.
+// allow grants the hub's user its permissions in the management cluster "through", as windlass register does with
+// or without --drain.
 func allow(ctx context.Context, drain bool) {
 	GinkgoHelper()
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade}
-	member := register.Member{Client: world.Members[through].Client}
+	member := register.Member{Client: testEnv.Members[through].Client}
 	Expect(member.Allow(ctx, register.Registration{Name: through, Spec: spec, Drain: drain})).To(Succeed())
 }
 
-// compareRights compares the rights of the hub's user in the member through with what it has done there.
-func compareRights(ctx context.Context) rights.Difference {
+// comparePermissions compares the permissions of the hub's user in the management cluster "through" with its
+// requests.
+func comparePermissions(ctx context.Context) rights.Difference {
 	GinkgoHelper()
 	user := "system:serviceaccount:windlass-system:windlass-member"
-	d, err := rights.Check(ctx, world.Members[through].Server, user, "kube-system")
+	d, err := rights.Check(ctx, testEnv.Members[through].Server, user, "kube-system")
 	Expect(err).NotTo(HaveOccurred())
 	return d
 }
@@ -80,20 +83,20 @@ var _ = It("drains nodes where it was registered with --drain, for which it read
 	allow(ctx, true)
 	Eventually(func(g Gomega) {
 		mc := &fleetv1.ManagementCluster{}
-		g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: through}, mc)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: through}, mc)).To(Succeed())
 		g.Expect(mc.Status.Engine).To(HaveValue(HaveField("Drain", true)))
 	}).WithContext(ctx).Should(Succeed())
-	Expect(compareRights(ctx).Unused).To(ContainElement("get secrets"))
+	Expect(comparePermissions(ctx).Unused).To(ContainElement("get secrets"))
 	create(ctx, build.Cluster(name, "eu-1").Label(forSpec, name), through)
 	p := policyFor(name)
 	p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
 	p.Spec.Upgrade.Drain = &fleetv1.Drain{}
-	Expect(world.Hub.Create(ctx, p)).To(Succeed())
+	Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
 	phase(ctx, name, fleetv1.RolloutSucceeded)
-	Expect(compareRights(ctx).Unused).NotTo(ContainElement("get secrets"))
+	Expect(comparePermissions(ctx).Unused).NotTo(ContainElement("get secrets"))
 }, SpecTimeout(2*time.Minute))
 
-// It looks back at all other specs, so it is the last.
-var _ = It("has needed each right that it was given for refresh: Provider, and no other", SpecPriority(-1), func(ctx SpecContext) {
-	Expect(compareRights(ctx)).To(BeZero())
+// This spec evaluates the requests of all other specs, so it runs last.
+var _ = It("has used each permission that it was granted for refresh: Provider, and needed no other", SpecPriority(-1), func(ctx SpecContext) {
+	Expect(comparePermissions(ctx)).To(BeZero())
 })

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package provider_test claims that the hub upgrades clusters whose management cluster runs the existing controllers:
-// through them, machine by machine, or beside them with an engine of its own, and that in neither case one of their
-// faults shows. The controllers are those of test/provider, with the faults that they have.
+// Package provider_test verifies that the hub upgrades clusters whose management cluster runs the Canonical
+// Kubernetes providers, either through them or alongside them, and that none of their defects has an effect.
+// test/provider simulates the providers, including those defects.
 package provider_test
 
 import (
@@ -28,14 +28,14 @@ import (
 	"github.com/windlass-dev/windlass/test/rights"
 )
 
-// The members: the controllers run in both. The hub grants machines to those of through, and hosts an engine of its own
-// beside those of beside.
+// The providers run in both management clusters. The hub refreshes machines through them in "through", and calls
+// k8sd itself in "beside".
 const (
 	through = "through"
 	beside  = "beside"
 )
 
-// What the clusters of this suite run at first, and what the world has released since.
+// These are the initial version of the clusters and the releases that follow it.
 const (
 	oldTarget, oldVersion   = "channel=1.33-classic/old", "v1.33.4"
 	nextTarget, nextVersion = "channel=1.33-classic/stable", "v1.33.9"
@@ -44,8 +44,9 @@ const (
 // raced is the spec in which the controllers repeat each failed refresh before they see that the request is removed.
 const raced = "raced"
 
-// world is shared by all specs: each has clusters and policies of its own. It is written once, before the first spec.
-var world *fleet.Fleet
+// testEnv is shared by all specs: each has clusters and policies of its own. It is written once, before the first
+// spec.
+var testEnv *fleet.Fleet
 
 func TestProvider(t *testing.T) {
 	RegisterFailHandler(Fail)
@@ -61,26 +62,26 @@ var _ = BeforeSuite(func() {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
 	defer cancel()
 	var err error
-	world, err = fleet.Start(ctx, GinkgoWriter,
+	testEnv, err = fleet.Start(ctx, GinkgoWriter,
 		fleet.Member{Name: through}, fleet.Member{Name: beside, Refresh: fleetv1.RefreshK8sd},
 	)
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() error { return world.Close() })
-	Expect(rights.ServeManagedControlPlanes(ctx, world.Members[through].Server)).To(Succeed())
+	DeferCleanup(func() error { return testEnv.Close() })
+	Expect(rights.ServeManagedControlPlanes(ctx, testEnv.Members[through].Server)).To(Succeed())
 	for _, member := range []string{through, beside} {
 		run(member)
-		leads(ctx, member)
+		awaitLeases(ctx, member)
 	}
-	world.World.Sim().Default(k8sd.Done(300 * time.Millisecond))
-	world.World.Sim().Release(nextTarget, nextVersion)
-	world.World.Sim().Release(oldTarget, oldVersion)
-	Expect(world.StartHub()).To(Succeed())
+	testEnv.World.Sim().Default(k8sd.Done(300 * time.Millisecond))
+	testEnv.World.Sim().Release(nextTarget, nextVersion)
+	testEnv.World.Sim().Release(oldTarget, oldVersion)
+	Expect(testEnv.StartHub()).To(Succeed())
 })
 
-// run lets the existing controllers live in a member until the suite ends.
+// run runs the providers in a management cluster until the suite ends.
 func run(member string) {
 	GinkgoHelper()
-	p := provider.New(world.Members[member].Config, provider.Options{
+	p := provider.New(testEnv.Members[member].Config, provider.Options{
 		Requeue: 200 * time.Millisecond, Logger: GinkgoLogr, WinsRace: func(namespace string) bool { return namespace == raced },
 	})
 	ctx, stop := context.WithCancel(context.Background())
@@ -95,10 +96,10 @@ func run(member string) {
 	})
 }
 
-// leads waits until the controllers of a member have their leader Leases, by which the hub knows them.
-func leads(ctx context.Context, member string) {
+// awaitLeases waits until the providers hold their leader Leases, by which the hub detects them.
+func awaitLeases(ctx context.Context, member string) {
 	GinkgoHelper()
-	leases := coordinationv1client.NewForConfigOrDie(world.Members[member].Config)
+	leases := coordinationv1client.NewForConfigOrDie(testEnv.Members[member].Config)
 	for _, key := range provider.Leases() {
 		Eventually(func() error {
 			_, err := leases.Leases(key.Namespace).Get(ctx, key.Name, metav1.GetOptions{})
@@ -107,12 +108,12 @@ func leads(ctx context.Context, member string) {
 	}
 }
 
-// What the hub said is what a failure is understood from.
+// The hub's log is needed to diagnose a failure.
 var _ = JustAfterEach(func() {
 	if !CurrentSpecReport().Failed() {
 		return
 	}
-	text, err := os.ReadFile(filepath.Join(world.World.Dir(), "windlass-hub.log"))
+	text, err := os.ReadFile(filepath.Join(testEnv.World.Dir(), "windlass-hub.log"))
 	if err != nil {
 		return
 	}

@@ -18,26 +18,26 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// refused is what snapd says on a node that cannot reach the store.
+// refused is the error from snapd on a node that cannot reach the store.
 const refused = `cannot refresh "k8s": store is unreachable`
 
-// patience is how long it is looked on that nothing more happens: many looks of the controllers.
-const patience = 5 * time.Second
+// quietPeriod is how long a spec checks that nothing more happens. It spans many reconciles of the providers.
+const quietPeriod = 5 * time.Second
 
 var _ = Describe("refresh: Provider", func() {
-	It("faults 3, 5, 9b, 15, 18: upgrades a cluster machine by machine, each refreshed once, and retires its owners",
+	It("upgrades a cluster with one refresh per machine, and removes the providers' annotations from its node groups",
 		func(ctx SpecContext) {
 			const name = "success"
 			path := clusterFor(ctx, name, through)
 			w := watch(ctx, through, name)
-			Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
+			Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
 			phase(ctx, name, fleetv1.RolloutSucceeded)
 
 			done := func(g Gomega) {
 				g.Expect(posts(ctx, g, path)).To(HaveEach(1))
-				finished(ctx, g, path)
-				settled(ctx, g, path)
-				w.nothingWrong(g)
+				expectUpgraded(ctx, g, path)
+				expectCleanedUp(ctx, g, path)
+				w.expectNoViolations(g)
 			}
 			Eventually(done).WithContext(ctx).Should(Succeed())
 			cu := upgradeOf(ctx, Default, name).Status
@@ -45,17 +45,17 @@ var _ = Describe("refresh: Provider", func() {
 			for _, o := range cu.Owners {
 				Expect(o.PreviousRelease).To(Equal(oldTarget), o.Name)
 			}
-			Consistently(done).WithContext(ctx).WithTimeout(patience).Should(Succeed())
+			Consistently(done).WithContext(ctx).WithTimeout(quietPeriod).Should(Succeed())
 		}, SpecTimeout(5*time.Minute))
 
-	It("fault 1, C105: bounds the refreshes of a machine that always fails, keeps its last words and touches no other",
+	It("limits the refreshes of a machine that always fails, keeps its last error and touches no other machine",
 		func(ctx SpecContext) {
 			const name, bad = "failure", "eu-1-cp-1"
 			path := clusterFor(ctx, name, through)
 			w := watch(ctx, through, name)
 			failure := k8sd.Error(time.Second, refused)
 			script(path, bad, failure, failure, failure, failure, failure, failure, failure, failure)
-			Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
+			Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
 			phase(ctx, name, fleetv1.RolloutHalted)
 
 			stopped := func(g Gomega) {
@@ -64,7 +64,7 @@ var _ = Describe("refresh: Provider", func() {
 				g.Expect(cu.Reason).To(Equal(fleetv1.MachineQuarantinedReason))
 				g.Expect(cu.LastError).To(ContainSubstring(refused))
 				g.Expect(cu.Settled).To(BeTrue())
-				settled(ctx, g, path, bad)
+				expectCleanedUp(ctx, g, path, bad)
 			}
 			Eventually(stopped).WithContext(ctx).Should(Succeed())
 			counted := posts(ctx, Default, path)
@@ -76,43 +76,43 @@ var _ = Describe("refresh: Provider", func() {
 			Consistently(func(g Gomega) {
 				stopped(g)
 				g.Expect(posts(ctx, g, path)).To(Equal(counted))
-				w.nothingWrong(g)
-			}).WithContext(ctx).WithTimeout(patience).Should(Succeed())
+				w.expectNoViolations(g)
+			}).WithContext(ctx).WithTimeout(quietPeriod).Should(Succeed())
 		}, SpecTimeout(5*time.Minute))
 
-	It("law 3: refreshes a machine to the next target although the controllers have repeated a failed refresh of it", func(ctx SpecContext) {
+	It("refreshes a machine to the next target although the controllers have repeated a failed refresh of it", func(ctx SpecContext) {
 		const bad, otherChannel = "eu-1-cp-0", "1.33-classic/candidate"
-		world.World.Sim().Release("channel="+otherChannel, nextVersion)
+		testEnv.World.Sim().Release("channel="+otherChannel, nextVersion)
 		path := clusterFor(ctx, raced, through)
 		script(path, bad, k8sd.Error(time.Second, refused))
 		first := policyFor(raced)
 		first.Name, first.Spec.Target.Channel, first.Spec.Upgrade.Machine.MaxAttempts = "raced-first", new(otherChannel), new(int32(1))
-		Expect(world.Hub.Create(ctx, first)).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, first)).To(Succeed())
 		phase(ctx, first.Name, fleetv1.RolloutHalted)
 		Eventually(func(g Gomega) {
 			g.Expect(posts(ctx, g, path)).To(HaveKeyWithValue(bad, 2))
 			g.Expect(upgradeOf(ctx, g, first.Name).Status.Settled).To(BeTrue())
 		}).WithContext(ctx).Should(Succeed())
-		Expect(world.Hub.Delete(ctx, first)).To(Succeed())
+		Expect(testEnv.Hub.Delete(ctx, first)).To(Succeed())
 
-		Expect(world.Hub.Create(ctx, policyFor(raced))).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, policyFor(raced))).To(Succeed())
 		phase(ctx, raced, fleetv1.RolloutSucceeded)
-		node, err := world.Node(path, bad)
+		node, err := testEnv.Node(path, bad)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(world.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
+		Expect(testEnv.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
 	}, SpecTimeout(5*time.Minute))
 
-	It("law 3: does not take a change that k8sd reports late for that of the next target", func(ctx SpecContext) {
+	It("does not mistake a change that k8sd reports late for that of the next target", func(ctx SpecContext) {
 		const name, slow, firstChannel = "late", "eu-1-cp-0", "1.33-classic/beta"
-		world.World.Sim().Release("channel="+firstChannel, nextVersion)
+		testEnv.World.Sim().Release("channel="+firstChannel, nextVersion)
 		path := clusterFor(ctx, name, through)
 		gate := make(chan struct{})
 		script(path, slow, k8sd.Done(0).AnsweringAfter(gate))
 		p := policyFor(name)
 		p.Spec.Target.Channel = new(firstChannel)
-		Expect(world.Hub.Create(ctx, p)).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
 		annotations := func() map[string]string {
-			m, err := world.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool { return m.Name == slow })
+			m, err := testEnv.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool { return m.Name == slow })
 			Expect(err).NotTo(HaveOccurred())
 			return m.Annotations
 		}
@@ -120,66 +120,66 @@ var _ = Describe("refresh: Provider", func() {
 
 		before := p.DeepCopy()
 		p.Spec.Target = policyFor(name).Spec.Target
-		Expect(world.Hub.Patch(ctx, p, client.MergeFrom(before))).To(Succeed())
+		Expect(testEnv.Hub.Patch(ctx, p, client.MergeFrom(before))).To(Succeed())
 		Eventually(annotations).WithContext(ctx).ShouldNot(HaveKeyWithValue(keys.To, "channel="+firstChannel))
 		Consistently(annotations).WithContext(ctx).WithTimeout(2 * time.Second).
 			Should(And(HaveKey(clusterv1.MachineSkipRemediationAnnotation), Not(HaveKey(keys.To))))
 		close(gate)
 
 		phase(ctx, name, fleetv1.RolloutSucceeded)
-		node, err := world.Node(path, slow)
+		node, err := testEnv.Node(path, slow)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(world.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
+		Expect(testEnv.World.Sim().Log()).To(ContainElement(And(HaveField("Node", node), HaveField("Target", nextTarget))))
 	}, SpecTimeout(5*time.Minute))
 
-	It("fault 4, C104: takes machines for done that have nothing to refresh and run what is wanted", func(ctx SpecContext) {
+	It("treats machines as done that have nothing to refresh and run the expected version", func(ctx SpecContext) {
 		const name = "nothing"
 		path := clusterAt(ctx, name, through, nextVersion, oldTarget)
 		for machine := range posts(ctx, Default, path) {
 			script(path, machine, k8sd.NoChange())
 		}
-		Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
 		phase(ctx, name, fleetv1.RolloutSucceeded)
-		Eventually(func(g Gomega) { settled(ctx, g, path) }).WithContext(ctx).Should(Succeed())
+		Eventually(func(g Gomega) { expectCleanedUp(ctx, g, path) }).WithContext(ctx).Should(Succeed())
 		for machine, began := range posts(ctx, Default, path) {
-			node, err := world.Node(path, machine)
+			node, err := testEnv.Node(path, machine)
 			Expect(err).NotTo(HaveOccurred())
 			Expect(began).To(BeZero(), machine)
-			Expect(world.World.Sim().Refreshes(node)).To(BeNumerically(">=", 1), "%s was asked", machine)
+			Expect(testEnv.World.Sim().Refreshes(node)).To(BeNumerically(">=", 1), "%s was asked", machine)
 		}
 	}, SpecTimeout(5*time.Minute))
 
-	It("fault 4, C099: takes a machine for done whose change is forgotten, by what its node runs", func(ctx SpecContext) {
+	It("verifies a machine whose change was lost by the version of its node", func(ctx SpecContext) {
 		const name, stuck = "forgotten", "eu-1-cp-1"
 		path := clusterFor(ctx, name, through)
 		w := watch(ctx, through, name)
 		script(path, stuck, k8sd.Pruned(time.Second))
 		p := policyFor(name)
 		p.Spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: 20 * time.Second}
-		Expect(world.Hub.Create(ctx, p)).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
 		phase(ctx, name, fleetv1.RolloutSucceeded)
 		Expect(posts(ctx, Default, path)).To(HaveEach(1))
-		finished(ctx, Default, path)
-		settled(ctx, Default, path)
-		w.nothingWrong(Default)
+		expectUpgraded(ctx, Default, path)
+		expectCleanedUp(ctx, Default, path)
+		w.expectNoViolations(Default)
 	}, SpecTimeout(5*time.Minute))
 
-	It("laws 3, 11: refreshes machines that carry the release and run less, and gives the owners their release back",
+	It("refreshes machines that have the release annotation but an older version, and restores the release of node groups",
 		func(ctx SpecContext) {
 			const name = "again"
 			path := clusterAt(ctx, name, through, oldVersion, nextTarget)
 			w := watch(ctx, through, name)
-			Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
+			Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
 			phase(ctx, name, fleetv1.RolloutSucceeded)
 			returned := func(g Gomega) {
 				_, owners := releases(ctx, g, path, keys)
 				g.Expect(owners).To(Equal(map[string]string{"eu-1-cp": nextTarget, "eu-1-a": nextTarget}))
 				g.Expect(posts(ctx, g, path)).To(HaveEach(1))
-				finished(ctx, g, path)
-				w.nothingWrong(g)
+				expectUpgraded(ctx, g, path)
+				w.expectNoViolations(g)
 			}
 			Eventually(returned).WithContext(ctx).Should(Succeed())
-			Consistently(returned).WithContext(ctx).WithTimeout(patience).Should(Succeed())
+			Consistently(returned).WithContext(ctx).WithTimeout(quietPeriod).Should(Succeed())
 		}, SpecTimeout(5*time.Minute))
 
 	DescribeTable("stops at a machine boundary and leaves nothing of ours", func(ctx SpecContext, name string,
@@ -190,14 +190,14 @@ var _ = Describe("refresh: Provider", func() {
 		w := watch(ctx, through, name)
 		gate := make(chan struct{})
 		script(path, machine, k8sd.Done(0).Until(gate))
-		Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
-		_, err := world.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool {
+		Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
+		_, err := testEnv.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool {
 			return keys.Read(m.Annotations).State() == protocol.InProgress
 		})
 		Expect(err).NotTo(HaveOccurred())
 		ro := rolloutOf(ctx, Default, name)
 		stop(ctx)
-		Eventually(func(g Gomega) { stops(ctx, g, ro.Name) }).WithContext(ctx).Should(Succeed())
+		Eventually(func(g Gomega) { expectStopped(ctx, g, ro.Name) }).WithContext(ctx).Should(Succeed())
 		close(gate)
 
 		stopped := func(g Gomega) {
@@ -209,51 +209,51 @@ var _ = Describe("refresh: Provider", func() {
 			g.Expect(posts(ctx, g, path)).To(Equal(map[string]int{
 				machine: 1, "eu-1-cp-1": 0, "eu-1-cp-2": 0, "eu-1-a-0": 0, "eu-1-a-1": 0,
 			}))
-			settled(ctx, g, path)
-			w.nothingWrong(g)
+			expectCleanedUp(ctx, g, path)
+			w.expectNoViolations(g)
 		}
 		Eventually(stopped).WithContext(ctx).Should(Succeed())
-		Consistently(stopped).WithContext(ctx).WithTimeout(patience).Should(Succeed())
+		Consistently(stopped).WithContext(ctx).WithTimeout(quietPeriod).Should(Succeed())
 	},
-		Entry("faults 3, 7, 8: when the rollout is cancelled half way", SpecTimeout(5*time.Minute), "cancel",
+		Entry("when the rollout is canceled halfway", SpecTimeout(5*time.Minute), "cancel",
 			func(ctx context.Context) {
 				ro := rolloutOf(ctx, Default, "cancel")
-				Expect(world.Hub.Delete(ctx, &ro)).To(Succeed())
+				Expect(testEnv.Hub.Delete(ctx, &ro)).To(Succeed())
 			}),
-		Entry("C115: when the policy is deleted in mid-upgrade", SpecTimeout(5*time.Minute), "delete",
-			func(ctx context.Context) { Expect(world.Hub.Delete(ctx, policyFor("delete"))).To(Succeed()) }),
+		Entry("when the policy is deleted in mid-upgrade", SpecTimeout(5*time.Minute), "delete",
+			func(ctx context.Context) { Expect(testEnv.Hub.Delete(ctx, policyFor("delete"))).To(Succeed()) }),
 	)
 
-	It("law 4: counts right and repeats nothing when the hub is killed half way", func(ctx SpecContext) {
+	It("counts correctly and repeats nothing when the hub is killed halfway", func(ctx SpecContext) {
 		const name = "killed"
 		path := clusterFor(ctx, name, through)
 		w := watch(ctx, through, name)
 		gate := make(chan struct{})
 		script(path, "eu-1-cp-1", k8sd.Error(0, refused).Until(gate))
-		Expect(world.Hub.Create(ctx, policyFor(name))).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, policyFor(name))).To(Succeed())
 		await := func(machine string, is func(protocol.Marks) bool) {
 			GinkgoHelper()
-			_, err := world.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool {
+			_, err := testEnv.AwaitMachine(ctx, path, func(m *clusterv1.Machine) bool {
 				return m.Name == machine && is(keys.Read(m.Annotations))
 			})
 			Expect(err).NotTo(HaveOccurred())
 		}
-		asked := func(m protocol.Marks) bool { return m.HasTo }
-		await("eu-1-cp-0", asked)
-		world.KillHub()
-		Expect(world.StartHub()).To(Succeed())
-		await("eu-1-cp-1", asked)
-		world.KillHub()
+		requested := func(m protocol.Marks) bool { return m.HasTo }
+		await("eu-1-cp-0", requested)
+		testEnv.KillHub()
+		Expect(testEnv.StartHub()).To(Succeed())
+		await("eu-1-cp-1", requested)
+		testEnv.KillHub()
 		close(gate)
-		await("eu-1-cp-1", func(m protocol.Marks) bool { return m.Release == nextTarget }) // failed and tried again meanwhile
-		Expect(world.StartHub()).To(Succeed())
+		await("eu-1-cp-1", func(m protocol.Marks) bool { return m.Release == nextTarget }) // It failed and was retried in the meantime.
+		Expect(testEnv.StartHub()).To(Succeed())
 		phase(ctx, name, fleetv1.RolloutSucceeded)
 		counted := posts(ctx, Default, path)
 		Expect(counted["eu-1-cp-1"]).To(BeNumerically(">=", 2))
-		delete(counted, "eu-1-cp-1") // the controllers went on with it while no hub was there
+		delete(counted, "eu-1-cp-1") // The providers continued with it while the hub was down.
 		Expect(counted).To(HaveEach(1))
-		finished(ctx, Default, path)
-		settled(ctx, Default, path)
-		w.nothingWrong(Default)
+		expectUpgraded(ctx, Default, path)
+		expectCleanedUp(ctx, Default, path)
+		w.expectNoViolations(Default)
 	}, SpecTimeout(5*time.Minute))
 })

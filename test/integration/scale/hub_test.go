@@ -44,7 +44,7 @@ const (
 	machinesOfCluster = 5
 )
 
-// hub is one whose management clusters are all one API server: each shows one namespace, at an address of its own.
+// hub is a hub whose management clusters share one API server. Each has its own namespace and address.
 type hub struct {
 	*fleet.Fleet
 
@@ -125,7 +125,7 @@ func (h *hub) run(start func(flags ...string) error) {
 	h.usageAfter(0)                                                                                                   // it has its port before a management cluster can take it
 }
 
-// fill copies the first namespace or cluster, until there are so many.
+// fill copies the first namespace or cluster until there are want of them.
 func (h *hub) fill(named func(int) string, have, want int) {
 	var others []string
 	for i := have; i < want; i++ {
@@ -152,7 +152,7 @@ func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	return mc
 }
 
-// usage is what the hub has used since its start.
+// usage is the hub's resource usage since its start.
 type usage struct {
 	cpu        float64 // seconds
 	memory     float64 // bytes, resident
@@ -168,7 +168,7 @@ func (h *hub) readMetrics(ctx context.Context) (usage, error) {
 	}
 	request.Header.Set("Authorization", "Bearer "+h.Server.Config.BearerToken)
 	here := &http.Client{Transport: &http.Transport{
-		DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // made at its start
+		DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, // The hub generates its certificate at startup.
 	}}
 	answer, err := here.Do(request)
 	if err != nil {
@@ -195,7 +195,7 @@ func (h *hub) readMetrics(ctx context.Context) (usage, error) {
 	return u, nil
 }
 
-// usageAfter waits until the hub's metrics can be read, too.
+// usageAfter returns the usage after a pause, as soon as the hub's metrics can be read.
 func (h *hub) usageAfter(pause time.Duration) usage {
 	time.Sleep(pause)
 	var u usage
@@ -209,7 +209,8 @@ func (h *hub) usageAfter(pause time.Duration) usage {
 	return u
 }
 
-// await waits for something that takes long, and notes the hub's memory meanwhile. It looks seldom at a large fleet: that costs much.
+// await polls a slow condition and samples the hub's memory meanwhile. It polls a large fleet less often, because
+// that is expensive.
 func (h *hub) await(is func() bool) {
 	h.tb.Helper()
 	until(h.tb, time.Second*time.Duration(1+len(h.members)/60), func() bool {
@@ -218,7 +219,7 @@ func (h *hub) await(is func() bool) {
 	})
 }
 
-// awaitHealthy waits until the hub has found so many clusters healthy in each management cluster.
+// awaitHealthy waits until the hub has found the given number of clusters healthy in each management cluster.
 func (h *hub) awaitHealthy(each int) {
 	left := h.members
 	h.await(func() bool {

@@ -33,28 +33,28 @@ const upgraded = 20
 // upgradable is how many clusters in each of them can be upgraded. The others are copies, which are quicker to create.
 const upgradable = 2
 
-// mostNamespaces is how many management clusters have a namespace of their own. Those after them show the last one again: the hub cannot
-// tell, and the API server goes through all its objects for each watch that begins.
-const mostNamespaces = 300
+// maxNamespaces is how many management clusters have their own namespace. Further ones reuse the last, which makes
+// no difference to the hub, because the API server scans all its objects for each new watch.
+const maxNamespaces = 300
 
-// defaultLease are the flags for the times of an installed hub.
+// defaultLease holds the leader election flags of an installed hub.
 var defaultLease = []string{"--leader-election-lease-duration=15s", "--leader-election-renew-deadline=10s"}
 
-// figures are what management clusters cost, by unit. Those that are seconds depend on the machine.
+// figures maps units to the measured cost of management clusters. Durations depend on the machine.
 type figures map[string]float64
 
 // measure registers management clusters, does nothing for a while, and upgrades some clusters at once.
 func (h *hub) measure(members int, quiet time.Duration) (f figures, base usage) {
 	h.fill(clusterName, upgradable, clustersOfMember)
-	h.fill(name, upgraded, min(members, mostNamespaces))
+	h.fill(name, upgraded, min(members, maxNamespaces))
 	h.register(name(0))
 	h.awaitHealthy(clustersOfMember)
-	base = h.usageAfter(0) // a hub with one
+	base = h.usageAfter(0) // The baseline has one management cluster.
 	for i := 1; i < members; i++ {
-		h.register(name(min(i, mostNamespaces-1)))
+		h.register(name(min(i, maxNamespaces-1)))
 	}
 	h.awaitHealthy(clustersOfMember)
-	before := h.usageAfter(quiet / 8) // what was begun ends
+	before := h.usageAfter(quiet / 8) // Pending work finishes first.
 	after, each := h.usageAfter(quiet), float64(members-1)
 	f = figures{
 		"members":   float64(members),
@@ -85,7 +85,7 @@ func (h *hub) measure(members int, quiet time.Duration) (f figures, base usage) 
 	return f, base
 }
 
-// writes counts what the hub has sent to change objects of its API server, without its Lease and the times of probes.
+// writes counts the hub's writes to its own API server, except for its Lease and probe times.
 func (h *hub) writes() map[string]int {
 	requests, err := h.Server.Requests("system:serviceaccount:windlass-system:windlass-hub")
 	must(h.tb, err)
@@ -181,7 +181,7 @@ func (h *hub) silenceHalf(f figures) {
 	}).Seconds()
 }
 
-// TestThirtyMembers fails on counts, which are nearly the same on every machine. A slow one writes progress more often.
+// This test checks counts, which are nearly the same on every machine. A slow machine writes progress more often.
 func TestThirtyMembers(t *testing.T) {
 	h := start(t, upgraded, upgradable)
 	f, _ := h.measure(30, 10*time.Second)
@@ -205,7 +205,7 @@ func BenchmarkMembers(b *testing.B) {
 				h := start(b, upgraded, upgradable, defaultLease...)
 				f, base := h.measure(members, 2*time.Minute) // Go collects garbage at least once in this time
 				columns = append(columns, f)                 // it is printed even if the rest fails
-				if members <= mostNamespaces {
+				if members <= maxNamespaces {
 					h.restart(f, func() {})
 					h.usageAfter(15 * time.Second)
 					h.silenceHalf(f)
@@ -217,7 +217,7 @@ func BenchmarkMembers(b *testing.B) {
 	must(b, printTable(columns))
 }
 
-// rows of the table. The aims are those for 300 management clusters.
+// rows defines the table. The aims apply to 300 management clusters.
 var rows = [...]struct{ unit, aim string }{
 	{"members", "aim"},
 	{"MB/member", "< 2"},

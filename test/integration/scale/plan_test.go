@@ -23,8 +23,9 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
-// BenchmarkPlan has the hub plan a large policy, and then cancel, record and delete its rollout. Meanwhile another policy is paused and
-// resumed again and again: the longest time until its rollout obeyed is told, too. All are seconds of the clock.
+// BenchmarkPlan has the hub plan a large policy, and then cancel, record and delete its rollout. Meanwhile another
+// policy is paused and resumed repeatedly, and the longest reaction time of its rollout is reported too. All
+// results are wall-clock seconds.
 func BenchmarkPlan(b *testing.B) {
 	for _, clusters := range [...]int{3000, 10000} {
 		b.Run(fmt.Sprint(clusters), func(b *testing.B) { benchmarkPlan(b, clusters) })
@@ -82,7 +83,7 @@ func policy(name, cluster string) *fleetv1.RolloutPolicy {
 	return p
 }
 
-// populate makes clusters of a management cluster that does not answer, which is enough to plan.
+// populate creates clusters of an unreachable management cluster, which is enough for planning.
 func populate(ctx context.Context, hub client.Client, clusters int) error {
 	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "mgmt"}}
 	mc.Spec.KubeconfigSecretRef.Name, mc.Spec.Access = "none", fleetv1.AccessUpgrade

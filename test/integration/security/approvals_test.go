@@ -26,7 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// policyOf upgrades one cluster of the bank, for which edith has asked.
+// policyOf returns a policy, requested by edith, that upgrades one cluster of the bank.
 func policyOf(name, cluster string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
@@ -50,53 +50,54 @@ func approvalOf(name, by string, decision fleetv1.Decision, ro fleetv1.Rollout) 
 	}
 }
 
-var _ = It("upgrades nothing that a second person has not approved, whoever writes the policy", func(ctx SpecContext) {
-	asks, other := person(ctx, edith, "windlass-editor"), person(ctx, joe, "windlass-editor")
+var _ = It("upgrades nothing that a second user has not approved, whoever writes the policy", func(ctx SpecContext) {
+	asks, other := userClient(ctx, edith, "windlass-editor"), userClient(ctx, joe, "windlass-editor")
 	member := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: bank}}
-	Expect(person(ctx, "reggie", "windlass-viewer", "windlass-registrar").Patch(ctx, member, merge(`{"spec":{"minApprovals":1}}`))).To(Succeed())
+	Expect(userClient(ctx, "reggie", "windlass-viewer", "windlass-registrar").Patch(ctx, member, merge(`{"spec":{"minApprovals":1}}`))).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error {
-		return world.Hub.Patch(ctx, member, merge(`{"spec":{"minApprovals":null}}`))
+		return testEnv.Hub.Patch(ctx, member, merge(`{"spec":{"minApprovals":null}}`))
 	})
 	forbidden(asks.Patch(ctx, member.DeepCopy(), merge(`{"spec":{"minApprovals":0}}`)), "cannot patch")
 	cluster(ctx, build.Cluster("shop", "gated").ControlPlane(3))
 	p := policyOf("gated", "gated")
 	p.Spec.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1}
 	Expect(asks.Create(ctx, p)).To(Succeed())
-	DeferCleanup(func(ctx SpecContext) error { return world.Hub.Delete(ctx, p) })
+	DeferCleanup(func(ctx SpecContext) error { return testEnv.Hub.Delete(ctx, p) })
 	ro := waiting(ctx, p, "wave rest has 0 of 1 approvals")
-	settled(ctx)
+	awaitStableAdmissionPolicy(ctx)
 
-	By("rejecting it, which the one who asked cannot take back")
+	By("rejecting it, which the requester cannot revoke")
 	no := approvalOf("no", joe, fleetv1.DecisionRejected, ro)
 	Expect(other.Create(ctx, no)).To(Succeed())
 	waiting(ctx, p, joe+" rejected wave rest: looked at")
 	forbidden(asks.Delete(ctx, no), `only its author "joe@example.com" may revoke this Approval`)
 
-	By("taking the gate out of the policy")
+	By("removing the approval requirement from the policy")
 	Expect(asks.Patch(ctx, p, merge(`{"spec":{"waves":[{"name":"rest","rest":true}]}}`))).To(Succeed())
 	ro = waiting(ctx, p, "ManagementCluster bank requires 1 (minApprovals)")
 
-	By("approving it oneself")
+	By("approving it as the requester")
 	own := approvalOf("own", edith, fleetv1.DecisionApproved, ro)
 	Expect(asks.Create(ctx, own)).To(Succeed())
 	Eventually(func(g Gomega) {
-		g.Expect(world.Hub.Get(ctx, client.ObjectKeyFromObject(own), own)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, client.ObjectKeyFromObject(own), own)).To(Succeed())
 		g.Expect(meta.FindStatusCondition(own.Status.Conditions, fleetv1.ValidCondition)).To(
 			HaveValue(HaveField("Reason", fleetv1.RequestedBySelfReason)))
 	}).WithContext(ctx).Should(Succeed())
-	Consistently(begun).WithContext(ctx).WithArguments(ro.UID).WithTimeout(2 * time.Second).Should(BeFalse())
+	Consistently(hasStarted).WithContext(ctx).WithArguments(ro.UID).WithTimeout(2 * time.Second).Should(BeFalse())
 
-	By("a second person")
+	By("approving it as a second user")
 	Expect(other.Create(ctx, approvalOf("yes", joe, fleetv1.DecisionApproved, ro))).To(Succeed())
-	Eventually(begun).WithContext(ctx).WithArguments(ro.UID).Should(BeTrue())
+	Eventually(hasStarted).WithContext(ctx).WithArguments(ro.UID).Should(BeTrue())
 })
 
-// waiting waits until the rollout of a policy needs an approval, with a message that has these words, and returns it.
+// waiting waits until the rollout of a policy needs an approval, with a message that contains the given text, and
+// returns it.
 func waiting(ctx context.Context, p *fleetv1.RolloutPolicy, words string) (found fleetv1.Rollout) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
 		var all fleetv1.RolloutList
-		g.Expect(world.Hub.List(ctx, &all, client.InNamespace(p.Namespace))).To(Succeed())
+		g.Expect(testEnv.Hub.List(ctx, &all, client.InNamespace(p.Namespace))).To(Succeed())
 		for _, ro := range all.Items {
 			if ro.Spec.Policy.UID == p.UID {
 				found = ro
@@ -108,18 +109,19 @@ func waiting(ctx context.Context, p *fleetv1.RolloutPolicy, words string) (found
 	return found
 }
 
-// settled waits until the admission policy has been as it is for so long that an Approval counts.
-func settled(ctx context.Context) {
+// awaitStableAdmissionPolicy waits until the admission policy has been unchanged long enough for an Approval to
+// count.
+func awaitStableAdmissionPolicy(ctx context.Context) {
 	GinkgoHelper()
 	b := &admissionv1.ValidatingAdmissionPolicyBinding{}
-	Expect(world.Hub.Get(ctx, client.ObjectKey{Name: approval.AdmissionPolicy}, b)).To(Succeed())
+	Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Name: approval.AdmissionPolicy}, b)).To(Succeed())
 	Eventually(time.Now).WithContext(ctx).Should(BeTemporally(">=", b.CreationTimestamp.Add(approval.AdmissionDelay+time.Second)))
 }
 
-// begun reports whether a cluster of a rollout was let begin.
-func begun(ctx context.Context, rollout types.UID) (bool, error) {
+// hasStarted reports whether any cluster of a rollout was allowed to start.
+func hasStarted(ctx context.Context, rollout types.UID) (bool, error) {
 	var all fleetv1.ClusterUpgradeList
-	err := world.Hub.List(ctx, &all, client.InNamespace(env.HubNamespace))
+	err := testEnv.Hub.List(ctx, &all, client.InNamespace(env.HubNamespace))
 	for _, cu := range all.Items {
 		if cu.Spec.Rollout.UID == rollout && cu.Spec.Intent != fleetv1.IntentWait {
 			return true, err
@@ -131,20 +133,20 @@ func begun(ctx context.Context, rollout types.UID) (bool, error) {
 var _ = Describe("a RolloutPolicy", Ordered, func() {
 	// It selects no cluster that exists, so the hub does nothing with it.
 	stored := policyOf("asked-for", "none")
-	people := map[string]client.Client{}
+	users := map[string]client.Client{}
 	const robot = "system:serviceaccount:fleet:robot"
 	BeforeAll(func(ctx SpecContext) {
 		for _, name := range []string{edith, joe, robot} {
-			people[name] = person(ctx, name, "windlass-editor")
+			users[name] = userClient(ctx, name, "windlass-editor")
 		}
 		attester(ctx, "git", "rolloutpolicies")
-		people["git"] = person(ctx, "git", "windlass-editor")
-		Eventually(func() error { return people[edith].Create(ctx, stored) }).WithContext(ctx).Should(Succeed())
-		DeferCleanup(func(ctx SpecContext) error { return world.Hub.Delete(ctx, stored) })
+		users["git"] = userClient(ctx, "git", "windlass-editor")
+		Eventually(func() error { return users[edith].Create(ctx, stored) }).WithContext(ctx).Should(Succeed())
+		DeferCleanup(func(ctx SpecContext) error { return testEnv.Hub.Delete(ctx, stored) })
 	})
 
-	DescribeTable("names who changes it", func(ctx SpecContext, by, change, words string) {
-		err := people[by].Patch(ctx, stored.DeepCopy(), merge(change), client.DryRunAll)
+	DescribeTable("names the user who changes it", func(ctx SpecContext, by, change, words string) {
+		err := users[by].Patch(ctx, stored.DeepCopy(), merge(change), client.DryRunAll)
 		switch {
 		case words == "":
 			Expect(err).NotTo(HaveOccurred())
@@ -155,13 +157,13 @@ var _ = Describe("a RolloutPolicy", Ordered, func() {
 			forbidden(err, words)
 		}
 	},
-		Entry("the one who asked", edith, `{"spec":{"priority":5}}`, ""),
-		Entry("another person, in the name of the first", joe, `{"spec":{"priority":5}}`,
+		Entry("the requester", edith, `{"spec":{"priority":5}}`, ""),
+		Entry("another user, in the name of the first", joe, `{"spec":{"priority":5}}`,
 			`spec.change.requestedBy: "edith@example.com" is not the caller; write "joe@example.com"`),
-		Entry("another person, in their own name", joe, `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com"}}}`, ""),
-		Entry("the one who asked, in the name of another", edith, `{"spec":{"change":{"requestedBy":"joe@example.com"}}}`, "is not the caller"),
-		Entry("another person who pauses it", joe, `{"spec":{"paused":true}}`, ""),
-		Entry("another person who labels it", joe, `{"metadata":{"labels":{"a":"b"}}}`, ""),
+		Entry("another user, in their own name", joe, `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com"}}}`, ""),
+		Entry("the requester, in the name of another user", edith, `{"spec":{"change":{"requestedBy":"joe@example.com"}}}`, "is not the caller"),
+		Entry("another user who pauses it", joe, `{"spec":{"paused":true}}`, ""),
+		Entry("another user who labels it", joe, `{"metadata":{"labels":{"a":"b"}}}`, ""),
 		Entry("nobody, where no approval is needed", joe, `{"spec":{"priority":5,"change":null}}`, ""),
 		Entry("nobody, where one is needed", edith,
 			`{"spec":{"change":null,"waves":[{"name":"rest","rest":true,"approval":{"count":1}}]}}`,
@@ -171,48 +173,48 @@ var _ = Describe("a RolloutPolicy", Ordered, func() {
 		Entry("a ServiceAccount", robot, `{"spec":{"priority":5,"change":{"requestedBy":"`+robot+`"}}}`,
 			"a ServiceAccount needs the verb attest on rolloutpolicies, to name the requester"),
 		Entry("a Git controller that attests", "git", `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com","reference":"9e0f2c1"}}}`, ""),
-		Entry("a Git controller that does not say where", "git", `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com"}}}`,
+		Entry("a Git controller that names no source", "git", `{"spec":{"priority":5,"change":{"requestedBy":"joe@example.com"}}}`,
 			"spec.change.reference: is required when requestedBy is not the caller"),
 	)
 })
 
-// attester lets somebody act in the name of others.
+// attester allows a user to act on behalf of others.
 func attester(ctx context.Context, name, resource string) {
 	GinkgoHelper()
 	role := "attest-" + resource
-	Expect(client.IgnoreAlreadyExists(world.Hub.Create(ctx, &rbacv1.ClusterRole{
+	Expect(client.IgnoreAlreadyExists(testEnv.Hub.Create(ctx, &rbacv1.ClusterRole{
 		ObjectMeta: metav1.ObjectMeta{Name: role},
 		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{fleetv1.GroupVersion.Group}, Resources: []string{resource}, Verbs: []string{"attest"}}},
 	}))).To(Succeed())
-	person(ctx, name, "windlass-viewer", role)
+	userClient(ctx, name, "windlass-viewer", role)
 }
 
 var _ = Describe("an Approval", func() {
 	ro := fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Name: "none"}, Status: fleetv1.RolloutStatus{Digest: "d"}}
 
-	It("is that of a person, however many ServiceAccounts they make", func(ctx SpecContext) {
+	It("must come from a user, however many ServiceAccounts that user creates", func(ctx SpecContext) {
 		for _, name := range []string{"one", "two"} {
 			account := "system:serviceaccount:" + env.HubNamespace + ":" + name
-			err := person(ctx, account, "windlass-editor").Create(ctx, approvalOf(name, account, fleetv1.DecisionApproved, ro))
+			err := userClient(ctx, account, "windlass-editor").Create(ctx, approvalOf(name, account, fleetv1.DecisionApproved, ro))
 			forbidden(err, "a ServiceAccount cannot approve, since one person can have several")
 		}
 		const git = "system:serviceaccount:flux-system:git"
 		attester(ctx, git, "approvals")
 		a := approvalOf("git", joe, fleetv1.DecisionApproved, ro)
 		a.Spec.Reference = "9e0f2c1"
-		c := person(ctx, git, "windlass-editor")
+		c := userClient(ctx, git, "windlass-editor")
 		Eventually(func() error { return c.Create(ctx, a.DeepCopy(), client.DryRunAll) }).WithContext(ctx).Should(Succeed())
 	})
 
-	It("is taken back by its author alone, or by who attests if they have left", func(ctx SpecContext) {
-		author := person(ctx, joe, "windlass-editor")
+	It("can be revoked only by its author, or by an attester if the author has left", func(ctx SpecContext) {
+		author := userClient(ctx, joe, "windlass-editor")
 		for _, name := range []string{"left", "mine"} {
 			Expect(author.Create(ctx, approvalOf(name, joe, fleetv1.DecisionRejected, ro))).To(Succeed())
 		}
 		left, mine := approvalOf("left", joe, "", ro), approvalOf("mine", joe, "", ro)
-		forbidden(person(ctx, edith, "windlass-editor").Delete(ctx, left), "or a user with the verb attest on approvals")
+		forbidden(userClient(ctx, edith, "windlass-editor").Delete(ctx, left), "or a user with the verb attest on approvals")
 		attester(ctx, "auditor", "approvals")
-		auditor := person(ctx, "auditor", "windlass-editor")
+		auditor := userClient(ctx, "auditor", "windlass-editor")
 		Eventually(func() error { return auditor.Delete(ctx, left) }).WithContext(ctx).Should(Succeed())
 		Expect(author.Delete(ctx, mine)).To(Succeed())
 	})
@@ -220,7 +222,7 @@ var _ = Describe("an Approval", func() {
 
 var _ = It("keeps no namespace from being deleted", func(ctx SpecContext) {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "left"}}
-	Expect(world.Hub.Create(ctx, namespace)).To(Succeed())
+	Expect(testEnv.Hub.Create(ctx, namespace)).To(Succeed())
 	a := approvalOf("a", "windlass-test", fleetv1.DecisionRejected, fleetv1.Rollout{
 		ObjectMeta: metav1.ObjectMeta{Name: "none"}, Status: fleetv1.RolloutStatus{Digest: "d"},
 	})
@@ -229,22 +231,22 @@ var _ = It("keeps no namespace from being deleted", func(ctx SpecContext) {
 	}}
 	for _, o := range []client.Object{a, fz} {
 		o.SetNamespace(namespace.Name)
-		Expect(world.Hub.Create(ctx, o)).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, o)).To(Succeed())
 	}
 	collector, namespaces := as("generic-garbage-collector"), as("namespace-controller")
 	for _, o := range []client.Object{a, fz} {
 		Expect(collector.Delete(ctx, o, client.DryRunAll)).To(Succeed())
 		Expect(namespaces.DeleteAllOf(ctx, o, client.InNamespace(namespace.Name))).To(Succeed())
-		Expect(apierrors.IsNotFound(world.Hub.Get(ctx, client.ObjectKeyFromObject(o), o))).To(BeTrue())
+		Expect(apierrors.IsNotFound(testEnv.Hub.Get(ctx, client.ObjectKeyFromObject(o), o))).To(BeTrue())
 	}
 })
 
-// as is a client of a controller of Kubernetes.
+// as returns a client that acts as a Kubernetes controller.
 func as(controller string) client.Client {
 	GinkgoHelper()
-	cfg := rest.CopyConfig(world.Server.Config)
+	cfg := rest.CopyConfig(testEnv.Server.Config)
 	cfg.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:kube-system:" + controller}
-	c, err := client.New(cfg, client.Options{Scheme: world.Hub.Scheme()})
+	c, err := client.New(cfg, client.Options{Scheme: testEnv.Hub.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
 	return c
 }

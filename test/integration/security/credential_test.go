@@ -41,7 +41,7 @@ var _ = Describe("A registration", Ordered, func() {
 	var member *env.Management
 	var hub register.Hub
 
-	// registrar returns who registers the management cluster, and its ManagementCluster.
+	// registrar returns the client that registers the management cluster, and its ManagementCluster.
 	registrar := func(ctx context.Context, suffix string) (*register.Person, *fleetv1.ManagementCluster) {
 		GinkgoHelper()
 		mc, err := hub.Find(ctx, name)
@@ -55,7 +55,7 @@ var _ = Describe("A registration", Ordered, func() {
 		return register.Options{Settings: s, TokenDuration: time.Hour, Timeout: time.Minute}
 	}
 	secrets := func(ctx context.Context) []string {
-		return left(ctx, world.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))
+		return remainingNames(ctx, testEnv.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))
 	}
 	current := func(ctx context.Context) (*fleetv1.ManagementCluster, error) { return hub.Find(ctx, name) }
 	isReady := Satisfy(func(mc *fleetv1.ManagementCluster) bool {
@@ -65,11 +65,11 @@ var _ = Describe("A registration", Ordered, func() {
 
 	BeforeAll(func(ctx SpecContext) {
 		var err error
-		member, err = world.World.Management(ctx, name)
+		member, err = testEnv.World.Management(ctx, name)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(member.Stop)
 		Expect(member.Cluster(ctx, build.Cluster("shop", "fr-1").ControlPlane(3))).Error().NotTo(HaveOccurred())
-		hub = register.Hub{Client: person(ctx, "registrar", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
+		hub = register.Hub{Client: userClient(ctx, "registrar", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
 		p, mc := registrar(ctx, "a")
 		p.Member.Server = member.Config.Host
 		Expect(p.Register(ctx, mc, with(register.Settings{Access: "Upgrade"}))).To(Succeed())
@@ -107,7 +107,7 @@ var _ = Describe("A registration", Ordered, func() {
 		p, mc := registrar(ctx, "e")
 		Expect(p.Register(ctx, mc, with(register.Settings{RenewToken: new(true)}))).To(Succeed())
 		renewed := &corev1.Secret{}
-		Eventually(ctx, world.Hub.Get).WithArguments(client.ObjectKey{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}, renewed).Should(Succeed())
+		Eventually(ctx, testEnv.Hub.Get).WithArguments(client.ObjectKey{Namespace: mc.Namespace, Name: mc.RenewedTokenSecret()}, renewed).Should(Succeed())
 		Eventually(ctx, current).Should(And(isReady, HaveField("Status.Conditions", Not(ContainElement(HaveField("Type", fleetv1.CredentialExpiresCondition))))))
 
 		config := rest.AnonymousClientConfig(member.Config)
@@ -129,15 +129,15 @@ var _ = Describe("A registration", Ordered, func() {
 
 	It("can switch to k8sd while a cluster waits for providers that do not run", func(ctx SpecContext) {
 		healthy(ctx, name+"/shop/fr-1")
-		world.World.Sim().Release("channel=1.33-classic/candidate", "v1.33.9")
+		testEnv.World.Sim().Release("channel=1.33-classic/candidate", "v1.33.9")
 		rp := policyOf(name, "")
 		rp.Spec.Target.Channel = new("1.33-classic/candidate")
 		rp.Spec.Clusters.Names, rp.Spec.Change = []string{name + "/shop/fr-1"}, nil
-		Expect(world.Hub.Create(ctx, rp)).To(Succeed())
-		DeferCleanup(func(ctx SpecContext) error { return world.Hub.Delete(ctx, rp) })
+		Expect(testEnv.Hub.Create(ctx, rp)).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) error { return testEnv.Hub.Delete(ctx, rp) })
 		upgrades := func() (states []string, err error) {
 			var all fleetv1.ClusterUpgradeList
-			err = world.Hub.List(ctx, &all, client.MatchingLabels{"fleet.windlass.dev/policy": name})
+			err = testEnv.Hub.List(ctx, &all, client.MatchingLabels{"fleet.windlass.dev/policy": name})
 			for _, cu := range all.Items {
 				states = append(states, string(cu.Status.Phase)+" "+cu.Status.Reason+": "+cu.Status.Message)
 			}
@@ -161,7 +161,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(member.Client.Create(ctx, pool)).To(Succeed())
 		clusters := func() ([]fleetv1.WorkloadCluster, error) {
 			var all fleetv1.WorkloadClusterList
-			err := world.Hub.List(ctx, &all, client.MatchingLabels{inventory.ManagementClusterLabel: name})
+			err := testEnv.Hub.List(ctx, &all, client.MatchingLabels{inventory.ManagementClusterLabel: name})
 			return all.Items, err
 		}
 		Eventually(ctx, clusters).Should(ConsistOf(HaveField("Status.Pools", ContainElement(HaveField("Name", "spot")))))
@@ -174,7 +174,7 @@ var _ = Describe("A registration", Ordered, func() {
 		Expect(member.Client.Update(ctx, role)).To(Succeed())
 		Expect(member.InstallSchemaless(ctx, schema.GroupVersionKind{Group: capi.InfrastructureGroup, Version: "v1beta1", Kind: "GCPManagedControlPlane"})).To(Succeed())
 		_, mc := registrar(ctx, "")
-		Expect(world.Hub.Patch(ctx, mc, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"access":"ReadOnly"}}`)))).To(Succeed())
+		Expect(testEnv.Hub.Patch(ctx, mc, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"access":"ReadOnly"}}`)))).To(Succeed())
 		Eventually(ctx, current).Should(And(isReady, HaveField("Status.MachinePoolsUnread", true)))
 
 		p, mc := registrar(ctx, "h")
@@ -184,7 +184,7 @@ var _ = Describe("A registration", Ordered, func() {
 })
 
 var _ = DescribeTable("The hub may write only the Secrets of renewed tokens", func(ctx SpecContext, name string, kind corev1.SecretType, allowed bool) {
-	kubeconfig, err := fleet.ServiceAccount(ctx, world.Server, "windlass-hub")
+	kubeconfig, err := fleet.ServiceAccount(ctx, testEnv.Server, "windlass-hub")
 	Expect(err).NotTo(HaveOccurred())
 	config, err := clientcmd.RESTConfigFromKubeConfig(kubeconfig)
 	Expect(err).NotTo(HaveOccurred())

@@ -19,13 +19,13 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// The people of these stories. Each may edit the fleet, and nothing else.
+// Each of these users may edit the fleet, and nothing else.
 const (
-	edith = "edith@example.com" // asks for changes
+	edith = "edith@example.com" // edith requests the changes.
 	joe   = "joe@example.com"
 )
 
-// forbidden expects that the API server refuses something, with these words.
+// forbidden expects a Forbidden error that contains the given text.
 func forbidden(err error, words string) {
 	GinkgoHelper()
 	Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
@@ -51,19 +51,19 @@ var _ = Describe("a Freeze", Ordered, func() {
 		return p.Thaw(context.Background(), freeze.Name)
 	}
 	BeforeAll(func(ctx SpecContext) {
-		author, editor = person(ctx, joe, "windlass-editor"), person(ctx, edith, "windlass-editor")
-		oncall = person(ctx, "erika", "windlass-editor", "windlass-emergency")
+		author, editor = userClient(ctx, joe, "windlass-editor"), userClient(ctx, edith, "windlass-editor")
+		oncall = userClient(ctx, "erika", "windlass-editor", "windlass-emergency")
 	})
 	BeforeEach(func(ctx SpecContext) {
 		Expect(author.Create(ctx, freeze.DeepCopy())).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) error { return author.Delete(ctx, freeze.DeepCopy()) })
 	})
 
-	It("is not ended by who only edits the fleet", func(ctx SpecContext) {
+	It("cannot be ended by a user who only edits the fleet", func(ctx SpecContext) {
 		const words = `only its author "joe@example.com" may end this Freeze early, or a user with the verb lift on freezes`
 		for what, change := range map[string]string{
-			"an earlier end":    `{"spec":{"until":` + at(time.Second) + `}}`,
-			"a later beginning": `{"spec":{"from":` + at(time.Hour) + `}}`,
+			"an earlier end": `{"spec":{"until":` + at(time.Second) + `}}`,
+			"a later start":  `{"spec":{"from":` + at(time.Hour) + `}}`,
 			"an owner that does not exist": `{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"ConfigMap","name":"none",` +
 				`"uid":"0b7d2a61-0000-0000-0000-000000000000"}]}}`,
 		} {
@@ -76,13 +76,13 @@ var _ = Describe("a Freeze", Ordered, func() {
 		forbidden(editor.Patch(ctx, freeze.DeepCopy(), merge(`{"spec":{"liftedBy":"joe@example.com"}}`)), "spec.liftedBy: must be the user who ends the Freeze")
 	})
 
-	It("says who has ended it", func(ctx SpecContext) {
+	It("records the user who ended it", func(ctx SpecContext) {
 		end := `{"spec":{"until":` + at(time.Second)
 		forbidden(oncall.Patch(ctx, freeze.DeepCopy(), merge(end+`}}`)), `spec.liftedBy: must be the user who ends the Freeze; write "erika"`)
 		forbidden(oncall.Patch(ctx, freeze.DeepCopy(), merge(end+`,"liftedBy":"joe@example.com"}}`)), "spec.liftedBy")
 		Eventually(thaw).WithArguments(oncall).Should(Succeed()) // the hub may write its status meanwhile
 		lifted := &fleetv1.Freeze{}
-		Expect(world.Hub.Get(ctx, client.ObjectKeyFromObject(freeze), lifted)).To(Succeed())
+		Expect(testEnv.Hub.Get(ctx, client.ObjectKeyFromObject(freeze), lifted)).To(Succeed())
 		Expect(lifted.Spec.LiftedBy).To(Equal("erika"))
 		Expect(lifted.Spec.By).To(Equal(joe))
 	})

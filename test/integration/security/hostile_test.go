@@ -33,7 +33,7 @@ var _ = Describe("a tenant", Ordered, func() {
 
 	bind := func(ctx SpecContext, kind, role string, who rbacv1.Subject) {
 		GinkgoHelper()
-		Expect(world.Hub.Create(ctx, &rbacv1.RoleBinding{
+		Expect(testEnv.Hub.Create(ctx, &rbacv1.RoleBinding{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "test-"},
 			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: kind, Name: role}, Subjects: []rbacv1.Subject{who},
 		})).To(Succeed())
@@ -50,7 +50,7 @@ var _ = Describe("a tenant", Ordered, func() {
 	}
 	ready := func(ctx SpecContext, namespace, name string) (metav1.Condition, error) {
 		mc := &fleetv1.ManagementCluster{}
-		err := world.Hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, mc)
+		err := testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, mc)
 		if c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition); c != nil {
 			return *c, err
 		}
@@ -62,8 +62,8 @@ var _ = Describe("a tenant", Ordered, func() {
 	labelled := map[string]string{fleetv1.CredentialLabel: "true"}
 
 	BeforeAll(func(ctx SpecContext) {
-		Expect(world.Hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
-		Expect(world.Hub.Create(ctx, &rbacv1.Role{
+		Expect(testEnv.Hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, &rbacv1.Role{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "secrets"},
 			Rules:      []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"secrets"}, Verbs: []string{"*"}}},
 		})).To(Succeed())
@@ -71,17 +71,17 @@ var _ = Describe("a tenant", Ordered, func() {
 		bind(ctx, "Role", "secrets", tina)
 		bind(ctx, "ClusterRole", "windlass-editor", tina)
 		bind(ctx, "ClusterRole", "windlass-registrar", tina)
-		cfg := rest.CopyConfig(world.Server.Config)
+		cfg := rest.CopyConfig(testEnv.Server.Config)
 		cfg.Impersonate = rest.ImpersonationConfig{UserName: tina.Name}
 		var err error
-		tenant, err = client.New(cfg, client.Options{Scheme: world.Hub.Scheme()})
+		tenant, err = client.New(cfg, client.Options{Scheme: testEnv.Hub.Scheme()})
 		Expect(err).NotTo(HaveOccurred())
 	})
 
-	It("lends the hub a credential, and takes it back", func(ctx SpecContext) {
+	It("gives the hub a credential and revokes it", func(ctx SpecContext) {
 		registered, kept := &fleetv1.ManagementCluster{}, &corev1.Secret{}
-		Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: bank}, registered)).To(Succeed())
-		Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: registered.Spec.KubeconfigSecretRef.Name}, kept)).To(Succeed())
+		Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: bank}, registered)).To(Succeed())
+		Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: registered.Spec.KubeconfigSecretRef.Name}, kept)).To(Succeed())
 		register(ctx, "also", nil, kept.Data["kubeconfig"])
 		Eventually(ready).WithArguments(ctx, namespace, "also").Should(says("KubeconfigInvalid", "run kubectl create rolebinding"))
 		bind(ctx, "ClusterRole", "windlass-hub-secrets",
@@ -99,7 +99,7 @@ var _ = Describe("a tenant", Ordered, func() {
 		Eventually(ready).WithArguments(ctx, namespace, "also").Should(says("KubeconfigInvalid", "there is no such Secret"))
 	})
 
-	It("learns nothing of the hub's network, and does not wear the hub out", func(ctx SpecContext) {
+	It("can neither inspect the hub's network nor exhaust its resources", func(ctx SpecContext) {
 		lead := func(name, server string, authority []byte) {
 			GinkgoHelper()
 			c := clientcmdapi.NewConfig()
@@ -132,12 +132,12 @@ var _ = Describe("a tenant", Ordered, func() {
 			Eventually(ready).WithArguments(ctx, namespace, name).Should(says(c[0], c[1]), name)
 		}
 		Expect(ready(ctx, env.HubNamespace, bank)).To(HaveField("Status", metav1.ConditionTrue))
-		log, err := os.ReadFile(filepath.Join(world.World.Dir(), "windlass-hub.log"))
+		log, err := os.ReadFile(filepath.Join(testEnv.World.Dir(), "windlass-hub.log"))
 		Expect(err).NotTo(HaveOccurred())
 		Expect(string(log)).NotTo(ContainSubstring(hostile.Secret))
 	})
 
 	AfterAll(func(ctx SpecContext) {
-		Expect(world.Hub.DeleteAllOf(ctx, &fleetv1.ManagementCluster{}, client.InNamespace(namespace))).To(Succeed())
+		Expect(testEnv.Hub.DeleteAllOf(ctx, &fleetv1.ManagementCluster{}, client.InNamespace(namespace))).To(Succeed())
 	})
 })

@@ -22,10 +22,11 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
-// hubsUser is a client of the member with the credential that the hub has: what somebody can do who has taken it.
+// hubsUser returns a client of the management cluster with the hub's credential, as a thief of that credential
+// would have.
 func hubsUser() client.Client {
 	GinkgoHelper()
-	member := world.Members[bank]
+	member := testEnv.Members[bank]
 	cfg := rest.CopyConfig(member.Config)
 	cfg.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:windlass-system:windlass-member"}
 	c, err := client.New(cfg, client.Options{Scheme: member.Client.Scheme()})
@@ -33,17 +34,17 @@ func hubsUser() client.Client {
 	return c
 }
 
-var _ = Describe("who has taken the hub's credential for a management cluster", func() {
+var _ = Describe("a stolen hub credential for a management cluster", func() {
 	var objects fleet.Objects
 	BeforeEach(func(ctx SpecContext) {
-		// The hub knows when the rules there are in force.
+		// The hub reports when the admission policies have taken effect.
 		mc := &fleetv1.ManagementCluster{}
 		Eventually(func(g Gomega) {
-			g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: bank}, mc)).To(Succeed())
+			g.Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: bank}, mc)).To(Succeed())
 			g.Expect(meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%v", mc.Status.Conditions)
 		}).WithContext(ctx).Should(Succeed())
 		var err error
-		objects, err = world.Objects(ctx, bank+"/shop/eu-1")
+		objects, err = testEnv.Objects(ctx, bank+"/shop/eu-1")
 		Expect(err).NotTo(HaveOccurred())
 	})
 	patch := func(ctx context.Context, o *unstructured.Unstructured, change string) error {
@@ -62,7 +63,7 @@ var _ = Describe("who has taken the hub's credential for a management cluster", 
 				Expect(err).To(MatchError(ContainSubstring(says)))
 			}
 		},
-		Entry("what the engine writes", `{"metadata":{"annotations":{"windlass.dev/holder":"hub/1","fleet.windlass.dev/claim":"hub/1","cluster.x-k8s.io/skip-remediation":""}}}`, ""),
+		Entry("the engine's annotations", `{"metadata":{"annotations":{"windlass.dev/holder":"hub/1","fleet.windlass.dev/claim":"hub/1","cluster.x-k8s.io/skip-remediation":""}}}`, ""),
 		Entry("the release of a machine", `{"metadata":{"annotations":{"v1beta2.k8sd.io/in-place-upgrade-release":"revision=640"}}}`, ""),
 		Entry("no machines", `{"spec":{"replicas":0}}`, "may change only annotations"),
 		Entry("a label", `{"metadata":{"labels":{"cluster.x-k8s.io/cluster-name":"other"}}}`, "may change only annotations"),

@@ -29,9 +29,9 @@ import (
 // officeSuffix identifies the registration fleet/office.
 const officeSuffix = "-cededbcd15ff899e"
 
-var _ = It("registers a management cluster, takes rights back, and leaves nothing of it behind", func(ctx SpecContext) {
+var _ = It("registers a management cluster, revokes permissions, and leaves nothing of it behind", func(ctx SpecContext) {
 	const name = "office"
-	member, err := world.World.Management(ctx, name)
+	member, err := testEnv.World.Management(ctx, name)
 	Expect(err).NotTo(HaveOccurred())
 	Expect(rights.ServeManagedControlPlanes(ctx, member.Server)).To(Succeed())
 	for _, spec := range []build.ClusterSpec{build.Cluster("shop", "de-1"), build.Cluster("shop", "gone").ControlPlane(0)} {
@@ -39,7 +39,7 @@ var _ = It("registers a management cluster, takes rights back, and leaves nothin
 		Expect(err).NotTo(HaveOccurred())
 	}
 
-	hub := register.Hub{Client: person(ctx, "rita", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
+	hub := register.Hub{Client: userClient(ctx, "rita", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
 	said := &bytes.Buffer{}
 	rita := func(suffix string) (*register.Person, *fleetv1.ManagementCluster) {
 		said.Reset()
@@ -58,55 +58,55 @@ var _ = It("registers a management cluster, takes rights back, and leaves nothin
 	}
 
 	Expect(again("a", register.Settings{Namespaces: []string{"shop"}})).To(ContainSubstring("The hub has read-only access"))
-	plans(ctx, name, member)
+	expectReadOnlyPlan(ctx, name, member)
 
 	text := again("b", register.Settings{Access: "Upgrade"})
 	Expect(text).To(And(ContainSubstring("1 cluster, 1 machine (v1."), ContainSubstring("The Canonical Kubernetes providers are not running")))
 	Expect(text).NotTo(ContainSubstring("Warning"))
 
 	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
-	Expect(left(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read" + officeSuffix))
-	Expect(left(ctx, world.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))).To(
+	Expect(remainingNames(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read" + officeSuffix))
+	Expect(remainingNames(ctx, testEnv.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))).To(
 		And(ContainElement("office-kubeconfig-c"), Not(ContainElement("office-kubeconfig-b"))))
 
 	p, mc := rita("")
 	Expect(p.Unregister(ctx, mc, false)).To(Succeed())
-	Expect(left(ctx, world.Hub, &fleetv1.ManagementClusterList{})).NotTo(ContainElement(name))
-	Expect(left(ctx, world.Hub, &corev1.SecretList{})).NotTo(ContainElement(HavePrefix(name)))
+	Expect(remainingNames(ctx, testEnv.Hub, &fleetv1.ManagementClusterList{})).NotTo(ContainElement(name))
+	Expect(remainingNames(ctx, testEnv.Hub, &corev1.SecretList{})).NotTo(ContainElement(HavePrefix(name)))
 	for _, kind := range []client.ObjectList{
 		&rbacv1.RoleBindingList{}, &rbacv1.ClusterRoleBindingList{}, &rbacv1.ClusterRoleList{}, &corev1.ServiceAccountList{},
 	} {
-		Expect(left(ctx, member.Client, kind)).NotTo(ContainElement(HavePrefix("windlass")), "%T", kind)
+		Expect(remainingNames(ctx, member.Client, kind)).NotTo(ContainElement(HavePrefix("windlass")), "%T", kind)
 	}
 }, SpecTimeout(2*time.Minute))
 
-// plans claims that the hub makes a plan for the cluster shop/de-1 of a member that it may only read, and has no right there that it does
-// not need for that.
-func plans(ctx context.Context, name string, member *env.Management) {
+// expectReadOnlyPlan asserts that the hub plans the cluster shop/de-1 of a read-only management cluster, and has
+// no unused permission there.
+func expectReadOnlyPlan(ctx context.Context, name string, member *env.Management) {
 	GinkgoHelper()
 	healthy(ctx, name+"/shop/de-1")
 	p := policyOf(name, "")
 	p.Spec.Clusters.Names, p.Spec.Change = []string{name + "/shop/de-1"}, nil
 	p.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
-	p.Spec.Paused = true // the member may be upgraded later
-	Expect(world.Hub.Create(ctx, p)).To(Succeed())
-	DeferCleanup(func(ctx SpecContext) error { return world.Hub.Delete(ctx, p) })
+	p.Spec.Paused = true // The management cluster may get upgrade access later.
+	Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
+	DeferCleanup(func(ctx SpecContext) error { return testEnv.Hub.Delete(ctx, p) })
 	Eventually(func(g Gomega) {
 		ro := &fleetv1.Rollout{}
-		g.Expect(world.Hub.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
-		g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: p.Status.Rollout}, ro)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: p.Status.Rollout}, ro)).To(Succeed())
 		g.Expect(ro.Status).To(And(HaveField("Phase", fleetv1.RolloutPaused), HaveField("Total", BeEquivalentTo(1))))
 	}).WithContext(ctx).Should(Succeed())
 
-	// The hub asks once more before it takes a cluster for gone.
+	// The hub reads a cluster live before it treats it as deleted.
 	gone := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gone"}}
 	Expect(member.Client.Delete(ctx, gone)).To(Succeed())
 	Eventually(rights.Check).WithArguments(ctx, member.Server, "system:serviceaccount:windlass-system:windlass-member"+officeSuffix, "shop").
 		WithContext(ctx).Should(BeZero())
 }
 
-// left are the names of the objects of a kind that do not belong to Kubernetes.
-func left(ctx context.Context, c client.Client, list client.ObjectList, in ...client.ListOption) []string {
+// remainingNames returns the names of the objects of a kind, except those that Kubernetes creates.
+func remainingNames(ctx context.Context, c client.Client, list client.ObjectList, in ...client.ListOption) []string {
 	GinkgoHelper()
 	Expect(c.List(ctx, list, in...)).To(Succeed())
 	var names []string

@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-var _ = It("shows no Secret to who runs the fleet", func(ctx SpecContext) {
-	err := person(ctx, "edith", "windlass-editor").List(ctx, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))
+var _ = It("shows no Secret to fleet operators", func(ctx SpecContext) {
+	err := userClient(ctx, "edith", "windlass-editor").List(ctx, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))
 	Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
 })

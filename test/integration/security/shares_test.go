@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-var _ = It("follows no canary whose upgrade somebody in its management cluster has only written down", func(ctx SpecContext) {
+var _ = It("does not continue after a canary whose upgrade was forged in its management cluster", func(ctx SpecContext) {
 	const name, target = "forged", "channel=1.33-classic/stable"
 	for _, of := range []string{"canary", "other"} {
 		cluster(ctx, build.Cluster("shop", of).ControlPlane(3).Label("story", name))
@@ -25,35 +25,35 @@ var _ = It("follows no canary whose upgrade somebody in its management cluster h
 	p := &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.RolloutPolicySpec{
-			Target:   fleetv1.Target{Channel: new("1.33-classic/stable")}, // without a version, the kubelets tell nothing
+			Target:   fleetv1.Target{Channel: new("1.33-classic/stable")}, // Without a version, the kubelets provide no evidence.
 			Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"story": name}}},
 			Canaries: fleetv1.Canaries{Names: []string{bank + "/shop/canary"}},
 			Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 			AnyTime:  new(true), Paused: true,
 		},
 	}
-	Expect(world.Hub.Create(ctx, p)).To(Succeed())
+	Expect(testEnv.Hub.Create(ctx, p)).To(Succeed())
 	rollout := func(g Gomega, ctx context.Context) fleetv1.RolloutStatus {
 		key := client.ObjectKeyFromObject(p)
-		g.Expect(world.Hub.Get(ctx, key, p)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, key, p)).To(Succeed())
 		ro := &fleetv1.Rollout{}
 		key.Name = p.Status.Rollout
-		g.Expect(world.Hub.Get(ctx, key, ro)).To(Succeed())
+		g.Expect(testEnv.Hub.Get(ctx, key, ro)).To(Succeed())
 		return ro.Status
 	}
 	Eventually(rollout).WithContext(ctx).Should(And(HaveField("Phase", fleetv1.RolloutPaused), HaveField("Total", BeEquivalentTo(2))))
 
-	By("writing the marks of an upgrade that has never been")
-	objects, err := world.Objects(ctx, bank+"/shop/canary")
+	By("forging the annotations of an upgrade")
+	objects, err := testEnv.Objects(ctx, bank+"/shop/canary")
 	Expect(err).NotTo(HaveOccurred())
 	for _, m := range objects.Machines {
 		before := m.DeepCopy()
 		m.SetAnnotations(map[string]string{build.Release: target})
-		Expect(world.Members[bank].Client.Patch(ctx, m, client.MergeFrom(before))).To(Succeed())
+		Expect(testEnv.Members[bank].Client.Patch(ctx, m, client.MergeFrom(before))).To(Succeed())
 	}
 	before := p.DeepCopy()
 	p.Spec.Paused = false
-	Expect(world.Hub.Patch(ctx, p, client.MergeFrom(before))).To(Succeed())
+	Expect(testEnv.Hub.Patch(ctx, p, client.MergeFrom(before))).To(Succeed())
 
 	Eventually(rollout).WithContext(ctx).Should(HaveField("Phase", fleetv1.RolloutHalted))
 	Expect(rollout(Default, ctx)).To(And(

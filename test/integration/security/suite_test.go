@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package security_test claims that nobody gets further than the shipped roles and manifests allow: neither a person who
-// may write policies, nor a tenant who may register a management cluster, nor a management cluster that lies.
+// Package security_test verifies that the shipped roles and manifests confine users who may write policies,
+// tenants who may register a management cluster, and management clusters that report false data.
 package security_test
 
 import (
@@ -25,11 +25,11 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
-// bank is the member that everybody shares.
+// bank is the management cluster that all specs share.
 const bank = "bank"
 
-// world is a hub with the shipped rights and admission policies, and its program. It is written once.
-var world *fleet.Fleet
+// testEnv is a running hub with the shipped RBAC permissions and admission policies. It is set once.
+var testEnv *fleet.Fleet
 
 func TestSecurity(t *testing.T) {
 	RegisterFailHandler(Fail)
@@ -44,23 +44,23 @@ var _ = BeforeSuite(func() {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
 	defer cancel()
 	var err error
-	world, err = fleet.Start(ctx, GinkgoWriter, fleet.Member{
+	testEnv, err = fleet.Start(ctx, GinkgoWriter, fleet.Member{
 		Name: bank, Refresh: fleetv1.RefreshK8sd, Namespaces: []string{"shop"},
 		Clusters: []build.ClusterSpec{build.Cluster("shop", "eu-1").ControlPlane(3).Pool("a", 1)},
 	})
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() error { return world.Close() })
-	Expect(world.StartHub()).To(Succeed())
+	DeferCleanup(func() error { return testEnv.Close() })
+	Expect(testEnv.StartHub()).To(Succeed())
 })
 
-// person is a client of the hub for somebody who holds shipped roles there, in the fleet's namespace, and nothing else.
-func person(ctx context.Context, name string, roles ...string) client.WithWatch {
+// userClient returns a hub client for a user who has only the given shipped roles, in the fleet's namespace.
+func userClient(ctx context.Context, name string, roles ...string) client.WithWatch {
 	GinkgoHelper()
-	return personIn(ctx, env.HubNamespace, name, roles...)
+	return userClientIn(ctx, env.HubNamespace, name, roles...)
 }
 
-// personIn is person for another namespace.
-func personIn(ctx context.Context, namespace, name string, roles ...string) client.WithWatch {
+// userClientIn is like userClient, for another namespace.
+func userClientIn(ctx context.Context, namespace, name string, roles ...string) client.WithWatch {
 	GinkgoHelper()
 	for _, role := range roles {
 		binding := &rbacv1.RoleBinding{
@@ -68,22 +68,22 @@ func personIn(ctx context.Context, namespace, name string, roles ...string) clie
 			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
 			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: name}},
 		}
-		Expect(world.Hub.Create(ctx, binding)).To(Succeed())
+		Expect(testEnv.Hub.Create(ctx, binding)).To(Succeed())
 	}
-	cfg := rest.CopyConfig(world.Server.Config)
+	cfg := rest.CopyConfig(testEnv.Server.Config)
 	cfg.Impersonate = rest.ImpersonationConfig{UserName: name}
-	c, err := client.NewWithWatch(cfg, client.Options{Scheme: world.Hub.Scheme()})
+	c, err := client.NewWithWatch(cfg, client.Options{Scheme: testEnv.Hub.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
 	Eventually(func() error { return c.List(ctx, &fleetv1.RolloutList{}, client.InNamespace(namespace)) }).
 		WithContext(ctx).Should(Succeed()) // until the authorizer has seen the binding
 	return c
 }
 
-// cluster makes a workload cluster of the bank, and returns when the hub has seen that it is healthy: what is planned before
-// may be left out.
+// cluster creates a workload cluster of the bank and waits until the hub reports it as healthy. An earlier plan
+// might omit it.
 func cluster(ctx context.Context, spec build.ClusterSpec) {
 	GinkgoHelper()
-	path, err := world.AddCluster(ctx, bank, spec)
+	path, err := testEnv.AddCluster(ctx, bank, spec)
 	Expect(err).NotTo(HaveOccurred())
 	healthy(ctx, path)
 }
@@ -93,7 +93,7 @@ func healthy(ctx context.Context, path string) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
 		var all fleetv1.WorkloadClusterList
-		g.Expect(world.Hub.List(ctx, &all)).To(Succeed())
+		g.Expect(testEnv.Hub.List(ctx, &all)).To(Succeed())
 		g.Expect(all.Items).To(ContainElement(Satisfy(func(wc fleetv1.WorkloadCluster) bool {
 			return wc.Path() == path && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 		})))

@@ -39,7 +39,7 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		return &register.Person{
 			Hub: hubs[tenant], Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
-			Out: GinkgoWriter, Suffix: strconv.FormatInt(mc.Generation, 10), Program: "windlass", HubAddress: world.Server.Config.Host,
+			Out: GinkgoWriter, Suffix: strconv.FormatInt(mc.Generation, 10), Program: "windlass", HubAddress: testEnv.Server.Config.Host,
 		}, mc
 	}
 	registers := func(ctx context.Context, tenant string, s register.Settings) {
@@ -56,7 +56,7 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 		GinkgoHelper()
 		_, mc := registrar(ctx, tenant)
 		secret := &corev1.Secret{}
-		Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: tenant, Name: mc.Spec.KubeconfigSecretRef.Name}, secret)).To(Succeed())
+		Expect(testEnv.Hub.Get(ctx, client.ObjectKey{Namespace: tenant, Name: mc.Spec.KubeconfigSecretRef.Name}, secret)).To(Succeed())
 		config, err := clientcmd.RESTConfigFromKubeConfig(secret.Data["kubeconfig"])
 		Expect(err).NotTo(HaveOccurred())
 		c, err := client.New(config, client.Options{Scheme: member.Client.Scheme()})
@@ -77,25 +77,25 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 			&corev1.ServiceAccountList{}, &rbacv1.RoleList{}, &rbacv1.RoleBindingList{}, &rbacv1.ClusterRoleList{}, &rbacv1.ClusterRoleBindingList{},
 			&admissionv1.ValidatingAdmissionPolicyList{}, &admissionv1.ValidatingAdmissionPolicyBindingList{},
 		} {
-			names = append(names, left(ctx, member.Client, list)...)
+			names = append(names, remainingNames(ctx, member.Client, list)...)
 		}
 		return names
 	}
 
 	BeforeAll(func(ctx SpecContext) {
-		member = world.Members[bank]
+		member = testEnv.Members[bank]
 		healthy(ctx, bank+"/shop/eu-1")
 		for _, tenant := range []string{red, blue} {
 			Expect(member.Cluster(ctx, build.Cluster(tenant, "eu-1").ControlPlane(0))).Error().NotTo(HaveOccurred())
-			Expect(world.Hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: tenant}})).To(Succeed())
-			Expect(world.Hub.Create(ctx, &rbacv1.RoleBinding{
+			Expect(testEnv.Hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: tenant}})).To(Succeed())
+			Expect(testEnv.Hub.Create(ctx, &rbacv1.RoleBinding{
 				ObjectMeta: metav1.ObjectMeta{Namespace: tenant, Name: "windlass-hub-secrets"},
 				RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "windlass-hub-secrets"},
 				Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: "windlass-system", Name: "windlass-hub"}},
 			})).To(Succeed())
 		}
 		for _, tenant := range []string{env.HubNamespace, red, blue} {
-			hubs[tenant] = register.Hub{Client: personIn(ctx, tenant, tenant, "windlass-registrar", "windlass-viewer"), Namespace: tenant}
+			hubs[tenant] = register.Hub{Client: userClientIn(ctx, tenant, tenant, "windlass-registrar", "windlass-viewer"), Namespace: tenant}
 		}
 		original = objects(ctx)
 		for _, tenant := range []string{red, blue} {
@@ -125,7 +125,7 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 	})
 
 	It("have no access to each other's namespace of the hub", func(ctx SpecContext) {
-		c := personIn(ctx, red, "ruth", "windlass-viewer", "windlass-editor", "windlass-emergency", "windlass-registrar")
+		c := userClientIn(ctx, red, "ruth", "windlass-viewer", "windlass-editor", "windlass-emergency", "windlass-registrar")
 		_, mc := registrar(ctx, blue)
 		forbidden(c.Delete(ctx, mc), "cannot delete")
 		forbidden(c.List(ctx, &fleetv1.WorkloadClusterList{}, client.InNamespace(blue)), "cannot list")

@@ -18,29 +18,30 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// witness sees every change of the machines of a namespace, as a watch shows it.
-type witness struct {
+// machineObserver watches the Machines of a namespace.
+type machineObserver struct {
 	mu sync.Mutex
-	// busy are the control plane machines that are asked, or in flight, now; most is how many there ever were at once.
+	// busy holds the control plane machines with a request or a refresh in progress. most is the highest number at
+	// once.
 	busy map[string]bool
 	most int
-	// asked counts how often each machine was asked; back are requests for anything but the next target.
-	asked map[string]int
-	marks map[string]bool
-	back  []string
+	// requested counts the requests for each machine. back lists the requests for anything but the next target.
+	requested map[string]int
+	marks     map[string]bool
+	back      []string
 }
 
-// watch begins to see. It ends with the spec.
-func watch(ctx context.Context, member, namespace string) *witness {
+// watch starts an observer that stops with the spec.
+func watch(ctx context.Context, member, namespace string) *machineObserver {
 	GinkgoHelper()
 	scheme := runtime.NewScheme()
 	Expect(clientgoscheme.AddToScheme(scheme)).To(Succeed())
 	Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
-	c, err := client.NewWithWatch(world.Members[member].Config, client.Options{Scheme: scheme})
+	c, err := client.NewWithWatch(testEnv.Members[member].Config, client.Options{Scheme: scheme})
 	Expect(err).NotTo(HaveOccurred())
 	events, err := c.Watch(ctx, &clusterv1.MachineList{}, client.InNamespace(namespace))
 	Expect(err).NotTo(HaveOccurred())
-	w := &witness{busy: map[string]bool{}, asked: map[string]int{}, marks: map[string]bool{}}
+	w := &machineObserver{busy: map[string]bool{}, requested: map[string]int{}, marks: map[string]bool{}}
 	go func() {
 		for e := range events.ResultChan() {
 			if m, ok := e.Object.(*clusterv1.Machine); ok {
@@ -52,17 +53,17 @@ func watch(ctx context.Context, member, namespace string) *witness {
 	return w
 }
 
-func (w *witness) see(m *clusterv1.Machine) {
+func (w *machineObserver) see(m *clusterv1.Machine) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	marks := keys.Read(m.Annotations)
 	own := ownKeys.Read(m.Annotations)
-	asked := marks.HasTo && marks.To != protocol.PollOnly // which starts no refresh
-	if asked && !w.marks[m.Name] {
-		w.asked[m.Name]++
+	requested := marks.HasTo && marks.To != protocol.PollOnly // PollOnly starts no refresh.
+	if requested && !w.marks[m.Name] {
+		w.requested[m.Name]++
 	}
-	w.marks[m.Name] = asked
-	if asked && marks.To != nextTarget {
+	w.marks[m.Name] = requested
+	if requested && marks.To != nextTarget {
 		w.back = append(w.back, m.Name+" is asked for "+marks.To)
 	}
 	if controlPlane(m) {
@@ -74,16 +75,16 @@ func (w *witness) see(m *clusterv1.Machine) {
 	}
 }
 
-// times is how often each machine was asked.
-func (w *witness) times() map[string]int {
+// times returns the number of requests for each machine.
+func (w *machineObserver) times() map[string]int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return maps.Clone(w.asked)
+	return maps.Clone(w.requested)
 }
 
-// nothingWrong claims that one control plane machine at most was at work at any time, and that none was ever asked for
-// anything but the next target.
-func (w *witness) nothingWrong(g Gomega) {
+// expectNoViolations asserts that at most one control plane machine was in progress at any time, and that every
+// request was for the next target.
+func (w *machineObserver) expectNoViolations(g Gomega) {
 	GinkgoHelper()
 	w.mu.Lock()
 	defer w.mu.Unlock()

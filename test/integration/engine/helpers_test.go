@@ -27,40 +27,40 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// theirs are the keys that the existing controllers answer, ours those of the engine beside them.
+// theirs are the annotation keys of the providers, and ours those of the engine.
 var (
 	theirs = protocol.Provider
 	ours   = protocol.OnMachine
 )
 
-// namespaces counts, so that each scene has one of its own.
-var namespaces atomic.Int32 //nolint:gochecknoglobals // specs share the world
+// namespaces is a counter that gives each fixture its own namespace.
+var namespaces atomic.Int32 //nolint:gochecknoglobals // specs share the environment
 
-// scene is one cluster of a spec, and a witness of what its machines were asked for.
-type scene struct {
+// fixture is the cluster of one spec. It records the upgrade requests on its machines.
+type fixture struct {
 	*env.Cluster
 
 	member *env.Management
 
 	mu sync.Mutex
-	// asked are the values that to had on a machine under the others' keys, by machine.
-	asked map[string][]string
+	// requested lists the values of the providers' upgrade-to annotation, by machine.
+	requested map[string][]string
 }
 
-// given makes a cluster "eu" that has been upgraded in place to the old target before, so that its owners are armed:
-// they carry a release that the existing controllers go by. Machines may begin.
-func given(ctx context.Context, with func(build.ClusterSpec) build.ClusterSpec) *scene {
+// given creates a cluster "eu" that was upgraded in place to the old target, so its node groups have a release
+// annotation that the providers act on. Machines are permitted to start.
+func given(ctx context.Context, with func(build.ClusterSpec) build.ClusterSpec) *fixture {
 	GinkgoHelper()
 	spec := build.Cluster(fmt.Sprintf("shop-%d", namespaces.Add(1)), "eu").ControlPlane(0).At(oldVersion).
 		Release(oldTarget).OwnerRelease(oldTarget).
 		Annotate(protocol.StartBeforeKey, protocol.FormatStartBefore(time.Now().Add(time.Hour)))
 	spec = with(spec)
-	c, err := world.member.Cluster(ctx, spec)
+	c, err := testEnv.member.Cluster(ctx, spec)
 	Expect(err).NotTo(HaveOccurred())
-	s := &scene{Cluster: c, member: world.member, asked: map[string][]string{}}
-	s.witness(ctx)
-	DeferCleanup(s.tell)
-	Eventually(func(g Gomega) { // what wakes them while they send a refresh makes them send another (docs/protocol.md)
+	s := &fixture{Cluster: c, member: testEnv.member, requested: map[string][]string{}}
+	s.recordRequests(ctx)
+	DeferCleanup(s.reportOnFailure)
+	Eventually(func(g Gomega) { // An event during a refresh request makes the providers send another (docs/protocol.md).
 		for _, m := range spec.Machines() {
 			if capi.ParseMachine(s.object(ctx, g, m.Name)).ControlPlane {
 				g.Expect(fmt.Sprint(s.object(ctx, g, m.Name).Object["status"])).To(ContainSubstring("EtcdMemberHealthy"))
@@ -70,13 +70,13 @@ func given(ctx context.Context, with func(build.ClusterSpec) build.ClusterSpec) 
 	return s
 }
 
-// tell adds to the report of a spec that failed what its objects and nodes look like at the end.
-func (s *scene) tell(ctx context.Context) {
+// reportOnFailure adds the final state of the objects and nodes to the report of a failed spec.
+func (s *fixture) reportOnFailure(ctx context.Context) {
 	if !CurrentSpecReport().Failed() {
 		return
 	}
 	for _, kind := range []schema.GroupVersionKind{
-		world.kinds.ControlPlanes[0], world.kinds.MachineDeployment, world.kinds.Machine,
+		testEnv.kinds.ControlPlanes[0], testEnv.kinds.MachineDeployment, testEnv.kinds.Machine,
 	} {
 		list := capi.List(kind)
 		Expect(s.member.Client.List(ctx, list, client.InNamespace(s.Namespace))).To(Succeed())
@@ -84,22 +84,22 @@ func (s *scene) tell(ctx context.Context) {
 			AddReportEntry(kind.Kind+" "+o.GetName(), o.GetAnnotations())
 		}
 	}
-	for _, p := range world.Sim().Log() {
+	for _, p := range testEnv.Sim().Log() {
 		if strings.Contains(p.Node, "."+s.Namespace+".") {
 			AddReportEntry("refresh of "+p.Node, p)
 		}
 	}
 }
 
-// notYetUpgraded is for machines that the others refresh. The release of an earlier upgrade would make them send each
-// refresh twice at times, and a second one that finds nothing to do stays in progress for ever (fault 4).
+// notYetUpgraded is for machines that the providers refresh. With the release of an earlier upgrade they sometimes
+// send a refresh twice, and a second one that finds nothing to do stays in progress forever.
 func notYetUpgraded(with func(build.ClusterSpec) build.ClusterSpec) func(build.ClusterSpec) build.ClusterSpec {
 	return func(c build.ClusterSpec) build.ClusterSpec { return with(c).Release("").OwnerRelease("") }
 }
 
-func (s *scene) witness(ctx context.Context) {
+func (s *fixture) recordRequests(ctx context.Context) {
 	GinkgoHelper()
-	w, err := world.watch.Watch(ctx, capi.List(world.kinds.Machine), client.InNamespace(s.Namespace))
+	w, err := testEnv.watch.Watch(ctx, capi.List(testEnv.kinds.Machine), client.InNamespace(s.Namespace))
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(w.Stop)
 	go func() {
@@ -110,49 +110,50 @@ func (s *scene) witness(ctx context.Context) {
 			}
 			if marks := theirs.Read(o.GetAnnotations()); marks.HasTo {
 				s.mu.Lock()
-				s.asked[o.GetName()] = append(s.asked[o.GetName()], marks.To)
+				s.requested[o.GetName()] = append(s.requested[o.GetName()], marks.To)
 				s.mu.Unlock()
 			}
 		}
 	}()
 }
 
-// askedByOthers is what the others' keys have asked a machine for, as far as was seen.
-func (s *scene) askedByOthers(machine string) []string {
+// providerRequests returns the targets observed in the providers' annotations of a machine.
+func (s *fixture) providerRequests(machine string) []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.asked[machine]
+	return s.requested[machine]
 }
 
-// kindOf tells the kind of an object of a scene by its name.
+// kindOf derives the kind of a fixture's object from its name.
 func kindOf(name string) schema.GroupVersionKind {
 	switch {
 	case name == "eu-cp":
-		return world.kinds.ControlPlanes[0]
+		return testEnv.kinds.ControlPlanes[0]
 	case strings.Count(name, "-") == 1:
-		return world.kinds.MachineDeployment
+		return testEnv.kinds.MachineDeployment
 	}
-	return world.kinds.Machine
+	return testEnv.kinds.Machine
 }
 
-func (s *scene) object(ctx context.Context, g Gomega, name string) *unstructured.Unstructured {
+func (s *fixture) object(ctx context.Context, g Gomega, name string) *unstructured.Unstructured {
 	GinkgoHelper()
 	o := capi.Object(kindOf(name))
 	g.Expect(s.member.Client.Get(ctx, types.NamespacedName{Namespace: s.Namespace, Name: name}, o)).To(Succeed())
 	return o
 }
 
-// marks of an object under some keys. Ours are others on an owner than on a machine.
-func (s *scene) marks(ctx context.Context, g Gomega, k protocol.Keys, name string) protocol.Marks {
+// marks reads the annotations of an object under the given keys. The engine's keys differ between node groups and
+// machines.
+func (s *fixture) marks(ctx context.Context, g Gomega, k protocol.Keys, name string) protocol.Marks {
 	GinkgoHelper()
-	if k == ours && kindOf(name) != world.kinds.Machine {
+	if k == ours && kindOf(name) != testEnv.kinds.Machine {
 		k = protocol.Own
 	}
 	return k.Read(s.object(ctx, g, name).GetAnnotations())
 }
 
-// annotate patches annotations as a person does; nil removes.
-func (s *scene) annotate(ctx context.Context, name string, change map[string]any) {
+// annotate patches annotations as a user would. A nil value removes one.
+func (s *fixture) annotate(ctx context.Context, name string, change map[string]any) {
 	GinkgoHelper()
 	body, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": change}})
 	Expect(err).NotTo(HaveOccurred())
@@ -162,8 +163,8 @@ func (s *scene) annotate(ctx context.Context, name string, change map[string]any
 	Expect(s.member.Client.Patch(ctx, o, client.RawPatch(types.MergePatchType, body))).To(Succeed())
 }
 
-// ask asks the engine to upgrade owners.
-func (s *scene) ask(ctx context.Context, owners ...string) {
+// requestUpgrade requests an upgrade of node groups from the engine.
+func (s *fixture) requestUpgrade(ctx context.Context, owners ...string) {
 	GinkgoHelper()
 	plan := protocol.Plan{
 		ExpectedVersion: ourVersion, MaxAttempts: 2, Backoff: protocol.Duration(100 * time.Millisecond),
@@ -173,16 +174,18 @@ func (s *scene) ask(ctx context.Context, owners ...string) {
 	}
 }
 
-func (s *scene) script(machine string, steps ...k8sd.Step) {
+func (s *fixture) script(machine string, steps ...k8sd.Step) {
 	GinkgoHelper()
-	Expect(world.Sim().Script(s.Node(machine), steps...)).To(Succeed())
+	Expect(testEnv.Sim().Script(s.Node(machine), steps...)).To(Succeed())
 }
 
-// held keeps the next refresh of machines going until it is let go, so that what happens meanwhile happens meanwhile.
+// blockRefresh keeps the next refresh of machines running until unblock is called, so that a spec can act during
+// it.
 //
-// It also goes on until its sender has polled it. The existing controllers poll only when their cache shows the change id.
-// Before that they may send the refresh again, and if the first has ended by then they wait for the second for ever (fault 4).
-func (s *scene) held(machines ...string) (letGo func()) {
+// The refresh also runs until its sender has polled it. The providers poll only when their cache shows the change
+// ID. Before that they may send the refresh again, and if the first has finished by then, they wait for the second
+// forever.
+func (s *fixture) blockRefresh(machines ...string) (unblock func()) {
 	GinkgoHelper()
 	gate := make(chan struct{})
 	for _, m := range machines {
@@ -191,10 +194,10 @@ func (s *scene) held(machines ...string) (letGo func()) {
 	return func() { close(gate) }
 }
 
-// refreshes are the targets that the node of a machine was asked for, in order.
-func (s *scene) refreshes(machine string) []string {
+// refreshes returns the targets of the refresh requests to a machine's node, in order.
+func (s *fixture) refreshes(machine string) []string {
 	targets := []string{}
-	for _, p := range world.Sim().Log() {
+	for _, p := range testEnv.Sim().Log() {
 		if p.Node == s.Node(machine) {
 			targets = append(targets, p.Target)
 		}
@@ -202,11 +205,11 @@ func (s *scene) refreshes(machine string) []string {
 	return targets
 }
 
-// targets are the refreshes of a machine without repetitions: the existing controllers may send one twice.
-func (s *scene) targets(machine string) []string { return slices.Compact(s.refreshes(machine)) }
+// targets returns the refreshes of a machine without repetitions: the providers may send one twice.
+func (s *fixture) targets(machine string) []string { return slices.Compact(s.refreshes(machine)) }
 
-// inFlight waits until one of the machines has a change under way under some keys, and names it.
-func (s *scene) inFlight(ctx context.Context, k protocol.Keys, machines ...string) string {
+// inFlight waits until one of the machines has a change in progress under the given keys, and returns its name.
+func (s *fixture) inFlight(ctx context.Context, k protocol.Keys, machines ...string) string {
 	GinkgoHelper()
 	found := ""
 	Eventually(func(g Gomega) {
@@ -220,8 +223,8 @@ func (s *scene) inFlight(ctx context.Context, k protocol.Keys, machines ...strin
 	return found
 }
 
-// finished waits until the engine says that owners are done.
-func (s *scene) finished(ctx context.Context, owners ...string) {
+// awaitDone waits until the engine reports that the node groups are done.
+func (s *fixture) awaitDone(ctx context.Context, owners ...string) {
 	GinkgoHelper()
 	for _, name := range owners {
 		Eventually(func(g Gomega) {
@@ -231,16 +234,16 @@ func (s *scene) finished(ctx context.Context, owners ...string) {
 	}
 }
 
-// retired claims that the others find nothing on owners that they would go by.
-func (s *scene) retired(ctx context.Context, g Gomega, owners ...string) {
+// expectRetired asserts that the node groups have no annotation that the providers would act on.
+func (s *fixture) expectRetired(ctx context.Context, g Gomega, owners ...string) {
 	GinkgoHelper()
 	for _, name := range owners {
 		g.Expect(s.marks(ctx, g, theirs, name)).To(Equal(protocol.Marks{}), name)
 	}
 }
 
-// stays claims that within the others' chance no machine is refreshed again, or asked to be.
-func (s *scene) stays(ctx context.Context, machines ...string) {
+// expectNoMoreRefreshes asserts that no machine gets another refresh or request within providerReactionTime.
+func (s *fixture) expectNoMoreRefreshes(ctx context.Context, machines ...string) {
 	GinkgoHelper()
 	before := map[string][]string{}
 	for _, m := range machines {
@@ -249,7 +252,7 @@ func (s *scene) stays(ctx context.Context, machines ...string) {
 	Consistently(func(g Gomega) {
 		for _, m := range machines {
 			g.Expect(s.refreshes(m)).To(Equal(before[m]), m)
-			g.Expect(s.askedByOthers(m)).To(BeEmpty(), m)
+			g.Expect(s.providerRequests(m)).To(BeEmpty(), m)
 		}
 	}).WithContext(ctx).Should(Succeed())
 }

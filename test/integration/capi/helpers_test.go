@@ -51,7 +51,7 @@ func annotations(set map[string]string) map[string]any {
 
 func replicas(n int) map[string]any { return map[string]any{"spec": map[string]any{"replicas": n}} }
 
-// grant asks owners for the target, as the hub does: with its permission on the Cluster and a plan on the owner.
+// grant requests the target as the hub does, with a permission on the Cluster and a plan on each node group.
 func grant(ctx context.Context, owners ...client.Object) {
 	GinkgoHelper()
 	c := &clusterv1.Cluster{}
@@ -66,13 +66,13 @@ func grant(ctx context.Context, owners ...client.Object) {
 	}
 }
 
-// marks are the protocol's annotations of an owner that is read now.
+// marks reads the current protocol annotations of a node group.
 func marks(ctx context.Context, g Gomega, o client.Object) protocol.Marks {
 	g.Expect(stack.Client.Get(ctx, client.ObjectKeyFromObject(o), o)).To(Succeed())
 	return protocol.Own.Read(o.GetAnnotations())
 }
 
-// awaitDone waits until owners say that all their machines are at the target.
+// awaitDone waits until the node groups report that all their machines are at the target.
 func awaitDone(ctx context.Context, owners ...client.Object) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
@@ -85,7 +85,7 @@ func awaitDone(ctx context.Context, owners ...client.Object) {
 	}).Should(Succeed())
 }
 
-// machines are those of a cluster's control plane or pool, by name.
+// machines returns the machines of a cluster's control plane or pool, by name.
 func machines(ctx context.Context, of group) []clusterv1.Machine {
 	GinkgoHelper()
 	var list clusterv1.MachineList
@@ -98,8 +98,8 @@ func machines(ctx context.Context, of group) []clusterv1.Machine {
 	return all
 }
 
-// staying are the machines that are not being deleted.
-func staying(all []clusterv1.Machine) []clusterv1.Machine {
+// notDeleting returns the machines that are not being deleted.
+func notDeleting(all []clusterv1.Machine) []clusterv1.Machine {
 	return slices.DeleteFunc(all, func(m clusterv1.Machine) bool { return m.DeletionTimestamp != nil })
 }
 
@@ -111,7 +111,7 @@ func names(all []clusterv1.Machine) []string {
 	return n
 }
 
-// expectUpgraded claims of every machine that it is at the target, by the word of Cluster API, after one refresh.
+// expectUpgraded asserts that Cluster API reports every machine at the target, after one refresh each.
 func expectUpgraded(ctx context.Context, of group, count int) {
 	GinkgoHelper()
 	all := machines(ctx, of)
@@ -127,22 +127,23 @@ func expectUpgraded(ctx context.Context, of group, count int) {
 	Expect(seen.mostAtOnce(of)).To(Equal(1), "machines marked at once")
 }
 
-// expectUnlocked claims that no machine holds the lock of a cluster's control plane.
+// expectUnlocked asserts that no machine holds the lock of a cluster's control plane.
 func expectUnlocked(ctx context.Context, cluster string) {
 	GinkgoHelper()
 	err := stack.Client.Get(ctx, types.NamespacedName{Namespace: cluster, Name: protocol.LockName(cluster)}, &corev1.ConfigMap{})
 	Expect(apierrors.IsNotFound(err)).To(BeTrue(), "the lock: %v", err)
 }
 
-// held keeps the next refresh of a machine going until it is let go, so that what happens meanwhile happens meanwhile.
-func held(machine string) (letGo func()) {
+// blockRefresh keeps the next refresh of a machine running until unblock is called, so that a spec can act during
+// it.
+func blockRefresh(machine string) (unblock func()) {
 	GinkgoHelper()
 	gate := make(chan struct{})
 	Expect(stack.Sim().Script(machine, simulated.Done(0).Until(gate))).To(Succeed())
 	return func() { close(gate) }
 }
 
-// awaitRefresh waits until a machine's node has been asked to refresh.
+// awaitRefresh waits until a machine's node has received a refresh request.
 func awaitRefresh(machine string) {
 	GinkgoHelper()
 	Eventually(func() int { return stack.Sim().Refreshes(machine) }).Should(Equal(1))

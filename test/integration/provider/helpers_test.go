@@ -31,28 +31,29 @@ const forSpec = "spec"
 
 var keys, ownKeys = protocol.Provider, protocol.OnMachine
 
-// clusterFor makes a cluster of three control plane machines and two workers for a spec, whose owners carry the release
-// of an earlier upgrade, as the controllers leave it, and returns its path when the hub knows it to be healthy.
+// clusterFor creates a cluster with three control plane machines and two workers, whose node groups have the
+// release annotation that the providers leave after an upgrade. It returns the path once the hub reports the
+// cluster as healthy.
 func clusterFor(ctx context.Context, spec, member string) string {
 	GinkgoHelper()
 	return clusterAt(ctx, spec, member, oldVersion, oldTarget)
 }
 
-// clusterAt is a cluster whose nodes run a version and whose objects carry a release.
+// clusterAt creates a cluster whose nodes run a version and whose objects carry a release.
 func clusterAt(ctx context.Context, spec, member, version, release string) string {
 	GinkgoHelper()
 	return create(ctx, build.Cluster(spec, "eu-1").Label(forSpec, spec).
 		ControlPlane(3).Pool("a", 2).At(version).Release(release).OwnerRelease(release), member)
 }
 
-// create makes a cluster and returns its path when the hub knows it to be healthy.
+// create creates a cluster and returns its path once the hub reports it as healthy.
 func create(ctx context.Context, spec build.ClusterSpec, member string) string {
 	GinkgoHelper()
-	path, err := world.AddCluster(ctx, member, spec)
+	path, err := testEnv.AddCluster(ctx, member, spec)
 	Expect(err).NotTo(HaveOccurred())
 	Eventually(func(g Gomega) {
 		var list fleetv1.WorkloadClusterList
-		g.Expect(world.Hub.List(ctx, &list)).To(Succeed())
+		g.Expect(testEnv.Hub.List(ctx, &list)).To(Succeed())
 		i := slices.IndexFunc(list.Items, func(wc fleetv1.WorkloadCluster) bool { return wc.Path() == path })
 		g.Expect(i).To(BeNumerically(">=", 0), "no WorkloadCluster of %s", path)
 		g.Expect(meta.IsStatusConditionTrue(list.Items[i].Status.Conditions, fleetv1.HealthyCondition)).To(BeTrue())
@@ -60,7 +61,7 @@ func create(ctx context.Context, spec build.ClusterSpec, member string) string {
 	return path
 }
 
-// policyFor takes the cluster of a spec to the next target.
+// policyFor returns a policy that upgrades the cluster of a spec to the next target.
 func policyFor(spec string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: spec},
@@ -84,7 +85,7 @@ func policyFor(spec string) *fleetv1.RolloutPolicy {
 func rolloutOf(ctx context.Context, g Gomega, policy string) fleetv1.Rollout {
 	GinkgoHelper()
 	var list fleetv1.RolloutList
-	g.Expect(world.Hub.List(ctx, &list, client.MatchingLabels{observe.PolicyLabel: policy})).To(Succeed())
+	g.Expect(testEnv.Hub.List(ctx, &list, client.MatchingLabels{observe.PolicyLabel: policy})).To(Succeed())
 	g.Expect(list.Items).NotTo(BeEmpty(), "policy %s has no Rollout", policy)
 	slices.SortFunc(list.Items, func(a, b fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 	return list.Items[len(list.Items)-1]
@@ -104,42 +105,43 @@ func phase(ctx context.Context, policy string, want fleetv1.RolloutPhase) {
 func upgradeOf(ctx context.Context, g Gomega, policy string) fleetv1.ClusterUpgrade {
 	GinkgoHelper()
 	var list fleetv1.ClusterUpgradeList
-	err := world.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: rolloutOf(ctx, g, policy).Name})
+	err := testEnv.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: rolloutOf(ctx, g, policy).Name})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(list.Items).To(HaveLen(1))
 	return list.Items[0]
 }
 
-// stops claims that no cluster of a rollout is to begin a machine any more.
-func stops(ctx context.Context, g Gomega, name string) {
+// expectStopped asserts that no cluster of a rollout may start another machine.
+func expectStopped(ctx context.Context, g Gomega, name string) {
 	GinkgoHelper()
 	var list fleetv1.ClusterUpgradeList
-	g.Expect(world.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: name})).To(Succeed())
+	g.Expect(testEnv.Hub.List(ctx, &list, client.MatchingLabels{observe.RolloutLabel: name})).To(Succeed())
 	for _, cu := range list.Items {
 		g.Expect(cu.DeletionTimestamp != nil || cu.Spec.Intent == fleetv1.IntentWithdraw).To(BeTrue(), "intent %s", cu.Spec.Intent)
 	}
 }
 
-// script sets what the next refreshes of a machine do.
+// script sets the outcomes of a machine's next refreshes.
 func script(path, machine string, steps ...k8sd.Step) {
 	GinkgoHelper()
-	node, err := world.Node(path, machine)
+	node, err := testEnv.Node(path, machine)
 	Expect(err).NotTo(HaveOccurred())
-	Expect(world.World.Sim().Script(node, steps...)).To(Succeed())
+	Expect(testEnv.World.Sim().Script(node, steps...)).To(Succeed())
 }
 
-// posts counts, by machine, the refreshes that began on the nodes of a cluster. On a busy machine the controllers may see an
-// old copy of a Machine and ask twice; k8sd refuses the second one while the first runs (docs/provider.md).
+// posts counts, by machine, the refreshes that started on the nodes of a cluster. On a busy machine the
+// controllers may see an old copy of a Machine and send a request twice; k8sd refuses the second one while the
+// first runs (docs/provider.md).
 func posts(ctx context.Context, g Gomega, path string) map[string]int {
 	GinkgoHelper()
-	of, err := world.Objects(ctx, path)
+	of, err := testEnv.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
 	counts := map[string]int{}
 	for _, m := range of.Machines {
-		node, err := world.Node(path, m.GetName())
+		node, err := testEnv.Node(path, m.GetName())
 		g.Expect(err).NotTo(HaveOccurred())
 		counts[m.GetName()] = 0
-		for _, p := range world.World.Sim().Log() {
+		for _, p := range testEnv.World.Sim().Log() {
 			if p.Node == node && p.ChangeID != "" {
 				counts[m.GetName()]++
 			}
@@ -148,10 +150,10 @@ func posts(ctx context.Context, g Gomega, path string) map[string]int {
 	return counts
 }
 
-// releases are those of the machines and owners of a cluster, by name, under some keys.
+// releases returns the release annotations of a cluster's machines and node groups under the given keys, by name.
 func releases(ctx context.Context, g Gomega, path string, under protocol.Keys) (machines, owners map[string]string) {
 	GinkgoHelper()
-	of, err := world.Objects(ctx, path)
+	of, err := testEnv.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
 	machines, owners = map[string]string{}, map[string]string{}
 	for _, m := range of.Machines {
@@ -163,11 +165,11 @@ func releases(ctx context.Context, g Gomega, path string, under protocol.Keys) (
 	return machines, owners
 }
 
-// settled claims that nothing of an upgrade is left on the objects of a cluster: nothing of ours, and nothing that asks
-// the controllers for anything. On a machine that failed it stays that it may still be refreshing.
-func settled(ctx context.Context, g Gomega, path string, failed ...string) {
+// expectCleanedUp asserts that the objects of a cluster have neither our upgrade annotations nor a request to the
+// providers. A failed machine keeps the record that it may still be refreshing.
+func expectCleanedUp(ctx context.Context, g Gomega, path string, failed ...string) {
 	GinkgoHelper()
-	of, err := world.Objects(ctx, path)
+	of, err := testEnv.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, o := range of.All() {
 		for key := range o.GetAnnotations() {
@@ -187,16 +189,16 @@ func settled(ctx context.Context, g Gomega, path string, failed ...string) {
 	}
 }
 
-// finished claims that every machine of a cluster is at the next target.
-func finished(ctx context.Context, g Gomega, path string) {
+// expectUpgraded asserts that every machine of a cluster is at the next target.
+func expectUpgraded(ctx context.Context, g Gomega, path string) {
 	GinkgoHelper()
-	of, err := world.Objects(ctx, path)
+	of, err := testEnv.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, m := range of.Machines {
 		g.Expect(m.GetAnnotations()).To(HaveKeyWithValue(keys.Release, nextTarget), m.GetName())
-		node, err := world.Node(path, m.GetName())
+		node, err := testEnv.Node(path, m.GetName())
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(world.World.Sim().Version(node)).To(Equal(nextVersion), m.GetName())
+		g.Expect(testEnv.World.Sim().Version(node)).To(Equal(nextVersion), m.GetName())
 	}
 }
 

@@ -17,36 +17,36 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// group are the machines of one owner.
+// group identifies a node group.
 type group struct {
 	cluster      string
 	controlPlane bool
 }
 
-// witness sees every change of a machine, and remembers how many of an owner were marked at the same time, and which
-// were not ready while they were marked.
-type witness struct {
+// machineObserver watches Machines. It records how many of a node group had an upgrade request at the same time,
+// and which were not ready while they had one.
+type machineObserver struct {
 	mu      sync.Mutex
 	marked  map[group]map[types.UID]bool
 	most    map[group]int
 	unready map[string]bool
 }
 
-// watch begins to see the machines of a cache.
-func watch(ctx context.Context, c cache.Cache) (*witness, error) {
-	w := &witness{marked: map[group]map[types.UID]bool{}, most: map[group]int{}, unready: map[string]bool{}}
+// watch starts observing the Machines of a cache.
+func watch(ctx context.Context, c cache.Cache) (*machineObserver, error) {
+	w := &machineObserver{marked: map[group]map[types.UID]bool{}, most: map[group]int{}, unready: map[string]bool{}}
 	informer, err := c.GetInformer(ctx, capi.Object(clusterv1.GroupVersion.WithKind("Machine")))
 	if err != nil {
 		return nil, err
 	}
 	handler, err := informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
-		AddFunc:    func(o any) { w.see(o, false) },
-		UpdateFunc: func(_, o any) { w.see(o, false) },
+		AddFunc:    func(o any) { w.observe(o, false) },
+		UpdateFunc: func(_, o any) { w.observe(o, false) },
 		DeleteFunc: func(o any) {
 			if gone, ok := o.(toolscache.DeletedFinalStateUnknown); ok {
 				o = gone.Obj
 			}
-			w.see(o, true)
+			w.observe(o, true)
 		},
 	})
 	if err != nil {
@@ -58,7 +58,7 @@ func watch(ctx context.Context, c cache.Cache) (*witness, error) {
 	return w, nil
 }
 
-func (w *witness) see(o any, gone bool) {
+func (w *machineObserver) observe(o any, gone bool) {
 	u, ok := o.(*unstructured.Unstructured)
 	if !ok {
 		return
@@ -85,15 +85,15 @@ func (w *witness) see(o any, gone bool) {
 	}
 }
 
-// mostAtOnce is how many machines of an owner were marked at the same time.
-func (w *witness) mostAtOnce(g group) int {
+// mostAtOnce returns the highest number of concurrent upgrade requests in a node group.
+func (w *machineObserver) mostAtOnce(g group) int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.most[g]
 }
 
-// wasUnready reports whether a machine was not ready while it was marked.
-func (w *witness) wasUnready(machine string) bool {
+// wasUnready reports whether a machine was not ready while it had an upgrade request.
+func (w *machineObserver) wasUnready(machine string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.unready[machine]
