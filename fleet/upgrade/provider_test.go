@@ -81,7 +81,7 @@ func TestMissingAgentIsReported(t *testing.T) {
 	}{
 		"the agent is running":       {fleetv1.EngineAgent, &fleetv1.EngineStatus{AgentPresent: true}, false},
 		"the agent is not running":   {fleetv1.EngineAgent, &fleetv1.EngineStatus{}, true},
-		"nobody has looked for one":  {fleetv1.EngineAgent, nil, true},
+		"no engine status yet":       {fleetv1.EngineAgent, nil, true},
 		"the engine runs in the hub": {fleetv1.EngineHub, &fleetv1.EngineStatus{}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -101,10 +101,10 @@ func TestMissingProviderIsReported(t *testing.T) {
 		status  *fleetv1.EngineStatus
 		want    bool
 	}{
-		"a provider is alive":       {fleetv1.RefreshProvider, alive, false},
-		"a provider was alive":      {fleetv1.RefreshProvider, &fleetv1.EngineStatus{}, true},
-		"nobody has looked for one": {fleetv1.RefreshProvider, nil, true},
-		"k8sd needs no provider":    {fleetv1.RefreshK8sd, &fleetv1.EngineStatus{}, false},
+		"a provider is alive":    {fleetv1.RefreshProvider, alive, false},
+		"a provider was alive":   {fleetv1.RefreshProvider, &fleetv1.EngineStatus{}, true},
+		"no engine status yet":   {fleetv1.RefreshProvider, nil, true},
+		"k8sd needs no provider": {fleetv1.RefreshK8sd, &fleetv1.EngineStatus{}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			mc := &fleetv1.ManagementCluster{}

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package build makes the objects of tests in words: what is not said is as a healthy world has it.
+// Package build builds Cluster API objects for tests. Unset fields default to those of a healthy cluster.
 //
 //	build.Cluster("shop", "eu-1").Label("tier", "prod").ControlPlane(3).Pool("a", 2).Pool("b", 3).At("v1.33.4")
 //
-// Builders are values: each word returns a changed copy, so one builder can be the template of many.
+// Builders are values: each method returns a modified copy, so one builder can be the template of many.
 package build
 
 import (
@@ -17,10 +17,11 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// Prefix of the provider's annotations.
+// Prefix is the prefix of the provider's annotations.
 const Prefix = "v1beta2.k8sd.io/"
 
-// Release is the annotation that says what a machine, or all machines of an owner, were last upgraded to.
+// Release is the annotation with the target to which a machine, or all machines of a node group, were last
+// upgraded.
 const Release = Prefix + "in-place-upgrade-release"
 
 // ClusterSpec describes a workload cluster and everything that Cluster API has for it in its management cluster.
@@ -59,7 +60,7 @@ func (c ClusterSpec) Annotate(key, value string) ClusterSpec {
 	return c
 }
 
-// ControlPlane sets the number of control plane machines. 0: none, and no control plane object.
+// ControlPlane sets the number of control plane machines. With 0, there is no control plane object.
 func (c ClusterSpec) ControlPlane(replicas int32) ClusterSpec {
 	c.controlPlanes = replicas
 	return c
@@ -71,19 +72,19 @@ func (c ClusterSpec) Pool(name string, replicas int32) ClusterSpec {
 	return c
 }
 
-// At sets the Kubernetes version that specs ask for and kubelets run, with its leading v.
+// At sets the Kubernetes version of the specs and the kubelets, with its leading v.
 func (c ClusterSpec) At(version string) ClusterSpec {
 	c.version = version
 	return c
 }
 
-// Release says that every machine was upgraded in place to target before.
+// Release annotates every machine as already upgraded in place to target.
 func (c ClusterSpec) Release(target string) ClusterSpec {
 	c.release = target
 	return c
 }
 
-// OwnerRelease leaves the release of an earlier upgrade on the owners, as the provider's orchestrators do.
+// OwnerRelease leaves the release of an earlier upgrade on the node groups, as the provider's orchestrators do.
 func (c ClusterSpec) OwnerRelease(target string) ClusterSpec {
 	c.ownerRelease = target
 	return c
@@ -101,19 +102,19 @@ func (c ClusterSpec) Own() ClusterSpec {
 	return c
 }
 
-// Namespace of the Cluster and all its objects.
+// Namespace returns the namespace of the Cluster and all its objects.
 func (c ClusterSpec) Namespace() string { return c.namespace }
 
-// Name of the Cluster.
+// Name returns the name of the Cluster.
 func (c ClusterSpec) Name() string { return c.name }
 
-// Version that the kubelets run at first.
+// Version returns the initial kubelet version.
 func (c ClusterSpec) Version() string { return c.version }
 
-// WantsOwn tells whether Own was said.
+// WantsOwn reports whether Own was called.
 func (c ClusterSpec) WantsOwn() bool { return c.own }
 
-// ClusterObject is the Cluster alone.
+// ClusterObject returns only the Cluster.
 func (c ClusterSpec) ClusterObject() *clusterv1.Cluster {
 	o := &clusterv1.Cluster{
 		TypeMeta: typeMeta("Cluster"),

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// tree is who owns whom, as "kind name" → "kind name" of the only owner.
+// tree maps the "kind name" of each object to that of its only owner.
 func tree(t *testing.T, spec build.ClusterSpec) map[string]string {
 	t.Helper()
 	names := map[types.UID]string{}
@@ -108,7 +108,7 @@ func TestOneBuilderIsTheTemplateOfMany(t *testing.T) {
 	}
 }
 
-func TestWordsReachTheirFields(t *testing.T) {
+func TestBuilderMethodsSetTheirFields(t *testing.T) {
 	const release = "channel=1.33-classic/stable"
 	spec := build.Cluster("shop", "eu-1").Pool("a", 1).At("v1.32.1").Release(release).OwnerRelease("revision=12").
 		Annotate("k", "v").Paused()

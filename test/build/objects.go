@@ -26,9 +26,9 @@ func ControlPlaneGVK() schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: controlPlaneGroup, Version: "v1beta2", Kind: controlPlaneKind}
 }
 
-// Objects are all objects of the cluster, owners before what they own, linked by labels and owner references as
-// Cluster API links them. Their UIDs are made up: a caller that creates them for real replaces them, in the owner
-// references too. Statuses are empty.
+// Objects returns all objects of the cluster, owners before their dependents, linked by labels and owner
+// references as Cluster API links them. Their UIDs are made up: a caller that creates them for real replaces them,
+// in the owner references too. Statuses are empty.
 func (c ClusterSpec) Objects() []client.Object {
 	cluster := c.ClusterObject()
 	objects := []client.Object{cluster}
@@ -57,7 +57,7 @@ func (c ClusterSpec) Objects() []client.Object {
 	return objects
 }
 
-// Machines are the Machines of Objects alone.
+// Machines returns only the Machines among Objects.
 func (c ClusterSpec) Machines() []*clusterv1.Machine {
 	var machines []*clusterv1.Machine
 	for _, o := range c.Objects() {
@@ -83,7 +83,7 @@ func (c ClusterSpec) controlPlane(cluster *clusterv1.Cluster) *unstructured.Unst
 	u.SetUID(uid(controlPlaneKind, c.namespace, u.GetName()))
 	u.SetLabels(c.clusterLabel())
 	u.SetAnnotations(c.ownerAnnotations())
-	u.SetOwnerReferences([]metav1.OwnerReference{owned(cluster, true)})
+	u.SetOwnerReferences([]metav1.OwnerReference{ownerReference(cluster, true)})
 	return u
 }
 
@@ -96,7 +96,7 @@ func (c ClusterSpec) machineDeployment(p pool, cluster *clusterv1.Cluster) *clus
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: c.namespace, Name: name, UID: uid("MachineDeployment", c.namespace, name),
 			Labels: c.clusterLabel(), Annotations: c.ownerAnnotations(),
-			OwnerReferences: []metav1.OwnerReference{owned(cluster, false)},
+			OwnerReferences: []metav1.OwnerReference{ownerReference(cluster, false)},
 		},
 		Spec: clusterv1.MachineDeploymentSpec{
 			ClusterName: c.name,
@@ -127,7 +127,7 @@ func (c ClusterSpec) machineSet(md *clusterv1.MachineDeployment) *clusterv1.Mach
 		TypeMeta: typeMeta("MachineSet"),
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: c.namespace, Name: name, UID: uid("MachineSet", c.namespace, name),
-			Labels: labels, OwnerReferences: []metav1.OwnerReference{owned(md, true)},
+			Labels: labels, OwnerReferences: []metav1.OwnerReference{ownerReference(md, true)},
 		},
 		Spec: clusterv1.MachineSetSpec{
 			ClusterName: c.name,
@@ -143,7 +143,7 @@ func (c ClusterSpec) machine(name string, owner client.Object) *clusterv1.Machin
 		TypeMeta: typeMeta("Machine"),
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: c.namespace, Name: name, UID: uid("Machine", c.namespace, name),
-			Labels: c.clusterLabel(), OwnerReferences: []metav1.OwnerReference{owned(owner, true)},
+			Labels: c.clusterLabel(), OwnerReferences: []metav1.OwnerReference{ownerReference(owner, true)},
 		},
 		Spec: clusterv1.MachineSpec{
 			ClusterName:       c.name,
@@ -164,8 +164,8 @@ func (c ClusterSpec) clusterLabel() map[string]string {
 	return map[string]string{clusterv1.ClusterNameLabel: c.name}
 }
 
-// owned is the reference of what owner owns. Its kind must be set on the object.
-func owned(owner client.Object, controller bool) metav1.OwnerReference {
+// ownerReference returns a reference to owner, whose kind must be set.
+func ownerReference(owner client.Object, controller bool) metav1.OwnerReference {
 	gvk := owner.GetObjectKind().GroupVersionKind()
 	r := metav1.OwnerReference{
 		APIVersion: gvk.GroupVersion().String(), Kind: gvk.Kind, Name: owner.GetName(), UID: owner.GetUID(),

@@ -91,12 +91,12 @@ func (a application) repair(ctx context.Context, out io.Writer, f *fleet.Fleet) 
 	if err := os.WriteFile(kubeconfig, f.Server.Kubeconfig(), 0o600); err != nil {
 		return err
 	}
-	say(out, "\nThe nodes of the canary were upgraded, but its application broke. No other cluster was changed. Repairing it …")
+	printLine(out, "\nThe nodes of the canary were upgraded, but its application broke. No other cluster was changed. Repairing it …")
 	if err := a.setAvailable(ctx, 2); err != nil {
 		return err
 	}
 	args := []string{"retry", policyName, "a-1", "--reason=repaired"}
-	say(out, "\n$ windlass %s", strings.Join(args, " "))
+	printLine(out, "\n$ windlass %s", strings.Join(args, " "))
 	command := exec.CommandContext(ctx, program, append(args, "--kubeconfig="+kubeconfig)...)
 	command.Stdout, command.Stderr = out, out
 	return command.Run()

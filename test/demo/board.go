@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
-// withBoard: the person wants to look at the demo in a browser (make demo BOARD=1).
+// withBoard reports whether the demo should serve the dashboard (make demo BOARD=1).
 func withBoard() bool { return os.Getenv("BOARD") != "" }
 
 // openBoard runs `windlass board` for the hub of a demo.
@@ -40,7 +40,7 @@ func openBoard(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
 		printed, err := os.ReadFile(filepath.Join(f.World.Dir(), "board.log"))
 		address := boardURL.Find(printed)
 		if address != nil {
-			say(out, "Open %s to follow it in a browser.\n", address)
+			printLine(out, "Open %s to follow it in a browser.\n", address)
 		}
 		return address != nil, err
 	})
@@ -48,10 +48,10 @@ func openBoard(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
 
 var boardURL = regexp.MustCompile(`http://localhost:\S+`)
 
-// stay keeps the world of a demo until the person who looks at the board presses Ctrl-C.
-func stay(ctx context.Context, out io.Writer) {
+// waitForInterrupt keeps the environment running for the dashboard until the user presses Ctrl-C.
+func waitForInterrupt(ctx context.Context, out io.Writer) {
 	if withBoard() {
-		say(out, "\nThe dashboard is served at http://localhost:8765 until you press Ctrl-C.")
+		printLine(out, "\nThe dashboard is served at http://localhost:8765 until you press Ctrl-C.")
 		<-ctx.Done()
 	}
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/test/provider"
 )
 
-// What the demo shows.
+// These define the scenario of the demo.
 const (
 	policyName   = "k8s-1-33"
 	target       = "channel=1.33-classic/stable"
@@ -38,11 +38,11 @@ const (
 	clusterCount   = 6
 	machines       = clusterCount * (3 + 2 + 3)
 
-	// provided is the management cluster in which other controllers refresh the machines.
+	// provided is the management cluster in which the providers refresh the machines.
 	provided = "mgmt-a"
 )
 
-// policyText is the policy. Its waves' limits are those of limits.
+// policyText is the manifest of the demo. The limits of its waves must match limits.
 const policyText = `apiVersion: fleet.windlass.dev/v1alpha1
 kind: Check
 metadata: {name: workloads, namespace: fleet}
@@ -65,19 +65,19 @@ spec:
     machine: {timeout: 1m, maxAttempts: 3, backoff: 1s}
 `
 
-// limits are the clusters that each wave of the policy may have in flight.
+// limits returns the maximum number of concurrent upgrades in each wave.
 func limits() map[string]int { return map[string]int{plan.CanaryWave: 1, "early": 2, "rest": 2} }
 
-// inPlace upgrades six clusters in two management clusters, whose machines stay.
+// inPlace upgrades six clusters in two management clusters in place.
 func inPlace(ctx context.Context, out io.Writer) error {
 	begin := time.Now()
-	say(out, "Starting a hub, two management clusters and six workload clusters of 8 machines, on real API servers …")
+	printLine(out, "Starting a hub, two management clusters and six workload clusters of 8 machines, on real API servers …")
 	f, err := fleet.Start(ctx, out, members()...)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = f.Close() }()
-	say(out, "ready after %s. In mgmt-a the Canonical Kubernetes providers refresh the machines; in mgmt-b Windlass calls k8sd.\n",
+	printLine(out, "ready after %s. In mgmt-a the Canonical Kubernetes providers refresh the machines; in mgmt-b Windlass calls k8sd.\n",
 		time.Since(begin).Round(time.Second))
 	if err := script(f); err != nil {
 		return err
@@ -86,7 +86,7 @@ func inPlace(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := provide(ctx, f); err != nil {
+	if err := startProviders(ctx, f); err != nil {
 		return err
 	}
 	if err := f.StartHub(); err != nil {
@@ -99,15 +99,15 @@ func inPlace(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := judge(f, w, r); err != nil {
+	if err := verify(f, w, r); err != nil {
 		return err
 	}
-	say(out, "\n"+
+	printLine(out, "\n"+
 		"Verified on every change in the hub and the management clusters: the canary ran alone until it had succeeded; no two control\n"+
 		"plane machines of one cluster were upgraded at once; no wave exceeded its maxConcurrency. %d machines took %d refreshes: one\n"+
 		"machine failed once, as scripted, and succeeded on retry.",
 		machines, len(f.World.Sim().Log()))
-	stay(ctx, out)
+	waitForInterrupt(ctx, out)
 	return nil
 }
 
@@ -153,7 +153,7 @@ func members() []fleet.Member {
 	}
 }
 
-// script tells the simulated nodes what is released and which of them fails.
+// script configures the available release and the failure of the simulated nodes.
 func script(f *fleet.Fleet) error {
 	sim := f.World.Sim()
 	sim.Release(target, version)
@@ -166,8 +166,8 @@ func script(f *fleet.Fleet) error {
 - Download snap "k8s" (3621) from channel "1.33-classic/stable" (unexpected EOF)`), k8sd.Done(refreshTakes))
 }
 
-// provide runs the stand-in for the existing controllers until ctx ends, and returns when they are alive.
-func provide(ctx context.Context, f *fleet.Fleet) error {
+// startProviders runs the simulated providers until ctx is done. It returns once they are running.
+func startProviders(ctx context.Context, f *fleet.Fleet) error {
 	cfg := f.Members[provided].Config
 	go func() { _ = provider.New(cfg, provider.Options{Requeue: 200 * time.Millisecond}).Run(ctx) }()
 	leases, err := coordinationclient.NewForConfig(cfg)
@@ -186,19 +186,19 @@ func provide(ctx context.Context, f *fleet.Fleet) error {
 	return nil
 }
 
-// judge fails the demo where a rule was broken, where the witness saw nothing, or where the report does not say that all
-// is done.
-func judge(f *fleet.Fleet, w *fleet.Witness, r report.Report) error {
-	errs := expected{canary: canary, clusters: clusterCount, retries: 1, limits: limits()}.judge(w)
+// verify fails the demo if an invariant was violated, if the witness observed nothing, or if the report shows
+// unfinished work.
+func verify(f *fleet.Fleet, w *fleet.Witness, r report.Report) error {
+	errs := expected{canary: canary, clusters: clusterCount, retries: 1, limits: limits()}.verify(w)
 	if posts := len(f.World.Sim().Log()); posts != machines+1 {
 		errs = append(errs, fmt.Errorf("%d refreshes were requested, %d machines and one retry need %d", posts, machines,
 			machines+1))
 	}
-	return errors.Join(append(errs, proven(r)...)...)
+	return errors.Join(append(errs, verifyReport(r)...)...)
 }
 
-// proven checks that the report names every machine with its release and kubelet version, and every cluster as done.
-func proven(r report.Report) []error {
+// verifyReport checks that the report names every machine with its release and kubelet version, and every cluster as done.
+func verifyReport(r report.Report) []error {
 	var errs []error
 	seen := 0
 	for _, c := range clusters(r) {

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command demo shows the main job on real API servers: a hub upgrades workload clusters, a canary first, then the others in
-// waves. In six clusters the machines are upgraded in place. With -clusterapi there are four, whose machines Cluster API replaces.
-// It fails when a rule was broken on the way.
+// Command demo shows the main job on real API servers: a hub upgrades workload clusters, a canary first, then the
+// others in waves. In six clusters the machines are upgraded in place. With -clusterapi there are four, whose
+// machines Cluster API replaces. It fails if an invariant is violated.
 package main
 
 import (
@@ -46,10 +46,12 @@ func main() {
 		_, _ = fmt.Fprintln(format.Escaped{Writer: os.Stderr}, "\ndemo failed:", err)
 		os.Exit(1)
 	}
-	say(os.Stdout, "The demo took %s.", time.Since(begin).Round(time.Second))
+	printLine(os.Stdout, "The demo took %s.", time.Since(begin).Round(time.Second))
 }
 
-func say(out io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
+func printLine(out io.Writer, format string, args ...any) {
+	_, _ = fmt.Fprintf(out, format+"\n", args...)
+}
 
 // apply waits until the hub knows its clusters, and applies a policy for them with the objects that it needs.
 func apply(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, text string) error {
@@ -63,7 +65,7 @@ func apply(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, tex
 	if err := openBoard(ctx, out, f); err != nil {
 		return err
 	}
-	say(out, "The policy, as you would `kubectl apply` it:\n\n%s", text)
+	printLine(out, "The policy, as you would `kubectl apply` it:\n\n%s", text)
 	for document := range strings.SplitSeq(text, "---\n") {
 		o := &unstructured.Unstructured{}
 		if err := yaml.Unmarshal([]byte(document), &o.Object); err != nil {
@@ -76,9 +78,9 @@ func apply(ctx context.Context, out io.Writer, f *fleet.Fleet, clusters int, tex
 	return nil
 }
 
-// watch shows what the hub does until all is done or the rollout halts.
+// watch shows the hub's progress until all is done or the rollout halts.
 func watch(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
-	say(out, "\n$ windlass watch --until-done")
+	printLine(out, "\n$ windlass watch --until-done")
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	return live.Watch(ctx, f.Hub, live.Options{Out: out, Namespace: env.HubNamespace, UntilDone: true, Terminal: isTerminal()})
@@ -92,7 +94,7 @@ func finish(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
 	return nil
 }
 
-// status is what `windlass status` shows, to be judged.
+// status returns the report that `windlass status` shows.
 func status(ctx context.Context, f *fleet.Fleet, policy string) (report.Report, error) {
 	in, err := hubstate.Read(ctx, f.Hub, hubstate.Scope{Namespace: env.HubNamespace, With: hubstate.Rollouts})
 	if err != nil {
@@ -101,18 +103,18 @@ func status(ctx context.Context, f *fleet.Fleet, policy string) (report.Report, 
 	return report.Of(in, policy, time.Now())
 }
 
-// expected is what the watch events of a demo are to show.
+// expected describes the rollout that the watch events must show.
 type expected struct {
 	canary   string
 	clusters int
 	// retries is how often the canary starts again.
 	retries int
-	// limits are the clusters that each wave of the policy may have in flight.
+	// limits is the maximum number of concurrent upgrades in each wave.
 	limits map[string]int
 }
 
-// judge names the rules that were broken, and what the witness did not see.
-func (e expected) judge(w *fleet.Witness) []error {
+// verify returns the violated invariants and the expected events that the witness did not observe.
+func (e expected) verify(w *fleet.Witness) []error {
 	var errs []error
 	for _, rule := range w.Broken() {
 		errs = append(errs, errors.New(rule))
@@ -129,7 +131,7 @@ func (e expected) judge(w *fleet.Witness) []error {
 	return errs
 }
 
-// logs shows the end of what the hub said, where the demo went wrong.
+// logs prints the end of the hub's log after a failure.
 func logs(out io.Writer, f *fleet.Fleet) error {
 	text, err := os.ReadFile(f.World.Dir() + "/windlass-hub.log")
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 
 const (
 	oldVersion, newVersion = "v1.33.4", "v1.34.3"
-	// namespace of the workload clusters.
+	// namespace contains the workload clusters.
 	namespace = "shop"
 )
 
@@ -37,7 +37,7 @@ spec:
   anyTime: true
 `
 
-// withClass says for each cluster whether it has a ClusterClass.
+// withClass reports for each cluster whether it has a ClusterClass.
 func withClass() map[string]bool {
 	return map[string]bool{"class-a": true, "class-b": true, "plain-a": false, "plain-b": false}
 }
@@ -45,7 +45,7 @@ func withClass() map[string]bool {
 // replacing upgrades four clusters whose machines Cluster API replaces.
 func replacing(ctx context.Context, out io.Writer) error {
 	begin := time.Now()
-	say(out, "Starting a hub, and a management cluster with the real controllers of Cluster API …")
+	printLine(out, "Starting a hub, and a management cluster with the real controllers of Cluster API …")
 	f, err := fleet.Start(ctx, out)
 	if err != nil {
 		return err
@@ -56,13 +56,13 @@ func replacing(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer func() { _ = stack.Close() }()
-	say(out, "Cluster API creates four workload clusters with Kubernetes %s, each with a control plane machine and a worker.\n"+
+	printLine(out, "Cluster API creates four workload clusters with Kubernetes %s, each with a control plane machine and a worker.\n"+
 		"class-a and class-b have a ClusterClass, plain-a and plain-b have none. This takes a minute or two …", oldVersion)
 	before, err := makeClusters(ctx, stack)
 	if err != nil {
 		return err
 	}
-	say(out, "ready after %s. Windlass upgrades them to %s: class-a first, then the others, two at a time.\n"+
+	printLine(out, "ready after %s. Windlass upgrades them to %s: class-a first, then the others, two at a time.\n"+
 		"Cluster API replaces each machine.\n", time.Since(begin).Round(time.Second), newVersion)
 	limits := map[string]int{plan.CanaryWave: 1, "rest": 2}
 	w, err := f.Watch(ctx, fleet.Rules{Limits: limits})
@@ -86,18 +86,18 @@ func replacing(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	errs := expected{canary: "mgmt/shop/class-a", clusters: len(withClass()), limits: limits}.judge(w)
+	errs := expected{canary: "mgmt/shop/class-a", clusters: len(withClass()), limits: limits}.verify(w)
 	if err := errors.Join(append(errs, replaced(before, after)...)...); err != nil {
 		return err
 	}
-	say(out, "\n"+
+	printLine(out, "\n"+
 		"Read from the management cluster: all %d machines are new, and each kubelet runs %s.\n"+
 		"The canary ran alone until it had succeeded, and no more than two clusters were upgraded at once.", len(after), newVersion)
-	stay(ctx, out)
+	waitForInterrupt(ctx, out)
 	return nil
 }
 
-// makeClusters returns the kubelet versions of their machines.
+// makeClusters creates the workload clusters and returns the kubelet versions of their machines.
 func makeClusters(ctx context.Context, stack *capistack.Stack) (map[string]string, error) {
 	var made errgroup.Group
 	for name, class := range withClass() {

@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// HubsAccount makes what the chart says about rights, and returns a kubeconfig of the hub: it runs here with the rights that it is
-// shipped with, and with no others.
+// HubsAccount applies the RBAC objects of the chart and returns a kubeconfig for the hub, which thus runs with
+// exactly the shipped permissions.
 func HubsAccount(ctx context.Context, hub *env.Server) ([]byte, error) {
 	chart, err := config.Chart("", "windlass-hub@sha256:"+strings.Repeat("0", 64))
 	if err != nil {
@@ -42,7 +42,7 @@ func HubsAccount(ctx context.Context, hub *env.Server) ([]byte, error) {
 	return ServiceAccount(ctx, hub, "windlass-hub")
 }
 
-// ServiceAccount returns a kubeconfig of a service account in the namespace of the programs.
+// ServiceAccount returns a kubeconfig for a ServiceAccount in the Windlass system namespace.
 func ServiceAccount(ctx context.Context, s *env.Server, name string) ([]byte, error) {
 	c, err := kubernetes.NewForConfig(s.Config)
 	if err != nil {
@@ -58,7 +58,7 @@ func ServiceAccount(ctx context.Context, s *env.Server, name string) ([]byte, er
 	return kubeconfig(s.Name, s.Config, token.Status.Token)
 }
 
-// apply makes the objects that are about rights: accounts, roles and bindings. Namespaces come first.
+// apply creates the ServiceAccounts, roles and bindings among the manifests. Namespaces come first.
 func apply(ctx context.Context, s *env.Server, manifests []*unstructured.Unstructured) error {
 	var later []*unstructured.Unstructured
 	for _, o := range manifests {

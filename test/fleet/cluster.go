@@ -21,7 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// AddCluster makes a healthy workload cluster in a member and returns its path: "<member>/<namespace>/<name>".
+// AddCluster creates a healthy workload cluster in a management cluster and returns its path:
+// "<member>/<namespace>/<name>".
 func (f *Fleet) AddCluster(ctx context.Context, member string, spec build.ClusterSpec) (string, error) {
 	c, err := f.Members[member].Cluster(ctx, spec)
 	if err != nil {
@@ -62,19 +63,19 @@ func (f *Fleet) cluster(path string) (*env.Cluster, error) {
 	return c, nil
 }
 
-// Objects of a cluster.
+// Objects holds the Cluster API objects of a cluster.
 type Objects struct {
 	Cluster  *unstructured.Unstructured
 	Owners   []*unstructured.Unstructured // the control plane, then MachineDeployments
 	Machines []*unstructured.Unstructured
 }
 
-// All of them, what is owned before its owner.
+// All returns all objects, dependents before their owners.
 func (o Objects) All() []*unstructured.Unstructured {
 	return append(append(append([]*unstructured.Unstructured{}, o.Machines...), o.Owners...), o.Cluster)
 }
 
-// Objects reads a cluster as it is in its member now.
+// Objects reads the current objects of a cluster from its management cluster.
 func (f *Fleet) Objects(ctx context.Context, path string) (Objects, error) {
 	c, err := f.cluster(path)
 	if err != nil {
@@ -118,8 +119,7 @@ func ownedBy(c *env.Cluster) client.MatchingLabels {
 	return client.MatchingLabels{clusterv1.ClusterNameLabel: c.Name}
 }
 
-// Remove deletes a cluster with all that is its own, and its nodes, as Cluster API has done when the deletion of a
-// Cluster is through.
+// Remove deletes a cluster with its dependents and Nodes, as Cluster API does when a Cluster is deleted.
 func (f *Fleet) Remove(ctx context.Context, path string) error {
 	c, err := f.cluster(path)
 	if err != nil {
@@ -151,7 +151,7 @@ func (f *Fleet) Remove(ctx context.Context, path string) error {
 	return nil
 }
 
-// removeNode deletes the Node of a machine and what ran on it.
+// removeNode deletes the Node of a machine and its Pods.
 func (f *Fleet) removeNode(ctx context.Context, c *env.Cluster, machine string) error {
 	name := c.Node(machine)
 	var pods corev1.PodList
@@ -166,7 +166,7 @@ func (f *Fleet) removeNode(ctx context.Context, c *env.Cluster, machine string) 
 	return c.Server.Client.Delete(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
-// AwaitMachine returns the first machine of a cluster that is what is says, as soon as a watch shows one.
+// AwaitMachine watches a cluster and returns the first machine that satisfies the predicate.
 func (f *Fleet) AwaitMachine(
 	ctx context.Context, path string, is func(*clusterv1.Machine) bool,
 ) (*clusterv1.Machine, error) {

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleet runs the real programs on a world of real API servers: one hub, management clusters with their engines,
-// and workload clusters. What a person would do with kubectl, its methods do with a client.
+// Package fleet runs the real binaries against real API servers: one hub, management clusters with their engines,
+// and workload clusters. Its methods stand in for a user's kubectl commands.
 package fleet
 
 import (
@@ -30,24 +30,24 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Member is a management cluster to make.
+// Member describes a management cluster to create.
 type Member struct {
 	Name string
-	// Engine and Refresh of its ManagementCluster; empty: the default.
+	// Engine and Refresh are set on the ManagementCluster. Empty values select the defaults.
 	Engine  fleetv1.Engine
 	Refresh fleetv1.Refresh
-	// WorkloadAccess of its ManagementCluster.
+	// WorkloadAccess is set on the ManagementCluster.
 	WorkloadAccess fleetv1.WorkloadAccess
-	// Labels of its ManagementCluster.
+	// Labels are set on the ManagementCluster.
 	Labels   map[string]string
 	Clusters []build.ClusterSpec
-	// Namespaces of its ManagementCluster; none: all.
+	// Namespaces limits the watched namespaces. Empty means all.
 	Namespaces []string
-	// MaxConcurrentClusters of its ManagementCluster; 0: none.
+	// MaxConcurrentClusters limits concurrent upgrades. Zero means no limit.
 	MaxConcurrentClusters int32
 }
 
-// Fleet is a hub with its members.
+// Fleet is a hub with its management clusters.
 type Fleet struct {
 	World   *env.World
 	Server  *env.Server
@@ -55,7 +55,7 @@ type Fleet struct {
 	// Hub is the administrator's client of the hub; it can watch.
 	Hub client.WithWatch
 
-	hub      string // path of the program
+	hub      string // path of the binary
 	running  *env.Program
 	watching map[string]client.WithWatch // by member
 
@@ -63,8 +63,8 @@ type Fleet struct {
 	clusters map[string]*env.Cluster // by path: "<member>/<namespace>/<name>"
 }
 
-// Start makes the world and the members' clusters, builds the programs, and starts the engines of members whose engine
-// is Agent. The hub's program starts with StartHub. ctx bounds the start.
+// Start creates the environment and the clusters, builds the binaries, and starts the agents of management
+// clusters with engine: Agent. StartHub starts the hub. ctx bounds only the startup.
 func Start(ctx context.Context, log io.Writer, members ...Member) (*Fleet, error) {
 	w, err := env.Start(ctx, env.Options{Log: log})
 	if err != nil {
@@ -75,7 +75,7 @@ func Start(ctx context.Context, log io.Writer, members ...Member) (*Fleet, error
 		clusters: map[string]*env.Cluster{},
 	}
 	if err := f.start(ctx, members); err != nil {
-		_ = w.Close() // the first error says more
+		_ = w.Close() // The first error is more informative.
 		return nil, err
 	}
 	return f, nil
@@ -122,7 +122,7 @@ func watching(s *env.Server, add func(*runtime.Scheme) error) (client.WithWatch,
 	return client.NewWithWatch(s.Config, client.Options{Scheme: scheme})
 }
 
-// populate makes the clusters of a member, registers it and starts its agent.
+// populate creates the clusters of a management cluster, registers it and starts its agent.
 func (f *Fleet) populate(ctx context.Context, m Member) error {
 	f.Members[m.Name].WorkloadAccess = m.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 	for _, spec := range m.Clusters {
@@ -151,7 +151,7 @@ func (f *Fleet) populate(ctx context.Context, m Member) error {
 	return err
 }
 
-// register does what `windlass register` does.
+// register registers a management cluster as `windlass register` does.
 func (f *Fleet) register(ctx context.Context, m Member) error {
 	spec := fleetv1.ManagementClusterSpec{
 		Engine: m.Engine, Refresh: m.Refresh, Access: fleetv1.AccessUpgrade, Namespaces: m.Namespaces, WorkloadAccess: m.WorkloadAccess,
@@ -187,20 +187,20 @@ func (f *Fleet) Register(ctx context.Context, s *env.Server, spec fleetv1.Manage
 	return f.Hub.Create(ctx, mc)
 }
 
-// store writes a kubeconfig to a file of the world.
+// store writes a kubeconfig to the environment's directory.
 func (f *Fleet) store(name string, kubeconfig []byte) (string, error) {
 	path := filepath.Join(f.World.Dir(), name+".kubeconfig")
 	return path, os.WriteFile(path, kubeconfig, 0o600)
 }
 
-// Leases of the programs. They outlast any pause of a busy machine: nobody starts a program again that lost its own.
+// The Leases outlast any pause of a busy machine, because nothing restarts a process that loses its Lease.
 const (
 	lease   = 2 * time.Minute
 	renewal = time.Minute
 )
 
-// StartHub starts the hub's program. It may be called again after KillHub: the Lease of the one that was killed counts as
-// expired. More flags go after its own, and win.
+// StartHub starts the hub process. It may be called again after KillHub, because it expires the previous Lease.
+// The given flags override its defaults.
 func (f *Fleet) StartHub(flags ...string) error {
 	if err := f.ExpireLease(); err != nil {
 		return err
@@ -235,11 +235,11 @@ func (f *Fleet) StartNextHub(flags ...string) error {
 	return err
 }
 
-// RunningHub is the hub's program that was started last.
+// RunningHub returns the hub process that was started last.
 func (f *Fleet) RunningHub() *env.Program { return f.running }
 
-// KillHub ends the hub's program with SIGKILL.
+// KillHub sends SIGKILL to the hub process.
 func (f *Fleet) KillHub() { f.running.Kill() }
 
-// Close ends everything.
+// Close stops all processes and API servers.
 func (f *Fleet) Close() error { return f.World.Close() }

@@ -19,28 +19,30 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Witness sees every change of ClusterUpgrades and Machines from watch events, and remembers what must never have been:
-// a cluster beside a canary that has not succeeded, two control plane machines of one cluster in flight, more clusters
-// in flight than a wave allows.
+// Witness watches ClusterUpgrades and Machines and records invariant violations: a cluster that starts before the
+// canaries have succeeded, two control plane machines of one cluster in progress, or more clusters in progress
+// than a wave allows.
 type Witness struct {
 	rules Rules
 
 	mu       sync.Mutex
 	upgrades map[types.UID]*fleetv1.ClusterUpgrade
-	inFlight map[string]map[string]bool // control plane machines in flight, by cluster
+	inFlight map[string]map[string]bool // control plane machines in progress, by cluster
 	broken   []string
-	// most clusters in flight at once, by wave: a witness that saw nothing proves nothing.
+	// most is the peak number of clusters in progress, by wave. It shows that the witness observed the rollout at
+	// all.
 	most map[string]int
-	ran  []string // clusters in the order in which they began
+	ran  []string // clusters in the order in which they started
 }
 
-// Rules are what a witness holds upgrades to.
+// Rules configures the checks of a Witness.
 type Rules struct {
-	// Limits are the clusters that may be in flight at once, by wave.
+	// Limits is the maximum number of clusters in progress, by wave.
 	Limits map[string]int
-	// Policies whose ClusterUpgrades are looked at. Empty: all.
+	// Policies selects the policies whose ClusterUpgrades are checked. Empty means all.
 	Policies []string
-	// Members whose machines are looked at. Empty: all. A watch of one that is frozen for long breaks.
+	// Members selects the management clusters whose Machines are watched. Empty means all. The watch breaks if one
+	// is frozen for long.
 	Members []string
 }
 
@@ -82,7 +84,7 @@ func (w *Witness) follow(ctx context.Context, events watch.Interface, see func(w
 			w.mu.Lock()
 			switch {
 			case !open, e.Type == watch.Error:
-				w.say("a watch broke: %v", e.Object)
+				w.recordViolation("a watch broke: %v", e.Object)
 				w.mu.Unlock()
 				return
 			default:
@@ -93,7 +95,7 @@ func (w *Witness) follow(ctx context.Context, events watch.Interface, see func(w
 	}
 }
 
-func (w *Witness) say(format string, args ...any) {
+func (w *Witness) recordViolation(format string, args ...any) {
 	w.broken = append(w.broken, fmt.Sprintf(format, args...))
 }
 
@@ -117,13 +119,13 @@ func (w *Witness) upgrade(e watch.Event) {
 		}
 		active[one.Spec.Wave]++
 		if !one.Spec.Canary && !w.canariesSucceeded(one.Spec.Rollout) {
-			w.say("%s of wave %s is in flight before the canary has succeeded", one.Path(), one.Spec.Wave)
+			w.recordViolation("%s of wave %s is in flight before the canary has succeeded", one.Path(), one.Spec.Wave)
 		}
 	}
 	for wave, n := range active {
 		w.most[wave] = max(w.most[wave], n)
 		if limit, known := w.rules.Limits[wave]; known && n > limit {
-			w.say("%d clusters of wave %s are in flight, %d are allowed", n, wave, limit)
+			w.recordViolation("%d clusters of wave %s are in flight, %d are allowed", n, wave, limit)
 		}
 	}
 }
@@ -141,7 +143,7 @@ func (w *Witness) canariesSucceeded(of fleetv1.LocalRef) bool {
 	return true
 }
 
-// machine is called with mu held. A control plane machine is in flight from the moment in which it is asked to upgrade.
+// machine is called with mu held. A control plane machine is in progress as soon as its upgrade is requested.
 func (w *Witness) machine(member string, e watch.Event) {
 	m, ok := e.Object.(*clusterv1.Machine)
 	if !ok {
@@ -160,25 +162,25 @@ func (w *Witness) machine(member string, e watch.Event) {
 		delete(w.inFlight[cluster], m.Name)
 	}
 	if len(w.inFlight[cluster]) > 1 {
-		w.say("%d control plane machines of %s are in flight", len(w.inFlight[cluster]), cluster)
+		w.recordViolation("%d control plane machines of %s are in flight", len(w.inFlight[cluster]), cluster)
 	}
 }
 
-// Broken are the rules that were broken, once each.
+// Broken returns the violations, without duplicates.
 func (w *Witness) Broken() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Compact(slices.Sorted(slices.Values(w.broken)))
 }
 
-// Most is how many clusters of a wave were in flight at once at most.
+// Most returns the peak number of clusters in progress in a wave.
 func (w *Witness) Most(wave string) int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.most[wave]
 }
 
-// Began are the clusters in the order in which they began.
+// Began returns the clusters in the order in which they started.
 func (w *Witness) Began() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()

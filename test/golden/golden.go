@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package golden compares what is written with files that somebody has read and found good.
+// Package golden compares test output with golden files.
 package golden
 
 import (
@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// Update is set by the flag -update, with which a test writes its files anew after a change that is meant.
+// Update is set by the flag -update, which rewrites the golden files after an intended change.
 var Update = flag.Bool("update", false, "write the golden files")
 
 // Equal expects a file to have this text.
@@ -33,7 +33,7 @@ func Equal(t *testing.T, file, got string) {
 	}
 }
 
-// Fits expects no line to be wider than a terminal with so many columns.
+// Fits expects no line to be wider than a terminal with the given number of columns.
 func Fits(t *testing.T, columns int, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {

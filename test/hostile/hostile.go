@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package hostile answers as an attacker would who has a kubeconfig of a management cluster or workload cluster registered,
-// or what the attacker wants to reach: a service of the hub's own network.
+// Package hostile provides HTTP handlers that simulate a malicious API server behind a registered kubeconfig, and
+// an internal service in the hub's network that such a kubeconfig must not expose.
 package hostile
 
 import (
@@ -14,10 +14,11 @@ import (
 	"strings"
 )
 
-// Secret is what Service answers and nobody else may see.
+// Secret is the response of Service, which must not leak.
 const Secret = "the internal text"
 
-// Service is no Kubernetes API. It answers with Secret: as text, as JSON below /json, as an error below /error.
+// Service is not a Kubernetes API. It responds with Secret: as text, as JSON below /json, as an error below
+// /error.
 func Service(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case strings.HasPrefix(r.URL.Path, "/json"):

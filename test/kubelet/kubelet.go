@@ -32,14 +32,15 @@ import (
 // Unpack writes the files of an image into a directory, and returns how the image is run.
 type Unpack func(image, root string) (v1.Config, error)
 
-// node runs the hub's image as the Deployment says, and reports that. One process stands for all replicas.
+// node runs the hub's image as the Deployment specifies, and updates the Deployment's status. One process stands
+// for all replicas.
 type node struct {
 	world  *env.World
 	server *env.Server
 	unpack Unpack
 
 	running *env.Program
-	// generation of the Deployment that it runs.
+	// generation is the running generation of the Deployment.
 	generation int64
 	// logged is the size of the hub's log when it started.
 	logged int
@@ -58,7 +59,7 @@ func Start(world *env.World, server *env.Server, unpack Unpack) (stop func()) {
 	}
 }
 
-// work follows the Deployment until ctx ends. What it cannot do it says in the Deployment.
+// work reconciles the Deployment until ctx is done, and reports errors in its status.
 func (n *node) work(ctx context.Context) {
 	again := time.NewTicker(500 * time.Millisecond)
 	defer again.Stop()
@@ -74,7 +75,7 @@ func (n *node) work(ctx context.Context) {
 			n.stop()
 		case err == nil && (d.Status.ObservedGeneration != d.Generation || d.Status.ReadyReplicas != *d.Spec.Replicas):
 			d.Status = status(d, n.sync(ctx, d))
-			_ = n.server.Client.Status().Update(ctx, d) // after a conflict it is done again
+			_ = n.server.Client.Status().Update(ctx, d) // A conflict is retried on the next tick.
 		}
 	}
 }
@@ -152,7 +153,7 @@ func (n *node) run(ctx context.Context, d *appsv1.Deployment) error {
 	return err
 }
 
-// Log returns what the hub of a server has logged; nothing before its first start.
+// Log returns the log of a server's hub, which is empty before its first start.
 func Log(world *env.World, server *env.Server) []byte {
 	text, _ := os.ReadFile(filepath.Join(world.Dir(), server.Name+"-windlass-hub.log"))
 	return text
@@ -160,10 +161,10 @@ func Log(world *env.World, server *env.Server) []byte {
 
 func (n *node) log() []byte { return Log(n.world, n.server) }
 
-// probes is the log line that says where the hub answers probes.
+// probes matches the log line with the address of the hub's health probes.
 var probes = regexp.MustCompile(`"health probe","addr":"([^"]+)"`)
 
-// ready says why /readyz of the hub does not answer 200.
+// ready returns an error unless the hub's /readyz responds with 200.
 func (n *node) ready(ctx context.Context) error {
 	addresses := probes.FindAllSubmatch(n.log()[n.logged:], -1)
 	if addresses == nil {

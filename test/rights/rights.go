@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rights tells whether a user of an API server has exactly the rights that it needs: those that it has used.
+// Package rights checks that a user of an API server has exactly the RBAC permissions that it uses.
 package rights
 
 import (
@@ -19,16 +19,16 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Difference between the rights that a user has and those that it needs. Each is written like "get secrets".
+// Difference lists the mismatches between granted and needed permissions, each in the form "get secrets".
 type Difference struct {
-	// Unused are rights that it has and never used.
+	// Unused lists the permissions that were granted but never used.
 	Unused []string
-	// Forbidden is what it tried without the right to.
+	// Forbidden lists the requests that were denied.
 	Forbidden []string
 }
 
-// Check compares what a user may do in a namespace with what it has done in any since the API server started. The user must be one
-// that is listed in test/env/testdata/audit.yaml.
+// Check compares a user's permissions in a namespace with its requests in all namespaces since the API server
+// started. The user must be one that is listed in test/env/testdata/audit.yaml.
 func Check(ctx context.Context, s *env.Server, user, namespace string) (Difference, error) {
 	cfg := rest.CopyConfig(s.Config)
 	cfg.Impersonate.UserName = user
@@ -44,29 +44,31 @@ func Check(ctx context.Context, s *env.Server, user, namespace string) (Differen
 	return Compare(may.Status.ResourceRules, did), err
 }
 
-// ServeManagedControlPlanes installs the kinds of AKS and GKE, without which the hub cannot use its rights to them.
+// ServeManagedControlPlanes installs the control plane CRDs of AKS and GKE, without which the hub cannot use its
+// permissions for them.
 func ServeManagedControlPlanes(ctx context.Context, s *env.Server) error {
 	v := schema.GroupVersion{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta1"}
 	return s.InstallSchemaless(ctx, v.WithKind("AzureManagedControlPlane"), v.WithKind("AzureASOManagedControlPlane"), v.WithKind("GCPManagedControlPlane"))
 }
 
-// Compare compares rights with requests.
+// Compare compares RBAC rules with audited requests.
 func Compare(rules []authorizationv1.ResourceRule, requests []auditv1.Event) Difference {
 	var d Difference
 	used := map[string]bool{}
 	for _, r := range requests {
 		if r.ObjectRef == nil {
-			continue // a path that is no resource
+			continue // This is a non-resource URL.
 		}
 		group, resource := r.ObjectRef.APIGroup, path.Join(r.ObjectRef.Resource, r.ObjectRef.Subresource)
 		if r.Annotations["authorization.k8s.io/decision"] == "forbid" {
-			d.Forbidden = append(d.Forbidden, right(r.Verb, group, resource, r.ObjectRef.Name))
+			d.Forbidden = append(d.Forbidden, permission(r.Verb, group, resource, r.ObjectRef.Name))
 		}
-		used[right(r.Verb, group, resource, "")], used[right(r.Verb, group, "*", "")] = true, true
-		used[right(r.Verb, group, resource, r.ObjectRef.Name)] = true
-		// Such a watch begins with a list. Kubernetes before 1.34 refuses it, and the client then sends a list and a watch.
+		used[permission(r.Verb, group, resource, "")], used[permission(r.Verb, group, "*", "")] = true, true
+		used[permission(r.Verb, group, resource, r.ObjectRef.Name)] = true
+		// Such a watch starts with a list. Kubernetes before 1.34 refuses it, and the client then sends a list and
+		// a watch.
 		if strings.Contains(r.RequestURI, "sendInitialEvents=true") {
-			used[right("list", group, resource, "")], used[right("list", group, "*", "")] = true, true
+			used[permission("list", group, resource, "")], used[permission("list", group, "*", "")] = true, true
 		}
 	}
 	for _, one := range list(rules) {
@@ -79,7 +81,7 @@ func Compare(rules []authorizationv1.ResourceRule, requests []auditv1.Event) Dif
 	return d
 }
 
-// list is every right in the rules once, but for those that everybody has: to ask who they are, and what they may do.
+// list returns each permission in the rules once, except the self-reviews that every user may create.
 func list(rules []authorizationv1.ResourceRule) []string {
 	var all []string
 	for _, rule := range rules {
@@ -94,7 +96,7 @@ func list(rules []authorizationv1.ResourceRule) []string {
 			for _, resource := range rule.Resources {
 				for _, verb := range rule.Verbs {
 					for _, name := range names {
-						all = append(all, right(verb, group, resource, name))
+						all = append(all, permission(verb, group, resource, name))
 					}
 				}
 			}
@@ -104,7 +106,8 @@ func list(rules []authorizationv1.ResourceRule) []string {
 	return slices.Compact(all)
 }
 
-// right is for example "patch machines.cluster.x-k8s.io" or, for one object, "get namespaces kube-system".
-func right(verb, group, resource, name string) string {
+// permission formats a permission, such as "patch machines.cluster.x-k8s.io" or, for one object, "get namespaces
+// kube-system".
+func permission(verb, group, resource, name string) string {
 	return strings.TrimSpace(verb + " " + schema.GroupResource{Group: group, Resource: resource}.String() + " " + name)
 }

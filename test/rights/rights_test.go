@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/test/rights"
 )
 
-func TestCompare(t *testing.T) {
+func TestCompareFindsUnusedAndMissingPermissions(t *testing.T) {
 	may := func(group, resource string, names []string, verbs ...string) authorizationv1.ResourceRule {
 		return authorizationv1.ResourceRule{
 			APIGroups: []string{group}, Resources: []string{resource}, ResourceNames: names, Verbs: verbs,
@@ -37,7 +37,7 @@ func TestCompare(t *testing.T) {
 			rules:    []authorizationv1.ResourceRule{may("", "pods", nil, "get", "watch")},
 			requests: []auditv1.Event{did("get", "pods", "a"), did("watch", "pods", ""), {Verb: "get", RequestURI: "/version"}},
 		},
-		"one is not, though two roles have it": {
+		"one is unused, although two roles grant it": {
 			rules:    []authorizationv1.ResourceRule{may("apps", "deployments", nil, "get", "list"), may("apps", "deployments", nil, "get")},
 			requests: []auditv1.Event{did("get", "deployments", "a")}, // of another group
 			want:     rights.Difference{Unused: []string{"get deployments.apps", "list deployments.apps"}},
@@ -52,11 +52,11 @@ func TestCompare(t *testing.T) {
 			requests: []auditv1.Event{status},
 			want:     rights.Difference{Unused: []string{"patch pods"}},
 		},
-		"a watch that begins with a list": {
+		"a watch that starts with a list": {
 			rules:    []authorizationv1.ResourceRule{may("", "pods", nil, "list", "watch")},
 			requests: []auditv1.Event{streamed},
 		},
-		"everybody may ask what they may do": {
+		"self-reviews are ignored": {
 			rules: []authorizationv1.ResourceRule{may("authorization.k8s.io", "selfsubjectaccessreviews", nil, "create")},
 		},
 		"something was forbidden, twice": {

@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command summary runs go test and says what ran: a line for each package as it ends, the output of what failed, and the
-// totals. A test that was skipped fails the run: it claims what nobody saw.
+// Command summary runs go test and prints a line for each package as it ends, the output of failures, and the
+// totals. A test that was skipped fails the run, because it verifies nothing.
 //
-// Its arguments are packages. Those that match -last <patterns> start API servers and controllers of their own. They are tested after
-// all others, in the order of the patterns, and several at a time, since each spends about half of its time waiting.
+// Its arguments are packages. Those that match -last <patterns> start API servers and controllers of their own.
+// They are tested after all others, in the order of the patterns, and several at a time, since each spends about
+// half of its time waiting.
 package main
 
 import (

@@ -21,7 +21,7 @@ type event struct {
 	ImportPath                    string
 }
 
-// counts of tests. Specs are those of Ginkgo, of which a whole suite is one test.
+// counts holds test totals. specs counts Ginkgo specs, whose whole suite is one test.
 type counts struct {
 	tests, specs, failed, skipped int
 }
@@ -44,7 +44,7 @@ type summary struct {
 type result struct {
 	counts
 	output []string
-	// cached: go test answered from its cache.
+	// cached means that go test used a cached result.
 	cached bool
 }
 
@@ -56,7 +56,7 @@ func (s *summary) read(events io.Reader) error {
 	for lines.Scan() {
 		var e event
 		if err := json.Unmarshal(lines.Bytes(), &e); err != nil {
-			_, _ = fmt.Fprintln(s.out, lines.Text()) // what is no event is said as it is
+			_, _ = fmt.Fprintln(s.out, lines.Text()) // Lines that are not events are printed unchanged.
 			continue
 		}
 		s.add(e)
@@ -65,7 +65,7 @@ func (s *summary) read(events io.Reader) error {
 }
 
 func (s *summary) add(e event) {
-	if e.Package == "" { // what the compiler said
+	if e.Package == "" { // This is compiler output.
 		_, _ = fmt.Fprint(s.out, e.Output)
 		return
 	}
@@ -76,7 +76,7 @@ func (s *summary) add(e event) {
 	}
 	switch {
 	case e.Action == "output":
-		r.hear(e.Output)
+		r.addOutput(e.Output)
 	case e.Test != "":
 		r.count(e.Action)
 	case e.Action == "pass" || e.Action == "fail" || e.Action == "skip":
@@ -89,7 +89,7 @@ var (
 	skippedSpecs = regexp.MustCompile(`(\d+) Pending.* \| .*?(\d+) Skipped`)
 )
 
-func (r *result) hear(line string) {
+func (r *result) addOutput(line string) {
 	r.output = append(r.output, line)
 	if strings.HasPrefix(line, "ok ") && strings.Contains(line, "(cached)") {
 		r.cached = true
@@ -117,7 +117,7 @@ func (r *result) count(action string) {
 	}
 }
 
-// end says what a package did. One without tests is no news.
+// end prints the result of a package, unless it has no tests.
 func (s *summary) end(e event, r *result) {
 	if e.Action == "skip" {
 		return
@@ -144,7 +144,7 @@ func verdict(action string) string {
 	return "ok"
 }
 
-// String writes the counts as people read them.
+// String formats the counts for display.
 func (c counts) String() string {
 	words := []string{fmt.Sprintf("%d tests", c.tests)}
 	if c.specs > 0 {
@@ -159,7 +159,7 @@ func (c counts) String() string {
 	return strings.Join(words, ", ")
 }
 
-// totals says what ran in all. A skipped test is an error.
+// totals prints the overall counts. A skipped test is an error.
 func (s *summary) totals() error {
 	_, _ = fmt.Fprintf(s.out, "%d packages with tests: %s\n", s.ended, s.all)
 	if s.all.skipped > 0 {

@@ -17,7 +17,7 @@ func TestSummary(t *testing.T) {
 		want      string
 		wantError string
 	}{
-		"tests are counted, and a package says how long it took": {
+		"tests are counted, and a package reports its duration": {
 			events: []string{
 				`{"Action":"pass",` + pkg + `,"Test":"TestA"}`, `{"Action":"pass",` + pkg + `,"Test":"TestA/one"}`,
 				`{"Action":"pass",` + pkg + `,"Elapsed":1.25}`,
@@ -57,7 +57,7 @@ func TestSummary(t *testing.T) {
 				"SUCCESS! -- 1 Passed | 0 Failed | 2 Pending | 1 Skipped\n1 packages with tests: 0 tests, 3 skipped\n",
 			wantError: "tests were skipped",
 		},
-		"what the compiler says is shown": {
+		"compiler output is shown": {
 			events: []string{`{"ImportPath":"x","Action":"build-output","Output":"x.go:1: oops\n"}`},
 			want:   "x.go:1: oops\n0 packages with tests: 0 tests\n",
 		},

@@ -30,7 +30,7 @@ const (
 	maxWidth   = 110
 )
 
-// Files that the tour writes.
+// The tour writes these files.
 var (
 	inventoryFile = filepath.Join(outputDir, "inventory.yaml")
 	svgFile       = filepath.Join(outputDir, "rollout.svg")

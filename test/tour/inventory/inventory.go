@@ -131,7 +131,8 @@ func managementCluster(name string, r region, count int32) *fleetv1.ManagementCl
 	}
 }
 
-// workloadCluster returns the n-th cluster of a member and the i-th of the fleet. Its profile depends on i.
+// workloadCluster returns the n-th cluster of a management cluster and the i-th of the fleet. Its profile depends
+// on i.
 func workloadCluster(member string, r region, n, i int) *fleetv1.WorkloadCluster {
 	p := profileOf(i)
 	cluster := fleetv1.ObjectRef{Namespace: "prod", Name: fmt.Sprintf("%s-%02d-%s", member, n, p.business)}
