@@ -28,11 +28,11 @@ type Drainer interface {
 	// Drain cordons the node if it is not cordoned yet, requests eviction of its pods once, and returns the pods that
 	// remain. It never deletes a pod by force.
 	Drain(ctx context.Context, node k8sd.Node, by string) ([]Pod, error)
-	// Uncordon removes the cordon if the Node says that by made it. A node that does not exist is not an error.
+	// Uncordon removes the cordon if the Node is annotated with the UID by. A node that does not exist is not an error.
 	Uncordon(ctx context.Context, node k8sd.Node, by string) error
 }
 
-// sinceDrainer is a Drainer that can ignore pods which came back after the drain started.
+// sinceDrainer is a Drainer that can ignore pods that were recreated after the drain started.
 type sinceDrainer interface {
 	DrainSince(ctx context.Context, node k8sd.Node, by string, since time.Time) ([]Pod, error)
 }
@@ -41,23 +41,23 @@ type sinceDrainer interface {
 type Pod struct {
 	// Name is namespace/name. Empty when Reason covers several pods.
 	Name string
-	// Reason why the pod cannot be evicted. Empty when the pod is terminating.
+	// Reason explains why the pod cannot be evicted. It is empty if the pod is terminating.
 	Reason string
 }
 
 // DrainState is the state of the drain of a machine's node.
 type DrainState struct {
-	// Supported: a Drainer is configured.
+	// Supported means that a Drainer is configured.
 	Supported bool
 	// MachineUID is written to the Node when it is cordoned.
 	MachineUID string
-	// Record is the drain record on the machine. Nil: we have not cordoned its node.
+	// Record is the drain record on the machine, or nil if the engine has not cordoned its node.
 	Record *protocol.NodeDrain
-	// Healthy: the machine and its node are healthy.
+	// Healthy means that the machine and its node are healthy.
 	Healthy bool
 	// NextTry is the earliest time of the next call to drain or uncordon.
 	NextTry time.Time
-	// Drained and Uncordoned are the results of the calls in this reconcile. Nil: not called yet.
+	// Drained and Uncordoned are the results of the calls in this reconcile. They are nil before the call.
 	Drained    *DrainResult
 	Uncordoned *UncordonResult
 }
@@ -80,7 +80,7 @@ func (o Observation) drain(now time.Time, a protocol.Attempt) (Step, bool) {
 	case d != nil && d.Node != o.NodeName:
 		return o.uncordon(wait(Draining), now), true // the machine has a new node
 	case d == nil || d.Since.IsZero():
-		return o.beginDrain(now, a), true
+		return o.startDrain(now, a), true
 	case o.Drain.Drained == nil && now.Before(o.Drain.NextTry):
 		return waitUntil(Draining, o.Drain.NextTry), true
 	case o.Drain.Drained == nil:
@@ -100,17 +100,17 @@ func (o Observation) drain(now time.Time, a protocol.Attempt) (Step, bool) {
 	return waitUntil(Draining, earlier(o.Drain.NextTry, d.Since.Add(limit))), true
 }
 
-// beginDrain records the cordon before it is made, so that it is removed even after a crash.
-func (o Observation) beginDrain(now time.Time, a protocol.Attempt) Step {
+// startDrain records the cordon before it is made, so that it is removed even after a crash.
+func (o Observation) startDrain(now time.Time, a protocol.Attempt) Step {
 	d := protocol.NodeDrain{Node: o.NodeName, By: o.Drain.MachineUID, Target: o.Marks.To, Since: now.UTC()}
 	if o.Drain.Record != nil {
 		d.By = o.Drain.Record.By // the author that the Node already records
 	}
 	s := write(member.Patch{protocol.DrainKey: d.Format()})
 	a.Count++ // the next attempt
-	began := member.Normal(protocol.EventDraining, "Draining node "+o.NodeName)
-	began.Action = attemptAction(a)
-	s.Events = []member.Event{began}
+	started := member.Normal(protocol.EventDraining, "Draining node "+o.NodeName)
+	started.Action = attemptAction(a)
+	s.Events = []member.Event{started}
 	return s
 }
 
@@ -130,7 +130,7 @@ func (o Observation) releaseCordon(s Step, now time.Time) Step {
 	if s.Action != Wait || o.Drain.Record == nil || !o.Drain.Supported {
 		return s
 	}
-	if s.Reason == NothingToDo && o.settling() {
+	if s.Reason == NothingToDo && o.awaitsVerification() {
 		s.Reason = Settling
 	}
 	if o.keepsCordon(s.Reason) {
@@ -153,20 +153,20 @@ func (o Observation) keepsCordon(r Reason) bool {
 }
 
 // uncordon removes the cordon, then the drain record. Until the next try is due, it returns the given step.
-func (o Observation) uncordon(meanwhile Step, now time.Time) Step {
-	freed := o.Drain.Uncordoned
+func (o Observation) uncordon(fallback Step, now time.Time) Step {
+	uncordoned := o.Drain.Uncordoned
 	switch {
-	case freed == nil && !now.Before(o.Drain.NextTry):
+	case uncordoned == nil && !now.Before(o.Drain.NextTry):
 		return Step{Action: Uncordon}
-	case freed != nil && freed.Err == nil:
+	case uncordoned != nil && uncordoned.Err == nil:
 		return write(member.Patch{protocol.DrainKey: nil})
-	case freed != nil && (o.Drain.Record.Blocked == "" || !o.Drain.Record.Since.IsZero()): // the first error ends the drain, and is kept
+	case uncordoned != nil && (o.Drain.Record.Blocked == "" || !o.Drain.Record.Since.IsZero()): // the first error ends the drain, and is kept
 		next := *o.Drain.Record
-		next.Since, next.Blocked = time.Time{}, "uncordon: "+freed.Err.Error()
+		next.Since, next.Blocked = time.Time{}, "uncordon: "+uncordoned.Err.Error()
 		return write(member.Patch{protocol.DrainKey: next.Format()})
 	}
-	meanwhile.Recheck = earlier(meanwhile.Recheck, o.Drain.NextTry)
-	return meanwhile
+	fallback.Recheck = earlier(fallback.Recheck, o.Drain.NextTry)
+	return fallback
 }
 
 func (d DrainResult) empty() bool { return d.Err == nil && len(d.Remaining) == 0 }

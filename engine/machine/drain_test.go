@@ -26,13 +26,13 @@ const drainPlan = `{"expectedVersion":"v1.34","maxAttempts":2,"backoff":"1m","dr
 
 // fakeDrainer is a Drainer of one node.
 type fakeDrainer struct {
-	world *world
+	fixture *fixture
 	// pods are the results of the calls to Drain; the last one is repeated. err is the error of Drain.
 	pods [][]machine.Pod
 	err  error
 	// uncordonErr is the error of Uncordon.
 	uncordonErr error
-	// by is who cordoned the node. Empty: it is not cordoned.
+	// by is who cordoned the node, or empty if it is not cordoned.
 	by string
 	// drains and uncordons count calls. empty is whether the last Drain found no pods.
 	drains, uncordons int
@@ -43,11 +43,11 @@ const person = "a person"
 
 func (d *fakeDrainer) Drain(_ context.Context, at k8sd.Node, by string) ([]machine.Pod, error) {
 	d.drains++
-	if _, found := d.world.machine().GetAnnotations()[protocol.DrainKey]; !found {
-		d.world.t.Error("a node is touched before that is recorded")
+	if _, found := d.fixture.machine().GetAnnotations()[protocol.DrainKey]; !found {
+		d.fixture.t.Error("a node is touched before that is recorded")
 	}
 	if at.NodeName != "node-0" || by != "uid-m0" {
-		d.world.t.Errorf("drains %s in the name of %q", at, by)
+		d.fixture.t.Errorf("drains %s in the name of %q", at, by)
 	}
 	if d.err != nil {
 		return nil, d.err
@@ -55,7 +55,7 @@ func (d *fakeDrainer) Drain(_ context.Context, at k8sd.Node, by string) ([]machi
 	if d.by == "" {
 		d.by = by
 	}
-	d.world.crashPoint()
+	d.fixture.crashPoint()
 	left := d.pods[min(d.drains, len(d.pods))-1]
 	d.empty = len(left) == 0
 	return left, nil
@@ -67,17 +67,17 @@ func (d *fakeDrainer) Uncordon(_ context.Context, at k8sd.Node, by string) error
 		return d.uncordonErr
 	}
 	if at.NodeName != "node-0" || by != "uid-m0" {
-		d.world.t.Errorf("uncordons %s in the name of %q", at, by)
+		d.fixture.t.Errorf("uncordons %s in the name of %q", at, by)
 	}
 	if d.by == by {
 		d.by, d.empty = "", false
 	}
-	d.world.crashPoint()
+	d.fixture.crashPoint()
 	return nil
 }
 
 // crashPoint simulates a crash inside a call.
-func (w *world) crashPoint() {
+func (w *fixture) crashPoint() {
 	if err := w.AtWrite(); err != nil {
 		panic(err)
 	}
@@ -94,12 +94,12 @@ var (
 	}
 )
 
-// newDrainWorld returns a healthy machine with a requested upgrade and a plan with a drain.
-func newDrainWorld(t *testing.T, pods ...[]machine.Pod) (*world, *fakeDrainer) {
+// newDrainFixture returns a healthy machine with a requested upgrade and a plan with a drain.
+func newDrainFixture(t *testing.T, pods ...[]machine.Pod) (*fixture, *fakeDrainer) {
 	t.Helper()
-	w := newWorld(t, map[string]string{keys.To: target, protocol.PlanKey: drainPlan})
+	w := newFixture(t, map[string]string{keys.To: target, protocol.PlanKey: drainPlan})
 	w.healthy(true)
-	d := &fakeDrainer{world: w, pods: pods}
+	d := &fakeDrainer{fixture: w, pods: pods}
 	w.drains = d
 	w.restart()
 	w.node.refreshes = []func() (string, error){func() (string, error) {
@@ -109,11 +109,11 @@ func newDrainWorld(t *testing.T, pods ...[]machine.Pod) (*world, *fakeDrainer) {
 		w.runs(newVersion)
 		return "1", nil
 	}}
-	w.node.statuses = says(doing, done)
+	w.node.statuses = reports(doing, done)
 	return w, d
 }
 
-func (w *world) healthy(yes bool) {
+func (w *fixture) healthy(yes bool) {
 	w.t.Helper()
 	status := map[bool]string{true: "True", false: "False"}[yes]
 	w.change(func(m *unstructured.Unstructured) {
@@ -124,10 +124,10 @@ func (w *world) healthy(yes bool) {
 	})
 }
 
-func (w *world) record() string { return w.machine().GetAnnotations()[protocol.DrainKey] }
+func (w *fixture) record() string { return w.machine().GetAnnotations()[protocol.DrainKey] }
 
 func TestANodeIsDrainedBeforeItsRefreshAndUncordonedAfterIt(t *testing.T) {
-	w, d := newDrainWorld(t, blocked, going, none)
+	w, d := newDrainFixture(t, blocked, going, none)
 	w.settle(time.Hour)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
 	same(t, "refreshes", 1, w.node.posts)
@@ -139,7 +139,7 @@ func TestANodeIsDrainedBeforeItsRefreshAndUncordonedAfterIt(t *testing.T) {
 }
 
 func TestNothingIsSentWhileANodeIsDrained(t *testing.T) {
-	w, d := newDrainWorld(t, blocked)
+	w, d := newDrainFixture(t, blocked)
 	w.settle(9 * time.Minute)
 	same(t, "refreshes", 0, w.node.posts)
 	same(t, "marks", "{to}", describe(w.machine().GetAnnotations()))
@@ -155,13 +155,13 @@ func TestNothingIsSentWhileANodeIsDrained(t *testing.T) {
 	}, record)
 }
 
-func TestANodeIsLookedAtEveryFiveSecondsAndWrittenOnAChangeOnly(t *testing.T) {
-	w, d := newDrainWorld(t, blocked)
+func TestDrainIsCheckedEveryFiveSecondsAndRecordedOnlyOnChange(t *testing.T) {
+	w, d := newDrainFixture(t, blocked)
 	w.settle(time.Minute)
 	same(t, "looks in a minute", 13, d.drains)
 	before := w.machine().GetResourceVersion()
 	for range 5 { // extra reconciles
-		if _, err := w.upgrader.Reconcile(t.Context(), request()); err != nil {
+		if _, err := w.reconciler.Reconcile(t.Context(), request()); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -175,7 +175,7 @@ func TestADrainContinuesWhenTheRecordCannotListAllPods(t *testing.T) {
 	for i := range 100 {
 		many = append(many, machine.Pod{Name: fmt.Sprintf("shop/web-%d", i), Reason: "PodDisruptionBudget"})
 	}
-	w, d := newDrainWorld(t, many)
+	w, d := newDrainFixture(t, many)
 	w.settle(time.Minute)
 	same(t, "looks in a minute", 13, d.drains)
 	d.pods = [][]machine.Pod{none}
@@ -186,7 +186,7 @@ func TestADrainContinuesWhenTheRecordCannotListAllPods(t *testing.T) {
 func TestADrainThatDoesNotFinishIsAFailedAttempt(t *testing.T) {
 	const why = "drain: not finished after 10m: pod shop/web-0 is still terminating; pod shop/web-1: PodDisruptionBudget: The " +
 		"disruption budget web needs 2 healthy pods and has 2 currently"
-	w, d := newDrainWorld(t, blocked)
+	w, d := newDrainFixture(t, blocked)
 	w.settle(11 * time.Minute)
 	a := w.attempt()
 	same(t, "attempt", protocol.Attempt{
@@ -206,7 +206,7 @@ func TestADrainThatDoesNotFinishIsAFailedAttempt(t *testing.T) {
 }
 
 func TestANodeIsUncordonedBetweenAttemptsOfADrain(t *testing.T) {
-	w, d := newDrainWorld(t, blocked)
+	w, d := newDrainFixture(t, blocked)
 	w.settle(10*time.Minute + 30*time.Second)
 	same(t, "attempts", 1, w.attempt().Count)
 	same(t, "cordoned by", "", d.by)
@@ -217,8 +217,8 @@ func TestANodeIsUncordonedBetweenAttemptsOfADrain(t *testing.T) {
 	same(t, "cordoned by", "", d.by)
 }
 
-func TestANodeThatCannotBeAskedIsAFailedAttemptInTheEnd(t *testing.T) {
-	w, d := newDrainWorld(t, none)
+func TestDrainOfAnUnreachableNodeEventuallyFailsTheAttempt(t *testing.T) {
+	w, d := newDrainFixture(t, none)
 	d.err = errors.New("dial tcp 192.0.2.1:6443: connect: connection refused")
 	w.settle(10 * time.Minute)
 	same(t, "last error", "drain: not finished after 10m: "+d.err.Error(), w.attempt().LastError)
@@ -227,8 +227,8 @@ func TestANodeThatCannotBeAskedIsAFailedAttemptInTheEnd(t *testing.T) {
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
 }
 
-func TestACordonOfAPersonStays(t *testing.T) {
-	w, d := newDrainWorld(t, going, none)
+func TestCordonByAUserIsKept(t *testing.T) {
+	w, d := newDrainFixture(t, going, none)
 	d.by = person
 	w.settle(time.Hour)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
@@ -237,7 +237,7 @@ func TestACordonOfAPersonStays(t *testing.T) {
 }
 
 func TestANodeStaysCordonedUntilItIsHealthyAndOfTheExpectedVersion(t *testing.T) {
-	w, d := newDrainWorld(t, none)
+	w, d := newDrainFixture(t, none)
 	w.node.refreshes = accepts("1") // the node reports the new version later
 	w.healthy(false)
 	w.settle(time.Hour)
@@ -256,65 +256,65 @@ func TestANodeStaysCordonedUntilItIsHealthyAndOfTheExpectedVersion(t *testing.T)
 	same(t, "record", "", w.record())
 }
 
-func TestACordonIsTakenBackWhen(t *testing.T) {
+func TestCordonIsRemovedWhenNoLongerNeeded(t *testing.T) {
 	for name, c := range map[string]struct {
 		pods   [][]machine.Pod
-		before func(w *world)
-		after  func(w *world)
+		before func(w *fixture)
+		after  func(w *fixture)
 	}{
 		"the request is withdrawn while the node is drained": {
-			pods: [][]machine.Pod{blocked}, after: func(w *world) { w.annotate(nil, keys.To, protocol.PlanKey) },
+			pods: [][]machine.Pod{blocked}, after: func(w *fixture) { w.annotate(nil, keys.To, protocol.PlanKey) },
 		},
 		"the request is withdrawn, the plan and an older release stay": {
 			pods: [][]machine.Pod{blocked},
-			before: func(w *world) {
+			before: func(w *fixture) {
 				w.annotate(map[string]string{keys.Status: "done", keys.Release: "channel=1.33-classic/stable"})
 			},
-			after: func(w *world) { w.annotate(nil, keys.To) },
+			after: func(w *fixture) { w.annotate(nil, keys.To) },
 		},
 		"the request is withdrawn after a failed attempt, the plan and an older release stay": {
 			pods: [][]machine.Pod{none},
-			before: func(w *world) {
+			before: func(w *fixture) {
 				w.annotate(map[string]string{keys.Status: "done", keys.Release: "channel=1.33-classic/stable"})
 				w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "500")}
 				w.annotate(map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","backoff":"10m","drain":{}}`})
 			},
-			after: func(w *world) { w.annotate(nil, keys.To) },
+			after: func(w *fixture) { w.annotate(nil, keys.To) },
 		},
 		"permission ends while the node is drained": {
 			pods:   [][]machine.Pod{blocked},
-			before: func(w *world) { w.permit(protocol.FormatStartBefore(start.Add(5 * time.Minute))) },
-			after:  func(w *world) { w.Clock.Step(3 * time.Minute) },
+			before: func(w *fixture) { w.permit(protocol.FormatStartBefore(start.Add(5 * time.Minute))) },
+			after:  func(w *fixture) { w.Clock.Step(3 * time.Minute) },
 		},
 		"attempts are used up": {
 			pods: [][]machine.Pod{none},
-			before: func(w *world) {
-				w.node.statuses = says(failed)
+			before: func(w *fixture) {
+				w.node.statuses = reports(failed)
 				w.annotate(map[string]string{protocol.PlanKey: `{"maxAttempts":2,"backoff":"10m","drain":{}}`})
 			},
-			after: func(w *world) { w.Clock.Step(time.Hour) },
+			after: func(w *fixture) { w.Clock.Step(time.Hour) },
 		},
 		"the request is withdrawn after a failed attempt": {
 			pods:   [][]machine.Pod{none},
-			before: func(w *world) { w.node.statuses = says(doing) },
-			after: func(w *world) {
-				w.node.statuses = says(failed)
+			before: func(w *fixture) { w.node.statuses = reports(doing) },
+			after: func(w *fixture) {
+				w.node.statuses = reports(failed)
 				w.annotate(nil, keys.To, protocol.PlanKey)
 			},
 		},
-		"the plan goes before the machine is proven": {
+		"the plan is removed before the machine is verified": {
 			pods:   [][]machine.Pod{none},
-			before: func(w *world) { w.healthy(false) },
-			after:  func(w *world) { w.annotate(nil, protocol.PlanKey) },
+			before: func(w *fixture) { w.healthy(false) },
+			after:  func(w *fixture) { w.annotate(nil, protocol.PlanKey) },
 		},
 		"the record cannot be read": {
 			pods:   [][]machine.Pod{blocked},
-			before: func(w *world) { w.annotate(map[string]string{protocol.DrainKey: "?"}) },
-			after:  func(w *world) { w.annotate(nil, keys.To, protocol.PlanKey) },
+			before: func(w *fixture) { w.annotate(map[string]string{protocol.DrainKey: "?"}) },
+			after:  func(w *fixture) { w.annotate(nil, keys.To, protocol.PlanKey) },
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, d := newDrainWorld(t, c.pods...)
+			w, d := newDrainFixture(t, c.pods...)
 			if c.before != nil {
 				c.before(w)
 			}
@@ -331,8 +331,8 @@ func TestACordonIsTakenBackWhen(t *testing.T) {
 	}
 }
 
-func TestAMachineWhosePermissionEndedWhileItWasDrainedDoesNotBegin(t *testing.T) {
-	w, d := newDrainWorld(t, blocked)
+func TestMachineDoesNotStartIfItsPermissionExpiresDuringTheDrain(t *testing.T) {
+	w, d := newDrainFixture(t, blocked)
 	w.permit(protocol.FormatStartBefore(start.Add(10 * time.Minute)))
 	w.settle(24 * time.Hour) // the drain fails at the end of the permission, and the next attempt needs another
 	same(t, "refreshes", 0, w.node.posts)
@@ -344,7 +344,7 @@ func TestAMachineWhosePermissionEndedWhileItWasDrainedDoesNotBegin(t *testing.T)
 }
 
 func TestAPausedClusterIsNeitherDrainedNorUncordoned(t *testing.T) {
-	w, d := newDrainWorld(t, blocked)
+	w, d := newDrainFixture(t, blocked)
 	w.settle(time.Minute)
 	looks := d.drains
 	w.cluster(func(c *unstructured.Unstructured) { c.Object["spec"] = map[string]any{"paused": true} })
@@ -357,8 +357,8 @@ func TestAPausedClusterIsNeitherDrainedNorUncordoned(t *testing.T) {
 	same(t, "cordoned by", "", d.by)
 }
 
-func TestUncordoningIsTriedUntilItIsDone(t *testing.T) {
-	w, d := newDrainWorld(t, none)
+func TestUncordonIsRetriedUntilItSucceeds(t *testing.T) {
+	w, d := newDrainFixture(t, none)
 	d.uncordonErr = errors.New("connection refused")
 	w.settle(time.Minute)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
@@ -386,7 +386,7 @@ func TestADrainThatResumesAfterAFailedUncordonHasItsWholeTimeout(t *testing.T) {
 		}.Format(),
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, d := newDrainWorld(t, blocked)
+			w, d := newDrainFixture(t, blocked)
 			d.uncordonErr = errors.New("connection refused")
 			w.settle(time.Minute)
 			w.permit(protocol.FormatStartBefore(w.Clock.Now()))
@@ -413,8 +413,8 @@ func TestADrainThatResumesAfterAFailedUncordonHasItsWholeTimeout(t *testing.T) {
 	}
 }
 
-func TestWithoutADrainerAPlanThatAsksForADrainIsRefused(t *testing.T) {
-	w := newWorld(t, map[string]string{keys.To: target, protocol.PlanKey: drainPlan})
+func TestPlanWithADrainIsRefusedWithoutADrainer(t *testing.T) {
+	w := newFixture(t, map[string]string{keys.To: target, protocol.PlanKey: drainPlan})
 	w.settle(24 * time.Hour)
 	same(t, "refreshes", 0, w.node.posts)
 	a := w.attempt()
@@ -425,7 +425,7 @@ func TestWithoutADrainerAPlanThatAsksForADrainIsRefused(t *testing.T) {
 }
 
 func TestWithoutADrainInThePlanNoNodeIsTouched(t *testing.T) {
-	w, d := newDrainWorld(t, none)
+	w, d := newDrainFixture(t, none)
 	w.annotate(map[string]string{protocol.PlanKey: plan})
 	w.node.refreshes = accepts("1")
 	w.settle(time.Hour)
@@ -438,7 +438,7 @@ func TestWithoutADrainInThePlanNoNodeIsTouched(t *testing.T) {
 func TestACrashAnywhereLeadsToOneRefreshAndAnUncordonedNode(t *testing.T) {
 	for cut := range 20 {
 		t.Run(fmt.Sprint(cut), func(t *testing.T) {
-			w, d := newDrainWorld(t, blocked, going, none)
+			w, d := newDrainFixture(t, blocked, going, none)
 			passed, crashed := 0, false
 			w.AtWrite = func() error {
 				passed++
@@ -477,17 +477,17 @@ func TestNextNeverSendsToANodeThatIsNotEmpty(t *testing.T) {
 			func(o *machine.Observation) { o.Drain.Record = &sent }, machine.Write,
 			member.Patch{protocol.DrainKey: begun.Format()},
 		},
-		"not looked at": {func(*machine.Observation) {}, machine.Drain, nil},
-		"looked at just now": {func(o *machine.Observation) {
+		"not checked": {func(*machine.Observation) {}, machine.Drain, nil},
+		"checked just now": {func(o *machine.Observation) {
 			o.Drain.NextTry = start.Add(2 * time.Minute)
 		}, machine.Wait, nil},
-		"a look that failed: it is told": {func(o *machine.Observation) {
+		"a failed call is recorded": {func(o *machine.Observation) {
 			o.Drain.Drained = &machine.DrainResult{Err: errors.New("x")}
 		}, machine.Write, nil},
-		"another look that failed": {func(o *machine.Observation) {
+		"another failed call": {func(o *machine.Observation) {
 			o.Drain.Drained, o.Drain.Record = &machine.DrainResult{Err: errors.New("y")}, &failing
 		}, machine.Wait, nil},
-		"pods that are going": {func(o *machine.Observation) {
+		"terminating pods": {func(o *machine.Observation) {
 			o.Drain.Drained = &machine.DrainResult{Remaining: going}
 		}, machine.Wait, nil},
 		"the record of another node": {func(o *machine.Observation) {
@@ -513,11 +513,11 @@ func TestNextNeverSendsToANodeThatIsNotEmpty(t *testing.T) {
 	}
 }
 
-// For any order of events: a refresh is sent only to a node that is cordoned and empty, a person's cordon is never
-// removed, and after a withdrawal the node is not cordoned and the machine has no marks left.
+// For any order of events: a refresh is sent only to a node that is cordoned and empty, a user's cordon is never removed,
+// and after a withdrawal the node is not cordoned and the machine has no annotations left.
 func TestInTheEndNoNodeStaysCordoned(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
-		w, d := newDrainWorld(t, blocked)
+		w, d := newDrainFixture(t, blocked)
 		careful := w.node.refreshes[0]
 		sends := func() (string, error) {
 			if strings.Contains(w.machine().GetAnnotations()[protocol.PlanKey], "drain") {
@@ -538,8 +538,8 @@ func TestInTheEndNoNodeStaysCordoned(t *testing.T) {
 			"no drain":     func() { w.annotate(map[string]string{protocol.PlanKey: plan}) },
 			"sick":         func() { w.healthy(false) },
 			"well":         func() { w.healthy(true) },
-			"changes fail": func() { w.node.statuses = says(failed) },
-			"changes run":  func() { w.node.statuses = says(doing) },
+			"changes fail": func() { w.node.statuses = reports(failed) },
+			"changes run":  func() { w.node.statuses = reports(doing) },
 			"refused":      func() { w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "500")} },
 			"accepted":     func() { w.node.refreshes = []func() (string, error){sends} },
 			"old":          func() { w.runs(oldVersion) },
@@ -557,7 +557,7 @@ func TestInTheEndNoNodeStaysCordoned(t *testing.T) {
 		}
 		happens["node back"]()
 		happens["withdrawn"]()
-		w.node.statuses = says(failed) // the running change fails
+		w.node.statuses = reports(failed) // the running change fails
 		w.settle(40 * time.Minute)
 		if d.by != "" && d.by != person || w.record() != "" {
 			r.Fatalf("cordoned by %q, record %s", d.by, w.record())

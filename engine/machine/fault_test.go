@@ -19,9 +19,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// docs/protocol.md, fault 1: the existing controllers retry at once, without a limit.
-func TestFault01_AfterTheLastAttemptThereIsOneFailureMoreAndThenSilence(t *testing.T) {
-	w := newWorld(t, requested())
+// In contrast, the providers retry at once, without a limit.
+func TestNothingHappensAfterTheLastAttemptHasFailed(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes = []func() (string, error){
 		refuses(k8sd.Rejected, "first"), refuses(k8sd.Rejected, "second"), refuses(k8sd.Rejected, "third"),
 	}
@@ -31,7 +31,7 @@ func TestFault01_AfterTheLastAttemptThereIsOneFailureMoreAndThenSilence(t *testi
 	same(t, "quarantined", true, w.attempt().Quarantined)
 	version := w.machine().GetResourceVersion()
 	for range 50 { // extra reconciles
-		if _, err := w.upgrader.Reconcile(t.Context(), request()); err != nil {
+		if _, err := w.reconciler.Reconcile(t.Context(), request()); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -40,15 +40,15 @@ func TestFault01_AfterTheLastAttemptThereIsOneFailureMoreAndThenSilence(t *testi
 	same(t, "refreshes", 3, w.node.posts)
 }
 
-// docs/protocol.md, fault 4: the existing controllers poll without a limit.
-func TestFault04_AChangeThatNobodyKnowsEndsWithItsDeadline(t *testing.T) {
+// In contrast, the providers poll without a limit.
+func TestUnknownChangeEndsAtItsDeadline(t *testing.T) {
 	for name, refreshes := range map[string][]func() (string, error){
 		"an unknown change id": accepts("gone"),
 		"an empty change id":   accepts(""),
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
-			w.node.refreshes, w.node.statuses = refreshes, says(unknown)
+			w := newFixture(t, requested())
+			w.node.refreshes, w.node.statuses = refreshes, reports(unknown)
 			w.advance(29 * time.Minute)
 			same(t, "status before", protocol.StatusInProgress, keys.Read(w.machine().GetAnnotations()).Status)
 			w.advance(90 * time.Second)
@@ -58,9 +58,8 @@ func TestFault04_AChangeThatNobodyKnowsEndsWithItsDeadline(t *testing.T) {
 	}
 }
 
-// docs/protocol.md, fault 9: the existing controllers do not report these failures, and have already removed the
-// release.
-func TestFault09_WhatFailsBeforeTheRefreshIsSeen(t *testing.T) {
+// In contrast, the providers do not report these failures, and have already removed the release.
+func TestFailureBeforeTheRefreshIsReported(t *testing.T) {
 	const why = "refreshing node node-0 of cluster shop/eu: "
 	for name, c := range map[string]struct {
 		annotations map[string]string
@@ -96,7 +95,7 @@ func TestFault09_WhatFailsBeforeTheRefreshIsSeen(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.annotate(map[string]string{keys.Status: "done", keys.Release: otherTarget})
 			w.annotate(c.annotations)
 			w.node.refreshes = []func() (string, error){c.refresh}
@@ -124,11 +123,10 @@ func TestFault09_WhatFailsBeforeTheRefreshIsSeen(t *testing.T) {
 	}
 }
 
-// docs/protocol.md, fault 9.
-func TestFault09_AMachineWithoutANodeWaitsWithAReasonAndLosesNothing(t *testing.T) {
+func TestAMachineWithoutANodeWaitsWithAReasonAndLosesNothing(t *testing.T) {
 	step := machine.Next(observed(func(o *machine.Observation) { o.NodeName = "" }), start)
 	same(t, "step", machine.Step{Action: machine.Wait, Reason: machine.NoNode}, step)
-	w := newWorld(t, requested())
+	w := newFixture(t, requested())
 	w.annotate(map[string]string{keys.Status: "done", keys.Release: otherTarget})
 	w.change(func(m *unstructured.Unstructured) { unstructured.RemoveNestedField(m.Object, "status", "nodeRef") })
 	before := w.machine().GetAnnotations()
@@ -137,16 +135,16 @@ func TestFault09_AMachineWithoutANodeWaitsWithAReasonAndLosesNothing(t *testing.
 	w.change(func(m *unstructured.Unstructured) {
 		_ = unstructured.SetNestedField(m.Object, "node-0", "status", "nodeRef", "name")
 	})
-	w.node.refreshes, w.node.statuses = accepts("1"), says(done)
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(done)
 	w.settle(time.Minute)
 	same(t, "marks once it has one", finished, describe(w.machine().GetAnnotations()))
 }
 
-// docs/protocol.md, fault 10: cancel as documented, then request again.
-func TestFault10_AStatusLeftInProgressIsNoChangeInFlight(t *testing.T) {
-	w := newWorld(t, requested())
+// The upgrade is canceled as the providers document it, and then requested again.
+func TestStaleInProgressStatusIsNotARunningChange(t *testing.T) {
+	w := newFixture(t, requested())
 	w.annotate(map[string]string{keys.Status: "in-progress"})
-	w.node.refreshes, w.node.statuses = accepts("1"), says(doing, done)
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(doing, done)
 	w.settle(time.Hour)
 	same(t, "trace", []string{
 		"{to,status=in-progress}",
@@ -158,12 +156,11 @@ func TestFault10_AStatusLeftInProgressIsNoChangeInFlight(t *testing.T) {
 	same(t, "events", []string{began, ended}, w.NewEvents())
 }
 
-// docs/protocol.md, fault 18.
-func TestFault18_EachEventIsToldOnceHoweverOftenTheMachineIsLookedAt(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1", "2"), says(doing, doing, failed, failed, doing, done)
+func TestEachEventIsEmittedOnceAcrossReconciles(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1", "2"), reports(doing, doing, failed, failed, doing, done)
 	for range 400 {
-		if _, err := w.upgrader.Reconcile(t.Context(), request()); err != nil {
+		if _, err := w.reconciler.Reconcile(t.Context(), request()); err != nil {
 			t.Fatal(err)
 		}
 		w.Clock.Step(time.Second)
@@ -172,13 +169,12 @@ func TestFault18_EachEventIsToldOnceHoweverOftenTheMachineIsLookedAt(t *testing.
 	same(t, "events", []string{began, failure + "cannot download", began, ended}, w.NewEvents())
 }
 
-// docs/protocol.md, fault 22: the existing controllers report two failures and send a second refresh during the
-// change.
-func TestFault22_AChangeWhoseStatusWasLostIsFollowedAndTellsNoFailure(t *testing.T) {
+// In contrast, the providers report two failures and send a second refresh during the change.
+func TestChangeWithALostStatusIsFollowedWithoutAFailure(t *testing.T) {
 	for _, status := range []string{"", "nonsense", "DONE"} {
-		w := newWorld(t, requested())
+		w := newFixture(t, requested())
 		w.annotate(map[string]string{keys.ChangeID: "7", keys.Status: status})
-		w.node.statuses = says(doing, done)
+		w.node.statuses = reports(doing, done)
 		w.settle(time.Hour)
 		same(t, "trace", []string{
 			"{to,status=in-progress,change-id=7}", "{to,status=done,change-id=7}", finished,
@@ -188,8 +184,8 @@ func TestFault22_AChangeWhoseStatusWasLostIsFollowedAndTellsNoFailure(t *testing
 	}
 }
 
-// docs/protocol.md, fault 24: the existing controllers crash without a bootstrap config.
-func TestFault24_AMachineNeedsNoBootstrapConfig(t *testing.T) {
+// In contrast, the providers crash without a bootstrap config.
+func TestAMachineNeedsNoBootstrapConfig(t *testing.T) {
 	for name, bootstrap := range map[string]map[string]any{
 		"no configRef":                   {"dataSecretName": "m0"},
 		"an empty bootstrap":             {},
@@ -197,23 +193,23 @@ func TestFault24_AMachineNeedsNoBootstrapConfig(t *testing.T) {
 		"a configRef that leads nowhere": {"configRef": map[string]any{"kind": "CK8sConfig", "name": "gone"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.change(func(m *unstructured.Unstructured) {
 				_ = unstructured.SetNestedMap(m.Object, bootstrap, "spec", "bootstrap")
 			})
-			w.node.refreshes, w.node.statuses = accepts("1"), says(done)
+			w.node.refreshes, w.node.statuses = accepts("1"), reports(done)
 			w.settle(time.Hour)
 			same(t, "marks", finished, describe(w.machine().GetAnnotations()))
 		})
 	}
 }
 
-// docs/protocol.md, fault 26: the existing controllers write the local time zone.
-func TestFault26_EveryTimeIsWrittenInUTC(t *testing.T) {
-	w := newWorld(t, requested())
+// In contrast, the providers write the local time zone.
+func TestEveryTimeIsWrittenInUTC(t *testing.T) {
+	w := newFixture(t, requested())
 	w.Clock = clocktesting.NewFakeClock(start.In(time.FixedZone("Samara", 4*60*60)))
 	w.restart()
-	w.node.refreshes, w.node.statuses = accepts("1"), says(failed)
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(failed)
 	w.settle(10 * time.Second)
 	annotations := w.machine().GetAnnotations()
 	if mark := annotations[keys.LastFailed]; !strings.HasPrefix(mark, "Tue, 01 Sep 2026 12:00:") || !strings.HasSuffix(mark, " +0000") {
@@ -226,10 +222,10 @@ func TestFault26_EveryTimeIsWrittenInUTC(t *testing.T) {
 	same(t, "marks", "{to,status=failed,change-id=1,last-failed}", describe(annotations))
 }
 
-// A recorded refresh may have been sent, so the upgrader waits for its timeout, even if it was never sent.
+// A recorded refresh may have been sent, so the machine reconciler waits for its timeout, even if it was never sent.
 func TestACrashBetweenRecordAndRefreshWaitsForTheTimeoutAndThenSendsOnce(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1"), says(done)
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(done)
 	recorded := protocol.Attempt{Target: target, Count: 1, From: oldVersion, SentAt: start}
 	w.annotate(map[string]string{protocol.AttemptKey: recorded.Format()}) // left by the crashed process
 	w.restart()
@@ -244,51 +240,49 @@ func TestACrashBetweenRecordAndRefreshWaitsForTheTimeoutAndThenSendsOnce(t *test
 	}, w.NewEvents())
 }
 
-// Every declared event reason is used (docs/protocol.md, fault 25).
-func TestFault25_EveryReasonOfAnEventIsTold(t *testing.T) {
-	told := map[string]bool{}
-	hear := func(w *world) {
+func TestEveryEventReasonIsEmitted(t *testing.T) {
+	emitted := map[string]bool{}
+	collect := func(w *fixture) {
 		for _, e := range w.NewEvents() {
-			told[strings.Fields(e)[1]] = true
+			emitted[strings.Fields(e)[1]] = true
 		}
 	}
-	good := newWorld(t, requested())
-	good.node.refreshes, good.node.statuses = accepts("1", "2"), says(failed, failed, done)
+	good := newFixture(t, requested())
+	good.node.refreshes, good.node.statuses = accepts("1", "2"), reports(failed, failed, done)
 	good.settle(time.Hour)
-	hear(good)
-	withdrawn := newWorld(t, requested())
-	withdrawn.node.refreshes, withdrawn.node.statuses = accepts("1"), says(doing, failed)
+	collect(good)
+	withdrawn := newFixture(t, requested())
+	withdrawn.node.refreshes, withdrawn.node.statuses = accepts("1"), reports(doing, failed)
 	withdrawn.settle(0)
 	withdrawn.annotate(nil, keys.To)
 	withdrawn.settle(time.Hour)
-	hear(withdrawn)
-	drained, _ := newDrainWorld(t, none)
+	collect(withdrawn)
+	drained, _ := newDrainFixture(t, none)
 	drained.settle(time.Hour)
-	hear(drained)
+	collect(drained)
 	want := []string{protocol.EventCancelled, protocol.EventDone, protocol.EventDraining, protocol.EventFailed, protocol.EventInProgress}
-	same(t, "reasons", want, slices.Sorted(maps.Keys(told)))
+	same(t, "reasons", want, slices.Sorted(maps.Keys(emitted)))
 }
 
-// docs/protocol.md, fault 25.
-func TestFault25_AWithdrawnUpgradeSaysOnceThatItWasCancelled(t *testing.T) {
+func TestWithdrawnUpgradeEmitsOneCancellationEvent(t *testing.T) {
 	cancelled := fmt.Sprintf("Normal InPlaceUpgradeCancelled In place upgrade with %s is no longer requested", target)
 	for name, c := range map[string]struct {
 		statuses []func() (k8sd.Status, error)
 		wait     time.Duration
 		want     []string
 	}{
-		"between two attempts":            {says(failed), 30 * time.Second, []string{began, failure + "cannot download", cancelled}},
-		"while it runs, and it fails":     {says(doing, failed), 0, []string{began, cancelled}},
-		"while it runs, and it ends well": {says(doing, done), 0, []string{began, ended}},
+		"between two attempts":            {reports(failed), 30 * time.Second, []string{began, failure + "cannot download", cancelled}},
+		"while it runs, and it fails":     {reports(doing, failed), 0, []string{began, cancelled}},
+		"while it runs, and it ends well": {reports(doing, done), 0, []string{began, ended}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.node.refreshes, w.node.statuses = accepts("1"), c.statuses
 			w.settle(c.wait)
 			w.annotate(nil, keys.To)
 			w.settle(time.Hour)
 			for range 5 {
-				if _, err := w.upgrader.Reconcile(t.Context(), request()); err != nil {
+				if _, err := w.reconciler.Reconcile(t.Context(), request()); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -298,7 +292,7 @@ func TestFault25_AWithdrawnUpgradeSaysOnceThatItWasCancelled(t *testing.T) {
 }
 
 // advance moves the clock forward by span, even if there is nothing to do.
-func (w *world) advance(span time.Duration) {
+func (w *fixture) advance(span time.Duration) {
 	w.t.Helper()
 	end := w.Clock.Now().Add(span)
 	w.settle(span)

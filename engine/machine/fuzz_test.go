@@ -16,7 +16,7 @@ import (
 // state has the annotations of a machine, with any text.
 type state struct {
 	to, status, release, changeID, lastFailed, attempt, plan string
-	// present says for each of the seven fields, in this order, whether the annotation exists.
+	// present indicates for each of the seven fields, in this order, whether the annotation exists.
 	present uint8
 	version string
 }
@@ -39,8 +39,8 @@ func (s state) annotations() map[string]string {
 	return all
 }
 
-// FuzzMachineNext checks that no text makes Next panic, send an invalid target, send while a change may be in flight,
-// or write without end.
+// FuzzMachineNext checks that no text makes Next panic, send an invalid target, send while a change may be running, or
+// write without end.
 func FuzzMachineNext(f *testing.F) {
 	sent := protocol.Attempt{Target: target, Count: 1, From: oldVersion, SentAt: start}
 	lost := sent.Format()

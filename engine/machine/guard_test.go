@@ -16,11 +16,11 @@ import (
 )
 
 func TestAWorkerWaitsForAnOlderControlPlaneMachineThatTheCacheLacks(t *testing.T) {
-	w := newWorld(t, map[string]string{keys.To: target, protocol.PlanKey: plan})
-	w.node.refreshes, w.node.statuses = accepts("1"), says(done)
+	w := newFixture(t, map[string]string{keys.To: target, protocol.PlanKey: plan})
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(done)
 	inCluster := func(m *unstructured.Unstructured) { m.SetLabels(map[string]string{capi.ClusterNameLabel: "eu"}) }
 	w.change(inCluster)
-	w.upgrader.Member.Cache = fakeapi.New(t, w.machine(), fakeapi.Object(kinds.Cluster, "eu")).Client
+	w.reconciler.Member.Cache = fakeapi.New(t, w.machine(), fakeapi.Object(kinds.Cluster, "eu")).Client
 	joined := fakeapi.Machine("cp-0", "node-cp-0", oldVersion)
 	joined.SetLabels(map[string]string{capi.ClusterNameLabel: "eu", capi.ControlPlaneLabel: ""})
 	if err := w.Client.Create(t.Context(), joined); err != nil {

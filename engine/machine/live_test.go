@@ -14,7 +14,7 @@ import (
 )
 
 // The cache still has the permission, but it was removed from the cluster.
-func TestLaw09_APermissionThatEndedIsSeenPastACacheThatHasNot(t *testing.T) {
+func TestEndedPermissionIsDetectedDespiteAStaleCache(t *testing.T) {
 	for name, change := range map[string]func(cluster *unstructured.Unstructured){
 		"the permission is over": func(c *unstructured.Unstructured) {
 			c.SetAnnotations(map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(start)})
@@ -27,12 +27,12 @@ func TestLaw09_APermissionThatEndedIsSeenPastACacheThatHasNot(t *testing.T) {
 		"the permission is withdrawn": func(c *unstructured.Unstructured) { c.SetAnnotations(nil) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.annotate(map[string]string{protocol.HolderKey: "hub/1"})
 			w.permit(protocol.FormatStartBefore(start.Add(time.Hour)))
 			c := fakeapi.Object(kinds.Cluster, "eu")
 			change(c)
-			w.upgrader.Member.Live = fakeapi.New(t, c).Client
+			w.reconciler.Member.Live = fakeapi.New(t, c).Client
 			before := w.machine().GetResourceVersion()
 			result, err := w.reconcile()
 			if err != nil || result.RequeueAfter == 0 {
@@ -44,23 +44,23 @@ func TestLaw09_APermissionThatEndedIsSeenPastACacheThatHasNot(t *testing.T) {
 	}
 }
 
-// The plan on a machine says which engine it belongs to; two of them would refresh it twice at once.
-func TestLaw04_AnEngineLeavesAloneTheMachinesOfAnotherOne(t *testing.T) {
+// The plan on a machine names its engine. Otherwise two engines would refresh it concurrently.
+func TestEngineIgnoresTheMachinesOfAnotherEngine(t *testing.T) {
 	const ofHub = `{"expectedVersion":"v1.34","hub":"hub-eu-1"}`
 	for name, c := range map[string]struct {
 		plan, hub string
 		refreshes int
 	}{
-		"of the hub, here in the member":    {ofHub, "", 0},
-		"of another hub":                    {ofHub, "hub-us-1", 0},
-		"of this hub":                       {ofHub, "hub-eu-1", 1},
-		"of the member, here in a hub":      {plan, "hub-eu-1", 0},
-		"of the member, here in the member": {plan, "", 1},
+		"of the hub, here in the management cluster": {ofHub, "", 0},
+		"of another hub": {ofHub, "hub-us-1", 0},
+		"of this hub":    {ofHub, "hub-eu-1", 1},
+		"of the management cluster, here in a hub":                  {plan, "hub-eu-1", 0},
+		"of the management cluster, here in the management cluster": {plan, "", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, map[string]string{keys.To: target, protocol.PlanKey: c.plan})
+			w := newFixture(t, map[string]string{keys.To: target, protocol.PlanKey: c.plan})
 			w.node.refreshes = accepts("42")
-			w.upgrader.Hub = c.hub
+			w.reconciler.Hub = c.hub
 			before := w.machine().GetResourceVersion()
 			if _, err := w.reconcile(); err != nil {
 				t.Fatal(err)
@@ -74,7 +74,7 @@ func TestLaw04_AnEngineLeavesAloneTheMachinesOfAnotherOne(t *testing.T) {
 // Another engine may have given up this attempt and started the next one.
 func TestAProcessThatWasSuspendedAfterItsRecordSendsNothing(t *testing.T) {
 	for pause, want := range map[time.Duration]int{time.Minute: 1, time.Minute + time.Second: 0, 2 * time.Hour: 0} {
-		w := newWorld(t, requested())
+		w := newFixture(t, requested())
 		w.node.refreshes = accepts("1")
 		calls := 0
 		w.AtWrite = func() error { // before and after each write
@@ -91,8 +91,8 @@ func TestAProcessThatWasSuspendedAfterItsRecordSendsNothing(t *testing.T) {
 }
 
 // The cache does not have the other write yet.
-func TestLaw04_WhatCameOfARefreshIsRecordedOnAMachineThatOthersWroteMeanwhile(t *testing.T) {
-	w := newWorld(t, requested())
+func TestRefreshResultIsRecordedDespiteAConcurrentWrite(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes = []func() (string, error){func() (string, error) {
 		w.freezeCache()
 		w.change(func(m *unstructured.Unstructured) { m.SetLabels(map[string]string{"rack": "7"}) })
@@ -106,8 +106,8 @@ func TestLaw04_WhatCameOfARefreshIsRecordedOnAMachineThatOthersWroteMeanwhile(t 
 }
 
 // The node of the new machine was never refreshed.
-func TestLaw01_WhatCameOfARefreshIsNotRecordedOnAMachineOfTheSameName(t *testing.T) {
-	w := newWorld(t, requested())
+func TestRefreshResultIsNotRecordedOnARecreatedMachine(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes = []func() (string, error){func() (string, error) {
 		old := w.machine()
 		if err := w.Client.Delete(t.Context(), old); err != nil {
@@ -128,6 +128,6 @@ func TestLaw01_WhatCameOfARefreshIsNotRecordedOnAMachineOfTheSameName(t *testing
 }
 
 // freezeCache makes the cache keep its current objects.
-func (w *world) freezeCache() {
-	w.upgrader.Member.Cache = fakeapi.New(w.t, w.machine(), w.Get(kinds.Cluster, "eu")).Client
+func (w *fixture) freezeCache() {
+	w.reconciler.Member.Cache = fakeapi.New(w.t, w.machine(), w.Get(kinds.Cluster, "eu")).Client
 }

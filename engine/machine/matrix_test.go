@@ -18,7 +18,7 @@ import (
 
 const otherTarget = "channel=1.33-classic/stable"
 
-// everyMark returns all combinations of the five marks, with each value of status.
+// everyMark returns all combinations of the five annotations, with each value of status.
 func everyMark() []map[string]string {
 	var all []map[string]string
 	for bits := range 1 << 4 {
@@ -50,19 +50,19 @@ func everyMark() []map[string]string {
 	return all
 }
 
-func TestC117_EveryCombinationOfMarksSettles(t *testing.T) {
+func TestEveryCombinationOfAnnotationsSettles(t *testing.T) {
 	for _, marks := range everyMark() {
 		_, asked := marks[keys.To]
 		_, change := marks[keys.ChangeID]
-		for name, c := range map[string]struct { // other answers are tested below, without an API server
+		for name, c := range map[string]struct { // other responses are tested below, without an API server
 			statuses []func() (k8sd.Status, error)
 			becomes  string
 		}{
-			"and k8sd says done":  {says(doing, done), newVersion},
-			"and k8sd says error": {says(doing, failed), ""},
+			"and k8sd reports done":  {reports(doing, done), newVersion},
+			"and k8sd reports error": {reports(doing, failed), ""},
 		} {
 			t.Run(describe(marks)+fmt.Sprintf("status=%q ", marks[keys.Status])+name, func(t *testing.T) {
-				w := newWorld(t, marks)
+				w := newFixture(t, marks)
 				w.annotate(map[string]string{protocol.PlanKey: plan})
 				w.node.refreshes, w.node.statuses, w.node.becomes = accepts("2"), c.statuses, c.becomes
 				before := describe(w.machine().GetAnnotations())
@@ -72,7 +72,7 @@ func TestC117_EveryCombinationOfMarksSettles(t *testing.T) {
 				same(t, "writes when settled", version, w.machine().GetResourceVersion())
 				after := keys.Read(w.machine().GetAnnotations())
 				switch {
-				case !asked: // not requested, and the marks are not ours
+				case !asked: // not requested, and the annotations are not ours
 					same(t, "marks", before, describe(w.machine().GetAnnotations()))
 					same(t, "refreshes", 0, w.node.posts)
 				case change && marks[keys.Status] == protocol.StatusDone:
@@ -92,7 +92,7 @@ func TestC117_EveryCombinationOfMarksSettles(t *testing.T) {
 }
 
 // This test applies the steps directly to the annotations.
-func TestC117_NextReachesAFixedPointFromAnyMarks(t *testing.T) {
+func TestNextReachesAFixedPointFromAnyAnnotations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		annotations := rapid.SampledFrom(everyMark()).Draw(t, "marks")
 		copied := map[string]string{protocol.PlanKey: plan}
@@ -159,12 +159,12 @@ func apply(annotations map[string]string, s machine.Step) {
 }
 
 // There are at most maxAttempts refreshes, with two events each, for every kind of failure.
-func TestFault01_ANodeThatAlwaysFailsAtOnceCostsABoundedNumberOfRefreshesInAnHour(t *testing.T) {
+func TestANodeThatAlwaysFailsAtOnceCostsABoundedNumberOfRefreshesInAnHour(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		attempts := rapid.IntRange(1, 6).Draw(rt, "maxAttempts")
 		backoff := rapid.SampledFrom([]string{"1s", "10s", "1m", "20m"}).Draw(rt, "backoff")
 		how := rapid.SampledFrom([]string{"rejected", "error", "undone", "done, not shown"}).Draw(rt, "how")
-		w := newWorld(t, map[string]string{
+		w := newFixture(t, map[string]string{
 			keys.To: target, protocol.PlanKey: fmt.Sprintf(
 				`{"expectedVersion":"v1.34","timeout":"1m","maxAttempts":%d,"backoff":%q}`, attempts, backoff),
 		})
@@ -174,11 +174,11 @@ func TestFault01_ANodeThatAlwaysFailsAtOnceCostsABoundedNumberOfRefreshesInAnHou
 		case "rejected":
 			w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "no")}
 		case "error":
-			w.node.statuses = says(failed)
+			w.node.statuses = reports(failed)
 		case "undone":
-			w.node.statuses = says(undone)
+			w.node.statuses = reports(undone)
 		default:
-			w.node.statuses = says(done)
+			w.node.statuses = reports(done)
 		}
 		w.settle(time.Hour)
 		if w.node.posts > attempts {

@@ -38,7 +38,7 @@ func (o Observation) next(now time.Time) Step {
 	case protocol.FailedAttempt:
 		return o.failedAttempt(now)
 	case protocol.Inconsistent:
-		// the change ID shows that a refresh was sent; only its status was lost
+		// The change ID shows that a refresh was sent. Only its status was lost.
 		return write(member.Patch{keys.Status: protocol.StatusInProgress})
 	case protocol.Abandoned, protocol.Leftover, protocol.Idle:
 		return o.notRequested(now)
@@ -46,7 +46,7 @@ func (o Observation) next(now time.Time) Step {
 	return wait(NothingToDo)
 }
 
-// Sent decides what to do after a refresh request. err has one of the classes of package k8sd.
+// Sent decides the next step after a refresh request. err has one of the classes of package k8sd.
 func Sent(o Observation, changeID string, err error, now time.Time) Step {
 	if err != nil && !k8sd.IsUnknown(err) && o.Attempt.From == o.KubeletVersion {
 		o.Attempt.From = "" // no change was started, so a version that appears before the next attempt is not its result
@@ -56,11 +56,11 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 		s := write(member.Patch{
 			keys.Status: protocol.StatusInProgress, keys.ChangeID: changeID, keys.Release: nil,
 		})
-		began := member.Normal(protocol.EventInProgress, "Performing in place upgrade with "+o.Attempt.Target)
-		began.Action = attemptAction(o.Attempt)
-		s.Events = []member.Event{began}
+		started := member.Normal(protocol.EventInProgress, "Performing in place upgrade with "+o.Attempt.Target)
+		started.Action = attemptAction(o.Attempt)
+		s.Events = []member.Event{started}
 		return s
-	case k8sd.IsNotBegun(err): // only what may have reached the machine is an attempt
+	case k8sd.IsNotBegun(err): // a request that had no effect does not count as an attempt
 		o.Attempt.Count--
 		o.Attempt.NotBegun++
 		return o.failed(now, o.Attempt, err.Error(), member.Patch{})
@@ -93,7 +93,7 @@ func (o Observation) requested(now time.Time) Step {
 	case o.Revoked != "" && !o.continuesRevoked():
 		return wait(OldChangeRunning)
 	}
-	if step, waits := o.notYet(now, a); waits {
+	if step, waits := o.waitBeforeAttempt(now, a); waits {
 		return step
 	}
 	if step, draining := o.drain(now, a); draining {
@@ -102,8 +102,8 @@ func (o Observation) requested(now time.Time) Step {
 	return o.send(now, target, a)
 }
 
-// notYet returns a wait if a valid request cannot be carried out now.
-func (o Observation) notYet(now time.Time, a protocol.Attempt) (Step, bool) {
+// waitBeforeAttempt returns a wait if a valid request cannot be carried out now.
+func (o Observation) waitBeforeAttempt(now time.Time, a protocol.Attempt) (Step, bool) {
 	switch {
 	case o.NodeName == "":
 		return wait(NoNode), true
@@ -113,7 +113,7 @@ func (o Observation) notYet(now time.Time, a protocol.Attempt) (Step, bool) {
 		return waitUntil(VersionRefused, now.Add(versionCheckInterval)), true
 	case now.Before(o.retryAt(a)):
 		return waitUntil(BackingOff, o.retryAt(a)), true
-	case !o.permitted(now): // each attempt needs the permission, not only the first (law 10)
+	case !o.permitted(now): // retries need the start permission too
 		return wait(NotPermitted), true
 	}
 	return Step{}, false
@@ -212,17 +212,18 @@ func (o Observation) inProgress(now time.Time) Step {
 func (o Observation) running(now time.Time, status k8sd.Status) Step {
 	switch {
 	case o.Marks.ChangeID == protocol.ChangeAsked && (o.Withdrawn || !o.permitted(now)):
-		return o.retract(now)
+		return o.revokeUnstarted(now)
 	case !now.Before(o.deadline()):
 		return o.fail(now, fmt.Sprintf("change %q is still %s", o.Marks.ChangeID, status.Status))
 	}
 	return waitUntil(Running, earlier(o.NextPoll, o.deadline()))
 }
 
-// retract withdraws a request for which the existing controllers have not started a change, when the machine may not begin
-// any more. They get some time to show a change that they have just started. What was taken back is no attempt.
-func (o Observation) retract(now time.Time) Step {
-	if end := o.Attempt.SentAt.Add(retractAfter); now.Before(end) {
+// revokeUnstarted revokes a request for which the providers have not started a change, once the machine may no longer
+// start. It first gives them time to report a change that they have just started. A revoked request does not count as an
+// attempt.
+func (o Observation) revokeUnstarted(now time.Time) Step {
+	if end := o.Attempt.SentAt.Add(revokeAfter); now.Before(end) {
 		return waitUntil(Running, earlier(o.NextPoll, end))
 	}
 	a := o.Attempt
@@ -232,8 +233,8 @@ func (o Observation) retract(now time.Time) Step {
 	return s
 }
 
-// followChange switches to another change. The existing controllers either started it for our request, or started it
-// later by themselves; the second case counts as one more attempt.
+// followChange switches to another change. The providers either started it for our request, or started it later by
+// themselves; the second case counts as one more attempt.
 func (o Observation) followChange(now time.Time, changeID string) Step {
 	p := member.Patch{keys.ChangeID: changeID}
 	if o.Marks.ChangeID != protocol.ChangeAsked {
@@ -245,8 +246,8 @@ func (o Observation) followChange(now time.Time, changeID string) Step {
 	return write(p)
 }
 
-// awaitFailureReason waits a short time for the reason of a failure. The existing controllers first mark the machine
-// as failed and then record the reason in an event.
+// awaitFailureReason waits a short time for the reason of a failure. The providers first mark the machine as failed and
+// then record the reason in an event.
 func (o Observation) awaitFailureReason(now time.Time, a protocol.Attempt) (Step, bool) {
 	end := a.FailedAt.Add(failureReasonTimeout)
 	switch {
@@ -271,7 +272,7 @@ func (o Observation) awaitFailureReason(now time.Time, a protocol.Attempt) (Step
 // ended.
 func (o Observation) failedAttempt(now time.Time) Step {
 	a := o.currentAttempt()
-	if step, silent := o.awaitFailureReason(now, a); silent {
+	if step, waiting := o.awaitFailureReason(now, a); waiting {
 		return step
 	}
 	switch {
@@ -298,14 +299,14 @@ func (o Observation) failedAttempt(now time.Time) Step {
 	return o.forgetChange()
 }
 
-// notRequested handles a machine without a requested upgrade. What our last upgrade left is removed when it has
-// ended.
+// notRequested handles a machine without a requested upgrade. The annotations of the engine's last upgrade are removed
+// once it has finished.
 func (o Observation) notRequested(now time.Time) Step {
 	switch {
 	case o.AttemptErr != nil:
 		return o.cleanUp()
 	case o.Attempt == (protocol.Attempt{}):
-		return wait(NothingToDo) // the remaining marks are not ours
+		return wait(NothingToDo) // the remaining annotations belong to another client
 	case o.Marks.HasChangeID && o.Marks.Status == protocol.StatusDone:
 		return o.finish()
 	case !o.mayBeRunning(), o.NoRequest && !o.Marks.HasChangeID, o.Marks.HasChangeID && o.Marks.Status != protocol.StatusInProgress:

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// observed returns a machine with a requested and permitted upgrade that has not begun.
+// observed returns a machine with a requested and permitted upgrade that has not started.
 func observed(change func(o *machine.Observation)) machine.Observation {
 	o := machine.Observation{
 		Marks: protocol.Marks{To: target, HasTo: true}, NodeName: "node-0", KubeletVersion: oldVersion,
@@ -34,7 +34,7 @@ func inFlight(id string) func(o *machine.Observation) {
 	}
 }
 
-func TestNextWaitsWithAReasonAndAnEnd(t *testing.T) {
+func TestNextWaitsWithAReasonAndARecheckTime(t *testing.T) {
 	minute := start.Add(time.Minute)
 	type wait struct {
 		Reason  machine.Reason
@@ -44,14 +44,14 @@ func TestNextWaitsWithAReasonAndAnEnd(t *testing.T) {
 		change func(o *machine.Observation)
 		want   wait
 	}{
-		"nothing is asked for":      {func(o *machine.Observation) { o.Marks = protocol.Marks{} }, wait{Reason: machine.NothingToDo}},
-		"the machine is going":      {func(o *machine.Observation) { o.Deleting = true }, wait{Reason: machine.Deleting}},
-		"the machine stands still":  {func(o *machine.Observation) { o.Paused = true }, wait{Reason: machine.Paused}},
-		"there is no node":          {func(o *machine.Observation) { o.NodeName = "" }, wait{Reason: machine.NoNode}},
-		"the version is not known":  {func(o *machine.Observation) { o.KubeletVersion = "" }, wait{Reason: machine.NoVersion}},
-		"a hub gave no permission":  {func(o *machine.Observation) { o.Managed = true }, wait{Reason: machine.NotPermitted}},
-		"the permission is over":    {func(o *machine.Observation) { o.StartBefore = minute }, wait{Reason: machine.NotPermitted}},
-		"the permission is garbled": {func(o *machine.Observation) { o.StartBeforeErr = errors.New("x") }, wait{Reason: machine.NotPermitted}},
+		"nothing is requested":         {func(o *machine.Observation) { o.Marks = protocol.Marks{} }, wait{Reason: machine.NothingToDo}},
+		"the machine is being deleted": {func(o *machine.Observation) { o.Deleting = true }, wait{Reason: machine.Deleting}},
+		"the machine is paused":        {func(o *machine.Observation) { o.Paused = true }, wait{Reason: machine.Paused}},
+		"there is no node":             {func(o *machine.Observation) { o.NodeName = "" }, wait{Reason: machine.NoNode}},
+		"the version is not known":     {func(o *machine.Observation) { o.KubeletVersion = "" }, wait{Reason: machine.NoVersion}},
+		"a hub gave no permission":     {func(o *machine.Observation) { o.Managed = true }, wait{Reason: machine.NotPermitted}},
+		"the permission is over":       {func(o *machine.Observation) { o.StartBefore = minute }, wait{Reason: machine.NotPermitted}},
+		"the permission is malformed":  {func(o *machine.Observation) { o.StartBeforeErr = errors.New("x") }, wait{Reason: machine.NotPermitted}},
 		"the first pause": {func(o *machine.Observation) {
 			o.Attempt = protocol.Attempt{Target: target, Count: 1, SentAt: start, FailedAt: minute}
 		}, wait{machine.BackingOff, minute.Add(time.Minute)}},
@@ -82,7 +82,7 @@ func TestNextWaitsWithAReasonAndAnEnd(t *testing.T) {
 			o.Plan.Timeout = protocol.Duration(65 * time.Second)
 			o.Answer, o.NextPoll = &machine.Answer{Status: doing}, minute.Add(10*time.Second)
 		}, wait{machine.Running, start.Add(65 * time.Second)}},
-		"k8sd is silent": {func(o *machine.Observation) {
+		"k8sd is unreachable": {func(o *machine.Observation) {
 			inFlight("1")(o)
 			o.Answer, o.NextPoll = &machine.Answer{Err: errors.New("EOF")}, minute.Add(time.Second)
 		}, wait{machine.NodeSilent, minute.Add(time.Second)}},

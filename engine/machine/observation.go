@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package machine upgrades one machine in place: it requests one refresh, waits until it ends, and retries a limited
-// number of times. It never sends a refresh while another may be running: each attempt is recorded on the Machine
-// before it is sent, and if the answer is lost, the node's version decides (docs/engine.md).
+// number of times. It never sends a refresh while another may be running: each attempt is recorded on the Machine before
+// it is sent, and if the response is lost, the node's version decides (docs/engine.md).
 package machine
 
 import (
@@ -21,133 +21,130 @@ var keys = protocol.OnMachine
 type Observation struct {
 	// Marks are the protocol's annotations on the machine.
 	Marks protocol.Marks
-	// Attempt is the attempt recorded on the machine. AttemptErr: it cannot be read.
+	// Attempt is the attempt recorded on the machine. AttemptErr is set if it cannot be parsed.
 	Attempt    protocol.Attempt
 	AttemptErr error
-	// SnapFolders from which a file may be installed.
+	// SnapFolders are the node directories from which a snap file may be installed.
 	SnapFolders protocol.SnapFolders
-	// Plan is the plan on the machine. PlanErr: it cannot be read.
+	// Plan is the plan on the machine. PlanErr is set if it cannot be parsed.
 	Plan    protocol.Plan
 	PlanErr error
-	// Marked: an owner has requested this upgrade and written its plan to the machine.
+	// Marked means that a node group has requested this upgrade and written its plan to the machine.
 	Marked bool
-	// Managed: the machine has a hub's holder annotation, so it may begin only with the hub's permission.
+	// Managed means that the machine has a hub's holder annotation, so it may start only with the hub's permission.
 	Managed bool
-	// Withdrawn: the owner requested this upgrade and does not request it any more.
+	// Withdrawn means that the node group requested this upgrade and does not request it any more.
 	Withdrawn bool
-	// Requested: we asked the existing controllers to refresh the machine, and the result is not known yet.
+	// Requested means that the engine has requested a refresh from the providers, and the result is not known yet.
 	Requested bool
 	// NoRequest means that refreshes are requested on the Machine, and that it has no such request.
 	NoRequest bool
-	// Revoked is the target of a revoked request that the provider may still be carrying out. Empty: there is none.
+	// Revoked is the target of a revoked request that the provider may still be carrying out, if any.
 	Revoked string
-	// Foreign: somebody asked other controllers to upgrade the machine, or their change is still on it.
+	// Foreign means that another client has requested an upgrade from the providers, or that their change is still on the machine.
 	Foreign bool
-	// StartBefore is the end of the permission on the cluster. Zero: no permission. StartBeforeErr: it cannot be
-	// read.
+	// StartBefore is when the cluster's start permission expires, or zero if it has none. StartBeforeErr is set if it cannot be parsed.
 	StartBefore    time.Time
 	StartBeforeErr error
-	// NodeName and KubeletVersion of the machine's node. Empty: not known.
+	// NodeName and KubeletVersion describe the machine's node. They are empty if unknown.
 	NodeName, KubeletVersion string
-	// VersionRefused: the versions of the machine or of its control plane do not allow the refresh.
+	// VersionRefused means that the versions of the machine or of its control plane do not allow the refresh.
 	VersionRefused bool
-	// Deleting: the machine is being deleted. Paused: the machine or its cluster is paused.
+	// Deleting means that the machine is being deleted. Paused means that the machine or its cluster is paused.
 	Deleting, Paused bool
-	// Spread lengthens the pause before the next attempt. It is in [0, 1); 1 would add spreadShare of the pause.
+	// Spread lengthens the backoff before the next attempt. It is in [0, 1); 1 would add spreadShare of the backoff.
 	Spread float64
 	// Drain is the state of the drain of its node.
 	Drain DrainState
-	// NextPoll is the earliest time to ask k8sd about the change again.
+	// NextPoll is the earliest time to poll the change again.
 	NextPoll time.Time
-	// Answer of k8sd about the change. Nil: not asked in this reconcile.
+	// Answer is the result of polling the change, or nil if it was not polled in this reconcile.
 	Answer *Answer
 }
 
-// Answer is the result of asking k8sd about a change.
+// Answer is the result of polling a change.
 type Answer struct {
 	Status k8sd.Status
 	Err    error
 }
 
-// Action is what to do with a machine.
+// Action is the operation that a step performs.
 type Action string
 
-// The actions.
+// These are the actions for a machine.
 const (
-	// Wait: do nothing until the machine changes or Recheck is reached.
+	// Wait does nothing until the machine changes or Recheck is reached.
 	Wait Action = "Wait"
-	// Poll: ask k8sd about the change, then decide again.
+	// Poll queries the status of the change, followed by a new decision.
 	Poll Action = "Poll"
-	// Drain: request eviction of the pods on the node, then decide again.
+	// Drain requests the eviction of the node's pods, followed by a new decision.
 	Drain Action = "Drain"
-	// Uncordon: uncordon the node, then decide again.
+	// Uncordon uncordons the node, followed by a new decision.
 	Uncordon Action = "Uncordon"
-	// Write: patch the machine.
+	// Write patches the machine.
 	Write Action = "Write"
-	// Send: patch the machine to record the attempt, then ask k8sd for a refresh.
+	// Send records the attempt on the machine and then requests a refresh.
 	Send Action = "Send"
 )
 
-// Reason says why a machine waits.
+// Reason explains why a machine waits.
 type Reason string
 
-// The reasons.
+// These are the reasons for a machine to wait.
 const (
-	// NothingToDo: no upgrade is requested.
+	// NothingToDo means that no upgrade is requested.
 	NothingToDo Reason = "NothingToDo"
-	// Deleting: the machine is being deleted.
+	// Deleting means that the machine is being deleted.
 	Deleting Reason = "Deleting"
-	// Paused: the machine or its cluster is paused.
+	// Paused means that the machine or its cluster is paused.
 	Paused Reason = "Paused"
-	// NoNode: the machine has no node yet.
+	// NoNode means that the machine has no node yet.
 	NoNode Reason = "NoNode"
-	// NoVersion: the node's kubelet version is not known yet.
+	// NoVersion means that the node's kubelet version is not known yet.
 	NoVersion Reason = "NoVersion"
-	// VersionRefused: the refresh would be a downgrade or violate the version skew. The node group reports the details.
+	// VersionRefused means that the refresh would be a downgrade or violate the version skew. The node group reports the details.
 	VersionRefused Reason = "VersionRefused"
-	// NotPermitted: the hub's permission to begin machines is missing or has ended. A machine that failed is not tried again
-	// either.
+	// NotPermitted means that the hub's start permission is missing or has expired. This also prevents retries.
 	NotPermitted Reason = "NotPermitted"
-	// Withdrawn: the owner does not request the upgrade any more and will soon remove its marks.
+	// Withdrawn means that the node group does not request the upgrade any more and will soon remove its annotations.
 	Withdrawn Reason = "Withdrawn"
-	// ForeignUpgrade: other controllers upgrade the machine; we wait for them.
+	// ForeignUpgrade means that other controllers are upgrading the machine.
 	ForeignUpgrade Reason = "ForeignUpgrade"
-	// BackingOff: the next attempt is due at Recheck.
+	// BackingOff means that the next attempt is due at Recheck.
 	BackingOff Reason = "BackingOff"
-	// Quarantined: all attempts are used up.
+	// Quarantined means that all attempts are used up.
 	Quarantined Reason = "Quarantined"
-	// Draining: there are still pods on the node; it is checked again at Recheck.
+	// Draining means that there are still pods on the node; it is checked again at Recheck.
 	Draining Reason = "Draining"
-	// Settling: the upgrade is done; the node stays cordoned until it is healthy and has the expected version.
+	// Settling means that the upgrade is done; the node stays cordoned until it is healthy and has the expected version.
 	Settling Reason = "Settling"
-	// Running: a change is running; k8sd is asked again at Recheck.
+	// Running means that a change is running; it is polled again at Recheck.
 	Running Reason = "Running"
-	// NodeSilent: k8sd could not be asked; it is asked again at Recheck.
+	// NodeSilent means that the status request to k8sd failed. It is retried at Recheck.
 	NodeSilent Reason = "NodeSilent"
-	// Undecided: k8sd does not know the result of the refresh. Until Recheck we wait for the node's version to
-	// change.
+	// Undecided means that k8sd does not know the result of the refresh. Until Recheck we wait for the node's version to change.
 	Undecided Reason = "Undecided"
-	// NotShown: the change is done, but the node does not report the new version yet.
+	// NotShown means that the change is done, but the node does not report the new version yet.
 	NotShown Reason = "NotShown"
-	// OldChangeRunning: the change of a failed attempt is still running, or that of a revoked request may be.
+	// OldChangeRunning means that the change of a failed attempt is still running, or that of a revoked request may be.
 	OldChangeRunning Reason = "OldChangeRunning"
 )
 
-// Step is the next thing to do for a machine.
+// Step is the next operation for a machine.
 type Step struct {
 	Action Action
-	// Reason of a Wait.
+	// Reason is set for Wait.
 	Reason Reason
-	// Recheck is when to reconcile again if nothing changes. Zero: only on a change.
+	// Recheck is when to reconcile again if nothing changes. If it is zero, the object is not requeued.
 	Recheck time.Time
-	// Patch of Write and Send.
+	// Patch is set for Write and Send.
 	Patch member.Patch
-	// Events to record once the patch is written.
+	// Events are recorded once the patch is written.
 	Events []member.Event
-	// TakeBack: withdraw the request from the refresher before the patch is written. Over: its change has ended, or
-	// we stop waiting for it.
+	// TakeBack revokes the request from the refresher before the patch is written. Over means that its change has finished, or
+	// that the engine stops waiting for it.
 	TakeBack, Over bool
-	// Target and Attempt of a Send.
+	// Target and Attempt are set for Send.
 	Target  protocol.Target
 	Attempt protocol.Attempt
 }

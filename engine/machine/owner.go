@@ -18,9 +18,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// withdrawn reports whether the owner that marked a machine does not request this target any more, or is being
-// deleted; or the whole cluster is. A machine without a plan was requested by hand. A machine without an owner cannot be
-// withdrawn.
+// withdrawn reports whether the node group that requested a machine's upgrade no longer requests this target, or whether
+// it or the cluster is being deleted. Only the deletion of the cluster affects a machine without a node group, or one
+// without a plan, whose upgrade was requested manually.
 func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.Machine, c capi.Cluster) (bool, error) {
 	if c.Deleting {
 		return true, nil
@@ -40,11 +40,11 @@ func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.M
 	case err != nil:
 		return false, fmt.Errorf("reading the node group %s of machine %s: %w", name, m.Key(), err)
 	}
-	asked := protocol.Own.Read(o.GetAnnotations())
-	return !asked.HasTo || asked.To != keys.Read(m.Annotations).To || o.GetDeletionTimestamp() != nil, nil
+	requested := protocol.Own.Read(o.GetAnnotations())
+	return !requested.HasTo || requested.To != keys.Read(m.Annotations).To || o.GetDeletionTimestamp() != nil, nil
 }
 
-// ownerOf returns the owner that can mark a machine. The name is empty if there is no supported owner.
+// ownerOf returns the node group that can request a machine's upgrade. The name is empty if there is no supported node group.
 func (r *Reconciler) ownerOf(m capi.Machine, c capi.Cluster) (schema.GroupVersionKind, string) {
 	if !m.ControlPlane {
 		return r.Member.Kinds.MachineDeployment, m.Deployment
@@ -56,16 +56,16 @@ func (r *Reconciler) ownerOf(m capi.Machine, c capi.Cluster) (schema.GroupVersio
 	return gvk, c.ControlPlaneRef.Name
 }
 
-// machinesOfOwner returns the machines that may wait for an owner, if that owner has a request.
+// machinesOfOwner returns the machines that may wait for a node group, if that node group has a request.
 func (r *Reconciler) machinesOfOwner(ctx context.Context, o *unstructured.Unstructured) []reconcile.Request {
 	if !protocol.Own.Read(o.GetAnnotations()).HasTo {
 		return nil
 	}
-	name := capi.ParseMachineDeployment(o).Cluster // every kind of owner has the cluster name in the same field
+	name := capi.ParseMachineDeployment(o).Cluster // every kind of node group has the cluster name in the same field
 	return r.busyMachines(ctx, types.NamespacedName{Namespace: o.GetNamespace(), Name: name})
 }
 
-// targetChanged reports whether an owner's requested target has changed.
+// targetChanged reports whether a node group's requested target has changed.
 func (r *Reconciler) targetChanged(before, after *unstructured.Unstructured) bool {
 	a, b := protocol.Own.Read(before.GetAnnotations()), protocol.Own.Read(after.GetAnnotations())
 	return a.HasTo != b.HasTo || a.To != b.To

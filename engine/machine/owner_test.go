@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// owned adds an owner of the machine that requests the target, and returns it.
-func (w *world) owned(kind schema.GroupVersionKind) *unstructured.Unstructured {
+// owned adds a node group of the machine that requests the target, and returns it.
+func (w *fixture) owned(kind schema.GroupVersionKind) *unstructured.Unstructured {
 	w.t.Helper()
 	labels := map[string]string{capi.ClusterNameLabel: "eu", capi.DeploymentNameLabel: "owner"}
 	if kind == fakeapi.ControlPlane {
@@ -35,14 +35,14 @@ func (w *world) owned(kind schema.GroupVersionKind) *unstructured.Unstructured {
 	return o
 }
 
-func (w *world) create(o *unstructured.Unstructured) {
+func (w *fixture) create(o *unstructured.Unstructured) {
 	w.t.Helper()
 	if err := w.Client.Create(w.t.Context(), o); err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func TestLaw11_AMachineIsBegunOnlyWhileTheOwnerThatMarkedItAsksForItsTarget(t *testing.T) {
+func TestMachineStartsOnlyWhileItsNodeGroupRequestsItsTarget(t *testing.T) {
 	asked := func(*unstructured.Unstructured) {}
 	unasked := func(o *unstructured.Unstructured) { o.SetAnnotations(nil) }
 	for name, c := range map[string]struct {
@@ -51,13 +51,13 @@ func TestLaw11_AMachineIsBegunOnlyWhileTheOwnerThatMarkedItAsksForItsTarget(t *t
 		going  bool
 		want   int
 	}{
-		"asked":                                 {owner: asked, want: 1},
-		"not asked any more":                    {owner: unasked},
-		"not asked, and the machine is by hand": {owner: unasked, byHand: true, want: 1},
-		"asked for another target": {owner: func(o *unstructured.Unstructured) {
+		"asked":                  {owner: asked, want: 1},
+		"not requested any more": {owner: unasked},
+		"not requested, and the machine is by hand": {owner: unasked, byHand: true, want: 1},
+		"requested for another target": {owner: func(o *unstructured.Unstructured) {
 			o.SetAnnotations(map[string]string{keys.To: target + "-later"})
 		}},
-		"asked under the keys of others": {owner: func(o *unstructured.Unstructured) {
+		"requested under the keys of others": {owner: func(o *unstructured.Unstructured) {
 			o.SetAnnotations(map[string]string{protocol.Provider.To: target})
 		}},
 		"going": {owner: func(o *unstructured.Unstructured) { o.SetFinalizers([]string{"test/test"}) }, going: true},
@@ -69,8 +69,8 @@ func TestLaw11_AMachineIsBegunOnlyWhileTheOwnerThatMarkedItAsksForItsTarget(t *t
 				if c.byHand {
 					delete(annotations, protocol.PlanKey)
 				}
-				w := newWorld(t, annotations)
-				w.node.refreshes, w.node.statuses = accepts("1"), says(done)
+				w := newFixture(t, annotations)
+				w.node.refreshes, w.node.statuses = accepts("1"), reports(done)
 				if owner := w.owned(kind); c.owner != nil {
 					c.owner(owner)
 					w.create(owner)
@@ -91,13 +91,13 @@ func TestLaw11_AMachineIsBegunOnlyWhileTheOwnerThatMarkedItAsksForItsTarget(t *t
 	}
 }
 
-func TestLaw11_AWithdrawalIsSeenPastACacheThatHasNot(t *testing.T) {
-	w := newWorld(t, requested())
+func TestWithdrawalIsDetectedDespiteAStaleCache(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes = accepts("1")
 	owner := w.owned(kinds.MachineDeployment)
 	w.create(owner.DeepCopy())
 	owner.SetAnnotations(nil)
-	w.upgrader.Member.Live = fakeapi.New(t, fakeapi.Object(kinds.Cluster, "eu"), owner).Client
+	w.reconciler.Member.Live = fakeapi.New(t, fakeapi.Object(kinds.Cluster, "eu"), owner).Client
 	before := w.machine().GetResourceVersion()
 	result, err := w.reconcile()
 	same(t, "error", nil, err)
@@ -106,9 +106,9 @@ func TestLaw11_AWithdrawalIsSeenPastACacheThatHasNot(t *testing.T) {
 	same(t, "resourceVersion", before, w.machine().GetResourceVersion())
 }
 
-func TestLaw11_AWithdrawnMachineIsNotTriedAgainAndItsNodeIsFreed(t *testing.T) {
-	w, d := newDrainWorld(t, none)
-	w.node.refreshes, w.node.statuses = accepts("1"), says(failed)
+func TestWithdrawnMachineIsNotRetriedAndIsUncordoned(t *testing.T) {
+	w, d := newDrainFixture(t, none)
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(failed)
 	owner := w.owned(kinds.MachineDeployment)
 	w.create(owner)
 	w.settle(30 * time.Second) // the first attempt has failed, the next is due in a minute
@@ -124,8 +124,8 @@ func TestLaw11_AWithdrawnMachineIsNotTriedAgainAndItsNodeIsFreed(t *testing.T) {
 	same(t, "drain", "", w.record())
 }
 
-func TestLaw11_AMachineGoesOnWhenItsOwnerIsAskedAgain(t *testing.T) {
-	w := newWorld(t, requested())
+func TestMachineContinuesWhenItsNodeGroupIsRequestedAgain(t *testing.T) {
+	w := newFixture(t, requested())
 	asked := w.owned(kinds.MachineDeployment)
 	withdrawn := asked.DeepCopy()
 	withdrawn.SetAnnotations(nil)
@@ -133,7 +133,7 @@ func TestLaw11_AMachineGoesOnWhenItsOwnerIsAskedAgain(t *testing.T) {
 	other.SetAnnotations(map[string]string{keys.To: target + "-later"})
 	for _, kind := range []schema.GroupVersionKind{kinds.MachineDeployment, fakeapi.ControlPlane} {
 		woken := false
-		for _, watch := range w.upgrader.Watches() {
+		for _, watch := range w.reconciler.Watches() {
 			if watch.GVK != kind {
 				continue
 			}
@@ -143,10 +143,10 @@ func TestLaw11_AMachineGoesOnWhenItsOwnerIsAskedAgain(t *testing.T) {
 				matters       bool
 				want          []reconcile.Request
 			}{
-				"asked again":              {withdrawn, asked, true, []reconcile.Request{request()}},
-				"asked for something else": {other, asked, true, []reconcile.Request{request()}},
-				"as before":                {asked, asked, false, []reconcile.Request{request()}},
-				"withdrawn":                {asked, withdrawn, true, nil}, // removing the marks triggers a reconcile
+				"requested again":              {withdrawn, asked, true, []reconcile.Request{request()}},
+				"requested for something else": {other, asked, true, []reconcile.Request{request()}},
+				"as before":                    {asked, asked, false, []reconcile.Request{request()}},
+				"withdrawn":                    {asked, withdrawn, true, nil}, // removing the annotations triggers a reconcile
 			} {
 				same(t, name+": matters", c.matters, watch.Matters(c.before, c.after))
 				same(t, name+": wakes", c.want, watch.Requests(t.Context(), c.after))
@@ -156,13 +156,13 @@ func TestLaw11_AMachineGoesOnWhenItsOwnerIsAskedAgain(t *testing.T) {
 	}
 }
 
-// Other controllers may mark a machine just after our owner did. They refresh it first, then we do.
-func TestFault09b_AMachineThatOtherControllersWereAskedToUpgradeTooIsRefreshedAfterThem(t *testing.T) {
+// Other controllers may request an upgrade just after the node group did. Their refresh runs first.
+func TestMachineWithAForeignRequestIsRefreshedAfterIt(t *testing.T) {
 	others := protocol.Provider
 	for name, mark := range map[string]string{"asked": others.To, "returned a change": others.ChangeID} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
-			w.node.refreshes, w.node.statuses = accepts("1"), says(done)
+			w := newFixture(t, requested())
+			w.node.refreshes, w.node.statuses = accepts("1"), reports(done)
 			w.annotate(map[string]string{mark: "7"})
 			before := w.machine().GetResourceVersion()
 			w.settle(time.Hour)

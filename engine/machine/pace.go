@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// How often k8sd is asked about a change.
+// These constants control how often a change is polled.
 const (
 	minPollInterval = 250 * time.Millisecond
 	maxPollInterval = 10 * time.Second
@@ -23,8 +23,8 @@ const (
 	jitterShare = 0.2
 )
 
-// Pace remembers when to ask k8sd about each machine's change: often at first, then less often. It is in memory only;
-// after a restart the intervals begin again.
+// Pace schedules the polls of each machine's change, at increasing intervals. Its state is in memory, so a restart resets
+// the intervals.
 type Pace struct {
 	// Jitter returns a number in [0, 1).
 	Jitter func() float64
@@ -40,32 +40,32 @@ type pollState struct {
 	next  time.Time
 }
 
-// pollKey identifies what is polled. When the node's version or the marks of the existing controllers change, the
-// change has probably ended, so the intervals begin again.
+// pollKey identifies the state being polled. When the node's version or the providers' annotations change, the refresh has
+// probably finished, so the intervals are reset.
 func pollKey(m capi.Machine) string {
-	theirs := protocol.Provider.Read(m.Annotations)
+	providerMarks := protocol.Provider.Read(m.Annotations)
 	return strings.Join([]string{
-		keys.Read(m.Annotations).ChangeID, m.KubeletVersion, theirs.To, theirs.Status, theirs.ChangeID, theirs.LastFailed,
+		keys.Read(m.Annotations).ChangeID, m.KubeletVersion, providerMarks.To, providerMarks.Status, providerMarks.ChangeID, providerMarks.LastFailed,
 	}, " ")
 }
 
-// NextPoll is the earliest time to poll a machine. Zero: now.
-func (p *Pace) NextPoll(machine types.NamespacedName, about string) time.Time {
+// NextPoll is the earliest time to poll a machine. The zero time means immediately.
+func (p *Pace) NextPoll(machine types.NamespacedName, key string) time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if a := p.polls[machine]; a.key == about {
+	if a := p.polls[machine]; a.key == key {
 		return a.next
 	}
 	return time.Time{}
 }
 
 // Polled records a poll and returns the time of the next one.
-func (p *Pace) Polled(machine types.NamespacedName, about string, now time.Time) time.Time {
+func (p *Pace) Polled(machine types.NamespacedName, key string, now time.Time) time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	a := p.polls[machine]
-	if a.key != about {
-		a = pollState{key: about}
+	if a.key != key {
+		a = pollState{key: key}
 	}
 	interval := min(minPollInterval<<min(a.count, 10), maxPollInterval)
 	a.count++
@@ -84,7 +84,7 @@ func (p *Pace) Forget(machine types.NamespacedName) {
 	delete(p.polls, machine)
 }
 
-// NextDrain is the earliest time of the next call to drain or uncordon a machine's node. Zero: now.
+// NextDrain is the earliest time of the next call to drain or uncordon a machine's node. The zero time means immediately.
 func (p *Pace) NextDrain(machine types.NamespacedName) time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -24,33 +24,33 @@ import (
 const (
 	// maxRecordAttempts limits how often the result of a refresh is written again after a conflict.
 	maxRecordAttempts = 5
-	// maxQuestions limits the calls in one reconcile: one poll, one drain and one uncordon.
-	maxQuestions = 3
+	// maxCallsPerReconcile limits the calls in one reconcile: one poll, one drain and one uncordon.
+	maxCallsPerReconcile = 3
 	// maxSendDelay is how long after its record a refresh may be sent. If this process was suspended for longer,
 	// another engine may have given up the attempt and started the next one.
 	maxSendDelay = time.Minute
 	// failureReasonTimeout is how long to wait for the reason of a failure.
 	failureReasonTimeout = 5 * time.Second
-	// retractAfter is how long a request to the existing controllers stays in any case.
-	retractAfter = 10 * time.Second
+	// revokeAfter is the minimum time before an unstarted request to the providers is revoked.
+	revokeAfter = 10 * time.Second
 	// versionCheckInterval is how often a refused refresh is checked again, since other machines do not trigger that.
 	versionCheckInterval = 30 * time.Second
 )
 
-// Refresher refreshes machines, through k8sd on their nodes or through the existing controllers.
+// Refresher refreshes machines, through k8sd on their nodes or through the providers.
 type Refresher interface {
-	// Refresh requests one refresh and returns the ID of its change. Empty: there was nothing to do. Errors have one
-	// of the classes of package k8sd.
+	// Refresh requests one refresh and returns the ID of its change, which is empty if there was nothing to do. Errors have
+	// one of the classes of package k8sd.
 	Refresh(ctx context.Context, m capi.Machine, target protocol.Target) (changeID string, err error)
 	// Status returns the status of a change.
 	Status(ctx context.Context, m capi.Machine, changeID string) (k8sd.Status, error)
-	// TakeBack withdraws the request if that is possible, and returns the machine's metadata after that. over: the
-	// change has ended, or we stop waiting for it.
+	// TakeBack revokes the request if possible, and returns the machine's updated metadata. over means that the change has
+	// finished, or that the engine stops waiting for it.
 	TakeBack(ctx context.Context, m capi.Machine, over bool) (capi.Meta, error)
 }
 
-// viaProvider is a Refresher that writes its request on the Machine, for a provider that may still act on it after its removal.
-type viaProvider interface {
+// providerRefresher is a Refresher that writes its request on the Machine, for a provider that may still act on it after its removal.
+type providerRefresher interface {
 	FollowRevoked(ctx context.Context, m capi.Machine, retries bool) (wrote bool, recheck time.Time, err error)
 }
 
@@ -58,17 +58,16 @@ type viaProvider interface {
 type Reconciler struct {
 	Member    member.Member
 	Refresher Refresher
-	// Drainer drains nodes. Nil: a plan that requires a drain is refused.
+	// Drainer drains nodes. If it is nil, a plan that requires a drain is refused.
 	Drainer Drainer
 	// Pace limits how often k8sd is polled and nodes are drained.
 	Pace *Pace
-	// Spread varies the pause between attempts, so that machines that failed together are not retried together. The
-	// same arguments must give the same result. Nil: no variation.
+	// Spread varies the backoff between attempts, so that machines that failed together are not retried together. The same
+	// arguments must give the same result. It is optional.
 	Spread func(machine types.UID, attempt int) float64
-	// Hub is the ID of the hub in which this engine runs. Empty: it runs in the management cluster. Machines of other
-	// engines are ignored (see protocol.Plan).
+	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Machines of other engines are ignored (see protocol.Plan).
 	Hub string
-	// MayStart is asked before each refresh or drain starts. Nil: always.
+	// MayStart is an optional check that must pass before each refresh or drain.
 	MayStart func(cluster types.NamespacedName) bool
 }
 
@@ -85,7 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, err
 	}
 	var repeatEnds time.Time
-	if provider, is := r.Refresher.(viaProvider); is && !o.Paused {
+	if provider, is := r.Refresher.(providerRefresher); is && !o.Paused {
 		var wrote bool
 		if wrote, repeatEnds, err = provider.FollowRevoked(ctx, seen, o.willRetry(r.now())); wrote {
 			again, err := member.RetryIfStale(err)
@@ -95,15 +94,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return r.step(ctx, seen, o, repeatEnds)
 }
 
-// step decides and carries out one step. If it waits, it does so no longer than until a limit that is not zero.
+// step decides and executes one step. A wait is requeued no later than limit, unless limit is zero.
 func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation, limit time.Time) (reconcile.Result, error) {
 	var err error
 	step := Next(o, r.now())
-	for range maxQuestions {
+	for range maxCallsPerReconcile {
 		if step.Action == Drain && !r.mayStart(seen) {
 			return reconcile.Result{RequeueAfter: time.Second}, nil
 		}
-		if !r.ask(ctx, seen, &o, step.Action) {
+		if !r.callNode(ctx, seen, &o, step.Action) {
 			break
 		}
 		step = Next(o, r.now())
@@ -115,7 +114,7 @@ func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation,
 	case Write:
 		err = r.writeStep(ctx, seen, step)
 	case Send:
-		if err = r.check(ctx, seen, o); err == nil {
+		if err = r.revalidate(ctx, seen, o); err == nil {
 			err = r.send(ctx, seen, o, step)
 		}
 	}
@@ -134,9 +133,9 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	o.Plan, o.PlanErr = protocol.ParsePlan(m.Annotations[protocol.PlanKey])
 	_, o.Marked = m.Annotations[protocol.PlanKey]
 	_, o.Requested = m.Annotations[protocol.RequestKey]
-	if _, is := r.Refresher.(viaProvider); is {
-		theirs := protocol.Provider.Read(m.Annotations)
-		o.NoRequest = !theirs.HasTo && (!o.Requested || theirs.Release != o.Marks.To) || theirs.To == protocol.PollOnly
+	if _, is := r.Refresher.(providerRefresher); is {
+		providerMarks := protocol.Provider.Read(m.Annotations)
+		o.NoRequest = !providerMarks.HasTo && (!o.Requested || providerMarks.Release != o.Marks.To) || providerMarks.To == protocol.PollOnly
 		if request := protocol.ParseRequest(m.Annotations[protocol.RequestKey]); !request.RepeatUntil.IsZero() {
 			o.Revoked = request.Target
 		}
@@ -153,7 +152,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	return r.observeCluster(ctx, r.Member.Cache, m, o)
 }
 
-// observeCluster adds what depends on the cluster of a machine, its node group and the other machines.
+// observeCluster adds the fields that depend on the cluster of a machine, its node group and the other machines.
 func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m capi.Machine, o Observation) (Observation, error) {
 	c, found, err := r.Member.Cluster(ctx, from, clusterOf(m))
 	if err != nil {
@@ -177,9 +176,10 @@ func (r *Reconciler) versionRefused(ctx context.Context, from client.Reader, m c
 	return guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, cluster).Reason != "", err
 }
 
-// check reads the cluster, the owner and the other machines again, without the cache: pause, permission, request and versions must be
-// valid when the refresh is sent (laws 9, 11 and 19). The machine needs no check: recording the attempt fails if it has changed.
-func (r *Reconciler) check(ctx context.Context, m capi.Machine, o Observation) error {
+// revalidate reads the cluster, the node group and the other machines again, without the cache: pause, permission, request
+// and versions must be valid when the refresh is sent (invariants "Windows before each start", "Nothing is left behind"
+// and "Version safety"). The machine needs no check: recording the attempt fails if it has changed.
+func (r *Reconciler) revalidate(ctx context.Context, m capi.Machine, o Observation) error {
 	o, err := r.observeCluster(ctx, r.Member.Live, m, o)
 	if err != nil {
 		return err
@@ -207,9 +207,8 @@ func (r *Reconciler) drainState(m capi.Machine) DrainState {
 	return d
 }
 
-// ask makes the call that a step needs and adds the result to the observation. It returns false if the step needs no
-// call.
-func (r *Reconciler) ask(ctx context.Context, m capi.Machine, o *Observation, action Action) bool {
+// callNode makes the call that a step needs and adds the result to the observation. It returns false if the step needs no call.
+func (r *Reconciler) callNode(ctx context.Context, m capi.Machine, o *Observation, action Action) bool {
 	at := k8sd.NodeOf(m)
 	switch action {
 	case Poll:
@@ -244,9 +243,9 @@ func (r *Reconciler) drain(ctx context.Context, node k8sd.Node, record protocol.
 	return r.Drainer.Drain(ctx, node, record.By)
 }
 
-func logFailure(ctx context.Context, what string, err error) {
+func logFailure(ctx context.Context, message string, err error) {
 	if err != nil {
-		log.FromContext(ctx).V(1).Info(what, "error", err.Error())
+		log.FromContext(ctx).V(1).Info(message, "error", err.Error())
 	}
 }
 
@@ -278,7 +277,7 @@ func (r *Reconciler) write(ctx context.Context, seen capi.Machine, step Step) er
 }
 
 // send records the attempt, requests the refresh and records the result. A machine with only the first record may be
-// refreshing, so nobody sends another refresh to it (law 4).
+// refreshing, so nobody sends another refresh to it (invariant "Intent before effect").
 func (r *Reconciler) send(ctx context.Context, seen capi.Machine, o Observation, step Step) error {
 	meta, err := r.Member.Annotate(ctx, r.Member.Kinds.Machine, seen.Meta, step.Patch)
 	if err != nil {

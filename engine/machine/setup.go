@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/member"
 )
 
-// Watches returns the watches of the reconciler: machines that are not idle, the pause and permission of their
-// clusters, and the requests of their owners.
+// Watches returns the watches of the reconciler: machines that are not idle, the pause and permission of their clusters,
+// and the requests of their node groups.
 func (r *Reconciler) Watches() []member.Watch[reconcile.Request] {
 	k := r.Member.Kinds
 	watches := []member.Watch[reconcile.Request]{

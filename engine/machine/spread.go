@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// spreadShare is the largest share that is added to the pause between attempts, so that machines that failed together
+// spreadShare is the largest share that is added to the backoff between attempts, so that machines that failed together
 // are not retried together.
 const spreadShare = 0.1
 

@@ -14,8 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// docs/protocol.md, fault 1.
-func TestFault01_APauseBetweenAttemptsDoublesAndIsSpreadByATenthAtMost(t *testing.T) {
+func TestBackoffDoublesWithAtMostTenPercentJitter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		count := rapid.IntRange(1, 40).Draw(t, "count")
 		uid := types.UID(rapid.String().Draw(t, "uid"))
@@ -39,7 +38,7 @@ func TestFault01_APauseBetweenAttemptsDoublesAndIsSpreadByATenthAtMost(t *testin
 	})
 }
 
-func TestFault01_MachinesThatFailedTogetherAreRetriedAtDifferentTimes(t *testing.T) {
+func TestMachinesThatFailedTogetherAreRetriedAtDifferentTimes(t *testing.T) {
 	instants := map[float64]bool{}
 	for _, uid := range []types.UID{"a", "b", "c", "d", "e", "f"} {
 		for attempt := range 3 {
@@ -50,13 +49,13 @@ func TestFault01_MachinesThatFailedTogetherAreRetriedAtDifferentTimes(t *testing
 	same(t, "different instants", 18, len(instants))
 }
 
-func TestFault01_TheUpgraderSpreadsByMachineAndAttempt(t *testing.T) {
-	w := newWorld(t, requested())
-	w.upgrader.Spread = func(uid types.UID, attempt int) float64 {
+func TestBackoffJitterDependsOnMachineAndAttempt(t *testing.T) {
+	w := newFixture(t, requested())
+	w.reconciler.Spread = func(uid types.UID, attempt int) float64 {
 		same(t, "machine", types.UID("uid-m0"), uid)
 		return float64(attempt) / 4
 	}
-	w.node.refreshes, w.node.statuses = accepts("1"), says(failed)
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(failed)
 	w.settle(time.Hour)
 	a := w.attempt()
 	// The pauses are 1m plus a quarter of 10%, then 2m plus half of 10%.

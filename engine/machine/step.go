@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// maxBackoff limits the pause between attempts, unless the plan's first pause is longer.
+// maxBackoff limits the backoff between attempts, unless the plan's first backoff is longer.
 const maxBackoff = 30 * time.Minute
 
 func wait(r Reason) Step { return Step{Action: Wait, Reason: r} }
@@ -21,10 +21,10 @@ func waitUntil(r Reason, at time.Time) Step { return Step{Action: Wait, Reason: 
 
 func write(p member.Patch) Step { return Step{Action: Write, Patch: p} }
 
-// poll asks k8sd about the change, or waits until the next poll is due.
-func (o Observation) poll(now time.Time, meanwhile Reason) Step {
+// poll queries the status of the change, or waits until the next poll is due.
+func (o Observation) poll(now time.Time, fallback Reason) Step {
 	if now.Before(o.NextPoll) {
-		return waitUntil(meanwhile, o.NextPoll)
+		return waitUntil(fallback, o.NextPoll)
 	}
 	return Step{Action: Poll}
 }
@@ -93,7 +93,7 @@ func (o Observation) forgetChange() Step {
 	return write(member.Patch{keys.Status: nil, keys.ChangeID: nil})
 }
 
-// cleanUp removes the marks of an upgrade that is not requested any more.
+// cleanUp removes the annotations of an upgrade that is not requested any more.
 func (o Observation) cleanUp() Step {
 	p := member.Patch{keys.ChangeID: nil, keys.LastFailed: nil, protocol.AttemptKey: nil}
 	switch {
@@ -143,7 +143,7 @@ func (o Observation) timeout() time.Duration { return time.Duration(o.plan().Tim
 
 func (o Observation) deadline() time.Time { return o.Attempt.SentAt.Add(o.timeout()) }
 
-// retryAt returns when the attempt after a may start. The pause doubles after each failure.
+// retryAt returns when the attempt after a may start. The backoff doubles after each failure.
 func (o Observation) retryAt(a protocol.Attempt) time.Time {
 	if a.FailedAt.IsZero() {
 		return time.Time{}
@@ -157,8 +157,8 @@ func (o Observation) retryAt(a protocol.Attempt) time.Time {
 	return a.FailedAt.Add(pause).Add(time.Duration(o.Spread * spreadShare * float64(pause)))
 }
 
-// permitted reports whether a machine may begin now. Machines of a hub need a permission. For other machines a
-// permission is optional, but it must not have ended.
+// permitted reports whether a machine may start now. Machines managed by a hub require a start permission. For other
+// machines it is optional, but must not have expired.
 func (o Observation) permitted(now time.Time) bool {
 	switch {
 	case o.StartBeforeErr != nil:
@@ -169,7 +169,7 @@ func (o Observation) permitted(now time.Time) bool {
 	return now.Before(o.StartBefore)
 }
 
-// recheckPermission makes a machine whose refresh was not sent check again when its permission ends.
+// recheckPermission requeues a waiting machine no later than the expiry of its start permission.
 func (o Observation) recheckPermission(s Step) Step {
 	if s.Action == Wait {
 		s.Recheck = earlier(s.Recheck, o.StartBefore)

@@ -35,14 +35,14 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-// docs/protocol.md, one machine.
+// The expected values are specified in docs/protocol.md (one machine).
 func TestASuccessfulUpgradeFollowsTheProtocol(t *testing.T) {
-	w := newWorld(t, map[string]string{keys.To: target})
-	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("42"), says(doing, doing, done), ""
+	w := newFixture(t, map[string]string{keys.To: target})
+	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("42"), reports(doing, doing, done), ""
 	w.settle(time.Hour)
 
 	same(t, "trace", []string{
-		"{to}", // the attempt is recorded; it is not one of the five marks
+		"{to}", // the attempt is recorded; it is not one of the five annotations
 		"{to,status=in-progress,change-id=42}",
 		"{to,status=done,change-id=42}",
 		finished,
@@ -53,10 +53,10 @@ func TestASuccessfulUpgradeFollowsTheProtocol(t *testing.T) {
 	same(t, "polls", 3, w.node.polls)
 }
 
-// docs/protocol.md, one machine, but with a pause before each retry and a limit.
-func TestFault01_FailuresFollowTheProtocolWithPausesAndALimit(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1", "2", "3"), says(failed)
+// The sequence is that of docs/protocol.md (one machine), with backoff and a limit on attempts.
+func TestFailuresFollowTheProtocolWithBackoffAndALimit(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1", "2", "3"), reports(failed)
 	w.settle(24 * time.Hour)
 
 	same(t, "trace", []string{
@@ -80,7 +80,7 @@ func TestFault01_FailuresFollowTheProtocolWithPausesAndALimit(t *testing.T) {
 	same(t, "refreshes in a day", 3, w.node.posts)
 }
 
-func TestFault01_Fault04_Fault09_EveryAttemptEndsVisiblyAndBounded(t *testing.T) {
+func TestFailedAttemptsAreReportedAndBounded(t *testing.T) {
 	for name, c := range map[string]struct {
 		annotations map[string]string
 		refreshes   []func() (string, error)
@@ -95,12 +95,12 @@ func TestFault01_Fault04_Fault09_EveryAttemptEndsVisiblyAndBounded(t *testing.T)
 			end: "{to,status=failed,last-failed}",
 		},
 		"a change that is undone": {
-			refreshes: accepts("1"), statuses: says(undone),
+			refreshes: accepts("1"), statuses: reports(undone),
 			posts: 3, lastError: "invalid refresh status Undone",
 			end: "{to,status=failed,change-id=1,last-failed}",
 		},
 		"a change that snapd does not know and a node that stays as it is": {
-			refreshes: accepts("1"), statuses: says(unknown),
+			refreshes: accepts("1"), statuses: reports(unknown),
 			posts: 3, lastError: `k8sd does not know change "1", and the node still runs v1.33.4 after 30m`,
 			end: "{to,status=failed,change-id=1,last-failed}",
 		},
@@ -132,7 +132,7 @@ func TestFault01_Fault04_Fault09_EveryAttemptEndsVisiblyAndBounded(t *testing.T)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.annotate(c.annotations)
 			w.node.refreshes, w.node.statuses = c.refreshes, c.statuses
 			w.settle(24 * time.Hour)
@@ -151,14 +151,14 @@ func TestFault01_Fault04_Fault09_EveryAttemptEndsVisiblyAndBounded(t *testing.T)
 	}
 }
 
-// Neither a missing proxy pod nor a k8sd that is starting is a failure of the machine. It is tried again ever more seldom.
-func TestOnlyWhatMayHaveReachedTheMachineIsAnAttempt(t *testing.T) {
+// Neither a missing proxy pod nor a k8sd that is starting is a failure of the machine. It is retried with backoff.
+func TestOnlyRequestsThatMayHaveArrivedCountAsAttempts(t *testing.T) {
 	for name, away := range map[string]error{
 		"the node cannot be reached": &k8sd.Error{Class: k8sd.NotSent, Err: errors.New("missing k8sd-proxy pod")},
 		"k8sd is starting":           &k8sd.Error{Class: k8sd.Rejected, Code: 503, Err: errors.New("Database is offline")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			until := start.Add(24 * time.Hour)
 			w.node.refreshes = []func() (string, error){func() (string, error) {
 				if w.Clock.Now().Before(until) {
@@ -166,7 +166,7 @@ func TestOnlyWhatMayHaveReachedTheMachineIsAnAttempt(t *testing.T) {
 				}
 				return "1", nil
 			}}
-			w.node.statuses = says(done)
+			w.node.statuses = reports(done)
 			w.settle(23 * time.Hour)
 			a := w.attempt()
 			same(t, "attempts", 0, a.Count)
@@ -181,7 +181,7 @@ func TestOnlyWhatMayHaveReachedTheMachineIsAnAttempt(t *testing.T) {
 	}
 }
 
-func TestFault04_TheNodesVersionDecidesWhereK8sdCannot(t *testing.T) {
+func TestTheNodesVersionDecidesWhereK8sdCannot(t *testing.T) {
 	for name, c := range map[string]struct {
 		annotations map[string]string
 		refreshes   []func() (string, error)
@@ -198,21 +198,21 @@ func TestFault04_TheNodesVersionDecidesWhereK8sdCannot(t *testing.T) {
 			trace:       []string{"{to}", finished},
 		},
 		"an unknown change": {
-			refreshes: accepts("7"), statuses: says(unknown),
+			refreshes: accepts("7"), statuses: reports(unknown),
 			trace: []string{"{to}", "{to,status=in-progress,change-id=7}", "{to,status=done,change-id=7}", finished},
 		},
 		"an empty change id": {
 			refreshes: accepts(""),
 			trace:     []string{"{to}", "{to,status=in-progress,change-id=}", "{to,status=done,change-id=}", finished},
 		},
-		"a k8sd that stays silent": {
+		"a k8sd that stays unreachable": {
 			refreshes: accepts("7"),
 			statuses:  []func() (k8sd.Status, error){func() (k8sd.Status, error) { return unknown, errors.New("EOF") }},
 			trace:     []string{"{to}", "{to,status=in-progress,change-id=7}", "{to,status=done,change-id=7}", finished},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.annotate(c.annotations)
 			w.node.refreshes, w.node.statuses = c.refreshes, c.statuses
 			w.settle(time.Minute)
@@ -227,7 +227,7 @@ func TestFault04_TheNodesVersionDecidesWhereK8sdCannot(t *testing.T) {
 }
 
 func TestAnEmptyChangeIDOnANodeThatFitsIsDone(t *testing.T) {
-	w := newWorld(t, requested())
+	w := newFixture(t, requested())
 	w.runs(newVersion)
 	w.node.refreshes = accepts("")
 	w.settle(time.Minute)
@@ -235,7 +235,7 @@ func TestAnEmptyChangeIDOnANodeThatFitsIsDone(t *testing.T) {
 }
 
 func TestAVersionThatFittedBeforeProvesNothing(t *testing.T) {
-	w := newWorld(t, requested())
+	w := newFixture(t, requested())
 	w.runs(newVersion)
 	w.node.refreshes = []func() (string, error){refuses(k8sd.Unknown, "EOF"), accepts("")[0]}
 	w.settle(20 * time.Minute)
@@ -245,12 +245,11 @@ func TestAVersionThatFittedBeforeProvesNothing(t *testing.T) {
 	same(t, "refreshes", 2, w.node.posts)
 }
 
-// docs/protocol.md, fault 9.
-func TestFault09_NothingIsErasedBeforeTheNodeHasAccepted(t *testing.T) {
-	w := newWorld(t, requested())
+func TestNothingIsErasedBeforeTheNodeHasAccepted(t *testing.T) {
+	w := newFixture(t, requested())
 	w.annotate(map[string]string{keys.Status: "done", keys.Release: "channel=1.33-classic/stable"})
 	w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "500"), accepts("2")[0]}
-	w.node.statuses = says(done)
+	w.node.statuses = reports(done)
 	w.settle(time.Hour)
 	same(t, "trace", []string{
 		"{to,status=done,release=channel=1.33-classic/stable}",
@@ -261,11 +260,10 @@ func TestFault09_NothingIsErasedBeforeTheNodeHasAccepted(t *testing.T) {
 	}, w.trace)
 }
 
-// docs/protocol.md, fault 6.
-func TestFault06_ReleaseIsWhatWasRefreshedNotWhatIsAskedForByNow(t *testing.T) {
+func TestReleaseRecordsTheInstalledTargetNotTheLatestRequest(t *testing.T) {
 	const other = "channel=1.35-classic/stable"
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1", "2"), says(doing, done)
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1", "2"), reports(doing, done)
 	w.settle(0)
 	w.annotate(map[string]string{keys.To: other})
 	w.settle(time.Hour)
@@ -287,12 +285,12 @@ func TestANewTargetOrMoreAttemptsEndAQuarantine(t *testing.T) {
 		"more attempts": {protocol.PlanKey: `{"expectedVersion":"v1.34","maxAttempts":4}`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
-			w.node.refreshes, w.node.statuses = accepts("1"), says(failed)
+			w := newFixture(t, requested())
+			w.node.refreshes, w.node.statuses = accepts("1"), reports(failed)
 			w.settle(time.Hour)
 			same(t, "refreshes until quarantine", 3, w.node.posts)
 			w.annotate(change)
-			w.node.statuses, w.node.polls = says(failed, done), 0 // the old change is polled once more
+			w.node.statuses, w.node.polls = reports(failed, done), 0 // the old change is polled once more
 			w.settle(time.Hour)
 			same(t, "refreshes", 4, w.node.posts)
 			same(t, "state", protocol.Idle, keys.Read(w.machine().GetAnnotations()).State())
@@ -300,25 +298,25 @@ func TestANewTargetOrMoreAttemptsEndAQuarantine(t *testing.T) {
 	}
 }
 
-func TestAChangePastItsDeadlineIsNeverJoinedByAnother(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1"), says(doing)
+func TestNoRefreshIsSentWhileAnOverdueChangeRuns(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(doing)
 	w.settle(5 * time.Hour)
 	same(t, "marks", "{to,status=failed,change-id=1,last-failed}", describe(w.machine().GetAnnotations()))
 	same(t, "last error", `change "1" is still Doing`, w.attempt().LastError)
 	same(t, "refreshes", 1, w.node.posts)
-	w.node.statuses = says(done)
+	w.node.statuses = reports(done)
 	w.settle(time.Hour)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
 	same(t, "refreshes", 1, w.node.posts)
 }
 
-func TestPollsBeginSoonAndBecomeRare(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1"), says(doing)
+func TestPollIntervalStartsShortAndGrows(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1"), reports(doing)
 	var intervals []time.Duration
 	for range 12 {
-		result, err := w.upgrader.Reconcile(t.Context(), request())
+		result, err := w.reconciler.Reconcile(t.Context(), request())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -333,26 +331,26 @@ func TestPollsBeginSoonAndBecomeRare(t *testing.T) {
 		10000 * ms,
 	}, intervals)
 	polls := w.node.polls
-	if _, err := w.upgrader.Reconcile(t.Context(), request()); err != nil {
+	if _, err := w.reconciler.Reconcile(t.Context(), request()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := w.upgrader.Reconcile(t.Context(), request()); err != nil {
+	if _, err := w.reconciler.Reconcile(t.Context(), request()); err != nil {
 		t.Fatal(err)
 	}
 	same(t, "polls of two looks in one interval", polls+1, w.node.polls)
 }
 
 // deleteCluster deletes the cluster, which a finalizer keeps.
-func deleteCluster(w *world) {
+func deleteCluster(w *fixture) {
 	w.cluster(func(c *unstructured.Unstructured) { c.SetFinalizers([]string{"test/keep"}) })
 	if err := w.Client.Delete(w.t.Context(), w.Get(kinds.Cluster, "eu")); err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func TestAMachineIsNotTriedAgainInAClusterThatIsBeingDeleted(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses = accepts("1", "2"), says(failed)
+func TestAMachineIsNotRetriedInAClusterThatIsBeingDeleted(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses = accepts("1", "2"), reports(failed)
 	w.settle(30 * time.Second)
 	same(t, "attempts before", 1, w.attempt().Count)
 	deleteCluster(w)
@@ -360,38 +358,38 @@ func TestAMachineIsNotTriedAgainInAClusterThatIsBeingDeleted(t *testing.T) {
 	same(t, "refreshes", 1, w.node.posts)
 }
 
-func TestNothingIsWrittenWhere(t *testing.T) {
-	for name, prepare := range map[string]func(w *world){
-		"the machine is being deleted": func(w *world) {
+func TestNothingIsWrittenWhileTheMachineMayNotStart(t *testing.T) {
+	for name, prepare := range map[string]func(w *fixture){
+		"the machine is being deleted": func(w *fixture) {
 			w.change(func(m *unstructured.Unstructured) { m.SetFinalizers([]string{"test/keep"}) })
 			if err := w.Client.Delete(w.t.Context(), w.machine()); err != nil {
 				w.t.Fatal(err)
 			}
 		},
 		"the cluster is being deleted": deleteCluster,
-		"the machine is paused":        func(w *world) { w.annotate(map[string]string{capi.PausedAnnotation: ""}) },
-		"the cluster is paused": func(w *world) {
+		"the machine is paused":        func(w *fixture) { w.annotate(map[string]string{capi.PausedAnnotation: ""}) },
+		"the cluster is paused": func(w *fixture) {
 			w.cluster(func(c *unstructured.Unstructured) { c.Object["spec"] = map[string]any{"paused": true} })
 		},
-		"the machine has no node": func(w *world) {
+		"the machine has no node": func(w *fixture) {
 			w.change(func(m *unstructured.Unstructured) {
 				unstructured.RemoveNestedField(m.Object, "status", "nodeRef")
 			})
 		},
-		"the node's version is not known": func(w *world) {
+		"the node's version is not known": func(w *fixture) {
 			w.change(func(m *unstructured.Unstructured) {
 				unstructured.RemoveNestedField(m.Object, "status", "nodeInfo")
 			})
 		},
-		"the hub's permission is absent": func(w *world) { w.annotate(map[string]string{protocol.HolderKey: "hub/1"}) },
-		"the hub's permission is over":   func(w *world) { w.permit(protocol.FormatStartBefore(start)) },
-		"the permission is no instant":   func(w *world) { w.permit("soon") },
-		"nothing is asked for": func(w *world) {
+		"the hub's permission is absent": func(w *fixture) { w.annotate(map[string]string{protocol.HolderKey: "hub/1"}) },
+		"the hub's permission is over":   func(w *fixture) { w.permit(protocol.FormatStartBefore(start)) },
+		"the permission is no instant":   func(w *fixture) { w.permit("soon") },
+		"nothing is requested": func(w *fixture) {
 			w.annotate(map[string]string{keys.Status: "in-progress", keys.LastFailed: "x"}, keys.To)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			prepare(w)
 			before := w.machine().GetResourceVersion()
 			w.settle(24 * time.Hour)
@@ -401,8 +399,8 @@ func TestNothingIsWrittenWhere(t *testing.T) {
 	}
 }
 
-func TestLaw10_ARefreshThatWasSentGoesOnWhenThePermissionEnds(t *testing.T) {
-	w := newWorld(t, requested())
+func TestSentRefreshContinuesWhenThePermissionExpires(t *testing.T) {
+	w := newFixture(t, requested())
 	w.annotate(map[string]string{protocol.HolderKey: "hub/1"})
 	w.permit(protocol.FormatStartBefore(start.Add(10 * time.Second)))
 	w.node.refreshes = accepts("1")
@@ -417,11 +415,11 @@ func TestLaw10_ARefreshThatWasSentGoesOnWhenThePermissionEnds(t *testing.T) {
 	same(t, "refreshes", 1, w.node.posts)
 }
 
-func TestLaw10_AMachineThatFailedIsTriedAgainOnlyWithAPermission(t *testing.T) {
-	w := newWorld(t, requested())
+func TestAMachineThatFailedIsRetriedOnlyWithAPermission(t *testing.T) {
+	w := newFixture(t, requested())
 	w.annotate(map[string]string{protocol.HolderKey: "hub/1"})
 	w.permit(protocol.FormatStartBefore(start.Add(30 * time.Second)))
-	w.node.refreshes, w.node.statuses = accepts("1", "2"), says(failed, failed, done)
+	w.node.refreshes, w.node.statuses = accepts("1", "2"), reports(failed, failed, done)
 	w.settle(24 * time.Hour)
 	same(t, "refreshes after the permission ended", 1, w.node.posts)
 	w.permit(protocol.FormatStartBefore(w.Clock.Now().Add(time.Hour)))
@@ -430,7 +428,7 @@ func TestLaw10_AMachineThatFailedIsTriedAgainOnlyWithAPermission(t *testing.T) {
 	same(t, "refreshes", 2, w.node.posts)
 }
 
-func TestWhatIsLeftOfAWithdrawnRequestGoesOnceNothingIsInFlight(t *testing.T) {
+func TestWithdrawnRequestIsCleanedUpOnceItsChangeHasFinished(t *testing.T) {
 	for name, c := range map[string]struct {
 		remove   []string
 		statuses []func() (k8sd.Status, error)
@@ -438,20 +436,20 @@ func TestWhatIsLeftOfAWithdrawnRequestGoesOnceNothingIsInFlight(t *testing.T) {
 		end      string
 	}{
 		"a change that ends well": {
-			remove: []string{keys.To}, statuses: says(doing, doing, done), end: finished,
+			remove: []string{keys.To}, statuses: reports(doing, doing, done), end: finished,
 		},
 		"a change that fails": {
-			remove: []string{keys.To}, statuses: says(doing, doing, failed), end: "{}",
+			remove: []string{keys.To}, statuses: reports(doing, doing, failed), end: "{}",
 		},
-		"a change that nobody can ask about, on a node that moves": {
-			remove: []string{keys.To, keys.ChangeID}, statuses: says(doing), version: newVersion, end: finished,
+		"a change that cannot be polled, on a node that moves": {
+			remove: []string{keys.To, keys.ChangeID}, statuses: reports(doing), version: newVersion, end: finished,
 		},
-		"a change that nobody can ask about, on a node that stays": {
-			remove: []string{keys.To, keys.ChangeID}, statuses: says(doing), end: "{}",
+		"a change that cannot be polled, on a node that stays": {
+			remove: []string{keys.To, keys.ChangeID}, statuses: reports(doing), end: "{}",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.node.refreshes, w.node.statuses = accepts("1"), c.statuses
 			w.settle(0)
 			w.annotate(nil, c.remove...)
@@ -466,9 +464,9 @@ func TestWhatIsLeftOfAWithdrawnRequestGoesOnceNothingIsInFlight(t *testing.T) {
 	}
 }
 
-func TestAChangeOfSomebodyElseIsFollowedNotRepeated(t *testing.T) {
-	w := newWorld(t, map[string]string{keys.To: target, keys.Status: "in-progress", keys.ChangeID: "9"})
-	w.node.statuses = says(doing, done)
+func TestChangeOfAnotherClientIsFollowedNotRepeated(t *testing.T) {
+	w := newFixture(t, map[string]string{keys.To: target, keys.Status: "in-progress", keys.ChangeID: "9"})
+	w.node.statuses = reports(doing, done)
 	w.settle(time.Hour)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
 	same(t, "refreshes", 0, w.node.posts)
@@ -477,12 +475,12 @@ func TestAChangeOfSomebodyElseIsFollowedNotRepeated(t *testing.T) {
 func TestACrashBetweenAnyTwoWritesLeadsToOneRefresh(t *testing.T) {
 	for cut := range 8 { // four writes, before and after each
 		t.Run(fmt.Sprint(cut), func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.node.refreshes = []func() (string, error){func() (string, error) {
 				w.runs(newVersion)
 				return "1", nil
 			}}
-			w.node.statuses = says(doing, done)
+			w.node.statuses = reports(doing, done)
 			passed := 0
 			w.AtWrite = func() error {
 				passed++
@@ -499,12 +497,12 @@ func TestACrashBetweenAnyTwoWritesLeadsToOneRefresh(t *testing.T) {
 }
 
 func TestAConflictWhileARefreshIsRecordedLosesNothing(t *testing.T) {
-	w := newWorld(t, requested())
+	w := newFixture(t, requested())
 	w.node.refreshes = []func() (string, error){func() (string, error) {
 		w.annotate(map[string]string{"somebody.else/key": "v"})
 		return "1", nil
 	}}
-	w.node.statuses = says(done)
+	w.node.statuses = reports(done)
 	w.settle(time.Hour)
 	same(t, "marks", finished, describe(w.machine().GetAnnotations()))
 	same(t, "refreshes", 1, w.node.posts)
@@ -512,12 +510,12 @@ func TestAConflictWhileARefreshIsRecordedLosesNothing(t *testing.T) {
 
 func request() reconcile.Request { return reconcile.Request{NamespacedName: key} }
 
-func (w *world) cluster(f func(c *unstructured.Unstructured)) {
+func (w *fixture) cluster(f func(c *unstructured.Unstructured)) {
 	w.t.Helper()
 	w.Change(kinds.Cluster, "eu", f)
 }
 
-func (w *world) permit(until string) {
+func (w *fixture) permit(until string) {
 	w.cluster(func(c *unstructured.Unstructured) {
 		c.SetAnnotations(map[string]string{protocol.StartBeforeKey: until})
 	})

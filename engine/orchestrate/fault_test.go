@@ -17,30 +17,30 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// These tests cover faults of the existing orchestrators (docs/protocol.md) that the other files do not test.
+// These tests check that the engine avoids known defects of the providers' orchestrators (docs/protocol.md).
 
-func TestFault02_AnEmptyOldMachineSetDoesNotMakeAPoolDone(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestAnEmptyOldMachineSetDoesNotMakeAPoolDone(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.machineSet("a-1-old", 0, 0) // the first by name
 	w.machineSet("a-2-new", 2, 2, "a-0", "a-1")
 	w.grant("a")
 	for _, m := range []string{"a-0", "a-1"} {
 		w.settle("a")
 		same(t, "marked", []string{m}, w.marked())
-		w.begins(m)
-		w.ends(m)
+		w.startRefresh(m)
+		w.completeUpgrade(m)
 	}
 	w.settle("a")
 	same(t, "owner", "{status=done,release="+target+",planned}", w.marks("a"))
 }
 
-func TestFault02_APoolThatRollsOutIsNeitherDoneNorBegun(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestPoolThatRollsOutNeitherStartsNorFinishes(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.machineSet("a-1-old", 1, 1, "a-0")
 	w.machineSet("a-2-new", 1, 1, "a-1")
 	for _, m := range []string{"a-0", "a-1"} {
 		w.annotate(m, map[string]string{keys.Status: "done", onMachine.Release: target})
-		w.shows(m, newVersion)
+		w.setKubeletVersion(m, newVersion)
 	}
 	w.grant("a")
 	w.settle("a")
@@ -48,47 +48,47 @@ func TestFault02_APoolThatRollsOutIsNeitherDoneNorBegun(t *testing.T) {
 	same(t, "reason shown", orchestrate.RolloutRunning, w.waits("a"))
 }
 
-func TestFault03_AReleaseThatWasReachedAsksForNothing(t *testing.T) {
-	w := newWorld(t, 3, 2)
+func TestRecordedReleaseDoesNotRequestAnUpgrade(t *testing.T) {
+	w := newFixture(t, 3, 2)
 	for _, name := range []string{"a", "cp"} {
 		w.annotate(name, map[string]string{keys.Status: "done", onMachine.Release: target})
-		w.shows(name+"-0", "v1.35.0") // as after a rollout: newer, without a release
+		w.setKubeletVersion(name+"-0", "v1.35.0") // as after a rollout: newer, without a release
 		w.settle(name)
 	}
 	same(t, "writes", 0, len(w.Writes))
 }
 
-func TestFault03_AMachineOfALaterMinorIsPassedOver(t *testing.T) {
-	w := newWorld(t, 3, 2)
+func TestMachineOfALaterMinorIsSkipped(t *testing.T) {
+	w := newFixture(t, 3, 2)
 	w.grant("a")
-	w.shows("a-0", "v1.35.0")
+	w.setKubeletVersion("a-0", "v1.35.0")
 	w.settle("a")
 	same(t, "marked", []string{"a-1"}, w.marked())
-	w.begins("a-1")
-	w.ends("a-1")
+	w.startRefresh("a-1")
+	w.completeUpgrade("a-1")
 	w.settle("a")
 	same(t, "machine", "{}", w.marks("a-0"))
 	same(t, "reason shown", orchestrate.WouldDowngrade, w.waits("a"))
 }
 
-func TestFault11_AFailedOwnerKeepsItsInstructions(t *testing.T) {
+func TestFailedNodeGroupKeepsItsRequest(t *testing.T) {
 	for _, name := range []string{"cp", "a"} {
-		w := newWorld(t, 3, 2)
+		w := newFixture(t, 3, 2)
 		w.annotate(name, map[string]string{keys.Status: "done", onMachine.Release: "revision=1"})
 		w.grant(name)
 		w.settle(name)
-		w.givesUp(name + "-0")
+		w.quarantine(name + "-0")
 		w.settle(name)
 		same(t, "asked for", target, w.get(name).GetAnnotations()[keys.To])
-		w.begins(name + "-0")
-		w.ends(name + "-0")
+		w.startRefresh(name + "-0")
+		w.completeUpgrade(name + "-0")
 		w.settle(name)
 		same(t, "marked once it has recovered", []string{name + "-1"}, w.marked())
 	}
 }
 
 // lockConfig creates the lock like another client.
-func (w *world) lockConfig(data map[string]string, cluster types.UID) {
+func (w *fixture) lockConfig(data map[string]string, cluster types.UID) {
 	w.t.Helper()
 	err := w.Client.Create(context.Background(), &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{
@@ -104,7 +104,7 @@ func (w *world) lockConfig(data map[string]string, cluster types.UID) {
 	w.Writes, w.trace = nil, nil
 }
 
-func TestFault13_C094_ALockThatCannotBeReadIsNoFailureAndIsRepairedOnceNothingIsInFlight(t *testing.T) {
+func TestMalformedLockIsNotAFailureAndIsRepairedOnceIdle(t *testing.T) {
 	for name, data := range map[string]map[string]string{
 		"without data":       {},
 		"half an object":     {protocol.LockDataKey: "{"},
@@ -112,7 +112,7 @@ func TestFault13_C094_ALockThatCannotBeReadIsNoFailureAndIsRepairedOnceNothingIs
 		"of another cluster": {protocol.LockDataKey: `{"machineName":"cp-9","machineNamespace":"shop"}`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 0)
+			w := newFixture(t, 3, 0)
 			w.lockConfig(data, "uid-of-a-cluster-before")
 			w.grant("cp")
 			w.settle("cp")
@@ -122,9 +122,9 @@ func TestFault13_C094_ALockThatCannotBeReadIsNoFailureAndIsRepairedOnceNothingIs
 		})
 	}
 	t.Run("while a machine is in flight", func(t *testing.T) {
-		w := newWorld(t, 3, 0)
+		w := newFixture(t, 3, 0)
 		w.annotate("cp-1", map[string]string{keys.To: target})
-		w.begins("cp-1")
+		w.startRefresh("cp-1")
 		w.lockConfig(map[string]string{protocol.LockDataKey: "{"}, "uid-eu")
 		w.grant("cp")
 		w.settle("cp")
@@ -134,17 +134,17 @@ func TestFault13_C094_ALockThatCannotBeReadIsNoFailureAndIsRepairedOnceNothingIs
 	})
 }
 
-// Other controllers that use the lock must not begin either until the machine is proven.
-func TestFault13_15_TheLockIsKeptUntilTheMachineThatHoldsItIsProven(t *testing.T) {
-	w := newWorld(t, 3, 0)
+// Other controllers that use the lock must not start either until the machine is verified.
+func TestLockIsKeptUntilItsHolderIsVerified(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.grant("cp")
 	w.settle("cp")
-	w.begins("cp-0")
-	w.finishes("cp-0") // its node does not report the new version yet
+	w.startRefresh("cp-0")
+	w.finishRefresh("cp-0") // its node does not report the new version yet
 	w.settle("cp")
 	same(t, "lock before the node shows its version", "cp-0", w.holder())
 	w.healthy("cp-0", false)
-	w.shows("cp-0", newVersion)
+	w.setKubeletVersion("cp-0", newVersion)
 	w.settle("cp")
 	same(t, "lock before the node is healthy", "cp-0", w.holder())
 	same(t, "marked", []string(nil), w.marked())
@@ -153,15 +153,15 @@ func TestFault13_15_TheLockIsKeptUntilTheMachineThatHoldsItIsProven(t *testing.T
 	same(t, "lock", "cp-1", w.holder())
 }
 
-func TestFault14_ACacheOlderThanTheLockGivesNothingBack(t *testing.T) {
-	for name, since := range map[string]func(w *world){
-		"from before the machine was marked": func(w *world) { w.grant("cp") },
-		"from before the owner was asked":    func(*world) {},
+func TestStaleCacheDoesNotReleaseTheLock(t *testing.T) {
+	for name, since := range map[string]func(w *fixture){
+		"from before the machine was marked": func(w *fixture) { w.grant("cp") },
+		"from before the request":            func(*fixture) {},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 0)
+			w := newFixture(t, 3, 0)
 			since(w)
-			old := w.snapshot()
+			old := w.freezeCache()
 			w.grant("cp")
 			w.settle("cp")
 			w.Writes, w.trace = nil, nil
@@ -177,12 +177,12 @@ func TestFault14_ACacheOlderThanTheLockGivesNothingBack(t *testing.T) {
 	}
 }
 
-func TestFault15_TheNextWorkerWaitsForTheHealthOfTheOneBefore(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestTheNextWorkerWaitsForTheHealthOfTheOneBefore(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.settle("a")
-	w.begins("a-0")
-	w.ends("a-0")
+	w.startRefresh("a-0")
+	w.completeUpgrade("a-0")
 	w.healthy("a-0", false)
 	w.settle("a")
 	same(t, "marked", []string(nil), w.marked())
@@ -192,20 +192,20 @@ func TestFault15_TheNextWorkerWaitsForTheHealthOfTheOneBefore(t *testing.T) {
 	same(t, "marked once it is healthy", []string{"a-1"}, w.marked())
 }
 
-func TestFault16_AMachineThatIsBeingDeletedOrPausedIsNeverWritten(t *testing.T) {
-	for name, prepare := range map[string]func(w *world){
-		"being deleted": func(w *world) { w.deleting("a-0") },
-		"paused":        func(w *world) { w.annotate("a-0", map[string]string{"cluster.x-k8s.io/paused": ""}) },
+func TestAMachineThatIsBeingDeletedOrPausedIsNeverWritten(t *testing.T) {
+	for name, prepare := range map[string]func(w *fixture){
+		"being deleted": func(w *fixture) { w.deleting("a-0") },
+		"paused":        func(w *fixture) { w.annotate("a-0", map[string]string{"cluster.x-k8s.io/paused": ""}) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			prepare(w)
 			before := w.get("a-0").GetResourceVersion()
 			w.grant("a")
 			w.settle("a")
 			same(t, "marked", []string{"a-1"}, w.marked())
-			w.begins("a-1")
-			w.ends("a-1")
+			w.startRefresh("a-1")
+			w.completeUpgrade("a-1")
 			w.settle("a")
 			same(t, "resource version", before, w.get("a-0").GetResourceVersion())
 			same(t, "owner", "{to,status=in-progress,planned}", w.marks("a"))
@@ -213,12 +213,12 @@ func TestFault16_AMachineThatIsBeingDeletedOrPausedIsNeverWritten(t *testing.T) 
 	}
 }
 
-func TestFault18_ADoneOwnerHasNothingMoreToTell(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestFinishedNodeGroupEmitsNoFurtherEvents(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.grant("a")
 	w.settle("a")
-	w.begins("a-0")
-	w.ends("a-0")
+	w.startRefresh("a-0")
+	w.completeUpgrade("a-0")
 	w.settle("a")
 	told := w.NewEvents()
 	same(t, "told as done", 1, count(told, "Normal InPlaceUpgradeDone In-place upgrade is done"))
@@ -230,11 +230,11 @@ func TestFault18_ADoneOwnerHasNothingMoreToTell(t *testing.T) {
 	same(t, "writes", writes, len(w.Writes))
 }
 
-func TestFault22_AFailureIsToldOnceHoweverOftenItIsLookedAt(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestFailureIsReportedOnceAcrossReconciles(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.settle("a")
-	w.givesUp("a-0")
+	w.quarantine("a-0")
 	for range 5 {
 		w.settle("a")
 	}

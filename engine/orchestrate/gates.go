@@ -21,7 +21,7 @@ func rollingOut(o Observation, _ time.Time) (Step, bool) {
 	return wait(RolloutRunning, "%s", o.RollsOut), true
 }
 
-func inFlight(o Observation, _ time.Time) (Step, bool) {
+func atConcurrencyLimit(o Observation, _ time.Time) (Step, bool) {
 	busy := 0
 	for _, m := range o.Machines {
 		if o.Subject.Serial && m.Deleting {
@@ -37,7 +37,7 @@ func inFlight(o Observation, _ time.Time) (Step, bool) {
 	return o.waitForBusy()
 }
 
-// waitForBusy returns a wait that names a busy machine, first of all one that somebody else asked to upgrade.
+// waitForBusy returns a wait that names a busy machine, preferring one whose upgrade another client requested.
 func (o Observation) waitForBusy() (Step, bool) {
 	var step Step
 	for _, m := range o.Machines {
@@ -54,12 +54,12 @@ func (o Observation) waitForBusy() (Step, bool) {
 	return step, step.Action != ""
 }
 
-func notProven(o Observation, now time.Time) (Step, bool) {
+func notVerified(o Observation, now time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if m.Deleting || m.Busy {
 			continue
 		}
-		if v := o.proven(m); m.Marked() && m.Marks.Release == o.Marks.To && !v.Good() {
+		if v := o.verify(m); m.Marked() && m.Marks.Release == o.Marks.To && !v.Good() {
 			return wait(MachineNotProven, "%s", v.Message), true
 		}
 		if step := unhealthy(m, now); o.Subject.Serial && step.Action != "" {
@@ -111,7 +111,7 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 		return wait(NotReady, "%s", o.Subject.Ready.Message), true
 	case o.ControlPlaneBusy != "":
 		return wait(ControlPlaneInFlight, "control plane machine %s is being upgraded", o.ControlPlaneBusy), true
-	case o.ControlPlaneAsked != "": // workers are never newer than the control plane (law 19)
+	case o.ControlPlaneAsked != "": // workers must never be newer than the control plane
 		return wait(ControlPlaneInFlight, "control plane %s has a pending upgrade, which runs first", o.ControlPlaneAsked), true
 	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, hasQuorum(n-1, n):
 		return Step{}, false
@@ -146,7 +146,7 @@ func versionRefused(o Observation, _ time.Time) (Step, bool) {
 	return Step{}, false
 }
 
-// retryNotPermitted says that a machine which failed is not tried again for now: each attempt needs the permission.
+// retryNotPermitted reports a failed machine that cannot be retried now, because each attempt requires the start permission.
 func retryNotPermitted(o Observation, now time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if !m.Marked() || m.Deleting || m.InFlight || !m.Marks.HasTo || m.Attempt.FailedAt.IsZero() {
@@ -159,8 +159,8 @@ func retryNotPermitted(o Observation, now time.Time) (Step, bool) {
 	return Step{}, false
 }
 
-// notPermitted checks the permission. An owner with a plan, which comes from a hub, needs one. For other owners a
-// permission is optional, but it must not have ended.
+// notPermitted checks the start permission. A node group with a plan, which comes from a hub, needs one. For other node
+// groups a permission is optional, but it must not have expired.
 func notPermitted(o Observation, now time.Time) (Step, bool) {
 	_, planned := o.Subject.Annotations[protocol.PlanKey]
 	switch {

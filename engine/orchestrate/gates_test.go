@@ -30,7 +30,7 @@ func (n *nodes) Cordoned(_ context.Context, cluster types.NamespacedName, node s
 }
 
 // set sets a field of an object.
-func (w *world) set(name string, value any, path ...string) {
+func (w *fixture) set(name string, value any, path ...string) {
 	w.t.Helper()
 	w.change(name, func(o *unstructured.Unstructured) {
 		if err := unstructured.SetNestedField(o.Object, value, path...); err != nil {
@@ -40,7 +40,7 @@ func (w *world) set(name string, value any, path ...string) {
 }
 
 // condition adds a condition to an object.
-func (w *world) condition(name, kind, status string) {
+func (w *fixture) condition(name, kind, status string) {
 	w.t.Helper()
 	w.change(name, func(o *unstructured.Unstructured) {
 		list, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
@@ -50,7 +50,7 @@ func (w *world) condition(name, kind, status string) {
 }
 
 // machineSet adds a MachineSet to pool a and makes it the controller of machines.
-func (w *world) machineSet(name string, wanted, there int64, machines ...string) {
+func (w *fixture) machineSet(name string, wanted, there int64, machines ...string) {
 	w.t.Helper()
 	s := object(kinds.MachineSet, name, map[string]string{capi.DeploymentNameLabel: "a"})
 	s.SetOwnerReferences(controlledBy("MachineDeployment", "a"))
@@ -71,14 +71,14 @@ func controlledBy(kind, name string) []metav1.OwnerReference {
 }
 
 // deleting deletes a machine, which stays because of a finalizer.
-func (w *world) deleting(name string) {
+func (w *fixture) deleting(name string) {
 	w.t.Helper()
 	w.change(name, func(o *unstructured.Unstructured) { o.SetFinalizers([]string{"test/keep"}) })
 	w.remove(name)
 }
 
 // shrink reduces the control plane to n machines.
-func (w *world) shrink(n int64) {
+func (w *fixture) shrink(n int64) {
 	w.t.Helper()
 	for _, name := range []string{"cp-0", "cp-1", "cp-2"}[n:] {
 		w.remove(name)
@@ -88,136 +88,136 @@ func (w *world) shrink(n int64) {
 	w.set("cp", n, "status", "readyReplicas")
 }
 
-// Each case has a state in which no machine may begin, and the reason that the owner shows.
-func TestNoMachineBeginsWhere(t *testing.T) {
+// Each case has a state in which no machine may start, and the reason that the node group shows.
+func TestNoMachineStartsWhileAGateBlocksIt(t *testing.T) {
 	own := protocol.Provider
 	for name, c := range map[string]struct {
 		owner   string
 		want    orchestrate.Reason
-		prepare func(w *world)
+		prepare func(w *fixture)
 	}{
-		"Fault16: the owner is paused": {"a", "", func(w *world) {
+		"the node group is paused": {"a", "", func(w *fixture) {
 			w.annotate("a", map[string]string{capi.PausedAnnotation: ""})
 		}},
-		"Fault16: the cluster is paused": {"a", "", func(w *world) {
+		"the cluster is paused": {"a", "", func(w *fixture) {
 			w.annotate("eu", map[string]string{capi.PausedAnnotation: ""})
 		}},
-		"Fault16: the cluster is paused by its spec": {"cp", "", func(w *world) { w.set("eu", true, "spec", "paused") }},
-		"the owner is being deleted":                 {"a", "", func(w *world) { w.deleting("a") }},
-		"the cluster is being deleted":               {"cp", orchestrate.NotPermitted, func(w *world) { w.deleting("eu") }},
-		"the permission is over": {"a", orchestrate.NotPermitted, func(w *world) {
+		"the cluster is paused by its spec": {"cp", "", func(w *fixture) { w.set("eu", true, "spec", "paused") }},
+		"the node group is being deleted":   {"a", "", func(w *fixture) { w.deleting("a") }},
+		"the cluster is being deleted":      {"cp", orchestrate.NotPermitted, func(w *fixture) { w.deleting("eu") }},
+		"the permission is over": {"a", orchestrate.NotPermitted, func(w *fixture) {
 			w.annotate("eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(start)})
 		}},
-		"the permission is absent": {"a", orchestrate.NotPermitted, func(w *world) {
+		"the permission is absent": {"a", orchestrate.NotPermitted, func(w *fixture) {
 			w.annotate("eu", nil, protocol.StartBeforeKey)
 		}},
-		"the permission is garbled": {"a", orchestrate.NotPermitted, func(w *world) {
+		"the permission is malformed": {"a", orchestrate.NotPermitted, func(w *fixture) {
 			w.annotate("eu", map[string]string{protocol.StartBeforeKey: "x"})
 		}},
-		"a control plane machine is at work": {"a", orchestrate.ControlPlaneInFlight, func(w *world) {
+		"a control plane machine is upgrading": {"a", orchestrate.ControlPlaneInFlight, func(w *fixture) {
 			w.annotate("cp-1", map[string]string{keys.To: target})
 		}},
-		"the control plane is asked too": {"a", orchestrate.ControlPlaneInFlight, func(w *world) {
+		"the control plane has a request too": {"a", orchestrate.ControlPlaneInFlight, func(w *fixture) {
 			w.annotate("cp", map[string]string{keys.To: target})
 		}},
-		"Fault15: all machines are unhealthy": {"a", orchestrate.MachineUnhealthy, func(w *world) {
+		"all machines are unhealthy": {"a", orchestrate.MachineUnhealthy, func(w *fixture) {
 			w.healthy("a-0", false)
 			w.healthy("a-1", false)
 		}},
-		"Fault16: a health check wants all machines replaced": {"a", orchestrate.MachineUnhealthy, func(w *world) {
+		"a health check wants all machines replaced": {"a", orchestrate.MachineUnhealthy, func(w *fixture) {
 			w.condition("a-0", "HealthCheckSucceeded", "False")
 			w.condition("a-1", "HealthCheckSucceeded", "False")
 		}},
-		"another pool machine is asked by hand": {"a", orchestrate.AskedByHand, func(w *world) {
+		"another pool machine has a manual request": {"a", orchestrate.AskedByHand, func(w *fixture) {
 			w.annotate("a-1", map[string]string{keys.To: other})
 		}},
-		"another pool machine is asked by others": {"a", orchestrate.ForeignUpgrade, func(w *world) {
+		"another pool machine has a foreign request": {"a", orchestrate.ForeignUpgrade, func(w *fixture) {
 			w.annotate("a-1", map[string]string{own.To: other})
 		}},
-		"C110: a replica is not ready": {"cp", orchestrate.NotReady, func(w *world) { w.ready(2) }},
-		"C110: a replica is missing": {"cp", orchestrate.NotReady, func(w *world) {
+		"a replica is not ready": {"cp", orchestrate.NotReady, func(w *fixture) { w.ready(2) }},
+		"a replica is missing": {"cp", orchestrate.NotReady, func(w *fixture) {
 			w.set("cp", int64(2), "status", "replicas")
 		}},
-		"the control plane is not available": {"cp", orchestrate.NotReady, func(w *world) {
+		"the control plane is not available": {"cp", orchestrate.NotReady, func(w *fixture) {
 			w.condition("cp", "Available", "False")
 		}},
-		"etcd of the control plane is not healthy": {"cp", orchestrate.NotReady, func(w *world) {
+		"etcd of the control plane is not healthy": {"cp", orchestrate.NotReady, func(w *fixture) {
 			w.condition("cp", "EtcdClusterHealthy", "False")
 		}},
-		"another machine's etcd member is not healthy": {"cp", orchestrate.MachineUnhealthy, func(w *world) {
+		"another machine's etcd member is not healthy": {"cp", orchestrate.MachineUnhealthy, func(w *fixture) {
 			w.condition("cp-2", "EtcdMemberHealthy", "False")
 		}},
-		"another machine's etcd pod is not healthy": {"cp", orchestrate.MachineUnhealthy, func(w *world) {
+		"another machine's etcd pod is not healthy": {"cp", orchestrate.MachineUnhealthy, func(w *fixture) {
 			w.condition("cp-1", "EtcdPodHealthy", "False")
 		}},
-		"C109: the control plane has one machine": {"cp", orchestrate.SingleControlPlane, func(w *world) { w.shrink(1) }},
-		"the control plane has two machines":      {"cp", orchestrate.NoQuorum, func(w *world) { w.shrink(2) }},
-		"another control plane machine is unhealthy": {"cp", orchestrate.MachineUnhealthy, func(w *world) {
+		"the control plane has one machine":  {"cp", orchestrate.SingleControlPlane, func(w *fixture) { w.shrink(1) }},
+		"the control plane has two machines": {"cp", orchestrate.NoQuorum, func(w *fixture) { w.shrink(2) }},
+		"another control plane machine is unhealthy": {"cp", orchestrate.MachineUnhealthy, func(w *fixture) {
 			w.healthy("cp-2", false)
 		}},
-		"Fault09b: another control plane machine is asked by hand": {"cp", orchestrate.AskedByHand, func(w *world) {
+		"another control plane machine has a manual request": {"cp", orchestrate.AskedByHand, func(w *fixture) {
 			w.annotate("cp-2", map[string]string{keys.To: target})
 		}},
-		"Fault09b: another control plane machine is asked by others": {"cp", orchestrate.ForeignUpgrade, func(w *world) {
+		"another control plane machine has a foreign request": {"cp", orchestrate.ForeignUpgrade, func(w *fixture) {
 			w.annotate("cp-2", map[string]string{own.To: target})
 		}},
-		"Fault09b: another control plane machine has a change": {"cp", orchestrate.AskedByHand, func(w *world) {
+		"another control plane machine has a change": {"cp", orchestrate.AskedByHand, func(w *fixture) {
 			w.annotate("cp-2", map[string]string{keys.ChangeID: ""})
 		}},
-		"Fault09b: another control plane machine has a foreign change": {"cp", orchestrate.ForeignUpgrade, func(w *world) {
+		"another control plane machine has a foreign change": {"cp", orchestrate.ForeignUpgrade, func(w *fixture) {
 			w.annotate("cp-2", map[string]string{own.ChangeID: "7"})
 		}},
-		"Fault16: another control plane machine is being deleted": {"cp", orchestrate.MachineDeleting, func(w *world) {
+		"another control plane machine is being deleted": {"cp", orchestrate.MachineDeleting, func(w *fixture) {
 			w.deleting("cp-2")
 		}},
-		"C114: a new MachineSet has been made": {"a", orchestrate.RolloutRunning, func(w *world) {
+		"a new MachineSet has been made": {"a", orchestrate.RolloutRunning, func(w *fixture) {
 			w.machineSet("a-old", 2, 2, "a-0", "a-1")
 			w.machineSet("a-new", 1, 0)
 		}},
-		"C114: a machine of an old MachineSet is being deleted": {"a", orchestrate.RolloutRunning, func(w *world) {
+		"a machine of an old MachineSet is being deleted": {"a", orchestrate.RolloutRunning, func(w *fixture) {
 			w.machineSet("a-old", 0, 0, "a-0")
 			w.machineSet("a-new", 2, 2, "a-1")
 			w.deleting("a-0")
 		}},
-		"C114: nobody has looked at the pool's new spec yet": {"a", orchestrate.RolloutRunning, func(w *world) {
+		"the pool's new spec is not observed yet": {"a", orchestrate.RolloutRunning, func(w *fixture) {
 			w.set("a", int64(1), "metadata", "generation")
 			w.set("a", int64(0), "status", "observedGeneration")
 		}},
-		"C114: the pool says that it rolls out": {"a", orchestrate.RolloutRunning, func(w *world) {
+		"the pool reports a rollout": {"a", orchestrate.RolloutRunning, func(w *fixture) {
 			w.condition("a", "RollingOut", "True")
 		}},
-		"C114: the control plane says that it rolls out": {"cp", orchestrate.RolloutRunning, func(w *world) {
+		"the control plane reports a rollout": {"cp", orchestrate.RolloutRunning, func(w *fixture) {
 			w.condition("cp", "RollingOut", "True")
 		}},
-		"C114: a control plane machine has an old spec": {"cp", orchestrate.RolloutRunning, func(w *world) {
+		"a control plane machine has an old spec": {"cp", orchestrate.RolloutRunning, func(w *fixture) {
 			w.set("cp", int64(2), "status", "updatedReplicas")
 		}},
-		"Fault03: the machines run a later minor": {"a", orchestrate.WouldDowngrade, func(w *world) {
-			w.shows("a-0", "v1.35.0")
-			w.shows("a-1", "v1.35.0")
+		"the machines run a later minor": {"a", orchestrate.WouldDowngrade, func(w *fixture) {
+			w.setKubeletVersion("a-0", "v1.35.0")
+			w.setKubeletVersion("a-1", "v1.35.0")
 		}},
-		"the workers would be newer than a control plane machine": {"a", orchestrate.VersionSkew, func(w *world) {
-			w.shows("cp-2", oldVersion)
+		"the workers would be newer than a control plane machine": {"a", orchestrate.VersionSkew, func(w *fixture) {
+			w.setKubeletVersion("cp-2", oldVersion)
 		}},
-		"the control plane would skip a minor": {"cp", orchestrate.VersionSkew, func(w *world) { w.shows("cp-2", "v1.32.7") }},
-		"a control plane node is cordoned": {"cp", orchestrate.NodeCordoned, func(w *world) {
+		"the control plane would skip a minor": {"cp", orchestrate.VersionSkew, func(w *fixture) { w.setKubeletVersion("cp-2", "v1.32.7") }},
+		"a control plane node is cordoned": {"cp", orchestrate.NodeCordoned, func(w *fixture) {
 			w.nodes = &nodes{cordoned: map[string]bool{"node-cp-2": true}}
 		}},
-		"the node of the machine itself is cordoned": {"cp", orchestrate.NodeCordoned, func(w *world) {
+		"the node of the machine itself is cordoned": {"cp", orchestrate.NodeCordoned, func(w *fixture) {
 			w.nodes = &nodes{cordoned: map[string]bool{"node-cp-0": true}}
 		}},
-		"all nodes of the pool are cordoned": {"a", orchestrate.NodeCordoned, func(w *world) {
+		"all nodes of the pool are cordoned": {"a", orchestrate.NodeCordoned, func(w *fixture) {
 			w.nodes = &nodes{cordoned: map[string]bool{"node-a-0": true, "node-a-1": true}}
 		}},
-		"a worker has no k8sd-proxy pod": {"cp", orchestrate.ProxyMissing, func(w *world) {
+		"a worker has no k8sd-proxy pod": {"cp", orchestrate.ProxyMissing, func(w *fixture) {
 			w.nodes = &proxies{on: map[string]bool{"node-a-0": true}}
 		}},
-		"nodes cannot be asked": {"a", orchestrate.NodesUnknown, func(w *world) {
+		"nodes cannot be read": {"a", orchestrate.NodesUnknown, func(w *fixture) {
 			w.nodes = &nodes{err: errors.New("connection refused")}
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 2)
+			w := newFixture(t, 3, 2)
 			w.grant(c.owner)
 			c.prepare(w)
 			before := w.marked()
@@ -232,9 +232,9 @@ func TestNoMachineBeginsWhere(t *testing.T) {
 	}
 }
 
-func TestNodesAreCheckedOnlyRightBeforeAMachineBegins(t *testing.T) {
+func TestNodesAreCheckedOnlyRightBeforeAMachineStarts(t *testing.T) {
 	n := &nodes{}
-	w := newWorld(t, 3, 2)
+	w := newFixture(t, 3, 2)
 	w.nodes = n
 	w.ready(2)
 	w.grant("cp")
@@ -248,7 +248,7 @@ func TestNodesAreCheckedOnlyRightBeforeAMachineBegins(t *testing.T) {
 
 func TestInAPoolOnlyTheNextNodeIsCheckedAndACordonedOneIsSkipped(t *testing.T) {
 	n := &nodes{cordoned: map[string]bool{"node-a-0": true}}
-	w := newWorld(t, 3, 3)
+	w := newFixture(t, 3, 3)
 	w.nodes = n
 	w.grant("a")
 	w.settle("a")
@@ -262,7 +262,7 @@ func TestNodesAreCheckedAgainWhileACordonStopsTheUpgrade(t *testing.T) {
 		"unknown":  {err: errors.New("connection refused")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 0)
+			w := newFixture(t, 3, 0)
 			w.nodes = n
 			w.grant("cp")
 			same(t, "asked again after", "15s", w.settle("cp").String())
@@ -274,9 +274,9 @@ func TestNodesAreCheckedAgainWhileACordonStopsTheUpgrade(t *testing.T) {
 	}
 }
 
-func TestC109_AControlPlaneWithoutAQuorumToLoseIsUpgradedWhereThePlanAllowsIt(t *testing.T) {
+func TestControlPlaneThatWouldLoseQuorumIsUpgradedIfThePlanAllowsIt(t *testing.T) {
 	for _, n := range []int64{1, 2} {
-		w := newWorld(t, n, 0)
+		w := newFixture(t, n, 0)
 		w.grant("cp")
 		w.annotate("cp", map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","allowSingleControlPlane":true}`})
 		w.settle("cp")

@@ -9,9 +9,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// The plan says whether the engine in the management cluster or the one in a hub upgrades an owner.
-func TestAnEngineLeavesAloneWhatAnotherOneWorksOn(t *testing.T) {
-	w := newWorld(t, 3, 0)
+// The plan determines whether the engine in the management cluster or the one in a hub upgrades a node group.
+func TestEngineIgnoresTheNodeGroupsOfAnotherEngine(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.grant("cp")
 	w.annotate("cp", map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","hub":"hub-eu-1"}`})
 	w.settle("cp") // as the engine in the management cluster

@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// SetMachines stores the owner's machines, sorted by name but with those that MayRefresh first, and a busy control
-// plane machine that is not the owner's. Subject must be set before.
+// SetMachines stores the node group's machines, sorted by name but with those that MayRefresh first, and a busy control
+// plane machine that is not the node group's. Subject must be set before.
 func (o *Observation) SetMachines(owner Owner, machines []capi.Machine) {
 	machines = slices.Clone(machines)
 	slices.SortFunc(machines, func(a, b capi.Machine) int { return strings.Compare(a.Name, b.Name) })

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// model is an owner and its machines as plain values. Steps are applied to it without a client.
+// model is a node group and its machines as plain values. Steps are applied to it without a client.
 type model struct {
 	owner    orchestrate.Owner
 	subject  orchestrate.Subject
@@ -114,7 +114,7 @@ func (m *model) busy() int {
 	return n
 }
 
-// anyModel returns a random owner with random machines.
+// anyModel returns a random node group with random machines.
 func anyModel(t *rapid.T) *model {
 	m := newModel(rapid.Bool().Draw(t, "control plane"), rapid.IntRange(0, 5).Draw(t, "machines"))
 	seldom := func(label string) bool { return rapid.IntRange(0, 15).Draw(t, label) == 11 } // small numbers are drawn more often

@@ -21,32 +21,32 @@ type rule func(o Observation, now time.Time) (Step, bool)
 
 // requestedRules apply while an upgrade is requested. Their order matters.
 var requestedRules = [...]rule{
-	removeProviderMarks, // remove annotations that make the existing controllers act on this owner
+	removeProviderMarks, // remove annotations that make the providers act on this node group
 	unlock,              // release locks that are not needed any more
 	invalid,             // never copy an invalid target or plan to machines
-	updateMachines,      // update the marks of machines that are done or have an older target
-	failed,              // fail the owner if a machine has used up its attempts
-	showProgress,        // show on the owner that the upgrade is in progress
-	rollingOut,          // wait while the owner replaces its machines
-	done,                // finish when all machines are proven
+	updateMachines,      // update the annotations of machines that are done or have an older target
+	failed,              // fail the node group if a machine has used up its attempts
+	showProgress,        // show on the node group that the upgrade is in progress
+	rollingOut,          // wait while the node group replaces its machines
+	done,                // finish when all machines are verified
 	versionRefused,      // report a selected machine whose refresh the versions no longer allow
-	retryNotPermitted,   // wait for the permission to try a machine again
-	inFlight,            // wait while the maximum number of machines is busy
-	notProven,           // wait until earlier machines are healthy and proven
+	retryNotPermitted,   // wait for the permission to retry a machine
+	atConcurrencyLimit,  // wait while the maximum number of machines is busy
+	notVerified,         // wait until earlier machines are healthy and verified
 	notReady,            // wait until the control plane is ready and can lose one machine
-	notPermitted,        // wait for the permission to begin
+	notPermitted,        // wait for the permission to start
 	nodesUnknown,        // wait if the check of the nodes failed
 }
 
 // withdrawnRules apply while no upgrade is requested.
 var withdrawnRules = [...]rule{
 	unlock,          // release locks that are not needed any more
-	unmark,          // remove the marks of machines that have not begun
-	finishing,       // wait until the machine in flight has finished
-	clearInProgress, // remove the status "in progress" from the owner
+	unmark,          // remove the annotations of machines that have not started
+	finishing,       // wait until the machine in progress has finished
+	clearInProgress, // remove the status "in progress" from the node group
 }
 
-// Next decides the next step for an owner. It returns a step for every observation.
+// Next decides the next step for a node group. It returns a step for every observation.
 func Next(o Observation, now time.Time) Step {
 	switch {
 	case o.Subject.Deleting:
@@ -58,7 +58,7 @@ func Next(o Observation, now time.Time) Step {
 	}
 	step := firstStep(requestedRules[:], o, now, Step{})
 	if step.Action == "" {
-		step = begin(o, now)
+		step = startMachine(o, now)
 	}
 	if step.Action == Wait && now.Before(o.StartBefore) && (step.Recheck.IsZero() || o.StartBefore.Before(step.Recheck)) {
 		step.Recheck = o.StartBefore
@@ -79,26 +79,26 @@ func wait(r Reason, format string, args ...any) Step {
 	return Step{Action: Wait, Reason: r, Message: fmt.Sprintf(format, args...)}
 }
 
-// begin begins the first machine that may begin, or says why there is none.
-func begin(o Observation, now time.Time) Step {
-	var passed Step
+// startMachine starts the first eligible machine, or explains why there is none.
+func startMachine(o Observation, now time.Time) Step {
+	var firstBlocker Step
 	for _, m := range o.Machines {
 		if m.Busy || m.Deleting || m.Paused || o.atTarget(m) || !o.lockAllows(m) {
 			continue
 		}
-		step := o.cannotBegin(m, now)
+		step := o.startBlocker(m, now)
 		if step.Action == "" {
-			return o.begin(m)
+			return o.startMachine(m)
 		}
 		if o.Subject.Serial && m.MayRefresh() {
 			return step
 		}
-		if passed.Action == "" {
-			passed = step
+		if firstBlocker.Action == "" {
+			firstBlocker = step
 		}
 	}
-	if passed.Action != "" {
-		return passed
+	if firstBlocker.Action != "" {
+		return firstBlocker
 	}
 	if o.Holder != nil {
 		return wait(Locked, "machine %s holds the lock", o.Holder.Name)
@@ -106,8 +106,8 @@ func begin(o Observation, now time.Time) Step {
 	return o.unfinished()
 }
 
-// cannotBegin returns a wait if this machine cannot begin, though its owner allows it.
-func (o Observation) cannotBegin(m Machine, now time.Time) Step {
+// startBlocker returns a wait if this machine cannot start, though its node group allows it.
+func (o Observation) startBlocker(m Machine, now time.Time) Step {
 	if step, refused := o.checkVersions(m); refused {
 		return step
 	}
@@ -120,13 +120,13 @@ func (o Observation) cannotBegin(m Machine, now time.Time) Step {
 	return Step{}
 }
 
-// unfinished says why an owner is not done although no machine can begin.
+// unfinished explains why a node group is not done although no machine can start.
 func (o Observation) unfinished() Step {
 	if step, busy := o.waitForBusy(); busy {
 		return step
 	}
 	for _, m := range o.Machines {
-		if v := o.proven(m); !m.Deleting && !v.Good() {
+		if v := o.verify(m); !m.Deleting && !v.Good() {
 			return wait(MachineNotProven, "%s", v.Message)
 		}
 	}
@@ -159,15 +159,15 @@ func failed(o Observation, now time.Time) (Step, bool) {
 	return Step{}, false
 }
 
-// done finishes the owner when every machine is proven and none is missing. An owner without machines is done only if
-// it should have none.
+// done finishes the node group when every machine is verified and none is missing. A node group without machines is done
+// only if it should have none.
 func done(o Observation, _ time.Time) (Step, bool) {
 	machines := int32(0)
 	for _, m := range o.Machines {
 		if m.Deleting {
 			continue
 		}
-		if m.Busy || !o.proven(m).Good() {
+		if m.Busy || !o.verify(m).Good() {
 			return Step{}, false
 		}
 		machines++
@@ -178,7 +178,7 @@ func done(o Observation, _ time.Time) (Step, bool) {
 	return o.finish(), true
 }
 
-// showProgress shows the upgrade on the owner. This is needed after a crash between the marks of machine and owner.
+// showProgress reports the upgrade on the node group. This is needed after a crash between annotating the machine and the node group.
 func showProgress(o Observation, _ time.Time) (Step, bool) {
 	if o.Marks.Status == protocol.StatusInProgress {
 		return Step{}, false
@@ -199,22 +199,22 @@ func (o Observation) limit() int {
 	return o.Plan.WithDefaults().MaxConcurrentMachines
 }
 
-// atTarget reports whether a machine needs no refresh: it has the target's release, and either the expected version
-// or a mark of this owner, which means that the version will follow.
+// atTarget reports whether a machine needs no refresh: it has the target's release, and either the expected version or
+// this node group's plan, which means that the version will follow.
 func (o Observation) atTarget(m Machine) bool {
 	return m.Marks.Release == o.Marks.To && (m.Marked() || version.Fits(m.KubeletVersion, o.Plan.ExpectedVersion))
 }
 
-// proven checks a machine against the target. While skip-remediation is set by us, no health check updates its
-// condition, so an old result is ignored.
-func (o Observation) proven(m Machine) capi.Verdict {
+// verify checks a machine against the target. While the engine has set skip-remediation, no health check updates the
+// machine's condition, so its stale result is ignored.
+func (o Observation) verify(m Machine) capi.Verdict {
 	if m.Protected() {
 		m.HealthCheck = capi.Unknown
 	}
 	return m.Proven(m.Marks.Release, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion})
 }
 
-// lockAllows reports whether a machine may begin as far as the lock is concerned.
+// lockAllows reports whether a machine may start as far as the lock is concerned.
 func (o Observation) lockAllows(m Machine) bool {
 	return o.Holder == nil || o.Holder.Gone || o.Holder.Key() == m.Key()
 }
@@ -226,9 +226,9 @@ func replicas(n *int32) string {
 	return fmt.Sprint(*n)
 }
 
-// mayRelease reports whether a holder does not need the lock any more: its machine does not exist, or is not busy and
-// its upgrade is over. A holder without a UID comes from the existing controllers, which take the lock just before
-// they mark the machine.
+// mayRelease reports whether a holder does not need the lock any more: its machine does not exist, or is not busy and its
+// upgrade is over. A holder without a UID comes from the providers, which take the lock just before they annotate the
+// machine.
 func (o Observation) mayRelease(h lock.Holder) bool {
 	if h.Gone {
 		return true
@@ -237,7 +237,7 @@ func (o Observation) mayRelease(h lock.Holder) bool {
 		if m.Key() != h.Key() {
 			continue
 		}
-		return !m.Busy && (m.Marked() || h.UID != "") && (!o.Marks.HasTo || o.proven(m).Good())
+		return !m.Busy && (m.Marked() || h.UID != "") && (!o.Marks.HasTo || o.verify(m).Good())
 	}
 	return false
 }

@@ -27,18 +27,18 @@ const (
 	finished = "{status=done,release=" + target + "}"
 )
 
-// docs/protocol.md, one node group: without a plan, as for the existing orchestrator.
+// The sequence is that of docs/protocol.md (one node group). As with the providers, there is no plan.
 func TestASuccessfulControlPlaneUpgradeFollowsTheProtocol(t *testing.T) {
-	w := newWorld(t, 3, 0)
+	w := newFixture(t, 3, 0)
 	w.annotate("cp", map[string]string{keys.To: target})
 	for _, m := range []string{"cp-0", "cp-1", "cp-2"} {
 		w.settle("cp")
 		same(t, "marked", []string{m}, w.marked())
 		same(t, "lock", m, w.holder())
-		w.begins(m)
+		w.startRefresh(m)
 		w.ready(2)
 		w.settle("cp")
-		w.ends(m)
+		w.completeUpgrade(m)
 		w.settle("cp")
 		same(t, "marked while a replica is not ready", []string(nil), w.marked())
 		w.ready(3)
@@ -66,14 +66,14 @@ func TestASuccessfulControlPlaneUpgradeFollowsTheProtocol(t *testing.T) {
 }
 
 func TestASuccessfulPoolUpgradeFollowsTheProtocol(t *testing.T) {
-	w := newWorld(t, 1, 2)
+	w := newFixture(t, 1, 2)
 	w.annotate("a", map[string]string{keys.To: target, keys.Status: "done", keys.Release: "revision=1"})
 	w.annotate("a-0", map[string]string{keys.Status: "done", onMachine.Release: "revision=1"})
 	for _, m := range []string{"a-0", "a-1"} {
 		w.settle("a")
 		same(t, "marked", []string{m}, w.marked())
-		w.begins(m)
-		w.ends(m)
+		w.startRefresh(m)
+		w.completeUpgrade(m)
 	}
 	w.settle("a")
 	same(t, "trace", []string{
@@ -83,36 +83,36 @@ func TestASuccessfulPoolUpgradeFollowsTheProtocol(t *testing.T) {
 	same(t, "lock", "", w.holder())
 }
 
-func TestPlanAndHolderGoWithTheMachineUntilItsProof(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestPlanAndHolderStayOnTheMachineUntilItIsVerified(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.grant("a")
 	w.settle("a")
 	same(t, "marked machine", map[string]string{
 		keys.To: target, protocol.PlanKey: plan, protocol.HolderKey: "hub/1",
 		capi.SkipRemediationAnnotation: "", protocol.SkipRemediationKey: protocol.SkipRemediationSet,
 	}, w.get("a-0").GetAnnotations())
-	w.begins("a-0")
-	w.finishes("a-0")
+	w.startRefresh("a-0")
+	w.finishRefresh("a-0")
 	w.settle("a")
 	same(t, "before the node shows the version", "{status=done,release="+target+",planned}", w.marks("a-0"))
-	w.shows("a-0", newVersion)
+	w.setKubeletVersion("a-0", newVersion)
 	w.settle("a")
 	same(t, "proven machine", map[string]string{keys.Status: "done", onMachine.Release: target}, w.get("a-0").GetAnnotations())
 	same(t, "owner", "{status=done,release="+target+",planned}", w.marks("a"))
 }
 
 func TestAPoolUpgradesAsManyAtOnceAsItsPlanAllows(t *testing.T) {
-	w := newWorld(t, 1, 5)
+	w := newFixture(t, 1, 5)
 	w.grant("a")
 	w.annotate("a", map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","maxConcurrentMachines":2}`})
 	w.settle("a")
 	same(t, "marked", []string{"a-0", "a-1"}, w.marked())
-	w.begins("a-0")
-	w.begins("a-1")
-	w.finishes("a-0")
+	w.startRefresh("a-0")
+	w.startRefresh("a-1")
+	w.finishRefresh("a-0")
 	w.settle("a")
 	same(t, "marked before a-0 is proven", []string{"a-1"}, w.marked())
-	w.shows("a-0", newVersion)
+	w.setKubeletVersion("a-0", newVersion)
 	w.healthy("a-0", false)
 	w.settle("a")
 	same(t, "marked before a-0 is healthy", []string{"a-1"}, w.marked())
@@ -122,7 +122,7 @@ func TestAPoolUpgradesAsManyAtOnceAsItsPlanAllows(t *testing.T) {
 }
 
 func TestAnUnhealthyWorkerDoesNotStopTheOthers(t *testing.T) {
-	w := newWorld(t, 1, 2)
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.healthy("a-0", false)
 	w.settle("a")
@@ -130,37 +130,37 @@ func TestAnUnhealthyWorkerDoesNotStopTheOthers(t *testing.T) {
 }
 
 func TestAMachineAtTheTargetWithAnOlderKubeletIsRefreshedAgain(t *testing.T) {
-	w := newWorld(t, 1, 1)
+	w := newFixture(t, 1, 1)
 	w.grant("a")
 	w.annotate("a-0", map[string]string{keys.Status: "done", onMachine.Release: target})
 	w.settle("a")
 	same(t, "machine", "{to,release="+target+",planned}", w.marks("a-0"))
 }
 
-func TestTheEndOfThePermissionIsLookedAtAgain(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestNodeGroupIsRequeuedWhenThePermissionExpires(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	same(t, "recheck", time.Hour, w.settle("a"))
-	w.begins("a-0")
+	w.startRefresh("a-0")
 	w.Clock.Step(time.Hour)
-	w.ends("a-0")
+	w.completeUpgrade("a-0")
 	w.settle("a")
 	same(t, "machine that had begun", finished, w.marks("a-0"))
 	same(t, "marked after the end", []string(nil), w.marked())
 }
 
 // The number of machines must match the wanted number.
-func TestFault19_AnOwnerWithoutItsMachinesIsNotDone(t *testing.T) {
+func TestANodeGroupWithoutItsMachinesIsNotDone(t *testing.T) {
 	for name, c := range map[string]struct {
 		replicas any
 		want     string
 	}{
-		"two are wanted":            {int64(2), "{to,planned}"},
-		"nobody says how many":      {nil, "{to,planned}"},
-		"none are wanted, so it is": {int64(0), "{status=done,release=" + target + ",planned}"},
+		"two are wanted":               {int64(2), "{to,planned}"},
+		"the replica count is unknown": {nil, "{to,planned}"},
+		"none are wanted, so it is":    {int64(0), "{status=done,release=" + target + ",planned}"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 0)
+			w := newFixture(t, 1, 0)
 			w.grant("a")
 			w.change("a", func(o *unstructured.Unstructured) {
 				o.Object["spec"] = map[string]any{"replicas": c.replicas, "clusterName": "eu"}
@@ -171,18 +171,18 @@ func TestFault19_AnOwnerWithoutItsMachinesIsNotDone(t *testing.T) {
 	}
 }
 
-func TestMarksOfAnOldUpgradeDoNotStopANewOne(t *testing.T) {
+func TestAnnotationsOfAnOldUpgradeDoNotStopANewOne(t *testing.T) {
 	const failed = "Sat, 19 Oct 2024 20:30:00 +0400"
 	for name, left := range map[string]map[string]string{
-		"Fault07: a failed attempt":                    {keys.LastFailed: failed},
-		"Fault08: a status":                            {keys.Status: "in-progress"},
-		"Fault10: a status, and a failed attempt":      {keys.Status: "in-progress", keys.LastFailed: failed},
-		"C117: a status that nobody knows":             {keys.Status: "DONE"},
-		"Fault07: a failed attempt of another release": {keys.Status: "failed", keys.LastFailed: failed, onMachine.Release: "revision=1"},
+		"a failed attempt":                    {keys.LastFailed: failed},
+		"a status":                            {keys.Status: "in-progress"},
+		"a status, and a failed attempt":      {keys.Status: "in-progress", keys.LastFailed: failed},
+		"a status that nobody knows":          {keys.Status: "DONE"},
+		"a failed attempt of another release": {keys.Status: "failed", keys.LastFailed: failed, onMachine.Release: "revision=1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, owner := range []string{"cp", "a"} {
-				w := newWorld(t, 3, 1)
+				w := newFixture(t, 3, 1)
 				w.grant(owner)
 				w.annotate(owner+"-0", left)
 				w.settle(owner)
@@ -193,13 +193,13 @@ func TestMarksOfAnOldUpgradeDoNotStopANewOne(t *testing.T) {
 	}
 }
 
-func TestFault12_AMachineThatUsedUpItsAttemptsFailsItsOwnerOnce(t *testing.T) {
+func TestAMachineThatUsedUpItsAttemptsFailsItsNodeGroupOnce(t *testing.T) {
 	for _, name := range []string{"cp", "a"} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 2)
+			w := newFixture(t, 3, 2)
 			w.grant(name)
 			w.settle(name)
-			w.givesUp(name + "-0")
+			w.quarantine(name + "-0")
 			w.ready(2) // a failure must show even now
 			w.NewEvents()
 			w.settle(name)
@@ -213,7 +213,7 @@ func TestFault12_AMachineThatUsedUpItsAttemptsFailsItsOwnerOnce(t *testing.T) {
 	}
 }
 
-func TestAFailedOwnerGoesOnWith(t *testing.T) {
+func TestFailedNodeGroupContinuesWithANewTargetOrPlan(t *testing.T) {
 	for name, c := range map[string]struct {
 		change map[string]string
 		want   protocol.Attempt
@@ -226,10 +226,10 @@ func TestAFailedOwnerGoesOnWith(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.grant("a")
 			w.settle("a")
-			w.givesUp("a-0")
+			w.quarantine("a-0")
 			w.settle("a")
 			w.annotate("a", c.change)
 			w.settle("a")
@@ -247,8 +247,8 @@ func TestAFailedOwnerGoesOnWith(t *testing.T) {
 	}
 }
 
-// E9: an invalid target or plan is never copied to machines and is reported at once.
-func TestATargetOrPlanThatCannotBeReadFailsTheOwnerAtOnce(t *testing.T) {
+// An invalid target or plan is never copied to machines and is reported at once.
+func TestATargetOrPlanThatCannotBeReadFailsTheNodeGroupAtOnce(t *testing.T) {
 	for name, change := range map[string]map[string]string{
 		"no option":       {keys.To: "1.34"},
 		"empty":           {keys.To: ""},
@@ -256,7 +256,7 @@ func TestATargetOrPlanThatCannotBeReadFailsTheOwnerAtOnce(t *testing.T) {
 		"two values in 1": {keys.To: "channel=a=b"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.grant("a")
 			w.annotate("a", change)
 			w.settle("a")
@@ -275,24 +275,24 @@ func TestATargetOrPlanThatCannotBeReadFailsTheOwnerAtOnce(t *testing.T) {
 }
 
 // A new target never starts a second control plane machine or a second refresh.
-func TestFault05_C096_ANewTargetLetsTheMachineInFlightFinishFirst(t *testing.T) {
-	w := newWorld(t, 3, 0)
+func TestNewTargetLetsTheUpgradingMachineFinishFirst(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.grant("cp")
 	w.settle("cp")
-	w.begins("cp-0")
+	w.startRefresh("cp-0")
 	w.annotate("cp", map[string]string{keys.To: other})
 	w.settle("cp")
 	same(t, "marked", []string{"cp-0"}, w.marked())
 	same(t, "target in flight", target, w.get("cp-0").GetAnnotations()[keys.To])
-	w.ends("cp-0")
+	w.completeUpgrade("cp-0")
 	w.settle("cp")
 	same(t, "marked next", []string{"cp-0"}, w.marked())
 	same(t, "target next", other, w.get("cp-0").GetAnnotations()[keys.To])
 	same(t, "lock", "cp-0", w.holder())
 }
 
-func TestANewTargetReachesAMachineThatHasNotBegun(t *testing.T) {
-	w := newWorld(t, 3, 0)
+func TestNewTargetReachesAMachineThatHasNotStarted(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.grant("cp")
 	w.settle("cp")
 	w.annotate("cp", map[string]string{keys.To: other})
@@ -301,14 +301,14 @@ func TestANewTargetReachesAMachineThatHasNotBegun(t *testing.T) {
 	same(t, "target", other, w.get("cp-0").GetAnnotations()[keys.To])
 }
 
-func TestFault13_C115_AWithdrawalStopsAtAMachineBoundaryAndLeavesNothing(t *testing.T) {
-	withdraw := func(w *world, name string) {
+func TestAWithdrawalStopsAtAMachineBoundaryAndLeavesNothing(t *testing.T) {
+	withdraw := func(w *fixture, name string) {
 		w.annotate(name, nil, keys.To, protocol.PlanKey, protocol.HolderKey)
 	}
 	for _, name := range []string{"cp", "a"} {
 		first := name + "-0"
 		t.Run("of "+name+" before the machine has begun", func(t *testing.T) {
-			w := newWorld(t, 3, 2)
+			w := newFixture(t, 3, 2)
 			w.annotate(first, map[string]string{onMachine.Release: "revision=1"})
 			w.grant(name)
 			w.settle(name)
@@ -319,14 +319,14 @@ func TestFault13_C115_AWithdrawalStopsAtAMachineBoundaryAndLeavesNothing(t *test
 			same(t, "lock", "", w.holder())
 		})
 		t.Run("of "+name+" while the machine is in flight", func(t *testing.T) {
-			w := newWorld(t, 3, 2)
+			w := newFixture(t, 3, 2)
 			w.grant(name)
 			w.settle(name)
-			w.begins(first)
+			w.startRefresh(first)
 			withdraw(w, name)
 			w.settle(name)
 			same(t, "machine in flight", "{to,status=in-progress,change-id=1,planned}", w.marks(first))
-			w.ends(first)
+			w.completeUpgrade(first)
 			w.settle(name)
 			same(t, "marked", []string(nil), w.marked())
 			same(t, "machine", finished, w.marks(first))
@@ -334,10 +334,10 @@ func TestFault13_C115_AWithdrawalStopsAtAMachineBoundaryAndLeavesNothing(t *test
 			same(t, "lock", "", w.holder())
 		})
 		t.Run("of "+name+" after the machine gave up", func(t *testing.T) {
-			w := newWorld(t, 3, 2)
+			w := newFixture(t, 3, 2)
 			w.grant(name)
 			w.settle(name)
-			w.givesUp(first)
+			w.quarantine(first)
 			withdraw(w, name)
 			w.settle(name)
 			same(t, "annotations", map[string]string{}, w.get(first).GetAnnotations())
@@ -346,8 +346,8 @@ func TestFault13_C115_AWithdrawalStopsAtAMachineBoundaryAndLeavesNothing(t *test
 	}
 }
 
-func TestMarksOfOthersAreLeftAlone(t *testing.T) {
-	w := newWorld(t, 3, 2)
+func TestAnnotationsOfOthersAreLeftAlone(t *testing.T) {
+	w := newFixture(t, 3, 2)
 	w.annotate("a-0", map[string]string{keys.To: target})
 	w.annotate("cp-0", map[string]string{protocol.Provider.To: target})
 	w.settle("a")
@@ -355,8 +355,8 @@ func TestMarksOfOthersAreLeftAlone(t *testing.T) {
 	same(t, "writes", []string(nil), w.trace)
 }
 
-func TestALockWhoseMachineIsGoneIsGivenBack(t *testing.T) {
-	w := newWorld(t, 4, 0)
+func TestLockOfADeletedMachineIsReleased(t *testing.T) {
+	w := newFixture(t, 4, 0)
 	w.grant("cp")
 	w.settle("cp")
 	w.remove("cp-0")
@@ -364,23 +364,23 @@ func TestALockWhoseMachineIsGoneIsGivenBack(t *testing.T) {
 	same(t, "holder", "cp-1", w.holder())
 }
 
-func TestALockOfTheExistingControllersIsNotGivenBackForThem(t *testing.T) {
+func TestLockOfTheProvidersIsNotReleased(t *testing.T) {
 	for name, c := range map[string]struct {
-		lock func(w *world)
+		lock func(w *fixture)
 		want string
 	}{
-		"ours, of a machine that lost its marks": {func(w *world) {
+		"ours, of a machine that lost its marks": {func(w *fixture) {
 			w.grant("cp")
 			w.settle("cp")
 			w.annotate("cp-0", nil, keys.To, protocol.PlanKey, protocol.HolderKey)
 			w.annotate("cp", nil, keys.To)
 		}, ""},
-		"theirs, taken before they mark the machine": {func(w *world) {
+		"theirs, taken before they mark the machine": {func(w *fixture) {
 			w.lockConfig(map[string]string{protocol.LockDataKey: `{"machineName":"cp-0","machineNamespace":"shop"}`}, "uid-eu")
 		}, "cp-0"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 0)
+			w := newFixture(t, 3, 0)
 			c.lock(w)
 			w.settle("cp")
 			same(t, "holder", c.want, w.holder())
@@ -388,11 +388,11 @@ func TestALockOfTheExistingControllersIsNotGivenBackForThem(t *testing.T) {
 	}
 }
 
-func TestBesideOtherControllersAControlPlaneWaitsForTheirLock(t *testing.T) {
-	w := newWorld(t, 3, 0)
+func TestControlPlaneWaitsForTheLockOfOtherControllers(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.lockConfig(map[string]string{protocol.LockDataKey: `{"machineName":"cp-1","machineNamespace":"shop"}`}, "uid-eu")
 	w.annotate("cp-1", map[string]string{keys.Status: protocol.StatusDone, onMachine.Release: target})
-	w.shows("cp-1", newVersion)
+	w.setKubeletVersion("cp-1", newVersion)
 	w.grant("cp")
 	w.settle("cp")
 	same(t, "reason", orchestrate.Locked, w.waits("cp"))
@@ -401,9 +401,9 @@ func TestBesideOtherControllersAControlPlaneWaitsForTheirLock(t *testing.T) {
 }
 
 func TestACrashBetweenAnyTwoWritesIsContinued(t *testing.T) {
-	for cut := range 22 { // lock, mark, owner; unlock, proof; … before and after each
+	for cut := range 22 { // crash before and after each write
 		t.Run(fmt.Sprint(cut), func(t *testing.T) {
-			w := newWorld(t, 3, 0)
+			w := newFixture(t, 3, 0)
 			w.grant("cp")
 			passed := 0
 			w.AtWrite = func() error {
@@ -415,10 +415,10 @@ func TestACrashBetweenAnyTwoWritesIsContinued(t *testing.T) {
 			for _, m := range []string{"cp-0", "cp-1", "cp-2"} {
 				w.settle("cp")
 				same(t, "marked", []string{m}, w.marked())
-				w.begins(m)
+				w.startRefresh(m)
 				w.settle("cp")
 				same(t, "owner", "{to,status=in-progress,planned}", w.marks("cp"))
-				w.ends(m)
+				w.completeUpgrade(m)
 			}
 			w.settle("cp")
 			same(t, "owner", "{status=done,release="+target+",planned}", w.marks("cp"))
@@ -428,22 +428,22 @@ func TestACrashBetweenAnyTwoWritesIsContinued(t *testing.T) {
 }
 
 // Without a lock nothing else keeps a control plane to one machine at a time.
-func TestAStepOfAnOldCacheIsCheckedAgainstTheMember(t *testing.T) {
-	for name, change := range map[string]func(w *world, owner string){
-		"another machine is at work": func(w *world, owner string) {
+func TestStepFromAStaleCacheIsRevalidated(t *testing.T) {
+	for name, change := range map[string]func(w *fixture, owner string){
+		"another machine is upgrading": func(w *fixture, owner string) {
 			w.annotate(owner+"-1", map[string]string{keys.To: target})
 		},
-		"the target is withdrawn": func(w *world, owner string) { w.annotate(owner, nil, keys.To) },
-		"the permission is withdrawn": func(w *world, _ string) {
+		"the target is withdrawn": func(w *fixture, owner string) { w.annotate(owner, nil, keys.To) },
+		"the permission is withdrawn": func(w *fixture, _ string) {
 			w.annotate("eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(start)})
 		},
 	} {
 		for _, owner := range []string{"a", "cp"} {
 			t.Run(name+", "+owner, func(t *testing.T) {
-				w := newWorld(t, 3, 3)
+				w := newFixture(t, 3, 3)
 				w.noLock = true
 				w.grant(owner)
-				old := w.snapshot()
+				old := w.freezeCache()
 				change(w, owner)
 				result, err := w.orchestrator(old).Reconcile(t.Context(), request(owner))
 				if err != nil || result.RequeueAfter == 0 {
@@ -455,24 +455,24 @@ func TestAStepOfAnOldCacheIsCheckedAgainstTheMember(t *testing.T) {
 	}
 }
 
-// The test changes owners, machines and targets and crashes the orchestrator in random order. In about half of the
+// The test changes node groups, machines and targets and crashes the orchestrator in random order. In about half of the
 // steps the orchestrator's cache is old. Every second run is without a lock.
 func TestAnyOrderOfEventsKeepsTheLimits(t *testing.T) {
 	for seed := range int64(20) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewSource(seed))
-			w := newWorld(t, 3, 3)
+			w := newFixture(t, 3, 3)
 			w.noLock = seed%2 == 1
 			w.grant("cp")
 			w.grant("a")
-			old := w.snapshot()
+			old := w.freezeCache()
 			for range 60 {
 				w.anyEvent(r)
-				seen := w.snapshot()
+				seen := w.freezeCache()
 				if r.Intn(2) == 0 {
 					seen = old
 				}
-				old = w.snapshot()
+				old = w.freezeCache()
 				w.AtWrite = func() error {
 					if r.Intn(20) == 0 {
 						return errCrash
@@ -496,17 +496,17 @@ func TestAnyOrderOfEventsKeepsTheLimits(t *testing.T) {
 }
 
 // anyEvent makes a random change that does not come from the orchestrator.
-func (w *world) anyEvent(r *rand.Rand) {
+func (w *fixture) anyEvent(r *rand.Rand) {
 	owner := oneOf(r, "cp", "a")
 	name := fmt.Sprintf("%s-%d", owner, r.Intn(3))
 	marks := keys.Read(w.get(name).GetAnnotations())
 	switch event := r.Intn(12); {
 	case event < 5 && marks.State() == protocol.Requested:
-		w.begins(name)
+		w.startRefresh(name)
 	case event < 5 && marks.State() == protocol.InProgress:
-		w.finishes(name)
+		w.finishRefresh(name)
 	case event < 8 && !marks.Busy() && marks.Release != "":
-		w.shows(name, newVersion)
+		w.setKubeletVersion(name, newVersion)
 	case event == 8:
 		w.annotate(owner, nil, keys.To)
 	case event == 9:
@@ -516,7 +516,7 @@ func (w *world) anyEvent(r *rand.Rand) {
 	}
 }
 
-func (w *world) checkLimits() {
+func (w *fixture) checkLimits() {
 	w.t.Helper()
 	count := map[string]int{}
 	for _, name := range w.marked() {
@@ -528,7 +528,7 @@ func (w *world) checkLimits() {
 }
 
 // finish lets every upgrade succeed from now on.
-func (w *world) finish() {
+func (w *fixture) finish() {
 	w.t.Helper()
 	w.grant("cp")
 	w.grant("a")
@@ -542,11 +542,11 @@ func (w *world) finish() {
 				name := fmt.Sprintf("%s-%d", owner, i)
 				switch keys.Read(w.get(name).GetAnnotations()).State() {
 				case protocol.Requested:
-					w.begins(name)
+					w.startRefresh(name)
 				case protocol.InProgress:
-					w.finishes(name)
+					w.finishRefresh(name)
 				default:
-					w.shows(name, newVersion)
+					w.setKubeletVersion(name, newVersion)
 				}
 			}
 			w.settle(owner)
@@ -558,8 +558,8 @@ func (w *world) finish() {
 	}
 }
 
-// snapshot returns a cache that keeps its current objects.
-func (w *world) snapshot() frozenCache {
+// freezeCache returns a cache that keeps its current objects.
+func (w *fixture) freezeCache() frozenCache {
 	w.t.Helper()
 	s := frozenCache{}
 	for _, gvk := range kinds.All() {
@@ -595,10 +595,10 @@ func (s frozenCache) List(_ context.Context, into client.ObjectList, _ ...client
 
 func oneOf[T any](r *rand.Rand, of ...T) T { return of[r.Intn(len(of))] }
 
-// TestAnUpgradeThatIsAskedForByHandIsCarriedOutByOneEngine: the hub's marks machines for itself, where it works.
-func TestAnUpgradeThatIsAskedForByHandIsCarriedOutByOneEngine(t *testing.T) {
+// A hub's engine adds its ID to the plan of the machines that it starts.
+func TestManualRequestIsHandledByOneEngine(t *testing.T) {
 	for hub, want := range map[string]string{"": "{}", "hub-1": `"hub":"hub-1"`} {
-		w := newWorld(t, 3, 2)
+		w := newFixture(t, 3, 2)
 		w.hub = hub
 		w.annotate("cp", map[string]string{keys.To: target})
 		w.settle("cp")

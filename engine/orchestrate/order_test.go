@@ -12,8 +12,8 @@ import (
 )
 
 // Workers are never newer than the control plane, in whatever order the upgrades are requested.
-func TestLaw19_APoolThatIsAskedWithItsControlPlaneGoesAfterIt(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestPoolRequestedWithItsControlPlaneIsUpgradedAfterIt(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.grant("a")
 	w.grant("cp")
 	w.settle("a")
@@ -25,8 +25,8 @@ func TestLaw19_APoolThatIsAskedWithItsControlPlaneGoesAfterIt(t *testing.T) {
 }
 
 // Nothing else triggers a reconcile of the pools.
-func TestLaw19_AControlPlaneThatIsDoneWakesItsPools(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestFinishedControlPlaneEnqueuesItsPools(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.grant("cp")
 	asked := w.get("cp")
 	w.annotate("cp", nil, keys.To)
@@ -44,22 +44,22 @@ func TestLaw19_AControlPlaneThatIsDoneWakesItsPools(t *testing.T) {
 	t.Error("pools are not woken by their control plane")
 }
 
-func TestAChangedMachineWakesItsOwnersUnlessAllAreIdle(t *testing.T) {
+func TestChangedMachineEnqueuesItsNodeGroupsUnlessAllAreIdle(t *testing.T) {
 	asked := map[string]string{keys.To: target}
 	for name, c := range map[string]struct {
 		granted, machine string
 		before, after    map[string]string
 		want             []string
 	}{
-		"nothing is asked":              {machine: "cp-0", after: map[string]string{onMachine.Release: target}},
-		"its pool is asked":             {granted: "a", machine: "a-0", want: []string{"a"}},
-		"a pool may wait for it":        {granted: "a", machine: "cp-0", want: []string{"a"}},
-		"only another owner is asked":   {granted: "cp", machine: "a-0"},
-		"it is asked by hand":           {machine: "a-0", after: asked, want: []string{"a"}},
-		"it is done, and needs no lock": {machine: "cp-0", before: asked, want: []string{"a", "cp"}},
+		"nothing is requested":                  {machine: "cp-0", after: map[string]string{onMachine.Release: target}},
+		"its pool has a request":                {granted: "a", machine: "a-0", want: []string{"a"}},
+		"a pool may wait for it":                {granted: "a", machine: "cp-0", want: []string{"a"}},
+		"only another node group has a request": {granted: "cp", machine: "a-0"},
+		"it has a manual request":               {machine: "a-0", after: asked, want: []string{"a"}},
+		"it is done, and needs no lock":         {machine: "cp-0", before: asked, want: []string{"a", "cp"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 1)
+			w := newFixture(t, 1, 1)
 			if c.granted != "" {
 				w.grant(c.granted)
 			}

@@ -10,34 +10,33 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// Owner has the differences between the kinds of owners.
+// Owner abstracts the differences between the kinds of node groups.
 type Owner interface {
 	// Subject reads an object of the kind.
 	Subject(o *unstructured.Unstructured) Subject
 	// Owns reports whether a machine of the subject's cluster belongs to the subject.
 	Owns(s Subject, m capi.Machine) bool
-	// RollsOut says why an owner is replacing its machines, or will do so soon. Empty: it is not. sets are its
-	// MachineSets, machines its machines.
+	// RollsOut explains why a node group is replacing its machines, or will do so soon. The result is empty if it is not. sets
+	// are its MachineSets, machines its machines.
 	RollsOut(o *unstructured.Unstructured, sets []capi.MachineSet, machines []capi.Machine) string
 }
 
-// Subject is one owner as plain values.
+// Subject is one node group as plain values.
 type Subject struct {
 	capi.Meta
 
 	GVK schema.GroupVersionKind
 	// Cluster is the name of its cluster.
 	Cluster string
-	// Replicas is the wanted number of machines. Nil: not known.
+	// Replicas is the desired number of machines, or nil if it is unknown.
 	Replicas *int32
-	// Serial: its machines are upgraded one at a time, with the cluster's lock, and only while all others are
-	// healthy.
+	// Serial means that its machines are upgraded one at a time, with the cluster's lock, and only while all others are healthy.
 	Serial bool
-	// Ready is the health of the owner as a whole. No machine begins unless it is good.
+	// Ready is the health of the node group as a whole. No machine starts unless it is good.
 	Ready capi.Verdict
 }
 
-// ControlPlane is the owner of control plane machines, of any kind that follows the contract.
+// ControlPlane implements Owner for any control plane kind that follows the Cluster API contract.
 type ControlPlane struct{}
 
 // Subject reads a control plane object.
@@ -61,7 +60,7 @@ func (ControlPlane) RollsOut(o *unstructured.Unstructured, _ []capi.MachineSet, 
 	return capi.ParseControlPlane(o).RollsOut(machines)
 }
 
-// MachineDeployment is the owner of a pool of workers.
+// MachineDeployment implements Owner for a pool of workers.
 type MachineDeployment struct{}
 
 // Subject reads a MachineDeployment.

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// forbids says why a machine may not begin, without using the rules of Next. Empty: it may begin.
+// forbids explains why a machine may not start, independently of the rules of Next. The result is empty if it may.
 func forbids(o orchestrate.Observation, name string, now time.Time) string {
 	_, targetErr := protocol.ParseTarget(o.Marks.To)
 	limit := o.Plan.WithDefaults().MaxConcurrentMachines
@@ -64,9 +64,9 @@ func forbids(o orchestrate.Observation, name string, now time.Time) string {
 	return ""
 }
 
-// For any observation: a machine begins only if nothing forbids it, paused or deleted objects are not written, and
-// every write changes something.
-func TestAMachineBeginsOnlyIfNothingForbidsIt(t *testing.T) {
+// For any observation: a machine starts only if nothing forbids it, paused or deleted objects are not written, and every
+// write changes something.
+func TestAMachineStartsOnlyIfNothingForbidsIt(t *testing.T) {
 	begun := 0
 	rapid.Check(t, func(t *rapid.T) {
 		m := anyModel(t)
@@ -98,7 +98,7 @@ func TestAMachineBeginsOnlyIfNothingForbidsIt(t *testing.T) {
 }
 
 // Repeated steps end in a wait for every combination of annotations.
-func TestC117_AnyAnnotationsLeadToAWait(t *testing.T) {
+func TestAnyAnnotationsLeadToAWait(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := anyModel(t)
 		m.rest.NodesErr = nil
@@ -118,8 +118,8 @@ func runUntilWait(t interface{ Fatalf(string, ...any) }, m *model) orchestrate.S
 	return orchestrate.Step{}
 }
 
-// The test uses every combination on an owner and on one of its machines.
-func TestC117_EveryCombinationOfMarks(t *testing.T) {
+// The test uses every combination on a node group and on one of its machines.
+func TestEveryCombinationOfAnnotations(t *testing.T) {
 	statuses := []string{"in-progress", "done", "failed", "", "DONE"}
 	values := func(keys protocol.Keys, bits int, status string) map[string]string {
 		a := map[string]string{}
@@ -141,7 +141,7 @@ func TestC117_EveryCombinationOfMarks(t *testing.T) {
 					first := orchestrate.Next(ofMachine.observe(), start)
 					runUntilWait(t, ofMachine)
 					asked := bits&1 != 0 || bits&4 != 0
-					if begins := first.Action == orchestrate.Begin && first.Machine == "a-0"; asked && begins {
+					if startRefresh := first.Action == orchestrate.Begin && first.Machine == "a-0"; asked && startRefresh {
 						t.Error("a machine begins that is at work")
 					}
 					if serial && asked && ofMachine.busy() > 1 {
@@ -160,8 +160,8 @@ func TestC117_EveryCombinationOfMarks(t *testing.T) {
 	}
 }
 
-// Machines begin, end, fail, become unhealthy and are requested by hand, in any order. The orchestrator never starts
-// a second control plane machine, and never more workers than the limit.
+// Machines start, end, fail, become unhealthy and are requested by hand, in any order. The orchestrator never starts a
+// second control plane machine, and never more workers than the limit.
 func TestTheLimitIsNeverExceeded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		serial := rapid.Bool().Draw(t, "control plane")
@@ -194,7 +194,7 @@ func (m *model) anyEvent(t *rapid.T) {
 	a := machine.Annotations
 	switch rapid.IntRange(0, 9).Draw(t, "event") {
 	case 0, 1, 2:
-		m.upgrader(machine)
+		m.advanceMachine(machine)
 	case 3:
 		machine.KubeletVersion = newVersion
 	case 4:
@@ -212,8 +212,8 @@ func (m *model) anyEvent(t *rapid.T) {
 	}
 }
 
-// upgrader does one step of a machine's upgrade.
-func (m *model) upgrader(machine *capi.Machine) {
+// advanceMachine does one step of a machine's upgrade.
+func (m *model) advanceMachine(machine *capi.Machine) {
 	a := machine.Annotations
 	attempt, _ := protocol.ParseAttempt(a[protocol.AttemptKey])
 	switch keys.Read(a).State() {
@@ -231,7 +231,7 @@ func (m *model) upgrader(machine *capi.Machine) {
 	}
 }
 
-// If nothing forbids it, as many machines begin as the limit allows.
+// If nothing forbids it, as many machines start as the limit allows.
 func TestAPoolFillsItsLimit(t *testing.T) {
 	for limit := 1; limit <= 6; limit++ {
 		for _, serial := range []bool{true, false} {

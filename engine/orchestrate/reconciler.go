@@ -27,37 +27,37 @@ import (
 // release.
 const maxUnlocks = 8
 
-// Request names an owner of any kind.
+// Request names a node group of any kind.
 type Request struct {
 	schema.GroupKind
 	types.NamespacedName
 }
 
-// String names the owner for people.
+// String returns the kind, namespace and name of the node group.
 func (r Request) String() string { return r.Kind + " " + r.NamespacedName.String() }
 
-// Reconciler upgrades the machines of all owners of one management cluster.
+// Reconciler upgrades the machines of all node groups of one management cluster.
 type Reconciler struct {
 	Member member.Member
-	// Lock excludes other controllers from the control plane. Nil: nobody else upgrades machines there.
+	// Lock excludes other controllers from the control plane. It is nil if no other controller orchestrates upgrades there.
 	Lock *lock.Lock
-	// Nodes is used to check for cordoned nodes right before a machine begins. Nil: no check.
+	// Nodes is used to check for cordoned nodes right before a machine starts. It is optional.
 	Nodes Nodes
-	// Hub is the ID of the hub in which this engine runs. Empty: it runs in the management cluster. Owners of other
-	// engines are ignored (see protocol.Plan).
+	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Node groups of other engines are ignored (see
+	// protocol.Plan).
 	Hub string
 }
 
-// Reconcile reads one owner, decides the next step and carries it out.
+// Reconcile reads one node group, decides the next step and carries it out.
 func (r *Reconciler) Reconcile(ctx context.Context, req Request) (reconcile.Result, error) {
 	for range maxUnlocks {
 		s, found, err := r.observe(ctx, r.Member.Cache, req)
-		if err != nil || !found || !s.worksFor(r.Hub) {
+		if err != nil || !found || !s.managedBy(r.Hub) {
 			return reconcile.Result{}, err
 		}
 		step := Next(s.Observation, r.now())
 		if step.Action == Begin || step.Action == Unlock {
-			if s, step, err = r.check(ctx, req, step); err != nil {
+			if s, step, err = r.revalidate(ctx, req, step); err != nil {
 				again, err := member.RetryIfStale(err)
 				return reconcile.Result{RequeueAfter: again}, err
 			}
@@ -75,58 +75,58 @@ func (r *Reconciler) Reconcile(ctx context.Context, req Request) (reconcile.Resu
 	return reconcile.Result{RequeueAfter: time.Second}, nil
 }
 
-// snapshot is an observation with the cluster that it was made from.
-type snapshot struct {
+// observedGroup is an observation with the cluster that it was made from.
+type observedGroup struct {
 	Observation
 
 	cluster capi.Cluster
 }
 
-// observe reads an owner with its cluster and machines, from the cache or live.
-func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Request) (snapshot, bool, error) {
+// observe reads a node group with its cluster and machines, from the cache or live.
+func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Request) (observedGroup, bool, error) {
 	owner, gvk, err := r.kind(req.GroupKind)
 	if err != nil {
-		return snapshot{}, false, err
+		return observedGroup{}, false, err
 	}
 	o := capi.Object(gvk)
 	if err := from.Get(ctx, req.NamespacedName, o, client.UnsafeDisableDeepCopy); err != nil {
-		return snapshot{}, false, client.IgnoreNotFound(fmt.Errorf("reading %s: %w", req, err))
+		return observedGroup{}, false, client.IgnoreNotFound(fmt.Errorf("reading %s: %w", req, err))
 	}
 	subject := owner.Subject(o)
 	key := types.NamespacedName{Namespace: subject.Namespace, Name: subject.Cluster}
 	c, found, err := r.Member.Cluster(ctx, from, key)
 	if err != nil || !found {
-		return snapshot{}, false, err
+		return observedGroup{}, false, err
 	}
-	s := snapshot{cluster: c, Observation: Observation{
+	s := observedGroup{cluster: c, Observation: Observation{
 		Subject: subject, Marks: protocol.Own.Read(subject.Annotations),
 		Paused: subject.Paused || member.Suspended(c, subject.Meta), Waiting: readWaiting(subject), SnapFolders: r.Member.SnapFolders,
 	}}
 	s.Plan, s.PlanErr = protocol.ParsePlan(subject.Annotations[protocol.PlanKey])
 	if _, planned := subject.Annotations[protocol.PlanKey]; !planned {
-		s.Plan.Hub = r.Hub // asked for by hand: the engine that works on the owner works on its machines, too
+		s.Plan.Hub = r.Hub // a manual request: the same engine handles the node group and its machines
 	}
 	s.StartBefore, s.StartBeforeErr = member.StartBefore(c)
 	machines, err := r.Member.Machines(ctx, from, key)
 	if err != nil {
-		return snapshot{}, false, err
+		return observedGroup{}, false, err
 	}
 	s.SetMachines(owner, machines)
 	if s.RollsOut, err = r.rollsOut(ctx, from, owner, o, s); err != nil {
-		return snapshot{}, false, err
+		return observedGroup{}, false, err
 	}
 	switch {
 	case !subject.Serial:
-		s.ControlPlaneAsked, err = r.controlPlaneAsked(ctx, from, c)
+		s.ControlPlaneAsked, err = r.pendingControlPlane(ctx, from, c)
 	case r.Lock != nil:
 		s.Holder, err = r.holder(ctx, c)
 	}
 	return s, true, err
 }
 
-// worksFor reports whether the engine of this hub is responsible for the owner. Empty: the engine in the management
-// cluster. An owner without a plan was requested by hand; any engine may upgrade it.
-func (s snapshot) worksFor(hub string) bool {
+// managedBy reports whether the engine of this hub is responsible for the node group. An empty hub stands for the agent. A
+// node group without a plan was requested manually; any engine may upgrade it.
+func (s observedGroup) managedBy(hub string) bool {
 	if protocol.IsFormat1(s.Subject.Annotations) || slices.ContainsFunc(s.Machines, func(m Machine) bool { return protocol.IsFormat1(m.Annotations) }) {
 		return false
 	}
@@ -139,9 +139,9 @@ func (s snapshot) worksFor(hub string) bool {
 	})
 }
 
-// controlPlaneAsked returns the name of the cluster's control plane if its upgrade is requested. Control planes of
+// pendingControlPlane returns the name of the cluster's control plane if its upgrade is requested. Control planes of
 // unsupported kinds are ignored.
-func (r *Reconciler) controlPlaneAsked(ctx context.Context, from client.Reader, c capi.Cluster) (string, error) {
+func (r *Reconciler) pendingControlPlane(ctx context.Context, from client.Reader, c capi.Cluster) (string, error) {
 	gvk, found := r.Member.Kinds.ControlPlane(c.ControlPlaneRef)
 	if !found {
 		return "", nil
@@ -157,9 +157,9 @@ func (r *Reconciler) controlPlaneAsked(ctx context.Context, from client.Reader, 
 	return key.Name, nil
 }
 
-// rollsOut says why the owner is replacing its machines. Empty: it is not.
+// rollsOut explains why the node group is replacing its machines. The result is empty if it is not.
 func (r *Reconciler) rollsOut(
-	ctx context.Context, from client.Reader, owner Owner, o *unstructured.Unstructured, s snapshot,
+	ctx context.Context, from client.Reader, owner Owner, o *unstructured.Unstructured, s observedGroup,
 ) (string, error) {
 	machines := make([]capi.Machine, 0, len(s.Machines))
 	for _, m := range s.Machines {
@@ -175,7 +175,7 @@ func (r *Reconciler) rollsOut(
 	return owner.RollsOut(o, sets, machines), nil
 }
 
-// readWaiting reads the reason for waiting that an owner shows. If it cannot be read, it will be written again.
+// readWaiting reads the reason for waiting that a node group shows. If it cannot be read, it will be written again.
 func readWaiting(s Subject) protocol.Waiting {
 	w, err := protocol.ParseWaiting(s.Annotations[protocol.WaitingKey])
 	if err != nil {
@@ -194,10 +194,10 @@ func (r *Reconciler) holder(ctx context.Context, c capi.Cluster) (*lock.Holder, 
 	return holder, err
 }
 
-func (r *Reconciler) act(ctx context.Context, s snapshot, step Step) error {
+func (r *Reconciler) act(ctx context.Context, s observedGroup, step Step) error {
 	switch step.Action {
 	case Begin:
-		return r.begin(ctx, s, step)
+		return r.startMachine(ctx, s, step)
 	case WriteMachine:
 		return r.writeMachine(ctx, s, step)
 	case WriteOwner:
@@ -209,23 +209,23 @@ func (r *Reconciler) act(ctx context.Context, s snapshot, step Step) error {
 	return nil
 }
 
-func (r *Reconciler) writeMachine(ctx context.Context, s snapshot, step Step) error {
+func (r *Reconciler) writeMachine(ctx context.Context, s observedGroup, step Step) error {
 	_, err := r.Member.Annotate(ctx, r.Member.Kinds.Machine, s.machine(step.Machine).Meta, step.Patch)
 	return err
 }
 
-func (r *Reconciler) writeOwner(ctx context.Context, s snapshot, p member.Patch, happened []member.Event) error {
+func (r *Reconciler) writeOwner(ctx context.Context, s observedGroup, p member.Patch, events []member.Event) error {
 	if _, err := r.Member.Annotate(ctx, s.Subject.GVK, s.Subject.Meta, p); err != nil {
 		return err
 	}
-	for _, e := range happened {
+	for _, e := range events {
 		log.FromContext(ctx).Info(e.Note, "reason", e.Reason)
 	}
-	r.Member.Record(s.Subject.GVK, s.Subject.Meta, happened...)
+	r.Member.Record(s.Subject.GVK, s.Subject.Meta, events...)
 	return nil
 }
 
-func (s snapshot) machine(name string) capi.Machine {
+func (s observedGroup) machine(name string) capi.Machine {
 	for _, m := range s.Machines {
 		if m.Name == name {
 			return m.Machine

@@ -9,18 +9,18 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// mayRefresh marks a machine whose upgrade was given up while the existing controllers may still refresh it.
-func (w *world) mayRefresh(name string) {
+// mayRefresh marks a machine whose upgrade was abandoned while the providers may still refresh it.
+func (w *fixture) mayRefresh(name string) {
 	w.t.Helper()
 	w.annotate(name, map[string]string{
-		protocol.RequestKey: protocol.Request{Target: target}.Format(), theirs.ChangeID: "7", theirs.Status: "in-progress",
+		protocol.RequestKey: protocol.Request{Target: target}.Format(), providerKeys.ChangeID: "7", providerKeys.Status: "in-progress",
 	})
 }
 
 func TestAMachineThatMayStillBeRefreshingGoesFirst(t *testing.T) {
 	for _, owner := range []string{"cp", "a"} {
 		t.Run(owner, func(t *testing.T) {
-			w := newWorld(t, 3, 3)
+			w := newFixture(t, 3, 3)
 			w.mayRefresh(owner + "-2")
 			w.grant(owner)
 			w.settle(owner)
@@ -29,10 +29,10 @@ func TestAMachineThatMayStillBeRefreshingGoesFirst(t *testing.T) {
 	}
 }
 
-func TestNoControlPlaneMachineBeginsBesideOneThatMayStillBeRefreshing(t *testing.T) {
-	w := newWorld(t, 3, 0)
+func TestNoControlPlaneMachineStartsWhileAnotherMayBeRefreshing(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.mayRefresh("cp-2")
-	w.shows("cp-2", "v1.35.0") // it cannot go back to the target
+	w.setKubeletVersion("cp-2", "v1.35.0") // it cannot go back to the target
 	w.grant("cp")
 	w.settle("cp")
 	same(t, "marked", []string(nil), w.marked())

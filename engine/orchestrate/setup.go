@@ -17,9 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// Watches returns the watches of the reconciler: owners, their machines and MachineSets, the pause and permission of
-// their clusters, and requests to control planes, for which pools wait. An idle machine does not wake an idle owner: for
-// a control plane that would read the lock in the workload cluster.
+// Watches returns the watches of the reconciler: node groups, their machines and MachineSets, the pause and permission of
+// their clusters, and requests to control planes, for which pools wait. An idle machine does not enqueue an idle node
+// group: for a control plane that would read the lock from the API server.
 func (r *Reconciler) Watches() []member.Watch[Request] {
 	k := r.Member.Kinds
 	watches := []member.Watch[Request]{
@@ -44,7 +44,7 @@ func requestFor(_ context.Context, o *unstructured.Unstructured) []Request {
 	}}
 }
 
-// ownersOfMachine returns the pool of a worker. For a control plane machine it returns all owners of the cluster,
+// ownersOfMachine returns the pool of a worker. For a control plane machine it returns all node groups of the cluster,
 // because workers wait for it too.
 func (r *Reconciler) ownersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
 	m := capi.ParseMachine(o)

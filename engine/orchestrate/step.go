@@ -20,8 +20,8 @@ func unlock(o Observation, _ time.Time) (Step, bool) {
 	return Step{Action: Unlock, Holder: *o.Holder}, true
 }
 
-// removeProviderMarks removes the annotations of the existing controllers from an owner. With an old release there,
-// they would mark machines to go back to it.
+// removeProviderMarks removes the annotations of the providers from a node group. With an old release there, they would
+// revert machines to it.
 func removeProviderMarks(o Observation, _ time.Time) (Step, bool) {
 	p := member.Patch{}
 	for _, key := range protocol.Provider.OnOwner() {
@@ -33,7 +33,7 @@ func removeProviderMarks(o Observation, _ time.Time) (Step, bool) {
 	return Step{Action: WriteOwner, Patch: p}, true
 }
 
-// updateMachines updates the marks of machines to what their owner requests now.
+// updateMachines updates the annotations of machines to match the current request of their node group.
 func updateMachines(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if m.Deleting {
@@ -52,8 +52,8 @@ func (o Observation) machinePatch(m Machine) member.Patch {
 		return m.removeProtection(member.Patch{})
 	case !m.Marked():
 		return nil
-	case !m.Busy && o.proven(m).Good():
-		return m.proofPatch()
+	case !m.Busy && o.verify(m).Good():
+		return m.verifiedPatch()
 	case m.Marks.HasTo && m.Marks.To != o.Marks.To && !m.InFlight:
 		return o.markPatch(m)
 	case m.Marks.HasTo:
@@ -62,7 +62,8 @@ func (o Observation) machinePatch(m Machine) member.Patch {
 	return nil
 }
 
-// unmark removes the marks of machines that are not in flight. The release stays, because it says what is installed.
+// unmark removes the upgrade annotations from machines that are not refreshing. The release is kept, because it records
+// the installed target.
 func unmark(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if m.InFlight || m.Deleting || !m.Marked() && !m.Protected() {
@@ -97,25 +98,24 @@ func clearInProgress(o Observation, _ time.Time) (Step, bool) {
 	return Step{Action: WriteOwner, Patch: member.Patch{onOwner.Status: nil, protocol.WaitingKey: nil}}, true
 }
 
-// begin marks a machine and shows the upgrade on the owner.
-func (o Observation) begin(m Machine) Step {
-	began := member.Normal(protocol.EventInProgress, fmt.Sprintf("Machine %q is upgrading to %q", m.Name, o.Marks.To))
-	began.Action, began.Machine = "BeginMachine", m.Name
+// startMachine annotates a machine and reports the upgrade on the node group.
+func (o Observation) startMachine(m Machine) Step {
+	started := member.Normal(protocol.EventInProgress, fmt.Sprintf("Machine %q is upgrading to %q", m.Name, o.Marks.To))
+	started.Action, started.Machine = "BeginMachine", m.Name
 	return Step{
-		Action: Begin, Machine: m.Name, Patch: o.markPatch(m), OwnerPatch: o.beginPatch(),
-		Events: []member.Event{began, inProgressEvent(m.Name)},
+		Action: Begin, Machine: m.Name, Patch: o.markPatch(m), OwnerPatch: o.startPatch(),
+		Events: []member.Event{started, inProgressEvent(m.Name)},
 	}
 }
 
-// beginPatch shows an upgrade in progress and removes the reason for waiting.
-func (o Observation) beginPatch() member.Patch {
+// startPatch shows an upgrade in progress and removes the reason for waiting.
+func (o Observation) startPatch() member.Patch {
 	p := o.inProgressPatch()
 	p[protocol.WaitingKey] = nil
 	return p
 }
 
-// markPatch requests the upgrade of a machine. Unlike the existing controllers it keeps the release until the node
-// has accepted another one.
+// markPatch requests the upgrade of a machine. Unlike the providers it keeps the release until the node has accepted another one.
 func (o Observation) markPatch(m Machine) member.Patch {
 	p := member.Patch{
 		onMachine.To: o.Marks.To, onMachine.Status: nil, onMachine.ChangeID: nil, onMachine.LastFailed: nil,
@@ -141,8 +141,8 @@ func (o Observation) planPatch(m Machine) member.Patch {
 	return m.addProtection(p)
 }
 
-// addProtection sets skip-remediation, so that no MachineHealthCheck replaces the machine during its upgrade or while
-// it is quarantined. If a person has set it, it is not changed.
+// addProtection sets skip-remediation, so that no MachineHealthCheck replaces the machine during its upgrade or while it
+// is quarantined. An annotation that a user has set is not changed.
 func (m Machine) addProtection(p member.Patch) member.Patch {
 	if _, found := m.Annotations[capi.SkipRemediationAnnotation]; !found && !m.Protected() {
 		p[capi.SkipRemediationAnnotation], p[protocol.SkipRemediationKey] = "", protocol.SkipRemediationSet
@@ -150,7 +150,8 @@ func (m Machine) addProtection(p member.Patch) member.Patch {
 	return p
 }
 
-// removeProtection removes what addProtection has set, unless somebody has changed the value.
+// removeProtection removes the annotations that addProtection has set. It keeps skip-remediation if another client has
+// changed its value.
 func (m Machine) removeProtection(p member.Patch) member.Patch {
 	if !m.Protected() {
 		return p
@@ -162,8 +163,8 @@ func (m Machine) removeProtection(p member.Patch) member.Patch {
 	return p
 }
 
-// proofPatch ends the upgrade of a proven machine: it removes what was copied from the owner.
-func (m Machine) proofPatch() member.Patch {
+// verifiedPatch ends the upgrade of a verified machine: it removes the annotations that were copied from the node group.
+func (m Machine) verifiedPatch() member.Patch {
 	return m.removeProtection(member.Patch{protocol.PlanKey: nil, protocol.HolderKey: nil})
 }
 
@@ -209,7 +210,7 @@ func (o Observation) planText() string {
 	return protocol.Plan{Hub: o.Plan.Hub}.Format() // all defaults
 }
 
-// holder returns the owner's holder annotation, or nil if there is none.
+// holder returns the node group's holder annotation, or nil if there is none.
 func (o Observation) holder() any {
 	if text, found := o.Subject.Annotations[protocol.HolderKey]; found {
 		return text

@@ -10,8 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// isShown reports whether an owner shows this reason for waiting. Normal waits are not shown, and nothing is written
-// to an owner that is paused or being deleted.
+// isShown reports whether a node group shows this reason for waiting. Normal waits are not shown, and nothing is written
+// to a node group that is paused or being deleted.
 func isShown(r Reason) bool {
 	switch r {
 	case NothingToDo, Withdrawing, MachineInFlight, Deleting, Paused:
@@ -24,7 +24,7 @@ func isShown(r Reason) bool {
 	return true
 }
 
-// showReason returns a step that writes the reason for waiting to the owner, if it has changed.
+// showReason returns a step that writes the reason for waiting to the node group, if it has changed.
 func (o Observation) showReason(s Step, now time.Time) Step {
 	if s.Action != Wait || isShown(s.Reason) && o.Waiting.Reason == string(s.Reason) {
 		return s

@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-func TestAnOwnerShowsWhatItWaitsForSinceWhen(t *testing.T) {
-	w := newWorld(t, 3, 0)
+func TestNodeGroupReportsTheReasonAndStartOfAWait(t *testing.T) {
+	w := newFixture(t, 3, 0)
 	w.grant("cp")
 	w.ready(2)
 	w.Clock.Step(1500 * time.Millisecond)
@@ -38,22 +38,22 @@ func TestAnOwnerShowsWhatItWaitsForSinceWhen(t *testing.T) {
 	same(t, "once it goes on", orchestrate.Reason(""), w.waits("cp"))
 }
 
-func TestAnOwnerThatWaitsForItsOwnMachineShowsNoWait(t *testing.T) {
-	w := newWorld(t, 3, 2)
+func TestANodeGroupThatWaitsForItsOwnMachineShowsNoWait(t *testing.T) {
+	w := newFixture(t, 3, 2)
 	for _, name := range []string{"a", "cp"} {
 		w.grant(name)
 		w.settle(name)
-		w.begins(name + "-0")
+		w.startRefresh(name + "-0")
 		w.settle(name)
 		same(t, name, orchestrate.Reason(""), w.waits(name))
-		w.ends(name + "-0")
+		w.completeUpgrade(name + "-0")
 		w.settle(name)
 		w.annotate(name, nil, keys.To)
 	}
 }
 
-func TestLaw10_AnOwnerSaysThatAMachineWhichFailedMayNotBeTriedAgain(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestNodeGroupReportsThatARetryIsNotPermitted(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.settle("a")
 	failed := protocol.Attempt{Target: target, Count: 1, SentAt: start, FailedAt: start.Add(time.Minute), LastError: "refused"}
@@ -75,26 +75,26 @@ func TestLaw10_AnOwnerSaysThatAMachineWhichFailedMayNotBeTriedAgain(t *testing.T
 // The reason for waiting is removed when the upgrade ends.
 func TestNoWaitIsLeftBehind(t *testing.T) {
 	for name, c := range map[string]struct {
-		end  func(w *world)
+		end  func(w *fixture)
 		want string
 	}{
-		"by a withdrawal": {func(w *world) { w.annotate("a", nil, keys.To, protocol.PlanKey) }, "{}"},
-		"by a withdrawal while a machine is in flight": {func(w *world) {
+		"by a withdrawal": {func(w *fixture) { w.annotate("a", nil, keys.To, protocol.PlanKey) }, "{}"},
+		"by a withdrawal while a machine is in flight": {func(w *fixture) {
 			w.annotate("eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(w.Clock.Now().Add(time.Hour))})
 			w.settle("a")
-			w.begins("a-0")
+			w.startRefresh("a-0")
 			w.healthy("a-1", false)
 			w.annotate("a", map[string]string{protocol.WaitingKey: `{"reason":"NotReady"}`}, keys.To, protocol.PlanKey)
 		}, "{status=in-progress}"},
-		"since all machines are there": {func(w *world) {
+		"since all machines are there": {func(w *fixture) {
 			for _, m := range []string{"a-0", "a-1"} {
 				w.annotate(m, map[string]string{onMachine.Release: target})
-				w.shows(m, newVersion)
+				w.setKubeletVersion(m, newVersion)
 			}
 		}, "{status=done,release=" + target + ",planned}"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.grant("a")
 			w.annotate("eu", nil, protocol.StartBeforeKey)
 			w.settle("a")
@@ -107,8 +107,8 @@ func TestNoWaitIsLeftBehind(t *testing.T) {
 	}
 }
 
-func TestAPausedOwnerKeepsTheWaitThatItShows(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestAPausedNodeGroupKeepsTheWaitThatItShows(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.annotate("eu", nil, protocol.StartBeforeKey)
 	w.settle("a")
@@ -119,8 +119,8 @@ func TestAPausedOwnerKeepsTheWaitThatItShows(t *testing.T) {
 	same(t, "reason shown", orchestrate.NotPermitted, w.waits("a"))
 }
 
-func TestAWaitThatCannotBeReadIsWrittenAnew(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestMalformedWaitingAnnotationIsRewritten(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.annotate("eu", nil, protocol.StartBeforeKey)
 	w.annotate("a", map[string]string{protocol.WaitingKey: "later"})
@@ -129,23 +129,23 @@ func TestAWaitThatCannotBeReadIsWrittenAnew(t *testing.T) {
 }
 
 func TestAFailureShowsItsReasonInTheSameWrite(t *testing.T) {
-	w := newWorld(t, 1, 2)
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.annotate("a", map[string]string{keys.To: "1.34"})
 	w.settle("a")
 	same(t, "an unreadable target", orchestrate.Invalid, w.waits("a"))
 	same(t, "writes", 1, len(w.Writes))
 
-	w = newWorld(t, 1, 2)
+	w = newFixture(t, 1, 2)
 	w.grant("a")
 	w.annotate("a", map[string]string{keys.To: "localPath=/tmp/k8s.snap"})
 	w.settle("a")
 	same(t, "a file from a folder that is not allowed", orchestrate.Invalid, w.waits("a"))
 
-	w = newWorld(t, 1, 2)
+	w = newFixture(t, 1, 2)
 	w.grant("a")
 	w.settle("a")
-	w.givesUp("a-0")
+	w.quarantine("a-0")
 	writes := len(w.Writes)
 	w.settle("a")
 	same(t, "attempts used up", orchestrate.MachineQuarantined, w.waits("a"))

@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package provider refreshes machines through the Canonical Kubernetes providers: it writes their request annotations on the
-// Machine and reads their status annotations (docs/provider.md). It requests one machine at a time and never writes to a
-// node group.
+// Package provider refreshes machines through the Canonical Kubernetes providers: it writes their request annotations on
+// the Machine and reads their status annotations (docs/provider.md). It requests one machine at a time and never writes to
+// a node group.
 //
-// They send a refresh that failed again within 50 to 100 ms, for as long as the request stands. So a request is taken back
-// as soon as its failure is seen. The engine tracks a refresh that was sent in the meantime until it finishes, and also one that k8sd
-// answers only after its request was revoked.
+// The providers retry a failed refresh within 50 to 100 ms, for as long as the request exists. A request is therefore
+// revoked as soon as its failure is seen. The engine tracks a refresh that was sent in the meantime until it finishes, and
+// also one that k8sd answers only after its request was revoked.
 package provider
 
 import (
@@ -32,26 +32,26 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// theirs are the keys that the existing controllers answer, ours those of the engine on machines.
-var theirs, ours = protocol.Provider, protocol.OnMachine
+// providerKeys are the annotation keys that the providers act on, and engineKeys are the engine's keys on machines.
+var providerKeys, engineKeys = protocol.Provider, protocol.OnMachine
 
-// askTries bounds how often a request is written again after a conflict: the status of a machine is written often.
-const askTries = 5
+// maxRequestWrites limits the attempts to write a request. Conflicts are common, because the status of a machine changes often.
+const maxRequestWrites = 5
 
 var (
-	errNotOurs        = errors.New("the machine is no longer part of this upgrade")
+	errNotInUpgrade   = errors.New("the machine is no longer part of this upgrade")
 	errVersionChanged = errors.New("the kubelet version changed before the request was written")
 )
 
-// Refresher asks the existing controllers of one member.
+// Refresher requests refreshes from the providers of one management cluster.
 type Refresher struct{ Member member.Member }
 
-// Refresh asks for one refresh, in one patch with all that the request changes on the machine: a controller that sees a
-// second change before its own cache shows what it has written sends a second refresh.
+// Refresh requests one refresh. It makes all its changes in a single patch, because the provider sends a second refresh if
+// it sees another update before its cache contains its own write.
 func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
 	var err error
-	for range askTries {
-		_, err = r.Member.Annotate(ctx, r.Member.Kinds.Machine, m.Meta, ask(m.Annotations, t.String()))
+	for range maxRequestWrites {
+		_, err = r.Member.Annotate(ctx, r.Member.Kinds.Machine, m.Meta, requestPatch(m.Annotations, t.String()))
 		if !errors.Is(err, member.ErrStale) {
 			break
 		}
@@ -64,11 +64,11 @@ func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Targe
 		}
 		m = again
 	}
-	var answered apierrors.APIStatus
+	var apiStatus apierrors.APIStatus
 	switch {
 	case err == nil:
 		return protocol.ChangeAsked, nil
-	case errors.Is(err, member.ErrStale), errors.As(err, &answered) && answered.Status().Code < http.StatusInternalServerError:
+	case errors.Is(err, member.ErrStale), errors.As(err, &apiStatus) && apiStatus.Status().Code < http.StatusInternalServerError:
 		return "", &k8sd.Error{Class: k8sd.NotSent, Err: err}
 	}
 	return "", &k8sd.Error{Class: k8sd.Unknown, Err: err} // a write that ends with a timeout or a server error may have taken effect
@@ -79,17 +79,18 @@ func stillValid(decided, current capi.Machine, found bool) error {
 	switch {
 	case !found, current.UID != decided.UID, protocol.Foreign(current.Annotations),
 		current.Annotations[protocol.AttemptKey] != decided.Annotations[protocol.AttemptKey]:
-		return errNotOurs
+		return errNotInUpgrade
 	case current.KubeletVersion != decided.KubeletVersion:
 		return errVersionChanged
 	}
 	return nil
 }
 
-// ask returns the request. A change that the controllers repeated after an earlier attempt of this upgrade is kept, so that it is
-// followed. All other annotations are removed, since the controllers would report their result as that of this request.
-func ask(annotations map[string]string, target string) member.Patch {
-	marks := theirs.Read(annotations)
+// requestPatch returns the patch that requests a refresh. A change that the providers repeated after an earlier attempt of
+// this upgrade is kept, so that it is followed. All other annotations are removed, since the providers would report their
+// result as that of this request.
+func requestPatch(annotations map[string]string, target string) member.Patch {
+	marks := providerKeys.Read(annotations)
 	text, requested := annotations[protocol.RequestKey]
 	request := protocol.ParseRequest(text)
 	attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // the engine has just written it
@@ -105,16 +106,16 @@ func ask(annotations map[string]string, target string) member.Patch {
 		request.Again, request.Release = true, ""
 	}
 	p := member.Patch{
-		theirs.To: target, theirs.LastFailed: nil, theirs.Release: nil, protocol.RequestKey: request.Format(),
-		ours.Status: protocol.StatusInProgress, ours.ChangeID: protocol.ChangeAsked,
+		providerKeys.To: target, providerKeys.LastFailed: nil, providerKeys.Release: nil, protocol.RequestKey: request.Format(),
+		engineKeys.Status: protocol.StatusInProgress, engineKeys.ChangeID: protocol.ChangeAsked,
 	}
 	if !follow {
-		p[theirs.Status], p[theirs.ChangeID] = nil, nil
+		p[providerKeys.Status], p[providerKeys.ChangeID] = nil, nil
 	}
 	return p
 }
 
-// Status reads the marks of the controllers, and what they say about a failure.
+// Status derives the status of a refresh from the providers' annotations, and the cause of a failure from their events.
 func (r Refresher) Status(ctx context.Context, m capi.Machine, _ string) (k8sd.Status, error) {
 	attempt, err := member.Attempt(m)
 	if err != nil {
@@ -122,13 +123,14 @@ func (r Refresher) Status(ctx context.Context, m capi.Machine, _ string) (k8sd.S
 	}
 	s := status(m, attempt, r.Member.Clock.Now())
 	if s.Status == k8sd.StatusFailed && s.ErrorMessage == "" {
-		s.ErrorMessage = r.said(ctx, m, attempt.SentAt)
+		s.ErrorMessage = r.lastFailureMessage(ctx, m, attempt.SentAt)
 	}
 	return s, nil
 }
 
-// said is the last thing that the controllers said about a failure of a machine, as far as its events may be read.
-func (r Refresher) said(ctx context.Context, m capi.Machine, since time.Time) string {
+// lastFailureMessage returns the message of the machine's latest failure event since a time. It is empty if there is none,
+// or if events cannot be read.
+func (r Refresher) lastFailureMessage(ctx context.Context, m capi.Machine, since time.Time) string {
 	var events corev1.EventList
 	err := r.Member.Live.List(ctx, &events, client.InNamespace(m.Namespace), client.MatchingFields{
 		"involvedObject.uid": string(m.UID), "reason": protocol.EventFailed,
@@ -150,10 +152,10 @@ func (r Refresher) said(ctx context.Context, m capi.Machine, since time.Time) st
 	return k8sd.Reason(text)
 }
 
-// TakeBack removes the request, if it is still the one that was seen: the value decides and not the resourceVersion, which
-// the status of a machine changes all the time. If no change was reported, the machine gets its release back until one is.
+// TakeBack revokes the request if it is unchanged. The patch tests the annotation's value instead of the resourceVersion,
+// which changes with every status update. If no change was reported, the machine's release is restored until one is.
 func (r Refresher) TakeBack(ctx context.Context, m capi.Machine, over bool) (capi.Meta, error) {
-	operations := takeBack(m.Annotations, over, r.Member.Clock.Now())
+	operations := revokeOperations(m.Annotations, over, r.Member.Clock.Now())
 	if len(operations) == 0 {
 		return m.Meta, nil
 	}
@@ -174,41 +176,41 @@ func (r Refresher) TakeBack(ctx context.Context, m capi.Machine, over bool) (cap
 	return after, nil
 }
 
-// operation of a JSON patch.
+// operation is one operation of a JSON patch.
 type operation struct {
 	Op    string `json:"op"`
 	Path  string `json:"path"`
 	Value string `json:"value,omitempty"`
 }
 
-func takeBack(annotations map[string]string, over bool, now time.Time) []operation {
+func revokeOperations(annotations map[string]string, over bool, now time.Time) []operation {
 	text, requested := annotations[protocol.RequestKey]
 	if !requested {
 		return nil
 	}
 	var operations []operation
-	marks, request := theirs.Read(annotations), protocol.ParseRequest(text)
-	asked := marks.HasTo && marks.To == request.Target
+	marks, request := providerKeys.Read(annotations), protocol.ParseRequest(text)
+	active := marks.HasTo && marks.To == request.Target
 	over = over && !recentlyRepeated(annotations, now)
-	if asked {
-		operations = append(operations, operation{"test", path(theirs.To), marks.To}, operation{Op: "remove", Path: path(theirs.To)})
+	if active {
+		operations = append(operations, operation{"test", path(providerKeys.To), marks.To}, operation{Op: "remove", Path: path(providerKeys.To)})
 	}
-	if marks.LastFailed != "" { // their orchestrator of pools would never go on beside it
-		operations = append(operations, operation{Op: "remove", Path: path(theirs.LastFailed)})
+	if marks.LastFailed != "" { // it would block the providers' MachineDeployment controller forever
+		operations = append(operations, operation{Op: "remove", Path: path(providerKeys.LastFailed)})
 	}
 	next := request
-	next.Again = givenUp(request, marks, over)
-	if asked && maySend(marks, over) {
+	next.Again = abandonedMayRun(request, marks, over)
+	if active && maySend(marks, over) {
 		next.RepeatUntil = now.Add(revokedWait(annotations)).UTC()
 	}
 	switch {
 	case changeEnded(marks, over):
-		operations = append(operations, operation{Op: "remove", Path: path(theirs.ChangeID)})
+		operations = append(operations, operation{Op: "remove", Path: path(providerKeys.ChangeID)})
 		if marks.Status != "" {
-			operations = append(operations, operation{Op: "remove", Path: path(theirs.Status)})
+			operations = append(operations, operation{Op: "remove", Path: path(providerKeys.Status)})
 		}
-	case asked && untried(marks) && request.Release != "":
-		operations = append(operations, operation{"add", path(theirs.Release), request.Release})
+	case active && untried(marks) && request.Release != "":
+		operations = append(operations, operation{"add", path(providerKeys.Release), request.Release})
 		attempt, _ := protocol.ParseAttempt(annotations[protocol.AttemptKey]) // without a version the release is removed again
 		next.From = attempt.From
 	}
@@ -220,7 +222,7 @@ func takeBack(annotations map[string]string, over bool, now time.Time) []operati
 
 // recentlyRepeated reports whether the open change is a retry by the provider, whose own timeout has not passed.
 func recentlyRepeated(annotations map[string]string, now time.Time) bool {
-	return theirs.Read(annotations).ChangeOpen() && now.Before(protocol.RepeatedAt(annotations).Add(timeout(annotations)))
+	return providerKeys.Read(annotations).ChangeOpen() && now.Before(protocol.RepeatedAt(annotations).Add(timeout(annotations)))
 }
 
 // changeEnded reports whether the Machine names a change that is over, or one that had nothing to do.
@@ -238,14 +240,14 @@ func maySend(marks protocol.Marks, over bool) bool {
 	return !nothingToDo && !timedOut
 }
 
-// givenUp reports whether a refresh that was given up may still be running. That ends when another one has begun, since
-// k8sd runs one at a time.
-func givenUp(request protocol.Request, marks protocol.Marks, over bool) bool {
+// abandonedMayRun reports whether an abandoned refresh may still be running. That is ruled out once another one has
+// started, because k8sd runs one at a time.
+func abandonedMayRun(request protocol.Request, marks protocol.Marks, over bool) bool {
 	if marks.ChangeID != "" {
 		return over
 	}
 	return request.Again && marks.LastFailed == ""
 }
 
-// path of an annotation in a JSON patch.
+// path returns the JSON pointer of an annotation.
 func path(key string) string { return "/metadata/annotations/" + strings.ReplaceAll(key, "/", "~1") }

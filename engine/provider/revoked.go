@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	// answerWithin is how long the provider may wait for k8sd: 60 s for the call, and 30 s for the lookups before it.
-	answerWithin = 90 * time.Second
-	// unreportedRefresh is the time allowed for a refresh whose answer the provider never got. Such a refresh cannot be polled.
+	// responseTimeout is how long the provider may wait for k8sd: 60 s for the call, and 30 s for the lookups before it.
+	responseTimeout = 90 * time.Second
+	// unreportedRefresh is the time allowed for a refresh whose response the provider never received. Such a refresh cannot be polled.
 	unreportedRefresh = 2 * time.Minute
 	// repeatWithin is how long the provider may take to remove a failed change, which it does before it repeats the refresh.
 	repeatWithin = 10 * time.Second
@@ -23,7 +23,7 @@ const (
 
 // revokedWait is how long after the removal of a request a refresh may be running that the provider has not reported.
 func revokedWait(annotations map[string]string) time.Duration {
-	return answerWithin + min(unreportedRefresh, timeout(annotations))
+	return responseTimeout + min(unreportedRefresh, timeout(annotations))
 }
 
 func timeout(annotations map[string]string) time.Duration {
@@ -52,7 +52,7 @@ func (r Refresher) FollowRepeat(ctx context.Context, m capi.Machine) (wrote bool
 // followRevoked decides for FollowRevoked. The provider polls a change only while the machine has a request. If no further attempt is
 // going to make one, protocol.PollOnly takes its place.
 func followRevoked(m capi.Machine, retries bool, now time.Time) (member.Patch, time.Time) {
-	request, marks := protocol.ParseRequest(m.Annotations[protocol.RequestKey]), theirs.Read(m.Annotations)
+	request, marks := protocol.ParseRequest(m.Annotations[protocol.RequestKey]), providerKeys.Read(m.Annotations)
 	if request.RepeatUntil.IsZero() || marks.HasTo && marks.To != protocol.PollOnly {
 		return nil, time.Time{}
 	}
@@ -63,28 +63,28 @@ func followRevoked(m capi.Machine, retries bool, now time.Time) (member.Patch, t
 	switch {
 	case running && !request.Repeated:
 		request.Repeated, request.RepeatUntil, request.From = true, now.Add(timeout(m.Annotations)).UTC(), ""
-		return member.Patch{protocol.RequestKey: request.Format(), theirs.Release: nil}, time.Time{}
+		return member.Patch{protocol.RequestKey: request.Format(), providerKeys.Release: nil}, time.Time{}
 	case request.Repeated && !running, !now.Before(end):
 		return endRevoked(request, marks, m.KubeletVersion), time.Time{}
 	case running && !retries && !marks.HasTo:
-		return member.Patch{theirs.To: protocol.PollOnly}, time.Time{}
+		return member.Patch{providerKeys.To: protocol.PollOnly}, time.Time{}
 	}
 	return nil, end
 }
 
-// endRevoked removes what following a revoked request has caused, and records what the node is known to have. A change that is still
-// running stays for the next request.
+// endRevoked removes the annotations that result from following a revoked request, and records the node's release if it is
+// known. A change that is still running is kept for the next request.
 func endRevoked(request protocol.Request, marks protocol.Marks, kubelet string) member.Patch {
-	p := member.Patch{theirs.To: nil, theirs.LastFailed: nil}
+	p := member.Patch{providerKeys.To: nil, providerKeys.LastFailed: nil}
 	if !marks.ChangeOpen() && marks.Status != protocol.StatusDone {
-		p[theirs.Status], p[theirs.ChangeID] = nil, nil
+		p[providerKeys.Status], p[providerKeys.ChangeID] = nil, nil
 	}
 	switch {
 	case marks.Release == protocol.PollOnly, marks.HasChangeID && marks.ChangeID == "": // it succeeded, or there was nothing to do
-		p[theirs.Release], p[protocol.RequestKey] = request.Target, nil
+		p[providerKeys.Release], p[protocol.RequestKey] = request.Target, nil
 		return p
 	case marks.ChangeOpen(), marks.Release != "" && kubelet != request.From:
-		request.Release, p[theirs.Release] = "", nil
+		request.Release, p[providerKeys.Release] = "", nil
 	}
 	request.Repeated, request.RepeatUntil, request.From = false, time.Time{}, ""
 	p[protocol.RequestKey] = request.Format()

@@ -14,66 +14,67 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// beginWithin is how long the controllers may take to begin a refresh. An answer of k8sd that is an error leaves no mark:
-// they ask again, with ever longer pauses.
-const beginWithin = 2 * time.Minute
+// startTimeout is how long the providers may take to start a refresh. They do not record an error from k8sd in an
+// annotation, and retry with backoff.
+const startTimeout = 2 * time.Minute
 
-// What a change is, in snapd's words.
+// These are snapd's statuses of an unfinished change.
 const (
 	waiting = "Do"
 	running = "Doing"
 )
 
-// status tells from the marks of the controllers how the refresh of an attempt is getting on.
+// status derives the progress of an attempt from the providers' annotations.
 func status(m capi.Machine, a protocol.Attempt, now time.Time) k8sd.Status {
 	plan, _ := protocol.ParsePlan(m.Annotations[protocol.PlanKey]) // the engine refuses one that cannot be read
-	marks, waited := theirs.Read(m.Annotations), now.Sub(a.SentAt)
-	began := marks.HasChangeID && marks.ChangeID != ""
+	marks, waited := providerKeys.Read(m.Annotations), now.Sub(a.SentAt)
+	started := marks.HasChangeID && marks.ChangeID != ""
 	switch {
 	case marks.To == protocol.PollOnly, marks.Release == protocol.PollOnly:
-		return ended("") // its repetition is being followed
+		return failedStatus("") // its repetition is being followed
 	case !marks.HasTo:
-		return unasked(m, a, plan)
-	case began && marks.Status == protocol.StatusInProgress && waited >= time.Duration(plan.Timeout):
-		return overdue(m, plan)
+		return statusWithoutRequest(m, a, plan)
+	case started && marks.Status == protocol.StatusInProgress && waited >= time.Duration(plan.Timeout):
+		return statusAtDeadline(m, plan)
 	case marks.ChangeOpen():
-		return k8sd.Status{Status: running, ChangeID: marks.ChangeID} // where it is done the release is about to be written
-	case marks.LastFailed != "", marks.Status == protocol.StatusFailed, began: // a status that nobody knows is a failure, too
-		return ended("")
+		return k8sd.Status{Status: running, ChangeID: marks.ChangeID} // if it is done, the release is about to be written
+	case marks.LastFailed != "", marks.Status == protocol.StatusFailed, started: // an unknown status is a failure too
+		return failedStatus("")
 	}
-	return notBegun(m, plan, waited)
+	return statusNotStarted(m, plan, waited)
 }
 
 // versionCounts reports whether a new kubelet version can only be the result of a change that was started for this target.
 func versionCounts(m capi.Machine) bool {
-	return !protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Superseded && ours.Read(m.Annotations).ChangeID != protocol.ChangeAsked
+	return !protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Superseded && engineKeys.Read(m.Annotations).ChangeID != protocol.ChangeAsked
 }
 
-// overdue is a change that is still in progress at its deadline.
-func overdue(m capi.Machine, p protocol.Plan) k8sd.Status {
+// statusAtDeadline returns the status of a change that is still in progress at its deadline.
+func statusAtDeadline(m capi.Machine, p protocol.Plan) k8sd.Status {
 	if protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Superseded {
-		return ended("the refresh did not finish within " + text.Duration(time.Duration(p.Timeout)))
+		return failedStatus("the refresh did not finish within " + text.Duration(time.Duration(p.Timeout)))
 	}
 	return k8sd.Status{} // it may have ended unseen: the version of the node decides
 }
 
-// unasked is a refresh that is not asked for any more: it is done, or was taken back.
-func unasked(m capi.Machine, a protocol.Attempt, p protocol.Plan) k8sd.Status {
-	marks := theirs.Read(m.Annotations)
+// statusWithoutRequest returns the status of a refresh whose request is gone, because it either finished or was revoked.
+func statusWithoutRequest(m capi.Machine, a protocol.Attempt, p protocol.Plan) k8sd.Status {
+	marks := providerKeys.Read(m.Annotations)
 	arrived := p.ExpectedVersion != "" && m.KubeletVersion != a.From && version.Fits(m.KubeletVersion, p.ExpectedVersion)
 	switch {
 	case marks.Status == protocol.StatusDone && (marks.HasChangeID || marks.Release == a.Target), arrived && versionCounts(m):
 		return k8sd.Status{Status: k8sd.StatusDone, Completed: true}
 	case !a.FailedAt.IsZero():
-		return ended("") // taken back since it failed
+		return failedStatus("") // the request was revoked because it failed
 	}
-	return ended("its request was removed before the refresh finished")
+	return failedStatus("its request was removed before the refresh finished")
 }
 
-// notBegun is a refresh that the controllers have not begun, or for which there was nothing to do: its change has no id.
-func notBegun(m capi.Machine, p protocol.Plan, waited time.Duration) k8sd.Status {
-	nothing := theirs.Read(m.Annotations).HasChangeID
-	limit := beginWithin
+// statusNotStarted returns the status of a refresh without a change ID: either the providers have not started it, or there
+// was nothing to do.
+func statusNotStarted(m capi.Machine, p protocol.Plan, waited time.Duration) k8sd.Status {
+	nothing := providerKeys.Read(m.Annotations).HasChangeID
+	limit := startTimeout
 	if protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Again {
 		limit = time.Duration(p.Timeout)
 	}
@@ -83,11 +84,11 @@ func notBegun(m capi.Machine, p protocol.Plan, waited time.Duration) k8sd.Status
 	case waited < limit:
 		return k8sd.Status{Status: waiting}
 	case nothing:
-		return ended("no update was available, and the node runs " + m.KubeletVersion + " instead of " + p.ExpectedVersion)
+		return failedStatus("no update was available, and the node runs " + m.KubeletVersion + " instead of " + p.ExpectedVersion)
 	}
-	return ended(fmt.Sprintf("the Canonical Kubernetes providers did not start a refresh within %s", text.Duration(limit)))
+	return failedStatus(fmt.Sprintf("the Canonical Kubernetes providers did not start a refresh within %s", text.Duration(limit)))
 }
 
-func ended(why string) k8sd.Status {
+func failedStatus(why string) k8sd.Status {
 	return k8sd.Status{Status: k8sd.StatusFailed, Completed: true, ErrorMessage: why}
 }

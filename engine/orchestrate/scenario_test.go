@@ -18,10 +18,10 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// These tests cover reports from cluster operators about owners, by their IDs.
+// These tests cover node group scenarios that occur in operation.
 
-// fails acts like the upgrader: an attempt has failed and will be retried.
-func (w *world) fails(name string, attempt int) {
+// fails acts like the machine reconciler: an attempt has failed and will be retried.
+func (w *fixture) fails(name string, attempt int) {
 	w.t.Helper()
 	a := protocol.Attempt{
 		Target: w.get(name).GetAnnotations()[keys.To], Count: attempt, SentAt: w.Clock.Now(), FailedAt: w.Clock.Now(),
@@ -33,16 +33,16 @@ func (w *world) fails(name string, attempt int) {
 	})
 }
 
-func TestC095_WhatRefusesAMachineLeavesNoLockBehind(t *testing.T) {
+func TestRefusedMachineLeavesNoLockBehind(t *testing.T) {
 	t.Run("found before the lock is taken", func(t *testing.T) {
-		w := newWorld(t, 3, 0)
+		w := newFixture(t, 3, 0)
 		w.nodes = &nodes{cordoned: map[string]bool{"node-cp-2": true}} // nodes are checked last
 		w.grant("cp")
 		w.settle("cp")
 		same(t, "lock", "", w.holder())
 	})
 	t.Run("found after the lock is taken", func(t *testing.T) {
-		w := newWorld(t, 3, 0)
+		w := newFixture(t, 3, 0)
 		w.grant("cp")
 		w.AtWrite = func() error { // the machine becomes unhealthy between lock and mark
 			if w.holder() == "cp-0" {
@@ -57,7 +57,7 @@ func TestC095_WhatRefusesAMachineLeavesNoLockBehind(t *testing.T) {
 		same(t, "marked", []string(nil), w.marked())
 	})
 	t.Run("a withdrawal between lock and mark", func(t *testing.T) {
-		w := newWorld(t, 3, 0)
+		w := newFixture(t, 3, 0)
 		w.grant("cp")
 		w.AtWrite = func() error {
 			if w.holder() == "" {
@@ -75,13 +75,13 @@ func TestC095_WhatRefusesAMachineLeavesNoLockBehind(t *testing.T) {
 	})
 }
 
-func TestC096_ANewTargetOfAControlPlaneWaitsForTheMachineToSettle(t *testing.T) {
+func TestANewTargetOfAControlPlaneWaitsForTheMachineToSettle(t *testing.T) {
 	for name, status := range map[string]string{"in progress": "in-progress", "done": "done", "without a status": ""} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 0)
+			w := newFixture(t, 3, 0)
 			w.grant("cp")
 			w.settle("cp")
-			w.begins("cp-0")
+			w.startRefresh("cp-0")
 			w.annotate("cp-0", map[string]string{keys.Status: status, keys.ChangeID: "17"})
 			before := w.get("cp-0").GetAnnotations()
 			w.annotate("cp", map[string]string{keys.To: other})
@@ -94,7 +94,7 @@ func TestC096_ANewTargetOfAControlPlaneWaitsForTheMachineToSettle(t *testing.T) 
 }
 
 // Two machines with the same release can have different revisions of it.
-func TestC102_DriftWithinAChannelIsJudgedByOrder(t *testing.T) {
+func TestDriftWithinAChannelIsDecidedByVersionOrder(t *testing.T) {
 	for name, c := range map[string]struct {
 		kubelet, expected string
 		marked            []string
@@ -114,9 +114,9 @@ func TestC102_DriftWithinAChannelIsJudgedByOrder(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 1)
+			w := newFixture(t, 1, 1)
 			w.annotate("a-0", map[string]string{keys.Status: "done", onMachine.Release: target})
-			w.shows("a-0", c.kubelet)
+			w.setKubeletVersion("a-0", c.kubelet)
 			w.grant("a")
 			w.annotate("a", map[string]string{protocol.PlanKey: protocol.Plan{ExpectedVersion: c.expected}.Format()})
 			w.settle("a")
@@ -126,10 +126,10 @@ func TestC102_DriftWithinAChannelIsJudgedByOrder(t *testing.T) {
 	}
 }
 
-func TestC103_MachinesThatMovedByThemselvesAreNotRolledBackAndOpenNoWindow(t *testing.T) {
-	w := newWorld(t, 1, 3)
-	w.shows("a-0", newVersion) // the expected version
-	w.shows("a-1", "v1.35.2")  // a later minor
+func TestSelfUpgradedMachinesAreNotRolledBackAndOpenNoWindow(t *testing.T) {
+	w := newFixture(t, 1, 3)
+	w.setKubeletVersion("a-0", newVersion) // the expected version
+	w.setKubeletVersion("a-1", "v1.35.2")  // a later minor
 	w.grant("a")
 	w.annotate("eu", nil, protocol.StartBeforeKey)
 	w.settle("a")
@@ -138,8 +138,8 @@ func TestC103_MachinesThatMovedByThemselvesAreNotRolledBackAndOpenNoWindow(t *te
 	for _, m := range []string{"a-0", "a-2"} { // a-0 is refreshed once, so that it follows the target
 		w.settle("a")
 		same(t, "marked", []string{m}, w.marked())
-		w.begins(m)
-		w.ends(m)
+		w.startRefresh(m)
+		w.completeUpgrade(m)
 	}
 	w.settle("a")
 	same(t, "machine that went past", "{}", w.marks("a-1"))
@@ -147,21 +147,21 @@ func TestC103_MachinesThatMovedByThemselvesAreNotRolledBackAndOpenNoWindow(t *te
 	same(t, "owner", "{to,status=in-progress,planned}", w.marks("a"))
 }
 
-func TestC107_AnOwnerFailsWhenAttemptsAreUsedUpNotBetweenThem(t *testing.T) {
+func TestANodeGroupFailsWhenAttemptsAreUsedUpNotBetweenThem(t *testing.T) {
 	for _, name := range []string{"cp", "a"} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 1)
+			w := newFixture(t, 3, 1)
 			w.grant(name)
 			w.settle(name)
 			for attempt := 1; attempt <= 2; attempt++ {
-				w.begins(name + "-0")
+				w.startRefresh(name + "-0")
 				w.settle(name)
 				w.fails(name+"-0", attempt)
 				w.settle(name)
 				same(t, "owner", "{to,status=in-progress,planned}", w.marks(name))
 			}
-			w.begins(name + "-0")
-			w.ends(name + "-0")
+			w.startRefresh(name + "-0")
+			w.completeUpgrade(name + "-0")
 			w.settle(name)
 			if told := w.NewEvents(); slices.ContainsFunc(told, func(e string) bool { return strings.HasPrefix(e, "Warning") }) {
 				t.Errorf("told %q", told)
@@ -173,12 +173,12 @@ func TestC107_AnOwnerFailsWhenAttemptsAreUsedUpNotBetweenThem(t *testing.T) {
 	}
 }
 
-func TestC109_AnOutageOfASingleControlPlaneDuringItsRefreshIsNoFailure(t *testing.T) {
-	w := newWorld(t, 1, 0)
+func TestAnOutageOfASingleControlPlaneDuringItsRefreshIsNoFailure(t *testing.T) {
+	w := newFixture(t, 1, 0)
 	w.grant("cp")
 	w.annotate("cp", map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","allowSingleControlPlane":true}`})
 	w.settle("cp")
-	w.begins("cp-0")
+	w.startRefresh("cp-0")
 	w.healthy("cp-0", false)
 	w.ready(0)
 	w.condition("cp", "Available", "False")
@@ -188,10 +188,10 @@ func TestC109_AnOutageOfASingleControlPlaneDuringItsRefreshIsNoFailure(t *testin
 		same(t, "owner", "{to,status=in-progress,planned}", w.marks("cp"))
 		same(t, "reason shown", orchestrate.Reason(""), w.waits("cp"))
 	}
-	w.finishes("cp-0")
+	w.finishRefresh("cp-0")
 	w.settle("cp")
 	same(t, "owner before its node is back", "{to,status=in-progress,planned}", w.marks("cp"))
-	w.shows("cp-0", newVersion)
+	w.setKubeletVersion("cp-0", newVersion)
 	w.healthy("cp-0", true)
 	w.settle("cp")
 	same(t, "owner once it is", "{status=done,release="+target+",planned}", w.marks("cp"))
@@ -201,9 +201,9 @@ func TestC109_AnOutageOfASingleControlPlaneDuringItsRefreshIsNoFailure(t *testin
 	}
 }
 
-func TestC110_AControlPlaneThatIsNotReadyIsWaitedForInTheOpen(t *testing.T) {
+func TestWaitForAnUnreadyControlPlaneIsReported(t *testing.T) {
 	t.Run("before the first machine", func(t *testing.T) {
-		w := newWorld(t, 3, 0)
+		w := newFixture(t, 3, 0)
 		w.ready(2)
 		w.grant("cp")
 		w.settle("cp")
@@ -211,14 +211,14 @@ func TestC110_AControlPlaneThatIsNotReadyIsWaitedForInTheOpen(t *testing.T) {
 		same(t, "reason shown", orchestrate.NotReady, w.waits("cp"))
 	})
 	t.Run("between two machines", func(t *testing.T) {
-		w := newWorld(t, 3, 0)
+		w := newFixture(t, 3, 0)
 		w.grant("cp")
 		w.settle("cp")
-		w.begins("cp-0")
+		w.startRefresh("cp-0")
 		w.ready(2)
 		w.settle("cp")
 		same(t, "while its machine is in flight", orchestrate.Reason(""), w.waits("cp"))
-		w.ends("cp-0")
+		w.completeUpgrade("cp-0")
 		w.settle("cp")
 		same(t, "reason shown", orchestrate.NotReady, w.waits("cp"))
 		same(t, "lock", "", w.holder())
@@ -228,16 +228,16 @@ func TestC110_AControlPlaneThatIsNotReadyIsWaitedForInTheOpen(t *testing.T) {
 	})
 }
 
-func TestC114_AReplacementThatSomebodyStartsStopsTheUpgradeAtAMachineBoundary(t *testing.T) {
-	w := newWorld(t, 1, 3)
+func TestExternalRolloutStopsTheUpgradeBetweenMachines(t *testing.T) {
+	w := newFixture(t, 1, 3)
 	w.machineSet("a-old", 3, 3, "a-0", "a-1", "a-2")
 	w.grant("a")
 	w.settle("a")
-	w.begins("a-0")
+	w.startRefresh("a-0")
 	w.machineSet("a-new", 1, 0)
 	w.settle("a")
 	same(t, "machine in flight", "{to,status=in-progress,change-id=1,planned}", w.marks("a-0"))
-	w.ends("a-0")
+	w.completeUpgrade("a-0")
 	w.settle("a")
 	same(t, "machine that has ended", finished, w.marks("a-0"))
 	same(t, "marked", []string(nil), w.marked())
@@ -262,8 +262,8 @@ func TestC114_AReplacementThatSomebodyStartsStopsTheUpgradeAtAMachineBoundary(t 
 	same(t, "reason shown after the replacement", orchestrate.WouldDowngrade, w.waits("a"))
 }
 
-func TestC114_TheMachineSetsOfARolloutWakeTheirPool(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestMachineSetsOfARolloutEnqueueTheirPool(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.machineSet("a-old", 1, 1, "a-0")
 	r := w.orchestrator(nil)
 	for _, watch := range r.Watches() {
@@ -285,18 +285,18 @@ func TestC114_TheMachineSetsOfARolloutWakeTheirPool(t *testing.T) {
 	t.Error("MachineSets are not watched")
 }
 
-func TestC115_AWithdrawnOwnerLeavesNothingAndCanBeAskedAgainAtOnce(t *testing.T) {
+func TestWithdrawnUpgradeLeavesNothingAndCanBeRequestedAgain(t *testing.T) {
 	for _, name := range []string{"cp", "a"} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 3)
+			w := newFixture(t, 3, 3)
 			w.grant(name)
 			w.settle(name)
-			w.begins(name + "-0")
+			w.startRefresh(name + "-0")
 			w.annotate(name, nil, keys.To, protocol.PlanKey, protocol.HolderKey)
 			w.annotate("eu", nil, protocol.StartBeforeKey)
 			w.settle(name)
 			w.Clock.Step(30 * time.Minute)
-			w.ends(name + "-0")
+			w.completeUpgrade(name + "-0")
 			w.settle(name)
 			ended := map[string]string{keys.Status: "done", onMachine.Release: target}
 			same(t, "machine in flight", ended, w.get(name+"-0").GetAnnotations())

@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// versionReached reports whether the node's version proves the refresh. A version that was right before the refresh
-// proves nothing, unless snapd said that there was nothing to do.
+// versionReached reports whether the node's version proves the refresh. A version that was right before the refresh proves
+// nothing, unless snapd reported that there was nothing to do.
 func (o Observation) versionReached() bool {
 	runs, from, expected := o.KubeletVersion, o.Attempt.From, o.plan().ExpectedVersion
 	if expected == "" {
@@ -29,9 +29,9 @@ func (o Observation) versionFits() bool {
 	return expected == "" || version.Fits(o.KubeletVersion, expected)
 }
 
-// settling reports whether the upgrade is done but the machine is not proven yet: its plan is removed only with the
-// proof.
-func (o Observation) settling() bool {
+// awaitsVerification reports whether the upgrade is done but the machine is not verified yet. Its plan is removed only
+// after verification.
+func (o Observation) awaitsVerification() bool {
 	done := o.Marks.Status == protocol.StatusDone && o.Marks.Release == o.Drain.Record.Target
 	return done && o.Plan.Drain != nil &&
 		!(o.Drain.Healthy && version.Fits(o.KubeletVersion, o.plan().ExpectedVersion))

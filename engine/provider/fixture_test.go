@@ -36,43 +36,43 @@ const (
 )
 
 var (
-	start        = fakeapi.Start
-	ours, theirs = protocol.OnMachine, protocol.Provider
-	key          = types.NamespacedName{Namespace: fakeapi.Namespace, Name: "m0"}
-	kinds        = fakeapi.Kinds
+	start                    = fakeapi.Start
+	engineKeys, providerKeys = protocol.OnMachine, protocol.Provider
+	key                      = types.NamespacedName{Namespace: fakeapi.Namespace, Name: "m0"}
+	kinds                    = fakeapi.Kinds
 )
 
 // errCrash is the panic that ends the engine's process.
 var errCrash = errors.New("the process has died")
 
-// world is a machine, the engine that upgrades it, and the controllers that refresh it.
-type world struct {
+// fixture is a machine, the engine that upgrades it, and the controllers that refresh it.
+type fixture struct {
 	*fakeapi.Server
 
 	t        *testing.T
 	upgrader *machine.Reconciler
-	// meanwhile is how often the controllers look between the end of an engine and the start of the next.
+	// meanwhile is how often the controllers reconcile between the end of an engine and the start of the next.
 	meanwhile int
-	// outcomes of the refreshes, the last one for ever: empty is success, else what is said about the failure.
+	// outcomes are the error messages of successive refreshes, or empty for success. The last one repeats.
 	outcomes []string
-	// sent counts the refreshes. away: the controllers do nothing; late: they say why a refresh failed this much later.
+	// sent counts the refreshes. away disables the providers, and late delays their failure events.
 	sent int
 	away bool
 	late time.Duration
 	says []func()
 }
 
-func newWorld(t *testing.T, annotations map[string]string) *world {
+func newFixture(t *testing.T, annotations map[string]string) *fixture {
 	t.Helper()
-	asked := map[string]string{ours.To: target, protocol.PlanKey: plan, theirs.Release: before}
+	asked := map[string]string{engineKeys.To: target, protocol.PlanKey: plan, providerKeys.Release: before}
 	m := fakeapi.Machine("m0", "node-0", oldVersion, asked, annotations)
-	w := &world{t: t, Server: fakeapi.New(t, m, fakeapi.Object(kinds.Cluster, "eu")), outcomes: []string{""}}
+	w := &fixture{t: t, Server: fakeapi.New(t, m, fakeapi.Object(kinds.Cluster, "eu")), outcomes: []string{""}}
 	w.restart()
 	return w
 }
 
 // restart makes a new engine, which remembers nothing.
-func (w *world) restart() {
+func (w *fixture) restart() {
 	m := w.Member()
 	m.Live = interceptor.NewClient(w.Controller, interceptor.Funcs{List: listEvents})
 	w.upgrader = &machine.Reconciler{
@@ -97,55 +97,55 @@ func listEvents(ctx context.Context, c client.WithWatch, list client.ObjectList,
 	return err
 }
 
-func (w *world) machine() *unstructured.Unstructured {
+func (w *fixture) machine() *unstructured.Unstructured {
 	w.t.Helper()
 	return w.Get(kinds.Machine, key.Name)
 }
 
-func (w *world) annotate(set map[string]string, remove ...string) {
+func (w *fixture) annotate(set map[string]string, remove ...string) {
 	w.t.Helper()
 	w.Annotate(kinds.Machine, key.Name, set, remove...)
 }
 
-func (w *world) runs(version string) {
+func (w *fixture) runs(version string) {
 	w.t.Helper()
 	w.SetKubelet(key.Name, version)
 }
 
-// permit lets the machines of a hub begin until an instant.
-func (w *world) permit(until time.Time) {
+// permit sets the expiry of the cluster's start permission.
+func (w *fixture) permit(until time.Time) {
 	w.t.Helper()
 	w.Annotate(kinds.Cluster, "eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(until)})
 }
 
-// controllers look at the machine once, as docs/protocol.md says, and report whether they did anything.
-func (w *world) controllers() bool {
-	marks := theirs.Read(w.machine().GetAnnotations())
+// controllers runs one reconcile of the providers (docs/protocol.md), and reports whether they did anything.
+func (w *fixture) controllers() bool {
+	marks := providerKeys.Read(w.machine().GetAnnotations())
 	switch {
 	case w.away || !marks.HasTo:
 		return false
 	case !marks.HasChangeID:
 		w.sent++
-		w.annotate(map[string]string{theirs.Status: "in-progress", theirs.ChangeID: strconv.Itoa(w.sent)}, theirs.Release)
+		w.annotate(map[string]string{providerKeys.Status: "in-progress", providerKeys.ChangeID: strconv.Itoa(w.sent)}, providerKeys.Release)
 	case marks.Status == "in-progress":
-		w.ends()
+		w.finishRefresh()
 	case marks.Status == "done":
-		w.annotate(map[string]string{theirs.Release: marks.To}, theirs.To, theirs.ChangeID, theirs.LastFailed)
+		w.annotate(map[string]string{providerKeys.Release: marks.To}, providerKeys.To, providerKeys.ChangeID, providerKeys.LastFailed)
 	default:
-		w.annotate(nil, theirs.Status, theirs.ChangeID)
+		w.annotate(nil, providerKeys.Status, providerKeys.ChangeID)
 	}
 	return true
 }
 
-// ends is the end of the refresh that runs.
-func (w *world) ends() {
+// finishRefresh completes the running refresh.
+func (w *fixture) finishRefresh() {
 	why := w.outcomes[min(w.sent, len(w.outcomes))-1]
 	if why == "" {
 		w.runs(newVersion)
-		w.annotate(map[string]string{theirs.Status: "done"})
+		w.annotate(map[string]string{providerKeys.Status: "done"})
 		return
 	}
-	w.annotate(map[string]string{theirs.Status: "failed", theirs.LastFailed: protocol.FormatFailedAt(w.Clock.Now())})
+	w.annotate(map[string]string{providerKeys.Status: "failed", providerKeys.LastFailed: protocol.FormatFailedAt(w.Clock.Now())})
 	at := w.Clock.Now()
 	w.says = append(w.says, func() {
 		e := &corev1.Event{Reason: protocol.EventFailed, Type: corev1.EventTypeWarning, Message: why, LastTimestamp: metav1.NewTime(at)}
@@ -155,19 +155,19 @@ func (w *world) ends() {
 		}
 	})
 	if w.late == 0 {
-		w.tell()
+		w.emitEvents()
 	}
 }
 
-func (w *world) tell() {
+func (w *fixture) emitEvents() {
 	for _, say := range w.says {
 		say()
 	}
 	w.says = nil
 }
 
-// engine looks at the machine until it waits, and returns for how long.
-func (w *world) engine() time.Duration {
+// engine reconciles the machine until it waits, and returns for how long.
+func (w *fixture) engine() time.Duration {
 	w.t.Helper()
 	for range 100 {
 		version := w.machine().GetResourceVersion()
@@ -187,8 +187,8 @@ func (w *world) engine() time.Duration {
 	return 0
 }
 
-// reconcile lets the engine look once, and reports whether its process ended.
-func (w *world) reconcile() (result reconcile.Result, ended bool) {
+// reconcile runs one reconcile of the engine, and reports whether it crashed.
+func (w *fixture) reconcile() (result reconcile.Result, ended bool) {
 	w.t.Helper()
 	defer func() {
 		if fault := recover(); fault == any(errCrash) {
@@ -204,13 +204,13 @@ func (w *world) reconcile() (result reconcile.Result, ended bool) {
 	return result, false
 }
 
-// pass lets time pass; the controllers take as many looks as they like between two of the engine.
-func (w *world) pass(span time.Duration, looks int) {
+// advance moves the clock forward by span, with the given number of provider reconciles between two runs of the engine.
+func (w *fixture) advance(span time.Duration, reconciles int) {
 	w.t.Helper()
 	for end := w.Clock.Now().Add(span); w.Clock.Now().Before(end); {
 		wait := w.engine()
 		moved := false
-		for range looks {
+		for range reconciles {
 			moved = w.controllers() || moved
 		}
 		if moved {
@@ -221,12 +221,12 @@ func (w *world) pass(span time.Duration, looks int) {
 		}
 		w.Clock.Step(min(wait, end.Sub(w.Clock.Now())))
 		if w.late > 0 && w.Clock.Since(start) >= w.late {
-			w.tell()
+			w.emitEvents()
 		}
 	}
 }
 
-func (w *world) attempt() protocol.Attempt {
+func (w *fixture) attempt() protocol.Attempt {
 	w.t.Helper()
 	a, err := protocol.ParseAttempt(w.machine().GetAnnotations()[protocol.AttemptKey])
 	if err != nil {

@@ -39,29 +39,29 @@ const (
 var (
 	start = fakeapi.Start
 	keys  = protocol.Own
-	// onMachine are the keys on machines, theirs the keys of the existing controllers.
-	onMachine, theirs = protocol.OnMachine, protocol.Provider
-	cpGVK             = fakeapi.ControlPlane
-	kinds             = fakeapi.Kinds
-	errCrash          = errors.New("the process has died")
+	// onMachine are the keys on machines, and providerKeys the keys of the providers.
+	onMachine, providerKeys = protocol.OnMachine, protocol.Provider
+	cpGVK                   = fakeapi.ControlPlane
+	kinds                   = fakeapi.Kinds
+	errCrash                = errors.New("the process has died")
 )
 
-// world is a cluster with a control plane cp of machines cp-0… and a pool a of machines a-0….
-type world struct {
+// fixture is a cluster with a control plane cp of machines cp-0… and a pool a of machines a-0….
+type fixture struct {
 	*fakeapi.Server
 
 	t *testing.T
-	// trace has the marks of owners and machines after each write of the orchestrator that changed them.
+	// trace has the annotations of node groups and machines after each write of the orchestrator that changed them.
 	trace []string
-	// hub in which the orchestrator runs. Empty: it runs in the management cluster.
+	// hub is the ID of the hub that runs the orchestrator, or empty for an agent.
 	hub string
-	// nodes that the orchestrator checks. Nil: no check.
+	// nodes is the optional node reader of the orchestrator.
 	nodes orchestrate.Nodes
-	// noLock: the orchestrator takes no lock, because the existing controllers are asked to refresh.
+	// noLock disables the lock, as when refreshes are delegated to the providers.
 	noLock bool
 }
 
-func newWorld(t *testing.T, controlPlanes, workers int64) *world {
+func newFixture(t *testing.T, controlPlanes, workers int64) *fixture {
 	t.Helper()
 	cluster := object(kinds.Cluster, "eu", nil)
 	cluster.Object["spec"] = map[string]any{"controlPlaneRef": map[string]any{
@@ -74,7 +74,7 @@ func newWorld(t *testing.T, controlPlanes, workers int64) *world {
 	for i := range workers {
 		objects = append(objects, newMachine("a", i, map[string]string{capi.DeploymentNameLabel: "a"}))
 	}
-	w := &world{t: t, Server: fakeapi.New(t, objects...)}
+	w := &fixture{t: t, Server: fakeapi.New(t, objects...)}
 	w.Accepted = w.record
 	return w
 }
@@ -103,7 +103,7 @@ func newMachine(owner string, i int64, labels map[string]string) *unstructured.U
 }
 
 // record takes note of a write of the orchestrator.
-func (w *world) record(before, after client.Object) {
+func (w *fixture) record(before, after client.Object) {
 	lock, created := after.(*corev1.ConfigMap)
 	switch {
 	case after == nil:
@@ -117,7 +117,7 @@ func (w *world) record(before, after client.Object) {
 	}
 }
 
-// marksOf writes the marks of an owner or a machine, and "planned" if there is a plan.
+// marksOf writes the annotations of a node group or a machine, and "planned" if there is a plan.
 func marksOf(annotations map[string]string) string {
 	of := keys
 	if annotations[onMachine.Release] != "" {
@@ -133,8 +133,8 @@ func describe(keys protocol.Keys, annotations map[string]string) string {
 	return fakeapi.Marks(keys, annotations)
 }
 
-// orchestrator returns a new orchestrator without any memory. cache is what it reads. Nil: the live objects.
-func (w *world) orchestrator(cache client.Reader) *orchestrate.Reconciler {
+// orchestrator returns a new orchestrator that reads from cache, or from the live objects if cache is nil.
+func (w *fixture) orchestrator(cache client.Reader) *orchestrate.Reconciler {
 	m := w.Member()
 	if cache != nil {
 		m.Cache = cache
@@ -156,8 +156,8 @@ func request(name string) orchestrate.Request {
 	}
 }
 
-// settle reconciles an owner until it waits, and returns the time until the next check.
-func (w *world) settle(name string) time.Duration {
+// settle reconciles a node group until it waits, and returns the time until the next check.
+func (w *fixture) settle(name string) time.Duration {
 	w.t.Helper()
 	for range 1000 {
 		writes := len(w.Writes)
@@ -173,8 +173,8 @@ func (w *world) settle(name string) time.Duration {
 	return 0
 }
 
-// settleUntilCrash reconciles an owner until the orchestrator crashes.
-func (w *world) settleUntilCrash(name string) {
+// settleUntilCrash reconciles a node group until the orchestrator crashes.
+func (w *fixture) settleUntilCrash(name string) {
 	w.t.Helper()
 	for range 100 {
 		if _, err := w.orchestrator(nil).Reconcile(w.t.Context(), request(name)); errors.Is(err, errCrash) {
@@ -184,7 +184,7 @@ func (w *world) settleUntilCrash(name string) {
 	w.t.Fatalf("owner %s never meets the crash", name)
 }
 
-func (w *world) get(name string) *unstructured.Unstructured {
+func (w *fixture) get(name string) *unstructured.Unstructured {
 	w.t.Helper()
 	return w.Get(kindOf(name), name)
 }
@@ -204,19 +204,19 @@ func kindOf(name string) schema.GroupVersionKind {
 }
 
 // change edits an object like another client.
-func (w *world) change(name string, f func(o *unstructured.Unstructured)) {
+func (w *fixture) change(name string, f func(o *unstructured.Unstructured)) {
 	w.t.Helper()
 	w.Change(kindOf(name), name, f)
 }
 
-func (w *world) annotate(name string, set map[string]string, remove ...string) {
+func (w *fixture) annotate(name string, set map[string]string, remove ...string) {
 	w.t.Helper()
 	w.Annotate(kindOf(name), name, set, remove...)
 }
 
-// grant requests an upgrade of an owner, with permission for an hour. A pool that is upgraded alone needs a control plane that
-// already has the version.
-func (w *world) grant(name string) {
+// grant requests an upgrade of a node group, with permission for an hour. A pool that is upgraded alone needs a control
+// plane that already has the version.
+func (w *fixture) grant(name string) {
 	w.t.Helper()
 	if name != "cp" && !keys.Read(w.get("cp").GetAnnotations()).HasTo {
 		w.controlPlaneRuns(newVersion)
@@ -225,7 +225,7 @@ func (w *world) grant(name string) {
 	w.annotate("eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(w.Clock.Now().Add(time.Hour))})
 }
 
-func (w *world) controlPlaneRuns(version string) {
+func (w *fixture) controlPlaneRuns(version string) {
 	w.t.Helper()
 	machines, err := w.Member().Machines(w.t.Context(), w.Client, types.NamespacedName{Namespace: "shop", Name: "eu"})
 	if err != nil {
@@ -233,13 +233,13 @@ func (w *world) controlPlaneRuns(version string) {
 	}
 	for _, m := range machines {
 		if m.ControlPlane {
-			w.shows(m.Name, version)
+			w.setKubeletVersion(m.Name, version)
 		}
 	}
 }
 
-// begins acts like the upgrader: the refresh of a machine was accepted.
-func (w *world) begins(name string) {
+// startRefresh acts like the machine reconciler: the refresh of a machine was accepted.
+func (w *fixture) startRefresh(name string) {
 	w.t.Helper()
 	to := w.get(name).GetAnnotations()[keys.To]
 	w.annotate(name, map[string]string{
@@ -248,14 +248,14 @@ func (w *world) begins(name string) {
 	}, onMachine.Release)
 }
 
-// ends acts like the upgrader and the node: the refresh is done and the node has the new version.
-func (w *world) ends(name string) {
+// completeUpgrade acts like the machine reconciler and the node: the refresh is done and the node has the new version.
+func (w *fixture) completeUpgrade(name string) {
 	w.t.Helper()
-	w.finishes(name)
-	w.shows(name, newVersion)
+	w.finishRefresh(name)
+	w.setKubeletVersion(name, newVersion)
 }
 
-func (w *world) finishes(name string) {
+func (w *fixture) finishRefresh(name string) {
 	w.t.Helper()
 	a := w.get(name).GetAnnotations()
 	attempt, err := protocol.ParseAttempt(a[protocol.AttemptKey])
@@ -269,15 +269,15 @@ func (w *world) finishes(name string) {
 	w.annotate(name, map[string]string{keys.Status: protocol.StatusDone, onMachine.Release: attempt.Target}, remove...)
 }
 
-func (w *world) shows(name, version string) {
+func (w *fixture) setKubeletVersion(name, version string) {
 	w.t.Helper()
 	if capi.ParseMachine(w.get(name)).KubeletVersion != version {
 		w.SetKubelet(name, version)
 	}
 }
 
-// givesUp acts like the upgrader: all attempts of a machine are used up.
-func (w *world) givesUp(name string) {
+// quarantine acts like the machine reconciler: all attempts of a machine are used up.
+func (w *fixture) quarantine(name string) {
 	w.t.Helper()
 	a := protocol.Attempt{
 		Target: w.get(name).GetAnnotations()[keys.To], Count: 3, SentAt: w.Clock.Now(), FailedAt: w.Clock.Now(),
@@ -289,7 +289,7 @@ func (w *world) givesUp(name string) {
 	})
 }
 
-func (w *world) healthy(name string, is bool) {
+func (w *fixture) healthy(name string, is bool) {
 	w.t.Helper()
 	status := "False"
 	if is {
@@ -304,14 +304,14 @@ func setHealth(machine *unstructured.Unstructured, status string) {
 	}, "status", "conditions")
 }
 
-func (w *world) ready(replicas int64) {
+func (w *fixture) ready(replicas int64) {
 	w.t.Helper()
 	w.change("cp", func(o *unstructured.Unstructured) {
 		_ = unstructured.SetNestedField(o.Object, replicas, "status", "readyReplicas")
 	})
 }
 
-func (w *world) remove(name string) {
+func (w *fixture) remove(name string) {
 	w.t.Helper()
 	if err := w.Client.Delete(context.Background(), w.get(name)); err != nil {
 		w.t.Fatal(err)
@@ -319,7 +319,7 @@ func (w *world) remove(name string) {
 }
 
 // marked returns the machines with a requested upgrade.
-func (w *world) marked() []string {
+func (w *fixture) marked() []string {
 	w.t.Helper()
 	list := capi.List(kinds.Machine)
 	if err := w.Client.List(context.Background(), list); err != nil {
@@ -336,7 +336,7 @@ func (w *world) marked() []string {
 }
 
 // holder returns the machine that holds the lock.
-func (w *world) holder() string {
+func (w *fixture) holder() string {
 	w.t.Helper()
 	c := &corev1.ConfigMap{}
 	err := w.Client.Get(context.Background(), types.NamespacedName{Namespace: "shop", Name: lockName}, c)
@@ -353,8 +353,8 @@ func (w *world) holder() string {
 	return r.MachineName
 }
 
-// waits returns the reason for waiting that an owner shows, if any.
-func (w *world) waits(name string) orchestrate.Reason {
+// waits returns the reason for waiting that a node group shows, if any.
+func (w *fixture) waits(name string) orchestrate.Reason {
 	w.t.Helper()
 	waiting, err := protocol.ParseWaiting(w.get(name).GetAnnotations()[protocol.WaitingKey])
 	if err != nil {
@@ -363,7 +363,7 @@ func (w *world) waits(name string) orchestrate.Reason {
 	return orchestrate.Reason(waiting.Reason)
 }
 
-func (w *world) marks(name string) string { return marksOf(w.get(name).GetAnnotations()) }
+func (w *fixture) marks(name string) string { return marksOf(w.get(name).GetAnnotations()) }
 
 func same(t *testing.T, what string, want, got any) {
 	t.Helper()

@@ -12,7 +12,7 @@ import (
 )
 
 // protection returns whether a machine has Cluster API's skip-remediation, and whether we have set it.
-func (w *world) protection(name string) [2]bool {
+func (w *fixture) protection(name string) [2]bool {
 	a := w.get(name).GetAnnotations()
 	_, skipped := a[capi.SkipRemediationAnnotation]
 	_, ours := a[protocol.SkipRemediationKey]
@@ -26,28 +26,28 @@ var (
 	takenOffAgain = [2]bool{false, true}
 )
 
-func TestFault16_NoHealthCheckReplacesAMachineFromItsMarkToItsProof(t *testing.T) {
-	w := newWorld(t, 1, 2)
+func TestRemediationIsSkippedUntilTheMachineIsVerified(t *testing.T) {
+	w := newFixture(t, 1, 2)
 	w.grant("a")
 	w.settle("a")
 	same(t, "marked", protected, w.protection("a-0"))
 	same(t, "not marked", unprotected, w.protection("a-1"))
-	w.begins("a-0")
+	w.startRefresh("a-0")
 	w.settle("a")
 	same(t, "in flight", protected, w.protection("a-0"))
-	w.finishes("a-0")
+	w.finishRefresh("a-0")
 	w.settle("a")
 	same(t, "before the node shows it", protected, w.protection("a-0"))
-	w.shows("a-0", newVersion)
+	w.setKubeletVersion("a-0", newVersion)
 	w.settle("a")
 	same(t, "proven", unprotected, w.protection("a-0"))
 }
 
-func TestFault16_AQuarantinedMachineStaysProtectedUntilItIsWithdrawn(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestAQuarantinedMachineStaysProtectedUntilItIsWithdrawn(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.grant("a")
 	w.settle("a")
-	w.givesUp("a-0")
+	w.quarantine("a-0")
 	w.settle("a")
 	same(t, "quarantined", protected, w.protection("a-0"))
 	w.annotate("a", nil, keys.To)
@@ -56,27 +56,27 @@ func TestFault16_AQuarantinedMachineStaysProtectedUntilItIsWithdrawn(t *testing.
 }
 
 // No MachineHealthCheck updates the condition of a machine with skip-remediation.
-func TestFault16_AHealthCheckThatStandsStillDoesNotHoldUpTheProof(t *testing.T) {
-	w := newWorld(t, 1, 1)
+func TestStaleHealthCheckDoesNotBlockVerification(t *testing.T) {
+	w := newFixture(t, 1, 1)
 	w.grant("a")
 	w.settle("a")
 	w.condition("a-0", "HealthCheckSucceeded", "False") // an old result
-	w.begins("a-0")
-	w.ends("a-0")
+	w.startRefresh("a-0")
+	w.completeUpgrade("a-0")
 	w.settle("a")
 	same(t, "machine", finished, w.marks("a-0"))
 	same(t, "proven", unprotected, w.protection("a-0"))
 	same(t, "owner, until the check has looked again", "{to,status=in-progress,planned}", w.marks("a"))
 }
 
-func TestFault16_WhatAPersonSetAgainstRemediationStays(t *testing.T) {
+func TestUserChangesToSkipRemediationAreKept(t *testing.T) {
 	set := map[string]string{capi.SkipRemediationAnnotation: ""}
-	for name, end := range map[string]func(w *world){
-		"proven":    func(w *world) { w.begins("a-0"); w.ends("a-0") },
-		"withdrawn": func(w *world) { w.annotate("a", nil, keys.To) },
+	for name, end := range map[string]func(w *fixture){
+		"proven":    func(w *fixture) { w.startRefresh("a-0"); w.completeUpgrade("a-0") },
+		"withdrawn": func(w *fixture) { w.annotate("a", nil, keys.To) },
 	} {
 		t.Run("before the mark, "+name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.annotate("a-0", set)
 			w.grant("a")
 			w.settle("a")
@@ -86,7 +86,7 @@ func TestFault16_WhatAPersonSetAgainstRemediationStays(t *testing.T) {
 			same(t, "in the end", aPersonsOwn, w.protection("a-0"))
 		})
 		t.Run("with a value, after the mark, "+name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.grant("a")
 			w.settle("a")
 			w.annotate("a-0", map[string]string{capi.SkipRemediationAnnotation: "hands off"})
@@ -95,7 +95,7 @@ func TestFault16_WhatAPersonSetAgainstRemediationStays(t *testing.T) {
 			same(t, "in the end", aPersonsOwn, w.protection("a-0"))
 		})
 		t.Run("taken off after the mark, "+name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.grant("a")
 			w.settle("a")
 			w.annotate("a-0", nil, capi.SkipRemediationAnnotation)
@@ -108,13 +108,13 @@ func TestFault16_WhatAPersonSetAgainstRemediationStays(t *testing.T) {
 	}
 }
 
-func TestAProtectionThatOutlivedItsPlanGoes(t *testing.T) {
-	for name, prepare := range map[string]func(w *world){
-		"while an upgrade is asked for": func(w *world) { w.grant("a"); w.healthy("a-1", false) },
-		"while none is":                 func(*world) {},
+func TestSkipRemediationWithoutAPlanIsRemoved(t *testing.T) {
+	for name, prepare := range map[string]func(w *fixture){
+		"while an upgrade is requested": func(w *fixture) { w.grant("a"); w.healthy("a-1", false) },
+		"while none is":                 func(*fixture) {},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 1, 2)
+			w := newFixture(t, 1, 2)
 			w.annotate("a-1", map[string]string{
 				capi.SkipRemediationAnnotation: "", protocol.SkipRemediationKey: protocol.SkipRemediationSet,
 			})
@@ -125,55 +125,55 @@ func TestAProtectionThatOutlivedItsPlanGoes(t *testing.T) {
 	}
 }
 
-func TestAnOwnerOfTheProviderIsRetiredBeforeItsFirstMark(t *testing.T) {
+func TestProviderAnnotationsAreRemovedBeforeTheFirstMachineStarts(t *testing.T) {
 	for _, name := range []string{"cp", "a"} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, 3, 2)
-			armed := map[string]string{theirs.To: other, theirs.Status: "in-progress", theirs.Release: "revision=1"}
+			w := newFixture(t, 3, 2)
+			armed := map[string]string{providerKeys.To: other, providerKeys.Status: "in-progress", providerKeys.Release: "revision=1"}
 			w.annotate(name, armed)
 			w.grant(name)
-			w.AtWrite = func() error { // the owner's annotations at each write
+			w.AtWrite = func() error { // the node group's annotations at each write
 				a := w.get(name).GetAnnotations()
-				if len(w.Writes) > 0 && (a[theirs.To] != "" || a[theirs.Status] != "" || a[theirs.Release] != "") {
+				if len(w.Writes) > 0 && (a[providerKeys.To] != "" || a[providerKeys.Status] != "" || a[providerKeys.Release] != "") {
 					t.Errorf("written while the owner has %v", a)
 				}
 				return nil
 			}
 			w.settle(name)
 			same(t, "marked", []string{name + "-0"}, w.marked())
-			same(t, "provider's marks", "{planned}", describe(theirs, w.get(name).GetAnnotations()))
+			same(t, "provider's marks", "{planned}", describe(providerKeys, w.get(name).GetAnnotations()))
 
 			w.annotate(name, armed)
 			w.Writes = nil
 			w.settle(name)
-			same(t, "provider's marks, set again", "{planned}", describe(theirs, w.get(name).GetAnnotations()))
+			same(t, "provider's marks, set again", "{planned}", describe(providerKeys, w.get(name).GetAnnotations()))
 		})
 	}
 }
 
-func TestAnOwnerThatNobodyAskedIsNotRetired(t *testing.T) {
-	w := newWorld(t, 3, 2)
-	w.annotate("a", map[string]string{theirs.To: other, theirs.Status: "in-progress", theirs.Release: "revision=1"})
+func TestProviderAnnotationsAreKeptWithoutARequest(t *testing.T) {
+	w := newFixture(t, 3, 2)
+	w.annotate("a", map[string]string{providerKeys.To: other, providerKeys.Status: "in-progress", providerKeys.Release: "revision=1"})
 	w.settle("a")
 	same(t, "writes", 0, len(w.Writes))
 }
 
 func TestAForeignUpgradeIsWaitedForAndCounts(t *testing.T) {
-	w := newWorld(t, 3, 3)
-	w.annotate("a-1", map[string]string{theirs.To: other, theirs.ChangeID: "7", theirs.Status: "in-progress"})
+	w := newFixture(t, 3, 3)
+	w.annotate("a-1", map[string]string{providerKeys.To: other, providerKeys.ChangeID: "7", providerKeys.Status: "in-progress"})
 	w.grant("a")
 	w.annotate("a", map[string]string{protocol.PlanKey: `{"expectedVersion":"v1.34","maxConcurrentMachines":2}`})
 	w.settle("a")
 	same(t, "marked beside it", []string{"a-0"}, w.marked())
 	same(t, "reason shown", orchestrate.ForeignUpgrade, w.waits("a"))
-	w.begins("a-0")
-	w.ends("a-0")
+	w.startRefresh("a-0")
+	w.completeUpgrade("a-0")
 	w.settle("a")
-	w.begins("a-2")
-	w.ends("a-2")
+	w.startRefresh("a-2")
+	w.completeUpgrade("a-2")
 	w.settle("a")
 	same(t, "all others are proven", orchestrate.ForeignUpgrade, w.waits("a"))
-	w.annotate("a-1", map[string]string{theirs.Release: other, theirs.Status: "done"}, theirs.To, theirs.ChangeID)
+	w.annotate("a-1", map[string]string{providerKeys.Release: other, providerKeys.Status: "done"}, providerKeys.To, providerKeys.ChangeID)
 	w.settle("a")
 	same(t, "marked once it has ended", []string{"a-1"}, w.marked())
 	same(t, "reason shown in the end", orchestrate.Reason(""), w.waits("a"))

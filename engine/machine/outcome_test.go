@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-func TestC099_AChangeThatSnapdDoesNotKnowIsDecidedByTheNodesVersion(t *testing.T) {
+func TestAChangeThatSnapdDoesNotKnowIsDecidedByTheNodesVersion(t *testing.T) {
 	ours := protocol.Attempt{Target: target, Count: 1, From: oldVersion, SentAt: start}.Format()
 	for name, c := range map[string]struct {
 		attempt, version string
@@ -26,7 +26,7 @@ func TestC099_AChangeThatSnapdDoesNotKnowIsDecidedByTheNodesVersion(t *testing.T
 		"(b) the node is not at the target, the change is another's": {version: oldVersion, posts: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, map[string]string{
+			w := newFixture(t, map[string]string{
 				keys.To: target, keys.Status: "in-progress", keys.ChangeID: "17", protocol.PlanKey: plan,
 			})
 			if c.attempt != "" {
@@ -47,7 +47,7 @@ func TestC099_AChangeThatSnapdDoesNotKnowIsDecidedByTheNodesVersion(t *testing.T
 	}
 }
 
-func TestC100_HowAChangeEndsThatDoesNotEndWell(t *testing.T) {
+func TestUnsuccessfulChangeStatusesAreClassified(t *testing.T) {
 	ends := func(status, text string) k8sd.Status {
 		return k8sd.Status{Status: status, Completed: true, ErrorMessage: text}
 	}
@@ -57,7 +57,7 @@ func TestC100_HowAChangeEndsThatDoesNotEndWell(t *testing.T) {
 	}{
 		"Done":                            {[]k8sd.Status{done}, ""},
 		"Error":                           {[]k8sd.Status{ends("Error", "hook failed")}, "hook failed"},
-		"Error that says nothing":         {[]k8sd.Status{ends("Error", "")}, "the change failed, and snapd reported no error"},
+		"Error without a message":         {[]k8sd.Status{ends("Error", "")}, "the change failed, and snapd reported no error"},
 		"Undone":                          {[]k8sd.Status{ends("Undone", "")}, "invalid refresh status Undone"},
 		"Undoing":                         {[]k8sd.Status{ends("Undoing", "")}, "invalid refresh status Undoing"},
 		"Hold":                            {[]k8sd.Status{ends("Hold", "")}, "invalid refresh status Hold"},
@@ -70,8 +70,8 @@ func TestC100_HowAChangeEndsThatDoesNotEndWell(t *testing.T) {
 		"Undo, not completed, then Error": {[]k8sd.Status{{Status: "Undo"}, ends("Error", "x")}, "x"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
-			w.node.refreshes, w.node.statuses = accepts("1"), says(c.statuses...)
+			w := newFixture(t, requested())
+			w.node.refreshes, w.node.statuses = accepts("1"), reports(c.statuses...)
 			w.settle(30 * time.Second) // before the next attempt
 			same(t, "refreshes", 1, w.node.posts)
 			if c.why == "" {
@@ -86,9 +86,9 @@ func TestC100_HowAChangeEndsThatDoesNotEndWell(t *testing.T) {
 	}
 }
 
-func TestC101_ARefreshThatIsDoneAndLeavesTheVersionIsAFailureWithinTheDeadline(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("1", "2", "3"), says(doing, done), ""
+func TestFinishedRefreshWithoutTheNewVersionFailsByTheDeadline(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("1", "2", "3"), reports(doing, done), ""
 	w.settle(15 * time.Minute)
 	same(t, "marks after 15m", "{to,status=in-progress,change-id=1}", describe(w.machine().GetAnnotations()))
 	w.settle(16 * time.Minute)
@@ -101,9 +101,9 @@ func TestC101_ARefreshThatIsDoneAndLeavesTheVersionIsAFailureWithinTheDeadline(t
 	same(t, "the first failure", failure+why, w.NewEvents()[1])
 }
 
-func TestC101_ARefreshThatIsDoneIsBelievedAsSoonAsTheNodeShowsIt(t *testing.T) {
-	w := newWorld(t, requested())
-	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("1"), says(doing, done), ""
+func TestFinishedRefreshSucceedsOnceTheNodeReportsTheVersion(t *testing.T) {
+	w := newFixture(t, requested())
+	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("1"), reports(doing, done), ""
 	w.settle(5 * time.Minute)
 	same(t, "marks before", "{to,status=in-progress,change-id=1}", describe(w.machine().GetAnnotations()))
 	shown := w.Clock.Now()
@@ -115,18 +115,18 @@ func TestC101_ARefreshThatIsDoneIsBelievedAsSoonAsTheNodeShowsIt(t *testing.T) {
 }
 
 // A change that is done after its deadline is not a success until the node has the expected version.
-func TestC101_AChangeThatIsDoneAfterItsDeadlineIsNotTakenForSuccessWithoutTheVersion(t *testing.T) {
-	w := newWorld(t, requested())
+func TestAChangeThatIsDoneAfterItsDeadlineIsNotTakenForSuccessWithoutTheVersion(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes, w.node.becomes = accepts("1", "2"), ""
-	w.node.statuses = says(doing)
+	w.node.statuses = reports(doing)
 	w.settle(40 * time.Minute)
 	same(t, "failed at the deadline", `change "1" is still Doing`, w.attempt().LastError)
-	w.node.statuses = says(done)
+	w.node.statuses = reports(done)
 	w.settle(time.Minute)
 	same(t, "marks", "{to,status=in-progress,change-id=2,last-failed}", describe(w.machine().GetAnnotations()))
 }
 
-func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
+func TestRefreshToTheInstalledTargetHasADefinedResult(t *testing.T) {
 	const text = `HTTP request failed with status code: 500 (exit status 1)`
 	refused := []func() (string, error){refuses(k8sd.Rejected, text)}
 	for name, c := range map[string]struct {
@@ -137,23 +137,23 @@ func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
 		posts     int
 		events    []string
 	}{
-		"C104: a refusal, kubelet at the target": {
+		"a refusal, kubelet at the target": {
 			refreshes: refused, version: newVersion, marks: "{to,status=failed,last-failed}", posts: 3, lastError: text,
 		},
-		"C104: a refusal, kubelet below": {
+		"a refusal, kubelet below": {
 			refreshes: refused, version: oldVersion, marks: "{to,status=failed,last-failed}", posts: 3, lastError: text,
 			events: []string{failure + text, failure + text, failure + text},
 		},
-		"C104: an empty change id, kubelet at the target": {
+		"an empty change id, kubelet at the target": {
 			refreshes: accepts(""), version: newVersion, marks: finished, posts: 1, events: []string{began, ended},
 		},
-		"C104: an empty change id, kubelet below": {
+		"an empty change id, kubelet below": {
 			refreshes: accepts(""), version: oldVersion, marks: "{to,status=failed,change-id=,last-failed}", posts: 3,
 			lastError: "k8sd started no change, and the node still runs v1.33.4 after 30m",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.runs(c.version)
 			w.node.refreshes = c.refreshes
 			w.settle(24 * time.Hour)
@@ -167,16 +167,16 @@ func TestC104_ARefreshToWhatIsInstalledAlready(t *testing.T) {
 	}
 }
 
-func TestC104_NothingToRefreshProvesNothingWhereNoVersionIsExpected(t *testing.T) {
-	w := newWorld(t, map[string]string{keys.To: target})
+func TestNothingToRefreshProvesNothingWhereNoVersionIsExpected(t *testing.T) {
+	w := newFixture(t, map[string]string{keys.To: target})
 	w.node.refreshes = []func() (string, error){refuses(k8sd.Rejected, "exit status 1")}
 	w.settle(24 * time.Hour)
 	same(t, "marks", "{to,status=failed,last-failed}", describe(w.machine().GetAnnotations()))
 	same(t, "quarantined", true, w.attempt().Quarantined)
 }
 
-func TestC105_AChangeThatFailsEachTimeIsRefreshedThreeTimesAndNoMore(t *testing.T) {
-	w := newWorld(t, requested())
+func TestAChangeThatFailsEachTimeIsRefreshedThreeTimesAndNoMore(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes = accepts("1", "2", "3", "4")
 	var sent time.Time
 	w.node.refreshes = []func() (string, error){func() (string, error) {
@@ -199,7 +199,7 @@ func TestC105_AChangeThatFailsEachTimeIsRefreshedThreeTimesAndNoMore(t *testing.
 	same(t, "resourceVersion", version, w.machine().GetResourceVersion())
 }
 
-func TestC106_AnOldFailureMarkIsHistory(t *testing.T) {
+func TestOldFailureAnnotationIsIgnored(t *testing.T) {
 	for name, mark := range map[string]string{
 		"an earlier time": "Mon, 14 Sep 2026 02:10:00 +0000",
 		"no time":         "yesterday",
@@ -220,9 +220,9 @@ func TestC106_AnOldFailureMarkIsHistory(t *testing.T) {
 			asked := observed(func(o *machine.Observation) { o.Marks.LastFailed = mark })
 			same(t, "asked", machine.Send, machine.Next(asked, start).Action)
 
-			w := newWorld(t, requested())
+			w := newFixture(t, requested())
 			w.annotate(map[string]string{keys.LastFailed: mark})
-			w.node.refreshes, w.node.statuses = accepts("1"), says(doing, done)
+			w.node.refreshes, w.node.statuses = accepts("1"), reports(doing, done)
 			w.settle(time.Hour)
 			same(t, "marks at the end", finished, describe(w.machine().GetAnnotations()))
 			same(t, "events", []string{began, ended}, w.NewEvents())
@@ -230,9 +230,9 @@ func TestC106_AnOldFailureMarkIsHistory(t *testing.T) {
 	}
 }
 
-func TestC109_TheWorkloadAPIOfASingleControlPlaneMayBeAwayWhileItIsRefreshed(t *testing.T) {
+func TestWorkloadAPIMayBeUnavailableDuringASingleControlPlaneRefresh(t *testing.T) {
 	away := &k8sd.Error{Class: k8sd.NotSent, Err: errors.New("dial tcp 192.0.2.1:6443: connect: connection refused")}
-	w := newWorld(t, requested())
+	w := newFixture(t, requested())
 	w.node.refreshes = accepts("1")
 	w.node.statuses = []func() (k8sd.Status, error){func() (k8sd.Status, error) {
 		switch since := w.Clock.Now().Sub(start); {
@@ -252,8 +252,8 @@ func TestC109_TheWorkloadAPIOfASingleControlPlaneMayBeAwayWhileItIsRefreshed(t *
 	same(t, "refreshes", 1, w.node.posts)
 }
 
-func TestC109_AWorkloadAPIThatStaysUnavailableIsAFailureAtTheDeadline(t *testing.T) {
-	w := newWorld(t, requested())
+func TestAWorkloadAPIThatStaysUnavailableIsAFailureAtTheDeadline(t *testing.T) {
+	w := newFixture(t, requested())
 	w.node.refreshes = accepts("1")
 	w.node.statuses = []func() (k8sd.Status, error){func() (k8sd.Status, error) {
 		return k8sd.Status{}, errors.New("connection refused")
@@ -267,24 +267,24 @@ func TestC109_AWorkloadAPIThatStaysUnavailableIsAFailureAtTheDeadline(t *testing
 	}
 }
 
-func TestC142_ATenMinuteRefreshCostsFewQuestionsHoweverK8sdAnswers(t *testing.T) {
-	for name, answer := range map[string]func(w *world) (k8sd.Status, error){
-		"k8sd answers": func(*world) (k8sd.Status, error) { return doing, nil },
-		"k8sd answers 500 to each": func(*world) (k8sd.Status, error) {
+func TestTenMinuteRefreshNeedsFewPollsWhateverK8sdReturns(t *testing.T) {
+	for name, answer := range map[string]func(w *fixture) (k8sd.Status, error){
+		"k8sd answers": func(*fixture) (k8sd.Status, error) { return doing, nil },
+		"k8sd answers 500 to each": func(*fixture) (k8sd.Status, error) {
 			return k8sd.Status{}, &k8sd.Error{Class: k8sd.Rejected, Code: 500, Err: errors.New("HTTP request failed with status code: 500")}
 		},
-		"the node refuses the connection": func(*world) (k8sd.Status, error) {
+		"the node refuses the connection": func(*fixture) (k8sd.Status, error) {
 			return k8sd.Status{}, &k8sd.Error{Class: k8sd.NotSent, Err: errors.New("connection refused")}
 		},
-		"each question takes its whole time": func(w *world) (k8sd.Status, error) {
+		"each poll takes its whole time": func(w *fixture) (k8sd.Status, error) {
 			w.Clock.Step(k8sd.DefaultStatusTimeout)
 			return k8sd.Status{}, &k8sd.Error{Class: k8sd.Unknown, Err: errors.New("context deadline exceeded")}
 		},
 	} {
 		for _, jitter := range []float64{0, 0.999} {
 			t.Run(name, func(t *testing.T) {
-				w := newWorld(t, requested())
-				w.upgrader.Pace.Jitter = func() float64 { return jitter }
+				w := newFixture(t, requested())
+				w.reconciler.Pace.Jitter = func() float64 { return jitter }
 				w.node.refreshes = accepts("1")
 				w.node.statuses = []func() (k8sd.Status, error){func() (k8sd.Status, error) { return answer(w) }}
 				w.settle(10 * time.Minute)

@@ -35,48 +35,48 @@ var (
 	kinds = fakeapi.Kinds
 )
 
-// world has one machine with its cluster, its node and its upgrader.
-type world struct {
+// fixture has one machine with its cluster, its node and its machine reconciler.
+type fixture struct {
 	*fakeapi.Server
 
-	t        *testing.T
-	node     *node
-	drains   machine.Drainer
-	upgrader *machine.Reconciler
-	// trace are the five marks after each write that changed them.
+	t          *testing.T
+	node       *node
+	drains     machine.Drainer
+	reconciler *machine.Reconciler
+	// trace are the five annotations after each write that changed them.
 	trace []string
 }
 
 var errCrash = errors.New("the process has died")
 
-func newWorld(t *testing.T, annotations map[string]string) *world {
+func newFixture(t *testing.T, annotations map[string]string) *fixture {
 	t.Helper()
 	m := fakeapi.Machine("m0", "node-0", oldVersion, annotations)
-	w := &world{t: t, Server: fakeapi.New(t, m, fakeapi.Object(kinds.Cluster, "eu"))}
+	w := &fixture{t: t, Server: fakeapi.New(t, m, fakeapi.Object(kinds.Cluster, "eu"))}
 	w.Accepted = func(_, after client.Object) {
 		if state := describe(after.GetAnnotations()); len(w.trace) == 0 || w.trace[len(w.trace)-1] != state {
 			w.trace = append(w.trace, state)
 		}
 	}
-	w.node = &node{world: w, becomes: newVersion}
+	w.node = &node{fixture: w, becomes: newVersion}
 	w.restart()
 	return w
 }
 
-// restart replaces the upgrader by a new one without any memory.
-func (w *world) restart() {
-	w.upgrader = &machine.Reconciler{
+// restart replaces the machine reconciler by a new one without any memory.
+func (w *fixture) restart() {
+	w.reconciler = &machine.Reconciler{
 		Member:    w.Member(),
 		Refresher: w.node, Drainer: w.drains,
 		Pace: &machine.Pace{Jitter: func() float64 { return 0 }},
 	}
 }
 
-// describe writes the five marks of a machine.
+// describe writes the five annotations of a machine.
 func describe(annotations map[string]string) string { return fakeapi.Marks(keys, annotations) }
 
 // settle reconciles until nothing is left to do, or until span has passed on the fake clock.
-func (w *world) settle(span time.Duration) {
+func (w *fixture) settle(span time.Duration) {
 	w.t.Helper()
 	end := w.Clock.Now().Add(span)
 	for range 10_000 {
@@ -87,7 +87,7 @@ func (w *world) settle(span time.Duration) {
 			w.restart()
 		case err != nil:
 			w.t.Fatalf("Reconcile: %v", err)
-		case w.machine().GetResourceVersion() != before: // a watch would wake it
+		case w.machine().GetResourceVersion() != before: // a watch would enqueue it
 		case result.RequeueAfter == 0, w.Clock.Now().Add(result.RequeueAfter).After(end):
 			return
 		default:
@@ -98,7 +98,7 @@ func (w *world) settle(span time.Duration) {
 }
 
 // reconcile reconciles the machine once. A panic with errCrash also counts as a crash.
-func (w *world) reconcile() (result reconcile.Result, err error) {
+func (w *fixture) reconcile() (result reconcile.Result, err error) {
 	defer func() {
 		if fault := recover(); fault == any(errCrash) {
 			err = errCrash
@@ -106,37 +106,37 @@ func (w *world) reconcile() (result reconcile.Result, err error) {
 			panic(fault)
 		}
 	}()
-	return w.upgrader.Reconcile(w.t.Context(), reconcile.Request{NamespacedName: key})
+	return w.reconciler.Reconcile(w.t.Context(), reconcile.Request{NamespacedName: key})
 }
 
-func (w *world) machine() *unstructured.Unstructured {
+func (w *fixture) machine() *unstructured.Unstructured {
 	w.t.Helper()
 	return w.Get(kinds.Machine, key.Name)
 }
 
 // change edits the machine like another client.
-func (w *world) change(f func(m *unstructured.Unstructured)) {
+func (w *fixture) change(f func(m *unstructured.Unstructured)) {
 	w.t.Helper()
 	w.Change(kinds.Machine, key.Name, f)
 }
 
-func (w *world) annotate(set map[string]string, remove ...string) {
+func (w *fixture) annotate(set map[string]string, remove ...string) {
 	w.t.Helper()
 	w.Annotate(kinds.Machine, key.Name, set, remove...)
 }
 
-func (w *world) runs(version string) {
+func (w *fixture) runs(version string) {
 	w.t.Helper()
 	w.SetKubelet(key.Name, version)
 }
 
-func (w *world) version() string {
+func (w *fixture) version() string {
 	w.t.Helper()
 	version, _, _ := unstructured.NestedString(w.machine().Object, "status", "nodeInfo", "kubeletVersion")
 	return version
 }
 
-func (w *world) attempt() protocol.Attempt {
+func (w *fixture) attempt() protocol.Attempt {
 	w.t.Helper()
 	a, err := protocol.ParseAttempt(w.machine().GetAnnotations()[protocol.AttemptKey])
 	if err != nil {
@@ -147,14 +147,14 @@ func (w *world) attempt() protocol.Attempt {
 
 // node is a fake k8sd.
 type node struct {
-	world *world
-	// refreshes and statuses are the answers to calls; the last one is repeated.
+	fixture *fixture
+	// refreshes and statuses are the responses to calls; the last one is repeated.
 	refreshes []func() (string, error)
 	statuses  []func() (k8sd.Status, error)
 	// posts and polls count the calls. targets are the targets of the posts.
 	posts, polls int
 	targets      []string
-	// becomes is the version of the node after a successful change. Empty: it does not change.
+	// becomes is the version of the node after a successful change. If it is empty, the version does not change.
 	becomes string
 }
 
@@ -167,8 +167,8 @@ func (n *node) Refresh(_ context.Context, _ capi.Machine, t protocol.Target) (st
 func (n *node) Status(_ context.Context, _ capi.Machine, _ string) (k8sd.Status, error) {
 	n.polls++
 	status, err := pick(n.statuses, n.polls)()
-	if err == nil && status == done && n.becomes != "" && n.becomes != n.world.version() {
-		n.world.runs(n.becomes)
+	if err == nil && status == done && n.becomes != "" && n.becomes != n.fixture.version() {
+		n.fixture.runs(n.becomes)
 	}
 	return status, err
 }
@@ -191,7 +191,7 @@ func refuses(class k8sd.Class, text string) func() (string, error) {
 	return func() (string, error) { return "", &k8sd.Error{Class: class, Err: errors.New(text)} }
 }
 
-func says(statuses ...k8sd.Status) []func() (k8sd.Status, error) {
+func reports(statuses ...k8sd.Status) []func() (k8sd.Status, error) {
 	var script []func() (k8sd.Status, error)
 	for _, s := range statuses {
 		script = append(script, func() (k8sd.Status, error) { return s, nil })

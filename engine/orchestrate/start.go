@@ -23,22 +23,22 @@ type Nodes interface {
 	Cordoned(ctx context.Context, cluster types.NamespacedName, node string) (bool, error)
 }
 
-// check decides again from live objects before a machine begins or a lock is released. The lock is always read live,
-// so a cached owner can be older than its lock. Before a machine begins, its nodes are checked too.
-func (r *Reconciler) check(ctx context.Context, req Request, seen Step) (snapshot, Step, error) {
+// revalidate decides again from live objects before a machine starts or a lock is released. The lock is always read live,
+// so a cached node group can be older than its lock. Before a machine starts, its nodes are checked too.
+func (r *Reconciler) revalidate(ctx context.Context, req Request, seen Step) (observedGroup, Step, error) {
 	s, found, err := r.observe(ctx, r.Member.Live, req)
 	if err != nil {
-		return snapshot{}, Step{}, err
+		return observedGroup{}, Step{}, err
 	}
 	step := Next(s.Observation, r.now())
 	if !found || step.Action != seen.Action || step.Machine != seen.Machine || step.Holder.Key() != seen.Holder.Key() {
 		err := fmt.Errorf("%s %s%s: %w", seen.Action, seen.Machine, seen.Holder.Name,
 			errors.Join(errOutdated, member.ErrStale))
-		return snapshot{}, Step{}, err
+		return observedGroup{}, Step{}, err
 	}
-	for asked := map[string]bool{}; r.Nodes != nil && step.Action == Begin && !asked[step.Machine]; {
-		asked[step.Machine] = true
-		r.askNodes(ctx, &s, step.Machine)
+	for checked := map[string]bool{}; r.Nodes != nil && step.Action == Begin && !checked[step.Machine]; {
+		checked[step.Machine] = true
+		r.readCordons(ctx, &s, step.Machine)
 		step = Next(s.Observation, r.now()) // if the node is cordoned, another worker may be next
 	}
 	if step.Action == Begin {
@@ -54,7 +54,7 @@ type proxyFinder interface {
 }
 
 // workerWithoutProxy returns the node of a worker that could not follow a control plane that has not started yet; empty if there is none.
-func (r *Reconciler) workerWithoutProxy(ctx context.Context, s snapshot) (string, error) {
+func (r *Reconciler) workerWithoutProxy(ctx context.Context, s observedGroup) (string, error) {
 	finder, can := r.Nodes.(proxyFinder)
 	started := slices.ContainsFunc(s.Machines, func(m Machine) bool { return m.Marks.Release == s.Marks.To })
 	if !can || !s.Subject.Serial || started {
@@ -73,11 +73,10 @@ func (r *Reconciler) workerWithoutProxy(ctx context.Context, s snapshot) (string
 	return "", err
 }
 
-// askNodes checks whether the node of the next machine is cordoned. For a control plane it checks the nodes of all
-// machines.
-func (r *Reconciler) askNodes(ctx context.Context, s *snapshot, beginning string) {
+// readCordons checks whether the node of the next machine is cordoned. For a control plane it checks the nodes of all machines.
+func (r *Reconciler) readCordons(ctx context.Context, s *observedGroup, next string) {
 	for i, m := range s.Machines {
-		if m.NodeName == "" || !s.Subject.Serial && m.Name != beginning {
+		if m.NodeName == "" || !s.Subject.Serial && m.Name != next {
 			continue
 		}
 		is, err := r.Nodes.Cordoned(ctx, s.cluster.Key(), m.NodeName)
@@ -89,9 +88,9 @@ func (r *Reconciler) askNodes(ctx context.Context, s *snapshot, beginning string
 	}
 }
 
-// begin takes the lock, marks the machine and shows it on the owner. Each step can be repeated, so after a crash the
-// next reconcile continues.
-func (r *Reconciler) begin(ctx context.Context, s snapshot, step Step) error {
+// startMachine acquires the lock, annotates the machine and reports the upgrade on the node group. Each write is
+// idempotent, so the next reconcile continues after a crash.
+func (r *Reconciler) startMachine(ctx context.Context, s observedGroup, step Step) error {
 	if s.Subject.Serial && r.Lock != nil {
 		held, err := r.Lock.Acquire(ctx, s.cluster, s.machine(step.Machine))
 		if err != nil {
