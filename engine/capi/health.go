@@ -84,8 +84,9 @@ func (c ControlPlane) Etcd() Verdict {
 	return Verdict{Status: True}
 }
 
-// RollsOut says why a control plane is replacing its machines, or will do so soon. Empty: it is not, or this is not
-// known. The control plane's own conditions are only used if some machines do not report whether they are up to date.
+// RollsOut explains why a control plane is replacing its machines, or will do so soon. The result is empty if it is not,
+// or if that is unknown. The control plane's own conditions are only used if some machines do not report whether they are
+// up to date.
 func (c ControlPlane) RollsOut(machines []Machine) string {
 	if outdated, known := outdatedMachine(machines); known {
 		return outdated
@@ -100,8 +101,8 @@ func (c ControlPlane) RollsOut(machines []Machine) string {
 	return ""
 }
 
-// outdatedMachine says which machine its owner will replace. known is false if there are no machines or some do not
-// report whether they are up to date.
+// outdatedMachine describes a machine that its node group will replace. known is false if there are no machines or some do
+// not report whether they are up to date.
 func outdatedMachine(machines []Machine) (outdated string, known bool) {
 	known = len(machines) > 0
 	for _, m := range machines {
@@ -116,8 +117,9 @@ func outdatedMachine(machines []Machine) (outdated string, known bool) {
 	return "", known
 }
 
-// RollsOut says why a pool is replacing its machines, or will do so soon. Empty: it is not. sets are the MachineSets
-// of the pool and machines its machines. During a rollout more than one MachineSet has machines, or should have some.
+// RollsOut explains why a pool is replacing its machines, or will do so soon. The result is empty if it is not. sets are
+// the MachineSets of the pool and machines its machines. During a rollout more than one MachineSet has machines, or should
+// have some.
 func (d MachineDeployment) RollsOut(sets []MachineSet, machines []Machine) string {
 	live := map[string]bool{}
 	for _, s := range sets {
@@ -156,16 +158,17 @@ func (c Cluster) Health() Verdict {
 	return Verdict{Status: True}
 }
 
-// Want is what a machine must report to count as upgraded.
+// Want is the state that a machine must report to count as upgraded.
 type Want struct {
 	// Target is the expected value of the release annotation.
 	Target string
-	// Version is the expected kubelet version (see version.Fits). Empty: any version.
+	// Version is the expected kubelet version (see version.Fits). If it is empty, any version is accepted.
 	Version string
 }
 
 // Proven checks whether a machine is upgraded: it has the target's release and the expected kubelet version, and is
-// healthy (law 3). The caller reads the release, because its annotation key depends on a prefix.
+// healthy (invariant "Unknown is never success"). The caller reads the release, because its annotation key depends on a
+// prefix.
 func (m Machine) Proven(release string, want Want) Verdict {
 	if release != want.Target {
 		return bad("machine %s is at release %q", m.Name, release)

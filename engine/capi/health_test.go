@@ -19,7 +19,7 @@ func machine(change func(*capi.Machine)) capi.Machine {
 	return m
 }
 
-// A missing condition is Unknown, and only True is good (law 3).
+// A missing condition is Unknown, and only True is good (invariant "Unknown is never success").
 func TestMachineHealth(t *testing.T) {
 	cases := map[string]struct {
 		change func(*capi.Machine)
@@ -111,7 +111,7 @@ func check(t *testing.T, got capi.Verdict, want capi.Status) {
 	}
 }
 
-// Only release, kubelet version and health together prove an upgrade (law 3).
+// Only release, kubelet version and health together prove an upgrade (invariant "Unknown is never success").
 func TestProven(t *testing.T) {
 	const target = "channel=1.33-classic/stable"
 	cases := map[string]struct {

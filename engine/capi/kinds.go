@@ -23,7 +23,7 @@ const (
 	ControlPlaneNameLabel = Group + "/control-plane-name"
 	PoolNameLabel         = Group + "/pool-name"
 	PausedAnnotation      = Group + "/paused"
-	// PausedByWindlass is its value where Windlass has set it.
+	// PausedByWindlass is the value of PausedAnnotation when Windlass has set it.
 	PausedByWindlass = "windlass"
 	// SkipRemediationAnnotation, with any value, keeps every MachineHealthCheck from replacing the machine.
 	SkipRemediationAnnotation = Group + "/skip-remediation"
@@ -38,7 +38,7 @@ const (
 
 	// DeferAnnotation on a pool in spec.topology, with any value, keeps it at its version.
 	DeferAnnotation = "topology." + Group + "/defer-upgrade"
-	// DeferredByWindlass is its value where Windlass has set it.
+	// DeferredByWindlass is the value of DeferAnnotation when Windlass has set it.
 	DeferredByWindlass = "windlass"
 	// SkipVersionCheckAnnotation on a Cluster, with any value, makes Cluster API's webhook accept any spec.topology.version. Windlass
 	// never sets it.
@@ -47,7 +47,7 @@ const (
 	holdSequenceAnnotation = "topology." + Group + "/hold-upgrade-sequence"
 )
 
-// versions of Cluster API's core kinds that this package can read, the preferred one first.
+// versions lists the Cluster API versions that this package can read, in order of preference.
 var versions = [...]string{"v1beta2", "v1beta1"}
 
 // Kinds are the kinds that a management cluster serves, with the version to read.
@@ -61,10 +61,10 @@ type Kinds struct {
 	MachinePool schema.GroupVersionKind
 }
 
-// Discover finds the served version of every kind. Control plane kinds that are not served are left out. If Cluster
-// API is not installed, meta.IsNoMatchError is true for the error.
+// Discover finds the served version of every kind. Control plane kinds that are not served are skipped. If Cluster API is
+// not installed, meta.IsNoMatchError is true for the error.
 func Discover(mapper meta.RESTMapper, controlPlanes []schema.GroupKind) (Kinds, error) {
-	gv, err := served(mapper)
+	gv, err := servedVersion(mapper)
 	if err != nil {
 		return Kinds{}, err
 	}
@@ -87,8 +87,8 @@ func Discover(mapper meta.RESTMapper, controlPlanes []schema.GroupKind) (Kinds, 
 	return k, nil
 }
 
-// served returns the preferred version of Cluster API among those that are served.
-func served(mapper meta.RESTMapper) (schema.GroupVersion, error) {
+// servedVersion returns the preferred version of Cluster API among those that are served.
+func servedVersion(mapper meta.RESTMapper) (schema.GroupVersion, error) {
 	var missing error
 	for _, version := range versions {
 		core, err := mapper.RESTMapping(schema.GroupKind{Group: Group, Kind: "Cluster"}, version)

@@ -46,7 +46,7 @@ func TestDiscoverReadsTheBestServedVersion(t *testing.T) {
 		want   capi.Kinds
 	}{
 		"only v1beta1":                        {serving([]string{"v1beta1"}, ck8s), kindsIn("v1beta1", ck8s)},
-		"C149: only v1beta2":                  {serving([]string{"v1beta2"}, ck8s), kindsIn("v1beta2", ck8s)},
+		"only v1beta2":                        {serving([]string{"v1beta2"}, ck8s), kindsIn("v1beta2", ck8s)},
 		"both, the older preferred":           {serving([]string{"v1beta1", "v1beta2"}, ck8s), kindsIn("v1beta2", ck8s)},
 		"without the control plane's kind":    {serving([]string{"v1beta2"}), kindsIn("v1beta2")},
 		"a version that nobody here can read": {serving([]string{"v1beta9", "v1beta1"}), kindsIn("v1beta1")},
@@ -64,7 +64,7 @@ func TestDiscoverReadsTheBestServedVersion(t *testing.T) {
 	}
 }
 
-func TestDiscoverSaysThatClusterAPIIsNotInstalled(t *testing.T) {
+func TestDiscoverReportsThatClusterAPIIsNotInstalled(t *testing.T) {
 	for name, m := range map[string]meta.RESTMapper{
 		"nothing is served":             serving(nil),
 		"only the control plane's kind": serving(nil, ck8s),
@@ -78,7 +78,7 @@ func TestDiscoverSaysThatClusterAPIIsNotInstalled(t *testing.T) {
 	}
 }
 
-// failing returns an error for one kind that does not say whether the kind is served.
+// failing returns an error for one kind that does not indicate whether the kind is served.
 type failing struct {
 	meta.RESTMapper
 	kind string
@@ -92,7 +92,7 @@ func (f failing) RESTMapping(gk schema.GroupKind, versions ...string) (*meta.RES
 	return f.RESTMapper.RESTMapping(gk, versions...)
 }
 
-func TestDiscoverTakesNoErrorForAnAbsence(t *testing.T) {
+func TestDiscoverDoesNotMistakeAnErrorForAMissingKind(t *testing.T) {
 	away := errors.New("connection refused")
 	for _, kind := range []string{"Cluster", "CK8sControlPlane"} {
 		m := failing{serving([]string{"v1beta2"}, ck8s), kind, away}
@@ -127,7 +127,7 @@ func TestControlPlaneOfAReference(t *testing.T) {
 	}
 }
 
-func TestObjectsToReadInto(t *testing.T) {
+func TestEmptyObjectsHaveTheRequestedKind(t *testing.T) {
 	if got := capi.Object(ck8s).GroupVersionKind(); got != ck8s {
 		t.Errorf("an object of %s", got)
 	}

@@ -20,9 +20,9 @@ type Meta struct {
 	UID                 types.UID
 	ResourceVersion     string
 	Labels, Annotations map[string]string
-	// Deleting: the object has a deletion timestamp.
+	// Deleting means that the object has a deletion timestamp.
 	Deleting bool
-	// Paused: the object has Cluster API's paused annotation, with any value.
+	// Paused means that the object has Cluster API's paused annotation, with any value.
 	Paused bool
 }
 
@@ -34,24 +34,24 @@ func (m Meta) Key() types.NamespacedName {
 // Ref names an object in the same namespace, without a version.
 type Ref struct{ Group, Kind, Name string }
 
-// Template is the machine template of the infrastructure of which an owner makes machines.
+// Template refers to the infrastructure machine template of a node group.
 type Template struct {
 	Ref
-	// Field is where the owner refers to it, such as spec.machineTemplate.infrastructureRef. Empty: the owner refers to none.
+	// Field is the path of the reference, such as spec.machineTemplate.infrastructureRef. It is empty if there is no reference.
 	Field []string
 }
 
 // Cluster is a workload cluster.
 type Cluster struct {
 	Meta
-	// SpecPaused: spec.paused is true.
+	// SpecPaused means that spec.paused is true.
 	SpecPaused      bool
 	ControlPlaneRef Ref
-	// Class is the name of its ClusterClass (spec.topology). Empty: it has none.
+	// Class is the name of its ClusterClass (spec.topology), or empty if it has none.
 	Class string
-	// TopologyVersion is the version that a ClusterClass gives to all its machines. Empty: it has no ClusterClass.
+	// TopologyVersion is the version that a ClusterClass gives to all its machines, or empty if it has no ClusterClass.
 	TopologyVersion string
-	// MachinePool is the first one in spec.topology; empty: there is none.
+	// MachinePool is the name of the first MachinePool in spec.topology, if any.
 	//
 	// Deprecated: see Pools.
 	MachinePool string
@@ -65,11 +65,12 @@ type Cluster struct {
 	Topology TopologyStatus
 	// GitOpsManager is the field manager of a GitOps tool that owns spec.topology.version; empty if none does.
 	GitOpsManager string
-	// Available is the condition Available, Connected is RemoteConnectionProbe. Unknown if not reported.
+	// Available is the condition Available, Connected is RemoteConnectionProbe. They are Unknown if not reported.
 	Available, Connected Status
 }
 
-// TopologyStatus says how far Cluster API has applied spec.topology. It is zero if the topology is reconciled, or the condition is missing.
+// TopologyStatus describes how far Cluster API has applied spec.topology. It is zero if the topology is reconciled, or the
+// condition is missing.
 type TopologyStatus struct {
 	// Stale means that the condition is about an earlier generation.
 	Stale bool
@@ -111,13 +112,13 @@ func (s TopologyStatus) Pending() bool { return s.Stale || s.Failed() }
 type TopologyPool struct {
 	Name        string
 	MachinePool bool
-	// Held: Windlass keeps it at its version.
+	// Held means that Windlass has deferred the upgrade of the pool.
 	Held bool
-	// DeferredBy is the annotation with which somebody else does; empty: nobody does.
+	// DeferredBy is the annotation with which another client has deferred the upgrade, if any.
 	DeferredBy string
 }
 
-// Pool is the entry of a MachineDeployment or a MachinePool in spec.topology; zero: it has none.
+// Pool returns the spec.topology entry of a MachineDeployment or a MachinePool, or the zero value if it has none.
 func (c Cluster) Pool(of Meta) TopologyPool {
 	name, machinePool := of.Labels[topologyPoolLabel], of.Kind == MachinePoolKind
 	if machinePool {
@@ -143,12 +144,12 @@ type ControlPlane struct {
 	// Replicas is spec.replicas, nil if missing. The other counts are from status.
 	Replicas                      *int32
 	StatusReplicas, ReadyReplicas int32
-	// UpToDateReplicas is the number of machines with the current spec. Nil if not reported.
+	// UpToDateReplicas is the number of machines with the current spec, or nil if it is not reported.
 	UpToDateReplicas *int32
-	// Available, RollingOut, SpecUpToDate and EtcdHealthy are conditions. Unknown if not reported. v1beta1 has
+	// Available, RollingOut, SpecUpToDate and EtcdHealthy are conditions. They are Unknown if not reported. v1beta1 has
 	// SpecUpToDate instead of RollingOut.
 	Available, RollingOut, SpecUpToDate, EtcdHealthy Status
-	// SpecNotObserved: its controller has not processed the latest spec yet.
+	// SpecNotObserved means that its controller has not processed the latest spec yet.
 	SpecNotObserved bool
 	Template        Template
 	// GitOpsManager is the field manager of a GitOps tool that owns the version; empty if none does.
@@ -177,15 +178,15 @@ type MachineDeployment struct {
 	Cluster, Version              string
 	Replicas                      *int32
 	StatusReplicas, ReadyReplicas int32
-	// RollingOut is the condition of that name. Unknown if not reported.
+	// RollingOut is the condition of that name. It is Unknown if not reported.
 	RollingOut Status
-	// UpToDateReplicas is the number of machines with the current spec. Nil if not reported.
+	// UpToDateReplicas is the number of machines with the current spec, or nil if it is not reported.
 	UpToDateReplicas *int32
 	// Bootstrap is the template of its machines' bootstrap configs.
 	Bootstrap Ref
-	// SpecNotObserved: the controller has not processed the latest spec yet.
+	// SpecNotObserved means that the controller has not processed the latest spec yet.
 	SpecNotObserved bool
-	// SpecPaused: spec.paused is true, so that Cluster API replaces none of its machines by newer ones.
+	// SpecPaused means that spec.paused is true, so that Cluster API replaces none of its machines by newer ones.
 	SpecPaused bool
 	Template   Template
 	// OnDelete means that its rollout strategy replaces only machines that are deleted.
@@ -200,7 +201,7 @@ type MachineDeployment struct {
 type MachineSet struct {
 	Meta
 	Cluster string
-	// Deployment is the MachineDeployment that controls it. Empty: none.
+	// Deployment is the MachineDeployment that controls it, if any.
 	Deployment string
 	Replicas   *int32
 	// StatusReplicas is the number of machines that it has.
@@ -211,22 +212,23 @@ type MachineSet struct {
 type Machine struct {
 	Meta
 	Cluster string
-	// ControlPlane: it is a control plane machine, not a worker. Deployment is a worker's MachineDeployment.
+	// ControlPlane means that it is a control plane machine, not a worker. Deployment is a worker's MachineDeployment.
 	ControlPlane bool
 	Deployment   string
-	// Set and Pool are the MachineSet or the MachinePool that controls a worker. Empty: none.
+	// Set and Pool are the MachineSet or the MachinePool that controls a worker, if any.
 	Set, Pool string
 	Created   time.Time
 	// Version is spec.version, which in-place upgrades do not change. KubeletVersion is the version of the node.
 	Version, KubeletVersion, Architecture string
 	NodeName, Phase                       string
 	NodeReady, NodeHealthy, HealthCheck   Status
-	// SpecUpToDate: the machine has its owner's current spec. False: it will be replaced. Unknown if not reported.
-	// After an in-place upgrade the node's version differs from spec.version; that alone does not make it False.
+	// SpecUpToDate means that the machine has its node group's current spec. If it is False, the machine will be replaced. It
+	// is Unknown if not reported. After an in-place upgrade the node's version differs from spec.version; that alone does not
+	// make it False.
 	SpecUpToDate Status
-	// EtcdMember and EtcdPod are conditions of control plane machines. Unknown if not reported.
+	// EtcdMember and EtcdPod are conditions of control plane machines. They are Unknown if not reported.
 	EtcdMember, EtcdPod Status
-	// Deletion is the message of the condition Deleting, which says what the deletion waits for.
+	// Deletion is the message of the Deleting condition, which explains why the deletion has not finished.
 	Deletion string
 }
 

@@ -25,13 +25,13 @@ type Provider struct {
 	Name  string
 	Group string
 	Kinds []string
-	// Build is the form of what follows the patch number in a version.
+	// Build is the form of the suffix after the patch number of a version.
 	Build Build
 	// Templates are the fields that may refer to the machine template. A hosted control plane has none.
 	Templates [][]string
 	// Hosted means that the control plane has no Machines, and is verified by its status.
 	Hosted bool
-	// ChoosesPatch means that the provider ignores the patch number of a version, and PatchAdvice says what to do instead.
+	// ChoosesPatch means that the provider ignores the patch number of a version, and PatchAdvice describes the alternative.
 	ChoosesPatch bool
 	PatchAdvice  string
 	// Updating is a condition that is True during an upgrade.
@@ -40,7 +40,7 @@ type Provider struct {
 	Conditions []HealthCondition
 	// LimitedVersions means that the provider offers only some versions, and accepts the others in the spec.
 	LimitedVersions bool
-	// Tested says how the tests of Windlass cover the provider.
+	// Tested describes how the tests of Windlass cover the provider.
 	Tested string
 }
 
@@ -132,7 +132,7 @@ func ProviderOf(kind string) Provider {
 	return Provider{Name: strings.TrimSuffix(kind, "ControlPlane"), Group: ControlPlaneGroup, Templates: contractTemplates}
 }
 
-// SupportsControlPlane reports whether Cluster API's contract, or the table of providers, says where a kind has its version.
+// SupportsControlPlane reports whether Cluster API's contract, or the table of providers, defines where a kind has its version.
 func SupportsControlPlane(group, kind string) bool {
 	return group == ControlPlaneGroup || group == ProviderOf(kind).Group
 }
@@ -168,7 +168,7 @@ func (p Provider) accepts(build string) bool {
 	}))
 }
 
-// WrongForm says why a version cannot be written to a control plane of the provider; empty if it can.
+// WrongForm explains why a version cannot be written to a control plane of the provider; empty if it can.
 func (p Provider) WrongForm(text string) string {
 	if right := p.Version(text); right != text {
 		return fmt.Sprintf("%s is not a version of %s: select the cluster in a policy with a target.version such as %s", text, p.Name, right)

@@ -203,7 +203,7 @@ func (o object) statusVersion(p Provider) string {
 	return fullVersion(reported)
 }
 
-// fullVersion adds the v and the patch number that cloud providers may leave out.
+// fullVersion adds the v and the patch number that cloud providers may omit.
 func fullVersion(text string) string {
 	if _, err := version.Parse(text); err != nil {
 		return text
@@ -238,9 +238,9 @@ func (o object) deletion(deleted bool) string {
 	return o.findCondition(deleting).message()
 }
 
-// specUpToDate reads a machine's condition UpToDate. Since v1.12 Cluster API sets it to False with the reason
-// Updating if the node's version differs from spec.version. The owner then reports RollingOut but replaces nothing.
-// k0s sets it to True before an update by an extension has finished.
+// specUpToDate reads a machine's condition UpToDate. Since v1.12 Cluster API sets it to False with the reason Updating if
+// the node's version differs from spec.version. The node group then reports RollingOut but replaces nothing. k0s sets it
+// to True before an update by an extension has finished.
 func (o object) specUpToDate() Status {
 	if o.condition("Updating") == True || o.has("metadata", "annotations", "in-place-updates.internal.cluster.x-k8s.io/update-in-progress") {
 		return False

@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// read parses YAML like an API server's answer: integers are int64.
+// read parses YAML like an API server's response: integers are int64.
 func read(t *testing.T, text string) *unstructured.Unstructured {
 	t.Helper()
 	raw, err := yaml.YAMLToJSON([]byte(text))
@@ -203,9 +203,9 @@ spec:
 	}
 }
 
-func TestParseOwners(t *testing.T) {
+func TestParseNodeGroups(t *testing.T) {
 	devMachines := capi.Ref{Group: "infrastructure.cluster.x-k8s.io", Kind: "DevMachineTemplate", Name: "a"}
-	t.Run("a control plane, its cluster told by label", func(t *testing.T) {
+	t.Run("a control plane, its cluster named by a label", func(t *testing.T) {
 		got := capi.ParseControlPlane(read(t, `
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: CK8sControlPlane

@@ -20,7 +20,7 @@ func of(set string, deleting bool) capi.Machine {
 	return capi.Machine{Meta: capi.Meta{Deleting: deleting}, Set: set}
 }
 
-func TestAPoolRollsOutWhileMachinesOfMoreThanOneSetAreThereOrWanted(t *testing.T) {
+func TestPoolRollsOutWhileSeveralMachineSetsAreActive(t *testing.T) {
 	none, one := new(int32(0)), new(int32(1))
 	cases := map[string]struct {
 		pool     capi.MachineDeployment
@@ -47,7 +47,7 @@ func TestAPoolRollsOutWhileMachinesOfMoreThanOneSetAreThereOrWanted(t *testing.T
 		"a machine of the only set is being deleted": {
 			sets: []capi.MachineSet{set("new", one, 1)}, machines: []capi.Machine{of("new", true), of("new", false)},
 		},
-		"a condition says so": {
+		"a condition reports it": {
 			pool: capi.MachineDeployment{RollingOut: capi.True}, want: "pool a is replacing its machines",
 		},
 		"a condition denies it": {pool: capi.MachineDeployment{RollingOut: capi.False}},
@@ -66,7 +66,7 @@ func TestAPoolRollsOutWhileMachinesOfMoreThanOneSetAreThereOrWanted(t *testing.T
 	}
 }
 
-func TestAControlPlaneRollsOutWhereItSaysSo(t *testing.T) {
+func TestControlPlaneRolloutIsDetectedFromItsStatus(t *testing.T) {
 	cases := map[string]struct {
 		c    capi.ControlPlane
 		want string
@@ -94,7 +94,7 @@ func TestAControlPlaneRollsOutWhereItSaysSo(t *testing.T) {
 	}
 }
 
-func TestWhatTellsOfARolloutIsRead(t *testing.T) {
+func TestRolloutFieldsAreParsed(t *testing.T) {
 	u := &unstructured.Unstructured{Object: map[string]any{
 		"metadata": map[string]any{"generation": int64(2), "ownerReferences": []any{
 			map[string]any{"kind": "MachineSet", "name": "other"},

@@ -57,7 +57,7 @@ var keptControlPlaneFields = [...][]string{
 	{"status", "version"},
 }
 
-// generations are kept only while they differ: they are read for nothing else.
+// generations are kept only while they differ, because they are only ever compared.
 var generations = [...][]string{{"metadata", "generation"}, {"status", "observedGeneration"}}
 
 // keptMetadata are the fields of metadata that are read. Eight fit into the smallest map.
@@ -65,69 +65,71 @@ var keptMetadata = [...]string{
 	"name", "namespace", "uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels", "annotations", "ownerReferences",
 }
 
-// Trim is a cache transform that saves memory: it removes what this package does not read. Never write a trimmed object back; patch
-// single annotations instead.
+// Trim is a cache transform that saves memory: it removes the fields that this package does not read. Never write a
+// trimmed object back; patch single annotations instead.
 func Trim(obj any) (any, error) {
 	u, ok := obj.(*unstructured.Unstructured)
 	if !ok {
 		return obj, nil
 	}
-	small := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
+	trimmed := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
 	o := object{u.Object}
-	keepSummaries(small, u)
+	keepSummaries(trimmed, u)
 	for _, path := range strategyFields {
 		if o.text(path...) == onDelete {
-			put(small, onDelete, path...)
+			setField(trimmed, onDelete, path...)
 		}
 	}
 	for _, path := range fieldsToKeep(u) {
 		if v, found, err := unstructured.NestedFieldNoCopy(u.Object, path...); err == nil && found {
-			put(small, v, path...)
+			setField(trimmed, v, path...)
 		}
 	}
 	for _, path := range [...][]string{{"status", "conditions"}, {"status", "v1beta2", "conditions"}} {
 		if list, is := sliceAt(u.Object, path...); is {
-			put(small, append(trimConditions(list), problems(list, u.GetKind())...), path...)
+			setField(trimmed, append(trimConditions(list), failedConditions(list, u.GetKind())...), path...)
 		}
 	}
 	for _, path := range [...][]string{poolsOfTopology, machinePoolsOfTopology} {
 		if list, is := sliceAt(u.Object, path...); is {
-			put(small, trimPools(list), path...)
+			setField(trimmed, trimPools(list), path...)
 		}
 	}
-	u.Object = small
+	u.Object = trimmed
 	return u, nil
 }
 
-// keepSummaries keeps the little that is read of large fields.
-func keepSummaries(small map[string]any, u *unstructured.Unstructured) {
+// keepSummaries reduces large fields to the parts that this package reads.
+func keepSummaries(trimmed map[string]any, u *unstructured.Unstructured) {
 	if u.GetKind() == MachinePoolKind {
-		put(small, int64(object{u.Object}.readyNodes()), readyNodesField...)
+		setField(trimmed, int64(object{u.Object}.readyNodes()), readyNodesField...)
 		var refs []any
 		for _, name := range ParseMachinePool(u).Nodes {
 			refs = append(refs, map[string]any{"name": name})
 		}
-		put(small, refs, "status", "nodeRefs")
+		setField(trimmed, refs, "status", "nodeRefs")
 	}
 	if pinned := embeddedVersion(u); pinned != "" {
 		embedded := asoVersions[u.GetKind()]
-		put(small, []any{map[string]any{"kind": embedded.kind, "spec": map[string]any{embedded.field: pinned}}}, "spec", "resources")
+		setField(trimmed, []any{map[string]any{"kind": embedded.kind, "spec": map[string]any{embedded.field: pinned}}}, "spec", "resources")
 	}
 }
 
-// problems keeps the conditions of a control plane that its provider's entry in the table names, if they are False.
-func problems(all []any, kind string) (small []any) {
+// failedConditions keeps the conditions of a control plane that its provider's entry in the table names, if they are False.
+func failedConditions(all []any, kind string) (trimmed []any) {
 	if !strings.HasSuffix(kind, "ControlPlane") {
 		return nil
 	}
 	for _, want := range ProviderOf(kind).Conditions {
 		for _, c := range all {
 			if fields, _ := c.(map[string]any); fields["type"] == want.Type && fields["status"] == string(False) {
-				small = append(small, map[string]any{"type": want.Type, "status": string(False), "reason": fields["reason"], "message": object{fields}.message()})
+				trimmed = append(trimmed, map[string]any{
+					"type": want.Type, "status": string(False), "reason": fields["reason"], "message": object{fields}.message(),
+				})
 			}
 		}
 	}
-	return small
+	return trimmed
 }
 
 func fieldsToKeep(u *unstructured.Unstructured) [][]string {
@@ -147,8 +149,8 @@ func fieldsToKeep(u *unstructured.Unstructured) [][]string {
 	return kept
 }
 
-// put sets a field without a copy of the value.
-func put(in map[string]any, value any, path ...string) {
+// setField sets a field without a copy of the value.
+func setField(in map[string]any, value any, path ...string) {
 	for _, name := range path[:len(path)-1] {
 		next, is := in[name].(map[string]any)
 		if !is {
@@ -162,30 +164,30 @@ func put(in map[string]any, value any, path ...string) {
 
 func trimMetadata(u *unstructured.Unstructured) map[string]any {
 	all, _ := u.Object["metadata"].(map[string]any)
-	small := make(map[string]any, len(keptMetadata)-1) // few objects are being deleted
+	trimmed := make(map[string]any, len(keptMetadata)-1) // few objects are being deleted
 	for _, name := range keptMetadata {
 		if v, found := all[name]; found {
-			small[name] = v
+			trimmed[name] = v
 		}
 	}
 	if manager := gitOpsManager(u); manager != "" {
 		entry := map[string]any{"manager": manager}
-		put(entry, map[string]any{}, fieldsPath(VersionField(u.GetKind()))...)
-		small["managedFields"] = []any{entry}
+		setField(entry, map[string]any{}, fieldsPath(VersionField(u.GetKind()))...)
+		trimmed["managedFields"] = []any{entry}
 	}
 	if manager, pools := coOwnedPools(u); len(pools) > 0 {
-		kept, _ := sliceAt(small, "managedFields")
-		small["managedFields"] = append(kept, manager.fields)
+		kept, _ := sliceAt(trimmed, "managedFields")
+		trimmed["managedFields"] = append(kept, manager.fields)
 	}
-	if annotations, is := small["annotations"].(map[string]any); is {
-		delete(annotations, "kubectl.kubernetes.io/last-applied-configuration") // as long as the object
+	if annotations, is := trimmed["annotations"].(map[string]any); is {
+		delete(annotations, "kubectl.kubernetes.io/last-applied-configuration") // it is as large as the object itself
 	}
-	if owners, is := small["ownerReferences"].([]any); is {
-		small["ownerReferences"] = slices.DeleteFunc(owners, func(o any) bool {
+	if owners, is := trimmed["ownerReferences"].([]any); is {
+		trimmed["ownerReferences"] = slices.DeleteFunc(owners, func(o any) bool {
 			return !slices.Contains(keptOwners, asObject(o).text("kind"))
 		})
 	}
-	return small
+	return trimmed
 }
 
 // keptOwners are the kinds of owners that are read.
@@ -193,7 +195,7 @@ var keptOwners = []string{"Cluster", "MachineDeployment", MachinePoolKind, "Mach
 
 // trimPools keeps names, and the annotations that defer pools.
 func trimPools(pools []any) []any {
-	small := make([]any, 0, len(pools))
+	trimmed := make([]any, 0, len(pools))
 	for _, p := range pools {
 		o := asObject(p)
 		annotations := map[string]any{}
@@ -202,35 +204,35 @@ func trimPools(pools []any) []any {
 				annotations[key] = o.text("metadata", "annotations", key)
 			}
 		}
-		small = append(small, map[string]any{"name": o.text("name"), "metadata": map[string]any{"annotations": annotations}})
+		trimmed = append(trimmed, map[string]any{"name": o.text("name"), "metadata": map[string]any{"annotations": annotations}})
 	}
-	return small
+	return trimmed
 }
 
 // trimConditions keeps the conditions that are read. Most objects have the same ones, and share them.
 func trimConditions(all []any) []any {
-	var small []any
+	var trimmed []any
 	for _, c := range all {
 		fields, _ := c.(map[string]any)
 		kind, _ := fields["type"].(string)
 		status, _ := fields["status"].(string)
 		reason, _ := fields["reason"].(string)
 		if kind == topologyReconciled || kind == deleting && status == string(True) {
-			small = append(small, map[string]any{
+			trimmed = append(trimmed, map[string]any{
 				"type": kind, "status": status, "reason": reason, "message": object{fields}.message(), "observedGeneration": fields["observedGeneration"],
 			})
 			continue
 		}
 		if reason != reasonUpdating {
-			reason = "" // no other is read
+			reason = "" // no other reason is read
 		}
 		if shared := keptConditions[condition{kind, status, reason}]; shared != nil {
-			small = append(small, shared)
+			trimmed = append(trimmed, shared)
 		} else if slices.Contains(readConditions, kind) {
-			small = append(small, map[string]any{"type": kind})
+			trimmed = append(trimmed, map[string]any{"type": kind})
 		}
 	}
-	return small
+	return trimmed
 }
 
 type condition struct{ kind, status, reason string }

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-func TestAMachineThatWasUpgradedInPlaceHasTheSpecThatItShouldHave(t *testing.T) {
+func TestMachineUpgradedInPlaceIsUpToDate(t *testing.T) {
 	condition := func(kind, status, reason string) any {
 		return map[string]any{"type": kind, "status": status, "reason": reason}
 	}
@@ -22,8 +22,8 @@ func TestAMachineThatWasUpgradedInPlaceHasTheSpecThatItShouldHave(t *testing.T) 
 	}{
 		"not served":                        {nil, capi.Unknown},
 		"up to date":                        {[]any{condition("UpToDate", "True", "UpToDate")}, capi.True},
-		"its owner wants another spec":      {[]any{condition("UpToDate", "False", "NotUpToDate")}, capi.False},
-		"its owner does not know":           {[]any{condition("UpToDate", "Unknown", "InternalError")}, capi.Unknown},
+		"its node group wants another spec": {[]any{condition("UpToDate", "False", "NotUpToDate")}, capi.False},
+		"its node group does not know":      {[]any{condition("UpToDate", "Unknown", "InternalError")}, capi.Unknown},
 		"only its node has another version": {[]any{condition("UpToDate", "False", "Updating")}, capi.True},
 		"Cluster API itself is updating it": {
 			[]any{condition("UpToDate", "False", "Updating"), condition("Updating", "True", "InPlaceUpdating")}, capi.False,
@@ -49,7 +49,7 @@ func TestAMachineThatWasUpgradedInPlaceHasTheSpecThatItShouldHave(t *testing.T) 
 	}
 }
 
-func TestMachinesKnowBetterThanTheirOwnerWhetherTheyAreReplaced(t *testing.T) {
+func TestMachineConditionsOverrideTheRolloutStatusOfTheirNodeGroup(t *testing.T) {
 	machine := func(name string, s capi.Status) capi.Machine {
 		return capi.Machine{Meta: capi.Meta{Name: name}, Set: "new", SpecUpToDate: s}
 	}
@@ -64,7 +64,7 @@ func TestMachinesKnowBetterThanTheirOwnerWhetherTheyAreReplaced(t *testing.T) {
 			[]capi.Machine{machine("a", capi.True), machine("b", capi.False)},
 			[2]string{"machine b is going to be replaced or updated", "machine b is going to be replaced or updated"},
 		},
-		"one does not say": {
+		"one does not report it": {
 			[]capi.Machine{machine("a", capi.True), machine("b", capi.Unknown)},
 			[2]string{"control plane cp is replacing its machines", "pool md is replacing its machines"},
 		},

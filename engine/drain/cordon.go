@@ -62,7 +62,7 @@ func (c *Client) cordon(ctx context.Context, workload kubernetes.Interface, node
 	})
 }
 
-// patchNode reads the node, asks decide for the new values, and writes the annotation and the cordon in one patch.
+// patchNode reads the node, calls decide for the new values, and writes the annotation and the cordon in one patch.
 func (c *Client) patchNode(
 	ctx context.Context, workload kubernetes.Interface, node k8sd.Node,
 	decide func(n *corev1.Node) (by, unschedulable any, write bool),

@@ -46,17 +46,17 @@ func (p *testNode) set(s state) {
 	}
 }
 
-func TestACordonIsTakenAndGivenBackByWhoMadeIt(t *testing.T) {
+func TestCordonIsRemovedOnlyByItsCreator(t *testing.T) {
 	for name, c := range map[string]struct{ before, drained, uncordoned state }{
 		"nobody's":                   {state{}, state{true, by}, state{}},
-		"a person's":                 {state{true, ""}, state{true, ""}, state{true, ""}},
+		"a user's":                   {state{true, ""}, state{true, ""}, state{true, ""}},
 		"ours already":               {state{true, by}, state{true, by}, state{}},
 		"another machine's":          {state{true, "uid-other"}, state{true, "uid-other"}, state{true, "uid-other"}},
-		"lifted by a person since":   {state{false, by}, state{true, by}, state{}},
+		"lifted by a user since":     {state{false, by}, state{true, by}, state{}},
 		"another's, lifted long ago": {state{false, "uid-other"}, state{true, by}, state{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := newTestNode(t, "cordon-"+string(uuidOf(name)))
+			p := newTestNode(t, "cordon-"+string(lettersOf(name)))
 			p.set(c.before)
 			client := drainer()
 			p.drained(client)
@@ -81,7 +81,7 @@ func TestACordonIsTakenAndGivenBackByWhoMadeIt(t *testing.T) {
 	}
 }
 
-func TestAChangeOfAPersonBetweenReadAndWriteIsKept(t *testing.T) {
+func TestConcurrentChangeByAUserIsKept(t *testing.T) {
 	p := newTestNode(t, "cordon-meanwhile")
 	meanwhile := func() {}
 	c := drainer(func(o *drain.Options) {
@@ -111,8 +111,8 @@ func TestAChangeOfAPersonBetweenReadAndWriteIsKept(t *testing.T) {
 	same(t, "ours, which a person has made a person's", state{true, ""}, p.state())
 }
 
-// uuidOf returns a valid object UID for a text.
-func uuidOf(words string) []byte {
+// lettersOf returns the lowercase letters of a text, for use in an object name.
+func lettersOf(words string) []byte {
 	var name []byte
 	for i := range len(words) {
 		if c := words[i]; c >= 'a' && c <= 'z' {
@@ -129,7 +129,7 @@ func TestANodeThatIsGoneNeedsNoUncordoning(t *testing.T) {
 	}
 }
 
-func TestAConflictOnANodeIsReadAgainAndNotForEver(t *testing.T) {
+func TestNodeConflictsAreRetriedALimitedNumberOfTimes(t *testing.T) {
 	for name, c := range map[string]struct {
 		conflicts, patches int
 		fails              bool

@@ -41,17 +41,17 @@ const (
 	forceHint = " (use --force to override)"
 )
 
-// Options of a Client.
+// Options configures a Client.
 type Options struct {
 	// Reader reads Secrets of the management cluster without a cache. Required, unless Connect is set.
 	Reader client.Reader
-	// Outbound says which workload API servers may be connected to.
+	// Outbound restricts connections to the API servers of workload clusters.
 	Outbound outbound.Rules
-	// MayWrite is called before each write, which is not made if it returns an error. Default: always allowed.
+	// MayWrite is called before each write, which is not made if it returns an error. It is optional.
 	MayWrite func() error
-	// Timeout limits one whole call. Default 10s.
+	// Timeout limits one whole call. Defaults to 10s.
 	Timeout time.Duration
-	// Connect returns a client for a workload cluster. Default: from its kubeconfig Secret.
+	// Connect returns a client for a workload cluster. The default uses the cluster's kubeconfig Secret.
 	Connect func(ctx context.Context, cluster types.NamespacedName) (kubernetes.Interface, error)
 }
 
@@ -81,7 +81,7 @@ func New(opts Options) *Client {
 			if err != nil {
 				return nil, err
 			}
-			context.AfterFunc(ctx, func() { utilnet.CloseIdleConnectionsFor(connection.Transport) }) // the next call makes its own
+			context.AfterFunc(ctx, func() { utilnet.CloseIdleConnectionsFor(connection.Transport) }) // the next call opens a new connection
 			return kubernetes.NewForConfigAndClient(cfg, connection)
 		}
 	}
@@ -95,8 +95,8 @@ func (c *Client) Drain(ctx context.Context, node k8sd.Node, by string) ([]machin
 	return c.DrainSince(ctx, node, by, time.Time{})
 }
 
-// DrainSince is Drain for a drain that started at some time. It ignores pods that were created since and tolerate the cordon: they would
-// come back after each eviction.
+// DrainSince is Drain for a drain that started at a known time. It ignores pods that were created since and tolerate the
+// cordon: they would be recreated after each eviction.
 func (c *Client) DrainSince(ctx context.Context, node k8sd.Node, by string, since time.Time) ([]machine.Pod, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.opts.Timeout)
 	defer cancel()
@@ -118,19 +118,19 @@ func (c *Client) DrainSince(ctx context.Context, node k8sd.Node, by string, sinc
 	if len(problems) > 0 {
 		return neverEvicted(problems), nil
 	}
-	return c.evict(ctx, helper, slices.DeleteFunc(pods.Pods(), func(p corev1.Pod) bool { return cameBack(&p, since) }))
+	return c.evict(ctx, helper, slices.DeleteFunc(pods.Pods(), func(p corev1.Pod) bool { return recreatedSince(&p, since) }))
 }
 
-// cameBack reports whether a pod was created after a drain started. One that does not tolerate the cordon was scheduled just before the
-// cordon, or the clocks differ, and it is evicted like any other.
-func cameBack(p *corev1.Pod, since time.Time) bool {
+// recreatedSince reports whether a pod was created after a drain started. One that does not tolerate the cordon was
+// scheduled just before the cordon, or the clocks differ, and it is evicted like any other.
+func recreatedSince(p *corev1.Pod, since time.Time) bool {
 	tolerates := func(t corev1.Toleration) bool {
 		return (t.Key == "" || t.Key == corev1.TaintNodeUnschedulable) && (t.Effect == "" || t.Effect == corev1.TaintEffectNoSchedule)
 	}
 	return !since.IsZero() && !p.CreationTimestamp.Time.Before(since.Truncate(time.Second)) && slices.ContainsFunc(p.Spec.Tolerations, tolerates)
 }
 
-// neverEvicted returns the pods that are never evicted.
+// neverEvicted converts the errors about pods that kubectl refuses to evict.
 func neverEvicted(problems []error) []machine.Pod {
 	left := make([]machine.Pod, 0, len(problems))
 	for _, p := range problems {
@@ -167,7 +167,7 @@ func (c *Client) evict(ctx context.Context, helper *kubectldrain.Helper, pods []
 	return sorted(slices.DeleteFunc(left, func(l machine.Pod) bool { return l == machine.Pod{} })), nil
 }
 
-// evictionBlocker says why a pod cannot be evicted. Empty: it is terminating.
+// evictionBlocker explains why a pod cannot be evicted. The result is empty if the pod is terminating.
 func evictionBlocker(ctx context.Context, err error) string {
 	budget, blocked := apierrors.StatusCause(err, policyv1.DisruptionBudgetCause)
 	switch {

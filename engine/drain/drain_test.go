@@ -34,7 +34,7 @@ func (p *testNode) drained(c *drain.Client) []machine.Pod {
 	return left
 }
 
-// budget creates a PodDisruptionBudget that allows no eviction. fresh: its controller has processed it.
+// budget creates a PodDisruptionBudget that allows no eviction. fresh means that its controller has processed it.
 func (p *testNode) budget(app string, fresh bool) {
 	p.t.Helper()
 	pdb := &policyv1.PodDisruptionBudget{
@@ -53,7 +53,7 @@ func (p *testNode) budget(app string, fresh bool) {
 	}
 }
 
-func TestDrainEvictsWhatMustGoAndNothingElse(t *testing.T) {
+func TestDrainEvictsOnlyEvictablePods(t *testing.T) {
 	p := newTestNode(t, "evicts")
 	p.create(&appsv1.DaemonSet{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.namespace, Name: "logs"},
@@ -84,7 +84,7 @@ func TestDrainEvictsWhatMustGoAndNothingElse(t *testing.T) {
 	same(t, "left in the end", []machine.Pod{}, p.drained(c))
 }
 
-func TestDrainHonoursABudgetAndNamesIt(t *testing.T) {
+func TestDrainHonorsABudgetAndNamesIt(t *testing.T) {
 	p := newTestNode(t, "budgets")
 	p.running("db")
 	p.running("web")
@@ -99,7 +99,7 @@ func TestDrainHonoursABudgetAndNamesIt(t *testing.T) {
 	same(t, "staying", []string{"db"}, p.staying())
 }
 
-func TestABudgetThatNobodyHasSeenYetHoldsUpNoOtherPod(t *testing.T) {
+func TestUnobservedBudgetDoesNotBlockOtherPods(t *testing.T) {
 	p := newTestNode(t, "unseen")
 	p.running("db")
 	p.running("web")
@@ -146,7 +146,7 @@ func TestNothingIsWrittenWhenMayWriteRefuses(t *testing.T) {
 	same(t, "cordoned", true, p.read().Spec.Unschedulable)
 }
 
-func TestANodeThatCannotBeAskedIsAnError(t *testing.T) {
+func TestUnreachableNodeIsAnError(t *testing.T) {
 	p := newTestNode(t, "unasked")
 	away := errors.New("connection refused")
 	c := drainer(func(o *drain.Options) {

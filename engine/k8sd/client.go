@@ -4,10 +4,10 @@
 // Package k8sd requests a snap refresh from k8sd on one node, and queries its status. Every error reports whether the
 // request may have reached the node, because a refresh must never be sent twice.
 //
-// The connection uses only what the cluster gives to its management cluster. The kubeconfig Secret has the address of
-// the workload API server. That server forwards a port to the k8sd-proxy pod on the node, and the pod forwards to
-// k8sd (see docs/protocol.md). The connection uses TLS. The certificate is self-signed, so the client pins the first
-// one that it sees.
+// The connection uses only credentials that the management cluster already has. The kubeconfig Secret has the address of
+// the workload API server. That server forwards a port to the k8sd-proxy pod on the node, and the pod forwards to k8sd
+// (see docs/protocol.md). The connection uses TLS. The certificate is self-signed, so the client pins the first one that
+// it sees.
 package k8sd
 
 import (
@@ -35,32 +35,32 @@ type Node struct {
 	Machine string
 	// NodeName is the name of the Node in the workload cluster.
 	NodeName string
-	// UID of the Machine. One that was created again under its name, in a cluster that was created again, has a
-	// certificate of its own (law 1).
+	// UID is the UID of the Machine. A Machine that was recreated under the same name, with its cluster, has a different
+	// certificate (invariant "Identity").
 	UID types.UID
 }
 
 // String returns the names of the node and its cluster.
 func (n Node) String() string { return fmt.Sprintf("node %s of cluster %s", n.NodeName, n.Cluster) }
 
-// Options of a Client. Reader and Clock are required.
+// Options configures a Client. Reader and Clock are required.
 type Options struct {
 	// Reader reads Secrets of the management cluster without a cache.
 	Reader client.Reader
-	// Outbound says which workload API servers may be connected to.
+	// Outbound restricts connections to the API servers of workload clusters.
 	Outbound outbound.Rules
 	// Clock is used to close idle tunnels.
 	Clock clock.WithDelayedExecution
-	// Timeout limits one refresh request, with everything that it needs. Default 60s.
+	// Timeout limits one refresh request, including the connection setup. Defaults to 60s.
 	Timeout time.Duration
-	// StatusTimeout limits one status request, with everything that it needs. Default 15s: a status is requested
-	// again anyway, and the caller should not wait long for a node that does not answer.
+	// StatusTimeout limits one status request, including the connection setup. It defaults to only 15s, because the status is
+	// polled again anyway and an unreachable node should not block the caller.
 	StatusTimeout time.Duration
-	// DialTimeout limits opening the connection: reading Secrets and pods, tunnel, TLS. Default 10s.
+	// DialTimeout limits opening the connection: reading Secrets and pods, tunnel, TLS. Defaults to 10s.
 	DialTimeout time.Duration
-	// Idle is how long an unused tunnel stays open. Default 30s.
+	// Idle is how long an unused tunnel stays open. Defaults to 30s.
 	Idle time.Duration
-	// Port of the k8sd-proxy pods. Default 2380.
+	// Port is the port of the k8sd-proxy pods. Defaults to 2380.
 	Port int
 }
 
@@ -97,38 +97,38 @@ func New(opts Options) *Client {
 	}
 }
 
-// Refresh asks the node to refresh its snap and returns snapd's change ID. It is empty if there was nothing to do.
+// Refresh requests a snap refresh on the node and returns snapd's change ID. It is empty if there was nothing to do.
 // Errors have one of the classes NotSent, Rejected and Unknown.
 func (c *Client) Refresh(ctx context.Context, node Node, target protocol.Target) (string, error) {
-	var answer refreshResponse
+	var response refreshResponse
 	ctx, cancel := context.WithTimeout(ctx, c.opts.Timeout)
 	defer cancel()
-	err := c.call(ctx, node, request{path: refreshPath, body: refreshRequestFor(target), fresh: true}, &answer)
-	if err == nil && len(answer.ChangeID) > maxChangeID {
-		err = unknown(http.StatusOK, fmt.Errorf("k8sd returned a change id of %d bytes", len(answer.ChangeID)))
+	err := c.call(ctx, node, request{path: refreshPath, body: refreshRequestFor(target), fresh: true}, &response)
+	if err == nil && len(response.ChangeID) > maxChangeID {
+		err = unknown(http.StatusOK, fmt.Errorf("k8sd returned a change id of %d bytes", len(response.ChangeID)))
 	}
 	if err != nil {
 		return "", fmt.Errorf("refreshing %s: %w", node, err)
 	}
-	return answer.ChangeID, nil
+	return response.ChangeID, nil
 }
 
 // RefreshStatus returns the status of a change. If snapd does not know the change, Status is empty and Completed is
 // false.
 func (c *Client) RefreshStatus(ctx context.Context, node Node, changeID string) (Status, error) {
-	var answer Status
+	var response Status
 	ctx, cancel := context.WithTimeout(ctx, c.opts.StatusTimeout)
 	defer cancel()
-	err := c.call(ctx, node, request{path: statusPath, body: statusRequest{ChangeID: changeID}}, &answer)
+	err := c.call(ctx, node, request{path: statusPath, body: statusRequest{ChangeID: changeID}}, &response)
 	if err != nil {
 		return Status{}, fmt.Errorf("querying %s for change %q: %w", node, changeID, err)
 	}
-	answer.Status, answer.ErrorMessage = truncated(answer.Status), truncated(Reason(answer.ErrorMessage))
-	return answer, nil
+	response.Status, response.ErrorMessage = truncated(response.Status), truncated(Reason(response.ErrorMessage))
+	return response, nil
 }
 
-// Reason returns on one line what says why a refresh failed. Snapd begins with "cannot perform the following tasks:" and
-// lists the tasks that failed below; tables of kubectl show the first line only.
+// Reason returns the cause of a failed refresh on one line. The message of snapd starts with "cannot perform the following
+// tasks:" and lists the failed tasks below, but kubectl tables show only the first line.
 func Reason(text string) string {
 	if _, tasks, found := strings.Cut(text, "\n- "); found {
 		text = strings.ReplaceAll(tasks, "\n- ", "; ")

@@ -30,9 +30,9 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-// docs/protocol.md, calls to k8sd.
-func TestRequestsAreSentAsTheProtocolSays(t *testing.T) {
-	w := newWorld(t, "n0")
+// The expected values are specified in docs/protocol.md (calls to k8sd).
+func TestRequestsFollowTheProtocol(t *testing.T) {
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	n := w.nodes["n0"]
 	for _, target := range []protocol.Target{
@@ -42,7 +42,7 @@ func TestRequestsAreSentAsTheProtocolSays(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	n.says(http.StatusOK, `{"type":"sync","status":"Success","status_code":200,"operation":"","error_code":0,"error":"",`+
+	n.responds(http.StatusOK, `{"type":"sync","status":"Success","status_code":200,"operation":"","error_code":0,"error":"",`+
 		`"metadata":{"status":"Doing","completed":false,"errorMessage":""}}`)
 	if _, err := c.RefreshStatus(t.Context(), at("n0"), "42"); err != nil {
 		t.Fatal(err)
@@ -68,7 +68,7 @@ func post(rpc, body string) string {
 	}, "\r\n")
 }
 
-func TestAnswersAreReadAsTheExistingClientReadsThem(t *testing.T) {
+func TestResponsesAreParsedLikeTheProvidersClient(t *testing.T) {
 	type outcome struct {
 		ID    string
 		Class k8sd.Class
@@ -114,8 +114,8 @@ func TestAnswersAreReadAsTheExistingClientReadsThem(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, "n0")
-			w.nodes["n0"].says(c.code, c.body)
+			w := newFixture(t, "n0")
+			w.nodes["n0"].responds(c.code, c.body)
 			id, err := w.client(defaults).Refresh(t.Context(), at("n0"), channel)
 			got := outcome{ID: id}
 			var e *k8sd.Error
@@ -128,54 +128,54 @@ func TestAnswersAreReadAsTheExistingClientReadsThem(t *testing.T) {
 	}
 }
 
-func TestAnErrorSaysWhetherTheNodeCanHaveSeenTheRequest(t *testing.T) {
+func TestErrorReportsWhetherTheNodeMayHaveReceivedTheRequest(t *testing.T) {
 	for name, c := range map[string]struct {
-		prepare func(w *world)
+		prepare func(w *fixture)
 		class   k8sd.Class
 		text    string
 	}{
-		"no kubeconfig": {func(w *world) { w.drop("eu-kubeconfig") }, k8sd.NotSent, "eu-kubeconfig"},
-		"no tokens":     {func(w *world) { w.drop("eu-token") }, k8sd.NotSent, "eu-token"},
-		"no token of this machine": {func(w *world) {
+		"no kubeconfig": {func(w *fixture) { w.drop("eu-kubeconfig") }, k8sd.NotSent, "eu-kubeconfig"},
+		"no tokens":     {func(w *fixture) { w.drop("eu-token") }, k8sd.NotSent, "eu-token"},
+		"no token of this machine": {func(w *fixture) {
 			w.rewrite("eu-token", map[string][]byte{"node-token-other": []byte("x")})
 		}, k8sd.NotSent, `node-token for machine "m0" not found`},
-		"a kubeconfig that runs a program": {func(w *world) {
+		"a kubeconfig that runs a program": {func(w *fixture) {
 			w.rewrite("eu-kubeconfig", map[string][]byte{"value": w.kubeconfig(func(c *clientcmdapi.Config) {
 				c.AuthInfos["admin"].Exec = &clientcmdapi.ExecConfig{
 					Command: "/bin/true", APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: "Never",
 				}
 			})})
 		}, k8sd.NotSent, "plugins are not allowed"},
-		"a kubeconfig that reads a file": {func(w *world) {
+		"a kubeconfig that reads a file": {func(w *fixture) {
 			w.rewrite("eu-kubeconfig", map[string][]byte{"value": w.kubeconfig(func(c *clientcmdapi.Config) {
 				c.AuthInfos["admin"].TokenFile = "/etc/passwd"
 			})})
 		}, k8sd.NotSent, "file references are not allowed"},
-		"a kubeconfig that leads to metadata": {func(w *world) {
+		"a kubeconfig that leads to metadata": {func(w *fixture) {
 			w.rewrite("eu-kubeconfig", map[string][]byte{"value": w.kubeconfig(func(c *clientcmdapi.Config) {
 				c.Clusters["eu"].Server = "https://169.254.169.254"
 			})})
 		}, k8sd.NotSent, "--allow-member-addresses=169.254.169.254/32"},
-		"a kubeconfig that is none": {func(w *world) {
+		"a kubeconfig that is none": {func(w *fixture) {
 			w.rewrite("eu-kubeconfig", map[string][]byte{"value": []byte("secret-text: [")})
 		}, k8sd.NotSent, "not a kubeconfig"},
-		"no node":      {func(w *world) { w.nodes["n0"].name = "n1" }, k8sd.NotSent, "reading node n0"},
-		"no proxy pod": {func(w *world) { w.nodes["n0"].pod = "" }, k8sd.NotSent, "missing k8sd-proxy pod for node n0"},
+		"no node":      {func(w *fixture) { w.nodes["n0"].name = "n1" }, k8sd.NotSent, "reading node n0"},
+		"no proxy pod": {func(w *fixture) { w.nodes["n0"].pod = "" }, k8sd.NotSent, "missing k8sd-proxy pod for node n0"},
 		"a workload API server that is down": {
-			func(w *world) { w.api.Close() }, k8sd.NotSent, "it is unreachable",
+			func(w *fixture) { w.api.Close() }, k8sd.NotSent, "it is unreachable",
 		},
-		"a kubelet that is mute":       {func(w *world) { w.mute = "n0" }, k8sd.NotSent, "request timed out"},
-		"a k8sd that is not there":     {func(w *world) { _ = w.nodes["n0"].listener.Close() }, k8sd.NotSent, "nothing listens in the pod"},
-		"a kubelet that fails at once": {func(w *world) { w.failsFast = "n0" }, k8sd.NotSent, "nothing listens in the pod"},
-		"a k8sd that cuts the call":    {func(w *world) { w.nodes["n0"].answer = nil }, k8sd.Unknown, "EOF"},
-		"a k8sd that is unreachable":   {func(w *world) { w.nodes["n0"].hang = make(chan struct{}) }, k8sd.Unknown, "deadline exceeded"},
-		"an answer that breaks off":    {func(w *world) { w.nodes["n0"].answer = []byte("HTTP/1.1 200 OK\r\nContent-Le") }, k8sd.Unknown, "deadline exceeded"},
-		"a body that breaks off and ends": {func(w *world) {
+		"a kubelet that is mute":       {func(w *fixture) { w.mute = "n0" }, k8sd.NotSent, "request timed out"},
+		"a k8sd that is not there":     {func(w *fixture) { _ = w.nodes["n0"].listener.Close() }, k8sd.NotSent, "nothing listens in the pod"},
+		"a kubelet that fails at once": {func(w *fixture) { w.failsFast = "n0" }, k8sd.NotSent, "nothing listens in the pod"},
+		"a k8sd that cuts the call":    {func(w *fixture) { w.nodes["n0"].answer = nil }, k8sd.Unknown, "EOF"},
+		"a k8sd that is unreachable":   {func(w *fixture) { w.nodes["n0"].hang = make(chan struct{}) }, k8sd.Unknown, "deadline exceeded"},
+		"an answer that breaks off":    {func(w *fixture) { w.nodes["n0"].answer = []byte("HTTP/1.1 200 OK\r\nContent-Le") }, k8sd.Unknown, "deadline exceeded"},
+		"a body that breaks off and ends": {func(w *fixture) {
 			w.nodes["n0"].answer = []byte("HTTP/1.1 200 OK\r\nContent-Length: 500\r\nConnection: close\r\n\r\n{")
 		}, k8sd.Unknown, "reading the response"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, "n0")
+			w := newFixture(t, "n0")
 			client := w.client(func(o *k8sd.Options) {
 				o.Timeout = time.Minute
 				if c.text == "deadline exceeded" || c.text == "request timed out" || c.text == "reading the response" { // would never end
@@ -202,7 +202,7 @@ func TestAnErrorSaysWhetherTheNodeCanHaveSeenTheRequest(t *testing.T) {
 }
 
 func TestAClientThatIsClosedLeavesNoConnection(t *testing.T) {
-	w := newWorld(t, "n0")
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	if _, err := c.Refresh(t.Context(), at("n0"), channel); err != nil {
 		t.Fatal(err)
@@ -217,8 +217,8 @@ func TestAClientThatIsClosedLeavesNoConnection(t *testing.T) {
 	}
 }
 
-func TestAKubeletsReasonIsCut(t *testing.T) {
-	w := newWorld(t, "n0")
+func TestKubeletErrorIsTruncated(t *testing.T) {
+	w := newFixture(t, "n0")
 	w.failsFast = "n0"
 	_, err := w.client(defaults).Refresh(t.Context(), at("n0"), channel)
 	if e, is := errors.AsType[*k8sd.Error](err); !is || len(e.Err.Error()) > 5_000 {
@@ -226,14 +226,14 @@ func TestAKubeletsReasonIsCut(t *testing.T) {
 	}
 }
 
-func (w *world) drop(name string) {
+func (w *fixture) drop(name string) {
 	w.t.Helper()
 	if err := w.secrets.Delete(w.t.Context(), secret(name, "", nil)); err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func (w *world) rewrite(name string, data map[string][]byte) {
+func (w *fixture) rewrite(name string, data map[string][]byte) {
 	w.t.Helper()
 	s := &corev1.Secret{}
 	if err := w.secrets.Get(w.t.Context(), types.NamespacedName{Namespace: "shop", Name: name}, s); err != nil {
@@ -245,9 +245,8 @@ func (w *world) rewrite(name string, data map[string][]byte) {
 	}
 }
 
-// docs/protocol.md, fault 20.
-func TestFault20_ACertificateThatChangesIsRefusedWithBothFingerprints(t *testing.T) {
-	w := newWorld(t, "n0")
+func TestACertificateThatChangesIsRefusedWithBothFingerprints(t *testing.T) {
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	if _, err := c.Refresh(t.Context(), at("n0"), channel); err != nil {
 		t.Fatal(err)
@@ -262,8 +261,8 @@ func TestFault20_ACertificateThatChangesIsRefusedWithBothFingerprints(t *testing
 }
 
 // Its cluster was deleted and created again with the same names.
-func TestC083_AMachineThatWasMadeAnewHasACertificateOfItsOwn(t *testing.T) {
-	w := newWorld(t, "n0")
+func TestRecreatedMachineMayHaveANewCertificate(t *testing.T) {
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	before, after := at("n0"), at("n0")
 	before.UID, after.UID = "a", "b"
@@ -280,9 +279,8 @@ func TestC083_AMachineThatWasMadeAnewHasACertificateOfItsOwn(t *testing.T) {
 	}
 }
 
-// docs/protocol.md, fault 21.
-func TestFault21_QuestionsShareATunnelAndAConnection_ARefreshHasAConnectionOfItsOwn(t *testing.T) {
-	w := newWorld(t, "n0")
+func TestPollsShareAConnectionAndEachRefreshOpensItsOwn(t *testing.T) {
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	for range 3 {
 		if _, err := c.RefreshStatus(t.Context(), at("n0"), "1"); err != nil {
@@ -305,9 +303,8 @@ func (n *node) connected() int {
 	return n.conns
 }
 
-// docs/protocol.md, fault 21.
-func TestFault21_ATunnelIsClosedWhenIdleAndOpenedAgain(t *testing.T) {
-	w := newWorld(t, "n0")
+func TestATunnelIsClosedWhenIdleAndOpenedAgain(t *testing.T) {
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	ask := func() {
 		t.Helper()
@@ -329,7 +326,7 @@ func TestFault21_ATunnelIsClosedWhenIdleAndOpenedAgain(t *testing.T) {
 }
 
 func TestATunnelThatIsLostIsOpenedAgain(t *testing.T) {
-	w := newWorld(t, "n0")
+	w := newFixture(t, "n0")
 	c := w.client(defaults)
 	ask := func() error {
 		_, err := c.RefreshStatus(t.Context(), at("n0"), "1")
@@ -344,7 +341,7 @@ func TestATunnelThatIsLostIsOpenedAgain(t *testing.T) {
 		t.Error("no error from a k8sd that cuts the call")
 	}
 	<-w.closed // the proxy pod may have been replaced
-	n.says(http.StatusOK, `{"metadata":{}}`)
+	n.responds(http.StatusOK, `{"metadata":{}}`)
 	if err := ask(); err != nil {
 		t.Errorf("after a call that failed: %v", err)
 	}
@@ -356,8 +353,8 @@ func TestATunnelThatIsLostIsOpenedAgain(t *testing.T) {
 }
 
 // A cluster that was created again has another authority in the Secret of the same name.
-func TestC083_C085_ANewKubeconfigIsUsedAtOnce(t *testing.T) {
-	before, after := newWorld(t, "n0"), newWorld(t, "n0")
+func TestANewKubeconfigIsUsedAtOnce(t *testing.T) {
+	before, after := newFixture(t, "n0"), newFixture(t, "n0")
 	c := before.client(defaults)
 	if _, err := c.RefreshStatus(t.Context(), at("n0"), "1"); err != nil {
 		t.Fatal(err)
@@ -370,9 +367,8 @@ func TestC083_C085_ANewKubeconfigIsUsedAtOnce(t *testing.T) {
 	same(t, "requests at the new place", 1, len(after.nodes["n0"].received()))
 }
 
-// docs/protocol.md, fault 17.
-func TestFault17_AMuteNodeDelaysNoOther(t *testing.T) {
-	w := newWorld(t, "n0", "n1")
+func TestUnresponsiveNodeDoesNotDelayOthers(t *testing.T) {
+	w := newFixture(t, "n0", "n1")
 	w.mute = "n0"
 	c := w.client(defaults)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -392,7 +388,7 @@ func TestFault17_AMuteNodeDelaysNoOther(t *testing.T) {
 	}
 }
 
-func TestReasonIsWhatSnapdSaysBelowItsFirstLine(t *testing.T) {
+func TestReasonExtractsTheFailedTasksFromASnapdError(t *testing.T) {
 	for text, want := range map[string]string{
 		"": "", "cannot download": "cannot download", "cannot\n download": "cannot download",
 		"cannot perform the following tasks:\n- Download snap \"k8s\" (640) (no space left on device)": `Download snap "k8s" (640) ` +

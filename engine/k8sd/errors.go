@@ -9,23 +9,23 @@ import (
 	"net/http"
 )
 
-// Class says whether a failed request may have had an effect.
+// Class indicates whether a failed request may have had an effect.
 type Class string
 
-// The classes. An error without a class counts as Unknown.
+// These are the error classes. An error without a class counts as Unknown.
 const (
-	// NotSent: the node has not received the request.
+	// NotSent means that the node has not received the request.
 	NotSent Class = "NotSent"
-	// Rejected: k8sd answered with an error and did nothing.
+	// Rejected means that k8sd answered with an error and did nothing.
 	Rejected Class = "Rejected"
-	// Unknown: the request was sent, but there was no valid answer.
+	// Unknown means that the request was sent, but there was no valid response.
 	Unknown Class = "Unknown"
 )
 
 // Error is the error of one call.
 type Error struct {
 	Class Class
-	// Code is the HTTP status, 0 when there was no answer.
+	// Code is the HTTP status, 0 when there was no response.
 	Code int
 	// Text is k8sd's error message, if there was one.
 	Text string

@@ -16,19 +16,19 @@ import (
 	"github.com/windlass-dev/windlass/engine/k8sd"
 )
 
-// docs/protocol.md, fault 17: the existing controllers allow one minute for every call, and have one worker.
-func TestFault17_EachKindOfCallHasItsOwnDeadline(t *testing.T) {
+// In contrast, the providers allow one minute for every call, and have one worker.
+func TestEachKindOfCallHasItsOwnDeadline(t *testing.T) {
 	never := make(chan struct{})
 	t.Cleanup(func() { close(never) })
 	for name, c := range map[string]struct {
 		options func(o *k8sd.Options)
-		prepare func(w *world)
+		prepare func(w *fixture)
 		call    func(t *testing.T, c *k8sd.Client) error
 		class   k8sd.Class
 	}{
-		"a question to a k8sd that does not answer": {
+		"a status request to a k8sd that does not answer": {
 			options: func(o *k8sd.Options) { o.StatusTimeout = 3 * time.Second },
-			prepare: func(w *world) { w.nodes["n0"].hang = never },
+			prepare: func(w *fixture) { w.nodes["n0"].hang = never },
 			call: func(t *testing.T, c *k8sd.Client) error {
 				_, err := c.RefreshStatus(t.Context(), at("n0"), "1")
 				return err
@@ -37,17 +37,17 @@ func TestFault17_EachKindOfCallHasItsOwnDeadline(t *testing.T) {
 		},
 		"a refresh by a k8sd that does not answer": {
 			options: func(o *k8sd.Options) { o.Timeout = 3 * time.Second },
-			prepare: func(w *world) { w.nodes["n0"].hang = never },
+			prepare: func(w *fixture) { w.nodes["n0"].hang = never },
 			call:    refresh, class: k8sd.Unknown,
 		},
 		"the way to a node whose kubelet does not answer": {
 			options: func(o *k8sd.Options) { o.DialTimeout = 3 * time.Second },
-			prepare: func(w *world) { w.mute = "n0" },
+			prepare: func(w *fixture) { w.mute = "n0" },
 			call:    refresh, class: k8sd.NotSent,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, "n0")
+			w := newFixture(t, "n0")
 			c.prepare(w)
 			client := w.client(func(o *k8sd.Options) { // only the tested timeout can end the call
 				o.Timeout, o.StatusTimeout, o.DialTimeout = time.Hour, time.Hour, time.Hour
@@ -67,9 +67,8 @@ func refresh(t *testing.T, c *k8sd.Client) error {
 	return err
 }
 
-// docs/protocol.md, fault 17.
-func TestFault17_ADeadNodeDelaysNoOther(t *testing.T) {
-	w := newWorld(t, "n0", "n1")
+func TestADeadNodeDelaysNoOther(t *testing.T) {
+	w := newFixture(t, "n0", "n1")
 	_ = w.nodes["n0"].listener.Close()
 	c := w.client(defaults)
 	for range 5 {
@@ -82,9 +81,8 @@ func TestFault17_ADeadNodeDelaysNoOther(t *testing.T) {
 	}
 }
 
-// docs/protocol.md, fault 20.
-func TestFault20_ACertificateIsPinnedForEachNodeAlone(t *testing.T) {
-	w := newWorld(t, "n0", "n1")
+func TestACertificateIsPinnedForEachNodeAlone(t *testing.T) {
+	w := newFixture(t, "n0", "n1")
 	c := w.client(defaults)
 	for range 2 {
 		for _, name := range []string{"n0", "n1"} { // they have different certificates
@@ -107,8 +105,8 @@ func TestFault20_ACertificateIsPinnedForEachNodeAlone(t *testing.T) {
 	}
 }
 
-// docs/protocol.md, fault 20: otherwise the token would appear in events and annotations.
-func TestFault20_ATokenThatK8sdRepeatsIsHidden(t *testing.T) {
+// Otherwise the token would appear in events and annotations.
+func TestTokenEchoedByK8sdIsMasked(t *testing.T) {
 	for name, c := range map[string]struct {
 		code int
 		body string
@@ -122,8 +120,8 @@ func TestFault20_ATokenThatK8sdRepeatsIsHidden(t *testing.T) {
 		"in the end of a change":      {http.StatusOK, `{"metadata":{"completed":true,"status":"` + token + `","errorMessage":"` + token + `"}}`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, "n0")
-			w.nodes["n0"].says(c.code, c.body)
+			w := newFixture(t, "n0")
+			w.nodes["n0"].responds(c.code, c.body)
 			if c.code == 0 {
 				w.nodes["n0"].answer = []byte(token + "\r\n\r\n")
 			}
@@ -139,8 +137,8 @@ func TestFault20_ATokenThatK8sdRepeatsIsHidden(t *testing.T) {
 	}
 }
 
-func TestATokenWithSpaceAroundItIsSentWithout(t *testing.T) {
-	w := newWorld(t, "n0")
+func TestWhitespaceAroundATokenIsTrimmed(t *testing.T) {
+	w := newFixture(t, "n0")
 	w.rewrite("eu-token", map[string][]byte{"node-token-m0": []byte(" " + token + "\n")})
 	if _, err := w.client(defaults).Refresh(t.Context(), at("n0"), channel); err != nil {
 		t.Fatal(err)
@@ -150,9 +148,9 @@ func TestATokenWithSpaceAroundItIsSentWithout(t *testing.T) {
 	}
 }
 
-// docs/protocol.md, fault 21: the existing controllers open a tunnel for each request.
-func TestFault21_QuestionsOfManyAtOnceShareOneTunnelOfEachNode(t *testing.T) {
-	w := newWorld(t, "n0", "n1")
+// In contrast, the providers open a tunnel for each request.
+func TestConcurrentPollsShareOneTunnelPerNode(t *testing.T) {
+	w := newFixture(t, "n0", "n1")
 	c := w.client(defaults)
 	var all sync.WaitGroup
 	for i := range 20 {
@@ -172,7 +170,7 @@ func TestFault21_QuestionsOfManyAtOnceShareOneTunnelOfEachNode(t *testing.T) {
 	same(t, "tunnels open when idle", 0, open)
 }
 
-func TestAnInvalidAnswerIsLimitedAndUnknown(t *testing.T) {
+func TestInvalidResponseIsTruncatedAndClassifiedAsUnknown(t *testing.T) {
 	long := strings.Repeat("x", 1<<16)
 	for name, c := range map[string]struct {
 		answer string
@@ -186,7 +184,7 @@ func TestAnInvalidAnswerIsLimitedAndUnknown(t *testing.T) {
 		"an endless answer": {"HTTP/1.1 200 OK\r\n\r\n" + strings.Repeat(long, 20), k8sd.Unknown},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, "n0")
+			w := newFixture(t, "n0")
 			w.nodes["n0"].answer = []byte(c.answer)
 			client := w.client(func(o *k8sd.Options) { o.Timeout = 5 * time.Second })
 			err := refresh(t, client)

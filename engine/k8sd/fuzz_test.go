@@ -14,10 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/engine/k8sd"
 )
 
-// maxTextLength limits the length of errors and answers. Longer texts do not fit into an event or annotation.
+// maxTextLength limits the length of errors and responses. Longer texts do not fit into an event or annotation.
 const maxTextLength = 4096
 
-// FuzzResponse checks that no answer of k8sd makes the client panic, counts as a request that was not sent, or is
+// FuzzResponse checks that no response of k8sd makes the client panic, counts as a request that was not sent, or is
 // returned without a length limit.
 func FuzzResponse(f *testing.F) {
 	for _, code := range []int{0, 100, 101, 200, 204, 301, 307, 400, 401, 500, 502, 503, 999} {
@@ -36,7 +36,7 @@ func FuzzResponse(f *testing.F) {
 	} {
 		f.Add(0, []byte(raw), false)
 	}
-	w := newWorld(f, "n0")
+	w := newFixture(f, "n0")
 	client := w.client(func(o *k8sd.Options) { o.Timeout, o.StatusTimeout = 2*time.Second, 2*time.Second })
 	f.Fuzz(func(t *testing.T, code int, body []byte, framed bool) {
 		answer := body

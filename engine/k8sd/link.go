@@ -20,8 +20,8 @@ type link struct {
 	node     Node
 	workload *workload
 	opts     Options
-	// turn contains one value. Whoever has received it may use the link.
-	turn      chan struct{}
+	// semaphore holds one token. The caller that has received it may use the link.
+	semaphore chan struct{}
 	transport *http.Transport
 	// idle is called after the link has closed itself.
 	idle func()
@@ -36,11 +36,11 @@ type link struct {
 }
 
 func newLink(node Node, w *workload, opts Options, verify func(tls.ConnectionState) error) *link {
-	l := &link{node: node, workload: w, opts: opts, turn: make(chan struct{}, 1)}
-	l.turn <- struct{}{}
+	l := &link{node: node, workload: w, opts: opts, semaphore: make(chan struct{}, 1)}
+	l.semaphore <- struct{}{}
 	l.transport = &http.Transport{
 		DialContext: l.dial,
-		// k8sd's certificate is self-signed, so it is pinned (docs/protocol.md, fault 20).
+		// k8sd's certificate is self-signed, so it is pinned on first use (docs/protocol.md).
 		TLSClientConfig: &tls.Config{
 			InsecureSkipVerify: true, //nolint:gosec // VerifyConnection checks the pin
 			VerifyConnection:   verify,
@@ -48,7 +48,7 @@ func newLink(node Node, w *workload, opts Options, verify func(tls.ConnectionSta
 		},
 		TLSHandshakeTimeout: opts.DialTimeout,
 		MaxIdleConns:        1,
-		// A larger answer is not from k8sd.
+		// A larger response is not from k8sd.
 		MaxResponseHeaderBytes: maxHeader,
 		IdleConnTimeout:        opts.Idle,
 	}
@@ -58,7 +58,7 @@ func newLink(node Node, w *workload, opts Options, verify func(tls.ConnectionSta
 // acquire waits until no other call uses the link.
 func (l *link) acquire(ctx context.Context) error {
 	select {
-	case <-l.turn:
+	case <-l.semaphore:
 	case <-ctx.Done():
 		return fmt.Errorf("waiting for another call to %s: %w", l.node, ctx.Err())
 	}
@@ -81,7 +81,7 @@ func (l *link) release() {
 		}
 	})
 	l.mu.Unlock()
-	l.turn <- struct{}{}
+	l.semaphore <- struct{}{}
 }
 
 // connect opens a tunnel if there is none and returns the Host header for requests.
@@ -106,7 +106,7 @@ func (l *link) connect(ctx context.Context, fresh bool) (string, error) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.done { // by Close
+	if l.done { // Close was called in the meantime
 		t.close()
 		return "", fmt.Errorf("the connection to %s was closed", l.node)
 	}
@@ -146,8 +146,8 @@ func (l *link) closed() bool {
 // closeIfIdle closes the link if it was not used since.
 func (l *link) closeIfIdle(uses int) bool {
 	select {
-	case <-l.turn:
-		defer func() { l.turn <- struct{}{} }()
+	case <-l.semaphore:
+		defer func() { l.semaphore <- struct{}{} }()
 	default:
 		return false
 	}

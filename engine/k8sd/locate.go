@@ -42,11 +42,11 @@ type workload struct {
 
 	base string
 	core corev1client.CoreV1Interface
-	// connection is that of core. upgrader opens tunnels. It uses HTTP/1.1, because HTTP/2 does not support upgrades.
+	// connection is the transport of core. upgrader opens tunnels. It uses HTTP/1.1, because HTTP/2 does not support upgrades.
 	connection, upgrader http.RoundTripper
 }
 
-// close closes the connections that nobody uses.
+// close closes idle connections.
 func (w *workload) close() {
 	utilnet.CloseIdleConnectionsFor(w.connection)
 	utilnet.CloseIdleConnectionsFor(w.upgrader)

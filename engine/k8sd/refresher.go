@@ -15,12 +15,12 @@ import (
 // Refresher refreshes machines through k8sd on their nodes.
 type Refresher struct{ Client *Client }
 
-// Refresh asks the node of a machine to refresh its snap.
+// Refresh requests a snap refresh on the node of a machine.
 func (r Refresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
 	return r.Client.Refresh(ctx, NodeOf(m), t)
 }
 
-// Status asks the node of a machine for the status of a change.
+// Status queries the node of a machine for the status of a change.
 func (r Refresher) Status(ctx context.Context, m capi.Machine, changeID string) (Status, error) {
 	return r.Client.RefreshStatus(ctx, NodeOf(m), changeID)
 }

@@ -21,24 +21,23 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// docs/protocol.md, fault 20.
-func TestFault20_NoTokenIsEverLoggedToldOrWritten(t *testing.T) {
-	for name, prepare := range map[string]func(w *world){
-		"401 that repeats it": func(w *world) { w.nodes["n0"].says(http.StatusUnauthorized, `{"error":"not `+token+`"}`) },
-		"no JSON":             func(w *world) { w.nodes["n0"].says(http.StatusOK, token) },
-		"no HTTP":             func(w *world) { w.nodes["n0"].answer = []byte(token + "\r\n\r\n") },
-		"a cut call":          func(w *world) { w.nodes["n0"].answer = nil },
-		"no k8sd":             func(w *world) { _ = w.nodes["n0"].listener.Close() },
-		"no proxy pod":        func(w *world) { w.nodes["n0"].pod = "" },
-		"no node":             func(w *world) { w.nodes["n0"].name = "n1" },
-		"no kubeconfig":       func(w *world) { w.drop("eu-kubeconfig") },
-		"no tokens":           func(w *world) { w.drop("eu-token") },
-		"a change id that is it": func(w *world) {
-			w.nodes["n0"].says(http.StatusOK, `{"metadata":{"changeId":"`+token+`","status":"`+token+`","completed":true}}`)
+func TestTokenNeverAppearsInLogsEventsOrAnnotations(t *testing.T) {
+	for name, prepare := range map[string]func(w *fixture){
+		"401 that repeats it": func(w *fixture) { w.nodes["n0"].responds(http.StatusUnauthorized, `{"error":"not `+token+`"}`) },
+		"no JSON":             func(w *fixture) { w.nodes["n0"].responds(http.StatusOK, token) },
+		"no HTTP":             func(w *fixture) { w.nodes["n0"].answer = []byte(token + "\r\n\r\n") },
+		"a cut call":          func(w *fixture) { w.nodes["n0"].answer = nil },
+		"no k8sd":             func(w *fixture) { _ = w.nodes["n0"].listener.Close() },
+		"no proxy pod":        func(w *fixture) { w.nodes["n0"].pod = "" },
+		"no node":             func(w *fixture) { w.nodes["n0"].name = "n1" },
+		"no kubeconfig":       func(w *fixture) { w.drop("eu-kubeconfig") },
+		"no tokens":           func(w *fixture) { w.drop("eu-token") },
+		"a change id that is it": func(w *fixture) {
+			w.nodes["n0"].responds(http.StatusOK, `{"metadata":{"changeId":"`+token+`","status":"`+token+`","completed":true}}`)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, "n0")
+			w := newFixture(t, "n0")
 			prepare(w)
 			told := w.upgrade(w.client(defaults))
 			if len(told) < 100 {
@@ -54,7 +53,7 @@ func TestFault20_NoTokenIsEverLoggedToldOrWritten(t *testing.T) {
 }
 
 // upgrade upgrades a machine of the node and returns everything that was logged, recorded or written.
-func (w *world) upgrade(c *k8sd.Client) string {
+func (w *fixture) upgrade(c *k8sd.Client) string {
 	w.t.Helper()
 	m := fakeapi.Machine("m0", "n0", "v1.33.0", map[string]string{
 		protocol.OnMachine.To: "channel=x", protocol.PlanKey: `{"expectedVersion":"v1.34"}`,

@@ -26,7 +26,7 @@ const (
 	portForwardProtocol = "portforward.k8s.io"
 	// pingPeriod is the time between pings, so that load balancers do not close an idle tunnel.
 	pingPeriod = 5 * time.Second
-	// maxErrorBody limits how much is kept of the answer to a failed upgrade, and of the reason that a kubelet reports.
+	// maxErrorBody limits how much is kept of the response to a failed upgrade, and of the reason that a kubelet reports.
 	maxErrorBody = 4 << 10
 	// resetReasonTimeout is how long to wait for the reason after a kubelet has reset the data stream.
 	resetReasonTimeout = time.Second
@@ -41,8 +41,8 @@ type tunnel struct {
 	lastID atomic.Int64
 }
 
-// open opens a port-forward to a pod. client-go's dialers accept no context and would wait for ever for a kubelet
-// that does not answer; net/http stops when ctx is done.
+// open opens a port-forward to a pod. client-go's dialers accept no context and would wait forever for an unresponsive
+// kubelet; net/http stops when ctx is done.
 func (w *workload) open(ctx context.Context, pod string) (*tunnel, error) {
 	address, err := url.JoinPath(w.base, "api/v1/namespaces", proxyNamespace, "pods", pod, "portforward")
 	if err != nil {
@@ -90,13 +90,13 @@ func (t *tunnel) dial(ctx context.Context, port int) (net.Conn, error) {
 		conn *streamConn
 		err  error
 	}
-	answer := make(chan result, 1)
+	response := make(chan result, 1)
 	go func() { // CreateStream can wait for 30s and accepts no context
 		conn, err := t.connect(port)
-		answer <- result{conn, err}
+		response <- result{conn, err}
 	}()
 	select {
-	case r := <-answer:
+	case r := <-response:
 		if r.err != nil {
 			t.close()
 			return nil, r.err

@@ -24,14 +24,14 @@ const (
 	statusPath  = "/1.0/snap/refresh-status"
 	// tokenHeader must be sent in lower case.
 	tokenHeader = "node-token"
-	// maxAnswer limits the size of an answer, unpacked if it was compressed. Real ones have less than 1 KiB.
-	maxAnswer = 1 << 20
-	maxHeader = 16 << 10
+	// maxResponseBytes limits the uncompressed size of a response. Real responses are smaller than 1 KiB.
+	maxResponseBytes = 1 << 20
+	maxHeader        = 16 << 10
 	// maxText limits the length of k8sd's messages, maxChangeID that of a change ID. Real IDs are numbers.
 	maxText     = 1 << 10
 	maxChangeID = 256
-	// masked replaces the token in k8sd's answers. Tokens shorter than minTokenLength are not replaced, because
-	// they could be ordinary words.
+	// masked replaces the token in k8sd's responses. Tokens shorter than minTokenLength are not replaced, because they could
+	// be ordinary words.
 	masked, minTokenLength = "[node token]", 8
 )
 
@@ -76,11 +76,11 @@ type Status struct {
 const (
 	StatusDone  = "Done"
 	StatusError = "Error"
-	// StatusFailed is reported by the existing controllers. The reason may follow later.
+	// StatusFailed is reported by the providers. The reason may follow later.
 	StatusFailed = "Failed"
 )
 
-// envelope is the outer object of every answer.
+// envelope is the outer object of every response.
 type envelope struct {
 	Error    string          `json:"error"`
 	Metadata json.RawMessage `json:"metadata"`
@@ -101,13 +101,11 @@ func (e endpoint) maskToken(err error) error {
 type request struct {
 	path string
 	body any
-	// fresh: use a new connection. On an old one, a restart of k8sd would make it unclear whether the request was
-	// received.
+	// fresh requires a new connection. On a reused one, a restart of k8sd would leave it unclear whether the request was received.
 	fresh bool
 }
 
-// send sends the request and reads the answer. It checks in the same order as k8sd's own client: body, HTTP status,
-// error, metadata.
+// send sends the request and reads the response. It checks in the same order as k8sd's own client: body, HTTP status, error, metadata.
 func (r request) send(ctx context.Context, transport http.RoundTripper, to endpoint, into any) error {
 	body, err := json.Marshal(r.body)
 	if err != nil {
@@ -133,7 +131,7 @@ func (r request) send(ctx context.Context, transport http.RoundTripper, to endpo
 	if resp.StatusCode == http.StatusSwitchingProtocols { // reading its body would not stop with ctx
 		return unknown(resp.StatusCode, errors.New("k8sd switched protocols"))
 	}
-	text, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
+	text, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	if err != nil {
 		return unknown(resp.StatusCode, fmt.Errorf("reading the response: %w", err))
 	}

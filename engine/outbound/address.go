@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Rules say which servers may be connected to. The zero value is the strictest.
+// Rules restrict outbound connections. The zero value is the strictest.
 type Rules struct {
 	// Allow are networks that may be reached although they are local: see localNetworks.
 	Allow []netip.Prefix
@@ -56,8 +56,7 @@ func (r *Rules) allow(text string) error {
 	return nil
 }
 
-// localNetworks lead to this machine, to its neighbours, or to the service from which a cloud hands out credentials. No
-// cluster has its API there.
+// localNetworks returns the loopback, link-local, multicast and cloud metadata networks. No cluster serves its API there.
 func localNetworks() []netip.Prefix {
 	var all []netip.Prefix
 	for _, text := range [...]string{
@@ -71,7 +70,7 @@ func localNetworks() []netip.Prefix {
 	return all
 }
 
-// addressError is the refusal of an address.
+// addressError reports an address that is not allowed.
 type addressError struct{ address netip.Addr }
 
 func (e *addressError) Error() string {
@@ -79,7 +78,8 @@ func (e *addressError) Error() string {
 		"one with the flag --%s=%s", e.address, allowFlag, netip.PrefixFrom(e.address, e.address.BitLen()))
 }
 
-// Describe returns the error of an HTTP request without its URL, and without what would tell its author what listens in this network.
+// Describe returns the error of an HTTP request without its URL, and without details that would reveal the services in
+// this network to the URL's author.
 func Describe(err error) error {
 	if _, is := errors.AsType[*tls.CertificateVerificationError](err); is {
 		return errors.New("the certificate of the server is not trusted")
@@ -111,10 +111,10 @@ func (r Rules) CheckHost(host string) error {
 	return nil
 }
 
-// Dial connects to an address unless Check refuses it. What a name resolves to counts, each time.
+// Dial connects to an address unless Check refuses it. The resolved address is checked for every connection.
 func (r Rules) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	d := net.Dialer{
-		Timeout: 30 * time.Second, KeepAlive: 30 * time.Second, // as client-go has them
+		Timeout: 30 * time.Second, KeepAlive: 30 * time.Second, // the client-go defaults
 		Control: func(_, resolved string, _ syscall.RawConn) error {
 			at, err := netip.ParseAddrPort(resolved)
 			if err != nil {

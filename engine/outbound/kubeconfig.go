@@ -23,8 +23,8 @@ var (
 	errFile = errors.New("file references are not allowed; use certificate-authority-data, client-certificate-data, client-key-data, token")
 )
 
-// Config reads a kubeconfig that somebody else has written, for connections that these rules and the limits of answers hold
-// for. Plugins and file names are refused: they would run programs and read files where this process runs.
+// Config parses an untrusted kubeconfig, and returns a configuration that enforces the rules and the response limits.
+// Plugins and file references are rejected, because they would run binaries and read files on this host.
 func (r Rules) Config(kubeconfig []byte) (*rest.Config, error) {
 	raw, err := clientcmd.Load(kubeconfig)
 	if err != nil || len(raw.Clusters) == 0 {
@@ -38,8 +38,8 @@ func (r Rules) Config(kubeconfig []byte) (*rest.Config, error) {
 		return nil, fmt.Errorf("the kubeconfig cannot be used: %w", err)
 	}
 	cfg.Dial, cfg.DisableCompression = r.Dial, true
-	cfg.ContentType = runtime.ContentTypeJSON // the limits of answers are for JSON
-	cfg.Wrap(limit)
+	cfg.ContentType = runtime.ContentTypeJSON // the response limits assume JSON
+	cfg.Wrap(limitResponses)
 	if r.Management != nil {
 		inheritProxy(cfg, r.Management)
 	}
@@ -88,8 +88,8 @@ func (r Rules) checkCluster(c *clientcmdapi.Cluster) error {
 	return err
 }
 
-// checkURL checks a URL and the address in it, if it has one. Those of names are checked by Dial. The errors leave out what
-// may be a password.
+// checkURL validates a URL and its IP address, if it has one. Host names are checked by Dial. Errors omit the parts that
+// may contain a password.
 func (r Rules) checkURL(field, text string) (*url.URL, error) {
 	u, err := url.Parse(text)
 	if err != nil || u.Scheme == "" || u.Host == "" {

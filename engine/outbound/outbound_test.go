@@ -64,7 +64,7 @@ func TestAFlagAllowsLocalAddresses(t *testing.T) {
 	}
 }
 
-// loopback allows what the tests of this package listen on.
+// loopback allows the addresses of this package's test servers.
 var loopback = outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}
 
 // kubeconfig leads to a server with TLS.
@@ -139,8 +139,8 @@ func TestAKubeconfigIsRefusedByItsFields(t *testing.T) {
 	}
 }
 
-// ask reads a list, as every part of the hub would.
-func ask(t *testing.T, r outbound.Rules, kubeconfig []byte) error {
+// tryList reads a list, as every part of the hub would.
+func tryList(t *testing.T, r outbound.Rules, kubeconfig []byte) error {
 	t.Helper()
 	cfg, err := r.Config(kubeconfig)
 	if err != nil {
@@ -154,28 +154,28 @@ func ask(t *testing.T, r outbound.Rules, kubeconfig []byte) error {
 	return err
 }
 
-func TestWhatANameLeadsToCounts(t *testing.T) {
+func TestResolvedAddressOfANameIsChecked(t *testing.T) {
 	s := serve(t, func(http.ResponseWriter, *http.Request) { t.Error("it was asked") })
 	_, port, _ := net.SplitHostPort(s.Listener.Addr().String())
 	for name, change := range map[string]func(*clientcmdapi.Cluster){
 		"server":    func(c *clientcmdapi.Cluster) { c.Server = "https://localhost:" + port },
 		"proxy-url": func(c *clientcmdapi.Cluster) { c.Server, c.ProxyURL = "https://mgmt", "http://localhost:"+port },
 	} {
-		err := ask(t, outbound.Rules{}, kubeconfig(t, s, change))
+		err := tryList(t, outbound.Rules{}, kubeconfig(t, s, change))
 		if err == nil || !strings.Contains(err.Error(), "a loopback, link-local or metadata address") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
 
-func TestNoTextButThatOfAStatusIsShown(t *testing.T) {
+func TestOnlyTheMessageOfAStatusIsShown(t *testing.T) {
 	s := serve(t, hostile.Service)
 	for path, says := range map[string]string{
 		"/text":  "it returned 200 with content that is not from a Kubernetes API",
 		"/json":  "it returned 200 with content that is not from a Kubernetes API",
 		"/error": `("content that is not from a Kubernetes API")`,
 	} {
-		err := ask(t, loopback, kubeconfig(t, s, func(c *clientcmdapi.Cluster) { c.Server += path }))
+		err := tryList(t, loopback, kubeconfig(t, s, func(c *clientcmdapi.Cluster) { c.Server += path }))
 		if err == nil || !strings.Contains(err.Error(), says) || strings.Contains(err.Error(), hostile.Secret) {
 			t.Errorf("%s gave %v", path, err)
 		}
@@ -185,7 +185,7 @@ func TestNoTextButThatOfAStatusIsShown(t *testing.T) {
 		w.WriteHeader(http.StatusForbidden)
 		_, _ = io.WriteString(w, `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"Forbidden","code":403,"message":"not you"}`)
 	})
-	if err := ask(t, loopback, kubeconfig(t, s, same)); err == nil || err.Error() != "not you" {
+	if err := tryList(t, loopback, kubeconfig(t, s, same)); err == nil || err.Error() != "not you" {
 		t.Errorf("a Status gave %v", err)
 	}
 }
@@ -201,7 +201,7 @@ func TestAClosedPortLooksLikeAnOpenOne(t *testing.T) {
 			func(c *clientcmdapi.Cluster) { c.Server = "https" + strings.TrimPrefix(s.URL, "http") },
 			func(c *clientcmdapi.Cluster) { c.Server, c.ProxyURL = "https://mgmt", s.URL },
 		} {
-			err := ask(t, loopback, kubeconfig(t, s, through))
+			err := tryList(t, loopback, kubeconfig(t, s, through))
 			_, text, _ := strings.Cut(fmt.Sprint(err), `": `)
 			texts[text] = true
 			if outbound.Cause(err) == "" {
@@ -219,12 +219,12 @@ func TestNoRedirectIsFollowed(t *testing.T) {
 	s := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, elsewhere.URL, http.StatusTemporaryRedirect)
 	})
-	if err := ask(t, loopback, kubeconfig(t, s, same)); err == nil || !strings.Contains(err.Error(), "the redirect 307, which is not followed") {
+	if err := tryList(t, loopback, kubeconfig(t, s, same)); err == nil || !strings.Contains(err.Error(), "the redirect 307, which is not followed") {
 		t.Errorf("it gave %v", err)
 	}
 }
 
-func TestALargeAnswerEndsOnlyItsRequest(t *testing.T) {
+func TestOversizedResponseFailsOnlyItsRequest(t *testing.T) {
 	for name, c := range map[string]struct {
 		answer http.HandlerFunc
 		says   string
@@ -238,7 +238,7 @@ func TestALargeAnswerEndsOnlyItsRequest(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
-			err := ask(t, loopback, kubeconfig(t, serve(t, c.answer), same))
+			err := tryList(t, loopback, kubeconfig(t, serve(t, c.answer), same))
 			runtime.ReadMemStats(&after)
 			if err == nil || !strings.Contains(err.Error(), c.says) {
 				t.Errorf("it gave %v", err)

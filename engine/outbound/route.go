@@ -30,19 +30,19 @@ func inheritProxy(workload, management *rest.Config) {
 	case management.Proxy != nil:
 		workload.Proxy, route = management.Proxy, "the proxy of the management cluster was used, and must allow this address"
 	}
-	workload.Wrap(func(next http.RoundTripper) http.RoundTripper { return routed{next, route} })
+	workload.Wrap(func(next http.RoundTripper) http.RoundTripper { return routeHintTransport{next, route} })
 }
 
-type routed struct {
+type routeHintTransport struct {
 	next  http.RoundTripper
 	route string
 }
 
 // WrappedRoundTripper lets client-go find the transport, to close its idle connections.
-func (t routed) WrappedRoundTripper() http.RoundTripper { return t.next }
+func (t routeHintTransport) WrappedRoundTripper() http.RoundTripper { return t.next }
 
 // RoundTrip names the route if the request has not reached a server.
-func (t routed) RoundTrip(r *http.Request) (*http.Response, error) {
+func (t routeHintTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	var connected atomic.Bool
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
 	response, err := t.next.RoundTrip(r.WithContext(httptrace.WithClientTrace(r.Context(), trace)))

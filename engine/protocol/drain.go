@@ -17,32 +17,32 @@ const (
 // EventDraining is the reason of the event on a machine whose node is about to be drained.
 const EventDraining = "InPlaceUpgradeDraining"
 
-// NodeDrain is what the engine remembers of a node that it drains, as JSON under DrainKey on the machine. It is written
-// before the node is touched, so that whoever comes after a crash knows what to take back.
+// NodeDrain records the drain of a node, as JSON under DrainKey on the Machine. It is written before the node is cordoned,
+// so that the cordon can be removed after a crash.
 type NodeDrain struct {
-	// Node that is, or was about to be, cordoned.
+	// Node is the node that is, or was about to be, cordoned.
 	Node string `json:"node"`
-	// By is what CordonedKey says on it.
+	// By is the value of CordonedKey on the node.
 	By string `json:"by"`
-	// Target of the refresh that the node is drained for.
+	// Target is the target of the refresh that the node is drained for.
 	Target string `json:"target"`
-	// Since is when the drain that is going on began. Zero: none is, since it has ended.
+	// Since is the start time of the drain. It is zero once the drain has ended.
 	Since time.Time `json:"since,omitzero"`
-	// Failed: the drain did not end in time, so that the cordon is taken back until the next attempt.
+	// Failed means that the drain timed out, so the node is uncordoned until the next attempt.
 	Failed bool `json:"failed,omitzero"`
-	// Blocked says what keeps the node from being empty. At most 512 bytes.
+	// Blocked explains why pods remain on the node, in at most 512 bytes.
 	Blocked string `json:"blocked,omitempty"`
 }
 
-// ParseNodeDrain reads a record; the empty text is the zero value.
+// ParseNodeDrain parses a record. An empty string yields the zero value.
 func ParseNodeDrain(text string) (NodeDrain, error) {
 	var d NodeDrain
 	err := parse(DrainKey, text, &d)
 	return d, err
 }
 
-// Format writes the record as its annotation carries it.
+// Format encodes the record as an annotation value.
 func (d NodeDrain) Format() string {
-	d.Blocked = bounded(d.Blocked)
+	d.Blocked = truncate(d.Blocked)
 	return format(d)
 }

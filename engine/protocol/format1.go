@@ -9,8 +9,8 @@ const (
 	Format      = "2"
 )
 
-// IsFormat1 reports whether the annotations of a machine or an owner are a request of storage format 1, in which Windlass used
-// the keys of the providers. The hub converts them, and the engine leaves the object alone until then.
+// IsFormat1 reports whether the annotations of a machine or a node group are a request of storage format 1, in which
+// Windlass used the keys of the providers. The hub converts them, and the engine leaves the object alone until then.
 func IsFormat1(annotations map[string]string) bool {
 	_, held := annotations[HolderKey]
 	_, requested := annotations[RequestKey]

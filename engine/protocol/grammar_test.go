@@ -9,9 +9,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// What is refused here ends a machine's upgrade at once, with the reason; the rest is what the existing controllers send
-// too, and k8sd refuses it or does not. Admission of the hub is stricter.
-func TestC118_WhatTheEngineTakesForATarget(t *testing.T) {
+// A rejected target fails a machine's upgrade immediately, with the reason. Other targets are left for k8sd to validate,
+// as the providers do. The hub's admission is stricter.
+func TestEngineAcceptsOnlyWellFormedTargets(t *testing.T) {
 	for text, good := range map[string]bool{
 		"channel=1.33-classic/stable": true,
 		"revision=640":                true,

@@ -5,13 +5,13 @@ package protocol
 
 // Prefixes of the annotation keys.
 const (
-	// OwnPrefix is that of all keys of Windlass.
+	// OwnPrefix is the prefix of Windlass annotations.
 	OwnPrefix = "windlass.dev/"
-	// ProviderPrefix is that of the keys of the Canonical Kubernetes providers.
+	// ProviderPrefix is the prefix of the annotations of the Canonical Kubernetes providers.
 	ProviderPrefix = "v1beta2.k8sd.io/"
 )
 
-// Annotations of Windlass beside the protocol's own. They never carry the protocol's prefix.
+// Windlass adds these annotations to those of the protocol. They never have the providers' prefix.
 const (
 	// PlanKey holds JSON: `expectedVersion`, `timeout`, `maxAttempts`, `backoff`, `maxConcurrentMachines`,
 	// `allowSingleControlPlane`, `drain`, and `hub`, which is empty for an agent.
@@ -47,40 +47,40 @@ const SkipRemediationSet = "set"
 
 // Keys are the five annotation keys of the protocol.
 type Keys struct {
-	// To asks for an upgrade; its value is a Target.
+	// To requests an upgrade; its value is a Target.
 	To string
 	// Status is StatusInProgress, StatusDone or StatusFailed.
 	Status string
 	// Release is the target last reached; its value is a Target.
 	Release string
-	// ChangeID is snapd's id of the change in flight. Its presence counts, the value may be empty.
+	// ChangeID is snapd's ID of the change in progress. The annotation is significant even if its value is empty.
 	ChangeID string
 	// LastFailed is when an attempt failed last (RFC 1123 with numeric zone).
 	LastFailed string
-	// unsure is a key beside which Release says nothing. Empty: there is none.
-	unsure string
+	// invalidatesRelease is an optional key whose presence makes Release unreliable.
+	invalidatesRelease string
 }
 
-// The keys in use.
+// These are the key sets in use.
 var (
-	// Own are the keys that owners are asked under, and that the engine answers.
-	Own = under(OwnPrefix)
-	// Provider are the keys that the existing controllers answer.
-	Provider = under(ProviderPrefix)
-	// OnMachine are the engine's keys on machines. What a machine was last refreshed to is one annotation for everybody,
-	// whoever refreshed it: that of the existing controllers.
+	// Own are the keys with which node group upgrades are requested from the engine.
+	Own = keysWithPrefix(OwnPrefix)
+	// Provider are the keys that the Canonical Kubernetes providers act on.
+	Provider = keysWithPrefix(ProviderPrefix)
+	// OnMachine are the engine's keys on machines. Release is shared with the providers, so one annotation records the last
+	// refresh regardless of who performed it.
 	OnMachine = Keys{
 		To: Own.To, Status: Own.Status, ChangeID: Own.ChangeID, LastFailed: Own.LastFailed, Release: Provider.Release,
-		unsure: RequestKey,
+		invalidatesRelease: RequestKey,
 	}
 )
 
 // KeysFor returns the keys under a prefix that ends in a slash.
 //
 // Deprecated: Use Own, Provider or OnMachine.
-func KeysFor(prefix string) Keys { return under(prefix) }
+func KeysFor(prefix string) Keys { return keysWithPrefix(prefix) }
 
-func under(prefix string) Keys {
+func keysWithPrefix(prefix string) Keys {
 	name := prefix + "in-place-upgrade-"
 	return Keys{
 		To:         name + "to",
@@ -94,7 +94,7 @@ func under(prefix string) Keys {
 // All returns the five keys in the order of the fields.
 func (k Keys) All() []string { return []string{k.To, k.Status, k.Release, k.ChangeID, k.LastFailed} }
 
-// OnOwner returns the keys that stand on owners: To, Status and Release.
+// OnOwner returns the keys that are used on node groups: To, Status and Release.
 func (k Keys) OnOwner() []string { return []string{k.To, k.Status, k.Release} }
 
 // Values of the Status annotation.
@@ -104,7 +104,7 @@ const (
 	StatusFailed     = "failed"
 )
 
-// ChangeAsked is a machine's ChangeID from the request to the existing controllers until they have begun a change for it.
+// ChangeAsked is the placeholder ChangeID of a machine until the providers have started a change for its request.
 const ChangeAsked = "asked"
 
 // Reasons of the protocol's events.

@@ -5,14 +5,14 @@ package protocol
 
 import "fmt"
 
-// LockDataKey is the key of the lock's ConfigMap under which the holder stands.
+// LockDataKey is the ConfigMap data key that stores the holder of the lock.
 const LockDataKey = "lock-information"
 
 // LockName is the name of the ConfigMap that locks a cluster's control plane.
 func LockName(cluster string) string { return cluster + "-cp-inplace-upgrade-lock" }
 
-// LockRecord names the machine that holds the lock. Its JSON has these two fields in this order, byte for byte as
-// the existing controllers write it.
+// LockRecord names the machine that holds the lock. Its JSON has these two fields in this order, byte for byte as the
+// providers write it.
 type LockRecord struct {
 	MachineName      string `json:"machineName"`
 	MachineNamespace string `json:"machineNamespace"`
@@ -31,5 +31,5 @@ func ParseLock(text string) (LockRecord, error) {
 	return r, nil
 }
 
-// Format writes the record as the ConfigMap carries it.
+// Format encodes the record as a ConfigMap value.
 func (r LockRecord) Format() string { return format(r) }

@@ -5,25 +5,25 @@ package protocol
 
 import "time"
 
-// ProviderFresh is how long ago a leader Lease may have been renewed for its holder to be alive (docs/provider.md).
+// ProviderFresh is the maximum time since the renewal of a leader Lease for its holder to count as running (docs/provider.md).
 const ProviderFresh = time.Minute
 
-// AgentLease is the name of the Lease that decides which replica of windlass-engine works in its management cluster.
+// AgentLease is the name of the leader election Lease of windlass-engine.
 const AgentLease = "windlass-engine"
 
-// ProviderLeases are the names of the leader Leases of the controllers that may already answer the protocol, in whatever
-// namespace: one of them renewed within ProviderFresh means that they are present.
+// ProviderLeases returns the names of the providers' leader election Leases. The providers count as running if one of
+// these, in any namespace, was renewed within ProviderFresh.
 func ProviderLeases() []string {
 	return []string{"6b2b21b1.k8s.io", "148fa072.controlplane.cluster.x-k8s.io"}
 }
 
-// Request is what the existing controllers were asked for, as JSON under RequestKey.
+// Request records a refresh request to the providers, as JSON under RequestKey.
 type Request struct {
-	// Target that the machine is to be refreshed to.
+	// Target is the requested target.
 	Target string `json:"target"`
-	// Release that the machine had before; it returns if the request is taken back before a refresh has begun.
+	// Release is the machine's previous release. It is restored if the request is revoked before a refresh has started.
 	Release string `json:"release,omitempty"`
-	// Again: a refresh of before was given up while it may have been running. K8sd refuses another one until it has ended.
+	// Again means that an earlier refresh was abandoned and may still be running. k8sd refuses another one until it has finished.
 	Again bool `json:"again,omitzero"`
 	// Superseded means that an earlier request for another target never finished, so a new kubelet version may be its result.
 	Superseded bool `json:"superseded,omitzero"`
@@ -35,7 +35,7 @@ type Request struct {
 	Repeated    bool      `json:"repeated,omitzero"`
 }
 
-// ParseRequest reads a request; what cannot be read is one for nothing.
+// ParseRequest parses a request. It returns the zero value for invalid input.
 func ParseRequest(text string) Request {
 	var r Request
 	if parse(RequestKey, text, &r) != nil {
@@ -44,26 +44,26 @@ func ParseRequest(text string) Request {
 	return r
 }
 
-// Format writes the request as its annotation carries it.
+// Format encodes the request as an annotation value.
 func (r Request) Format() string { return format(r) }
 
-// Foreign reports whether the existing controllers are asked to refresh a machine, or may be refreshing it, and not by the
-// engine.
+// Foreign reports whether the providers have a request for a machine, or may be refreshing it, on behalf of a client other
+// than the engine.
 func Foreign(annotations map[string]string) bool {
 	marks := Provider.Read(annotations)
 	text, ours := annotations[RequestKey]
 	if !ours {
 		return marks.Busy()
 	}
-	_, asked := annotations[Own.To]
-	return marks.HasTo && marks.To != PollOnly && (!asked || marks.To != ParseRequest(text).Target)
+	_, requested := annotations[Own.To]
+	return marks.HasTo && marks.To != PollOnly && (!requested || marks.To != ParseRequest(text).Target)
 }
 
 // PollOnly is a value of the provider's annotation To that is not a target. With it the provider follows the change that it has started,
 // but cannot start another one.
 const PollOnly = "windlass-poll-only"
 
-// RepeatUntil returns until when the refresh of a revoked request is waited for; zero if there is none.
+// RepeatUntil returns the deadline for the refresh of a revoked request, or zero if there is none.
 func RepeatUntil(annotations map[string]string) time.Time {
 	r := ParseRequest(annotations[RequestKey])
 	if r.RepeatUntil.IsZero() || r.Repeated || !Provider.Read(annotations).ChangeOpen() {

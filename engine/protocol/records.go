@@ -10,31 +10,31 @@ import (
 	"time"
 )
 
-// Plan is what the engine needs beyond the target; it stands on an owner as JSON under PlanKey. Absent fields mean
-// the defaults named here.
+// Plan holds the settings of an upgrade other than its target, as JSON under PlanKey on a node group. Omitted fields take
+// their defaults.
 type Plan struct {
-	// ExpectedVersion is what done means: a kubelet of this minor and not older. Empty: any version.
+	// ExpectedVersion is the minimum kubelet version within the same minor version. If it is empty, any version is accepted.
 	ExpectedVersion string `json:"expectedVersion,omitempty"`
-	// Timeout bounds one attempt, from the refresh to its end. Default 30m.
+	// Timeout bounds one attempt, from the refresh to its end. Defaults to 30m.
 	Timeout Duration `json:"timeout,omitzero"`
-	// MaxAttempts bounds refreshes of one machine for one target. Default 3.
+	// MaxAttempts bounds refreshes of one machine for one target. Defaults to 3.
 	MaxAttempts int `json:"maxAttempts,omitzero"`
-	// Backoff is the pause after the first failed attempt; it doubles with each further one. Default 1m.
+	// Backoff is the delay after the first failed attempt; it doubles with each further one. Defaults to 1m.
 	Backoff Duration `json:"backoff,omitzero"`
-	// MaxConcurrentMachines bounds the workers of this owner that are upgraded at once. Default 1. A control plane
-	// is always one at a time.
+	// MaxConcurrentMachines bounds the workers of this node group that are upgraded at once. Defaults to 1. A control plane is
+	// always one at a time.
 	MaxConcurrentMachines int `json:"maxConcurrentMachines,omitzero"`
 	// AllowSingleControlPlane lets a control plane of one machine be upgraded, which makes it unavailable meanwhile.
 	AllowSingleControlPlane bool `json:"allowSingleControlPlane,omitzero"`
-	// Drain empties each node before its refresh. Absent: nodes are not drained.
+	// Drain enables draining each node before its refresh.
 	Drain *Drain `json:"drain,omitempty"`
-	// Hub is the id of the hub whose engine carries the plan out. Empty: the engine in the management cluster does.
+	// Hub is the ID of the hub whose engine executes the plan. If it is empty, the agent executes it.
 	Hub string `json:"hub,omitempty"`
 }
 
-// Drain says how a node is emptied.
+// Drain configures how a node is drained.
 type Drain struct {
-	// Timeout bounds the drain of one node, apart from its refresh. Default 10m.
+	// Timeout bounds the drain of one node, apart from its refresh. Defaults to 10m.
 	Timeout Duration `json:"timeout,omitzero"`
 }
 
@@ -64,8 +64,8 @@ func (p Plan) WithDefaults() Plan {
 	return p
 }
 
-// ParsePlan reads a plan; the empty text is the plan of all defaults. Unknown fields are refused: a misspelt limit
-// must not be a missing one (law 21).
+// ParsePlan parses a plan and applies the defaults. An empty string is valid. Unknown fields are rejected, so that a
+// misspelled limit is not ignored (invariant "No implicit widening").
 func ParsePlan(text string) (Plan, error) {
 	var p Plan
 	if err := parse(PlanKey, text, &p); err != nil {
@@ -74,48 +74,48 @@ func ParsePlan(text string) (Plan, error) {
 	return p.WithDefaults(), nil
 }
 
-// Format writes the plan as its annotation carries it.
+// Format encodes the plan as an annotation value.
 func (p Plan) Format() string { return format(p) }
 
-// Attempt is what the engine remembers of a machine's upgrade, as JSON under AttemptKey. It is written before a
-// refresh is sent, so that a crash in between is visible and never leads to a second refresh.
+// Attempt records the progress of a machine's upgrade, as JSON under AttemptKey. It is written before a refresh is sent,
+// so that a crash in between is visible and never leads to a second refresh.
 type Attempt struct {
-	// Target is what the refresh was, or will be, sent for.
+	// Target is the target of the refresh.
 	Target string `json:"target"`
 	// Count is the number of attempts so far, this one included.
 	Count int `json:"count"`
-	// NotBegun counts the tries in a row that certainly did not reach the machine. They are no attempts.
+	// NotBegun counts consecutive requests that are known to have had no effect on the machine. They do not count as attempts.
 	NotBegun int `json:"notBegun,omitzero"`
 	// From is the kubelet version before the first attempt.
 	From string `json:"from,omitempty"`
-	// SentAt is when this attempt's refresh was about to be sent. Zero: not yet.
+	// SentAt is when this attempt's refresh was about to be sent, or zero before that.
 	SentAt time.Time `json:"sentAt,omitzero"`
-	// LastError is what ended the attempt before, in k8sd's words where it had any. At most 512 bytes.
+	// LastError is the error of the last failed attempt, from k8sd if it reported one, in at most 512 bytes.
 	LastError string `json:"lastError,omitempty"`
 	// FailedAt is when the last attempt failed.
 	FailedAt time.Time `json:"failedAt,omitzero"`
-	// Quarantined: attempts are used up; only a new target or plan starts another (law 12).
+	// Quarantined means that all attempts have failed. Only a new target or plan allows another (invariant "Bounded attempts").
 	Quarantined bool `json:"quarantined,omitzero"`
 }
 
-// maxLastError bounds what an annotation carries of a foreign text.
+// maxLastError limits the length of an external message in an annotation.
 const maxLastError = 512
 
-// ParseAttempt reads an attempt; the empty text is the zero value.
+// ParseAttempt parses an attempt. An empty string yields the zero value.
 func ParseAttempt(text string) (Attempt, error) {
 	var a Attempt
 	err := parse(AttemptKey, text, &a)
 	return a, err
 }
 
-// Format writes the attempt as its annotation carries it.
+// Format encodes the attempt as an annotation value.
 func (a Attempt) Format() string {
-	a.LastError = bounded(a.LastError)
+	a.LastError = truncate(a.LastError)
 	return format(a)
 }
 
-// bounded cuts a foreign text to what an annotation carries of it.
-func bounded(text string) string {
+// truncate shortens an external message to maxLastError bytes.
+func truncate(text string) string {
 	const ellipsis = "..."
 	if len(text) <= maxLastError {
 		return text
@@ -123,7 +123,7 @@ func bounded(text string) string {
 	return strings.ToValidUTF8(text[:maxLastError-len(ellipsis)], "") + ellipsis
 }
 
-// FormatStartBefore writes the instant for StartBeforeKey, in UTC and whole seconds.
+// FormatStartBefore formats a time for StartBeforeKey, in UTC and whole seconds.
 func FormatStartBefore(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // ParseStartBefore reads a StartBeforeKey annotation.
@@ -135,13 +135,13 @@ func ParseStartBefore(text string) (time.Time, error) {
 	return t, nil
 }
 
-// Duration is a time.Duration that JSON carries as text ("30m0s").
+// Duration is a time.Duration that is encoded as a JSON string ("30m0s").
 type Duration time.Duration
 
-// MarshalText writes the duration as Go does.
+// MarshalText formats the duration like time.Duration.String.
 func (d Duration) MarshalText() ([]byte, error) { return []byte(time.Duration(d).String()), nil }
 
-// UnmarshalText reads what time.ParseDuration reads, and nothing negative.
+// UnmarshalText accepts the syntax of time.ParseDuration, and rejects negative durations.
 func (d *Duration) UnmarshalText(text []byte) error {
 	v, err := time.ParseDuration(string(text))
 	if err != nil || v < 0 {
@@ -168,7 +168,7 @@ func parse(key, text string, into any) error {
 
 func format(v any) string {
 	text, err := json.Marshal(v)
-	if err != nil { // the records hold nothing that JSON cannot carry, except years past 9999
+	if err != nil { // only a year after 9999 can fail to encode
 		return "{}"
 	}
 	return string(text)

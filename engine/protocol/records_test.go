@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-func TestLockIsByteForByteTheExistingOne(t *testing.T) {
+func TestLockMatchesTheProvidersFormatByteForByte(t *testing.T) {
 	if name := protocol.LockName("eu-1"); name != "eu-1-cp-inplace-upgrade-lock" {
 		t.Errorf("the ConfigMap is named %q", name)
 	}
@@ -52,7 +52,7 @@ func TestParseLockRefuses(t *testing.T) {
 	}
 }
 
-// FuzzLock: what is read has a name, and written and read again it is the same.
+// FuzzLock checks that a parsed lock has a name and survives a round trip.
 func FuzzLock(f *testing.F) {
 	f.Add(`{"machineName":"a","machineNamespace":"b"}`)
 	f.Add(`{"machineName":"a"}`)
@@ -112,7 +112,7 @@ func TestParsePlanFillsDefaults(t *testing.T) {
 	}
 }
 
-// TestParsePlanRefuses: a misspelt limit is not a missing one (law 21), and the error names it.
+// A misspelled limit must not be ignored (invariant "No implicit widening"), and the error names it.
 func TestParsePlanRefuses(t *testing.T) {
 	cases := map[string]struct{ text, because string }{
 		"a misspelt limit":      {`{"maxConcurrentMachine":2}`, `"maxConcurrentMachine"`},

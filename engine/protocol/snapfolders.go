@@ -9,11 +9,12 @@ import (
 	"strings"
 )
 
-// SnapFolders are the folders of a node from which a snap may be installed. snapd does not check the signature of such a
-// file, and what is in it runs as root: without a folder here, whoever may ask for an upgrade owns no machine by it.
+// SnapFolders are the node directories from which a snap file may be installed. snapd does not check the signature of such
+// a file, and its content runs as root. The list prevents the permission to request upgrades from granting root access to
+// machines.
 type SnapFolders []string
 
-// ParseSnapFolders reads the folders that a flag names.
+// ParseSnapFolders validates the directories given in a flag.
 func ParseSnapFolders(folders []string) (SnapFolders, error) {
 	for _, f := range folders {
 		if !path.IsAbs(f) || path.Clean(f) != f || f == "/" {
@@ -32,7 +33,7 @@ func (f SnapFolders) ParseTarget(text string) (Target, error) {
 	return t, f.Check(t)
 }
 
-// Check returns why a target may not be carried out.
+// Check returns an error if the target is a file outside the allowed directories.
 func (f SnapFolders) Check(t Target) error {
 	if t.Option != LocalPath {
 		return nil

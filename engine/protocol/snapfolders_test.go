@@ -22,7 +22,7 @@ func TestAFileIsInstalledOnlyFromAFolderThatIsAllowed(t *testing.T) {
 		"a file in the folder":             {[]string{"/opt", "/var/snaps"}, "localPath=/var/snaps/k8s.snap", ""},
 		"a file below it":                  {[]string{"/var/snaps"}, "localPath=/var/snaps/1.34/k8s.snap", ""},
 		"a file in another folder":         {[]string{"/opt", "/var/snaps"}, "localPath=/tmp/k8s.snap", "that --snap-folders allows (/opt, /var/snaps)"},
-		"a folder that begins alike":       {[]string{"/var/snaps"}, "localPath=/var/snaps-of-mine/k8s.snap", "must be in one of the directories"},
+		"a folder with the same prefix":    {[]string{"/var/snaps"}, "localPath=/var/snaps-of-mine/k8s.snap", "must be in one of the directories"},
 		"a way out of the folder":          {[]string{"/var/snaps"}, "localPath=/var/snaps/../tmp/k8s.snap", `without ".."`},
 		"a relative path":                  {[]string{"/var/snaps"}, "localPath=k8s.snap", "must be in one of the directories"},
 		"no target":                        {[]string{"/var/snaps"}, "localPath=", "the value is empty"},

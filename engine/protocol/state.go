@@ -8,51 +8,51 @@ import (
 	"time"
 )
 
-// State is what the five annotations of a machine mean together.
+// State is the upgrade state of a machine, derived from its five annotations.
 type State string
 
 // The states of a machine.
 const (
-	// Idle: nothing is asked for and nothing is left over.
+	// Idle means that no upgrade is requested and no unfinished one has left annotations.
 	Idle State = "Idle"
-	// Leftover: nothing is asked for, but marks of an upgrade that ended half way remain.
+	// Leftover means that no upgrade is requested, but annotations of an unfinished one remain.
 	Leftover State = "Leftover"
-	// Requested: an upgrade is asked for and none has been sent for it.
+	// Requested means that an upgrade is requested and has no change yet.
 	Requested State = "Requested"
-	// Retrying: as Requested, after an attempt that failed.
+	// Retrying is like Requested, after a failed attempt.
 	Retrying State = "Retrying"
-	// InProgress: a change is in flight.
+	// InProgress means that a change is running.
 	InProgress State = "InProgress"
-	// Finishing: the change is done and the result not yet recorded.
+	// Finishing means that the change is done and the result not yet recorded.
 	Finishing State = "Finishing"
-	// FailedAttempt: the change failed and the next attempt has not been prepared.
+	// FailedAttempt means that the change failed and the next attempt has not been prepared.
 	FailedAttempt State = "FailedAttempt"
-	// Inconsistent: a change id without a known status.
+	// Inconsistent means that there is a change ID without a known status.
 	Inconsistent State = "Inconsistent"
-	// Abandoned: a change is or was in flight whose request has been withdrawn.
+	// Abandoned means that there is a change whose request has been withdrawn.
 	Abandoned State = "Abandoned"
 )
 
 // Marks are the five annotations of one object, as read.
 type Marks struct {
 	To, Status, Release, ChangeID, LastFailed string
-	// HasTo and HasChangeID tell a key that is present and empty from an absent one.
+	// HasTo and HasChangeID distinguish an empty annotation from a missing one.
 	HasTo, HasChangeID bool
 }
 
-// Read picks the marks out of an object's annotations.
+// Read extracts the protocol's values from an object's annotations.
 func (k Keys) Read(annotations map[string]string) Marks {
 	m := Marks{Status: annotations[k.Status], Release: annotations[k.Release], LastFailed: annotations[k.LastFailed]}
 	m.To, m.HasTo = annotations[k.To]
-	m.To = string([]rune(m.To)) // what is no UTF-8 becomes what JSON makes of it, so that an attempt at it is known again
+	m.To = string([]rune(m.To)) // replace invalid UTF-8 as JSON does, so that the target matches its recorded attempt
 	m.ChangeID, m.HasChangeID = annotations[k.ChangeID]
-	if _, unsure := annotations[k.unsure]; unsure {
+	if _, pending := annotations[k.invalidatesRelease]; pending {
 		m.Release = ""
 	}
 	return m
 }
 
-// State tells what the marks of a machine mean. It is total: every combination has one state.
+// State returns the state of a machine. Every combination of annotations has exactly one state.
 func (m Marks) State() State {
 	switch {
 	case m.HasTo && m.HasChangeID:
@@ -83,11 +83,11 @@ func (m Marks) inFlight() State {
 	}
 }
 
-// Busy reports whether the machine is asked to upgrade or may still be upgrading.
+// Busy reports whether the machine has an upgrade request or may still be upgrading.
 func (m Marks) Busy() bool { return m.HasTo || m.HasChangeID }
 
-// IsIdle reports whether the annotations of a machine or an owner tell of no upgrade, or only that one is done. Then the engine has
-// nothing to do for it.
+// IsIdle reports whether the annotations of a machine or a node group show no upgrade, or only a finished one. Then the
+// engine has nothing to do for it.
 func IsIdle(annotations map[string]string) bool {
 	for key := range annotations {
 		if strings.HasPrefix(key, OwnPrefix) && key != Own.Status && key != Own.Release {
@@ -97,17 +97,17 @@ func IsIdle(annotations map[string]string) bool {
 	return Own.Read(annotations).State() == Idle && !Foreign(annotations)
 }
 
-// FormatFailedAt writes an instant for the LastFailed annotation, in UTC.
+// FormatFailedAt formats a time for the LastFailed annotation, in UTC.
 func FormatFailedAt(t time.Time) string { return t.UTC().Format(time.RFC1123Z) }
 
-// ParseFailedAt reads a LastFailed annotation; false when it is absent or not an instant.
+// ParseFailedAt parses a LastFailed annotation. It returns false if the value is not a valid time.
 func ParseFailedAt(text string) (time.Time, bool) {
 	t, err := time.Parse(time.RFC1123Z, text)
 	return t, err == nil
 }
 
-// InFlight reports whether a refresh of the machine was sent, or may have been, and has not been seen to end: while
-// it is, nobody else may refresh it and its marks stay.
+// InFlight reports whether a refresh may have been sent and is not known to have finished. Until it has, the machine must
+// not be refreshed again and its annotations must be kept.
 func (m Marks) InFlight(a Attempt) bool {
 	switch m.State() {
 	case InProgress, Finishing, Inconsistent:

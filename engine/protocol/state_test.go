@@ -17,14 +17,14 @@ import (
 
 var prefixes = map[string]protocol.Keys{"v1beta2.k8sd.io/": protocol.Provider, "windlass.dev/": protocol.Own}
 
-// absent stands for a key that is not there, which an empty value is not.
+// absent stands for a missing key, as opposed to an empty value.
 const absent = "-"
 
 // statuses are all values of the status annotation, and one that nobody writes.
 var statuses = []string{absent, "", protocol.StatusInProgress, protocol.StatusDone, protocol.StatusFailed, "paused"}
 
-// states is what each status means under the other three marks that count, written to|change-id|last-failed, in the
-// order of statuses. A release changes no state.
+// states lists the expected state for each entry of statuses, keyed by to|change-id|last-failed. The release does not
+// affect the state.
 var states = map[string][6]protocol.State{
 	"..|..|..": {protocol.Idle, protocol.Idle, protocol.Leftover, protocol.Idle, protocol.Leftover, protocol.Idle},
 	"..|..|lf": {
@@ -55,7 +55,7 @@ var states = map[string][6]protocol.State{
 	},
 }
 
-// combinations calls f with every set of marks: each key absent, empty or filled, each status.
+// combinations calls f with every set of annotations: each key absent, empty or filled, each status.
 func combinations(k protocol.Keys, f func(annotations map[string]string, status int)) {
 	for to := range 3 {
 		for id := range 3 {
@@ -82,7 +82,7 @@ func put(a map[string]string, key, value string) {
 	}
 }
 
-// row names the row of states that annotations fall into: of to and change-id presence counts, of last-failed a value.
+// row returns the key in states for a set of annotations. to and change-id count if present, and last-failed if not empty.
 func row(k protocol.Keys, a map[string]string) string {
 	parts := []string{"..", "..", ".."}
 	if _, found := a[k.To]; found {
@@ -97,7 +97,7 @@ func row(k protocol.Keys, a map[string]string) string {
 	return strings.Join(parts, "|")
 }
 
-func TestEveryCombinationOfMarksHasItsState(t *testing.T) {
+func TestEveryCombinationOfAnnotationsHasItsState(t *testing.T) {
 	for prefix, k := range prefixes {
 		t.Run(prefix, func(t *testing.T) {
 			seen := map[string]bool{}
@@ -115,7 +115,7 @@ func TestEveryCombinationOfMarksHasItsState(t *testing.T) {
 	}
 }
 
-func TestAMachineIsBusyAsLongAsItIsAskedOrMayStillRun(t *testing.T) {
+func TestMachineIsBusyWhileRequestedOrPossiblyRefreshing(t *testing.T) {
 	k := protocol.Provider
 	combinations(k, func(a map[string]string, _ int) {
 		_, asked := a[k.To]
@@ -144,7 +144,7 @@ func TestOnlyTheResultOfAnUpgradeLeavesAnObjectIdle(t *testing.T) {
 	}
 }
 
-func TestMarksUnderOnePrefixMeanNothingUnderTheOther(t *testing.T) {
+func TestAnnotationsUnderOnePrefixMeanNothingUnderTheOther(t *testing.T) {
 	provider, own := protocol.Provider, protocol.Own
 	combinations(provider, func(a map[string]string, _ int) {
 		if got := own.Read(a); got != (protocol.Marks{}) {
@@ -168,7 +168,7 @@ func TestKeysAreThoseOfTheProtocol(t *testing.T) {
 	}
 }
 
-// TestInFlight: a refresh that was, or may have been, sent is in flight until its end was seen.
+// A refresh that may have been sent counts as running until its end is observed.
 func TestInFlight(t *testing.T) {
 	sent := time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)
 	running := protocol.Attempt{SentAt: sent}
@@ -187,14 +187,14 @@ func TestInFlight(t *testing.T) {
 		attempt protocol.Attempt
 		want    bool
 	}{
-		"nothing":                                    {protocol.Marks{}, protocol.Attempt{}, false},
-		"nothing but a record of an attempt":         {protocol.Marks{}, running, false},
-		"asked, not sent":                            {asked, protocol.Attempt{}, false},
-		"asked, and sent before a crash":             {asked, running, true},
-		"asked, sent, and failed":                    {asked, failed, false},
-		"asked, failed, and sent again":              {asked, again, true},
-		"asked again, not sent again":                {retry, failed, false},
-		"asked again, and sent again before a crash": {retry, again, true},
+		"nothing":                                        {protocol.Marks{}, protocol.Attempt{}, false},
+		"nothing but a record of an attempt":             {protocol.Marks{}, running, false},
+		"requested, not sent":                            {asked, protocol.Attempt{}, false},
+		"requested, and sent before a crash":             {asked, running, true},
+		"requested, sent, and failed":                    {asked, failed, false},
+		"requested, failed, and sent again":              {asked, again, true},
+		"requested again, not sent again":                {retry, failed, false},
+		"requested again, and sent again before a crash": {retry, again, true},
 		"running":                     {with(protocol.StatusInProgress), protocol.Attempt{}, true},
 		"done, result not recorded":   {with(protocol.StatusDone), protocol.Attempt{}, true},
 		"failed":                      {with(protocol.StatusFailed), running, false},
@@ -227,7 +227,7 @@ func TestFailedAtIsReadBackInUTC(t *testing.T) {
 	})
 }
 
-func TestFailedAtOfTheExistingControllers(t *testing.T) {
+func TestFailedAtOfTheProvidersIsParsed(t *testing.T) {
 	got, ok := protocol.ParseFailedAt("Sat, 19 Oct 2024 20:30:00 +0400")
 	if want := time.Date(2024, 10, 19, 16, 30, 0, 0, time.UTC); !ok || !got.Equal(want) {
 		t.Errorf("read %s, %t", got, ok)
@@ -239,7 +239,7 @@ func TestFailedAtOfTheExistingControllers(t *testing.T) {
 	}
 }
 
-// FuzzMarks: reading is total, and foreign annotations and the order of keys change nothing.
+// FuzzMarks checks that any annotations can be read, and that unrelated keys and key order have no effect.
 func FuzzMarks(f *testing.F) {
 	f.Add(uint8(31), "channel=1.34/stable", protocol.StatusInProgress, "", "42", "", "other/key")
 	f.Add(uint8(0), "", "", "", "", "", "")

@@ -11,22 +11,22 @@ import (
 // Option is the kind of a target.
 type Option string
 
-// The options of the grammar; case counts.
+// These are the valid options. They are case-sensitive.
 const (
 	Channel   Option = "channel"
 	Revision  Option = "revision"
 	LocalPath Option = "localPath"
 )
 
-// Target is what to upgrade to: an option and its value, written "channel=1.33-classic/stable". The zero value is
-// no target.
+// Target selects the snap to install. It consists of an option and its value, written "channel=1.33-classic/stable". The
+// zero value is no target.
 type Target struct {
 	Option Option
 	Value  string
 }
 
-// ParseTarget reads a target. Nothing is trimmed, the option's case counts, and neither side may be empty; a value
-// with a second "=" is refused as the existing controllers refuse it.
+// ParseTarget parses a target. Whitespace is not trimmed, the option is case-sensitive, and neither side may be empty.
+// Like the providers, it rejects a second "=".
 func ParseTarget(text string) (Target, error) {
 	option, value, found := strings.Cut(text, "=")
 	t := Target{Option: Option(option), Value: value}
@@ -44,7 +44,7 @@ func ParseTarget(text string) (Target, error) {
 	}
 }
 
-// String writes the target as annotations carry it; the zero value is "".
+// String formats the target as an annotation value. The zero value yields an empty string.
 func (t Target) String() string {
 	if t == (Target{}) {
 		return ""

@@ -41,7 +41,7 @@ func TestParseTargetAccepts(t *testing.T) {
 	}
 }
 
-func TestC118_ParseTargetRefuses(t *testing.T) {
+func TestParseTargetRefuses(t *testing.T) {
 	cases := map[string]struct{ text, because string }{
 		"no text":                        {"", `exactly one "="`},
 		"an option alone":                {"channel", `exactly one "="`},
@@ -75,13 +75,13 @@ func TestC118_ParseTargetRefuses(t *testing.T) {
 	}
 }
 
-func TestZeroTargetIsWrittenAsNothing(t *testing.T) {
+func TestZeroTargetIsFormattedAsAnEmptyString(t *testing.T) {
 	if text := (protocol.Target{}).String(); text != "" {
 		t.Errorf("written as %q", text)
 	}
 }
 
-// FuzzTarget: what is accepted is written back as it was read, has one of the three options and a value.
+// FuzzTarget checks that an accepted target survives a round trip, and has a valid option and a value.
 func FuzzTarget(f *testing.F) {
 	for _, text := range []string{"channel=1.34/stable", "revision=1", "localPath=/x", "=", "", "a=b=c", "Channel=x"} {
 		f.Add(text)

@@ -46,8 +46,8 @@ import (
 
 const token = "0123456789abcdef0123456789abcdef"
 
-// world is a workload cluster: an API server that forwards ports, and a k8sd for each node.
-type world struct {
+// fixture is a workload cluster: an API server that forwards ports, and a k8sd for each node.
+type fixture struct {
 	t       testing.TB
 	api     *httptest.Server
 	secrets client.WithWatch
@@ -58,7 +58,7 @@ type world struct {
 	// tunnels counts all port-forwards, open the ones that are open now.
 	tunnels, open int
 	closed        chan struct{} // one for each tunnel that was closed
-	// connections to the API server that are open, but for tunnels.
+	// connections tracks the open connections to the API server, except tunnels.
 	connections sync.WaitGroup
 	// mute is the node whose port-forwards are accepted but never answered.
 	mute string
@@ -73,9 +73,9 @@ type node struct {
 	cert      tls.Certificate
 	// answer is sent after each request. Nil closes the connection.
 	answer []byte
-	// last closes the connection after the answer.
+	// last closes the connection after the response.
 	last bool
-	// hang delays the answer until the test ends.
+	// hang delays the response until the test ends.
 	hang chan struct{}
 
 	mu       sync.Mutex
@@ -83,9 +83,9 @@ type node struct {
 	conns    int
 }
 
-func newWorld(t testing.TB, names ...string) *world {
+func newFixture(t testing.TB, names ...string) *fixture {
 	t.Helper()
-	w := &world{
+	w := &fixture{
 		t: t, nodes: map[string]*node{}, clock: clocktesting.NewFakeClock(time.Unix(0, 0)),
 		closed: make(chan struct{}, 100),
 	}
@@ -123,7 +123,7 @@ func secret(name, key string, value []byte) *corev1.Secret {
 	}
 }
 
-func (w *world) kubeconfig(change func(*clientcmdapi.Config)) []byte {
+func (w *fixture) kubeconfig(change func(*clientcmdapi.Config)) []byte {
 	w.t.Helper()
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: w.api.Certificate().Raw})
 	c := clientcmdapi.Config{
@@ -140,7 +140,7 @@ func (w *world) kubeconfig(change func(*clientcmdapi.Config)) []byte {
 	return text
 }
 
-func (w *world) client(change func(o *k8sd.Options)) *k8sd.Client {
+func (w *fixture) client(change func(o *k8sd.Options)) *k8sd.Client {
 	o := k8sd.Options{Reader: w.secrets, Clock: w.clock, Outbound: env.Outbound()}
 	change(&o)
 	c := k8sd.New(o)
@@ -154,7 +154,7 @@ func at(name string) k8sd.Node {
 	return k8sd.Node{Cluster: types.NamespacedName{Namespace: "shop", Name: "eu"}, Machine: "m0", NodeName: name}
 }
 
-func (w *world) find(match func(*node) bool) *node {
+func (w *fixture) find(match func(*node) bool) *node {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, n := range w.nodes {
@@ -165,7 +165,7 @@ func (w *world) find(match func(*node) bool) *node {
 	return nil
 }
 
-func (w *world) getNode(rw http.ResponseWriter, r *http.Request) {
+func (w *fixture) getNode(rw http.ResponseWriter, r *http.Request) {
 	n := w.find(func(n *node) bool { return n.name == r.PathValue("node") })
 	if n == nil {
 		rw.WriteHeader(http.StatusNotFound)
@@ -180,7 +180,7 @@ func (w *world) getNode(rw http.ResponseWriter, r *http.Request) {
 }
 
 // listPods returns a pod that is not ready before the node's ready pod.
-func (w *world) listPods(rw http.ResponseWriter, r *http.Request) {
+func (w *fixture) listPods(rw http.ResponseWriter, r *http.Request) {
 	if r.URL.Query().Get("labelSelector") != "app=k8sd-proxy" {
 		w.t.Errorf("pods are listed by %s", r.URL.RawQuery)
 	}
@@ -208,7 +208,7 @@ func reply(rw http.ResponseWriter, o any) {
 	_ = json.NewEncoder(rw).Encode(o)
 }
 
-func (w *world) portForward(rw http.ResponseWriter, r *http.Request) {
+func (w *fixture) portForward(rw http.ResponseWriter, r *http.Request) {
 	n := w.find(func(n *node) bool { return n.pod == r.PathValue("pod") })
 	switch {
 	case n == nil:
@@ -250,14 +250,14 @@ func refuseAtOnce(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (w *world) count(by int) {
+func (w *fixture) count(by int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.open += by
 	w.tunnels += max(by, 0)
 }
 
-func (w *world) counted() (tunnels, open int) {
+func (w *fixture) counted() (tunnels, open int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.tunnels, w.open
@@ -271,7 +271,7 @@ func newNode(t testing.TB, name string) *node {
 	}
 	n := &node{name: name, pod: "k8sd-proxy-" + name, listener: l, cert: selfSigned(t), hang: make(chan struct{})}
 	close(n.hang)
-	n.says(http.StatusOK, `{"type":"sync","error":"","metadata":{"changeId":"42"}}`)
+	n.responds(http.StatusOK, `{"type":"sync","error":"","metadata":{"changeId":"42"}}`)
 	t.Cleanup(func() { _ = l.Close() })
 	go n.serve()
 	return n
@@ -349,7 +349,7 @@ func (n *node) recordRequests(conn net.Conn) {
 	}
 }
 
-func (n *node) says(code int, body string) {
+func (n *node) responds(code int, body string) {
 	n.set(func() {
 		n.answer = fmt.Appendf(nil, "HTTP/1.1 %d %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
 			code, http.StatusText(code), len(body), body)
