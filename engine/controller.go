@@ -20,11 +20,11 @@ import (
 )
 
 const (
-	// firstRetry and lastRetry are the pauses between tries after an error.
-	firstRetry = 500 * time.Millisecond
-	lastRetry  = time.Minute
-	// finishWithin is how long what has begun may go on when the engine, or its site, is told to end.
-	finishWithin = 10 * time.Second
+	// minRetryDelay and maxRetryDelay bound the exponential backoff after an error.
+	minRetryDelay = 500 * time.Millisecond
+	maxRetryDelay = time.Minute
+	// shutdownGracePeriod is how long a running reconcile may continue after the engine or its site is stopped.
+	shutdownGracePeriod = 10 * time.Second
 )
 
 // request names an object of a site.
@@ -33,34 +33,34 @@ type request[R comparable] struct {
 	object R
 }
 
-// controller hands each request to the reconciler of its site.
+// controller dispatches each request to the reconciler of its site.
 type controller[R comparable] struct {
 	name  string
 	opts  Options
 	queue workqueue.TypedRateLimitingInterface[request[R]]
 
 	mu    sync.Mutex
-	sites map[string]*served[R]
+	sites map[string]*siteReconciler[R]
 }
 
-// served is a site as one controller has it.
-type served[R comparable] struct {
+// siteReconciler is one controller's reconciler for one site.
+type siteReconciler[R comparable] struct {
 	reconcile.TypedReconciler[R]
 
-	// running waits for the workers that are busy with the site.
+	// running tracks the workers that are reconciling objects of the site.
 	running sync.WaitGroup
 }
 
 func newController[R comparable](name string, opts Options) *controller[R] {
 	queue := workqueue.NewTypedRateLimitingQueueWithConfig(
-		workqueue.NewTypedItemExponentialFailureRateLimiter[request[R]](firstRetry, lastRetry),
+		workqueue.NewTypedItemExponentialFailureRateLimiter[request[R]](minRetryDelay, maxRetryDelay),
 		workqueue.TypedRateLimitingQueueConfig[request[R]]{Name: name})
-	// A site has no more workers than it leaves free, so that one whose calls hang delays no other.
+	// A site gets no more workers than it leaves free, so a site whose calls hang does not delay the others.
 	fair := fairqueue.New(queue, func(r request[R]) string { return r.site }, func(own, all int) bool { return own < 2*opts.Workers-all })
-	return &controller[R]{name: name, opts: opts, sites: map[string]*served[R]{}, queue: fair}
+	return &controller[R]{name: name, opts: opts, sites: map[string]*siteReconciler[R]{}, queue: fair}
 }
 
-// run lets the workers work until ctx ends, and returns when they have finished.
+// run runs the workers until ctx is canceled, and waits for them to finish.
 func (c *controller[R]) run(ctx context.Context) error {
 	workers, err := ctrlcontroller.NewTypedUnmanaged(c.name, ctrlcontroller.TypedOptions[request[R]]{
 		Reconciler:              watchdog.Track[request[R]](c.name, c),
@@ -83,12 +83,12 @@ func (c *controller[R]) run(ctx context.Context) error {
 	return workers.Start(ctx)
 }
 
-// Reconcile hands a request to its site. Requests of a site that is gone are dropped.
+// Reconcile dispatches a request to its site. Requests for a site that is no longer served are dropped.
 func (c *controller[R]) Reconcile(ctx context.Context, r request[R]) (reconcile.Result, error) {
 	if ctx.Err() != nil {
-		return reconcile.Result{}, nil // the queue is emptied at the end
+		return reconcile.Result{}, nil // the queue is drained on shutdown
 	}
-	site := c.begin(r.site)
+	site := c.acquireSite(r.site)
 	if site == nil {
 		return reconcile.Result{}, nil
 	}
@@ -96,8 +96,8 @@ func (c *controller[R]) Reconcile(ctx context.Context, r request[R]) (reconcile.
 	return site.Reconcile(ctx, r.object)
 }
 
-// begin counts a worker for a site. It returns nil if the site is gone.
-func (c *controller[R]) begin(name string) *served[R] {
+// acquireSite registers a running worker with a site. It returns nil if the site is no longer served.
+func (c *controller[R]) acquireSite(name string) *siteReconciler[R] {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	site := c.sites[name]
@@ -107,15 +107,15 @@ func (c *controller[R]) begin(name string) *served[R] {
 	return site
 }
 
-// serve lets a site's reconciler work. The function that it returns ends that, and returns when what was under way is
-// finished. A site that is served anew under its name takes the place of the one before.
+// serve registers the reconciler of a site, replacing any earlier one with the same name. The returned function
+// unregisters it and waits for its running reconciles.
 func (c *controller[R]) serve(ctx context.Context, name string, r reconcile.TypedReconciler[R]) (end func()) {
-	look := func(run context.Context, object R) (reconcile.Result, error) {
-		run, done := finishing(run, ctx)
+	reconcileGracefully := func(run context.Context, object R) (reconcile.Result, error) {
+		run, done := withGracePeriod(run, ctx)
 		defer done()
 		return r.Reconcile(run, object)
 	}
-	site := &served[R]{TypedReconciler: reconcile.TypedFunc[R](look)}
+	site := &siteReconciler[R]{TypedReconciler: reconcile.TypedFunc[R](reconcileGracefully)}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.sites[name] = site
@@ -129,22 +129,22 @@ func (c *controller[R]) serve(ctx context.Context, name string, r reconcile.Type
 	}
 }
 
-// finishing returns a context that does not end with ctx, but some time after the site. What has begun is finished: a
-// write whose answer is not waited for may have been made, and nobody would tell what it means.
-func finishing(ctx, site context.Context) (context.Context, func()) {
+// withGracePeriod returns a context that ignores the cancellation of ctx, and is canceled shutdownGracePeriod after site.
+// This lets a running reconcile finish: an interrupted write may still take effect, and its result would go unreported.
+func withGracePeriod(ctx, site context.Context) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	stop := context.AfterFunc(site, func() { time.AfterFunc(finishWithin, cancel) })
+	stop := context.AfterFunc(site, func() { time.AfterFunc(shutdownGracePeriod, cancel) })
 	return ctx, func() {
 		stop()
 		cancel()
 	}
 }
 
-// wakes are the watches of a site's reconciler, as functions that fill the queue.
-func (c *controller[R]) wakes(site string, watches []member.Watch[R]) []wake {
-	all := make([]wake, 0, len(watches))
+// watchHandlers converts the watches of a site's reconciler into handlers that enqueue requests.
+func (c *controller[R]) watchHandlers(site string, watches []member.Watch[R]) []watchHandler {
+	all := make([]watchHandler, 0, len(watches))
 	for _, w := range watches {
-		all = append(all, wake{w.GVK, func(ctx context.Context, before, after *unstructured.Unstructured) {
+		all = append(all, watchHandler{w.GVK, func(ctx context.Context, before, after *unstructured.Unstructured) {
 			if before != nil && w.Matters != nil && !w.Matters(before, after) {
 				return
 			}

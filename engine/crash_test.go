@@ -17,11 +17,11 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// patience is more than any single wait of the engine: an attempt's timeout and all back-offs.
-const patience = 12 * time.Hour
+// settleTimeout is more than any single wait of the engine: an attempt's timeout and all back-offs.
+const settleTimeout = 12 * time.Hour
 
-// upgrade is the world of the crash tests: three control plane machines, three workers, two of them at once, and one
-// worker whose first refresh fails.
+// upgrade returns the fixture of the crash tests. It has three control plane machines and three workers, which are
+// upgraded two at a time. The first refresh of one worker fails.
 func upgrade(t failer) *fixture {
 	t.Helper()
 	s := newFixture(t, 3, 3)
@@ -31,11 +31,11 @@ func upgrade(t failer) *fixture {
 	return s
 }
 
-// pointsOf is how many points an upgrade has that nothing disturbs: two for each write and each refresh.
-func pointsOf(t *testing.T) int {
+// countCrashPoints counts the crash points of an undisturbed upgrade, which are before and after each write and each refresh.
+func countCrashPoints(t *testing.T) int {
 	t.Helper()
 	s := upgrade(t)
-	s.Run(patience)
+	s.Run(settleTimeout)
 	s.wantUpgraded(defaultPlan)
 	s.wantPosts(once("eu-md-2"))
 	if s.Points < 80 || s.Points%2 != 0 {
@@ -53,7 +53,7 @@ func (s *fixture) marks(name string) map[string]string {
 	return found
 }
 
-// wantUpgraded compares the world with the end of an upgrade: all is at the target, and nothing else is left.
+// wantUpgraded asserts that everything is at the target and that nothing else is left behind.
 func (s *fixture) wantUpgraded(plan string) {
 	s.t.Helper()
 	got, want := map[string]any{}, map[string]any{}
@@ -71,13 +71,13 @@ func (s *fixture) wantUpgraded(plan string) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		s.t.Errorf("end of the upgrade (-want +got):\n%s", diff)
 	}
-	s.wantUnbroken()
+	s.wantNoViolations()
 }
 
-func (s *fixture) wantUnbroken() {
+func (s *fixture) wantNoViolations() {
 	s.t.Helper()
-	if len(s.broken) > 0 {
-		s.t.Errorf("broken:\n%s", strings.Join(s.broken, "\n"))
+	if len(s.violations) > 0 {
+		s.t.Errorf("broken:\n%s", strings.Join(s.violations, "\n"))
 	}
 }
 
@@ -96,11 +96,11 @@ func (s *fixture) wantPosts(want map[string]int) {
 	}
 }
 
-// The process dies at each point once, with all that it remembers, and another takes over. No machine is refreshed more often than without a death, also where the answer to a refresh is lost with it:
-// the node's version tells what came of it, and the attempt's timeout where it tells nothing.
-func TestC130_AnEngineThatDiesBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(t *testing.T) {
+// The process crashes once at each point, and a new one takes over. A crash never causes an extra refresh, even if a
+// response is lost: the node's version shows the result, or else the attempt times out.
+func TestUpgradeFinishesAfterACrashAroundAnyWrite(t *testing.T) {
 	t.Parallel()
-	for point := range pointsOf(t) {
+	for point := range countCrashPoints(t) {
 		t.Run(fmt.Sprintf("point %d", point+1), func(t *testing.T) {
 			s, died := upgrade(t), 0
 			s.AtPoint = func(at virtual.Point) {
@@ -110,7 +110,7 @@ func TestC130_AnEngineThatDiesBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(
 					died++
 				}
 			}
-			s.Run(patience)
+			s.Run(settleTimeout)
 			s.wantUpgraded(defaultPlan)
 			s.wantPosts(once("eu-md-2"))
 			if died != 1 {
@@ -120,13 +120,13 @@ func TestC130_AnEngineThatDiesBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(
 	}
 }
 
-// Lives end soon after they have begun, at random. An attempt that dies before its refresh is sent counts as one, so
-// the plan allows more of them here.
-func TestC130_AnEngineThatDiesAgainAndAgainGetsThere(t *testing.T) {
+// Each process crashes at a random point soon after it starts. An attempt counts even if its refresh was never sent, so
+// the plan allows more attempts here.
+func TestUpgradeFinishesDespiteRepeatedCrashes(t *testing.T) {
 	t.Parallel()
 	plan := protocol.Plan{ExpectedVersion: version, MaxConcurrentMachines: atOnce, MaxAttempts: 1000}.Format()
 	for seed := range uint64(20) {
-		random := rand.New(rand.NewPCG(seed, 0)) // the same lives in each run
+		random := rand.New(rand.NewPCG(seed, 0)) // the same crashes in each run
 		s, born, life := upgrade(t), 0, 0
 		s.grant(plan)
 		s.AtPoint = func(at virtual.Point) {

@@ -23,7 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// deploy adds a running pod of a controller to a node, and a budget that lets none of them go.
+// deploy adds a running pod of a controller to a node, and a PodDisruptionBudget that allows no eviction.
 func deploy(t *testing.T, s *env.Server, node string) {
 	t.Helper()
 	pod := &corev1.Pod{
@@ -66,7 +66,7 @@ func budget(t *testing.T, s *env.Server) *policyv1.PodDisruptionBudget {
 	return pdb
 }
 
-// kubelets let the pods that are going go.
+// kubelets removes terminating pods, as their kubelets would.
 func kubelets(ctx context.Context, s *env.Server) error {
 	var pods corev1.PodList
 	if err := s.Client.List(ctx, &pods, client.InNamespace("default")); err != nil {
@@ -84,7 +84,7 @@ func kubelets(ctx context.Context, s *env.Server) error {
 	return nil
 }
 
-// cordonedNodes names the machines whose nodes are cordoned, or say that we have cordoned them.
+// cordonedNodes names the machines whose nodes are cordoned, or have the engine's cordon annotation.
 func cordonedNodes(t *testing.T, c *env.Cluster, machines []string) []string {
 	t.Helper()
 	var found []string
@@ -93,7 +93,7 @@ func cordonedNodes(t *testing.T, c *env.Cluster, machines []string) []string {
 		if err := c.Server.Client.Get(t.Context(), types.NamespacedName{Name: c.Node(machine)}, &n); err != nil {
 			t.Fatal(err)
 		}
-		if _, ours := n.Annotations[protocol.CordonedKey]; ours || n.Spec.Unschedulable {
+		if _, upgradeAnnotations := n.Annotations[protocol.CordonedKey]; upgradeAnnotations || n.Spec.Unschedulable {
 			found = append(found, machine)
 		}
 	}
@@ -102,7 +102,7 @@ func cordonedNodes(t *testing.T, c *env.Cluster, machines []string) []string {
 
 func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
 	g := NewWithT(t)
-	w, m := world(t, nil)
+	w, m := startEnv(t, nil)
 	c, err := m.Cluster(t.Context(), build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.34.0"))
 	g.Expect(err).NotTo(HaveOccurred())
 	cl := connected(t, agent(t, m))
@@ -130,7 +130,7 @@ func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
 		record, err := protocol.ParseNodeDrain(get(t, m.Client, kinds.Machine, "eu-a-0").GetAnnotations()[protocol.DrainKey])
 		g.Expect(err).NotTo(HaveOccurred())
 		return record.Blocked
-	}, patient, often).Should(ContainSubstring("PodDisruptionBudget"), "what is in the way is told")
+	}, eventuallyTimeout, often).Should(ContainSubstring("PodDisruptionBudget"), "what is in the way is told")
 	g.Expect(node().Spec.Unschedulable).To(BeTrue())
 	g.Expect(node().Annotations).To(HaveKey(protocol.CordonedKey))
 	g.Expect(w.Sim().Log()).To(BeEmpty(), "nothing is refreshed while the node is drained")
@@ -144,9 +144,9 @@ func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
 			t.Errorf("control plane nodes %v are cordoned at once", cordoned)
 		}
 		for _, machine := range machines {
-			g.Expect(cmp.Diff(finished(protocol.OnMachine), ours(get(t, m.Client, kinds.Machine, machine)))).To(BeEmpty())
+			g.Expect(cmp.Diff(finished(protocol.OnMachine), upgradeAnnotations(get(t, m.Client, kinds.Machine, machine)))).To(BeEmpty())
 		}
-	}, 3*patient, often).Should(Succeed())
+	}, 3*eventuallyTimeout, often).Should(Succeed())
 	g.Expect(stop()).To(Succeed())
 	g.Expect(w.Sim().Log()).To(HaveLen(len(machines)))
 	g.Expect(cordonedNodes(t, c, machines)).To(BeEmpty())

@@ -38,47 +38,47 @@ const (
 	ownerController   = "windlass-owner"
 )
 
-// Options of New and Host. The zero value is valid.
+// Options configures New and Host. The zero value is valid.
 type Options struct {
-	// Hub is the id of the hub that runs the engine, which carries out the plans that name it. Empty: an agent, which
-	// carries out those that name none.
+	// Hub is the ID of the hub that runs the engine. The engine executes only plans that name this hub. It is empty in an
+	// agent, which executes plans that name no hub.
 	Hub string
-	// Workers of each controller that one site can have: as many calls to it and its nodes may hang without delaying another
-	// machine there. All sites share twice as many. Default 32.
+	// Workers is the number of workers per controller that one site can use. That many calls to a site and its nodes can hang
+	// before another machine there is delayed. All sites share twice as many workers. Defaults to 32.
 	Workers int
-	// MayWrite is asked before each write and each refresh. Default: always.
+	// MayWrite is called before each write and each refresh, and prevents it by returning an error. It is optional.
 	MayWrite func() error
-	// Outbound says which API servers of workload clusters may be connected to.
+	// Outbound restricts connections to the API servers of workload clusters.
 	Outbound outbound.Rules
-	// Clock of all decisions. Default: the real one.
+	// Clock is used for all decisions. Defaults to the real clock.
 	Clock clock.WithDelayedExecution
-	// Jitter returns a number in [0, 1) that spreads polls. Default: random.
+	// Jitter returns a number in [0, 1) that spreads polls. Defaults to a random number.
 	Jitter func() float64
-	// K8sd makes the client for the nodes of a site, where those are asked; secrets reads past every cache. One with a method
-	// Close is closed at the end. Default: the real one.
+	// K8sd overrides the k8sd client of a site whose nodes the engine calls directly. secrets is an uncached reader. If the
+	// client has a Close method, it is called when the site is stopped.
 	K8sd func(secrets client.Reader) machine.Refresher
-	// Drain makes the client that drains the nodes of a site; secrets reads past every cache, mayWrite must be asked before
-	// each write. Default: the real one.
+	// Drain overrides the client that drains the nodes of a site. secrets is an uncached reader, and mayWrite must be called
+	// before each write.
 	Drain func(secrets client.Reader, mayWrite func() error) Drainer
-	// SnapFolders are the folders of nodes from which a file may be installed. Default: none.
+	// SnapFolders are the node directories from which a snap file may be installed. By default there are none.
 	SnapFolders protocol.SnapFolders
-	// Logger. Default: the one of controller-runtime.
+	// Logger defaults to the controller-runtime logger.
 	Logger logr.Logger
 
-	// What follows is for Host alone.
+	// The remaining fields are used only by Host.
 
-	// ControlPlaneKinds are the kinds of control planes that it drives. Default capi.DefaultControlPlanes.
+	// ControlPlaneKinds are the control plane kinds to upgrade. Defaults to capi.DefaultControlPlanes.
 	ControlPlaneKinds []schema.GroupKind
-	// LeaseNamespace is where the Lease is. Default kube-system.
+	// LeaseNamespace is the namespace of the Lease. Defaults to kube-system.
 	LeaseNamespace string
-	// LeaseDuration, RenewDeadline and RetryPeriod of the Lease. Default 15s, 10s, 2s.
+	// LeaseDuration, RenewDeadline and RetryPeriod configure leader election. They default to 15s, 10s and 2s.
 	LeaseDuration, RenewDeadline, RetryPeriod time.Duration
 }
 
-// Drainer drains nodes and knows which are cordoned.
+// Drainer drains nodes and reports whether they are cordoned.
 type Drainer interface {
 	machine.Drainer
-	// Cordoned reports whether a node takes no pods, whoever wants it so.
+	// Cordoned reports whether a node is unschedulable, regardless of who cordoned it.
 	Cordoned(ctx context.Context, cluster types.NamespacedName, node string) (bool, error)
 }
 
@@ -148,7 +148,7 @@ func New(opts Options) *Engine {
 	}
 }
 
-// Run runs the controllers until ctx ends, and returns when what was under way is finished. It may be called once.
+// Run runs the controllers until ctx is canceled, and waits for running reconciles. It must be called only once.
 func (e *Engine) Run(ctx context.Context) error {
 	both, ctx := errgroup.WithContext(ctx)
 	both.Go(func() error { return e.machines.run(ctx) })

@@ -29,8 +29,8 @@ const benchRefresh = time.Second
 // shape is a cluster, and how many of its workers are upgraded at once.
 type shape struct{ controlPlane, workers, atOnce int }
 
-// BenchmarkEngine upgrades a cluster whose refreshes take a second: a real API server, the real way to each node, and a k8sd that
-// does nothing but wait. It takes some minutes.
+// BenchmarkEngine upgrades a cluster whose refreshes take a second: a real API server, the real connection to each node,
+// and a k8sd that does nothing but wait. It takes some minutes.
 func BenchmarkEngine(b *testing.B) {
 	for _, s := range []shape{{3, 20, 4}, {3, 20, 1}, {0, 100, 1}, {0, 100, 4}} {
 		b.Run(fmt.Sprintf("%d+%d,n=%d", s.controlPlane, s.workers, s.atOnce), func(b *testing.B) { benchmarkCluster(b, s) })
@@ -46,13 +46,13 @@ func benchmarkCluster(b *testing.B, s shape) {
 		} else {
 			spec = spec.At("v1.34.0") // workers alone can only get a new patch
 		}
-		w, m := world(b, nil, spec)
+		w, m := startEnv(b, nil, spec)
 		w.Sim().Default(k8sd.Done(benchRefresh))
 		calls := &callCounter{}
 		cfg := rest.CopyConfig(m.Config)
 		cfg.Wrap(calls.wrap)
 		cl := connected(b, cfg)
-		stop := hosted(b, cl, engine.Options{}) // a lease with room: the machine is busy
+		stop := hosted(b, cl, engine.Options{}) // a long lease, because the host is busy
 		kinds, err := capi.Discover(cl.GetRESTMapper(), capi.DefaultControlPlanes())
 		if err != nil {
 			b.Fatal(err)
@@ -89,7 +89,7 @@ func benchmarkCluster(b *testing.B, s shape) {
 	}
 }
 
-// wait is how often the benchmark looks whether the engine is done.
+// wait waits until the benchmark's next check for completion.
 func wait(ctx context.Context, b *testing.B) {
 	select {
 	case <-ctx.Done():
@@ -99,8 +99,8 @@ func wait(ctx context.Context, b *testing.B) {
 }
 
 func report(b *testing.B, s shape, took time.Duration, calls callCount, w *env.World) {
-	machines, turns := s.controlPlane+s.workers, s.controlPlane+s.workers/s.atOnce
-	ideal := benchRefresh * time.Duration(turns)
+	machines, paused := s.controlPlane+s.workers, s.controlPlane+s.workers/s.atOnce
+	ideal := benchRefresh * time.Duration(paused)
 	posts := map[string]int{}
 	for _, p := range w.Sim().Log() {
 		posts[p.Node]++
@@ -116,14 +116,14 @@ func report(b *testing.B, s shape, took time.Duration, calls callCount, w *env.W
 	b.Logf("load %s", load())
 	b.ReportMetric(took.Seconds(), "s/upgrade")
 	b.ReportMetric(took.Seconds()/ideal.Seconds(), "x-ideal")
-	b.ReportMetric((took-ideal).Seconds()/float64(turns), "overhead-s/turn")
+	b.ReportMetric((took-ideal).Seconds()/float64(paused), "overhead-s/turn")
 	b.ReportMetric(float64(len(w.Sim().Log()))/float64(machines), "refreshes/machine")
 	b.ReportMetric(float64(calls.writes)/float64(machines), "writes/machine")
 	b.ReportMetric(float64(calls.reads)/float64(machines), "reads/machine")
 	b.ReportMetric(float64(calls.events)/float64(machines), "events/machine")
 }
 
-// load is how busy the machine is, where it says.
+// load returns the host's load average, if it is available.
 func load() string {
 	text, err := os.ReadFile("/proc/loadavg")
 	if err != nil {
@@ -132,10 +132,10 @@ func load() string {
 	return strings.Join(strings.Fields(string(text))[:3], " ")
 }
 
-// callCounter counts what an engine asks of its API server.
+// callCounter counts an engine's requests to its API server.
 type callCounter struct{ writes, reads, events atomic.Int64 }
 
-// callCount is what it has counted; writes and reads are without leases, watches and events.
+// callCount holds the counts. Writes and reads exclude Leases, watches and events.
 type callCount struct{ writes, reads, events int64 }
 
 func (c *callCounter) snapshot() callCount {

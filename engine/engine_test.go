@@ -22,14 +22,14 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// uncordoned are nodes of which none is cordoned.
+// uncordoned is a Drainer that reports no node as cordoned.
 type uncordoned struct{ engine.Drainer }
 
 func (uncordoned) Cordoned(context.Context, types.NamespacedName, string) (bool, error) {
 	return false, nil
 }
 
-// inMemory is for clusters of newMemory.
+// inMemory adapts options to the clusters that newMemory creates.
 func inMemory(o engine.Options) engine.Options {
 	o.K8sd = func(r client.Reader) machine.Refresher { return r.(*memory) }
 	o.Drain = func(client.Reader, func() error) engine.Drainer { return uncordoned{} }
@@ -68,21 +68,23 @@ func background(t *testing.T, run func(context.Context) error) (stop func()) {
 	return stop
 }
 
-func TestOneEngineServesSitesThatComeAndGo(t *testing.T) {
+func TestSitesCanBeAddedAndRemoved(t *testing.T) {
 	g := NewWithT(t)
 	e := running(t, 4)
-	upgraded := func(m *memory) { g.Eventually(func() bool { return m.done(t) }, patient, often).Should(BeTrue()) }
+	upgraded := func(m *memory) {
+		g.Eventually(func() bool { return m.done(t) }, eventuallyTimeout, often).Should(BeTrue())
+	}
 	one, goes, other := newMemory(t, 2), newMemory(t, 2), newMemory(t, 2)
 	serving(t, e, "one", one)
 	stop := serving(t, e, "goes", goes)
-	one.ask(t)
+	one.requestUpgrade(t)
 	upgraded(one)
 	g.Expect(goes.watched()).To(Equal(len(fakeapi.Kinds.All())), "one handler for each kind")
 
 	stop()
 	g.Expect(goes.watched()).To(BeZero())
-	goes.ask(t)
-	other.ask(t)
+	goes.requestUpgrade(t)
+	other.requestUpgrade(t)
 	serving(t, e, "other", other)
 	upgraded(other)
 	g.Expect(goes.done(t)).To(BeFalse(), "nobody works there any more")
@@ -91,18 +93,18 @@ func TestOneEngineServesSitesThatComeAndGo(t *testing.T) {
 	upgraded(goes)
 }
 
-// A site that is served anew, by another credential, is served by the new one before the old one ends.
-func TestASiteThatIsServedAnewStaysServedWhenTheOldOneEnds(t *testing.T) {
+// When the credentials of a site change, the new Serve call starts before the old one returns.
+func TestReplacedSiteStaysServedWhenItsPredecessorStops(t *testing.T) {
 	g := NewWithT(t)
 	e := running(t, 4)
 	m := newMemory(t, 1)
 	stop := serving(t, e, "a", m)
-	g.Eventually(m.watched, patient, often).Should(Equal(len(fakeapi.Kinds.All())))
+	g.Eventually(m.watched, eventuallyTimeout, often).Should(Equal(len(fakeapi.Kinds.All())))
 	serving(t, e, "a", m)
-	g.Eventually(m.watched, patient, often).Should(Equal(2 * len(fakeapi.Kinds.All())))
+	g.Eventually(m.watched, eventuallyTimeout, often).Should(Equal(2 * len(fakeapi.Kinds.All())))
 	stop()
-	m.ask(t)
-	g.Eventually(func() bool { return m.done(t) }, patient, often).Should(BeTrue())
+	m.requestUpgrade(t)
+	g.Eventually(func() bool { return m.done(t) }, eventuallyTimeout, often).Should(BeTrue())
 }
 
 func TestSitesWhoseCallsHangDelayNoOther(t *testing.T) {
@@ -121,18 +123,18 @@ func TestSitesWhoseCallsHangDelayNoOther(t *testing.T) {
 	t.Cleanup(func() { close(hanging) })
 	well := newMemory(t, 2)
 	serving(t, e, "well", well)
-	well.ask(t)
-	g.Eventually(func() bool { return well.done(t) }, patient, often).Should(BeTrue())
+	well.requestUpgrade(t)
+	g.Eventually(func() bool { return well.done(t) }, eventuallyTimeout, often).Should(BeTrue())
 }
 
-func TestASiteThatDoesNotAnswerIsLeftAloneUntilItDoes(t *testing.T) {
+func TestUnreachableSiteIsSkippedUntilItRecovers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m, e := newMemory(t, 1), running(t, 4)
 		var answers atomic.Bool
 		background(t, func(ctx context.Context) error {
 			return e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: fakeapi.Kinds, MayWork: answers.Load})
 		})
-		m.ask(t)
+		m.requestUpgrade(t)
 		time.Sleep(time.Hour)
 		if m.done(t) {
 			t.Error("it was upgraded while it did not answer")
@@ -145,8 +147,8 @@ func TestASiteThatDoesNotAnswerIsLeftAloneUntilItDoes(t *testing.T) {
 	})
 }
 
-// The engine is told to end while the member answers its last write. A client whose context ends then has no answer.
-func TestWhatHasHappenedIsToldBeforeTheEngineEnds(t *testing.T) {
+// The engine is stopped while it waits for the response to its last write. Canceling that request would lose the response.
+func TestEventsAreRecordedBeforeShutdown(t *testing.T) {
 	m := newMemory(t, 1)
 	e := running(t, 4)
 	written := make(chan struct{})
@@ -158,12 +160,12 @@ func TestWhatHasHappenedIsToldBeforeTheEngineEnds(t *testing.T) {
 			select {
 			case <-call.Done():
 				return call.Err()
-			case <-time.After(100 * time.Millisecond): // the answer
+			case <-time.After(100 * time.Millisecond): // the response arrives
 			}
 		}
 		return nil
 	}
-	m.ask(t)
+	m.requestUpgrade(t)
 	if err := e.Serve(ctx, engine.Site{Name: "a", Cluster: m, Kinds: fakeapi.Kinds}); err != nil {
 		t.Fatal(err)
 	}

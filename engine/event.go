@@ -18,22 +18,20 @@ import (
 )
 
 const (
-	// eventSource is who reports the events.
+	// eventSource is the reporting controller of the engine's events.
 	eventSource = "windlass-engine"
 	// eventTimeout bounds how long an event may hold up a worker.
 	eventTimeout = 5 * time.Second
 )
 
-// recorder writes each event before it returns. The recorder of client-go writes them later, and loses what it has not
-// written when the process ends.
+// recorder writes events synchronously. The client-go recorder is asynchronous, and loses pending events when the process exits.
 type recorder struct {
 	client client.Client
 	clock  clock.PassiveClock
 	log    logr.Logger
 }
 
-// Eventf tells that something happened to an object. An event that cannot be written is logged: it has happened all the
-// same.
+// Eventf records an event for an object. If the event cannot be written, the error is logged.
 func (r recorder) Eventf(object, related runtime.Object, kind, reason, action, note string, args ...any) {
 	ctx, cancel := context.WithTimeout(context.Background(), eventTimeout)
 	defer cancel()

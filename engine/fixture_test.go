@@ -27,7 +27,7 @@ const (
 
 var defaultPlan = protocol.Plan{ExpectedVersion: version, MaxConcurrentMachines: atOnce, AllowSingleControlPlane: true}.Format()
 
-// failer is what a test and a property have in common.
+// failer is the interface that tests and property checks share.
 type failer interface {
 	virtual.T
 	Errorf(format string, args ...any)
@@ -39,8 +39,8 @@ type fixture struct {
 
 	t        failer
 	machines map[string]capi.Machine
-	// broken are the invariants that did not hold, in the order of time.
-	broken []string
+	// violations are the invariants that did not hold, in the order of time.
+	violations []string
 	// onlyControlPlane disables the checks of a pool's limit and of the lock.
 	onlyControlPlane bool
 }
@@ -100,8 +100,8 @@ func (s *fixture) lockHolder() string {
 	return r.MachineName
 }
 
-func (s *fixture) breaks(format string, args ...any) {
-	s.broken = append(s.broken, s.Clock.Now().Format(time.TimeOnly)+" "+fmt.Sprintf(format, args...))
+func (s *fixture) recordViolation(format string, args ...any) {
+	s.violations = append(s.violations, s.Clock.Now().Format(time.TimeOnly)+" "+fmt.Sprintf(format, args...))
 }
 
 func (s *fixture) checkWrite(before, after client.Object) {
@@ -116,17 +116,17 @@ func (s *fixture) checkWrite(before, after client.Object) {
 			busy[m.ControlPlane]++
 		}
 		if m.ControlPlane && keys.Read(m.Annotations).HasTo && holder != m.Name && !s.onlyControlPlane {
-			s.breaks("machine %s is asked to upgrade and the lock is held by %q", m.Name, holder)
+			s.recordViolation("machine %s is asked to upgrade and the lock is held by %q", m.Name, holder)
 		}
 	}
 	if busy[true] > 1 || busy[false] > atOnce && !s.onlyControlPlane {
-		s.breaks("%d control plane machines and %d workers are being upgraded", busy[true], busy[false])
+		s.recordViolation("%d control plane machines and %d workers are being upgraded", busy[true], busy[false])
 	}
 }
 
 func (s *fixture) checkRefresh(node, to string) {
 	if to != target || s.NodeState(node).Refreshing {
-		s.breaks("machine %s is refreshed to %s in state %+v", node, to, s.NodeState(node))
+		s.recordViolation("machine %s is refreshed to %s in state %+v", node, to, s.NodeState(node))
 	}
 	workers := 0
 	for _, other := range s.Nodes() {
@@ -134,10 +134,10 @@ func (s *fixture) checkRefresh(node, to string) {
 		case strings.HasPrefix(node, pool) && strings.HasPrefix(other, pool) && (state.Refreshing || other == node):
 			workers++
 		case strings.HasPrefix(node, controlPlane) && strings.HasPrefix(other, controlPlane) && other != node && (!state.Ready || state.Refreshing):
-			s.breaks("machine %s is refreshed while %s is not ready", node, other)
+			s.recordViolation("machine %s is refreshed while %s is not ready", node, other)
 		}
 	}
 	if workers > atOnce && !s.onlyControlPlane {
-		s.breaks("%d workers are refreshed at once", workers)
+		s.recordViolation("%d workers are refreshed at once", workers)
 	}
 }

@@ -23,15 +23,15 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// LeaseName is the Lease that decides which of an agent's replicas works in its management cluster.
+// LeaseName is the name of the agent's leader election Lease.
 const LeaseName = protocol.AgentLease
 
-// ErrLeaseLost: another replica may work in this cluster now.
+// ErrLeaseLost means that another replica may have become the leader.
 var ErrLeaseLost = errors.New("the engine lost its Lease")
 
-// Host runs an engine of its own for one management cluster, while it holds the Lease there, until ctx ends (nil) or
-// the Lease is lost (ErrLeaseLost). It may be called again after it has returned. cl must be started by the caller; its
-// cache must be able to read the kinds of Cluster API, and its scheme must know the core kinds.
+// Host runs an engine for a single management cluster under leader election. It returns nil when ctx is canceled and
+// ErrLeaseLost when the Lease is lost, and may then be called again. The caller must start cl. Its cache must be able to
+// read the Cluster API kinds, and its scheme must include the core kinds.
 func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	opts = opts.withDefaults()
 	kinds, err := capi.Discover(cl.GetRESTMapper(), opts.ControlPlaneKinds)
@@ -47,7 +47,7 @@ func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	held := lease.NewLock(&resourcelock.LeaseLock{
 		LeaseMeta: metav1.ObjectMeta{Namespace: opts.LeaseNamespace, Name: LeaseName}, Client: leases,
 		Labels: map[string]string{protocol.FormatLabel: protocol.Format},
-		// No two calls take themselves for one.
+		// Each call needs its own identity, even on the same host.
 		LockConfig: resourcelock.ResourceLockConfig{Identity: hostname() + "_" + string(uuid.NewUUID())},
 	}, opts.RenewDeadline, opts.Clock)
 	caller := opts.MayWrite
@@ -61,12 +61,12 @@ func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	})
 }
 
-// elect waits for the lease, runs work while it is held, and gives it back when work has ended: never before, since
-// another replica begins at once.
+// elect acquires the Lease and runs work while it is held. It releases the Lease only after work has returned, because
+// another replica takes over immediately.
 func elect(ctx context.Context, lock resourcelock.Interface, opts Options, work func(context.Context) error) error {
 	holding, release := context.WithCancel(context.WithoutCancel(ctx))
 	defer release()
-	waiting := context.AfterFunc(ctx, release) // while nothing runs, the end of ctx ends the wait
+	waiting := context.AfterFunc(ctx, release) // until work starts, canceling ctx stops the election
 	defer waiting()
 	taken, gone := make(chan struct{}), make(chan struct{})
 	elector, err := leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
@@ -89,7 +89,7 @@ func elect(ctx context.Context, lock resourcelock.Interface, opts Options, work 
 	select {
 	case <-gone:
 	case <-taken:
-		waiting() // from here on the work ends first
+		waiting() // from now on, work must return before the Lease is released
 		err = work(working)
 	}
 	if working.Err() != nil && ctx.Err() == nil {

@@ -36,17 +36,17 @@ import (
 )
 
 const (
-	target  = "channel=1.34-classic/stable"
-	version = "v1.34.1"
-	patient = 30 * time.Second // on a busy machine
-	often   = 100 * time.Millisecond
+	target            = "channel=1.34-classic/stable"
+	version           = "v1.34.1"
+	eventuallyTimeout = 30 * time.Second // on a busy machine
+	often             = 100 * time.Millisecond
 )
 
-// keys are those that owners are asked under.
+// keys are the keys with which node group upgrades are requested.
 var keys = protocol.Own
 
-// world starts one management cluster with the given workload clusters, in which target leads to version.
-func world(t testing.TB, options []env.ManagementOption, specs ...build.ClusterSpec) (*env.World, *env.Management) {
+// startEnv starts one management cluster with the given workload clusters, in which target leads to version.
+func startEnv(t testing.TB, options []env.ManagementOption, specs ...build.ClusterSpec) (*env.World, *env.Management) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute) // the binaries may have to be built
 	defer cancel()
@@ -73,8 +73,8 @@ func world(t testing.TB, options []env.ManagementOption, specs ...build.ClusterS
 	return w, m
 }
 
-// agent is the engine's user in a management cluster with clusters in namespace shop: it has the rights of config/engine and
-// no others, and config/member confines it.
+// agent is the engine's user in a management cluster with clusters in namespace shop: it has the RBAC permissions of
+// config/engine and no others, and config/member confines it.
 func agent(t *testing.T, m *env.Management) *rest.Config {
 	t.Helper()
 	apply(t, m, "engine/role.yaml")
@@ -85,7 +85,7 @@ func agent(t *testing.T, m *env.Management) *rest.Config {
 	return cfg
 }
 
-// apply creates the objects of a file below config/. What belongs into a namespace and names none goes into shop.
+// apply creates the objects of a file below config/. The namespace defaults to shop.
 func apply(t *testing.T, m *env.Management, file string) {
 	t.Helper()
 	f, err := os.Open("../config/" + file)
@@ -146,7 +146,7 @@ func hosted(t testing.TB, cl cluster.Cluster, o engine.Options) (stop func() err
 	}
 }
 
-// quick takes a lease that is free soon, and does not lose it on a busy machine.
+// quick returns options that acquire a free Lease quickly, and do not lose it on a busy host.
 func quick() engine.Options {
 	return engine.Options{LeaseDuration: 3 * time.Minute, RenewDeadline: 2 * time.Minute, RetryPeriod: 200 * time.Millisecond}
 }
@@ -175,8 +175,8 @@ func get(t testing.TB, c client.Client, gvk schema.GroupVersionKind, name string
 	return o
 }
 
-// ours are the annotations of an object that the protocol or Windlass knows.
-func ours(o *unstructured.Unstructured) map[string]string {
+// upgradeAnnotations are the annotations of an object that the protocol or Windlass knows.
+func upgradeAnnotations(o *unstructured.Unstructured) map[string]string {
 	found := map[string]string{}
 	for k, v := range o.GetAnnotations() {
 		if strings.HasPrefix(k, "v1beta2.k8sd.io/") || strings.HasPrefix(k, "windlass.dev/") {
@@ -186,19 +186,19 @@ func ours(o *unstructured.Unstructured) map[string]string {
 	return found
 }
 
-// finished are the marks of what is done.
+// finished returns the annotations of an upgraded object.
 func finished(k protocol.Keys) map[string]string {
 	return map[string]string{k.Status: protocol.StatusDone, k.Release: target}
 }
 
 func TestHostUpgradesAControlPlaneAndAPool(t *testing.T) {
 	for name, options := range map[string][]env.ManagementOption{
-		"on a member that serves v1beta2": nil,
-		"on a member that serves v1beta1": {env.ServingV1Beta1()},
+		"on a management cluster that serves v1beta2": nil,
+		"on a management cluster that serves v1beta1": {env.ServingV1Beta1()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			w, m := world(t, options, build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.33.4"))
+			w, m := startEnv(t, options, build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.33.4"))
 			cl := connected(t, agent(t, m))
 			stop := hosted(t, cl, quick())
 			kinds, err := capi.Discover(cl.GetRESTMapper(), capi.DefaultControlPlanes())
@@ -215,16 +215,16 @@ func TestHostUpgradesAControlPlaneAndAPool(t *testing.T) {
 			}
 
 			g.Eventually(func(g Gomega) {
-				g.Expect(cmp.Diff(ended, ours(get(t, m.Client, cp, "eu-cp")))).To(BeEmpty())
-				g.Expect(cmp.Diff(ended, ours(get(t, m.Client, md, "eu-a")))).To(BeEmpty())
-			}, patient, often).Should(Succeed())
+				g.Expect(cmp.Diff(ended, upgradeAnnotations(get(t, m.Client, cp, "eu-cp")))).To(BeEmpty())
+				g.Expect(cmp.Diff(ended, upgradeAnnotations(get(t, m.Client, md, "eu-a")))).To(BeEmpty())
+			}, eventuallyTimeout, often).Should(Succeed())
 			if err := stop(); err != nil {
 				t.Errorf("Host ended with %v", err)
 			}
 
 			for _, machine := range []string{"eu-cp-0", "eu-cp-1", "eu-cp-2", "eu-a-0", "eu-a-1"} {
 				o := get(t, m.Client, kinds.Machine, machine)
-				if diff := cmp.Diff(finished(protocol.OnMachine), ours(o)); diff != "" {
+				if diff := cmp.Diff(finished(protocol.OnMachine), upgradeAnnotations(o)); diff != "" {
 					t.Errorf("machine %s (-want +got):\n%s", machine, diff)
 				}
 				if got := capi.ParseMachine(o).KubeletVersion; got != version {
@@ -263,12 +263,12 @@ func wantEvents(t *testing.T, c client.Client, about string, want ...string) {
 		slices.Sort(got)
 		slices.Sort(want)
 		return cmp.Diff(want, got)
-	}, patient, often).Should(BeEmpty(), "events about %s", about)
+	}, eventuallyTimeout, often).Should(BeEmpty(), "events about %s", about)
 }
 
-func TestHostTwiceIsOneEngine(t *testing.T) {
+func TestOnlyOneOfTwoHostsIsActive(t *testing.T) {
 	g := NewWithT(t)
-	_, m := world(t, nil, build.Cluster("shop", "eu").Pool("a", 1).At("v1.33.4"))
+	_, m := startEnv(t, nil, build.Cluster("shop", "eu").Pool("a", 1).At("v1.33.4"))
 	first, second := connected(t, m.Config), connected(t, m.Config)
 	kinds, err := capi.Discover(first.GetRESTMapper(), capi.DefaultControlPlanes())
 	g.Expect(err).NotTo(HaveOccurred())
@@ -276,23 +276,23 @@ func TestHostTwiceIsOneEngine(t *testing.T) {
 	refused := quick()
 	refused.MayWrite = func() error { return lost }
 	stopFirst := hosted(t, first, refused)
-	g.Eventually(func() string { return holder(t, m) }, patient, often).ShouldNot(BeEmpty())
+	g.Eventually(func() string { return holder(t, m) }, eventuallyTimeout, often).ShouldNot(BeEmpty())
 	leader := holder(t, m)
 	stopSecond := hosted(t, second, quick())
 	annotate(t, m.Client, kinds.MachineDeployment, "eu-a", map[string]string{keys.To: target})
 
 	g.Consistently(func() map[string]string {
-		return ours(get(t, m.Client, kinds.MachineDeployment, "eu-a"))
+		return upgradeAnnotations(get(t, m.Client, kinds.MachineDeployment, "eu-a"))
 	}, 2*time.Second, often).Should(Equal(map[string]string{keys.To: target}), "the leader is refused every write")
 	g.Expect(holder(t, m)).To(Equal(leader))
 	g.Expect(stopFirst()).To(Succeed())
 	g.Eventually(func() map[string]string {
-		return ours(get(t, m.Client, kinds.MachineDeployment, "eu-a"))
-	}, patient, often).Should(Equal(finished(keys)), "the other takes over")
+		return upgradeAnnotations(get(t, m.Client, kinds.MachineDeployment, "eu-a"))
+	}, eventuallyTimeout, often).Should(Equal(finished(keys)), "the other takes over")
 	g.Expect(stopSecond()).To(Succeed())
 
 	stopAgain := hosted(t, second, quick())
-	g.Eventually(func() string { return holder(t, m) }, patient, often).ShouldNot(BeEmpty())
+	g.Eventually(func() string { return holder(t, m) }, eventuallyTimeout, often).ShouldNot(BeEmpty())
 	g.Expect(stopAgain()).To(Succeed(), "Host may be called again")
 	g.Expect(holder(t, m)).To(BeEmpty(), "the lease is given back")
 }

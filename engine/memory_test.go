@@ -23,20 +23,20 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// memory is a management cluster without an API server, in real time: its cache shows at once what is written. It has a
-// pool a, whose nodes are upgraded as soon as they are asked.
+// memory is an in-memory management cluster that runs in real time, with a cache that never lags. It has a pool a, whose
+// nodes are upgraded immediately on request.
 type memory struct {
-	cluster.Cluster // nil: of the rest nothing is used
+	cluster.Cluster // nil, because its other methods are unused
 
 	store client.WithWatch
-	// patched is called after each patch; what it returns is the answer.
+	// patched is called after each patch; its error is returned to the client.
 	patched func(ctx context.Context, o client.Object) error
 
 	mu       sync.Mutex
 	handlers map[*registration]toolscache.ResourceEventHandler
 }
 
-// registration of a handler for a kind.
+// registration is an event handler that is registered for a kind.
 type registration struct {
 	toolscache.ResourceEventHandlerRegistration
 
@@ -79,7 +79,7 @@ func setReady(machine *unstructured.Unstructured, kubelet string) {
 	}
 }
 
-// changed tells the handlers of an object.
+// changed notifies the handlers of an object.
 func (m *memory) changed(o client.Object) {
 	m.mu.Lock()
 	var all []toolscache.ResourceEventHandler
@@ -98,12 +98,10 @@ func (m *memory) GetClient() client.Client    { return m.store }
 func (m *memory) GetAPIReader() client.Reader { return m }
 func (m *memory) GetCache() cache.Cache       { return memoryCache{memory: m} }
 
-// Get reads an object.
 func (m *memory) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	return m.store.Get(ctx, key, o, opts...)
 }
 
-// List reads objects.
 func (m *memory) List(ctx context.Context, l client.ObjectList, opts ...client.ListOption) error {
 	return m.store.List(ctx, l, opts...)
 }
@@ -175,18 +173,17 @@ func (m *memory) Refresh(ctx context.Context, of capi.Machine, _ protocol.Target
 	return "1", m.store.Patch(ctx, o, client.MergeFrom(before))
 }
 
-// TakeBack does nothing.
 func (*memory) TakeBack(_ context.Context, m capi.Machine, _ bool) (capi.Meta, error) {
 	return m.Meta, nil
 }
 
-// Status says that it is done.
+// Status always reports success.
 func (m *memory) Status(context.Context, capi.Machine, string) (k8sd.Status, error) {
 	return k8sd.Status{Status: k8sd.StatusDone, Completed: true}, nil
 }
 
-// ask asks the pool for the target, without a hub.
-func (m *memory) ask(t *testing.T) {
+// requestUpgrade requests the target on the pool, without a hub.
+func (m *memory) requestUpgrade(t *testing.T) {
 	t.Helper()
 	m.annotate(t, fakeapi.Kinds.MachineDeployment, "a", map[string]string{keys.To: target})
 }

@@ -30,30 +30,32 @@ import (
 
 // Site is a management cluster to serve.
 type Site struct {
-	// Name tells it from the others, also in logs.
+	// Name identifies the site, and appears in logs.
 	Name string
 	// Cluster is started by the caller. Its cache must be able to read Kinds, and its scheme must know the core kinds.
 	Cluster cluster.Cluster
-	// Connection is that of a remote site. Connections to its workload clusters inherit its proxy. It is nil in an agent.
+	// Connection is the client configuration of a remote site. Connections to its workload clusters inherit its proxy. It is
+	// nil in an agent.
 	Connection *rest.Config
-	// Kinds of Cluster API that it serves.
+	// Kinds are the Cluster API kinds that the management cluster serves.
 	Kinds capi.Kinds
-	// Provider: the controllers that are there refresh the machines. The engine then needs no rights but to read Kinds and
-	// to patch annotations.
+	// Provider delegates refreshes to the Canonical Kubernetes providers. The engine then only needs RBAC permissions to read
+	// Kinds and to patch annotations.
 	Provider bool
-	// MayWork reports whether the engine may work there now. It should not while the management cluster does not answer. Nil: always.
+	// MayWork reports whether the engine may reconcile the site now. It should return false while the management cluster is
+	// unreachable. If it is nil, reconciling is always allowed.
 	MayWork func() bool
-	// MayStart is asked before each refresh or drain starts in a cluster, in addition to its permission. Nil: always.
+	// MayStart is an optional check that must pass before each refresh or drain, in addition to the cluster's start permission.
 	MayStart func(cluster types.NamespacedName) bool
 }
 
-// Serve lets the engine work on a site until ctx ends, and returns when what was under way there is finished. It may be
-// called for any number of sites at once, of which none waits for another, and again for each.
+// Serve reconciles a site until ctx is canceled, and then waits for its running reconciles. Any number of sites can be
+// served concurrently and independently, and a site can be served again.
 func (e *Engine) Serve(ctx context.Context, s Site) error {
 	ctx = log.IntoContext(ctx, e.opts.Logger.WithValues("member", s.Name))
 	machines, owners, closeNodes := e.reconcilers(s)
 	defer closeNodes()
-	wakes := append(e.machines.wakes(s.Name, machines.Watches()), e.owners.wakes(s.Name, owners.Watches())...)
+	watchHandlers := append(e.machines.watchHandlers(s.Name, machines.Watches()), e.owners.watchHandlers(s.Name, owners.Watches())...)
 	informers := map[schema.GroupVersionKind]cache.Informer{}
 	for _, gvk := range s.Kinds.All() {
 		var err error
@@ -62,27 +64,28 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 			return fmt.Errorf("watching %s: %w", gvk.Kind, err)
 		}
 	}
-	// What is not cached yet must not be taken for absent.
+	// An object that is not cached yet must not be mistaken for a deleted one.
 	if !s.Cluster.GetCache().WaitForCacheSync(ctx) {
 		return nil
 	}
 	defer e.machines.serve(ctx, s.Name, whileAllowed(s, machines))()
 	defer e.owners.serve(ctx, s.Name, whileAllowed(s, owners))()
 	for gvk, informer := range informers {
-		handler, err := informer.AddEventHandler(handle(ctx, gvk, wakes))
+		handler, err := informer.AddEventHandler(eventHandler(ctx, gvk, watchHandlers))
 		if err != nil {
 			return fmt.Errorf("watching %s: %w", gvk.Kind, err)
 		}
-		defer func() { _ = informer.RemoveEventHandler(handler) }() // an informer that has ended has none
+		defer func() { _ = informer.RemoveEventHandler(handler) }() // a stopped informer has no handlers
 	}
 	<-ctx.Done()
 	return nil
 }
 
-// notAllowedRetry is when a request is looked at again that came while the engine was not allowed to work on its site.
+// notAllowedRetry is the requeue delay while Site.MayWork returns false.
 const notAllowedRetry = 10 * time.Second
 
-// whileAllowed obeys Site.MayWork. In a site that does not answer each try would hold a worker until it times out, and log that.
+// whileAllowed enforces Site.MayWork. In an unreachable site, each reconcile would block a worker until it timed out, and
+// log an error.
 func whileAllowed[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcile.TypedReconciler[R] {
 	return reconcile.TypedFunc[R](func(ctx context.Context, object R) (reconcile.Result, error) {
 		if s.MayWork != nil && !s.MayWork() {
@@ -92,7 +95,7 @@ func whileAllowed[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcil
 	})
 }
 
-// reconcilers makes the two reconcilers of a site, and what closes its connections to nodes.
+// reconcilers returns the two reconcilers of a site, and a function that closes its connections to nodes.
 func (e *Engine) reconcilers(s Site) (*machine.Reconciler, *orchestrate.Reconciler, func()) {
 	m := member.Member{
 		Cache: s.Cluster.GetCache(), Live: s.Cluster.GetAPIReader(), Writer: member.Gate(s.Cluster.GetClient(), e.opts.MayWrite),
@@ -113,39 +116,39 @@ func (e *Engine) reconcilers(s Site) (*machine.Reconciler, *orchestrate.Reconcil
 			closeNodes = c.Close
 		}
 		m.Events = recorder{s.Cluster.GetClient(), e.opts.Clock, e.opts.Logger.WithValues("member", s.Name)}
-		machines.Refresher = gated{nodes, e.opts.MayWrite}
+		machines.Refresher = gatedRefresher{nodes, e.opts.MayWrite}
 		owners.Lock, owners.Nodes = &lock.Lock{Member: m}, drainer
 	}
 	machines.Member, owners.Member = m, m
 	return machines, owners, closeNodes
 }
 
-// gated refuses to ask a node for a refresh when this process may no longer lead.
-type gated struct {
+// gatedRefresher refuses to request a refresh when this process may no longer be the leader.
+type gatedRefresher struct {
 	machine.Refresher
 
-	may func() error
+	mayWrite func() error
 }
 
-func (g gated) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
-	if err := g.may(); err != nil {
+func (g gatedRefresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
+	if err := g.mayWrite(); err != nil {
 		return "", &k8sd.Error{Class: k8sd.NotSent, Err: err}
 	}
 	return g.Refresher.Refresh(ctx, m, t)
 }
 
-// wake is what a change of an object of a kind does; before is nil when the object is new, or gone.
-type wake struct {
+// watchHandler handles changes to objects of one kind. before is nil for create and delete events.
+type watchHandler struct {
 	gvk schema.GroupVersionKind
 	do  func(ctx context.Context, before, after *unstructured.Unstructured)
 }
 
-// handle is the one handler of a site for a kind: the controllers share it.
-func handle(ctx context.Context, gvk schema.GroupVersionKind, wakes []wake) toolscache.ResourceEventHandler {
+// eventHandler returns the informer handler for one kind of a site. Both controllers share it.
+func eventHandler(ctx context.Context, gvk schema.GroupVersionKind, watchHandlers []watchHandler) toolscache.ResourceEventHandler {
 	changed := func(before, after any) {
 		old, _ := before.(*unstructured.Unstructured)
 		object, ok := after.(*unstructured.Unstructured)
-		for _, w := range wakes {
+		for _, w := range watchHandlers {
 			if ok && w.gvk == gvk {
 				w.do(ctx, old, object)
 			}

@@ -14,15 +14,15 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// The request is taken back at each point once. Machines that have begun finish, nothing else begins, and nothing but
-// what machines have reached is left: no request, change, plan, holder, attempt or lock. The hub ends the permission
-// too; a person takes back the owner's request only, and a machine that was marked does not begin either (law 11).
-func TestFault08_13_C115_AWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNothing(t *testing.T) {
+// The request is withdrawn once at each point. Started machines finish, no others start, and no request, change, plan,
+// holder, attempt or lock remains. The hub also ends the start permission. A user only removes the node group's request,
+// which stops an already annotated machine too (invariant "Nothing is left behind").
+func TestAWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNothing(t *testing.T) {
 	t.Parallel()
-	points := pointsOf(t)
+	points := countCrashPoints(t)
 	for name, c := range map[string]struct {
 		byHand, dies bool
-		every        int // of how many points one is tried
+		every        int // test every nth point
 	}{
 		"by the hub":                      {false, false, 1},
 		"by the hub, and the engine dies": {false, true, 2},
@@ -33,7 +33,7 @@ func TestFault08_13_C115_AWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNo
 			t.Run(fmt.Sprintf("%s, point %d", name, point+1), func(t *testing.T) {
 				s := upgrade(t)
 				var before map[string]int
-				begun := map[string]bool{}
+				started := map[string]bool{}
 				s.AtPoint = func(at virtual.Point) {
 					p := s.Points
 					if p != point+1 {
@@ -46,31 +46,31 @@ func TestFault08_13_C115_AWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNo
 					if c.dies {
 						at.Process.Kill()
 					}
-					before, begun = s.posts(), s.begun()
-					begun[at.Object] = true // decided before
+					before, started = s.posts(), s.started()
+					started[at.Object] = true // decided before
 				}
-				s.Run(patience)
-				s.wantWithdrawn(before, begun)
+				s.Run(settleTimeout)
+				s.wantWithdrawn(before, started)
 			})
 		}
 	}
 }
 
-// begun are the machines that have an attempt, whose refresh may be on its way.
-func (s *fixture) begun() map[string]bool {
-	begun := map[string]bool{}
+// started returns the machines that have an attempt, whose refresh may have been sent.
+func (s *fixture) started() map[string]bool {
+	started := map[string]bool{}
 	for _, m := range s.machines {
 		a, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
 		if err != nil {
 			s.t.Fatalf("machine %s: %v", m.Name, err)
 		}
-		begun[m.Name] = a.Count > 0
+		started[m.Name] = a.Count > 0
 	}
-	return begun
+	return started
 }
 
-// wantWithdrawn compares the world with what a withdrawal must leave.
-func (s *fixture) wantWithdrawn(before map[string]int, begun map[string]bool) {
+// wantWithdrawn asserts the expected state after a withdrawal.
+func (s *fixture) wantWithdrawn(before map[string]int, started map[string]bool) {
 	s.t.Helper()
 	got, want := map[string]any{}, map[string]any{}
 	for _, m := range s.machines {
@@ -81,7 +81,7 @@ func (s *fixture) wantWithdrawn(before map[string]int, begun map[string]bool) {
 		if s.NodeState(m.Name).Refreshing {
 			s.t.Errorf("machine %s is still being refreshed", m.Name)
 		}
-		if posts := len(s.Node(m.Name).Requests); posts > before[m.Name] && !begun[m.Name] {
+		if posts := len(s.Node(m.Name).Requests); posts > before[m.Name] && !started[m.Name] {
 			s.t.Errorf("machine %s began after the withdrawal: %d refreshes before, %d now", m.Name, before[m.Name], posts)
 		}
 	}
@@ -95,14 +95,13 @@ func (s *fixture) wantWithdrawn(before map[string]int, begun map[string]bool) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		s.t.Errorf("after the withdrawal (-want +got):\n%s", diff)
 	}
-	s.wantUnbroken()
+	s.wantNoViolations()
 }
 
-// A machine goes at each point at which it is at work, and another takes its place: the lock of a machine that is gone
-// holds nothing up.
-func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T) {
+// At each point, an upgrading machine is deleted and replaced. Its lock must not block the upgrade.
+func TestDeletingAMachineAtAnyPointFreesItsLockAndSlot(t *testing.T) {
 	t.Parallel()
-	for points, point := pointsOf(t), 1; point < points; point += 2 { // after each write
+	for points, point := countCrashPoints(t), 1; point < points; point += 2 { // after each write
 		s := upgrade(t)
 		gone, replacement := "", ""
 		s.AtPoint = func(virtual.Point) {
@@ -110,7 +109,7 @@ func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T)
 			if p != point+1 {
 				return
 			}
-			gone = s.atWork()
+			gone = s.upgradingMachine()
 			if gone == "" {
 				return
 			}
@@ -122,7 +121,7 @@ func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T)
 				replacement = s.AddMachine(mgmt, "eu", gone[:strings.LastIndex(gone, "-")])
 			})
 		}
-		s.Run(patience)
+		s.Run(settleTimeout)
 		if gone == "" {
 			continue
 		}
@@ -138,8 +137,8 @@ func TestFault13_AMachineThatGoesAtAnyPointFreesTheLockAndItsPlace(t *testing.T)
 	}
 }
 
-// atWork is a machine that is asked to upgrade, one of the control plane if there is one.
-func (s *fixture) atWork() string {
+// upgradingMachine returns a machine with an upgrade request, preferring the control plane.
+func (s *fixture) upgradingMachine() string {
 	name := ""
 	for _, node := range s.Nodes() {
 		if m := s.machines[node]; protocol.OnMachine.Read(m.Annotations).Busy() && (name == "" || m.ControlPlane) {

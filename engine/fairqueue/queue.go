@@ -22,17 +22,18 @@ type Queue[R comparable] struct {
 	mu      sync.Mutex
 	busy    int
 	members map[string]*memberQueue[R]
-	// These maps have the management cluster for which a request is counted. Called requests have waited, and have a worker reserved.
-	called, running map[R]string
+	// admitted and running map a request to the management cluster that it is counted for. An admitted request has waited, and
+	// has a worker reserved.
+	admitted, running map[R]string
 	// waiting has the requests that are in the list of any management cluster.
 	waiting sets.Set[R]
 }
 
 // memberQueue holds the requests for one management cluster.
 type memberQueue[R comparable] struct {
-	// busy workers, with those that are reserved.
+	// busy is the number of running and reserved workers.
 	busy int
-	// waiting requests, each once: first those that have waited longest.
+	// waiting holds each waiting request once, oldest first.
 	waiting []R
 }
 
@@ -41,7 +42,7 @@ type memberQueue[R comparable] struct {
 func New[R comparable](queue workqueue.TypedRateLimitingInterface[R], memberOf func(R) string, admit func(own, all int) bool) *Queue[R] {
 	return &Queue[R]{
 		TypedRateLimitingInterface: queue, memberOf: memberOf, admit: admit, members: map[string]*memberQueue[R]{},
-		waiting: sets.New[R](), called: map[R]string{}, running: map[R]string{},
+		waiting: sets.New[R](), admitted: map[R]string{}, running: map[R]string{},
 	}
 }
 
@@ -49,28 +50,28 @@ func New[R comparable](queue workqueue.TypedRateLimitingInterface[R], memberOf f
 func (q *Queue[R]) Get() (R, bool) {
 	for {
 		req, shutdown := q.TypedRateLimitingInterface.Get()
-		if shutdown || q.begin(req, q.memberOf(req)) {
+		if shutdown || q.tryStart(req, q.memberOf(req)) {
 			return req, shutdown
 		}
 		q.TypedRateLimitingInterface.Done(req)
 	}
 }
 
-// Done marks a request as worked on, and calls the next ones of its management cluster.
+// Done marks a request as processed, and requeues the waiting requests of its management cluster that can now run.
 func (q *Queue[R]) Done(req R) {
-	called := q.end(req) // before another worker can get the same request
+	admitted := q.releaseWorker(req) // before another worker can get the same request
 	q.TypedRateLimitingInterface.Done(req)
-	for _, next := range called {
+	for _, next := range admitted {
 		q.Add(next)
 	}
 }
 
-// begin takes a worker for a request; false: it has to wait.
-func (q *Queue[R]) begin(req R, name string) bool {
+// tryStart assigns a worker to a request. It returns false if the request has to wait.
+func (q *Queue[R]) tryStart(req R, name string) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if reserved, is := q.called[req]; is {
-		delete(q.called, req)
+	if reserved, is := q.admitted[req]; is {
+		delete(q.admitted, req)
 		q.running[req] = reserved
 		return true
 	}
@@ -79,7 +80,7 @@ func (q *Queue[R]) begin(req R, name string) bool {
 		m = &memberQueue[R]{}
 		q.members[name] = m
 	}
-	if q.take(m) {
+	if q.reserveWorker(m) {
 		q.running[req] = name
 		return true
 	}
@@ -90,8 +91,8 @@ func (q *Queue[R]) begin(req R, name string) bool {
 	return false
 }
 
-// take reserves a worker for a management cluster, if it may have another one.
-func (q *Queue[R]) take(m *memberQueue[R]) bool {
+// reserveWorker reserves a worker for a management cluster, if it may have another one.
+func (q *Queue[R]) reserveWorker(m *memberQueue[R]) bool {
 	if m.busy > 0 && !q.admit(m.busy, q.busy) {
 		return false
 	}
@@ -100,8 +101,8 @@ func (q *Queue[R]) take(m *memberQueue[R]) bool {
 	return true
 }
 
-// end frees a worker. It returns the requests that have waited and may begin now.
-func (q *Queue[R]) end(req R) []R {
+// releaseWorker frees the worker of a request, and returns the waiting requests that can start now.
+func (q *Queue[R]) releaseWorker(req R) []R {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	name := q.running[req]
@@ -110,10 +111,10 @@ func (q *Queue[R]) end(req R) []R {
 	m.busy--
 	q.busy--
 	var next []R
-	for len(m.waiting) > 0 && q.take(m) {
+	for len(m.waiting) > 0 && q.reserveWorker(m) {
 		next = append(next, m.waiting[0])
 		q.waiting.Delete(m.waiting[0])
-		q.called[m.waiting[0]] = name
+		q.admitted[m.waiting[0]] = name
 		m.waiting = m.waiting[1:]
 	}
 	if m.busy == 0 {

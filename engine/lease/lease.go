@@ -27,7 +27,7 @@ type Lock struct {
 
 	clock    clock.PassiveClock
 	deadline time.Duration
-	// renewed is when the last successful renewal began, as time since start, or never.
+	// renewed is the start time of the last successful renewal, as an offset from start, or the constant never.
 	renewed atomic.Int64
 	start   time.Time
 }
@@ -41,27 +41,26 @@ func NewLock(lock resourcelock.Interface, deadline time.Duration, c clock.Passiv
 	return l
 }
 
-// Create creates the lease, and remembers when it began to do so if it succeeds.
+// Create creates the Lease. On success it records the time at which the call started.
 func (l *Lock) Create(ctx context.Context, r resourcelock.LeaderElectionRecord) error {
-	return l.remember(func() error { return l.Interface.Create(ctx, r) })
+	return l.recordRenewal(func() error { return l.Interface.Create(ctx, r) })
 }
 
-// Update renews the lease, and remembers when it began to do so if it succeeds.
+// Update renews the Lease. On success it records the time at which the call started.
 func (l *Lock) Update(ctx context.Context, r resourcelock.LeaderElectionRecord) error {
-	return l.remember(func() error { return l.Interface.Update(ctx, r) })
+	return l.recordRenewal(func() error { return l.Interface.Update(ctx, r) })
 }
 
-func (l *Lock) remember(write func() error) error {
-	began := l.clock.Since(l.start)
+func (l *Lock) recordRenewal(write func() error) error {
+	started := l.clock.Since(l.start)
 	err := write()
 	if err == nil {
-		l.renewed.Store(int64(began))
+		l.renewed.Store(int64(started))
 	}
 	return err
 }
 
-// MayWrite returns ErrNotRenewed if the last renewal is longer ago than the renew deadline. It works also if the
-// clock of the machine is set.
+// MayWrite returns ErrNotRenewed if the last renewal is older than the renew deadline. Changes to the wall clock do not affect it.
 func (l *Lock) MayWrite() error {
 	renewed := time.Duration(l.renewed.Load())
 	age := l.clock.Since(l.start) - renewed

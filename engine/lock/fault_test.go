@@ -24,8 +24,8 @@ import (
 
 const held0 = `{"machineName":"m0","machineNamespace":"shop"}`
 
-// docs/protocol.md, fault 13: the existing controllers never recover from such a lock.
-func TestFault13_C094_ALockThatCannotBeReadIsNamedAndRepairedInOneWrite(t *testing.T) {
+// In contrast, the providers never recover from such a lock.
+func TestALockThatCannotBeReadIsNamedAndRepairedInOneWrite(t *testing.T) {
 	for name, c := range map[string]struct {
 		data  map[string]string
 		owner types.UID
@@ -99,7 +99,7 @@ func (f *fixture) setOwner(cluster types.UID) {
 	}
 }
 
-func TestC094_ALockThatOthersOwnToo_IsNotTakenForAForeignOne(t *testing.T) {
+func TestLockWithAdditionalOwnersIsNotTreatedAsForeign(t *testing.T) {
 	f := locked(t, interceptor.Funcs{}, map[string]string{"lock-information": held0})
 	config := f.config()
 	config.OwnerReferences = []metav1.OwnerReference{
@@ -113,7 +113,7 @@ func TestC094_ALockThatOthersOwnToo_IsNotTakenForAForeignOne(t *testing.T) {
 	same(t, "held by m0", true, f.acquire("m0"))
 }
 
-func TestFault13_TheLockOfADeletedMachineIsFreeOnceTheMachineIsGone(t *testing.T) {
+func TestTheLockOfADeletedMachineIsFreeOnceTheMachineIsGone(t *testing.T) {
 	f := locked(t, interceptor.Funcs{}, nil)
 	f.acquire("m0")
 	f.change("m0", func(m client.Object) { m.SetFinalizers([]string{"test/keep"}) })
@@ -157,7 +157,7 @@ func TestAMachineThatWasReplacedUnderItsNameHoldsNothing(t *testing.T) {
 }
 
 // A decision about the old holder must not affect the new machine with the same name.
-func TestTheLockOfAMachineIsNotGivenBackForTheOneThatItReplacedUnderItsName(t *testing.T) {
+func TestReleaseForAReplacedMachineKeepsTheLockOfItsSuccessor(t *testing.T) {
 	f := locked(t, interceptor.Funcs{}, nil)
 	f.acquire("m0")
 	before, after := machine("m0"), machine("m0")

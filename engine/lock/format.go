@@ -20,7 +20,7 @@ import (
 // +windlass:annotation=Windlass;Lock ConfigMap
 const MachineKey = "windlass.dev/lock-machine"
 
-// ownerAPIVersion is the version that the existing controllers write, whatever version is served.
+// ownerAPIVersion is the version that the providers write, whatever version is served.
 const ownerAPIVersion = capi.Group + "/v1beta1"
 
 // configMap is the lock of a cluster with a machine as its holder.

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package lock lets one control plane machine of a cluster be upgraded at a time, across controllers and processes. The
-// lock is a ConfigMap next to the Cluster, in the format of the existing controllers (docs/protocol.md), so that they
-// and this engine exclude each other. It is always read live. It is created to take the lock and deleted to give it
-// back, and only if it has not changed since it was read.
+// lock is a ConfigMap next to the Cluster, in the format of the Canonical Kubernetes providers (docs/protocol.md), so that
+// they and this engine exclude each other. It is always read live. It is created to acquire the lock and deleted to
+// release it, and only if it has not changed since it was read.
 package lock
 
 import (
@@ -22,24 +22,24 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// ErrMalformed means that the lock cannot be read and a machine of the cluster may be in flight. Acquire removes such
-// a lock when no machine is in flight.
+// ErrMalformed means that the lock cannot be parsed while a machine of the cluster may be upgrading. Acquire removes such
+// a lock once no machine is upgrading.
 var ErrMalformed = errors.New("the lock cannot be read")
 
 // Holder is the machine that holds the lock.
 type Holder struct {
 	Name, Namespace string
-	// UID of the machine. Empty in a lock of the existing controllers.
+	// UID is the UID of the machine. It is empty in a lock that the providers created.
 	UID types.UID
-	// Gone: the machine does not exist any more, or has been replaced by one of the same name.
+	// Gone means that the machine does not exist any more, or has been replaced by one of the same name.
 	Gone bool
 }
 
 // Lock manages the locks of all clusters of one management cluster.
 type Lock struct{ Member member.Member }
 
-// Acquire takes the lock for a machine if no other holds it, and returns whether the machine holds it now. It can be
-// repeated. member.ErrStale: the lock has changed, try again. ErrMalformed: wait.
+// Acquire acquires the lock for a machine unless another one holds it, and reports whether the machine holds it now. It is
+// idempotent. The caller should retry after member.ErrStale, and wait after ErrMalformed.
 func (l Lock) Acquire(ctx context.Context, c capi.Cluster, m capi.Machine) (bool, error) {
 	current, err := l.read(ctx, c)
 	switch {
@@ -68,7 +68,7 @@ func (l Lock) Acquire(ctx context.Context, c capi.Cluster, m capi.Machine) (bool
 	return true, nil
 }
 
-// Release gives the lock back. It does nothing if another machine holds it, for example a new one of the same name.
+// Release releases the lock. It does nothing if another machine holds it, for example a new one of the same name.
 func (l Lock) Release(ctx context.Context, c capi.Cluster, h Holder) error {
 	current, err := l.read(ctx, c)
 	if err != nil || current.config == nil || current.malformed != nil || !current.holder.same(h) {
@@ -77,7 +77,7 @@ func (l Lock) Release(ctx context.Context, c capi.Cluster, h Holder) error {
 	return l.remove(ctx, current.config)
 }
 
-// Holder returns who holds the lock, or nil. It returns ErrMalformed like Acquire, but repairs nothing.
+// Holder returns the holder of the lock, or nil. It returns ErrMalformed like Acquire, but repairs nothing.
 func (l Lock) Holder(ctx context.Context, c capi.Cluster) (*Holder, error) {
 	current, err := l.read(ctx, c)
 	switch {
@@ -110,8 +110,7 @@ func (l Lock) read(ctx context.Context, c capi.Cluster) (state, error) {
 	return state{config: config, holder: holder, malformed: err}, nil
 }
 
-// repair removes a lock that cannot be read if no machine is in flight, and then returns ErrStale so that the caller
-// tries again.
+// repair removes a lock that cannot be read if no machine is upgrading, and then returns ErrStale so that the caller retries.
 func (l Lock) repair(ctx context.Context, c capi.Cluster, current state) error {
 	machines, err := l.Member.Machines(ctx, l.Member.Live, c.Key())
 	if err != nil {

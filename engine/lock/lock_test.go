@@ -100,14 +100,14 @@ func (f *fixture) release(name string) {
 	f.t.Helper()
 	holder := holderOf(machine(name))
 	if h := f.holder(); h != nil && h.Key() == holder.Key() {
-		holder = *h // a lock of the existing controllers has no UID
+		holder = *h // a lock of the providers has no UID
 	}
 	if err := f.Release(f.t.Context(), cluster, holder); err != nil {
 		f.t.Fatal(err)
 	}
 }
 
-// holder of the lock. One that cannot be read has none.
+// holder returns the holder of the lock. A malformed lock has none.
 func (f *fixture) holder() *lock.Holder {
 	f.t.Helper()
 	h, err := f.Holder(f.t.Context(), cluster)
@@ -128,7 +128,7 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-// docs/protocol.md, the lock.
+// The expected values are specified in docs/protocol.md (the lock).
 func TestTheLockHasTheFormatOfTheProtocol(t *testing.T) {
 	f := locked(t, interceptor.Funcs{}, nil)
 	same(t, "held", true, f.acquire("m0"))
@@ -149,7 +149,7 @@ func TestTheLockHasTheFormatOfTheProtocol(t *testing.T) {
 	f.release("m0")
 }
 
-func TestTheLockOfTheExistingControllersIsRespected(t *testing.T) {
+func TestTheLockOfTheProvidersIsRespected(t *testing.T) {
 	f := locked(t, interceptor.Funcs{}, map[string]string{
 		"lock-information": `{"machineName":"m2","machineNamespace":"shop"}`,
 	})
@@ -164,8 +164,7 @@ func TestAHolderWhoseMachineIsGoneHoldsNothing(t *testing.T) {
 	same(t, "data", map[string]string{"lock-information": `{"machineName":"m0","machineNamespace":"shop"}`}, f.data())
 }
 
-// docs/protocol.md, fault 13.
-func TestAMalformedLockIsRepairedOnlyWhenNothingIsInFlight(t *testing.T) {
+func TestMalformedLockIsRepairedOnlyWhileNoMachineIsUpgrading(t *testing.T) {
 	for name, data := range map[string]map[string]string{
 		"no data": {},
 		"no JSON": {"lock-information": "m0"},
@@ -204,7 +203,7 @@ func (f *fixture) annotate(name string, annotations map[string]string) {
 	}
 }
 
-// docs/protocol.md, fault 14: a lock that was changed since it was read is not released.
+// A lock that has changed since it was read is not released.
 func TestALockThatHasChangedSinceItWasReadIsLeftAlone(t *testing.T) {
 	var f *fixture
 	raced := false

@@ -55,14 +55,14 @@ func (s *section) pass(ctx context.Context, l lock.Lock, m capi.Machine) error {
 		case <-ctx.Done():
 			return ctx.Err()
 		}
-		held, err := s.look(ctx, l, m)
+		held, err := s.tryPass(ctx, l, m)
 		if err != nil || held {
 			return err
 		}
 	}
 }
 
-func (s *section) look(ctx context.Context, l lock.Lock, m capi.Machine) (bool, error) {
+func (s *section) tryPass(ctx context.Context, l lock.Lock, m capi.Machine) (bool, error) {
 	for {
 		held, err := l.Acquire(ctx, cluster, m)
 		switch {
@@ -92,7 +92,7 @@ func (s *section) wake(some int) {
 	}
 }
 
-func TestOfTwoReplicasAndTwoHundredMachinesOneHoldsTheLock(t *testing.T) {
+func TestLockIsExclusiveAcrossReplicasAndMachines(t *testing.T) {
 	const machines = 200
 	b := fake.NewClientBuilder().WithScheme(scheme.Scheme)
 	for i := range machines {

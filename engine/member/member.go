@@ -27,7 +27,7 @@ import (
 // FieldOwner is the engine's name in managed fields.
 const FieldOwner = "windlass-engine"
 
-// retryDelay is the pause before an object is read again that had changed. Usually its watch is faster.
+// retryDelay is the requeue delay after a conflict. The watch event usually arrives sooner.
 const retryDelay = time.Second
 
 // ErrStale means that the object has changed or was deleted since it was read: read it and decide again.
@@ -39,11 +39,11 @@ type Member struct {
 	Cache, Live client.Reader
 	// Writer must refuse to write when this process may not be the leader any more (see Gate).
 	Writer client.Writer
-	// Events records events in the management cluster. Nil: no events.
+	// Events records events in the management cluster. It is optional.
 	Events events.EventRecorder
-	// Kinds that the management cluster serves.
+	// Kinds are the Cluster API kinds that the management cluster serves.
 	Kinds capi.Kinds
-	// SnapFolders are the folders of nodes from which a file may be installed.
+	// SnapFolders are the node directories from which a snap file may be installed.
 	SnapFolders protocol.SnapFolders
 	// Clock is used for all decisions.
 	Clock clock.PassiveClock
@@ -54,14 +54,14 @@ type Patch map[string]any
 
 // Reduced returns the patch without the keys that already have the wanted value.
 func (p Patch) Reduced(annotations map[string]string) Patch {
-	small := Patch{}
+	reduced := Patch{}
 	for key, value := range p {
 		now, present := annotations[key]
 		if value == nil && present || value != nil && (!present || value != now) {
-			small[key] = value
+			reduced[key] = value
 		}
 	}
-	return small
+	return reduced
 }
 
 // Annotate patches the annotations of an object and returns its new annotations and resourceVersion. It returns

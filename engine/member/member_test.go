@@ -41,7 +41,7 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-func TestAWriteNamesItsKeysAndTheObjectSeen(t *testing.T) {
+func TestPatchContainsItsKeysAndPreconditions(t *testing.T) {
 	var body string
 	c := fake.NewClientBuilder().WithScheme(scheme.Scheme).
 		WithObjects(machine(map[string]string{"stays": "1", "goes": "2", "changes": "3"})).
@@ -118,7 +118,7 @@ func TestTheGateStopsEveryKindOfWrite(t *testing.T) {
 	}
 }
 
-func TestANoteFitsWhatTheAPIAccepts(t *testing.T) {
+func TestEventNoteIsTruncatedToTheAPILimit(t *testing.T) {
 	recorder := events.NewFakeRecorder(2)
 	m := member.Member{Events: recorder, Kinds: capi.Kinds{Machine: gvk}}
 	m.Record(gvk, capi.Meta{Name: "m0"}, member.Warning("R", "100% "+strings.Repeat("ä", 2000)))
@@ -137,12 +137,12 @@ func TestBusyCountsEveryKindOfRequest(t *testing.T) {
 		annotations map[string]string
 		want        bool
 	}{
-		"nothing":               {nil, false},
-		"done":                  {map[string]string{own.Status: "done", own.Release: "channel=x"}, false},
-		"asked by the provider": {map[string]string{provider.To: ""}, true},
-		"asked by us":           {map[string]string{own.To: "channel=x"}, true},
-		"a change":              {map[string]string{provider.ChangeID: ""}, true},
-		"a change that may go on since an upgrade gave up": {map[string]string{
+		"nothing":                   {nil, false},
+		"done":                      {map[string]string{own.Status: "done", own.Release: "channel=x"}, false},
+		"requested by the provider": {map[string]string{provider.To: ""}, true},
+		"requested by us":           {map[string]string{own.To: "channel=x"}, true},
+		"a change":                  {map[string]string{provider.ChangeID: ""}, true},
+		"an abandoned change that may still run": {map[string]string{
 			provider.ChangeID: "7", protocol.RequestKey: protocol.Request{Target: "channel=x"}.Format(),
 		}, false},
 		"a refresh that was sent": {map[string]string{

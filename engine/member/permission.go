@@ -15,8 +15,8 @@ import (
 
 var errClusterDeleting = errors.New("the cluster is being deleted")
 
-// StartBefore returns until when machines of a cluster may begin. Zero without an error: there is no permission. In a
-// cluster that is being deleted none may, however long that takes.
+// StartBefore returns the time at which a cluster's start permission expires, or zero if it has none. It returns an error
+// for a cluster that is being deleted, so that no machine starts however long the deletion takes.
 func StartBefore(c capi.Cluster) (time.Time, error) {
 	if c.Deleting {
 		return time.Time{}, errClusterDeleting

@@ -19,11 +19,11 @@ import (
 
 // Watch describes a watch of one kind for a controller. The host sets it up.
 type Watch[R comparable] struct {
-	// GVK of the objects to watch.
+	// GVK is the kind to watch.
 	GVK schema.GroupVersionKind
-	// Requests returns what to reconcile when an object is created, changed or deleted.
+	// Requests returns the requests to enqueue when an object is created, changed or deleted.
 	Requests func(ctx context.Context, o *unstructured.Unstructured) []R
-	// Matters reports whether a change is relevant. Nil: every change is.
+	// Matters reports whether a change is relevant. If it is nil, every change is.
 	Matters func(before, after *unstructured.Unstructured) bool
 }
 
@@ -32,11 +32,11 @@ func NotIdle(before, after *unstructured.Unstructured) bool {
 	return !protocol.IsIdle(before.GetAnnotations()) || !protocol.IsIdle(after.GetAnnotations())
 }
 
-// Event is something that happened to an object.
+// Event is a Kubernetes event to record for an object.
 type Event struct {
 	// Type is corev1.EventTypeNormal or corev1.EventTypeWarning.
 	Type string
-	// Reason is one of the protocol's reasons. Note is the message for people.
+	// Reason is one of the protocol's reasons. Note is the human-readable message.
 	Reason, Note string
 	// Action and Machine make events with the same reason different: the API merges events that differ only in the
 	// note. The default action is "InPlaceUpgrade"; Machine is optional.
@@ -75,7 +75,7 @@ func (m Member) Record(gvk schema.GroupVersionKind, about capi.Meta, happened ..
 	}
 }
 
-// related returns the machine that an owner's event is about, or nil.
+// related returns the machine that a node group's event is about, or nil.
 func (m Member) related(namespace, machine string) runtime.Object {
 	if machine == "" {
 		return nil

@@ -21,7 +21,7 @@ import (
 const (
 	// listFactor is how much longer than other requests a list may take.
 	listFactor = 6
-	// longestWatch ends a watch that the API server should have closed: client-go asks it to after at most ten minutes.
+	// longestWatch ends a watch that the API server should have closed: client-go requests a timeout of at most ten minutes.
 	longestWatch = 11 * time.Minute
 )
 

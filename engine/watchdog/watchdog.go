@@ -29,8 +29,8 @@ type Watchdog struct {
 
 type queue struct {
 	busy int
-	// moved is when a request last finished, or when the first one started after the controller was idle.
-	moved time.Time
+	// lastProgress is when a request last finished, or when the first one started after the controller was idle.
+	lastProgress time.Time
 }
 
 type key struct{}
@@ -57,7 +57,7 @@ func (w *Watchdog) count(controller string, change int) {
 	}
 	q := w.queues[controller]
 	if q.busy == 0 || change < 0 {
-		q.moved = w.Clock.Now()
+		q.lastProgress = w.Clock.Now()
 	}
 	q.busy += change
 	w.queues[controller] = q
@@ -68,7 +68,7 @@ func (w *Watchdog) Check(*http.Request) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for name, q := range w.queues {
-		if age := w.Clock.Since(q.moved); q.busy > 0 && age > w.Limit {
+		if age := w.Clock.Since(q.lastProgress); q.busy > 0 && age > w.Limit {
 			return fmt.Errorf("controller %s has not finished a request for %s", name, text.Duration(age.Round(time.Second)))
 		}
 	}

@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package guard decides whether the versions in a cluster allow the refresh of one machine (invariant 19). The orchestrator uses it to
-// choose a machine and to report why it waits, and the machine reconciler directly before each refresh.
+// Package guard decides whether the versions in a cluster allow the refresh of one machine (invariant "Version safety").
+// The orchestrator uses it to choose a machine and to report why it waits, and the machine reconciler directly before each
+// refresh.
 package guard
 
 import (
@@ -43,14 +44,15 @@ func Check(m capi.Machine, want capi.Want, cluster []capi.Machine) Refusal {
 
 // installsAtLeast reports whether the machine, or another one of its architecture, has received at least its version from the target.
 func installsAtLeast(target string, m capi.Machine, cluster []capi.Machine) bool {
-	return carries(m, target) || slices.ContainsFunc(cluster, func(peer capi.Machine) bool {
-		return peer.Architecture == m.Architecture && carries(peer, target) &&
+	return lastRefreshedTo(m, target) || slices.ContainsFunc(cluster, func(peer capi.Machine) bool {
+		return peer.Architecture == m.Architecture && lastRefreshedTo(peer, target) &&
 			version.Fits(peer.KubeletVersion, m.KubeletVersion) && !version.Downgrades(m.KubeletVersion, peer.KubeletVersion)
 	})
 }
 
-// carries reports whether the last successful refresh of a machine was to the target, even if its release was removed to repeat that.
-func carries(m capi.Machine, target string) bool {
+// lastRefreshedTo reports whether the last successful refresh of a machine was to the target, even if its release was
+// removed to repeat that.
+func lastRefreshedTo(m capi.Machine, target string) bool {
 	release := protocol.OnMachine.Read(m.Annotations).Release
 	if text, requested := m.Annotations[protocol.RequestKey]; requested {
 		request := protocol.ParseRequest(text)

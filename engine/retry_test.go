@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func TestFault01_C105_ANodeThatAlwaysFailsIsRefreshedThreeTimesInAnHour(t *testing.T) {
+func TestANodeThatAlwaysFailsIsRefreshedThreeTimesInAnHour(t *testing.T) {
 	for name, outcome := range map[string]virtual.Outcome{
 		"its change fails at once": virtual.FailsAtOnce, "its change fails": virtual.Fails, "k8sd refuses": virtual.Refused,
 	} {
@@ -23,7 +23,7 @@ func TestFault01_C105_ANodeThatAlwaysFailsIsRefreshedThreeTimesInAnHour(t *testi
 			s.StartAgent(mgmt)
 			s.grant(defaultPlan)
 			s.Run(time.Hour)
-			s.wantUnbroken()
+			s.wantNoViolations()
 			if got := len(s.Node("eu-md-1").Requests); got != protocol.DefaultMaxAttempts {
 				t.Errorf("%d refreshes, want %d", got, protocol.DefaultMaxAttempts)
 			}
@@ -48,7 +48,7 @@ func TestFault01_C105_ANodeThatAlwaysFailsIsRefreshedThreeTimesInAnHour(t *testi
 	}
 }
 
-func TestFault01_04_NodesThatFailInOtherWaysEndWithoutASecondRefreshBesideARunningOne(t *testing.T) {
+func TestOtherNodeFailuresNeverCauseConcurrentRefreshes(t *testing.T) {
 	for name, outcome := range map[string]virtual.Outcome{
 		"the answer to its refresh is lost": virtual.LosesResponse, "snapd does not know its change": virtual.Forgotten,
 	} {
@@ -66,10 +66,10 @@ func TestFault01_04_NodesThatFailInOtherWaysEndWithoutASecondRefreshBesideARunni
 	}
 }
 
-func TestC128_AnOwnersCopyOfItsMachinesThatIsLateBeginsNothingTwice(t *testing.T) {
+func TestLaggingStatusStartsNoMachineTwice(t *testing.T) {
 	s := upgrade(t)
 	s.StatusLag = 30 * time.Second // longer than a refresh
-	s.Run(patience)
+	s.Run(settleTimeout)
 	s.wantUpgraded(defaultPlan)
 	events := map[string]int{}
 	for name, about := range s.Events {
