@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// selfSigned makes the certificate that nobody can verify, as k8sd's own.
+// selfSigned creates a self-signed certificate, as k8sd does.
 func selfSigned() (tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -8,36 +8,36 @@ import (
 	"net/http"
 )
 
-// Fault is a bad answer, or none.
+// Fault is an error response, or the lack of a response.
 type Fault struct {
 	code  int
 	text  string
 	reset bool
 }
 
-// Unavailable is what a k8sd that is starting says: 503.
+// Unavailable is the 503 response of a k8sd that is starting.
 func Unavailable() Fault {
 	return Fault{code: http.StatusServiceUnavailable, text: "Database is not yet initialized"}
 }
 
-// Unauthorized is what k8sd says when the token in the Secret is not the one on the node: 401.
+// Unauthorized is the 401 response to a token that differs from the one on the node.
 func Unauthorized() Fault { return Fault{code: http.StatusUnauthorized, text: errInvalidToken} }
 
 // Internal is an error inside k8sd: 500 with text.
 func Internal(text string) Fault { return Fault{code: http.StatusInternalServerError, text: text} }
 
-// SnapFailed is what k8sd says when the snap command failed. The cause stays on the node.
+// SnapFailed is the response when the snap command fails. It does not include the cause.
 func SnapFailed() Fault { return Internal(errSnapCommand) }
 
-// Reset cuts the connection.
+// Reset resets the connection.
 func Reset() Fault { return Fault{reset: true} }
 
-// Mute never answers.
+// Mute never responds.
 func Mute() Fault { return Fault{} }
 
 type connKey struct{}
 
-// serve answers r as the fault says. It returns when the answer is given, the caller has gone or done is closed.
+// serve applies the fault to r. It returns when the response is written, the client disconnects or done is closed.
 func (f Fault) serve(w http.ResponseWriter, r *http.Request, done <-chan struct{}) {
 	switch {
 	case f.reset:
@@ -52,7 +52,7 @@ func (f Fault) serve(w http.ResponseWriter, r *http.Request, done <-chan struct{
 	}
 }
 
-// reset drops the TCP connection of r without a farewell.
+// reset aborts the TCP connection of r.
 func reset(r *http.Request) {
 	conn, ok := r.Context().Value(connKey{}).(net.Conn)
 	if !ok {

@@ -55,7 +55,7 @@ func (s *Simulator) Add(name, token, kubeletVersion string) (net.Addr, error) {
 		Handler:           s.handler(n),
 		TLSConfig:         &tls.Config{Certificates: []tls.Certificate{s.cert}, MinVersion: tls.VersionTLS12},
 		ReadHeaderTimeout: time.Minute,
-		ErrorLog:          log.New(io.Discard, "", 0), // connections that tests cut
+		ErrorLog:          log.New(io.Discard, "", 0), // tests reset connections on purpose
 		ConnContext: func(ctx context.Context, c net.Conn) context.Context {
 			return context.WithValue(ctx, connKey{}, c)
 		},
@@ -82,19 +82,19 @@ func (s *Simulator) Remove(name string) {
 
 func (n *node) close() {
 	_ = n.server.Close()
-	_ = n.listener.Close() // when Serve has not begun
+	_ = n.listener.Close() // in case Serve has not started
 }
 
 func (n *node) failUntil(f Fault, t time.Time) { n.fault, n.faults, n.faultsEnd = f, 0, t }
 
-// handler asks in k8sd's order: is it up, is the caller allowed, what does it want.
+// handler handles a request in the same order as k8sd: availability, authentication, routing.
 func (s *Simulator) handler(n *node) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /1.0/snap/refresh", func(w http.ResponseWriter, r *http.Request) { s.refresh(n, w, r) })
 	mux.HandleFunc("POST /1.0/snap/refresh-status", func(w http.ResponseWriter, r *http.Request) { s.status(n, w, r) })
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if f := s.pendingFault(n); f != nil {
-			_, _ = io.Copy(io.Discard, r.Body) // only then does the server notice a caller that goes
+			_, _ = io.Copy(io.Discard, r.Body) // the server detects a disconnect only after the body is read
 			f.serve(w, r, s.ctx().Done())
 			return
 		}
@@ -134,7 +134,7 @@ func (s *Simulator) refresh(n *node, w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.awaitStore(n)
-	id, step := s.begin(n, target)
+	id, step := s.startChange(n, target)
 	switch {
 	case step.fault != nil:
 		step.fault.serve(w, r, s.ctx().Done())
@@ -148,9 +148,9 @@ func (s *Simulator) refresh(n *node, w http.ResponseWriter, r *http.Request) {
 // awaitStore blocks while the node's next step delays its answer.
 func (s *Simulator) awaitStore(n *node) {
 	s.mu.Lock()
-	gate := s.standard.answers
+	gate := s.defaultStep.responseGate
 	if len(n.script) > 0 {
-		gate = n.script[0].answers
+		gate = n.script[0].responseGate
 	}
 	s.mu.Unlock()
 	if gate != nil {
@@ -164,16 +164,16 @@ func (s *Simulator) awaitStore(n *node) {
 // Begin starts a refresh as if an earlier process had requested it, and returns the ID of its change.
 func (s *Simulator) Begin(name, target string) (string, error) {
 	var found *node
-	if err := s.with(name, func(n *node) { found = n }); err != nil {
+	if err := s.withNode(name, func(n *node) { found = n }); err != nil {
 		return "", err
 	}
-	id, _ := s.begin(found, target)
+	id, _ := s.startChange(found, target)
 	return id, nil
 }
 
-// begin is the snap command: it starts the change of the node's next step and returns its id, which is empty when
-// there is nothing to change or the step says to refuse.
-func (s *Simulator) begin(n *node, target string) (string, Step) {
+// startChange simulates the snap command. It starts the change of the node's next step and returns its ID, which is empty
+// if there is nothing to change or the refresh is refused.
+func (s *Simulator) startChange(n *node, target string) (string, Step) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	id, step := s.decide(n, target)
@@ -185,7 +185,7 @@ func (s *Simulator) begin(n *node, target string) (string, Step) {
 	n.changes[id] = &change{status: StatusDoing, pruned: step.pruned, polled: sync.OnceFunc(func() { close(polled) })}
 	version := s.released[target]
 	if !step.endless && s.ctx().Err() == nil {
-		taken := s.timer(step.takes) // counts from now, whenever the change is looked after
+		taken := s.timer(step.takes) // starts now, regardless of when the goroutine runs
 		s.work.Go(func() { s.run(n, id, step, version, taken, polled) })
 	}
 	return id, step
@@ -196,7 +196,7 @@ func (s *Simulator) decide(n *node, target string) (string, Step) {
 	if !released || n.busy() {
 		return "", Refused(SnapFailed())
 	}
-	step := s.standard
+	step := s.defaultStep
 	if len(n.script) > 0 {
 		step, n.script = n.script[0], n.script[1:]
 	}

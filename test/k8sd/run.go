@@ -11,18 +11,18 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// writeAgain is how long a Node that could not be written is left alone.
-const writeAgain = 200 * time.Millisecond
+// writeRetryDelay is the delay before a failed Node update is retried.
+const writeRetryDelay = 200 * time.Millisecond
 
-// run carries one change to its end: the Node runs the new version, then the change is ready, then what follows.
+// run completes one change. It updates the Node's version, marks the change as ready, and then applies any delayed effects.
 func (s *Simulator) run(n *node, id string, step Step, version string, taken clock.Timer, polled <-chan struct{}) {
-	if !s.wait(taken) || !s.pass(step.opened) || step.awaitPoll && !s.pass(polled) {
+	if !s.wait(taken) || !s.waitForGate(step.finishGate) || step.awaitPoll && !s.waitForGate(polled) {
 		return
 	}
 	if step.succeeds() && step.lag == 0 && !s.install(n, version, step.blip > 0) {
 		return
 	}
-	s.end(n, id, step)
+	s.finishChange(n, id, step)
 	if !step.succeeds() {
 		return
 	}
@@ -44,7 +44,7 @@ func (s *Simulator) install(n *node, version string, blip bool) bool {
 	return s.write(func(ctx context.Context, nodes Nodes) error { return nodes.SetVersion(ctx, n.name, version) })
 }
 
-func (s *Simulator) end(n *node, id string, step Step) {
+func (s *Simulator) finishChange(n *node, id string, step Step) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c := n.changes[id]
@@ -54,7 +54,7 @@ func (s *Simulator) end(n *node, id string, step Step) {
 	}
 }
 
-// write repeats one write of a Node until it succeeds, as a kubelet does. False: the simulator was closed.
+// write repeats one write of a Node until it succeeds, as a kubelet does. It returns false if the simulator was closed.
 func (s *Simulator) write(do func(context.Context, Nodes) error) bool {
 	if s.opts.Nodes == nil {
 		return true
@@ -68,13 +68,13 @@ func (s *Simulator) write(do func(context.Context, Nodes) error) bool {
 			return false
 		}
 		_, _ = fmt.Fprintf(s.opts.Log, "k8sd simulator: writing a Node: %v\n", err)
-		if !s.wait(s.timer(writeAgain)) {
+		if !s.wait(s.timer(writeRetryDelay)) {
 			return false
 		}
 	}
 }
 
-// timer rings on the simulator's clock after d; nil for none.
+// timer returns a timer on the simulator's clock, or nil if d is not positive.
 func (s *Simulator) timer(d time.Duration) clock.Timer {
 	if d <= 0 {
 		return nil
@@ -82,7 +82,7 @@ func (s *Simulator) timer(d time.Duration) clock.Timer {
 	return s.opts.Clock.NewTimer(d)
 }
 
-// wait waits for a timer of ours. False: the simulator was closed meanwhile.
+// wait waits for a timer, which may be nil. It returns false if the simulator was closed meanwhile.
 func (s *Simulator) wait(t clock.Timer) bool {
 	if t == nil {
 		return s.ctx().Err() == nil
@@ -96,8 +96,8 @@ func (s *Simulator) wait(t clock.Timer) bool {
 	}
 }
 
-// pass waits for a gate to be opened; there may be none. False: the simulator was closed meanwhile.
-func (s *Simulator) pass(gate <-chan struct{}) bool {
+// waitForGate waits for a channel to be closed, unless it is nil. It returns false if the simulator was closed meanwhile.
+func (s *Simulator) waitForGate(gate <-chan struct{}) bool {
 	if gate == nil {
 		return true
 	}

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package k8sd plays the k8sd of many nodes: the two calls of an in-place upgrade over TLS, byte for byte as k8sd
-// answers them, with a script for each node and a record of all that was asked.
+// Package k8sd simulates k8sd on many nodes. It serves the two calls of an in-place upgrade over TLS with the same
+// responses as k8sd, follows a script for each node, and records all refresh requests.
 //
-// What a real node does is kept: change ids count up per node, a refresh beside a running one is refused, a target
-// that nobody released is refused, and a target that the node has already is no change (an empty change id).
+// As on a real node, change IDs increase per node, concurrent refreshes and unreleased targets are refused, and a refresh
+// to the installed target returns an empty change ID.
 package k8sd
 
 import (
@@ -20,7 +20,7 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Nodes is where a refresh becomes visible: the Node objects of the workload clusters.
+// Nodes updates the Node objects of the workload clusters after a refresh.
 type Nodes interface {
 	// SetVersion writes the Node's kubelet version.
 	SetVersion(ctx context.Context, node, version string) error
@@ -28,25 +28,25 @@ type Nodes interface {
 	SetReady(ctx context.Context, node string, ready bool) error
 }
 
-// Options of a Simulator. The zero value is valid.
+// Options configures a Simulator. The zero value is valid.
 type Options struct {
-	// Nodes receives what refreshes lead to. Nil: nobody is told.
+	// Nodes receives the results of refreshes. It is optional.
 	Nodes Nodes
-	// Clock measures how long refreshes and outages take. Nil: the real one.
+	// Clock measures how long refreshes and outages take. Defaults to the real clock.
 	Clock clock.Clock
-	// Log receives one line for each write of a Node that failed and is tried again. Nil: discarded.
+	// Log receives one line for each failed Node update. It is optional.
 	Log io.Writer
 }
 
-// Post is one refresh that was asked for.
+// Post is one refresh request.
 type Post struct {
 	Time     time.Time
 	Node     string
 	Target   string // in the grammar of the annotations, for example channel=1.33-classic/stable
-	ChangeID string // empty: no change began
+	ChangeID string // empty if no change was started
 }
 
-// Simulator plays the k8sd of every node that was added. All methods may be called at any time from anywhere.
+// Simulator simulates k8sd on every node that was added. It is safe for concurrent use.
 type Simulator struct {
 	opts Options
 	cert tls.Certificate
@@ -55,11 +55,11 @@ type Simulator struct {
 	stop context.CancelFunc
 	work sync.WaitGroup
 
-	mu       sync.Mutex
-	released map[string]string // target → kubelet version
-	standard Step
-	nodes    map[string]*node
-	posts    []Post
+	mu          sync.Mutex
+	released    map[string]string // target → kubelet version
+	defaultStep Step
+	nodes       map[string]*node
+	posts       []Post
 }
 
 // New returns a simulator without nodes, in which every refresh is Done at once.
@@ -92,7 +92,7 @@ func (s *Simulator) Close() {
 	s.work.Wait()
 }
 
-// Release says which kubelet version a node runs after a refresh to target. A target that was not released is refused
+// Release sets the kubelet version that a node runs after a refresh to target. A target that was not released is refused
 // as a node refuses a channel that does not exist. Release again to move a channel.
 func (s *Simulator) Release(target, kubeletVersion string) {
 	s.mu.Lock()
@@ -100,26 +100,26 @@ func (s *Simulator) Release(target, kubeletVersion string) {
 	s.released[target] = kubeletVersion
 }
 
-// Default sets what refreshes do when their node's script is empty.
+// Default sets the behavior of refreshes when their node's script is empty.
 func (s *Simulator) Default(step Step) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.standard = step
+	s.defaultStep = step
 }
 
-// Script sets what the node's next refreshes do, one step each; afterwards the default holds again.
+// Script sets the behavior of the node's next refreshes, one step each. After that the default applies.
 func (s *Simulator) Script(name string, steps ...Step) error {
-	return s.with(name, func(n *node) { n.script = steps })
+	return s.withNode(name, func(n *node) { n.script = steps })
 }
 
 // Fail makes the next count calls of any kind to the node end in f.
 func (s *Simulator) Fail(name string, f Fault, count int) error {
-	return s.with(name, func(n *node) { n.fault, n.faults, n.faultsEnd = f, count, time.Time{} })
+	return s.withNode(name, func(n *node) { n.fault, n.faults, n.faultsEnd = f, count, time.Time{} })
 }
 
 // FailFor makes all calls to the node end in f for d from now.
 func (s *Simulator) FailFor(name string, f Fault, d time.Duration) error {
-	return s.with(name, func(n *node) { n.failUntil(f, s.opts.Clock.Now().Add(d)) })
+	return s.withNode(name, func(n *node) { n.failUntil(f, s.opts.Clock.Now().Add(d)) })
 }
 
 // Refreshes counts the refreshes of the node that reached its snap command, those that it refused included.
@@ -162,7 +162,7 @@ func (s *Simulator) Addr(name string) net.Addr {
 	return nil
 }
 
-func (s *Simulator) with(name string, change func(*node)) error {
+func (s *Simulator) withNode(name string, change func(*node)) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	n := s.nodes[name]

@@ -33,8 +33,8 @@ const (
 	toClassic   = `{"channel":"1.33-classic/stable","revision":"","localPath":""}`
 )
 
-// world is a simulator with one node and a clock that stands until it is stepped.
-type world struct {
+// fixture is a simulator with one node and a fake clock.
+type fixture struct {
 	*k8sd.Simulator
 
 	t     *testing.T
@@ -44,9 +44,9 @@ type world struct {
 	http  *http.Client
 }
 
-func newWorld(t *testing.T) *world {
+func newFixture(t *testing.T) *fixture {
 	t.Helper()
-	w := &world{
+	w := &fixture{
 		t: t, clock: clocktesting.NewFakeClock(time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)),
 		nodes: &nodes{wrote: make(chan string, 100)},
 	}
@@ -67,7 +67,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// nodes records what is written, each write as one word.
+// nodes records each Node update as one word.
 type nodes struct {
 	wrote chan string
 
@@ -97,7 +97,7 @@ func (n *nodes) write(what string) error {
 }
 
 // call posts body and returns the HTTP status and the reply without its final line end.
-func (w *world) call(ctx context.Context, path, token, body string) (int, string, error) {
+func (w *fixture) call(ctx context.Context, path, token, body string) (int, string, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+w.addr+path, strings.NewReader(body))
 	if err != nil {
 		return 0, "", err
@@ -114,8 +114,8 @@ func (w *world) call(ctx context.Context, path, token, body string) (int, string
 	return resp.StatusCode, strings.TrimSuffix(string(reply), "\n"), err
 }
 
-// ask is a call that must be answered with 200; it returns the metadata.
-func (w *world) ask(path, body string) string {
+// mustCall makes a call that must return 200, and returns its metadata.
+func (w *fixture) mustCall(path, body string) string {
 	w.t.Helper()
 	code, reply, err := w.call(w.t.Context(), path, token, body)
 	if err != nil || code != http.StatusOK {
@@ -125,7 +125,7 @@ func (w *world) ask(path, body string) string {
 	return strings.TrimSuffix(metadata, "}")
 }
 
-func (w *world) script(steps ...k8sd.Step) {
+func (w *fixture) script(steps ...k8sd.Step) {
 	w.t.Helper()
 	if err := w.Script(node, steps...); err != nil {
 		w.t.Fatal(err)
@@ -149,16 +149,16 @@ func TestRepliesAreThoseOfK8sd(t *testing.T) {
 	}
 	snapFailed := reply{500, failure("500", "failed to refresh snap: failed to refresh snap: exit status 1")}
 	for name, test := range map[string]struct {
-		given       func(*world)
+		given       func(*fixture)
 		path, token string
 		body        string
 		want        reply
 	}{
-		"a refresh begins a change": {
+		"a refresh starts a change": {
 			path: refreshPath, token: token, body: toClassic, want: reply{200, success(`{"changeId":"1"}`)},
 		},
 		"a running change is not completed": {
-			given: func(w *world) { w.script(k8sd.Doing()); w.ask(refreshPath, toClassic) },
+			given: func(w *fixture) { w.script(k8sd.Doing()); w.mustCall(refreshPath, toClassic) },
 			path:  statusPath, token: token, body: `{"changeId":"1"}`,
 			want: reply{200, success(`{"status":"Doing","completed":false,"errorMessage":""}`)},
 		},
@@ -180,7 +180,7 @@ func TestRepliesAreThoseOfK8sd(t *testing.T) {
 			path: refreshPath, token: token, body: `{"chanel":"1.33"}`,
 			want: reply{400, failure("400", `failed to parse request: json: unknown field \"chanel\"`)},
 		},
-		"an unknown field when asking for the status": {
+		"an unknown field in a status request": {
 			path: statusPath, token: token, body: `{"id":"1"}`,
 			want: reply{400, failure("400", `failed to parse request: json: unknown field \"id\"`)},
 		},
@@ -197,42 +197,42 @@ func TestRepliesAreThoseOfK8sd(t *testing.T) {
 			path: refreshPath, token: token, body: `{"channel":"1.99-classic/stable"}`, want: snapFailed,
 		},
 		"a second refresh beside a running one": {
-			given: func(w *world) { w.script(k8sd.Doing()); w.ask(refreshPath, toClassic) },
+			given: func(w *fixture) { w.script(k8sd.Doing()); w.mustCall(refreshPath, toClassic) },
 			path:  refreshPath, token: token, body: toClassic, want: snapFailed,
 		},
 		"a target that the node has already": {
-			given: func(w *world) { w.Release("revision=12", before) },
+			given: func(w *fixture) { w.Release("revision=12", before) },
 			path:  refreshPath, token: token, body: `{"revision":"12"}`, want: reply{200, success(`{"changeId":""}`)},
 		},
 		"nothing to do by script": {
-			given: func(w *world) { w.script(k8sd.NoChange()) },
+			given: func(w *fixture) { w.script(k8sd.NoChange()) },
 			path:  refreshPath, token: token, body: toClassic, want: reply{200, success(`{"changeId":""}`)},
 		},
 		"a k8sd that starts": {
-			given: func(w *world) { w.fail(k8sd.Unavailable()) },
+			given: func(w *fixture) { w.fail(k8sd.Unavailable()) },
 			path:  refreshPath, token: token, body: toClassic,
 			want: reply{503, failure("503", "Database is not yet initialized")},
 		},
-		"a k8sd that starts answers so before it looks at the token": {
-			given: func(w *world) { w.fail(k8sd.Unavailable()) },
+		"a starting k8sd returns 503 before it checks the token": {
+			given: func(w *fixture) { w.fail(k8sd.Unavailable()) },
 			path:  statusPath, body: `{"changeId":"1"}`, want: reply{503, failure("503", "Database is not yet initialized")},
 		},
 		"a token that was regenerated": {
-			given: func(w *world) { w.fail(k8sd.Unauthorized()) },
+			given: func(w *fixture) { w.fail(k8sd.Unauthorized()) },
 			path:  refreshPath, token: token, body: toClassic, want: reply{401, failure("401", "invalid token")},
 		},
-		"snapd is away": {
-			given: func(w *world) { w.fail(k8sd.Internal("failed to get snap refresh status: EOF")) },
+		"snapd is unavailable": {
+			given: func(w *fixture) { w.fail(k8sd.Internal("failed to get snap refresh status: EOF")) },
 			path:  statusPath, token: token, body: `{"changeId":"1"}`,
 			want: reply{500, failure("500", "failed to get snap refresh status: EOF")},
 		},
 		"a refresh refused by script": {
-			given: func(w *world) { w.script(k8sd.Refused(k8sd.SnapFailed())) },
+			given: func(w *fixture) { w.script(k8sd.Refused(k8sd.SnapFailed())) },
 			path:  refreshPath, token: token, body: toClassic, want: snapFailed,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newFixture(t)
 			if test.given != nil {
 				test.given(w)
 			}
@@ -247,21 +247,21 @@ func TestRepliesAreThoseOfK8sd(t *testing.T) {
 	}
 }
 
-func (w *world) fail(f k8sd.Fault) {
+func (w *fixture) fail(f k8sd.Fault) {
 	w.t.Helper()
 	if err := w.Fail(node, f, 1); err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func TestChangeGoesOnUntilItIsPolled(t *testing.T) {
-	w := newWorld(t)
+func TestChangeContinuesUntilItIsPolled(t *testing.T) {
+	w := newFixture(t)
 	w.script(k8sd.Done(0).UntilPolled())
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	if code, body, err := w.call(t.Context(), refreshPath, token, toClassic); code != http.StatusInternalServerError {
 		t.Errorf("a second refresh is not refused: %d, %v: %s", code, err, body)
 	}
-	if got := w.ask(statusPath, `{"changeId":"1"}`); !strings.Contains(got, k8sd.StatusDoing) {
+	if got := w.mustCall(statusPath, `{"changeId":"1"}`); !strings.Contains(got, k8sd.StatusDoing) {
 		t.Errorf("the first poll shows %s, want a change that runs", got)
 	}
 	if got := <-w.nodes.wrote; got != after {
@@ -293,16 +293,16 @@ func TestChangeEndsAsScripted(t *testing.T) {
 			k8sd.Done(takes).Blip(time.Minute),
 			end{`{"status":"Done","completed":true,"errorMessage":""}`, []string{"not ready", after}},
 		},
-		"done with a node that says so later": {
+		"done with a node that reports its version later": {
 			k8sd.Done(takes).Lagging(time.Minute), end{`{"status":"Done","completed":true,"errorMessage":""}`, nil},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newFixture(t)
 			w.script(test.step)
-			w.ask(refreshPath, toClassic)
+			w.mustCall(refreshPath, toClassic)
 			w.clock.Step(takes - time.Nanosecond)
-			if got := w.ask(statusPath, `{"changeId":"1"}`); !strings.Contains(got, `"Doing","completed":false`) {
+			if got := w.mustCall(statusPath, `{"changeId":"1"}`); !strings.Contains(got, `"Doing","completed":false`) {
 				t.Errorf("just before its end the change is %s", got)
 			}
 			w.clock.Step(time.Nanosecond)
@@ -317,11 +317,11 @@ func TestChangeEndsAsScripted(t *testing.T) {
 	}
 }
 
-// completed asks until the change has ended, which needs no time of the clock any more.
-func (w *world) completed(id string) string {
+// completed polls until the change has finished, without advancing the clock.
+func (w *fixture) completed(id string) string {
 	w.t.Helper()
 	for w.t.Context().Err() == nil {
-		if s := w.ask(statusPath, `{"changeId":"`+id+`"}`); strings.Contains(s, `"completed":true`) {
+		if s := w.mustCall(statusPath, `{"changeId":"`+id+`"}`); strings.Contains(s, `"completed":true`) {
 			return s
 		}
 	}
@@ -329,9 +329,9 @@ func (w *world) completed(id string) string {
 }
 
 func TestNodeIsReadyAgainAfterItsBlip(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	w.script(k8sd.Done(0).Blip(time.Minute))
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	w.completed("1")
 	w.awaitTimer()
 	w.clock.Step(time.Minute)
@@ -340,10 +340,10 @@ func TestNodeIsReadyAgainAfterItsBlip(t *testing.T) {
 	}
 }
 
-func TestLaggingNodeSaysItsVersionAfterTheChangeIsDone(t *testing.T) {
-	w := newWorld(t)
+func TestLaggingNodeReportsItsVersionAfterTheChangeIsDone(t *testing.T) {
+	w := newFixture(t)
 	w.script(k8sd.Done(0).Lagging(time.Minute))
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	w.completed("1")
 	if got := w.Version(node); got != before {
 		t.Errorf("installed %s at the end of the change, want still %s", got, before)
@@ -355,14 +355,14 @@ func TestLaggingNodeSaysItsVersionAfterTheChangeIsDone(t *testing.T) {
 	}
 }
 
-func TestNodeWriteIsTriedAgainAndTheChangeRunsMeanwhile(t *testing.T) {
-	w := newWorld(t)
+func TestNodeWriteIsRetriedAndTheChangeRunsMeanwhile(t *testing.T) {
+	w := newFixture(t)
 	w.nodes.fail = 1
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	if diff := cmp.Diff([]string{"failed"}, w.writes(1)); diff != "" {
 		t.Errorf("writes (-want +got):\n%s", diff)
 	}
-	if got := w.ask(statusPath, `{"changeId":"1"}`); !strings.Contains(got, `"completed":false`) {
+	if got := w.mustCall(statusPath, `{"changeId":"1"}`); !strings.Contains(got, `"completed":false`) {
 		t.Errorf("the change ended before its Node was written: %s", got)
 	}
 	w.awaitTimer()
@@ -374,7 +374,7 @@ func TestNodeWriteIsTriedAgainAndTheChangeRunsMeanwhile(t *testing.T) {
 }
 
 // writes waits for n writes of the Node.
-func (w *world) writes(n int) []string {
+func (w *fixture) writes(n int) []string {
 	w.t.Helper()
 	var got []string
 	for range n {
@@ -389,7 +389,7 @@ func (w *world) writes(n int) []string {
 }
 
 // awaitTimer returns when the simulator waits on its clock.
-func (w *world) awaitTimer() {
+func (w *fixture) awaitTimer() {
 	w.t.Helper()
 	for !w.clock.HasWaiters() {
 		if w.t.Context().Err() != nil {
@@ -399,22 +399,22 @@ func (w *world) awaitTimer() {
 }
 
 func TestPrunedChangeIsUnknownThoughTheNodeIsDone(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	w.script(k8sd.Pruned(0))
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	w.writes(1)
 	want := `{"status":"","completed":false,"errorMessage":""}`
-	if diff := cmp.Diff(want, w.ask(statusPath, `{"changeId":"1"}`)); diff != "" {
+	if diff := cmp.Diff(want, w.mustCall(statusPath, `{"changeId":"1"}`)); diff != "" {
 		t.Errorf("change (-want +got):\n%s", diff)
 	}
 }
 
 func TestFailureThenSuccessByScript(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	w.script(k8sd.Error(0, "no space left on device"))
 	ends := []string{}
 	for _, id := range []string{"1", "2"} {
-		if got := w.ask(refreshPath, toClassic); got != `{"changeId":"`+id+`"}` {
+		if got := w.mustCall(refreshPath, toClassic); got != `{"changeId":"`+id+`"}` {
 			t.Fatalf("refresh: %s, want change %s", got, id)
 		}
 		ends = append(ends, w.completed(id))
@@ -428,10 +428,10 @@ func TestFailureThenSuccessByScript(t *testing.T) {
 	}
 }
 
-func TestRestartingK8sdIsUnavailableForAsLongAsItSays(t *testing.T) {
-	w := newWorld(t)
+func TestRestartingK8sdIsUnavailableForTheScriptedTime(t *testing.T) {
+	w := newFixture(t)
 	w.script(k8sd.Done(0).Restarting(time.Minute))
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	w.writes(1)
 	code := func() int {
 		code, _, err := w.call(t.Context(), statusPath, token, `{"changeId":"1"}`)
@@ -452,7 +452,7 @@ func TestRestartingK8sdIsUnavailableForAsLongAsItSays(t *testing.T) {
 }
 
 func TestFaultsEndWithTheirTimeOrCount(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	codes := func(n int) []int {
 		var got []int
 		for range n {
@@ -481,24 +481,24 @@ func TestFaultsEndWithTheirTimeOrCount(t *testing.T) {
 
 func TestConnectionFaults(t *testing.T) {
 	for name, test := range map[string]struct {
-		given   func(*world)
-		refused bool // no refresh began
+		given   func(*fixture)
+		refused bool // no refresh was started
 		limit   time.Duration
 	}{
-		"reset before the refresh begins":       {func(w *world) { w.fail(k8sd.Reset()) }, true, time.Minute},
-		"reset by script":                       {func(w *world) { w.script(k8sd.Refused(k8sd.Reset())) }, true, time.Minute},
-		"mute":                                  {func(w *world) { w.fail(k8sd.Mute()) }, true, 2 * time.Second},
-		"the refresh begins, the reply is lost": {func(w *world) { w.script(k8sd.Doing().LosingReply()) }, false, time.Minute},
+		"reset before the refresh starts":       {func(w *fixture) { w.fail(k8sd.Reset()) }, true, time.Minute},
+		"reset by script":                       {func(w *fixture) { w.script(k8sd.Refused(k8sd.Reset())) }, true, time.Minute},
+		"mute":                                  {func(w *fixture) { w.fail(k8sd.Mute()) }, true, 2 * time.Second},
+		"the refresh starts, the reply is lost": {func(w *fixture) { w.script(k8sd.Doing().LosingReply()) }, false, time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newFixture(t)
 			test.given(w)
 			ctx, cancel := context.WithTimeout(t.Context(), test.limit)
 			defer cancel()
 			if code, reply, err := w.call(ctx, refreshPath, token, toClassic); err == nil {
 				t.Errorf("answered %d: %s", code, reply)
 			}
-			got := w.ask(statusPath, `{"changeId":"1"}`)
+			got := w.mustCall(statusPath, `{"changeId":"1"}`)
 			if began := strings.Contains(got, k8sd.StatusDoing); began == test.refused {
 				t.Errorf("began is %t: %s", began, got)
 			}
@@ -507,7 +507,7 @@ func TestConnectionFaults(t *testing.T) {
 }
 
 func TestEveryRefreshThatReachesTheNodeIsCounted(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	w.script(k8sd.Doing())
 	begin := w.clock.Now()
 	calls := []struct{ token, body string }{
@@ -535,18 +535,18 @@ func TestEveryRefreshThatReachesTheNodeIsCounted(t *testing.T) {
 }
 
 func TestNodesHaveTheirOwnChanges(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	w.script(k8sd.Doing())
-	w.ask(refreshPath, toClassic)
+	w.mustCall(refreshPath, toClassic)
 	addr, err := w.Add("eu-1-cp-1", token, before)
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.addr = addr.String()
-	if got := w.ask(statusPath, `{"changeId":"1"}`); strings.Contains(got, k8sd.StatusDoing) {
+	if got := w.mustCall(statusPath, `{"changeId":"1"}`); strings.Contains(got, k8sd.StatusDoing) {
 		t.Errorf("the second node knows the first one's change: %s", got)
 	}
-	if got := w.ask(refreshPath, toClassic); got != `{"changeId":"1"}` {
+	if got := w.mustCall(refreshPath, toClassic); got != `{"changeId":"1"}` {
 		t.Errorf("refresh of the second node: %s, want its own change 1", got)
 	}
 	w.Remove("eu-1-cp-1")
@@ -556,7 +556,7 @@ func TestNodesHaveTheirOwnChanges(t *testing.T) {
 }
 
 func TestScriptOfAnUnknownNodeIsAnError(t *testing.T) {
-	w := newWorld(t)
+	w := newFixture(t)
 	if err := w.Script("eu-2-cp-0", k8sd.Done(0)); err == nil || !strings.Contains(err.Error(), "eu-2-cp-0") {
 		t.Errorf("error %v, want one that names the node", err)
 	}

@@ -5,7 +5,7 @@ package k8sd
 
 import "time"
 
-// The states of a snapd change that a refresh can end in. Any other state of snapd is not an end.
+// These are the statuses of a snapd change. All but StatusDoing are final.
 const (
 	StatusDoing  = "Doing"
 	StatusDone   = "Done"
@@ -14,22 +14,22 @@ const (
 	StatusHold   = "Hold"
 )
 
-// Step is what one refresh does. The zero Step succeeds at once.
+// Step is the behavior of one refresh. The zero Step succeeds at once.
 type Step struct {
-	takes     time.Duration
-	ends      string // empty: Done
-	message   string
-	endless   bool
-	noChange  bool
-	pruned    bool
-	loseReply bool
-	outage    time.Duration
-	blip      time.Duration
-	lag       time.Duration
-	fault     *Fault
-	opened    <-chan struct{}
-	answers   <-chan struct{}
-	awaitPoll bool
+	takes        time.Duration
+	ends         string // empty: Done
+	message      string
+	endless      bool
+	noChange     bool
+	pruned       bool
+	loseReply    bool
+	outage       time.Duration
+	blip         time.Duration
+	lag          time.Duration
+	fault        *Fault
+	finishGate   <-chan struct{}
+	responseGate <-chan struct{}
+	awaitPoll    bool
 }
 
 // Done is a refresh that succeeds after d.
@@ -49,27 +49,26 @@ func Doing() Step { return Step{endless: true} }
 // NoChange is a refresh for which snapd has nothing to do: success with an empty change id.
 func NoChange() Step { return Step{noChange: true} }
 
-// Pruned is a refresh that succeeds after d, but whose change snapd does not know when asked: an empty status, never
-// completed.
+// Pruned is a refresh that succeeds after d, but whose change snapd has pruned. Its status is empty and never completed.
 func Pruned(d time.Duration) Step { return Step{takes: d, ends: StatusDone, pruned: true} }
 
-// Refused is a refresh that never begins, because k8sd answers with f.
+// Refused is a refresh that never starts, because k8sd responds with f.
 func Refused(f Fault) Step { return Step{fault: &f} }
 
-// LosingReply begins the refresh and resets the connection instead of answering.
+// LosingReply starts the refresh and resets the connection instead of responding.
 func (s Step) LosingReply() Step { s.loseReply = true; return s }
 
 // AnsweringAfter starts the change and answers only when gate is closed, as when the store is slow. The change starts even if the caller
 // has given up by then.
-func (s Step) AnsweringAfter(gate <-chan struct{}) Step { s.answers = gate; return s }
+func (s Step) AnsweringAfter(gate <-chan struct{}) Step { s.responseGate = gate; return s }
 
 // Restarting makes k8sd answer 503 for d after the refresh has ended, as while its database starts.
 func (s Step) Restarting(d time.Duration) Step { s.outage = d; return s }
 
-// Until keeps the refresh going until gate is closed, so that a test sees what it wants to see however slow its machine is.
-func (s Step) Until(gate <-chan struct{}) Step { s.opened = gate; return s }
+// Until keeps the refresh running until gate is closed, so that a test can observe it without depending on timing.
+func (s Step) Until(gate <-chan struct{}) Step { s.finishGate = gate; return s }
 
-// UntilPolled keeps the refresh going until somebody has asked for its status. A real one takes so long that this is certain.
+// UntilPolled keeps the refresh running until its status has been polled. A real refresh always takes that long.
 func (s Step) UntilPolled() Step { s.awaitPoll = true; return s }
 
 // Blip makes the Node not ready for d after the refresh is Done.
@@ -78,7 +77,7 @@ func (s Step) Blip(d time.Duration) Step { s.blip = d; return s }
 // Lagging makes the Node report its new version d after the refresh is Done, instead of just before.
 func (s Step) Lagging(d time.Duration) Step { s.lag = d; return s }
 
-// succeeds tells whether the node runs the target at the end.
+// succeeds reports whether the node runs the target at the end.
 func (s Step) succeeds() bool {
 	return !s.endless && s.fault == nil && !s.noChange && (s.ends == "" || s.ends == StatusDone)
 }

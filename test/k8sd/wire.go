@@ -11,7 +11,7 @@ import (
 	"net/http"
 )
 
-// What k8sd says when it refuses (docs/protocol.md, calls to k8sd). It names neither node nor cause.
+// These are k8sd's error messages (docs/protocol.md, calls to k8sd). They name neither the node nor the cause.
 const (
 	errMissingToken = `missing header "node-token"`
 	errInvalidToken = "invalid token"
@@ -47,7 +47,7 @@ type changeStatus struct {
 	ErrorMessage string `json:"errorMessage"`
 }
 
-// target is what is asked for, in the grammar of the annotations.
+// target returns the requested target in the syntax of the annotations.
 func (r refreshRequest) target() (string, error) {
 	var targets []string
 	for _, t := range []struct{ option, value string }{
@@ -90,5 +90,5 @@ func fail(w http.ResponseWriter, code int, text string) {
 func write(w http.ResponseWriter, code int, e envelope) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(code)
-	_ = json.NewEncoder(w).Encode(e) // the caller has gone; it will ask again
+	_ = json.NewEncoder(w).Encode(e) // a client that has disconnected will retry
 }

@@ -12,10 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// TestASecondRefreshWhileTheCacheIsBehind: before the controller sends a refresh it removes the old release, and this
-// write wakes it again. If its cache does not show the change id by then, it sends another refresh. Without a release
-// there is nothing to remove, and nothing wakes it too early.
-func TestASecondRefreshWhileTheCacheIsBehind(t *testing.T) {
+// The controller removes the old release before it sends a refresh, and this write triggers another reconcile. If its
+// cache lacks the change ID by then, it sends a second refresh. Without a release, there is no such write.
+func TestStaleCacheCausesASecondRefresh(t *testing.T) {
 	tests := map[string]struct {
 		slowCache bool
 		ask       map[string]any
@@ -27,7 +26,7 @@ func TestASecondRefreshWhileTheCacheIsBehind(t *testing.T) {
 		"a machine that keeps its release, and a quick cache": {
 			ask: map[string]any{keys.To: target}, want: 1,
 		},
-		"a machine whose release goes in the patch that asks, and a slow cache": {
+		"a machine whose release is removed in the request patch, and a slow cache": {
 			slowCache: true, ask: map[string]any{keys.To: target, keys.Release: nil}, want: 1,
 		},
 	}
@@ -59,7 +58,7 @@ func TestTheNextRefreshFollowsAFailureWithin50To100Milliseconds(t *testing.T) {
 	t.Error("the machine did not fail")
 }
 
-// TestAPatchIsWrittenToAMachineThatHasChanged: patches are made from the copy that was read, and test nothing.
+// Patches are computed from the copy that was read, and have no preconditions.
 func TestAPatchIsWrittenToAMachineThatHasChanged(t *testing.T) {
 	w := given(t, pool(1))
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})

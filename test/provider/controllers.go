@@ -24,20 +24,20 @@ const (
 	controlPlaneSource = "ck8s-cp-orchestrated-inplace-upgrade-controller"
 )
 
-// member is what the controllers of one member share.
+// member holds the dependencies that the controllers of one management cluster share.
 type member struct {
-	// client writes to the API server and reads from a cache, which may not show yet what was written last.
+	// client writes to the API server and reads from a cache, which may lag behind its writes.
 	client client.Client
 	nodes  nodes
 	kinds  capi.Kinds
-	// requeue is the time between two reconciles of what is in progress.
+	// requeue is the requeue interval while an upgrade is in progress.
 	requeue time.Duration
 	clock   clock.Clock
 	// winsRace may be nil.
 	winsRace func(namespace string) bool
 }
 
-// registered is a controller and what it watches: the objects of one kind, and the machines that they control.
+// registered is a controller that watches the objects of one kind, and the machines that they control.
 type registered struct {
 	reconcile.Reconciler
 
@@ -45,12 +45,12 @@ type registered struct {
 	kind schema.GroupVersionKind
 }
 
-// controllers are all of one member.
+// controllers returns all controllers of one management cluster.
 func (m member) controllers(recorder func(source string) record.EventRecorder) []registered {
 	controlPlane := m.kinds.ControlPlanes[0]
 	return []registered{
 		{&machines{m, recorder(machineSource)}, "provider-machine", m.kinds.Machine},
-		// It is never woken by a machine: MachineSets control those.
+		// Machines never trigger this controller, because they are controlled by MachineSets.
 		{&deployments{owners{m, recorder(deploymentSource)}}, "provider-deployment", m.kinds.MachineDeployment},
 		{&controlPlanes{owners{m, recorder(controlPlaneSource)}}, "provider-controlplane", controlPlane},
 		{&statuses{m}, "provider-status", controlPlane},

@@ -16,24 +16,24 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// atOnce is the first pause of their rate limiter.
-const atOnce = 5 * time.Millisecond
+// initialRetryDelay is the initial delay of the providers' rate limiter.
+const initialRetryDelay = 5 * time.Millisecond
 
 // controlPlanes is the orchestrator of control planes (docs/protocol.md, one node group).
 type controlPlanes struct{ owners }
 
-// Reconcile looks after the machine that holds the lock, or lets another one take it.
+// Reconcile tracks the machine that holds the lock, or lets another one take it.
 func (r *controlPlanes) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	cp := capi.Object(r.kinds.ControlPlanes[0])
 	if err := r.client.Get(ctx, req.NamespacedName, cp); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	to := instructions(cp)
+	to := desiredTarget(cp)
 	if to == "" || deleting(cp) {
-		return reconcile.Result{}, nil // a lock stays (fault 13)
+		return reconcile.Result{}, nil // the provider leaves any lock behind
 	}
 	if seen := capi.ParseControlPlane(cp); seen.Replicas == nil || *seen.Replicas != seen.ReadyReplicas {
-		return r.again(), nil // no failure is shown either (fault 12)
+		return r.again(), nil // the provider does not report a failure here either
 	}
 	cluster, err := r.cluster(ctx, cp)
 	if err != nil {
@@ -46,16 +46,16 @@ func (r *controlPlanes) Reconcile(ctx context.Context, req reconcile.Request) (r
 		return reconcile.Result{}, err
 	case holder == nil:
 		return r.next(ctx, cp, l, to)
-	// A holder that is asked for something else loses the lock, in flight or not (fault 5).
-	case instructions(holder) != to, release(holder) == to:
-		return reconcile.Result{RequeueAfter: atOnce}, l.unlock(ctx)
+	// A holder with a different target loses the lock, even during its refresh.
+	case desiredTarget(holder) != to, release(holder) == to:
+		return reconcile.Result{RequeueAfter: initialRetryDelay}, l.unlock(ctx)
 	case failedOnce(holder):
 		return r.again(), r.fail(ctx, cp, holder)
 	}
 	return r.again(), nil
 }
 
-// next begins with any machine that is not at the target, whatever it is doing (fault 9b), in the order of a map.
+// next starts any machine that is not at the target, in map order, even if it is already refreshing.
 func (r *controlPlanes) next(
 	ctx context.Context, cp *unstructured.Unstructured, l lock, to string,
 ) (reconcile.Result, error) {
@@ -77,12 +77,12 @@ func (r *controlPlanes) next(
 		if err := l.lock(ctx, m); err != nil {
 			return reconcile.Result{}, err
 		}
-		return r.again(), r.begin(ctx, cp, m, to)
+		return r.again(), r.startMachine(ctx, cp, m, to)
 	}
 	return reconcile.Result{}, r.done(ctx, cp, to)
 }
 
-// cluster is the one that owns the control plane.
+// cluster returns the Cluster that owns the control plane.
 func (r *controlPlanes) cluster(ctx context.Context, cp *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	for _, ref := range cp.GetOwnerReferences() {
 		if ref.Kind != "Cluster" || groupOf(ref.APIVersion) != capi.Group {

@@ -27,7 +27,7 @@ func (r *deployments) Reconcile(ctx context.Context, req reconcile.Request) (rec
 	if err := r.client.Get(ctx, req.NamespacedName, md); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	to := instructions(md)
+	to := desiredTarget(md)
 	if to == "" || deleting(md) {
 		return reconcile.Result{}, nil
 	}
@@ -41,17 +41,17 @@ func (r *deployments) Reconcile(ctx context.Context, req reconcile.Request) (rec
 			continue
 		case deleting(m):
 			return r.again(), nil
-		case failedOnce(m): // before anything that could clear it (fault 7)
+		case failedOnce(m): // checked before anything could clear it, so an old failure blocks the pool
 			return r.again(), r.fail(ctx, md, m)
-		case upgrading(m): // whether or not anybody asks for it (fault 8)
+		case upgrading(m): // a stale status blocks the pool, even without a request
 			return r.again(), nil
 		}
-		return r.again(), r.begin(ctx, md, m, to)
+		return r.again(), r.startMachine(ctx, md, m, to)
 	}
-	return reconcile.Result{}, r.done(ctx, md, to) // no machines are done at once (fault 19)
+	return reconcile.Result{}, r.done(ctx, md, to) // a pool without machines is done immediately
 }
 
-// machines are those of the first MachineSet, be it the current one or not (fault 2).
+// machines returns the machines of the first MachineSet, even if that is not the current one.
 func (r *deployments) machines(ctx context.Context, md *unstructured.Unstructured) ([]*unstructured.Unstructured, error) {
 	cluster := types.NamespacedName{Namespace: md.GetNamespace(), Name: capi.ParseMachineDeployment(md).Cluster}
 	if err := r.client.Get(ctx, cluster, capi.Object(r.kinds.Cluster)); err != nil {

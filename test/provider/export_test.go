@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// Controller reconciles objects of one kind, and is woken by the machines that they control.
+// Controller reconciles objects of one kind, and watches the machines that they control.
 type Controller struct {
 	reconcile.Reconciler
 

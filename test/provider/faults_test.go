@@ -17,23 +17,23 @@ import (
 
 const longAgo = "Sat, 19 Oct 2024 20:30:00 +0400"
 
-// TestTheFaultsAreHere keeps these controllers from being better than the existing ones.
-func TestTheFaultsAreHere(t *testing.T) {
-	t.Run("fault 1: a refresh that fails is repeated without end", fault1)
-	t.Run("fault 2: an old empty MachineSet makes a pool done", fault2)
-	t.Run("fault 3: an old release of the owner downgrades a machine", fault3)
-	t.Run("fault 4: a change that snapd does not know is asked about for ever", fault4)
-	t.Run("fault 5: another target takes the lock from a machine that is being refreshed", fault5)
-	t.Run("fault 6: release is what is asked for, not what was refreshed to", fault6)
-	t.Run("fault 7: a failure of long ago stops a pool", fault7)
-	t.Run("fault 8: a status that was left after a cancel stops a pool", fault8)
-	t.Run("fault 9: a refresh that a node refuses leaves no status and no event, and the old release is lost", fault9)
-	t.Run("faults 10, 22: asked again after a cancel, a machine loses its status, and fails twice for it", fault10)
-	t.Run("fault 11: a failure takes an owner's instructions away", fault11)
-	t.Run("fault 13: the lock stays when the request of its owner is gone", fault13)
+// The simulated controllers must not behave better than the real ones.
+func TestKnownProviderDefectsAreReproduced(t *testing.T) {
+	t.Run("a refresh that fails is repeated without end", retriesForever)
+	t.Run("an old empty MachineSet makes a pool done", usesOldMachineSet)
+	t.Run("an old release of the node group downgrades a machine", downgradesToOldRelease)
+	t.Run("a change that snapd does not know is polled forever", pollsUnknownChangeForever)
+	t.Run("another target takes the lock from a machine that is being refreshed", unlocksDuringRefresh)
+	t.Run("the release records the requested target, not the installed one", recordsWrongRelease)
+	t.Run("a failure of long ago stops a pool", blocksOnOldFailure)
+	t.Run("a status that was left after a cancel stops a pool", blocksOnStaleStatus)
+	t.Run("a refresh that a node refuses leaves no status and no event, and the old release is lost", hidesRefusedRefresh)
+	t.Run("requested again after a cancel, a machine loses its status, and fails twice for it", losesStatusAfterCancel)
+	t.Run("a failure removes the target of a node group", losesTargetOnFailure)
+	t.Run("the lock stays when the request of its node group is gone", leaksLock)
 }
 
-func fault1(t *testing.T) {
+func retriesForever(t *testing.T) {
 	w := given(t, pool(1))
 	const failures = 10
 	for range failures {
@@ -44,7 +44,7 @@ func fault1(t *testing.T) {
 	w.same("refreshes", failures+1, len(w.sent))
 }
 
-func fault2(t *testing.T) {
+func usesOldMachineSet(t *testing.T) {
 	w := given(t, pool(1))
 	sets := &unstructured.UnstructuredList{}
 	sets.SetGroupVersionKind(setGVK)
@@ -60,13 +60,13 @@ func fault2(t *testing.T) {
 	w.has(machineGVK, "eu-a-0", "{}")
 }
 
-func fault3(t *testing.T) {
+func downgradesToOldRelease(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.Pool("a", 1).OwnerRelease(oldTarget) })
 	w.reaches(machineGVK, "eu-a-0", "{status=done,release="+oldTarget+"}")
 	w.same("refreshes", []string{oldTarget}, w.refreshes("eu-a-0"))
 }
 
-func fault4(t *testing.T) {
+func pollsUnknownChangeForever(t *testing.T) {
 	w := given(t, pool(1))
 	w.next["eu-a-0"] = []change{{takes: time.Second}} // then its status is empty
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})
@@ -75,7 +75,7 @@ func fault4(t *testing.T) {
 	w.stays(forever, func() bool { return describe(w.get(machineGVK, "eu-a-0").GetAnnotations()) == forever })
 }
 
-func fault5(t *testing.T) {
+func unlocksDuringRefresh(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.ControlPlane(3) })
 	for _, m := range []string{"eu-cp-0", "eu-cp-1", "eu-cp-2"} {
 		w.next[m] = []change{{}}
@@ -86,7 +86,7 @@ func fault5(t *testing.T) {
 	w.until("a second refresh beside the one that runs", func() bool { return len(w.sent) == 2 })
 }
 
-func fault6(t *testing.T) {
+func recordsWrongRelease(t *testing.T) {
 	w := given(t, pool(1))
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})
 	w.reaches(machineGVK, "eu-a-0", "{to,status=in-progress,change-id=1}")
@@ -95,7 +95,7 @@ func fault6(t *testing.T) {
 	w.same("refreshes", []string{target}, w.refreshes("eu-a-0"))
 }
 
-func fault7(t *testing.T) {
+func blocksOnOldFailure(t *testing.T) {
 	w := given(t, pool(1))
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.LastFailed: longAgo})
 	w.annotate(poolGVK, "eu-a", map[string]any{keys.To: target})
@@ -103,7 +103,7 @@ func fault7(t *testing.T) {
 	w.stays("the pool has failed", func() bool { return len(w.sent) == 0 && len(w.marks(poolGVK, "eu-a")) == 2 })
 }
 
-func fault8(t *testing.T) {
+func blocksOnStaleStatus(t *testing.T) {
 	w := given(t, pool(1))
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.Status: "in-progress"})
 	w.annotate(poolGVK, "eu-a", map[string]any{keys.To: target})
@@ -114,7 +114,7 @@ func fault8(t *testing.T) {
 	w.reaches(poolGVK, "eu-a", upgraded)
 }
 
-func fault9(t *testing.T) {
+func hidesRefusedRefresh(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.Pool("a", 1).Release(oldTarget) })
 	w.unauthorized = 3
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})
@@ -124,7 +124,7 @@ func fault9(t *testing.T) {
 	w.reaches(machineGVK, "eu-a-0", upgraded)
 }
 
-func fault10(t *testing.T) {
+func losesStatusAfterCancel(t *testing.T) {
 	w := given(t, pool(1))
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.Status: "in-progress"})
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})
@@ -137,7 +137,7 @@ func fault10(t *testing.T) {
 	}, w.events["eu-a-0"])
 }
 
-func fault11(t *testing.T) {
+func losesTargetOnFailure(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec {
 		return c.Pool("a", 1).Release(target).OwnerRelease(target)
 	})
@@ -146,7 +146,7 @@ func fault11(t *testing.T) {
 	w.passes(poolGVK, "eu-a", "{status=failed}")
 }
 
-func fault13(t *testing.T) {
+func leaksLock(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.ControlPlane(1) })
 	w.annotate(controlPlane, "eu-cp", map[string]any{keys.To: target})
 	w.until("a refresh", func() bool { return len(w.sent) == 1 })

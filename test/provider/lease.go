@@ -33,7 +33,7 @@ type leases struct {
 	clock  clock.Clock
 }
 
-// run renews until ctx ends. After a renewal that fails comes the next.
+// run renews the Leases until ctx is canceled. It ignores failed renewals.
 func (l leases) run(ctx context.Context, every time.Duration) {
 	again := time.NewTicker(every)
 	defer again.Stop()

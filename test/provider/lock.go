@@ -29,8 +29,8 @@ func (l lock) key() types.NamespacedName {
 	return types.NamespacedName{Namespace: l.cluster.GetNamespace(), Name: protocol.LockName(l.cluster.GetName())}
 }
 
-// holder is the machine that holds the lock, nil when nobody does. One whose machine is gone is removed; one that cannot
-// be read is an error until somebody deletes it (fault 13).
+// holder returns the machine that holds the lock, or nil. It removes the lock of a deleted machine. A malformed lock is an
+// error until a user deletes it.
 func (l lock) holder(ctx context.Context) (*unstructured.Unstructured, error) {
 	c := &corev1.ConfigMap{}
 	if err := l.client.Get(ctx, l.key(), c); err != nil {
@@ -52,7 +52,7 @@ func (l lock) holder(ctx context.Context) (*unstructured.Unstructured, error) {
 	return m, err
 }
 
-// lock gives the lock to a machine; that somebody has it is an error.
+// lock acquires the lock for a machine. It fails if the lock is already held.
 func (l lock) lock(ctx context.Context, machine *unstructured.Unstructured) error {
 	record := protocol.LockRecord{MachineName: machine.GetName(), MachineNamespace: machine.GetNamespace()}
 	return l.client.Create(ctx, &corev1.ConfigMap{
@@ -67,7 +67,7 @@ func (l lock) lock(ctx context.Context, machine *unstructured.Unstructured) erro
 	})
 }
 
-// unlock removes the lock, whoever holds it by now (fault 14).
+// unlock removes the lock, even if its holder has changed.
 func (l lock) unlock(ctx context.Context) error {
 	c := &corev1.ConfigMap{}
 	if err := l.client.Get(ctx, l.key(), c); err != nil {

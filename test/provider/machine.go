@@ -23,9 +23,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// connecting is how long it takes the existing controller, in each reconcile, to make its clients for the workload
-// cluster. Two reconciles after a failure it sends the next refresh: 50 to 100 ms later, with what else they take.
-const connecting = 25 * time.Millisecond
+// connectDelay is how long the real controller takes in each reconcile to create its workload cluster clients. It sends
+// the next refresh two reconciles after a failure, which is 50 to 100 ms in total.
+const connectDelay = 25 * time.Millisecond
 
 // machines is the controller that refreshes one machine (docs/protocol.md).
 type machines struct {
@@ -33,7 +33,7 @@ type machines struct {
 	events record.EventRecorder
 }
 
-// scope is what one reconcile of one machine works with.
+// scope holds the state of one reconcile of one machine.
 type scope struct {
 	*machines
 	helper
@@ -43,16 +43,16 @@ type scope struct {
 	option  string
 }
 
-// Reconcile takes the machine one state further. What it decides by is as old as its copy of the machine: when the
-// cache does not show the change id yet that it wrote last, it sends a second refresh.
+// Reconcile advances the machine by one state. It decides from the cache, so it sends a second refresh if the cache lacks
+// the change ID that it has just written.
 func (r *machines) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	machine := capi.Object(r.kinds.Machine)
 	if err := r.client.Get(ctx, req.NamespacedName, machine); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	option, asked := machine.GetAnnotations()[keys.To]
-	if !asked {
-		return reconcile.Result{}, nil // whatever else is left on it
+	option, requested := machine.GetAnnotations()[keys.To]
+	if !requested {
+		return reconcile.Result{}, nil // any remaining annotations are ignored
 	}
 	seen := capi.ParseMachine(machine)
 	cluster := types.NamespacedName{Namespace: seen.Namespace, Name: seen.Cluster}
@@ -61,7 +61,7 @@ func (r *machines) Reconcile(ctx context.Context, req reconcile.Request) (reconc
 	}
 	node := k8sd.Node{Cluster: cluster, Machine: seen.Name, NodeName: seen.NodeName}
 	s := scope{r, r.helper(machine), machine, node, option}
-	if _, begun := machine.GetAnnotations()[keys.ChangeID]; !begun {
+	if _, started := machine.GetAnnotations()[keys.ChangeID]; !started {
 		return reconcile.Result{}, s.request(ctx)
 	}
 	status, known := machine.GetAnnotations()[keys.Status]
@@ -69,7 +69,7 @@ func (r *machines) Reconcile(ctx context.Context, req reconcile.Request) (reconc
 		if err := s.fail(ctx, "missing in-place upgrade status"); err != nil {
 			return reconcile.Result{}, err
 		}
-		// and on to the next, which marks it failed once more (fault 22)
+		// The provider continues, and reports the failure a second time below.
 	}
 	switch status {
 	case protocol.StatusInProgress:
@@ -83,25 +83,25 @@ func (r *machines) Reconcile(ctx context.Context, req reconcile.Request) (reconc
 	}
 }
 
-// connect takes the time that clients for the workload cluster take, and needs what they need.
+// connect simulates creating the workload cluster clients. It requires the same objects and takes the same time.
 func (r *machines) connect(ctx context.Context, cluster types.NamespacedName) error {
 	if err := r.client.Get(ctx, cluster, capi.Object(r.kinds.Cluster)); err != nil {
 		return fmt.Errorf("reading cluster %s: %w", cluster, err)
 	}
-	if err := r.have(ctx, cluster, "-kubeconfig", "value"); err != nil {
+	if err := r.requireSecretKey(ctx, cluster, "-kubeconfig", "value"); err != nil {
 		return err
 	}
-	if err := r.have(ctx, cluster, "-token", "value"); err != nil {
+	if err := r.requireSecretKey(ctx, cluster, "-token", "value"); err != nil {
 		return err
 	}
-	r.clock.Sleep(connecting)
+	r.clock.Sleep(connectDelay)
 	return nil
 }
 
-// request forgets what the machine ran before it knows whether the node can be asked at all (fault 9), and records the
-// change only after the node has begun it.
+// request removes the machine's release before it knows whether the node is reachable, and records the change only after
+// the node has started it.
 func (s scope) request(ctx context.Context) error {
-	if err := s.tokenThere(ctx); err != nil {
+	if err := s.requireToken(ctx); err != nil {
 		return err
 	}
 	change(s.machine, nil, keys.Status, keys.ChangeID, keys.Release)
@@ -125,9 +125,9 @@ func (s scope) request(ctx context.Context) error {
 	return nil
 }
 
-// poll has no deadline (fault 4).
+// poll queries the status of the change, without any deadline.
 func (s scope) poll(ctx context.Context) (reconcile.Result, error) {
-	if err := s.tokenThere(ctx); err != nil {
+	if err := s.requireToken(ctx); err != nil {
 		return reconcile.Result{}, err
 	}
 	status, err := s.nodes.RefreshStatus(ctx, s.node, s.machine.GetAnnotations()[keys.ChangeID])
@@ -152,13 +152,13 @@ func (s scope) poll(ctx context.Context) (reconcile.Result, error) {
 	return reconcile.Result{}, nil
 }
 
-// finish records what is asked for now, which is not always what was refreshed to (fault 6).
+// finish records the currently requested target as the release, even if another one was installed.
 func (s scope) finish(ctx context.Context) error {
 	change(s.machine, map[string]string{keys.Release: s.option}, keys.To, keys.ChangeID, keys.LastFailed)
 	return s.patch(ctx, s.machine)
 }
 
-// retry lets the next reconcile send another refresh, however many there were (fault 1).
+// retry lets the next reconcile send another refresh. The number of attempts is unlimited.
 func (s scope) retry(ctx context.Context) error {
 	change(s.machine, nil, keys.Status, keys.ChangeID)
 	return s.patch(ctx, s.machine)
@@ -181,11 +181,11 @@ func (s scope) failAndRepeat(ctx context.Context, why string) error {
 	if err := s.fail(ctx, why); err != nil {
 		return err
 	}
-	err := wait.PollUntilContextTimeout(ctx, connecting, time.Minute, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, connectDelay, time.Minute, true, func(ctx context.Context) (bool, error) {
 		now := capi.Object(s.kinds.Machine)
 		err := s.client.Get(ctx, client.ObjectKeyFromObject(s.machine), now)
-		_, asked := now.GetAnnotations()[keys.To]
-		return !asked, err
+		_, requested := now.GetAnnotations()[keys.To]
+		return !requested, err
 	})
 	if err != nil {
 		return err
@@ -198,15 +198,15 @@ func (s scope) failAndRepeat(ctx context.Context, why string) error {
 	return s.request(ctx)
 }
 
-func (s scope) tokenThere(ctx context.Context) error {
-	if err := s.have(ctx, s.node.Cluster, "-token", "node-token-"+s.node.Machine); err != nil {
+func (s scope) requireToken(ctx context.Context) error {
+	if err := s.requireSecretKey(ctx, s.node.Cluster, "-token", "node-token-"+s.node.Machine); err != nil {
 		return fmt.Errorf("node-token for machine %q not found: %w", s.node.Machine, err)
 	}
 	return nil
 }
 
-// have claims that a Secret of a cluster is there and has a key.
-func (m member) have(ctx context.Context, cluster types.NamespacedName, suffix, key string) error {
+// requireSecretKey returns an error unless a Secret of the cluster exists and has the key.
+func (m member) requireSecretKey(ctx context.Context, cluster types.NamespacedName, suffix, key string) error {
 	secret := &corev1.Secret{}
 	name := types.NamespacedName{Namespace: cluster.Namespace, Name: cluster.Name + suffix}
 	if err := m.client.Get(ctx, name, secret); err != nil {
@@ -218,7 +218,7 @@ func (m member) have(ctx context.Context, cluster types.NamespacedName, suffix, 
 	return nil
 }
 
-// parseOption is their grammar: it takes an empty value, which the node then refuses.
+// parseOption parses a target like the providers. It accepts an empty value, which the node then rejects.
 func parseOption(text string) (protocol.Target, error) {
 	option, value, found := strings.Cut(text, "=")
 	if !found || strings.Contains(value, "=") {

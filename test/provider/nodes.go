@@ -14,13 +14,13 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// nodes asks the k8sd of a machine's node.
+// nodes calls the k8sd of a machine's node.
 type nodes interface {
 	Refresh(ctx context.Context, node k8sd.Node, target protocol.Target) (changeID string, err error)
 	RefreshStatus(ctx context.Context, node k8sd.Node, changeID string) (k8sd.Status, error)
 }
 
-// connections makes a client and a connection for each question, as the existing controllers do.
+// connections creates a client and a connection for each call, as the providers do.
 type connections struct{ secrets client.Reader }
 
 func (n connections) Refresh(ctx context.Context, node k8sd.Node, target protocol.Target) (string, error) {

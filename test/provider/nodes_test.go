@@ -18,21 +18,21 @@ import (
 // nodes are the nodes of all machines.
 type nodes struct {
 	clock clock.PassiveClock
-	// next are the changes that the next refreshes of a machine begin; then each is done after a second.
+	// next scripts the next changes of each machine. Later changes succeed after a second.
 	next    map[string][]change
 	changes map[string][]change
 	sent    []refresh
-	// unauthorized is how many refreshes are refused before snapd hears of them.
+	// unauthorized is how many refreshes are refused before they reach snapd.
 	unauthorized int
 }
 
-// refresh is one that was sent to a node.
+// refresh is a request that was sent to a node.
 type refresh struct {
 	machine, target string
 	at              time.Time
 }
 
-// change is one of snapd. The zero value never ends.
+// change is a snapd change. The zero value never ends.
 type change struct {
 	takes time.Duration
 	end   k8sd.Status
@@ -48,7 +48,6 @@ func failed(message string) change {
 	return change{end: k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: message}}
 }
 
-// status of the change now.
 func (c change) status(now time.Time) k8sd.Status {
 	if now.Before(c.begun.Add(c.takes)) {
 		return k8sd.Status{Status: "Doing"}
@@ -56,7 +55,7 @@ func (c change) status(now time.Time) k8sd.Status {
 	return c.end
 }
 
-// Refresh begins a change, unless one is running.
+// Refresh starts a change, unless one is running.
 func (n *nodes) Refresh(_ context.Context, node k8sd.Node, target protocol.Target) (string, error) {
 	machine, now := node.Machine, n.clock.Now()
 	n.sent = append(n.sent, refresh{machine, target.String(), now})
@@ -77,7 +76,6 @@ func (n *nodes) Refresh(_ context.Context, node k8sd.Node, target protocol.Targe
 	return strconv.Itoa(len(begun) + 1), nil
 }
 
-// RefreshStatus says how a change is getting on.
 func (n *nodes) RefreshStatus(_ context.Context, node k8sd.Node, changeID string) (k8sd.Status, error) {
 	id, err := strconv.Atoi(changeID)
 	if err != nil {

@@ -17,17 +17,17 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// owners is what the two orchestrators share (docs/protocol.md, one node group).
+// owners holds the logic that the two orchestrators share (docs/protocol.md, one node group).
 type owners struct {
 	member
 	events record.EventRecorder
 }
 
-// again is the usual time until the next reconcile.
+// again requeues after the usual interval.
 func (r owners) again() reconcile.Result { return reconcile.Result{RequeueAfter: r.requeue} }
 
-// begin hands the target to a machine, whose state is forgotten, and shows it on the owner.
-func (r owners) begin(ctx context.Context, owner, machine *unstructured.Unstructured, to string) error {
+// startMachine resets a machine's state, requests the target on it, and reports that on the node group.
+func (r owners) startMachine(ctx context.Context, owner, machine *unstructured.Unstructured, to string) error {
 	err := r.write(ctx, machine, map[string]string{keys.To: to}, keys.Release, keys.Status, keys.ChangeID, keys.LastFailed)
 	if err != nil {
 		return err
@@ -43,7 +43,7 @@ func (r owners) begin(ctx context.Context, owner, machine *unstructured.Unstruct
 	return nil
 }
 
-// fail takes the release away and does not put a to in its place (fault 11).
+// fail removes the node group's release without setting a request, so its target may be lost.
 func (r owners) fail(ctx context.Context, owner, machine *unstructured.Unstructured) error {
 	set := map[string]string{keys.Status: protocol.StatusFailed}
 	if err := r.write(ctx, owner, set, keys.Release); err != nil {
@@ -54,7 +54,7 @@ func (r owners) fail(ctx context.Context, owner, machine *unstructured.Unstructu
 	return nil
 }
 
-// done says so each time (fault 18).
+// done marks the node group as done, and repeats the event on every call.
 func (r owners) done(ctx context.Context, owner *unstructured.Unstructured, to string) error {
 	set := map[string]string{keys.Status: protocol.StatusDone, keys.Release: to}
 	if err := r.write(ctx, owner, set, keys.To); err != nil {

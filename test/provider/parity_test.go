@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	// upgraded are the marks of a machine or owner that is at the target.
+	// upgraded are the annotations of a machine or node group that is at the target.
 	upgraded = "{status=done,release=" + target + "}"
-	// failure is how the event of a failed refresh begins.
+	// failure is the prefix of the event of a failed refresh.
 	failure = "Warning InPlaceUpgradeFailed Failed to perform in place upgrade with " + target + ": "
 )
 
@@ -30,7 +30,7 @@ func pool(machines int32) func(build.ClusterSpec) build.ClusterSpec {
 	return func(c build.ClusterSpec) build.ClusterSpec { return c.Pool("a", machines) }
 }
 
-func TestX1_AMachineIsUpgradedWithOneRefreshAndTwoEvents(t *testing.T) {
+func TestAMachineIsUpgradedWithOneRefreshAndTwoEvents(t *testing.T) {
 	w := given(t, pool(1))
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})
 
@@ -42,7 +42,7 @@ func TestX1_AMachineIsUpgradedWithOneRefreshAndTwoEvents(t *testing.T) {
 	}, w.events["eu-a-0"])
 }
 
-func TestX2_AFailedMachineIsRefreshedAgain(t *testing.T) {
+func TestAFailedMachineIsRefreshedAgain(t *testing.T) {
 	w := given(t, pool(1))
 	undone := failed("")
 	undone.end.Status = "Undone"
@@ -61,7 +61,7 @@ func TestX2_AFailedMachineIsRefreshedAgain(t *testing.T) {
 	}, w.events["eu-a-0"])
 }
 
-func TestC0_AControlPlaneIsUpgradedOneMachineAtATime(t *testing.T) {
+func TestAControlPlaneIsUpgradedOneMachineAtATime(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.ControlPlane(3) })
 	w.annotate(controlPlane, "eu-cp", map[string]any{keys.To: target})
 
@@ -89,7 +89,7 @@ func TestC0_AControlPlaneIsUpgradedOneMachineAtATime(t *testing.T) {
 	}
 }
 
-func TestC0_TheLockHasTheFormThatOthersRead(t *testing.T) {
+func TestTheLockHasTheFormThatOthersRead(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.ControlPlane(1) })
 	w.annotate(controlPlane, "eu-cp", map[string]any{keys.To: target})
 	w.until("a refresh", func() bool { return len(w.sent) == 1 })
@@ -102,7 +102,7 @@ func TestC0_TheLockHasTheFormThatOthersRead(t *testing.T) {
 	w.same("labels", map[string]string{"cluster.x-k8s.io/cluster-name": "eu"}, lock.Labels)
 }
 
-func TestE9_APoolContinuesWhenItsFailedMachineSucceeds(t *testing.T) {
+func TestAPoolContinuesWhenItsFailedMachineSucceeds(t *testing.T) {
 	w := given(t, pool(2))
 	w.next["eu-a-0"] = []change{failed("no"), done(time.Minute)}
 	w.annotate(poolGVK, "eu-a", map[string]any{keys.To: target})
@@ -116,7 +116,7 @@ func TestE9_APoolContinuesWhenItsFailedMachineSucceeds(t *testing.T) {
 	}
 }
 
-func TestE9_ATargetThatCannotBeReadIsCopiedToMachines(t *testing.T) {
+func TestATargetThatCannotBeReadIsCopiedToMachines(t *testing.T) {
 	w := given(t, func(c build.ClusterSpec) build.ClusterSpec { return c.Pool("a", 1).Release(oldTarget) })
 	w.annotate(poolGVK, "eu-a", map[string]any{keys.To: "chanel=1.34"})
 

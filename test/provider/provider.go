@@ -1,15 +1,14 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package provider behaves like the existing controllers: the three that answer the annotations v1beta2.k8sd.io/… in a
-// member, with their order of writes, their pauses, their events, their lock and their faults (docs/protocol.md).
-// Our engine and the hub are tested beside it.
+// Package provider simulates the three controllers of the Canonical Kubernetes providers that act on the v1beta2.k8sd.io/
+// annotations. It reproduces their write order, delays, events, lock and known defects (docs/protocol.md), so that the
+// engine and the hub can be tested against them.
 //
-// Like the existing ones they read from a cache, which may not show yet what they wrote last. Nothing that they do
-// depends on who has written an annotation.
+// Like the real controllers, they read from a cache that may lag behind their writes, and ignore who wrote an annotation.
 //
-// Left out: the CK8sConfig of a machine (its microclusterPort is the default), the preparation of new machines, the
-// conditions of machines that are not healthy, and the election between several of their processes.
+// The package does not simulate a machine's CK8sConfig (microclusterPort is the default), the bootstrap of new machines,
+// the conditions of unhealthy machines, or leader election.
 package provider
 
 import (
@@ -31,38 +30,38 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// Defaults of Options, which are the existing controllers' own.
+// The defaults of Options match the real controllers.
 const (
 	DefaultRequeue = 5 * time.Second
 	DefaultResync  = 10 * time.Minute
 	DefaultRenew   = 2 * time.Second
 )
 
-// fieldOwner is the manager of what they write.
+// fieldOwner is the field manager of the controllers.
 const fieldOwner = "manager"
 
-// Options of a Provider. The zero value is valid and behaves as in production.
+// Options configures a Provider. The zero value is valid and behaves as in production.
 type Options struct {
-	// Requeue is the time between two reconciles of what is in progress. Default 5s.
+	// Requeue is the requeue interval while an upgrade is in progress. Defaults to 5s.
 	Requeue time.Duration
-	// Resync is how often every object is reconciled without a change. Default 10m.
+	// Resync is how often every object is reconciled without a change. Defaults to 10m.
 	Resync time.Duration
-	// Renew is how often the leader Leases are renewed. Default 2s.
+	// Renew is how often the leader Leases are renewed. Defaults to 2s.
 	Renew time.Duration
-	// WinsRace selects the namespaces in which a failed refresh is always repeated although its request is removed. The real controller
-	// does that when it reads the machine before the removal. Default: as the timing has it.
+	// WinsRace selects the namespaces in which a failed refresh is always repeated although its request is removed. The real
+	// controller does that when it reads the machine before the removal. By default it depends on timing.
 	WinsRace func(namespace string) bool
-	// Logger of the controllers. Default: none.
+	// Logger receives the logs of the controllers. By default they are discarded.
 	Logger logr.Logger
 }
 
-// Provider is the controllers of one member. Run may be called again after it has returned.
+// Provider runs the controllers of one management cluster. Run may be called again after it has returned.
 type Provider struct {
 	cfg  *rest.Config
 	opts Options
 }
 
-// New returns the controllers of the member that cfg leads to; they do nothing before Run.
+// New returns the controllers for the management cluster of cfg, without starting them.
 func New(cfg *rest.Config, opts Options) *Provider {
 	opts.Requeue = orDefault(opts.Requeue, DefaultRequeue)
 	opts.Resync = orDefault(opts.Resync, DefaultResync)
@@ -73,8 +72,8 @@ func New(cfg *rest.Config, opts Options) *Provider {
 	return &Provider{cfg: rest.CopyConfig(cfg), opts: opts}
 }
 
-// Run runs the controllers until ctx ends, and then returns nil. Their leader Leases exist before anything else is
-// done, and stay when it ends: nobody renews them any more.
+// Run runs the controllers until ctx is canceled, and then returns nil. It creates their leader Leases first, and leaves
+// them to expire afterwards.
 func (p *Provider) Run(ctx context.Context) error {
 	mgr, err := ctrl.NewManager(p.cfg, ctrl.Options{
 		Scheme: scheme.Scheme, Logger: p.opts.Logger,

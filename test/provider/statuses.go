@@ -16,9 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// statuses writes two conditions into the status of each control plane machine that has a node, as the existing
-// controller does that scales control planes. Such a write changes the machine's resourceVersion and wakes who watches
-// the machine.
+// statuses writes two conditions to each control plane machine that has a node, like the real control plane controller.
+// Such a write changes the machine's resourceVersion and triggers its watches.
 type statuses struct{ member }
 
 // Reconcile writes the conditions that are missing.
@@ -31,14 +30,14 @@ func (r *statuses) Reconcile(ctx context.Context, req reconcile.Request) (reconc
 		client.HasLabels{capi.ControlPlaneLabel})
 	for _, m := range machines {
 		if capi.ParseMachine(m).NodeName != "" && !deleting(m) {
-			err = errors.Join(err, r.complete(ctx, m))
+			err = errors.Join(err, r.addConditions(ctx, m))
 		}
 	}
 	return reconcile.Result{}, err
 }
 
-// complete fails when somebody has written the machine since the cache showed it, and is then tried again.
-func (r *statuses) complete(ctx context.Context, machine *unstructured.Unstructured) error {
+// addConditions adds the missing conditions. If the cached machine is stale, it fails with a conflict and is retried.
+func (r *statuses) addConditions(ctx context.Context, machine *unstructured.Unstructured) error {
 	path := []string{"status", "deprecated", "v1beta1", "conditions"}
 	if r.kinds.Machine.Version == "v1beta1" {
 		path = []string{"status", "conditions"}

@@ -50,16 +50,16 @@ func core(kind string) schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: capi.Group, Version: "v1beta2", Kind: kind}
 }
 
-// world is a member with the cluster "eu", without an API server. One thing happens after another: a write reaches the
-// controllers' cache, a controller reconciles an object, or time passes.
-type world struct {
+// fixture is a management cluster with the cluster "eu", without an API server. One thing happens after another: a write
+// reaches the controllers' cache, a controller reconciles an object, or time passes.
+type fixture struct {
 	*testing.T
 	*nodes
 
-	// stored is what the API server has, cached what the controllers see of it.
+	// stored is the API server's state, and cached is the controllers' view of it.
 	stored client.WithWatch
 	cached client.Client
-	// slowCache shows a write only when the controllers have done all that the write before it led to.
+	// slowCache delays each write's arrival in the cache until the controllers have fully processed the previous one.
 	slowCache bool
 
 	clock       *clocktesting.FakeClock
@@ -77,16 +77,16 @@ type work struct {
 	at         time.Time
 }
 
-// state is the marks of an object at some time.
+// state is the annotations of an object at some time.
 type state struct {
 	marks string
 	since time.Time
 }
 
 // given makes a cluster whose objects the controllers know.
-func given(t *testing.T, with func(build.ClusterSpec) build.ClusterSpec) *world {
+func given(t *testing.T, with func(build.ClusterSpec) build.ClusterSpec) *fixture {
 	t.Helper()
-	w := &world{
+	w := &fixture{
 		T: t, clock: clocktesting.NewFakeClock(time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC)),
 		events: recorder{}, states: map[types.NamespacedName][]state{},
 	}
@@ -155,7 +155,7 @@ func (m manager) List(ctx context.Context, list client.ObjectList, opts ...clien
 }
 
 // recording notes each object that was written.
-func (w *world) recording() interceptor.Funcs {
+func (w *fixture) recording() interceptor.Funcs {
 	return interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
 			return w.written(o, c.Create(ctx, o, opts...))
@@ -178,7 +178,7 @@ func (w *world) recording() interceptor.Funcs {
 	}
 }
 
-func (w *world) written(o client.Object, err error) error {
+func (w *fixture) written(o client.Object, err error) error {
 	if err != nil {
 		return err
 	}
@@ -195,15 +195,15 @@ func named(gvk schema.GroupVersionKind, name string) types.NamespacedName {
 	return types.NamespacedName{Namespace: gvk.Kind, Name: name}
 }
 
-// step lets one thing happen, and says whether there was anything.
-func (w *world) step() bool {
+// step processes one pending item, and reports whether there was any.
+func (w *fixture) step() bool {
 	slices.SortStableFunc(w.due, func(a, b work) int { return a.at.Compare(b.at) })
 	ready := w.ready()
 	switch {
 	case len(w.unseen) > 0 && !(w.slowCache && ready):
 		o := w.unseen[0]
 		w.unseen = w.unseen[1:]
-		w.show(o)
+		w.syncCache(o)
 	case len(w.due) > 0:
 		next := w.due[0]
 		w.due = w.due[1:]
@@ -217,13 +217,13 @@ func (w *world) step() bool {
 	return true
 }
 
-// ready tells whether a controller has something to do before time has to pass.
-func (w *world) ready() bool {
+// ready reports whether a reconcile is due now.
+func (w *fixture) ready() bool {
 	return slices.ContainsFunc(w.due, func(next work) bool { return !next.at.After(w.clock.Now()) })
 }
 
-// show has the cache show an object as it was written, and wakes who watches it.
-func (w *world) show(o client.Object) {
+// syncCache copies a written object to the cache, and enqueues it for its watchers.
+func (w *fixture) syncCache(o client.Object) {
 	o.SetResourceVersion("")
 	w.must(client.IgnoreNotFound(w.cached.Delete(w.Context(), o.DeepCopyObject().(client.Object))))
 	if o.GetDeletionTimestamp() == nil {
@@ -233,21 +233,21 @@ func (w *world) show(o client.Object) {
 	for i, c := range w.controllers {
 		switch {
 		case gvk == c.Kind:
-			w.wake(work{i, client.ObjectKeyFromObject(o), w.clock.Now()})
+			w.enqueue(work{i, client.ObjectKeyFromObject(o), w.clock.Now()})
 		case gvk == machineGVK && owner != nil && owner.Kind == c.Kind.Kind:
-			w.wake(work{i, types.NamespacedName{Namespace: namespace, Name: owner.Name}, w.clock.Now()})
+			w.enqueue(work{i, types.NamespacedName{Namespace: namespace, Name: owner.Name}, w.clock.Now()})
 		}
 	}
 }
 
-// wake plans a reconcile, once for each object and time.
-func (w *world) wake(next work) {
+// enqueue plans a reconcile, once for each object and time.
+func (w *fixture) enqueue(next work) {
 	if !slices.Contains(w.due, next) {
 		w.due = append(w.due, next)
 	}
 }
 
-func (w *world) reconcile(next work) {
+func (w *fixture) reconcile(next work) {
 	result, err := w.controllers[next.controller].Reconcile(w.Context(), reconcile.Request{NamespacedName: next.object})
 	switch {
 	case err != nil:
@@ -257,17 +257,17 @@ func (w *world) reconcile(next work) {
 	default:
 		return
 	}
-	w.wake(next)
+	w.enqueue(next)
 }
 
-// settle lets all happen that does not wait for time to pass.
-func (w *world) settle() {
+// settle runs all steps that are due without advancing the clock.
+func (w *fixture) settle() {
 	w.Helper()
 	w.until("nothing more to do now", func() bool { return len(w.unseen) == 0 && !w.ready() })
 }
 
-// until lets things happen until a condition holds.
-func (w *world) until(what string, holds func() bool) {
+// until runs steps until a condition holds.
+func (w *fixture) until(what string, holds func() bool) {
 	w.Helper()
 	for range 10_000 {
 		if holds() {
@@ -280,8 +280,8 @@ func (w *world) until(what string, holds func() bool) {
 	w.Fatalf("nothing leads to: %s", what)
 }
 
-// stays claims that a condition holds for a minute.
-func (w *world) stays(what string, holds func() bool) {
+// stays asserts that a condition holds for a minute.
+func (w *fixture) stays(what string, holds func() bool) {
 	w.Helper()
 	for end := w.clock.Now().Add(time.Minute); w.clock.Now().Before(end) && w.step(); {
 		if !holds() {
@@ -290,21 +290,21 @@ func (w *world) stays(what string, holds func() bool) {
 	}
 }
 
-// reaches lets things happen until an object has had these marks since it was made.
-func (w *world) reaches(gvk schema.GroupVersionKind, name, marks string) {
+// reaches runs steps until an object has had these annotations since it was made.
+func (w *fixture) reaches(gvk schema.GroupVersionKind, name, marks string) {
 	w.Helper()
 	w.until(name+" "+marks, func() bool { return slices.Contains(w.marks(gvk, name), marks) })
 }
 
-// passes does the same for the last of these marks, and compares all that the object has had.
-func (w *world) passes(gvk schema.GroupVersionKind, name string, want ...string) {
+// passes runs until an object reaches the last expected state, and compares its whole history.
+func (w *fixture) passes(gvk schema.GroupVersionKind, name string, want ...string) {
 	w.Helper()
 	w.reaches(gvk, name, want[len(want)-1])
 	w.same("marks of "+name, want, w.marks(gvk, name))
 }
 
-// marks are all that an object has had, without those that it was made with.
-func (w *world) marks(gvk schema.GroupVersionKind, name string) (all []string) {
+// marks returns an object's annotation history, without its initial state.
+func (w *fixture) marks(gvk schema.GroupVersionKind, name string) (all []string) {
 	for _, s := range w.states[named(gvk, name)][1:] {
 		all = append(all, s.marks)
 	}
@@ -312,7 +312,7 @@ func (w *world) marks(gvk schema.GroupVersionKind, name string) (all []string) {
 }
 
 // annotate patches annotations; nil removes.
-func (w *world) annotate(gvk schema.GroupVersionKind, name string, change map[string]any) {
+func (w *fixture) annotate(gvk schema.GroupVersionKind, name string, change map[string]any) {
 	w.Helper()
 	body, err := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": change}})
 	w.must(err)
@@ -322,34 +322,34 @@ func (w *world) annotate(gvk schema.GroupVersionKind, name string, change map[st
 	w.must(w.stored.Patch(w.Context(), o, client.RawPatch(types.MergePatchType, body)))
 }
 
-func (w *world) get(gvk schema.GroupVersionKind, name string) *unstructured.Unstructured {
+func (w *fixture) get(gvk schema.GroupVersionKind, name string) *unstructured.Unstructured {
 	w.Helper()
 	o := capi.Object(gvk)
 	w.must(w.stored.Get(w.Context(), types.NamespacedName{Namespace: namespace, Name: name}, o))
 	return o
 }
 
-// has claims what marks an object has now.
-func (w *world) has(gvk schema.GroupVersionKind, name, marks string) {
+// has asserts an object's current annotations.
+func (w *fixture) has(gvk schema.GroupVersionKind, name, marks string) {
 	w.Helper()
 	w.same("marks of "+name, marks, describe(w.get(gvk, name).GetAnnotations()))
 }
 
-func (w *world) same(what string, want, got any) {
+func (w *fixture) same(what string, want, got any) {
 	w.Helper()
 	if diff := cmp.Diff(want, got); diff != "" {
 		w.Errorf("%s (-want +got):\n%s", what, diff)
 	}
 }
 
-func (w *world) must(err error) {
+func (w *fixture) must(err error) {
 	w.Helper()
 	if err != nil {
 		w.Fatal(err)
 	}
 }
 
-// describe writes the five marks as docs/protocol.md does: "{to,status=done,change-id=1,last-failed}".
+// describe writes the five annotations as docs/protocol.md does: "{to,status=done,change-id=1,last-failed}".
 func describe(annotations map[string]string) string {
 	m := keys.Read(annotations)
 	var words []string

@@ -18,9 +18,9 @@ import (
 
 var keys = protocol.Provider
 
-// helper is Cluster API's patch helper: it writes the annotations that differ from those of the copy that it was made
-// with. That copy stays the same for all its patches, so what one of them deletes and the next sets as before is not
-// written again (fault 10). Its patches also succeed when the object has changed since it was read.
+// helper mimics Cluster API's patch helper, which writes the annotations that differ from its initial copy. That copy is
+// never updated, so an annotation that one patch deletes and the next restores is not written again. It does not use
+// optimistic locking.
 type helper struct {
 	client client.Client
 	before map[string]string
@@ -30,7 +30,7 @@ func (m member) helper(o *unstructured.Unstructured) helper {
 	return helper{client: m.client, before: o.GetAnnotations()}
 }
 
-// patch writes what differs; nothing does, nothing is written.
+// patch writes the annotations that differ, if any.
 func (h helper) patch(ctx context.Context, o *unstructured.Unstructured) error {
 	after, change := o.GetAnnotations(), map[string]any{}
 	for key := range h.before {
@@ -50,13 +50,13 @@ func (h helper) patch(ctx context.Context, o *unstructured.Unstructured) error {
 	if err != nil {
 		return err
 	}
-	written := capi.Object(o.GroupVersionKind()) // o keeps what was decided
+	written := capi.Object(o.GroupVersionKind()) // the response must not overwrite o
 	written.SetNamespace(o.GetNamespace())
 	written.SetName(o.GetName())
 	return h.client.Patch(ctx, written, client.RawPatch(types.MergePatchType, body))
 }
 
-// write changes annotations of an object in one patch: first what goes, then what is set.
+// write removes and then sets annotations of an object, in one patch.
 func (m member) write(ctx context.Context, o *unstructured.Unstructured, set map[string]string, remove ...string) error {
 	h := m.helper(o)
 	change(o, set, remove...)
@@ -75,10 +75,10 @@ func change(o *unstructured.Unstructured, set map[string]string, remove ...strin
 	o.SetAnnotations(annotations)
 }
 
-// instructions are an object's to, else its release: an owner that has finished goes on instructing (fault 3), and an
-// empty to hides the release.
-func instructions(o *unstructured.Unstructured) string {
-	if to, asked := o.GetAnnotations()[keys.To]; asked {
+// desiredTarget returns an object's requested target, or else its release. A finished node group therefore keeps enforcing
+// its release, and an empty request hides the release.
+func desiredTarget(o *unstructured.Unstructured) string {
+	if to, requested := o.GetAnnotations()[keys.To]; requested {
 		return to
 	}
 	return release(o)
@@ -86,7 +86,7 @@ func instructions(o *unstructured.Unstructured) string {
 
 func release(o *unstructured.Unstructured) string { return o.GetAnnotations()[keys.Release] }
 
-// failedOnce: the machine failed at some time, and may be trying again.
+// failedOnce reports whether the machine has a recorded failure. It may be retrying.
 func failedOnce(o *unstructured.Unstructured) bool { return o.GetAnnotations()[keys.LastFailed] != "" }
 
 func upgrading(o *unstructured.Unstructured) bool {
@@ -96,7 +96,7 @@ func upgrading(o *unstructured.Unstructured) bool {
 
 func deleting(o *unstructured.Unstructured) bool { return o.GetDeletionTimestamp() != nil }
 
-// ownedBy is Cluster API's look at owners: by group, kind and name, not by UID.
+// ownedBy matches owner references like Cluster API, by group, kind and name but not by UID.
 func ownedBy(o, owner *unstructured.Unstructured) bool {
 	gvk := owner.GroupVersionKind()
 	for _, ref := range o.GetOwnerReferences() {
