@@ -13,11 +13,11 @@ import (
 type Amount struct {
 	// Value is a count, or a percentage from 0 to 100.
 	Value int
-	// Percent: Value is a percentage.
+	// Percent is true if Value is a percentage.
 	Percent bool
 }
 
-// ParseAmount reads "2" or "25%".
+// ParseAmount parses a count such as "2" or a percentage such as "25%".
 func ParseAmount(text string) (Amount, error) {
 	digits, percent := strings.CutSuffix(text, "%")
 	value, err := strconv.Atoi(digits)
@@ -27,7 +27,7 @@ func ParseAmount(text string) (Amount, error) {
 	return Amount{Value: value, Percent: percent}, nil
 }
 
-// String is the form that ParseAmount reads.
+// String returns the amount in the format that ParseAmount accepts.
 func (a Amount) String() string {
 	if a.Percent {
 		return strconv.Itoa(a.Value) + "%"
@@ -35,7 +35,7 @@ func (a Amount) String() string {
 	return strconv.Itoa(a.Value)
 }
 
-// Of is the count for a wave with so many planned clusters. A percentage rounds down (law 5).
+// Of resolves the amount against the number of planned clusters in a wave. A percentage is rounded down.
 func (a Amount) Of(planned int) int {
 	if !a.Percent {
 		return a.Value
@@ -43,12 +43,12 @@ func (a Amount) Of(planned int) int {
 	return planned/100*a.Value + planned%100*a.Value/100
 }
 
-// AtLeastOne is Of for a concurrency, which is never less than one (law 5).
+// AtLeastOne is like Of, but returns at least 1, so that a concurrency limit never blocks a wave.
 func (a Amount) AtLeastOne(planned int) int {
 	return max(1, a.Of(planned))
 }
 
-// inRange: it is not negative, and a percentage is from least to 100.
+// inRange reports whether the amount is a non-negative count, or a percentage between least and 100.
 func (a Amount) inRange(least int) bool {
 	if !a.Percent {
 		return a.Value >= 0

@@ -15,24 +15,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-func TestLaw5AmountsRoundDownAndConcurrencyIsAtLeastOne(t *testing.T) {
+func TestAmountsRoundDownAndConcurrencyIsAtLeastOne(t *testing.T) {
 	type counts struct{ Of, AtLeastOne int }
 	for name, tc := range map[string]struct {
 		text    string
 		planned int
 		want    counts
 	}{
-		"C055: 10% of 4 is none, but one moves": {"10%", 4, counts{0, 1}},
-		"C055: 25% of 10 is 2":                  {"25%", 10, counts{2, 2}},
-		"C055: 100% of 3 is 3":                  {"100%", 3, counts{3, 3}},
-		"C055: 1% of 1 is none, but it moves":   {"1%", 1, counts{0, 1}},
-		"C057: 25% of 5":                        {"25%", 5, counts{1, 1}},
-		"C057: 25% of 199":                      {"25%", 199, counts{49, 49}},
-		"C057: 25% of 200":                      {"25%", 200, counts{50, 50}},
-		"C057: 25% of 201":                      {"25%", 201, counts{50, 50}},
-		"a count is a count, however small":     {"5", 2, counts{5, 5}},
-		"no count still moves":                  {"0", 7, counts{0, 1}},
-		"of an empty wave":                      {"50%", 0, counts{0, 1}},
+		"10% of 4 is 0, with a concurrency of 1": {"10%", 4, counts{0, 1}},
+		"25% of 10 is 2":                         {"25%", 10, counts{2, 2}},
+		"100% of 3 is 3":                         {"100%", 3, counts{3, 3}},
+		"1% of 1 is 0, with a concurrency of 1":  {"1%", 1, counts{0, 1}},
+		"25% of 5":                               {"25%", 5, counts{1, 1}},
+		"25% of 199":                             {"25%", 199, counts{49, 49}},
+		"25% of 200":                             {"25%", 200, counts{50, 50}},
+		"25% of 201":                             {"25%", 201, counts{50, 50}},
+		"a count ignores the wave size":          {"5", 2, counts{5, 5}},
+		"a count of 0 has a concurrency of 1":    {"0", 7, counts{0, 1}},
+		"of an empty wave":                       {"50%", 0, counts{0, 1}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			amount, err := plan.ParseAmount(tc.text)
@@ -50,8 +50,8 @@ func TestLaw5AmountsRoundDownAndConcurrencyIsAtLeastOne(t *testing.T) {
 	}
 }
 
-// A percentage is floor(planned x percent / 100), whatever the size; as a concurrency it is at least one (law 5).
-func TestC057OneFormulaForEverySize(t *testing.T) {
+// A percentage resolves to floor(planned * percent / 100). As a concurrency limit, it is at least 1.
+func TestPercentagesUseTheSameFormulaForEveryWaveSize(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		planned, percent := rapid.IntRange(0, 20_000).Draw(t, "planned"), rapid.IntRange(0, 100).Draw(t, "percent")
 		amount := plan.Amount{Value: percent, Percent: true}
@@ -62,9 +62,9 @@ func TestC057OneFormulaForEverySize(t *testing.T) {
 	})
 }
 
-func TestAmountsThatMeanNothingAreRefused(t *testing.T) {
+func TestParseAmountRejectsInvalidInput(t *testing.T) {
 	for _, text := range []string{
-		"150%", "-5%", "10.5", // C055
+		"150%", "-5%", "10.5",
 		"", "%", "-1", "-0", "-0%", "+3", "+3%", "ten", "5 %", " 5%", "101%", "1e1", "0x10", "1_0", "5%%", "99999999999999999999",
 	} {
 		if amount, err := plan.ParseAmount(text); err == nil {
@@ -73,13 +73,13 @@ func TestAmountsThatMeanNothingAreRefused(t *testing.T) {
 	}
 }
 
-// TestC055AConcurrencyOfNothingIsRefused: 0% would be a wave that never moves, and is not rounded up to one that does.
-func TestC055AConcurrencyOfNothingIsRefused(t *testing.T) {
+// A wave with a concurrency of 0% would never progress. The value is rejected rather than rounded up.
+func TestConcurrencyOutOfRangeIsRejected(t *testing.T) {
 	for name, amount := range map[string]plan.Amount{
-		"C055: 0%":   {Percent: true},
-		"C055: 150%": {Value: 150, Percent: true},
-		"C055: -5%":  {Value: -5, Percent: true},
-		"-1":         {Value: -1},
+		"0%":   {Percent: true},
+		"150%": {Value: 150, Percent: true},
+		"-5%":  {Value: -5, Percent: true},
+		"-1":   {Value: -1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := plan.Make(plan.Input{

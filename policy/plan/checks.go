@@ -10,13 +10,13 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// CheckSettings are one check of a policy.
+// CheckSettings describes one check of a policy.
 type CheckSettings struct {
 	Name string            `json:"name"`
 	At   policy.CheckPoint `json:"at"`
-	// Waves in which it runs; none means all.
+	// Waves lists the waves in which the check runs. If it is empty, the check runs in all waves.
 	Waves []string `json:"waves,omitempty"`
-	// Hash of the Check's spec. Empty: it does not exist, so it never passes.
+	// Hash is the hash of the Check's spec. It is empty if the Check does not exist and therefore cannot pass.
 	Hash string `json:"hash,omitempty"`
 }
 
@@ -30,16 +30,16 @@ func sortedChecks(checks []CheckSettings) (sorted []CheckSettings) {
 }
 
 // checks reports each covered check that was removed, narrowed or edited. A new one only adds a condition.
-func (d *difference) checks() {
+func (d *settingsDiff) checks() {
 	for _, was := range d.was.Checks {
 		i := slices.IndexFunc(d.is.Checks, func(c CheckSettings) bool { return c.Name == was.Name && c.At == was.At })
 		if i < 0 {
-			d.say(true, "check %s no longer runs at %s", was.Name, was.At)
+			d.addIf(true, "check %s no longer runs at %s", was.Name, was.At)
 			continue
 		}
 		is := d.is.Checks[i]
 		lost := func(wave string) bool { return !slices.Contains(is.Waves, wave) }
-		d.say(len(is.Waves) > 0 && (len(was.Waves) == 0 || slices.ContainsFunc(was.Waves, lost)), "check %s runs in fewer waves", is.Name)
-		d.say(is.Hash != "" && is.Hash != was.Hash, "check %s was edited", is.Name)
+		d.addIf(len(is.Waves) > 0 && (len(was.Waves) == 0 || slices.ContainsFunc(was.Waves, lost)), "check %s runs in fewer waves", is.Name)
+		d.addIf(is.Hash != "" && is.Hash != was.Hash, "check %s was edited", is.Name)
 	}
 }

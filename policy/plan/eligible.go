@@ -11,30 +11,30 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// eligibility of one candidate.
+// eligibility is the result of checking a candidate against the target.
 type eligibility struct {
-	// unknown says what has not been read yet. The plan waits for it.
+	// unknown describes the inventory data that is missing. Planning waits until it is available.
 	unknown string
-	// reason and message say why it is ineligible.
+	// reason and message are set if the candidate is ineligible.
 	reason, message string
-	// minor: it leaves its minor version.
+	// minor is true if the upgrade changes the minor version.
 	minor bool
-	// skew says that its workers are newer than its control plane.
+	// skew is a warning that is set if the workers are newer than the control plane.
 	skew string
 }
 
-// checker checks candidates. Many have the same versions, so the results are kept.
-type checker struct {
+// eligibilityChecker determines the eligibility of candidates. It caches version checks, because many clusters run the same versions.
+type eligibilityChecker struct {
 	Input
-	moves map[string]eligibility
+	byVersions map[string]eligibility
 }
 
-// check says whether a candidate can have the target.
-func (j checker) check(c *Candidate) eligibility {
+// check determines whether a candidate can be upgraded to the target.
+func (ec eligibilityChecker) check(c *Candidate) eligibility {
 	switch {
 	case c.Unsupported != "":
 		return eligibility{reason: policy.ReasonUnsupported, message: c.Unsupported}
-	case c.ClusterClass != "" && !j.AllowManagedTopology:
+	case c.ClusterClass != "" && !ec.AllowManagedTopology:
 		return ineligible(policy.ReasonManagedTopology, "it has ClusterClass %s, and after an in-place upgrade Cluster API 1.14 and "+
 			"newer reject every other version for it: upgrade it through spec.topology.version of its Cluster, or set "+
 			"upgrade.managedTopology: Allow", c.ClusterClass)
@@ -47,29 +47,29 @@ func (j checker) check(c *Candidate) eligibility {
 	case len(c.ControlPlaneVersions) == 0 || c.ControlPlaneReplicas <= 0:
 		return eligibility{unknown: "its control plane has not been read"}
 	}
-	if v := j.checkMachines(c); v != (eligibility{}) {
+	if v := ec.checkMachines(c); v != (eligibility{}) {
 		return v
 	}
 	key := strings.Join(c.ControlPlaneVersions, " ") + "/" + strings.Join(c.WorkerVersions, " ") + "/" + string(c.Carried)
-	v, found := j.moves[key]
+	v, found := ec.byVersions[key]
 	if !found {
-		v = j.checkVersions(c)
-		j.moves[key] = v
+		v = ec.checkVersions(c)
+		ec.byVersions[key] = v
 	}
 	return v
 }
 
-// checkVersions compares versions with the target.
-func (j checker) checkVersions(c *Candidate) eligibility {
+// checkVersions validates the upgrade from the candidate's versions to the target.
+func (ec eligibilityChecker) checkVersions(c *Candidate) eligibility {
 	result, err := version.Move{
-		Target:           j.Target.Version,
-		Exact:            !strings.HasPrefix(j.Target.Text, "channel="),
+		Target:           ec.Target.Version,
+		Exact:            !strings.HasPrefix(ec.Target.Text, "channel="),
 		Carried:          c.Carried,
 		ControlPlane:     c.ControlPlaneVersions,
 		Workers:          c.WorkerVersions,
-		KeepControlPlane: j.Order == policy.WorkersOnly,
-		KeepWorkers:      j.Order == policy.ControlPlaneOnly,
-		AllowMinor:       j.Target.MinorUpgrade,
+		KeepControlPlane: ec.Order == policy.WorkersOnly,
+		KeepWorkers:      ec.Order == policy.ControlPlaneOnly,
+		AllowMinor:       ec.Target.MinorUpgrade,
 	}.Check()
 	if err != nil {
 		return eligibility{unknown: err.Error()}
@@ -81,11 +81,11 @@ func ineligible(reason, format string, args ...any) eligibility {
 	return eligibility{reason: reason, message: fmt.Sprintf(format, args...)}
 }
 
-// checkMachines looks at architectures and at the size of the control plane.
-func (j checker) checkMachines(c *Candidate) eligibility {
-	wanted := j.Target.Architecture
+// checkMachines checks the size of the control plane, earlier failures, the permission to drain, and the architectures.
+func (ec eligibilityChecker) checkMachines(c *Candidate) eligibility {
+	wanted := ec.Target.Architecture
 	switch {
-	case j.Order != policy.WorkersOnly && c.ControlPlaneReplicas <= 2 && !j.AllowSingleControlPlane && !c.AllowSingleControlPlane:
+	case ec.Order != policy.WorkersOnly && c.ControlPlaneReplicas <= 2 && !ec.AllowSingleControlPlane && !c.AllowSingleControlPlane:
 		return ineligible(policy.ReasonSingleControlPlane, "the control plane would be unavailable while a machine of it is "+
 			"upgraded, and singleControlPlane is Refuse")
 	case c.FailedBefore:

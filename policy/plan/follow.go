@@ -13,12 +13,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Release is a version of one minor version that a policy may follow.
+// Release is a release of one minor version that a policy may follow.
 type Release struct {
 	Version   string
 	FirstSeen time.Time
 	Blocked   bool
-	// Verified is when the policy that is followed has verified it; zero if it has not.
+	// Verified is when the followed policy verified the release, or zero if it has not.
 	Verified time.Time
 	// Confirmed is when its source was last read; zero if it does not depend on a source.
 	Confirmed time.Time
@@ -26,17 +26,17 @@ type Release struct {
 	Ahead bool
 }
 
-// Following says which releases a policy takes.
+// Following holds the rules by which a policy selects its next release.
 type Following struct {
 	// After is the policy that must have verified a release, if any.
 	After  string
 	MinAge time.Duration
-	// OnlyNewest means that no other release than the newest one can be installed, as with a snap channel.
+	// OnlyNewest is true if only the newest release can be installed, as with a snap channel.
 	OnlyNewest bool
 }
 
-// Next returns the newest release after last that may start now. If there is none, it returns the one that is expected first, and what
-// that waits for. Both are empty if no release is left.
+// Next returns the newest release after last that may start now. If there is none, it returns the one that is expected first,
+// and the reason for the wait. Both are empty if no release is left.
 func (f Following) Next(releases []Release, last string, now time.Time) (next string, why policy.Waiting) {
 	releases = slices.SortedFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
 	var ahead []Release

@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-func TestTheNextRelease(t *testing.T) {
+func TestFollowingSelectsTheNewestEligibleRelease(t *testing.T) {
 	now := time.Date(2026, 9, 10, 0, 0, 0, 0, time.UTC)
 	ago := func(days int) time.Time { return now.AddDate(0, 0, -days) }
 	type releases = []plan.Release
@@ -26,17 +26,17 @@ func TestTheNextRelease(t *testing.T) {
 		releases   releases
 		last, want string
 	}{
-		"a young one starves no older one": {aged, releases{old, young}, "", "v1.34.9 "},
-		"the newest that is old enough":    {plan.Following{}, releases{old, young}, "", "v1.34.10 "},
-		"the first that will qualify":      {aged, releases{{Version: "v1.34.9", FirstSeen: ago(2)}, young}, "", "v1.34.9 VersionTooNew until 11"},
-		"never the last one again":         {aged, releases{old, young}, "v1.34.9", "v1.34.10 VersionTooNew until 12"},
-		"never downwards":                  {aged, releases{old}, "v1.34.10", " "},
-		"a blocked one":                    {aged, releases{old, {Version: "v1.34.10", FirstSeen: ago(4), Blocked: true}}, "", "v1.34.9 "},
-		"a later build":                    {aged, releases{{Version: "v1.34.9+rke2r1"}, {Version: "v1.34.9+rke2r2"}}, "v1.34.9+rke2r1", "v1.34.9+rke2r2 "},
-		"not verified":                     {after, releases{old, young}, "", "v1.34.10 VersionNotVerified"},
-		"minAge counts from verification":  {after, releases{{Version: "v1.34.9", FirstSeen: ago(9), Verified: ago(1)}, young}, "", "v1.34.9 VersionTooNew until 12"},
-		"a channel has only its newest":    {channel, releases{old, young}, "", "v1.34.10 VersionTooNew until 12"},
-		"a channel with a blocked release": {channel, releases{old, {Version: "v1.34.10", Blocked: true}}, "", " NoNewerVersion"},
+		"a new release does not delay an older one": {aged, releases{old, young}, "", "v1.34.9 "},
+		"the newest that is old enough":             {plan.Following{}, releases{old, young}, "", "v1.34.10 "},
+		"the first that will qualify":               {aged, releases{{Version: "v1.34.9", FirstSeen: ago(2)}, young}, "", "v1.34.9 VersionTooNew until 11"},
+		"never the last one again":                  {aged, releases{old, young}, "v1.34.9", "v1.34.10 VersionTooNew until 12"},
+		"never downwards":                           {aged, releases{old}, "v1.34.10", " "},
+		"a blocked one":                             {aged, releases{old, {Version: "v1.34.10", FirstSeen: ago(4), Blocked: true}}, "", "v1.34.9 "},
+		"a later build":                             {aged, releases{{Version: "v1.34.9+rke2r1"}, {Version: "v1.34.9+rke2r2"}}, "v1.34.9+rke2r1", "v1.34.9+rke2r2 "},
+		"not verified":                              {after, releases{old, young}, "", "v1.34.10 VersionNotVerified"},
+		"minAge counts from verification":           {after, releases{{Version: "v1.34.9", FirstSeen: ago(9), Verified: ago(1)}, young}, "", "v1.34.9 VersionTooNew until 12"},
+		"a channel has only its newest":             {channel, releases{old, young}, "", "v1.34.10 VersionTooNew until 12"},
+		"a channel with a blocked release":          {channel, releases{old, {Version: "v1.34.10", Blocked: true}}, "", " NoNewerVersion"},
 	} {
 		next, why := c.following.Next(c.releases, c.last, now)
 		got := next + " " + why.Reason

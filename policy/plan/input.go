@@ -11,85 +11,84 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Candidate is one selected workload cluster, as the inventory knows it. Its labels are already compared with the
-// policy's selectors.
+// Candidate is the inventory data of a selected workload cluster. The caller has already matched its labels against the policy's selectors.
 type Candidate struct {
-	// ID is the name of its WorkloadCluster; Path is what people write, "mgmt-a/shop/eu-1"; Member is the name of its
-	// ManagementCluster.
+	// ID is the name of the WorkloadCluster, Path is its user-facing name, such as "mgmt-a/shop/eu-1", and Member is the name of
+	// its ManagementCluster.
 	ID, Path, Member string
-	// CanaryMatch: the policy names or selects it as a canary.
+	// CanaryMatch is true if the policy names or selects the cluster as a canary.
 	CanaryMatch bool
 	// WaveMatches are the indices of the waves that name or select it, ascending. Waves with a percentage and those with
 	// rest are not among them.
 	WaveMatches []int
-	// AtTarget: every machine is proven at the target, so it needs no upgrade.
+	// AtTarget is true if every machine is verified to be at the target, so that the cluster needs no upgrade.
 	AtTarget bool
 	// Unchecked means that it has not passed the checks after its last upgrade. It is then planned even if it is AtTarget.
 	Unchecked bool
-	// Known: versions, architectures and replicas below have been read. If they have not, the whole plan waits (law 3).
+	// Known is true once the versions, architectures and replicas below have been read. Until then, the whole plan waits
+	// (invariant "Unknown is never success").
 	Known bool
 	// ControlPlaneVersions and WorkerVersions are the distinct kubelet versions of its machines ("v1.33.4").
 	ControlPlaneVersions, WorkerVersions []string
-	// Carried says how many of the machines were last refreshed to this very target.
+	// Carried indicates how many of the machines were last refreshed to this same target.
 	Carried version.Carried
 	// Architectures are the distinct architectures of its machines.
 	Architectures []string
-	// Kubelets is the kubelet version per architecture of a cluster AtTarget. If it is a canary, they are proven.
+	// Kubelets is the kubelet version per architecture of a cluster that is AtTarget. A canary's versions count as verified.
 	Kubelets map[string]string
-	// ControlPlaneReplicas is how many control plane machines it has.
+	// ControlPlaneReplicas is the number of control plane machines.
 	ControlPlaneReplicas int
-	// AllowSingleControlPlane is as in Input, for this cluster alone.
+	// AllowSingleControlPlane has the effect of Input.AllowSingleControlPlane for this cluster only.
 	AllowSingleControlPlane bool
-	// Unsupported says why it cannot be upgraded in place. Empty: it can.
+	// Unsupported explains why the cluster cannot be upgraded in place. It is empty for a supported cluster.
 	Unsupported string
-	// Refusal is why its provider cannot carry out this target; without a reason it can.
+	// Refusal has a reason if the cluster's provider cannot apply this target.
 	Refusal policy.Waiting
-	// FailedBefore: an earlier rollout of this target did not succeed with it, and it is not to be taken again.
+	// FailedBefore excludes a cluster that failed or was skipped in an earlier rollout of this target.
 	FailedBefore bool
-	// ClusterClass through which Cluster API manages it. Empty: it has none.
+	// ClusterClass is the name of the cluster's ClusterClass, if it has one.
 	ClusterClass string
-	// DrainNotPermitted: the policy asks for drains, and nodes of its management cluster cannot be drained.
+	// DrainNotPermitted is true if the policy requires draining, but the hub lacks the permissions for it in the management cluster.
 	DrainNotPermitted bool
 }
 
 // WaveSpec is one wave of the policy. Without Percent and Rest it takes the candidates that have its index in
 // WaveMatches.
 type WaveSpec struct {
-	// Name of the wave, unique in its policy. The name of the catch-up wave may be used only in a plan of that wave alone.
+	// Name is unique within the policy. The name of the catch-up wave is allowed only if it is the plan's only wave.
 	Name string
-	// Percent of the selected clusters without the canaries, rounded up. They are taken from those that no earlier wave
-	// has.
+	// Percent is the wave's share of the selected clusters other than canaries, rounded up. The clusters are taken from those that
+	// are not in an earlier wave.
 	Percent int
-	// Rest: it takes all clusters that are left.
+	// Rest assigns all remaining clusters to the wave.
 	Rest bool
-	// MaxConcurrency is how many clusters are in flight at once. Zero: one.
+	// MaxConcurrency is the maximum number of clusters in progress. It defaults to 1.
 	MaxConcurrency Amount
-	// MaxFailures is how many may fail before the rollout halts. Zero: none.
+	// MaxFailures is the number of clusters that may fail without halting the rollout.
 	MaxFailures Amount
 }
 
-// Counts are the limits of a wave with so many planned clusters (law 5). That number never changes after the plan is
-// committed; the limits may.
+// Counts resolves the limits of the wave against its number of planned clusters. That number is fixed once the plan is
+// committed, while the limits can still be edited.
 func (w WaveSpec) Counts(planned int) (maxConcurrency, maxFailures int) {
 	return w.MaxConcurrency.AtLeastOne(planned), w.MaxFailures.Of(planned)
 }
 
-// Target is what to upgrade to.
+// Target is the desired state of the upgraded machines.
 type Target struct {
-	// Text is the target as the protocol writes it: "channel=1.33-classic/stable".
+	// Text is the target in the format of the annotation protocol, such as "channel=1.33-classic/stable".
 	Text string
-	// Version that machines must have in the end: "v1.33.9" (that minor, not older) or "v1.33" (that minor).
+	// Version is the required kubelet version. "v1.33.9" accepts that patch or a later one, and "v1.33" any patch of 1.33.
 	Version string
-	// Architecture of the target; empty: any. A revision needs it.
+	// Architecture restricts the target to one architecture. It is required for a snap revision.
 	Architecture string
-	// MinorUpgrade: clusters of an older minor may be upgraded.
+	// MinorUpgrade allows upgrading clusters from an older minor version.
 	MinorUpgrade bool
-	// OnMovedHalt: a cluster that ends on a version that no canary proved halts the rollout.
+	// OnMovedHalt halts the rollout if a cluster reaches a version that no canary verified.
 	OnMovedHalt bool
-	// RefreshedAfter: machines that were last refreshed before this instant are refreshed again, whatever they run. Zero:
-	// not required.
+	// RefreshedAfter, if set, forces a refresh of machines that were last refreshed before this time, regardless of their version.
 	RefreshedAfter time.Time `json:",omitzero"`
-	// Replaces: Cluster API replaces the machines, and moves the cluster to ClusterClass, if that is given.
+	// Replaces is true if Cluster API replaces the machines. It then also moves the cluster to ClusterClass, if that is set.
 	Replaces     bool   `json:",omitzero"`
 	ClusterClass string `json:",omitzero"`
 	// ControlPlaneTemplate and WorkerTemplate are the machine templates to which Cluster API moves a cluster without a ClusterClass,
@@ -102,28 +101,27 @@ type Target struct {
 
 // Input is everything that a plan depends on.
 type Input struct {
-	// Target to upgrade to.
 	Target Target
-	// Order of owners inside a cluster. Zero: policy.ControlPlaneFirst.
+	// Order is the order in which the node groups of a cluster are upgraded. It defaults to policy.ControlPlaneFirst.
 	Order policy.Order
-	// AllowSingleControlPlane: control planes of one or two machines may be upgraded, and are unavailable meanwhile.
+	// AllowSingleControlPlane allows upgrading control planes of one or two machines, which are unavailable during the upgrade.
 	AllowSingleControlPlane bool
-	// AllowManagedTopology: clusters with a ClusterClass may be upgraded in place, although Cluster API then refuses every
-	// other version for them.
+	// AllowManagedTopology allows in-place upgrades of clusters with a ClusterClass, although Cluster API then rejects every other
+	// version for them.
 	AllowManagedTopology bool
 	// Candidates are the selected clusters, in any order.
 	Candidates []Candidate
-	// NoCanaries: the policy says that there are none.
+	// NoCanaries is true if the policy explicitly disables canaries.
 	NoCanaries bool
 	// AbsentCanaries are the canaries of the policy that are not among the selected clusters, as written.
 	AbsentCanaries []string
-	// Waves in the policy's order, without the canaries.
+	// Waves are the waves of the policy in order, excluding the canaries.
 	Waves []WaveSpec
-	// AbsentNames are the names in waves or clusters that no cluster has, as written.
+	// AbsentNames are the cluster names in spec.waves or spec.clusters that match no cluster, as written.
 	AbsentNames []string
 }
 
-// check finds mistakes in the policy.
+// check validates the target, the waves and the cluster selection.
 func (in Input) check() error {
 	if _, err := version.Parse(in.Target.Version); err != nil {
 		return &Error{Reason: policy.ReasonInvalid, Message: fmt.Sprintf("target.version: %v", err)}
@@ -144,7 +142,7 @@ func (in Input) check() error {
 	return nil
 }
 
-// checkWaves finds waves that contradict each other, and limits out of range.
+// checkWaves rejects conflicting waves and limits that are out of range.
 func (in Input) checkWaves() error {
 	names := map[string]bool{}
 	for i, w := range in.Waves {

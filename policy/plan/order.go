@@ -16,7 +16,7 @@ type entry struct {
 	wave int
 }
 
-// entries sorts candidates by member, then by path. Every list of entries has this order.
+// entries sorts candidates by management cluster, then by path. Every list of entries has this order.
 func entries(candidates []Candidate) []*entry {
 	all := make([]entry, len(candidates))
 	sorted := make([]*entry, len(candidates))
@@ -50,8 +50,8 @@ func inPlanOrder(sorted []*entry) []*entry {
 	return ordered
 }
 
-// split keeps the order.
-func split(all []*entry, in func(*entry) bool) (yes, no []*entry) {
+// partition partitions the entries by a predicate, preserving their order.
+func partition(all []*entry, in func(*entry) bool) (yes, no []*entry) {
 	for _, e := range all {
 		if in(e) {
 			yes = append(yes, e)

@@ -18,16 +18,16 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Plan says which cluster is in which wave, and which need no upgrade or are ineligible. The same input always gives
-// the same plan.
+// Plan assigns clusters to waves, and lists those that are already at the target or are ineligible. The same input always
+// produces the same plan.
 type Plan struct {
-	// Waves in order. Canaries, if there are any, come first.
+	// Waves are in rollout order, starting with the canaries if there are any.
 	Waves []Wave
-	// Ineligible are the selected clusters that cannot have this target, by path.
+	// Ineligible are the selected clusters that cannot be upgraded to the target, sorted by path.
 	Ineligible []Ineligible
 	// AtTarget are the paths of the clusters that need no upgrade.
 	AtTarget []string
-	// Proven is the version per architecture of canaries that are at the target already.
+	// Proven is the verified version per architecture, taken from canaries that are already at the target.
 	Proven map[string]string
 	// Patch and Minor count the planned clusters that stay in their minor version, and those that leave it. Total counts
 	// all selected clusters.
@@ -39,7 +39,7 @@ type Plan struct {
 	Hash string
 }
 
-// Names of the waves that the hub adds.
+// These names are reserved for the waves that the hub adds.
 const (
 	// CanaryWave is the wave of canaries.
 	CanaryWave = "canaries"
@@ -49,13 +49,13 @@ const (
 
 // Wave is one wave of a plan.
 type Wave struct {
-	// Name as the policy gives it, or CanaryWave.
+	// Name is the name from the policy, or CanaryWave.
 	Name string
-	// Canary: this is the wave of canaries.
+	// Canary is true for the canary wave.
 	Canary bool
-	// Clusters to upgrade, in order.
+	// Clusters are the clusters to upgrade, in order.
 	Clusters []Cluster
-	// Planned is how many these are. Percentages in limits are of this number.
+	// Planned is the number of Clusters. Percentage limits are resolved against it.
 	Planned int
 	// Selected is how many clusters are in the wave, including those that need no upgrade or are ineligible.
 	Selected int
@@ -67,35 +67,35 @@ type Wave struct {
 
 // Cluster is one planned cluster.
 type Cluster struct {
-	// ID, Path and Member as in Candidate.
+	// ID, Path and Member are copied from the Candidate.
 	ID, Path, Member string
-	// Position in the rollout, from 1.
+	// Position is the 1-based position of the cluster in the rollout.
 	Position int
 	// Recheck means that it is at the target, and is planned only for its checks.
 	Recheck bool `json:",omitzero"`
 }
 
-// Ineligible is a cluster that cannot have the target.
+// Ineligible is a cluster that cannot be upgraded to the target.
 type Ineligible struct {
-	// ID and Path as in Candidate.
+	// ID and Path are copied from the Candidate.
 	ID, Path string
 	// Reason is one of the reasons of package policy for ineligible clusters.
 	Reason, Message string
 }
 
-// Error says why there is no plan yet. Nothing starts.
+// Error is the reason why a plan cannot be created yet. No upgrade starts until it is resolved.
 type Error struct {
 	// Reason is one of the reasons of package policy for planning.
 	Reason string
-	// Message says what to do, and names at most ten clusters.
+	// Message describes the next step, and names at most ten clusters.
 	Message string
 }
 
-// Error is the message.
+// Error implements the error interface.
 func (e *Error) Error() string { return e.Message }
 
 // Make puts each selected cluster into exactly one wave, canaries first, and lists those that need no upgrade or are
-// ineligible. If something must be corrected before anything may start, the error is an *Error that says what.
+// ineligible. It returns an *Error if the input is invalid or incomplete.
 func Make(in Input) (Plan, error) {
 	if err := in.check(); err != nil {
 		return Plan{}, err
@@ -105,7 +105,7 @@ func Make(in Input) (Plan, error) {
 		return Plan{}, err
 	}
 	p := planner{in: in}
-	canaries, others := split(all, func(e *entry) bool { return e.CanaryMatch && !in.NoCanaries })
+	canaries, others := partition(all, func(e *entry) bool { return e.CanaryMatch && !in.NoCanaries })
 	if !in.NoCanaries {
 		if err := p.addCanaries(canaries); err != nil {
 			return Plan{}, err
@@ -114,7 +114,7 @@ func Make(in Input) (Plan, error) {
 	left := others
 	for i, spec := range in.Waves {
 		var taken []*entry
-		taken, left = take(i, spec, left, len(others))
+		taken, left = selectForWave(i, spec, left, len(others))
 		p.add(Wave{Name: spec.Name}, spec, i, taken)
 	}
 	if len(left) > 0 {
@@ -125,8 +125,8 @@ func Make(in Input) (Plan, error) {
 	return p.plan, nil
 }
 
-// CheckUseful returns an *Error if the plan would upgrade nothing although clusters are not at the target. That is no
-// success, so such a plan is not carried out.
+// CheckUseful returns an *Error if the plan would upgrade nothing although clusters are not at the target. Such a plan is not
+// run, because it would wrongly report success.
 func (p Plan) CheckUseful() error {
 	if p.Patch+p.Minor > 0 || len(p.Ineligible) == 0 {
 		return nil
@@ -139,12 +139,12 @@ func (p Plan) CheckUseful() error {
 		policy.JoinNames(refused), p.Ineligible[0].Message)
 }
 
-// checkCandidates checks the eligibility of every candidate, and says for which too little is known.
+// checkCandidates sets the eligibility of every candidate. It returns an error that names those with missing inventory data.
 func (in Input) checkCandidates(all []*entry) error {
-	j := checker{Input: in, moves: map[string]eligibility{}}
+	ec := eligibilityChecker{Input: in, byVersions: map[string]eligibility{}}
 	known := true
 	for _, e := range all {
-		e.eligibility = j.check(e.Candidate)
+		e.eligibility = ec.check(e.Candidate)
 		known = known && e.eligibility.unknown == ""
 	}
 	if known {
@@ -197,8 +197,8 @@ func (p *planner) addCanaries(canaries []*entry) error {
 	return nil
 }
 
-// take picks the clusters of a wave from those that are left. The percentage is of all clusters that are no canaries.
-func take(index int, spec WaveSpec, left []*entry, all int) (taken, rest []*entry) {
+// selectForWave picks the clusters of a wave from those that are left. The percentage refers to all clusters other than canaries.
+func selectForWave(index int, spec WaveSpec, left []*entry, all int) (taken, rest []*entry) {
 	switch {
 	case spec.Rest:
 		return left, nil
@@ -208,9 +208,9 @@ func take(index int, spec WaveSpec, left []*entry, all int) (taken, rest []*entr
 		for _, e := range inPlanOrder(left)[:count] {
 			first[e] = true
 		}
-		return split(left, func(e *entry) bool { return first[e] })
+		return partition(left, func(e *entry) bool { return first[e] })
 	default:
-		return split(left, func(e *entry) bool { return slices.Contains(e.WaveMatches, index) })
+		return partition(left, func(e *entry) bool { return slices.Contains(e.WaveMatches, index) })
 	}
 }
 
@@ -220,8 +220,8 @@ func (p *planner) add(wave Wave, spec WaveSpec, index int, taken []*entry) {
 	for _, e := range taken {
 		e.wave = index
 	}
-	eligible, aside := split(taken, func(e *entry) bool { return e.eligibility.reason == "" && (!e.AtTarget || e.Unchecked) })
-	for _, e := range aside {
+	eligible, unplanned := partition(taken, func(e *entry) bool { return e.eligibility.reason == "" && (!e.AtTarget || e.Unchecked) })
+	for _, e := range unplanned {
 		if v := e.eligibility; v.reason != "" {
 			p.plan.Ineligible = append(p.plan.Ineligible, Ineligible{e.ID, e.Path, v.reason, e.Path + ": " + v.message})
 			continue
@@ -261,7 +261,7 @@ func (p *planner) finish(all []*entry) {
 	p.plan.Hash = hash(p.in.Target, p.in.Order, p.plan)
 }
 
-// hash is the SHA-256 of values, by their JSON.
+// hash returns the SHA-256 of the JSON encoding of its arguments.
 func hash(parts ...any) string {
 	sum := sha256.New()
 	// Neither encoding these types nor writing to a hash can fail.

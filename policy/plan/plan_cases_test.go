@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// planned makes a plan of clusters, without canaries unless there is one.
+// planned creates a plan for the clusters. Canaries are disabled unless one of the clusters is a canary.
 func planned(t *testing.T, to plan.Target, waves []plan.WaveSpec, clusters ...plan.Candidate) (plan.Plan, error) {
 	t.Helper()
 	in := plan.Input{Target: to, NoCanaries: true, Waves: waves, Candidates: clusters}
@@ -25,7 +25,7 @@ func planned(t *testing.T, to plan.Target, waves []plan.WaveSpec, clusters ...pl
 	return plan.Make(in)
 }
 
-func refusal(t *testing.T, err error) *plan.Error {
+func planErrorOf(t *testing.T, err error) *plan.Error {
 	t.Helper()
 	var why *plan.Error
 	if !errors.As(err, &why) {
@@ -34,8 +34,8 @@ func refusal(t *testing.T, err error) *plan.Error {
 	return why
 }
 
-// TestAClusterWithAClusterClassIsUpgradedOnlyWhereThatIsAllowed: whatever runs there now.
-func TestAClusterWithAClusterClassIsUpgradedOnlyWhereThatIsAllowed(t *testing.T) {
+// The rule applies regardless of the cluster's current version.
+func TestClusterWithAClusterClassRequiresAllowManagedTopology(t *testing.T) {
 	classed := func(c *plan.Candidate) { c.ClusterClass = "quick-start" }
 	in := plan.Input{
 		Target: target, NoCanaries: true, Waves: []plan.WaveSpec{{Name: "rest", Rest: true}},
@@ -71,8 +71,7 @@ func TestAClusterWithAClusterClassIsUpgradedOnlyWhereThatIsAllowed(t *testing.T)
 	}
 }
 
-// TestC057ASmallFleetIsPlannedByTheSameFormula: no size changes what a percentage means, of a wave or of a limit.
-func TestC057ASmallFleetIsPlannedByTheSameFormula(t *testing.T) {
+func TestWaveAndLimitPercentagesApplyToSmallFleets(t *testing.T) {
 	type wave struct{ Planned, MaxConcurrency, MaxFailures int }
 	for clusters, want := range map[int][]wave{
 		5:   {{1, 1, 0}, {4, 1, 0}},
@@ -80,7 +79,7 @@ func TestC057ASmallFleetIsPlannedByTheSameFormula(t *testing.T) {
 		200: {{20, 5, 2}, {180, 45, 18}},
 		201: {{21, 5, 2}, {180, 45, 18}},
 	} {
-		t.Run(fmt.Sprintf("C057: %d clusters", clusters), func(t *testing.T) {
+		t.Run(fmt.Sprintf("%d clusters", clusters), func(t *testing.T) {
 			quarter, tenth := plan.Amount{Value: 25, Percent: true}, plan.Amount{Value: 10, Percent: true}
 			made, err := planned(t, target, []plan.WaveSpec{
 				{Name: "tenth", Percent: 10, MaxConcurrency: quarter, MaxFailures: tenth},
@@ -100,14 +99,14 @@ func TestC057ASmallFleetIsPlannedByTheSameFormula(t *testing.T) {
 	}
 }
 
-func TestC067NoPlanWithoutItsCanaries(t *testing.T) {
+func TestPlanRequiresItsCanaries(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	can, a, b := candidate("m/ns/can-1", canary), candidate("m/ns/a"), candidate("m/ns/b")
-	t.Run("C067: a canary that is absent is named, and nothing is planned", func(t *testing.T) {
+	t.Run("a canary that is absent is named, and nothing is planned", func(t *testing.T) {
 		made, err := plan.Make(plan.Input{
 			Target: target, Waves: rest, Candidates: []plan.Candidate{can, a, b}, AbsentCanaries: []string{"m/ns/can-typo"},
 		})
-		why := refusal(t, err)
+		why := planErrorOf(t, err)
 		if why.Reason != policy.ReasonClusterNotFound || !strings.Contains(why.Message, "m/ns/can-typo") ||
 			strings.Contains(why.Message, "m/ns/can-1") {
 			t.Errorf("%s: %s", why.Reason, why.Message)
@@ -116,7 +115,7 @@ func TestC067NoPlanWithoutItsCanaries(t *testing.T) {
 			t.Errorf("there is a plan (-want +got):\n%s", diff)
 		}
 	})
-	t.Run("C067: canaries at the target pass as an empty wave that is first and proves their version", func(t *testing.T) {
+	t.Run("canaries at the target form an empty first wave and verify their version", func(t *testing.T) {
 		at := candidate("m/ns/can-1", canary, atTarget)
 		at.Kubelets = map[string]string{"amd64": "v1.33.9"}
 		made, err := planned(t, target, rest, at, a, b)
@@ -136,7 +135,7 @@ func TestC067NoPlanWithoutItsCanaries(t *testing.T) {
 			t.Errorf("proven (-want +got):\n%s", diff)
 		}
 	})
-	t.Run("C067: a canary that is not proven at the target is upgraded first", func(t *testing.T) {
+	t.Run("an unverified canary is upgraded first", func(t *testing.T) {
 		made, err := planned(t, target, rest, can, a, b)
 		if err != nil {
 			t.Fatal(err)
@@ -147,8 +146,8 @@ func TestC067NoPlanWithoutItsCanaries(t *testing.T) {
 	})
 }
 
-func TestC077WavesRunInTheOrderOfTheList(t *testing.T) {
-	t.Run("C077: 1, 2, 10 and not 1, 10, 2", func(t *testing.T) {
+func TestWavesRunInListOrder(t *testing.T) {
+	t.Run("1, 2, 10 and not 1, 10, 2", func(t *testing.T) {
 		made, err := planned(t, target, []plan.WaveSpec{{Name: "1"}, {Name: "2"}, {Name: "10"}},
 			candidate("m/ns/z", wave(0)), candidate("m/ns/y", wave(1)), candidate("m/ns/x", wave(2)))
 		if err != nil {
@@ -164,7 +163,7 @@ func TestC077WavesRunInTheOrderOfTheList(t *testing.T) {
 			t.Errorf("order (-want +got):\n%s", diff)
 		}
 	})
-	t.Run("C077: the first match wins, and later waves say how many they lost", func(t *testing.T) {
+	t.Run("the first match wins, and later waves count the overlap", func(t *testing.T) {
 		made, err := planned(t, target, []plan.WaveSpec{{Name: "one"}, {Name: "half", Percent: 50}, {Name: "two"}},
 			candidate("m/ns/0", canary, wave(0)), candidate("m/ns/1", wave(0), wave(2)), candidate("m/ns/2", wave(2)),
 			candidate("m/ns/3", wave(2)), candidate("m/ns/4", wave(2)))
@@ -186,39 +185,38 @@ func TestC077WavesRunInTheOrderOfTheList(t *testing.T) {
 		}
 	})
 	for name, tc := range map[string]struct {
-		waves []plan.WaveSpec
-		says  string
+		waves    []plan.WaveSpec
+		wantText string
 	}{
-		"C077: two waves of one name":       {[]plan.WaveSpec{{Name: "w"}, {Name: "v"}, {Name: "w"}}, "waves[2]: two waves are named w"},
+		"two waves of one name":             {[]plan.WaveSpec{{Name: "w"}, {Name: "v"}, {Name: "w"}}, "waves[2]: two waves are named w"},
 		"a wave named as that of canaries":  {[]plan.WaveSpec{{Name: "canaries", Rest: true}}, "waves[0]: canaries"},
 		"a wave named as that of catch-up":  {[]plan.WaveSpec{{Name: "v"}, {Name: "catch-up"}}, "waves[1]: catch-up"},
 		"waves after the one that has rest": {[]plan.WaveSpec{{Name: "v", Rest: true}, {Name: "w"}}, "waves[0]: v has rest: true, and w"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := planned(t, target, tc.waves, candidate("m/ns/1", wave(0)))
-			if why := refusal(t, err); why.Reason != policy.ReasonInvalid || !strings.Contains(why.Message, tc.says) {
+			if why := planErrorOf(t, err); why.Reason != policy.ReasonInvalid || !strings.Contains(why.Message, tc.wantText) {
 				t.Errorf("%s: %s", why.Reason, why.Message)
 			}
 		})
 	}
 }
 
-// TestAPlanOfLateJoinersIsOneWave: the hub's own name stands alone.
-func TestAPlanOfLateJoinersIsOneWave(t *testing.T) {
+func TestCatchUpIsAValidNameForTheOnlyWave(t *testing.T) {
 	made, err := planned(t, target, []plan.WaveSpec{{Name: "catch-up", Rest: true}}, numbered("m", 2)...)
 	if err != nil || len(made.Waves) != 1 || made.Waves[0].Planned != 2 {
 		t.Errorf("%v, %v", made.Waves, err)
 	}
 }
 
-// named is a cluster of a given identity.
+// named returns a candidate with the given identity.
 func named(id, member, namespace, name string) plan.Candidate {
 	c := candidate(member + "/" + namespace + "/" + name)
 	c.ID = id
 	return c
 }
 
-func TestC083AClusterMadeAnewIsAnotherInThePlan(t *testing.T) {
+func TestRecreatedClusterChangesThePlan(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	before, err := planned(t, target, rest, named("m-c1-aaaaaaaaaa", "m", "ns", "c1"))
 	if err != nil {
@@ -229,7 +227,7 @@ func TestC083AClusterMadeAnewIsAnotherInThePlan(t *testing.T) {
 		t.Fatal(err)
 	}
 	if before.Hash == after.Hash || after.Waves[0].Clusters[0].ID != "m-c1-bbbbbbbbbb" {
-		t.Errorf("C083: the plan of the new cluster is that of the old: %s, %v", after.Hash, after.Waves[0].Clusters)
+		t.Errorf("the plan of the new cluster is that of the old: %s, %v", after.Hash, after.Waves[0].Clusters)
 	}
 	both, err := planned(t, target, rest, named("m-c1-bbbbbbbbbb", "m", "ns", "c1"),
 		named("m-c1-aaaaaaaaaa", "m", "ns", "c1"))
@@ -237,11 +235,11 @@ func TestC083AClusterMadeAnewIsAnotherInThePlan(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := both.Waves[0].Clusters; len(got) != 2 || got[0].ID != "m-c1-aaaaaaaaaa" {
-		t.Errorf("C083: two clusters of one path are %v", got)
+		t.Errorf("two clusters of one path are %v", got)
 	}
 }
 
-func TestC084ClustersOfOneNameAreToldApart(t *testing.T) {
+func TestClustersWithTheSameNameAreDistinguished(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	made, err := planned(t, target, rest, named("1", "m1", "a-b", "c"), named("2", "m1", "a", "b-c"),
 		named("3", "m2", "a-b", "c"))
@@ -254,7 +252,7 @@ func TestC084ClustersOfOneNameAreToldApart(t *testing.T) {
 		{ID: "2", Path: "m1/a/b-c", Member: "m1", Position: 3},
 	}
 	if diff := cmp.Diff(want, made.Waves[0].Clusters); diff != "" {
-		t.Errorf("C084 (-want +got):\n%s", diff)
+		t.Errorf("clusters (-want +got):\n%s", diff)
 	}
 	one := named("2", "m1", "a", "b-c")
 	single(&one)
@@ -263,6 +261,6 @@ func TestC084ClustersOfOneNameAreToldApart(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(made.Ineligible) != 1 || made.Ineligible[0].Path != "m1/a/b-c" || made.Waves[0].Planned != 2 {
-		t.Errorf("C084: what is wrong with one touches others: %v, %d planned", made.Ineligible, made.Waves[0].Planned)
+		t.Errorf("what is wrong with one touches others: %v, %d planned", made.Ineligible, made.Waves[0].Planned)
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// candidate is a healthy cluster of three control plane machines that the target suits.
+// candidate returns an eligible cluster with three control plane machines.
 func candidate(path string, edits ...func(*plan.Candidate)) plan.Candidate {
 	member, _, _ := strings.Cut(path, "/")
 	c := plan.Candidate{
@@ -48,7 +48,7 @@ func on(architectures ...string) func(*plan.Candidate) {
 
 var target = plan.Target{Text: "channel=1.33-classic/stable", Version: "v1.33.9"}
 
-// numbered are n clusters of one management cluster.
+// numbered returns n clusters of one management cluster.
 func numbered(member string, n int) []plan.Candidate {
 	var all []plan.Candidate
 	for i := range n {
@@ -68,7 +68,7 @@ func members(p plan.Plan) map[string][]string {
 	return waves
 }
 
-func TestLaw15EachClusterFallsIntoOneWave(t *testing.T) {
+func TestEachClusterIsInExactlyOneWave(t *testing.T) {
 	rest := plan.WaveSpec{Name: "rest", Rest: true}
 	for name, tc := range map[string]struct {
 		in   plan.Input
@@ -99,7 +99,7 @@ func TestLaw15EachClusterFallsIntoOneWave(t *testing.T) {
 			},
 			want: map[string][]string{"one": {"a/ns/2"}, "two": {"a/ns/1"}, "rest": {"a/ns/3"}},
 		},
-		"percent is of all that are no canaries, rounded up, from those that are left": {
+		"percent excludes canaries, rounds up and takes remaining clusters": {
 			in: plan.Input{
 				Waves: []plan.WaveSpec{{Name: "named"}, {Name: "third", Percent: 34}, rest},
 				Candidates: []plan.Candidate{
@@ -111,7 +111,7 @@ func TestLaw15EachClusterFallsIntoOneWave(t *testing.T) {
 				"canaries": {"a/ns/0"}, "named": {"a/ns/1"}, "third": {"a/ns/2", "a/ns/3"}, "rest": {"a/ns/4", "a/ns/5"},
 			},
 		},
-		"what needs nothing counts for the percentage and gets no place": {
+		"clusters at the target count for the percentage but are not planned": {
 			in: plan.Input{
 				NoCanaries: true, Waves: []plan.WaveSpec{{Name: "half", Percent: 50}, rest},
 				Candidates: []plan.Candidate{
@@ -134,7 +134,7 @@ func TestLaw15EachClusterFallsIntoOneWave(t *testing.T) {
 	}
 }
 
-func TestLaw21PlansThatWouldNotMeanWhatTheySayAreErrors(t *testing.T) {
+func TestMakeRejectsInvalidOrIncompleteInput(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	for name, tc := range map[string]struct {
 		in     plan.Input
@@ -162,7 +162,7 @@ func TestLaw21PlansThatWouldNotMeanWhatTheySayAreErrors(t *testing.T) {
 			in:     plan.Input{Waves: rest, Candidates: []plan.Candidate{candidate("a/ns/1", canary, single)}},
 			reason: policy.ReasonCanaryIneligible, names: "a/ns/1 (SingleControlPlane)",
 		},
-		"a name that is nobody's": {
+		"an unknown cluster name": {
 			in: plan.Input{
 				NoCanaries: true, Waves: rest, Candidates: numbered("a", 2), AbsentNames: []string{"a/ns/x"},
 			},
@@ -184,7 +184,7 @@ func TestLaw21PlansThatWouldNotMeanWhatTheySayAreErrors(t *testing.T) {
 			},
 			reason: policy.ReasonInventoryIncomplete, names: "a/ns/1",
 		},
-		"a concurrency of nothing": {
+		"zero concurrency": {
 			in: plan.Input{NoCanaries: true, Candidates: numbered("a", 2), Waves: []plan.WaveSpec{
 				{Name: "rest", Rest: true, MaxConcurrency: plan.Amount{Percent: true}},
 			}},
@@ -205,7 +205,7 @@ func TestLaw21PlansThatWouldNotMeanWhatTheySayAreErrors(t *testing.T) {
 	}
 }
 
-func TestLaw19IneligibleClustersAreListedAndNeverStarted(t *testing.T) {
+func TestIneligibleClustersAreListedAndNotPlanned(t *testing.T) {
 	for name, tc := range map[string]struct {
 		edit   func(*plan.Candidate)
 		target plan.Target
@@ -218,11 +218,11 @@ func TestLaw19IneligibleClustersAreListedAndNeverStarted(t *testing.T) {
 			edit: func(c *plan.Candidate) { c.ControlPlaneReplicas = 2 }, target: target,
 			want: policy.ReasonSingleControlPlane,
 		},
-		"which does not matter for workers only": {edit: single, target: target, order: policy.WorkersOnly},
+		"a small control plane with WorkersOnly": {edit: single, target: target, order: policy.WorkersOnly},
 		"nodes that are to be drained and cannot be": {
 			edit: func(c *plan.Candidate) { c.DrainNotPermitted = true }, target: target, want: policy.ReasonDrainNotPermitted,
 		},
-		"no machine that we can upgrade": {
+		"an unsupported cluster": {
 			edit: func(c *plan.Candidate) { c.Unsupported = "has a MachinePool" }, target: target,
 			want: policy.ReasonUnsupported,
 		},
@@ -309,8 +309,7 @@ func TestPlanCountsAndLimits(t *testing.T) {
 	}
 }
 
-// The same inventory gives the same plan in whatever order it is listed; each selected cluster is in one place;
-// the hash tells plans apart.
+// The plan does not depend on the order of the inventory, each selected cluster appears once, and different plans have different hashes.
 func TestPlansAreDeterministicPartitions(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		in := plan.Input{Target: target, NoCanaries: rapid.Bool().Draw(t, "noCanaries")}

@@ -14,14 +14,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// running is a control plane and workers at versions of their own.
+// running sets the versions of the control plane and of the workers.
 func running(controlPlane, workers string) func(*plan.Candidate) {
 	return func(c *plan.Candidate) {
 		c.ControlPlaneVersions, c.WorkerVersions = strings.Fields(controlPlane), strings.Fields(workers)
 	}
 }
 
-// carrying are versions of machines of which so many had the target before.
+// carrying sets the versions of all machines, and how many of them were last refreshed to the target.
 func carrying(carried version.Carried, versions string) func(*plan.Candidate) {
 	return func(c *plan.Candidate) {
 		running(versions, versions)(c)
@@ -29,75 +29,75 @@ func carrying(carried version.Carried, versions string) func(*plan.Candidate) {
 	}
 }
 
-// channelOf is a target of a channel that stands for a version.
+// channelOf returns a channel target with a minimum version.
 func channelOf(least string) plan.Target {
 	return plan.Target{Text: "channel=1.33-classic/stable", Version: least, MinorUpgrade: true}
 }
 
-func TestLaw19WhatThePlanMakesOfVersions(t *testing.T) {
+func TestVersionsDetermineEligibility(t *testing.T) {
 	for name, tc := range map[string]struct {
 		versions func(*plan.Candidate)
 		target   plan.Target
 		order    policy.Order
-		// reason it is ineligible, and what the message says; empty: it is planned.
-		reason, says string
-		skewed       []string
+		// reason and wantText describe why the cluster is ineligible. They are empty if it is planned.
+		reason, wantText string
+		skewed           []string
 	}{
-		"C120: the track is a minor older": {
+		"the track is a minor older": {
 			versions: at("v1.33.4"), target: plan.Target{Text: "channel=1.32-classic/stable", Version: "v1.32"},
-			reason: policy.ReasonDowngrade, says: "m/ns/c: runs v1.33.4, which is newer than the target v1.32; machines are never downgraded",
+			reason: policy.ReasonDowngrade, wantText: "m/ns/c: runs v1.33.4, which is newer than the target v1.32; machines are never downgraded",
 		},
-		"C120: the channel is a patch older": {
+		"the channel is a patch older": {
 			versions: at("v1.33.4"), target: channelOf("v1.33.1"),
-			reason: policy.ReasonDowngrade, says: "m/ns/c: runs v1.33.4, which is newer than the target v1.33.1",
+			reason: policy.ReasonDowngrade, wantText: "m/ns/c: runs v1.33.4, which is newer than the target v1.33.1",
 		},
-		"C120: the revision is older": {
+		"the revision is older": {
 			versions: at("v1.33.4"), target: plan.Target{Text: "revision=500", Version: "v1.33.1"},
-			reason: policy.ReasonDowngrade, says: "m/ns/c: runs v1.33.4, which is newer than the target v1.33.1",
+			reason: policy.ReasonDowngrade, wantText: "m/ns/c: runs v1.33.4, which is newer than the target v1.33.1",
 		},
-		"C120: the revision is older than one machine": {
+		"the revision is older than one machine": {
 			versions: running("v1.33.4 v1.33.0", "v1.33.0"), target: plan.Target{Text: "revision=500", Version: "v1.33.1"},
-			reason: policy.ReasonDowngrade, says: "v1.33.4",
+			reason: policy.ReasonDowngrade, wantText: "v1.33.4",
 		},
-		"C120: one machine is ahead of a channel that no machine had before": {
+		"one machine is ahead of a channel that no machine had before": {
 			versions: carrying(version.CarriedByNone, "v1.33.10 v1.33.4"), target: channelOf("v1.33.9"),
-			reason: policy.ReasonDowngrade, says: "m/ns/c: runs v1.33.10, which is newer than the target v1.33.9",
+			reason: policy.ReasonDowngrade, wantText: "m/ns/c: runs v1.33.10, which is newer than the target v1.33.9",
 		},
 		"one machine has a newer patch from the channel: half-way": {
 			versions: carrying(version.CarriedBySome, "v1.33.10 v1.33.4"), target: channelOf("v1.33.9"),
 		},
-		"C120: a pre-release is newer than a stable release": {
+		"a pre-release is newer than a stable release": {
 			versions: at("v1.34.0-rc.1"), target: channelOf("v1.33.4"),
-			reason: policy.ReasonDowngrade, says: "v1.34.0-rc.1",
+			reason: policy.ReasonDowngrade, wantText: "v1.34.0-rc.1",
 		},
-		"C121: workers that are a minor behind let the next target in, within the skew that is allowed": {
+		"workers that are a minor behind let the next target in, within the skew that is allowed": {
 			versions: running("v1.32.4", "v1.31.9"), target: channelOf("v1.33"),
 		},
-		"C121: a control plane between two minors finishes that one first": {
+		"a control plane between two minors finishes that one first": {
 			versions: running("v1.31.9 v1.32.4", "v1.31.9"), target: channelOf("v1.33"),
-			reason: policy.ReasonSkewTooWide, says: "upgrade to v1.32, then v1.33, with one rollout for each",
+			reason: policy.ReasonSkewTooWide, wantText: "upgrade to v1.32, then v1.33, with one rollout for each",
 		},
-		"C122: several minors behind": {
+		"several minors behind": {
 			versions: at("v1.30.4"), target: channelOf("v1.33"), reason: policy.ReasonSkewTooWide,
-			says: "m/ns/c: the control plane at v1.30.4 cannot skip a minor version to reach v1.33; upgrade to v1.31, v1.32, " +
+			wantText: "m/ns/c: the control plane at v1.30.4 cannot skip a minor version to reach v1.33; upgrade to v1.31, v1.32, " +
 				"then v1.33, with one rollout for each",
 		},
-		"C122: its first station": {versions: at("v1.30.4"), target: channelOf("v1.31")},
-		"C123: workers before their control plane": {
+		"the first of several minor upgrades": {versions: at("v1.30.4"), target: channelOf("v1.31")},
+		"workers before their control plane": {
 			versions: running("v1.32.9", "v1.32.9"), target: channelOf("v1.33"), order: policy.WorkersOnly,
-			reason: policy.ReasonSkewTooWide, says: "workers at v1.33 would be newer than the control plane at v1.32.9",
+			reason: policy.ReasonSkewTooWide, wantText: "workers at v1.33 would be newer than the control plane at v1.32.9",
 		},
-		"C123: workers before one machine of their control plane": {
+		"workers before one machine of their control plane": {
 			versions: running("v1.33.1 v1.32.9", "v1.32.9"), target: channelOf("v1.33"), order: policy.WorkersOnly,
-			reason: policy.ReasonSkewTooWide, says: "the control plane at v1.32.9",
+			reason: policy.ReasonSkewTooWide, wantText: "the control plane at v1.32.9",
 		},
-		"C123: workers ahead of the control plane are said, and it is planned": {
+		"workers ahead of the control plane are reported and planned": {
 			versions: running("v1.32.9", "v1.33.1"), target: channelOf("v1.33"),
 			skewed: []string{"m/ns/c: has workers at v1.33.1, which are newer than the control plane at v1.32.9"},
 		},
-		"C126: numbers, not text":                 {versions: at("v1.33.9"), target: channelOf("v1.33.10")},
-		"C126: a release candidate is no release": {versions: at("v1.33.4-rc.0"), target: channelOf("v1.33.4")},
-		"C126: build metadata says nothing":       {versions: at("v1.33.4+k8s1"), target: channelOf("v1.33.4")},
+		"numbers, not text":                        {versions: at("v1.33.9"), target: channelOf("v1.33.10")},
+		"a release candidate precedes its release": {versions: at("v1.33.4-rc.0"), target: channelOf("v1.33.4")},
+		"build metadata is ignored":                {versions: at("v1.33.4+k8s1"), target: channelOf("v1.33.4")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			made, err := plan.Make(plan.Input{
@@ -111,8 +111,8 @@ func TestLaw19WhatThePlanMakesOfVersions(t *testing.T) {
 			if len(made.Ineligible) > 0 {
 				got = made.Ineligible[0]
 			}
-			if got.Reason != tc.reason || !strings.Contains(got.Message, tc.says) || made.Waves[0].Planned+len(made.Ineligible) != 1 {
-				t.Errorf("got %s (%s), %d planned; want %q: %s", got.Reason, got.Message, made.Waves[0].Planned, tc.reason, tc.says)
+			if got.Reason != tc.reason || !strings.Contains(got.Message, tc.wantText) || made.Waves[0].Planned+len(made.Ineligible) != 1 {
+				t.Errorf("got %s (%s), %d planned; want %q: %s", got.Reason, got.Message, made.Waves[0].Planned, tc.reason, tc.wantText)
 			}
 			if diff := cmp.Diff(tc.skewed, made.Skewed); diff != "" {
 				t.Errorf("skewed (-want +got):\n%s", diff)
@@ -121,23 +121,22 @@ func TestLaw19WhatThePlanMakesOfVersions(t *testing.T) {
 	}
 }
 
-// TestC126ATargetThatIsNoVersionPlansNothing: neither the target nor a cluster is guessed.
-func TestC126ATargetThatIsNoVersionPlansNothing(t *testing.T) {
+// An invalid version is never guessed, for the target or for a cluster.
+func TestInvalidVersionPreventsPlanning(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	for name, text := range map[string]string{
-		"C126: latest/edge is not resolved": "", "a risk": "edge", "a major": "v1", "a range": ">=1.33", "spaces": " v1.33",
+		"latest/edge is not resolved": "", "a risk": "edge", "a major": "v1", "a range": ">=1.33", "spaces": " v1.33",
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := planned(t, plan.Target{Text: "channel=latest/edge", Version: text}, rest, numbered("m", 1)...)
-			if why := refusal(t, err); why.Reason != policy.ReasonInvalid {
+			if why := planErrorOf(t, err); why.Reason != policy.ReasonInvalid {
 				t.Errorf("%s: %s", why.Reason, why.Message)
 			}
 		})
 	}
 }
 
-// What one cluster carries says nothing of another with the same versions.
-func TestWhatIsCarriedIsJudgedForEachCluster(t *testing.T) {
+func TestCachedEligibilityDependsOnTheLastRefresh(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	made, err := planned(t, channelOf("v1.33.9"), rest, candidate("m/ns/1", carrying(version.CarriedByAll, "v1.33.10")),
 		candidate("m/ns/2", carrying(version.CarriedByNone, "v1.33.10")))
@@ -149,8 +148,7 @@ func TestWhatIsCarriedIsJudgedForEachCluster(t *testing.T) {
 	}
 }
 
-// Clusters of the same versions are judged alike, and those of others are not judged by them.
-func TestVersionsAreJudgedForEachCluster(t *testing.T) {
+func TestCachedEligibilityDependsOnVersions(t *testing.T) {
 	made, err := plan.Make(plan.Input{
 		Target: channelOf("v1.33"), NoCanaries: true, Waves: []plan.WaveSpec{{Name: "rest", Rest: true}},
 		Candidates: []plan.Candidate{

@@ -14,57 +14,56 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Settings are what an approval covers besides the plan: everything that may be edited during a rollout and says how
-// fast, how much at once and when it goes. Pauses and Freezes are not among them.
+// Settings holds the values that an approval covers in addition to the plan. They control the speed, concurrency and schedule
+// of a rollout, and can be edited while it runs. Pauses and Freezes are not included.
 //
-// They are stored as text (see Text). A field that is added later must mean the slowest setting where it is missing.
+// Settings are stored as JSON (see Text). The zero value of any new field must be its most restrictive setting.
 type Settings struct {
-	// Waves in order, canaries first.
+	// Waves are in rollout order, starting with the canaries.
 	Waves []WaveSettings `json:"waves,omitempty"`
-	// Limits over all waves, in any order.
+	// Limits apply across all waves. Their order is irrelevant.
 	Limits []LimitSettings `json:"limits,omitempty"`
-	// ReserveBudget as in policy.Fleet.
+	// ReserveBudget mirrors policy.Fleet.ReserveBudget.
 	ReserveBudget bool `json:"reserveBudget,omitempty"`
-	// AnyTime: the policy names no calendar, and says so. Calendars may still select clusters.
+	// AnyTime is true if the policy explicitly names no calendar. Calendars can still apply through their own selectors.
 	AnyTime bool `json:"anyTime,omitempty"`
-	// Calendars that apply to clusters of the rollout, in any order. One for several time zones counts once.
+	// Calendars lists the calendars that apply to the rollout, in any order. A calendar with several time zones appears once.
 	Calendars []CalendarSettings `json:"calendars,omitempty"`
-	// MaxUnknown as in policy.Unreachable: negative is MaxConcurrency of the wave.
+	// MaxUnknown mirrors policy.Unreachable.MaxUnknown. A negative value means the MaxConcurrency of the wave.
 	MaxUnknown int `json:"maxUnknown,omitempty"`
-	// Grace as in policy.Unreachable.
+	// Grace mirrors policy.Unreachable.Grace.
 	Grace time.Duration `json:"grace,omitempty"`
-	// BeforeStart is CatchUp, Wait or Fail, as in the policy's unreachable.beforeStart; empty: CatchUp.
+	// BeforeStart is the policy's unreachable.beforeStart: CatchUp (the default), Wait or Fail.
 	BeforeStart string `json:"beforeStart,omitempty"`
-	// DeferralMax is for how long the owner of a cluster may defer it.
+	// DeferralMax is how long a cluster owner may defer an upgrade.
 	DeferralMax time.Duration `json:"deferralMax,omitempty"`
-	// CatchUpFor as in policy.Fleet. Zero: without limit.
+	// CatchUpFor mirrors policy.Fleet.CatchUpFor. Zero means no limit.
 	CatchUpFor time.Duration `json:"catchUpFor,omitempty"`
-	// OnMovedHalt as in Target.
+	// OnMovedHalt mirrors Target.OnMovedHalt.
 	OnMovedHalt bool `json:"onMovedHalt,omitempty"`
-	// Order of owners inside a cluster; empty: policy.ControlPlaneFirst.
+	// Order is the order in which the node groups of a cluster are upgraded. It defaults to policy.ControlPlaneFirst.
 	Order policy.Order `json:"order,omitempty"`
 	// MachinesAtOnce is how many workers of one cluster are upgraded at once. Less than 1 counts as 1.
 	MachinesAtOnce int `json:"machinesAtOnce,omitempty"`
-	// SingleControlPlane is Refuse, AllowMarked or Allow, as in the policy's upgrade.singleControlPlane; empty: Refuse.
+	// SingleControlPlane is the policy's upgrade.singleControlPlane: Refuse (the default), AllowMarked or Allow.
 	SingleControlPlane string `json:"singleControlPlane,omitempty"`
-	// AllowManagedTopology as in Input.
+	// AllowManagedTopology mirrors Input.AllowManagedTopology.
 	AllowManagedTopology bool `json:"allowManagedTopology,omitempty"`
-	// Priority among policies that select the same cluster.
+	// Priority ranks the policies that select the same cluster.
 	Priority int `json:"priority,omitempty"`
-	// RequestedBy is who requested the change, whose own approval does not count. Empty: the policy does not say.
+	// RequestedBy is the user who requested the change, if the policy names one. That user's approval does not count.
 	RequestedBy string `json:"requestedBy,omitempty"`
-	// Checks of the policy, in any order.
+	// Checks are the checks of the policy, in any order.
 	Checks []CheckSettings `json:"checks,omitempty"`
 }
 
 // WaveSettings are the settings of one wave.
 type WaveSettings struct {
-	// Name of the wave.
 	Name string `json:"name"`
 	// MaxConcurrency and MaxFailures are counts. A MaxConcurrency under 1 counts as 1.
 	MaxConcurrency int `json:"maxConcurrency,omitempty"`
 	MaxFailures    int `json:"maxFailures,omitempty"`
-	// Soak, Approvals, Deadline and DeadlineContinue as in policy.Wave.
+	// Soak, Approvals, Deadline and DeadlineContinue mirror the fields of policy.Wave.
 	Soak             time.Duration `json:"soak,omitempty"`
 	Approvals        int           `json:"approvals,omitempty"`
 	Deadline         time.Duration `json:"deadline,omitempty"`
@@ -73,24 +72,22 @@ type WaveSettings struct {
 
 // LimitSettings are the settings of one policy.Limit.
 type LimitSettings struct {
-	// Label whose values are the groups; empty: management clusters are.
+	// Label is the key by whose values clusters are grouped. If it is empty, they are grouped by management cluster.
 	Label string `json:"label,omitempty"`
-	// Max clusters in flight in one group. Under 1 counts as 1.
+	// Max is the maximum number of clusters in progress per group. Values below 1 count as 1.
 	Max int `json:"max,omitempty"`
 }
 
-// CalendarSettings are one MaintenanceCalendar.
+// CalendarSettings identifies a MaintenanceCalendar and its contents.
 type CalendarSettings struct {
-	// Name of it.
 	Name string `json:"name"`
-	// Hash of its contents, including the selector (see ContentHash). Empty: it does not exist or cannot be read, so it is
-	// closed.
+	// Hash is the ContentHash of the calendar, including its selector. It is empty if the calendar is missing or invalid, and therefore closed.
 	Hash string `json:"hash,omitempty"`
-	// BySelector: it applies to the clusters that it selects itself. Otherwise the policy names it, and it applies to all.
+	// BySelector is true if the calendar applies only through its own selector. Otherwise the policy names it, and it applies to all clusters.
 	BySelector bool `json:"bound,omitempty"`
 }
 
-// SettingsOf are the settings in a Fleet. The caller adds the others: AnyTime, Calendars, BeforeStart, DeferralMax,
+// SettingsOf extracts the settings from a Fleet. The caller adds the others: AnyTime, Calendars, BeforeStart, DeferralMax,
 // Order, MachinesAtOnce, SingleControlPlane, AllowManagedTopology and Priority.
 func SettingsOf(f policy.Fleet) Settings {
 	s := Settings{
@@ -112,9 +109,9 @@ func SettingsOf(f policy.Fleet) Settings {
 	return s
 }
 
-// Digest identifies the plan of a rollout and its settings in an Approval: a whole SHA-256, since people would look for two
-// plans with the same shorter one. Settings that mean the same have the same digest. The rollout is its UID, so that an
-// Approval of one counts for no later one that has its name.
+// Digest returns the value with which an Approval identifies a plan and its settings. It is a full SHA-256, because a truncated
+// hash would allow a search for colliding plans. Equivalent settings have the same digest. rollout is the UID of the Rollout,
+// so that an Approval does not apply to a later Rollout with the same name.
 func Digest(rollout, planHash string, s Settings) string {
 	return hash("digest/v2", rollout, planHash, s.canonical())
 }
@@ -122,8 +119,9 @@ func Digest(rollout, planHash string, s Settings) string {
 // ContentHash identifies the contents of a calendar.
 func ContentHash(contents ...any) string { return hash(contents...) }
 
-// Covered are the settings that the digest of a rollout stands for from now on. While it is approved and nothing allows
-// more than the stored ones, they stay, so that slower settings can be undone; otherwise they are the current ones.
+// Covered returns the settings from which the digest of a rollout is computed. An approved rollout keeps the stored settings
+// unless the current ones widen them, so that a restriction can be reverted without a new approval. In all other cases, Covered
+// returns the current settings.
 func Covered(stored, now Settings, approved bool) Settings {
 	if approved && !Widens(stored, now) {
 		return stored
@@ -131,20 +129,20 @@ func Covered(stored, now Settings, approved bool) Settings {
 	return now
 }
 
-// Text is the JSON of the settings, for ParseSettings.
+// Text encodes the settings as JSON, for ParseSettings.
 func (s Settings) Text() string {
 	// Encoding these types cannot fail.
 	text, _ := json.Marshal(s)
 	return string(text)
 }
 
-// ParseSettings reads Text. If it is cut off or has unknown fields, that is an error.
+// ParseSettings decodes the output of Text. It rejects truncated input and unknown fields.
 func ParseSettings(text string) (Settings, error) {
 	decoder := json.NewDecoder(strings.NewReader(text))
 	decoder.DisallowUnknownFields()
 	var s struct {
 		Settings
-		LateJoiners bool `json:"lateJoiners"` // of storage format 1; it has no effect
+		LateJoiners bool `json:"lateJoiners"` // written by storage format 1, and ignored
 	}
 	if err := decoder.Decode(&s); err != nil {
 		return Settings{}, fmt.Errorf("reading the settings of a digest: %w", err)
@@ -155,7 +153,7 @@ func ParseSettings(text string) (Settings, error) {
 	return s.Settings, nil
 }
 
-// The values of BeforeStart and SingleControlPlane.
+// These are the values of BeforeStart and SingleControlPlane.
 const (
 	beforeStartCatchUp = "CatchUp"
 	beforeStartWait    = "Wait"
@@ -166,7 +164,7 @@ const (
 	singleAllow       = "Allow"
 )
 
-// canonical settings are equal if the settings mean the same.
+// canonical is the normal form of Settings, in which equivalent settings are equal.
 type canonical struct {
 	Settings
 	// MaxUnknowns has MaxUnknown for each wave.
@@ -187,8 +185,8 @@ func (s Settings) canonical() canonical {
 		}
 		c.MaxUnknowns = append(c.MaxUnknowns, unknown)
 	}
-	c.Limits, c.Calendars = strictest(s.Limits), restricting(s.Calendars)
-	c.AnyTime = s.AnyTime && !named(c.Calendars)
+	c.Limits, c.Calendars = strictestLimits(s.Limits), effectiveCalendars(s.Calendars)
+	c.AnyTime = s.AnyTime && !hasPolicyCalendar(c.Calendars)
 	c.Grace, c.DeferralMax, c.CatchUpFor = max(0, s.Grace), max(0, s.DeferralMax), max(0, s.CatchUpFor)
 	c.BeforeStart = cmp.Or(s.BeforeStart, beforeStartCatchUp)
 	c.Order = cmp.Or(s.Order, policy.ControlPlaneFirst)
@@ -197,8 +195,8 @@ func (s Settings) canonical() canonical {
 	return c
 }
 
-// strictest keeps the lowest limit for each label, since all must hold.
-func strictest(limits []LimitSettings) []LimitSettings {
+// strictestLimits keeps the lowest limit for each label, since all must hold.
+func strictestLimits(limits []LimitSettings) []LimitSettings {
 	sorted := make([]LimitSettings, 0, len(limits))
 	for _, l := range limits {
 		sorted = append(sorted, LimitSettings{Label: l.Label, Max: max(1, l.Max)})
@@ -209,8 +207,8 @@ func strictest(limits []LimitSettings) []LimitSettings {
 	return slices.CompactFunc(sorted, func(a, b LimitSettings) bool { return a.Label == b.Label })
 }
 
-// restricting leaves out calendars that have no effect beside the others, since all must be open.
-func restricting(calendars []CalendarSettings) []CalendarSettings {
+// effectiveCalendars returns the sorted calendars without redundant entries. All calendars must be open, so the stricter entry wins.
+func effectiveCalendars(calendars []CalendarSettings) []CalendarSettings {
 	sorted := append(make([]CalendarSettings, 0, len(calendars)), calendars...)
 	slices.SortFunc(sorted, func(a, b CalendarSettings) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Hash, b.Hash), cmp.Compare(a.order(), b.order()))
@@ -229,12 +227,12 @@ func (c CalendarSettings) order() int {
 	return 1
 }
 
-// restricts: it is closed whenever the other one is, for the same clusters.
+// restricts reports whether c is closed whenever other is, for at least the same clusters.
 func (c CalendarSettings) restricts(other CalendarSettings) bool {
 	return c.Name == other.Name && (c.Hash == "" || c.Hash == other.Hash) && (!c.BySelector || other.BySelector)
 }
 
-// named: the policy names a calendar.
-func named(calendars []CalendarSettings) bool {
+// hasPolicyCalendar reports whether the policy names one of the calendars.
+func hasPolicyCalendar(calendars []CalendarSettings) bool {
 	return slices.ContainsFunc(calendars, func(c CalendarSettings) bool { return !c.BySelector })
 }

@@ -15,19 +15,21 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// few draws small numbers, so that settings are often comparable.
-func few(t *rapid.T, label string) int { return rapid.IntRange(-1, 3).Draw(t, label) }
+// smallInt draws small numbers, so that settings are often comparable.
+func smallInt(t *rapid.T, label string) int { return rapid.IntRange(-1, 3).Draw(t, label) }
 
-func hours(t *rapid.T, label string) time.Duration { return time.Duration(few(t, label)) * time.Hour }
+func hours(t *rapid.T, label string) time.Duration {
+	return time.Duration(smallInt(t, label)) * time.Hour
+}
 
-// someSettings are settings of two waves, sensible or not.
-func someSettings(t *rapid.T) plan.Settings {
+// drawSettings draws arbitrary, possibly invalid, settings for two waves.
+func drawSettings(t *rapid.T) plan.Settings {
 	s := plan.Settings{
 		ReserveBudget: rapid.Bool().Draw(t, "reserve"), AnyTime: rapid.Bool().Draw(t, "anyTime"),
-		MaxUnknown: few(t, "maxUnknown"), Grace: hours(t, "grace"), DeferralMax: hours(t, "deferral"),
+		MaxUnknown: smallInt(t, "maxUnknown"), Grace: hours(t, "grace"), DeferralMax: hours(t, "deferral"),
 		BeforeStart: rapid.SampledFrom([]string{"", "CatchUp", "Wait", "Fail", "x"}).Draw(t, "beforeStart"),
 		CatchUpFor:  hours(t, "catchUp"),
-		OnMovedHalt: rapid.Bool().Draw(t, "onMoved"), MachinesAtOnce: few(t, "machines"), Priority: few(t, "priority"),
+		OnMovedHalt: rapid.Bool().Draw(t, "onMoved"), MachinesAtOnce: smallInt(t, "machines"), Priority: smallInt(t, "priority"),
 		Order:              rapid.SampledFrom([]policy.Order{"", policy.ControlPlaneFirst, policy.WorkersOnly}).Draw(t, "order"),
 		SingleControlPlane: rapid.SampledFrom([]string{"", "Refuse", "AllowMarked", "Allow", "x"}).Draw(t, "single"),
 		RequestedBy:        rapid.SampledFrom([]string{"", "jane", "joe"}).Draw(t, "requestedBy"),
@@ -36,13 +38,13 @@ func someSettings(t *rapid.T) plan.Settings {
 	}
 	for _, name := range []string{"a", "b"} {
 		s.Waves = append(s.Waves, plan.WaveSettings{
-			Name: name, MaxConcurrency: few(t, "concurrency"), MaxFailures: few(t, "failures"), Soak: hours(t, "soak"),
-			Approvals: few(t, "approvals"), Deadline: hours(t, "deadline"), DeadlineContinue: rapid.Bool().Draw(t, "continue"),
+			Name: name, MaxConcurrency: smallInt(t, "concurrency"), MaxFailures: smallInt(t, "failures"), Soak: hours(t, "soak"),
+			Approvals: smallInt(t, "approvals"), Deadline: hours(t, "deadline"), DeadlineContinue: rapid.Bool().Draw(t, "continue"),
 		})
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "limits") {
 		s.Limits = append(s.Limits, plan.LimitSettings{
-			Label: rapid.SampledFrom([]string{"", "site"}).Draw(t, "label"), Max: few(t, "max"),
+			Label: rapid.SampledFrom([]string{"", "site"}).Draw(t, "label"), Max: smallInt(t, "max"),
 		})
 	}
 	for range rapid.IntRange(0, 3).Draw(t, "calendars") {
@@ -54,13 +56,13 @@ func someSettings(t *rapid.T) plan.Settings {
 	return s
 }
 
-// a knob is one setting and how to turn it.
+// knob holds the edits that restrict and widen one setting.
 type knob struct {
 	name          string
 	slower, wider func(*plan.Settings)
 }
 
-// knobs of settings like those of approved.
+// knobs apply to the settings that approved returns.
 var knobs = []knob{
 	{
 		name:   "concurrency",
@@ -178,7 +180,7 @@ var knobs = []knob{
 	},
 }
 
-// TestSlowerNeverWidensAndWiderAlwaysDoes: whatever else becomes slower at the same time.
+// A wider setting is detected even if others are restricted at the same time.
 func TestSlowerNeverWidensAndWiderAlwaysDoes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		now := approved()
@@ -187,7 +189,7 @@ func TestSlowerNeverWidensAndWiderAlwaysDoes(t *testing.T) {
 			knobs[wider].wider(&now)
 		}
 		for _, i := range rapid.SliceOfN(rapid.IntRange(0, len(knobs)-1), 0, 5).Draw(t, "slower") {
-			// What one knob widened must not be undone, nor a list be changed twice.
+			// Do not revert the widened setting, or edit the same list twice.
 			if wider >= 0 && (i == wider || knobs[i].name == "calendars" || knobs[i].name == "contents" || knobs[i].name == "reach" ||
 				knobs[i].name == "limit" || knobs[i].name == "onDeadline" || knobs[i].name == "maxUnknown") {
 				continue
@@ -200,11 +202,10 @@ func TestSlowerNeverWidensAndWiderAlwaysDoes(t *testing.T) {
 	})
 }
 
-// TestWideningIsAnOrder: nothing widens itself; what is covered by what is covered is covered; two settings that cover each
-// other mean the same, and just these have one digest.
-func TestWideningIsAnOrder(t *testing.T) {
+// Coverage is reflexive and transitive. Two settings have the same digest exactly if they cover each other.
+func TestCoverageIsAPartialOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		a := someSettings(t)
+		a := drawSettings(t)
 		b, c := a, a
 		mix(t, &b)
 		mix(t, &c)
@@ -225,9 +226,9 @@ func TestWideningIsAnOrder(t *testing.T) {
 	})
 }
 
-// mix takes some of the settings from others, so that most stay the same.
+// mix replaces a few of the settings with random values.
 func mix(t *rapid.T, s *plan.Settings) {
-	other := someSettings(t)
+	other := drawSettings(t)
 	for _, i := range rapid.SliceOfN(rapid.IntRange(0, 9), 0, 3).Draw(t, "mix") {
 		switch i {
 		case 0:
@@ -254,10 +255,9 @@ func mix(t *rapid.T, s *plan.Settings) {
 	}
 }
 
-// TestListingOrderDoesNotMatter for limits and calendars, all of which hold.
-func TestListingOrderDoesNotMatter(t *testing.T) {
+func TestOrderOfLimitsAndCalendarsIsIrrelevant(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		a := someSettings(t)
+		a := drawSettings(t)
 		b := a
 		b.Limits = rapid.Permutation(a.Limits).Draw(t, "limits")
 		b.Calendars = rapid.Permutation(a.Calendars).Draw(t, "calendars")

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// approved are settings of which each may become slower and wider.
+// approved returns settings in which every value can be both restricted and widened.
 func approved() plan.Settings {
 	return plan.Settings{
 		Waves: []plan.WaveSettings{
@@ -37,12 +37,12 @@ func approved() plan.Settings {
 	}
 }
 
-func TestWhatAnApprovalCovers(t *testing.T) {
+func TestWiderReportsEditsThatInvalidateAnApproval(t *testing.T) {
 	anyTime := func(s *plan.Settings) { s.Calendars, s.AnyTime = nil, true }
 	for name, tc := range map[string]struct {
-		// covered changes what was approved, edit what it becomes.
+		// covered modifies the approved settings, and edit the current ones.
 		covered, edit func(*plan.Settings)
-		// wider is what is said; none: the approval goes on to count.
+		// wider holds the expected messages. If there are none, the approval remains valid.
 		wider []string
 	}{
 		"nothing changed": {edit: func(*plan.Settings) {}},
@@ -51,8 +51,8 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 			edit:  func(s *plan.Settings) { s.Waves[1].MaxConcurrency = 5 },
 			wider: []string{"wave early: maxConcurrency 5, was 4"},
 		},
-		"none at once counts as one": {edit: func(s *plan.Settings) { s.Waves[0].MaxConcurrency = 0 }},
-		"fewer failures":             {edit: func(s *plan.Settings) { s.Waves[1].MaxFailures = 1 }},
+		"a concurrency of 0 counts as 1": {edit: func(s *plan.Settings) { s.Waves[0].MaxConcurrency = 0 }},
+		"fewer failures":                 {edit: func(s *plan.Settings) { s.Waves[1].MaxFailures = 1 }},
 		"more failures": {
 			edit:  func(s *plan.Settings) { s.Waves[1].MaxFailures = 3 },
 			wider: []string{"wave early: maxFailures 3, was 2"},
@@ -123,10 +123,10 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 				s.Calendars = append(s.Calendars, plan.CalendarSettings{Name: "month-end", Hash: "cccc"})
 			},
 		},
-		"calendars reordered":    {edit: func(s *plan.Settings) { slices.Reverse(s.Calendars) }},
-		"a calendar is lost":     {edit: func(s *plan.Settings) { s.Calendars[0].Hash = "" }},
-		"a calendar is of all":   {edit: func(s *plan.Settings) { s.Calendars[1].BySelector = false }},
-		"calendars for any time": {covered: anyTime, edit: func(*plan.Settings) {}},
+		"calendars reordered":                {edit: func(s *plan.Settings) { slices.Reverse(s.Calendars) }},
+		"a calendar is lost":                 {edit: func(s *plan.Settings) { s.Calendars[0].Hash = "" }},
+		"a calendar applies to all clusters": {edit: func(s *plan.Settings) { s.Calendars[1].BySelector = false }},
+		"calendars for any time":             {covered: anyTime, edit: func(*plan.Settings) {}},
 		"a calendar came back": {
 			covered: func(s *plan.Settings) { s.Calendars[0].Hash = "" }, edit: func(*plan.Settings) {},
 			wider: []string{"calendar eu-nights was edited"},
@@ -139,7 +139,7 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 			edit:  func(s *plan.Settings) { s.Calendars[0].Name = "us-nights" },
 			wider: []string{"calendar eu-nights no longer applies"},
 		},
-		"a calendar no longer of all": {
+		"a calendar applies to fewer clusters": {
 			edit: func(s *plan.Settings) {
 				s.Calendars[0].BySelector, s.Calendars[1].BySelector = true, false
 			},
@@ -151,12 +151,12 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 				"calendar eu-nights no longer applies", "calendar site-freeze no longer applies",
 			},
 		},
-		"no time that is said": {
+		"neither calendars nor anyTime": {
 			covered: anyTime, edit: func(s *plan.Settings) { s.Calendars = nil },
 			wider: []string{"neither calendars nor anyTime is set"},
 		},
-		"fewer that cannot be seen": {edit: func(s *plan.Settings) { s.MaxUnknown = 1 }},
-		"more that cannot be seen": {
+		"a lower maxUnknown": {edit: func(s *plan.Settings) { s.MaxUnknown = 1 }},
+		"a higher maxUnknown": {
 			edit: func(s *plan.Settings) { s.MaxUnknown = -1 },
 			wider: []string{
 				"wave early: maxUnknown 4, was 2", "wave rest: maxUnknown 6, was 2",
@@ -167,24 +167,24 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 			edit:  func(s *plan.Settings) { s.Grace = time.Minute },
 			wider: []string{"unreachable.grace 1m, was 10m"},
 		},
-		"waiting for who is silent": {edit: func(s *plan.Settings) { s.BeforeStart = "Wait" }},
-		"failing who is silent":     {edit: func(s *plan.Settings) { s.BeforeStart = "Fail" }},
+		"waiting for unreachable clusters": {edit: func(s *plan.Settings) { s.BeforeStart = "Wait" }},
+		"failing unreachable clusters":     {edit: func(s *plan.Settings) { s.BeforeStart = "Fail" }},
 		"failing and not waiting": {
 			covered: func(s *plan.Settings) { s.BeforeStart = "Wait" },
 			edit:    func(s *plan.Settings) { s.BeforeStart = "Fail" },
 			wider:   []string{"unreachable.beforeStart Fail, was Wait"},
 		},
-		"not waiting for who is silent": {
+		"not waiting for unreachable clusters": {
 			covered: func(s *plan.Settings) { s.BeforeStart = "Wait" },
 			edit:    func(s *plan.Settings) { s.BeforeStart = "CatchUp" },
 			wider:   []string{"unreachable.beforeStart CatchUp, was Wait"},
 		},
-		"something unknown with who is silent": {
+		"an unknown beforeStart": {
 			edit:  func(s *plan.Settings) { s.BeforeStart = "Guess" },
 			wider: []string{"unreachable.beforeStart Guess, was CatchUp"},
 		},
-		"more patience with owners": {edit: func(s *plan.Settings) { s.DeferralMax = 48 * time.Hour }},
-		"less patience with owners": {
+		"a longer deferral.max": {edit: func(s *plan.Settings) { s.DeferralMax = 48 * time.Hour }},
+		"a shorter deferral.max": {
 			edit:  func(s *plan.Settings) { s.DeferralMax = 0 },
 			wider: []string{"deferral.max 0s, was 24h"},
 		},
@@ -197,7 +197,7 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 			edit:  func(s *plan.Settings) { s.OnMovedHalt = false },
 			wider: []string{"target.onMoved Continue, was Halt"},
 		},
-		"the same order, said": {edit: func(s *plan.Settings) { s.Order = policy.ControlPlaneFirst }},
+		"the same order, set explicitly": {edit: func(s *plan.Settings) { s.Order = policy.ControlPlaneFirst }},
 		"another order": {
 			edit:  func(s *plan.Settings) { s.Order = policy.WorkersOnly },
 			wider: []string{"upgrade.order WorkersOnly, was ControlPlaneFirst"},
@@ -255,9 +255,9 @@ func TestWhatAnApprovalCovers(t *testing.T) {
 	}
 }
 
-// TestLaw21NoSettingChangesUnnoticed: whatever field of the settings is edited, the digest is another, and one of the two
-// is wider. A field that is added and not compared fails here.
-func TestLaw21NoSettingChangesUnnoticed(t *testing.T) {
+// Editing any field must change the digest, and make one of the two settings wider. The test fails for a new field that Wider
+// does not compare.
+func TestEverySettingAffectsTheDigestAndWidening(t *testing.T) {
 	fields := 0
 	var walk func(path string, v reflect.Value, base plan.Settings, now *plan.Settings)
 	walk = func(path string, v reflect.Value, base plan.Settings, now *plan.Settings) {
@@ -294,7 +294,7 @@ func TestLaw21NoSettingChangesUnnoticed(t *testing.T) {
 		}
 		v.Set(old)
 	}
-	// Calendars that bind themselves, beside AnyTime and with one deadline for each, so that no field is without effect.
+	// Use calendars with selectors, AnyTime and a deadline for each wave, so that every field has an effect.
 	base, now := approved(), approved()
 	for _, s := range []*plan.Settings{&base, &now} {
 		s.Calendars[0].BySelector, s.AnyTime = true, true
@@ -306,7 +306,7 @@ func TestLaw21NoSettingChangesUnnoticed(t *testing.T) {
 	}
 }
 
-func TestDigestsNameAPlanAndItsSettings(t *testing.T) {
+func TestDigestIdentifiesAPlanAndItsSettings(t *testing.T) {
 	one := plan.Digest("uid", "plan", approved())
 	if len(one) != 64 || strings.Trim(one, "0123456789abcdef") != "" {
 		t.Errorf("%q is no whole SHA-256: two plans with the same shorter one can be found", one)
@@ -320,7 +320,7 @@ func TestDigestsNameAPlanAndItsSettings(t *testing.T) {
 	if one == plan.Digest("another uid", "plan", approved()) {
 		t.Error("two rollouts have one digest")
 	}
-	// A digest that changes from one version of the hub to the next voids every approval that waits.
+	// A digest that changed between hub versions would invalidate all existing approvals.
 	if want := "8611f1de4b58ddb4b7eb8292353008853a32b59edba913514affb9623a5c3f35"; one != want {
 		t.Errorf("the digest of settings that did not change is %s, was %s", one, want)
 	}
@@ -329,20 +329,20 @@ func TestDigestsNameAPlanAndItsSettings(t *testing.T) {
 	}
 }
 
-func TestSettingsThatMeanTheSameHaveOneDigest(t *testing.T) {
+func TestEquivalentSettingsHaveTheSameDigest(t *testing.T) {
 	for name, edit := range map[string]func(*plan.Settings){
-		"none at once is one":               func(s *plan.Settings) { s.Waves[0].MaxConcurrency = 0 },
-		"fewer than no failures":            func(s *plan.Settings) { s.Waves[0].MaxFailures = -1 },
-		"what to do past no deadline":       func(s *plan.Settings) { s.Waves[2].DeadlineContinue = true },
-		"a limit of none is one":            func(s *plan.Settings) { s.Limits = append(s.Limits, plan.LimitSettings{Label: "rack"}) },
-		"limits listed backwards":           func(s *plan.Settings) { slices.Reverse(s.Limits) },
-		"a wider limit of the same":         func(s *plan.Settings) { s.Limits = append(s.Limits, plan.LimitSettings{Max: 9}) },
-		"calendars listed backwards":        func(s *plan.Settings) { slices.Reverse(s.Calendars) },
-		"a calendar listed twice":           func(s *plan.Settings) { s.Calendars = append(s.Calendars, s.Calendars[0]) },
-		"any time beside a named calendar":  func(s *plan.Settings) { s.AnyTime = true },
-		"the default beforeStart, said":     func(s *plan.Settings) { s.BeforeStart = "CatchUp" },
-		"the default order, said":           func(s *plan.Settings) { s.Order = policy.ControlPlaneFirst },
-		"a calendar that binds what it may": func(s *plan.Settings) { s.Calendars = append(s.Calendars, bound(s.Calendars[0])) },
+		"a concurrency of 0 equals 1":      func(s *plan.Settings) { s.Waves[0].MaxConcurrency = 0 },
+		"negative maxFailures":             func(s *plan.Settings) { s.Waves[0].MaxFailures = -1 },
+		"onDeadline without a deadline":    func(s *plan.Settings) { s.Waves[2].DeadlineContinue = true },
+		"a limit of none is one":           func(s *plan.Settings) { s.Limits = append(s.Limits, plan.LimitSettings{Label: "rack"}) },
+		"limits listed backwards":          func(s *plan.Settings) { slices.Reverse(s.Limits) },
+		"a wider limit of the same":        func(s *plan.Settings) { s.Limits = append(s.Limits, plan.LimitSettings{Max: 9}) },
+		"calendars listed backwards":       func(s *plan.Settings) { slices.Reverse(s.Calendars) },
+		"a calendar listed twice":          func(s *plan.Settings) { s.Calendars = append(s.Calendars, s.Calendars[0]) },
+		"any time beside a named calendar": func(s *plan.Settings) { s.AnyTime = true },
+		"an explicit default beforeStart":  func(s *plan.Settings) { s.BeforeStart = "CatchUp" },
+		"an explicit default order":        func(s *plan.Settings) { s.Order = policy.ControlPlaneFirst },
+		"a redundant calendar selector":    func(s *plan.Settings) { s.Calendars = append(s.Calendars, bound(s.Calendars[0])) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			was, is := approved(), approved()
@@ -370,9 +370,9 @@ func bound(c plan.CalendarSettings) plan.CalendarSettings {
 	return c
 }
 
-// TestADigestStandsForWhatWasApproved: while nobody has approved it, it is of the settings that people see, so that a wider
-// setting of the past is not approved unseen; once somebody has, slower settings may come and go.
-func TestADigestStandsForWhatWasApproved(t *testing.T) {
+// Before an approval, the digest covers the current settings, so that nobody unknowingly approves earlier, wider ones. After
+// it, restrictions can be added and reverted.
+func TestCoveredKeepsApprovedSettingsUntilTheyAreWidened(t *testing.T) {
 	stored, slower, wider := approved(), approved(), approved()
 	slower.Waves[2].MaxConcurrency, wider.Waves[2].MaxConcurrency = 2, 7
 	for name, tc := range map[string]struct {
@@ -393,7 +393,7 @@ func TestADigestStandsForWhatWasApproved(t *testing.T) {
 	}
 }
 
-func TestSettingsAreKeptAsText(t *testing.T) {
+func TestSettingsRoundTripThroughText(t *testing.T) {
 	got, err := plan.ParseSettings(approved().Text())
 	if err != nil {
 		t.Fatal(err)
@@ -413,8 +413,8 @@ func TestSettingsAreKeptAsText(t *testing.T) {
 	}
 }
 
-// TestTheFleetSaysItsSettings: the wave of catch-up is not among them, since its limits are those of the last wave.
-func TestTheFleetSaysItsSettings(t *testing.T) {
+// The catch-up wave is omitted, because it has the limits of the last wave.
+func TestSettingsOfExtractsTheSettingsOfAFleet(t *testing.T) {
 	f := policy.Fleet{
 		Waves: []policy.Wave{
 			{Name: "canaries", Canary: true, MaxConcurrency: 1, Soak: time.Hour, Approvals: 1, Deadline: 2 * time.Hour},
