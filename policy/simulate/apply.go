@@ -15,10 +15,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// effect is what an event of one kind changes, and its text in the log.
+// effect holds the log template and the state change for one kind of event.
 type effect struct {
 	text  string
-	apply func(*world, Event)
+	apply func(*simulation, Event)
 }
 
 func effects() map[EventKind]effect {
@@ -29,7 +29,7 @@ func effects() map[EventKind]effect {
 		},
 		ClusterSlow: {
 			"machines of {cluster} take {takes} from now on",
-			onCluster(func(c *sharedCluster, e Event) { c.takes = e.Takes }),
+			onCluster(func(c *sharedCluster, e Event) { c.machineDuration = e.Takes }),
 		},
 		ClusterSick:   {"{cluster} is not healthy", setHealth(policy.Unhealthy)},
 		ClusterUnseen: {"the health of {cluster} is not known", setHealth(policy.HealthUnknown)},
@@ -56,15 +56,15 @@ func effects() map[EventKind]effect {
 				c.ownerRequest = cluster.OwnerRequest{DeferUntil: e.Until, Hold: e.Until.IsZero(), DeferReason: e.Text}
 			}),
 		},
-		ClusterLeaves: {"{cluster} is deleted", onCluster(func(c *sharedCluster, _ Event) { c.gone = true })},
+		ClusterLeaves: {"{cluster} is deleted", onCluster(func(c *sharedCluster, _ Event) { c.deleted = true })},
 		CheckFails:    {"check {name} fails in {cluster}", setCheck(true)},
 		CheckPasses:   {"check {name} passes in {cluster}", setCheck(false)},
-		LabelFlaps:    {"{cluster} loses its label and gets it back", func(*world, Event) {}},
+		LabelFlaps:    {"{cluster} loses its label and gets it back", func(*simulation, Event) {}},
 		MemberSilent:  {"{member} becomes unreachable", setReady(false)},
 		MemberBack:    {"{member} is reachable again", setReady(true)},
-		HubDown:       {"the hub stops", func(w *world, _ Event) { w.hubDownSince = w.now }},
-		HubBack:       {"the hub is running again", func(w *world, _ Event) { w.hubDownSince = time.Time{} }},
-		Frozen:        {"freeze {name} by {by} of {whom}, from {from} until {until}", (*world).addFreeze},
+		HubDown:       {"the hub stops", func(s *simulation, _ Event) { s.hubDownSince = s.now }},
+		HubBack:       {"the hub is running again", func(s *simulation, _ Event) { s.hubDownSince = time.Time{} }},
+		Frozen:        {"freeze {name} by {by} of {whom}, from {from} until {until}", (*simulation).addFreeze},
 		Thawed:        {"freeze {name} is removed", onFleet(removeFreeze)},
 		Approved:      {"{by} approves wave {wave}{expiry}", addApproval(false)},
 		Rejected:      {"{by} rejects wave {wave}", addApproval(true)},
@@ -76,23 +76,23 @@ func effects() map[EventKind]effect {
 			onFleet(func(f *policy.Fleet, e Event) { f.Digest = e.Name }),
 		},
 		ReleaseBlocked:   {"{version} is blocked", onFleet(func(f *policy.Fleet, e Event) { f.Blocked = "its VersionCatalog blocks " + e.Version })},
-		TargetMoves:      {"the channel now has {version}", (*world).moveTarget},
+		TargetMoves:      {"the channel now has {version}", (*simulation).moveTarget},
 		RolloutCancelled: {"the rollout is cancelled", onFleet(func(f *policy.Fleet, _ Event) { f.Cancelled = true })},
 		TargetChanges:    {"a newer target supersedes the rollout", onFleet(func(f *policy.Fleet, _ Event) { f.Superseded = true })},
 	}
 }
 
 // applyEvent applies one event and reconciles the clusters that it affects.
-func (w *world) applyEvent(e Event) {
+func (s *simulation) applyEvent(e Event) {
 	ef, known := effects()[e.Kind]
 	if !known {
-		ef = effect{"ignored, since there is no " + string(e.Kind), func(*world, Event) {}}
+		ef = effect{"ignored, since there is no " + string(e.Kind), func(*simulation, Event) {}}
 	}
-	for _, r := range w.rollouts {
+	for _, r := range s.rollouts {
 		r.addEntry(EventEntry, "", "%s", e.describe(ef.text))
 	}
-	ef.apply(w, e)
-	for _, r := range w.rollouts {
+	ef.apply(s, e)
+	for _, r := range s.rollouts {
 		r.needsDecision, r.incremental = true, nil
 		for _, rc := range r.clusters {
 			if e.affects(rc) {
@@ -102,9 +102,9 @@ func (w *world) applyEvent(e Event) {
 	}
 }
 
-// describe fills the fields of the event into a text.
+// describe substitutes the fields of the event into a template.
 func (e Event) describe(template string) string {
-	whom, from, expiry := cmp.Or(e.Cluster, "every cluster"), formatTime(e.From), ""
+	scope, from, expiry := cmp.Or(e.Cluster, "every cluster"), formatTime(e.From), ""
 	if e.From.IsZero() {
 		from = "now"
 	}
@@ -115,7 +115,7 @@ func (e Event) describe(template string) string {
 		template += ": " + e.Text
 	}
 	return strings.NewReplacer(
-		"{cluster}", e.Cluster, "{member}", e.Member, "{wave}", e.Wave, "{name}", e.Name, "{by}", e.By, "{whom}", whom,
+		"{cluster}", e.Cluster, "{member}", e.Member, "{wave}", e.Wave, "{name}", e.Name, "{by}", e.By, "{whom}", scope,
 		"{from}", from, "{until}", formatTime(e.Until), "{expiry}", expiry, "{takes}", text.Duration(e.Takes),
 		"{version}", e.Version,
 	).Replace(template)
@@ -136,10 +136,10 @@ func (e Event) affects(rc *rolloutCluster) bool {
 // isNamed reports whether an event names this cluster, by path or ID.
 func (rc *rolloutCluster) isNamed(name string) bool { return rc.path == name || rc.result.ID == name }
 
-// onFleet changes the fleet of every rollout.
-func onFleet(apply func(*policy.Fleet, Event)) func(*world, Event) {
-	return func(w *world, e Event) {
-		for _, r := range w.rollouts {
+// onFleet returns an effect that modifies the fleet of every rollout to which the event applies.
+func onFleet(apply func(*policy.Fleet, Event)) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
+		for _, r := range s.rollouts {
 			later := r.in.Step != "" && !e.Lasts() && e.At.Before(r.in.From)
 			if !later && (e.Version == "" || e.Version == r.in.Step || strings.HasPrefix(r.in.Step, e.Version+"+")) {
 				apply(&r.fleet, e)
@@ -148,10 +148,10 @@ func onFleet(apply func(*policy.Fleet, Event)) func(*world, Event) {
 	}
 }
 
-// onCluster changes the cluster that the event names.
-func onCluster(apply func(*sharedCluster, Event)) func(*world, Event) {
-	return func(w *world, e Event) {
-		for _, r := range w.rollouts {
+// onCluster returns an effect that modifies the cluster that the event names.
+func onCluster(apply func(*sharedCluster, Event)) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
+		for _, r := range s.rollouts {
 			for _, rc := range r.clusters {
 				if rc.isNamed(e.Cluster) {
 					apply(rc.sharedCluster, e)
@@ -162,37 +162,37 @@ func onCluster(apply func(*sharedCluster, Event)) func(*world, Event) {
 	}
 }
 
-func setHealth(health policy.Health) func(*world, Event) {
-	return func(w *world, e Event) {
+func setHealth(health policy.Health) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
 		onCluster(func(c *sharedCluster, _ Event) {
 			if c.health != health {
-				c.health, c.healthSince = health, w.now
+				c.health, c.healthSince = health, s.now
 			}
-		})(w, e)
+		})(s, e)
 	}
 }
 
-// setReady sets whether a member answers.
-func setReady(ready bool) func(*world, Event) {
-	return func(w *world, e Event) {
+// setReady returns an effect that makes a management cluster reachable or unreachable.
+func setReady(ready bool) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
 		onFleet(func(f *policy.Fleet, _ Event) {
 			if m, known := f.Members[e.Member]; known && m.Ready != ready {
-				m.Ready, m.Since, m.Reason, m.Message = ready, w.now, "", ""
+				m.Ready, m.Since, m.Reason, m.Message = ready, s.now, "", ""
 				if !ready {
 					m.Reason, m.Message = "Unreachable", "it is unreachable"
 				}
 				f.Members[e.Member] = m
 			}
-		})(w, e)
+		})(s, e)
 	}
 }
 
-func (w *world) addFreeze(e Event) {
+func (s *simulation) addFreeze(e Event) {
 	freeze := policy.Freeze{
-		Name: e.Name, Reason: e.Text, By: e.By, From: e.From, Until: e.Until, Created: w.now,
+		Name: e.Name, Reason: e.Text, By: e.By, From: e.From, Until: e.Until, Created: s.now,
 		NewClustersOnly: e.NewClustersOnly, All: e.Cluster == "",
 	}
-	for _, r := range w.rollouts {
+	for _, r := range s.rollouts {
 		freeze.Clusters = map[string]bool{}
 		for _, rc := range r.clusters {
 			if !freeze.All && rc.isNamed(e.Cluster) {
@@ -207,12 +207,12 @@ func removeFreeze(f *policy.Fleet, e Event) {
 	f.Freezes = slices.DeleteFunc(slices.Clone(f.Freezes), func(z policy.Freeze) bool { return z.Name == e.Name })
 }
 
-// addApproval records the approval or rejection of one person, for the current plan and settings.
-func addApproval(rejected bool) func(*world, Event) {
-	return func(w *world, e Event) {
-		for _, r := range w.rollouts {
+// addApproval records the approval or rejection of one user, for the current plan and settings.
+func addApproval(rejected bool) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
+		for _, r := range s.rollouts {
 			r.fleet.Approvals = append(slices.Clip(r.fleet.Approvals), policy.Approval{
-				Name: e.Name, By: e.By, Wave: e.Wave, Digest: r.fleet.Digest, Rejected: rejected, Reason: e.Text, At: w.now,
+				Name: e.Name, By: e.By, Wave: e.Wave, Digest: r.fleet.Digest, Rejected: rejected, Reason: e.Text, At: s.now,
 				ExpiresAt: e.Until, Verified: true,
 			})
 		}
@@ -226,9 +226,9 @@ func promoteWave(f *policy.Fleet, e Event) {
 }
 
 // moveTarget changes the version that clusters get from now on.
-func (w *world) moveTarget(e Event) {
+func (s *simulation) moveTarget(e Event) {
 	architecture := cmp.Or(e.Architecture, "amd64")
-	for _, r := range w.rollouts {
+	for _, r := range s.rollouts {
 		r.versions = maps.Clone(r.versions) // clusters that have finished share the old ones
 		r.versions[architecture] = e.Version
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// clusterPaths returns paths of clusters that alternate between members.
+// clusterPaths returns paths of clusters that alternate between management clusters.
 func clusterPaths(count, members int) []string {
 	paths := make([]string, 0, count)
 	for i := range count {
@@ -52,7 +52,7 @@ func maxWorking(r simulate.Result) int {
 	return most
 }
 
-func TestC018_AWeeklyWindowIsRightAfterManyWeeks(t *testing.T) {
+func TestWeeklyWindowIsRespectedOverManyWeeks(t *testing.T) {
 	s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 1}, clusterPaths(40, 4)...).catchUp().
 		calendar("saturdays", weekly(time.Hour))
 	s.From = time.Date(2026, 9, 25, 0, 0, 0, 0, time.UTC)
@@ -72,7 +72,7 @@ func TestC018_AWeeklyWindowIsRightAfterManyWeeks(t *testing.T) {
 	}
 }
 
-func TestC043_ARestartInTheWindowOf500ClustersIsNoStampede(t *testing.T) {
+func TestRestartDuringAWindowRespectsMaxConcurrency(t *testing.T) {
 	s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 20}, clusterPaths(500, 12)...).catchUp().
 		calendar("nights", window.Spec{Windows: []window.Recurrence{{Schedule: "0 2 * * *", Duration: 4 * time.Hour}}})
 	s.events(
@@ -85,7 +85,7 @@ func TestC043_ARestartInTheWindowOf500ClustersIsNoStampede(t *testing.T) {
 	}
 }
 
-func TestC050_TwoOfTenAreInFlightHoweverLateWordsArrive(t *testing.T) {
+func TestMaxConcurrencyHoldsWithDelayedStatusUpdates(t *testing.T) {
 	for seed := range uint64(200) {
 		s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 2}, clusterPaths(10, 2)...).catchUp()
 		s.Lag, s.Seed = 500*time.Millisecond, seed
@@ -97,7 +97,7 @@ func TestC050_TwoOfTenAreInFlightHoweverLateWordsArrive(t *testing.T) {
 	}
 }
 
-func TestC056_AllFailAtOnceAndNoneStartsAfterTheThird(t *testing.T) {
+func TestNoClusterStartsAfterTheFailureBudgetIsExceeded(t *testing.T) {
 	s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 50, MaxFailures: 2}, clusterPaths(100, 5)...).
 		catchUp()
 	s.each(func(c *policy.Cluster) { c.Work = []policy.Work{{Machines: 3, AtOnce: 1, Each: 10 * time.Second}} })
@@ -116,7 +116,7 @@ func TestC056_AllFailAtOnceAndNoneStartsAfterTheThird(t *testing.T) {
 	}
 }
 
-func TestC058_OfTenClustersFiveAreUntouchedAndTheOneInFlightFinishesItsMachine(t *testing.T) {
+func TestHaltFinishesTheCurrentMachineAndLeavesPendingClustersUntouched(t *testing.T) {
 	_, results := timelineTests()["budget-exceeded"].run(t)
 	got := map[policy.ClusterPhase]int{}
 	for _, c := range results[0].Clusters {
@@ -131,7 +131,7 @@ func TestC058_OfTenClustersFiveAreUntouchedAndTheOneInFlightFinishesItsMachine(t
 	}
 }
 
-func TestC066_ACanaryThatFailsOrTimesOutLeavesTheRestUntouched(t *testing.T) {
+func TestCanaryFailureOrTimeoutLeavesOtherClustersUntouched(t *testing.T) {
 	for _, name := range []string{"canary-fails", "canary-times-out"} {
 		_, results := timelineTests()[name].run(t)
 		for _, c := range results[0].Clusters[1:] {
@@ -145,7 +145,7 @@ func TestC066_ACanaryThatFailsOrTimesOutLeavesTheRestUntouched(t *testing.T) {
 	}
 }
 
-func TestC068_EachWaveHasItsOwnTime(t *testing.T) {
+func TestEachWaveHasItsOwnDeadline(t *testing.T) {
 	for _, deadline := range []time.Duration{time.Hour, 90 * time.Minute} {
 		w := policy.Wave{MaxConcurrency: 1, Deadline: deadline, DeadlineContinue: true}
 		one, two := w, w
@@ -165,7 +165,7 @@ func TestC068_EachWaveHasItsOwnTime(t *testing.T) {
 	}
 }
 
-func TestC122_ThreeMinorsAreThreeRolloutsInThreeWindows(t *testing.T) {
+func TestThreeMinorUpgradesTakeThreeRolloutsAndWindows(t *testing.T) {
 	from := at("01 20:00")
 	for hop, version := range []string{"v1.31.9", "v1.32.5", "v1.33.4"} {
 		s := newScenario().canaries("eu/shop/1").catchUp().calendar("nights", nightly("UTC", 101*time.Minute))
@@ -184,7 +184,7 @@ func TestC122_ThreeMinorsAreThreeRolloutsInThreeWindows(t *testing.T) {
 	}
 }
 
-func TestC155_WhoseOwnerPutsItOffIsDoneInTheNextWindowAndCountsAsNoFailure(t *testing.T) {
+func TestDeferredClusterIsUpgradedInTheNextWindowWithoutAFailure(t *testing.T) {
 	timeline, results := timelineTests()["the-owner-puts-it-off"].run(t)
 	late := results[0].Clusters[2]
 	if !late.Began.Equal(at("02 22:00")) || results[0].Phase != policy.PhaseSucceeded || late.Windows != 1 {

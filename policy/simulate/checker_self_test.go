@@ -91,7 +91,7 @@ func showPhase(path string, phase policy.ClusterPhase) func(*simulate.Step) {
 	}
 }
 
-// hideWaits hides every wait and what is in flight.
+// hideWaits hides every wait and all clusters in progress.
 func hideWaits(step *simulate.Step) {
 	step.Decision = policy.Decision{Phase: policy.PhaseProgressing, Reason: "Progressing", Message: "on its way"}
 	for i := range step.After.Clusters {

@@ -14,18 +14,18 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// checker looks at every step and records violations. It counts on its own and does not use the code that it checks.
+// checker inspects every step and records invariant violations. It keeps its own counts, independently of the code under test.
 type checker struct {
 	in         simulate.Input
 	found      []string
 	finalPhase policy.Phase
-	// work at first sight, number of finished machines and last index of the work, by cluster.
+	// work, done and workIndex hold each cluster's initial work, its number of finished machines and its last work index.
 	work      map[string][]policy.Work
 	done      map[string]int
 	workIndex map[string]int
 	// unhealthyAt is when a cluster was last unhealthy.
 	unhealthyAt map[string]time.Time
-	// running machines by path, of all rollouts that have the cluster.
+	// running holds the batches of all rollouts, by cluster path.
 	running map[string][]simulate.Batch
 }
 
@@ -71,7 +71,7 @@ func (ch *checker) check(s simulate.Step) {
 	ch.checkCounts(s)
 }
 
-// checkMachines checks that these machines were allowed to begin.
+// checkMachines checks that these machines were allowed to start.
 func (ch *checker) checkMachines(s simulate.Step, batch simulate.Batch) {
 	c := find(s.Before, batch.ID)
 	ch.require(batch.Claimed, batch.At, "a machine of %s begins without a claim", c.Path)
@@ -110,7 +110,7 @@ func (ch *checker) checkMachines(s simulate.Step, batch simulate.Batch) {
 // maxDelay is the longest time until a cluster knows about a change.
 func (ch *checker) maxDelay() time.Duration { return 2 * ch.in.Lag }
 
-// frozen reports whether a freeze did not allow the machines to begin, and the cluster could know about it.
+// frozen reports whether the batch started during a freeze that had already propagated to the cluster.
 func (ch *checker) frozen(e simulate.Event, f policy.Fleet, c policy.Cluster, batch simulate.Batch) bool {
 	covered := e.Cluster == "" || e.Cluster == c.Path
 	inside := !batch.At.Before(e.From) && (e.Until.IsZero() || batch.At.Before(e.Until))
@@ -189,7 +189,7 @@ func (ch *checker) checkStart(s simulate.Step, c policy.Cluster) {
 	}
 }
 
-// checkClosed checks that a wave that closes now is complete (law 15) or past its deadline.
+// checkClosed checks that a wave that closes now is complete or past its deadline.
 func (ch *checker) checkClosed(s simulate.Step, i int) {
 	w := s.Before.Waves[i]
 	if !w.ClosedAt.IsZero() || w.DeadlineContinue && w.DeadlineClock.At(s.At) >= w.Deadline {
@@ -202,7 +202,7 @@ func (ch *checker) checkClosed(s simulate.Step, i int) {
 	}
 }
 
-// checkApprovals checks that enough people approved and nobody rejected.
+// checkApprovals checks that enough users approved and nobody rejected.
 func (ch *checker) checkApprovals(s simulate.Step, own int) {
 	w := s.Before.Waves[own]
 	if w.Approvals == 0 {
@@ -248,8 +248,7 @@ func (ch *checker) checkSoak(s simulate.Step, i int) {
 		w.Name, from, w.Soak)
 }
 
-// checkLimits checks the numbers in flight after a start. A wave that closes with the same decision has passed its
-// clusters on.
+// checkLimits checks the number of clusters in progress after a start. A wave that closes with the same decision has passed its clusters on.
 func (ch *checker) checkLimits(s simulate.Step, started policy.Cluster) {
 	f, at := s.After, s.At
 	own := wave(f, started)
@@ -371,7 +370,7 @@ func (ch *checker) checkCounts(s simulate.Step) {
 	}
 }
 
-// violations returns what was found, including a wrong end of the simulation.
+// violations returns the recorded violations, and those in the final result.
 func (ch *checker) violations(r simulate.Result) []string {
 	found := slices.Clone(ch.found)
 	if r.Stopped == "" && r.EndedAt.IsZero() {
@@ -385,18 +384,18 @@ func (ch *checker) violations(r simulate.Result) []string {
 	return found
 }
 
-// usesSlot reports whether a cluster uses a slot: a written intent counts even if no status was reported yet (law 4). It
-// does not ask policy, so that a fault there is seen.
+// usesSlot reports whether a cluster uses a slot: a written intent counts even if no status was reported yet
+// (invariant "Intent before effect"). It does not call package policy, so that it detects bugs there.
 func usesSlot(c policy.Cluster) bool {
-	asked := c.Intent != policy.Wait && c.Intent != "" || c.ReleasingSlot
+	hasIntent := c.Intent != policy.Wait && c.Intent != "" || c.ReleasingSlot
 	switch c.Phase {
 	case policy.Removed:
 		return false
 	case policy.Succeeded, policy.Failed, policy.Ineligible, policy.Skipped:
-		return asked && !c.Settled
+		return hasIntent && !c.Settled
 	case policy.Progressing, policy.Verifying, policy.Holding:
 		return true
 	case policy.Pending, policy.Deferred, "":
 	}
-	return asked
+	return hasIntent
 }

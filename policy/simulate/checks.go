@@ -13,35 +13,35 @@ import (
 
 // Checks pass at once, unless an event makes one fail in a cluster.
 
-// checkState is what the last event about a check says.
+// checkState is the result of a check, as set by the most recent event.
 type checkState struct {
-	fails bool
-	since time.Time
-	text  string
+	fails          bool
+	transitionTime time.Time
+	text           string
 }
 
-func setCheck(fails bool) func(*world, Event) {
-	return func(w *world, e Event) {
+func setCheck(fails bool) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
 		onCluster(func(c *sharedCluster, e Event) {
 			if c.checks == nil {
 				c.checks = map[string]checkState{}
 			}
-			c.checks[e.Name] = checkState{fails, w.now, cmp.Or(e.Text, "simulated failure")}
-		})(w, e)
-		w.checksChanged = true
+			c.checks[e.Name] = checkState{fails, s.now, cmp.Or(e.Text, "simulated failure")}
+		})(s, e)
+		s.checksChanged = true
 	}
 }
 
-// checksAt returns the checks of a cluster that events have changed, at a point that was reached at some time.
+// checksAt returns the results of the checks that events have set for a check point. reached is when the cluster reached that point.
 func (rc *rolloutCluster) checksAt(at policy.CheckPoint, reached time.Time) (all []policy.Check) {
 	for _, rule := range rc.fleet.CheckRules {
 		state, changed := rc.checks[rule.Name]
 		if !changed || rule.At != at || len(rule.Waves) > 0 && !slices.Contains(rule.Waves, rc.result.Wave) {
 			continue
 		}
-		c := policy.Check{Name: rule.Name, At: at, Cluster: rc.path, Result: policy.CheckPassed, Since: state.since, ObservedAt: rc.now, Done: true}
+		c := policy.Check{Name: rule.Name, At: at, Cluster: rc.path, Result: policy.CheckPassed, Since: state.transitionTime, ObservedAt: rc.now, Done: true}
 		if state.fails {
-			deadline := policy.Later(state.since, cmp.Or(reached, rc.now)).Add(rule.Timeout)
+			deadline := policy.Later(state.transitionTime, cmp.Or(reached, rc.now)).Add(rule.Timeout)
 			c.Result, c.Message, c.Overdue = policy.CheckFailed, state.text, !rc.now.Before(deadline)
 			c.Done = at == policy.Finally || c.Overdue && (at == policy.AfterCluster || at == policy.DuringSoak)
 			if !reached.IsZero() && !c.Overdue {
@@ -65,8 +65,8 @@ func (rc *rolloutCluster) wakeAt(deadline time.Time) {
 	})
 }
 
-// ownChecks are those that the controller of the cluster waits for.
-func (rc *rolloutCluster) ownChecks() []policy.Check {
+// upgradeChecks returns the checks that the upgrade controller waits for.
+func (rc *rolloutCluster) upgradeChecks() []policy.Check {
 	if len(rc.checks) == 0 {
 		return nil
 	}

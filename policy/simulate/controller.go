@@ -13,19 +13,19 @@ import (
 )
 
 const (
-	// target and kubelet stand for what every upgraded machine has: clusters that the target does not suit are not in
-	// the fleet.
+	// target and kubelet are placeholders for the release and version of an upgraded machine. Real values are not needed, because
+	// the fleet contains only eligible clusters.
 	target, kubelet = "target", "v1.0"
-	// deferralMax is for how long the request of a cluster's owner is honoured.
+	// deferralMax is how long a cluster owner's deferral is honored.
 	deferralMax = 365 * 24 * time.Hour
 )
 
-// observe returns what the controller of the cluster sees.
+// observe builds the input of cluster.Next from the simulated state.
 func (rc *rolloutCluster) observe() cluster.Observation {
 	o, m := rc.stored, rc.fleet.Members[rc.member]
 	o.Intent, o.NotAfter, o.NotAfterFor, o.Hold = rc.read.intent, rc.read.notAfter, rc.read.notAfterFor, rc.read.hold
 	o.BeforeStart, o.WaveOpen, o.AllowSingleControlPlane = rc.in.BeforeStart, rc.read.waveOpen, true
-	o.Reachable, o.Access, o.Present, o.Paused = m.Ready, m.Upgrade, !rc.gone, rc.paused
+	o.Reachable, o.Access, o.Present, o.Paused = m.Ready, m.Upgrade, !rc.deleted, rc.paused
 	if !m.Ready {
 		o.ReachMessage, o.SilentSince = "management cluster "+rc.member+" is unreachable", m.Since
 	}
@@ -40,7 +40,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, deferralMax
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
-	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.ownChecks()
+	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.upgradeChecks()
 	return o
 }
 
@@ -56,7 +56,7 @@ func (rc *rolloutCluster) waveOpen() bool {
 	return d.Phase == policy.PhaseCatchingUp
 }
 
-// role of an owner, by its index in the work.
+// role returns the role of the node group with the given index in the planned work.
 func role(owner int) cluster.Role {
 	if owner == 0 {
 		return cluster.ControlPlane
@@ -64,17 +64,17 @@ func role(owner int) cluster.Role {
 	return cluster.Workers
 }
 
-// nextRole is the role of the machine that is next, as far as the hub knows.
+// nextRole returns the role of the next machine, according to the status on the hub.
 func (rc *rolloutCluster) nextRole(c policy.Cluster) cluster.Role {
 	return role(len(rc.planned) - len(c.Work))
 }
 
-// owners returns the owners of the cluster with their machines. They are valid until the next call for any cluster.
+// owners returns the node groups of the cluster with their machines. They are valid until the next call for any cluster.
 func (rc *rolloutCluster) owners() []cluster.Owner {
-	owners := slices.Grow(rc.world.owners[:0], len(rc.planned))[:len(rc.planned)]
-	machines := slices.Grow(rc.world.machines[:0], rc.total)[:rc.total]
+	owners := slices.Grow(rc.simulation.owners[:0], len(rc.planned))[:len(rc.planned)]
+	machines := slices.Grow(rc.simulation.machines[:0], rc.total)[:rc.total]
 	clear(machines)
-	rc.world.owners, rc.world.machines = owners, machines
+	rc.simulation.owners, rc.simulation.machines = owners, machines
 	for i, work := range rc.planned {
 		o := &owners[i]
 		*o = cluster.Owner{
@@ -106,7 +106,7 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 	return owners
 }
 
-// grantedAt is when an owner was granted whose machines this rollout has upgraded; zero: it has not yet.
+// grantedAt returns the start time of a node group that this rollout has finished upgrading, or zero for any other.
 func (rc *rolloutCluster) grantedAt(owner int) time.Time {
 	if owner >= rc.workIndex {
 		return time.Time{}
@@ -114,11 +114,11 @@ func (rc *rolloutCluster) grantedAt(owner int) time.Time {
 	return rc.stored.StartedAt
 }
 
-// nextMachine is the name of the machine that is being upgraded, or else of the next one.
+// nextMachine returns the name of the machine that is being upgraded, or else of the next one.
 func (rc *rolloutCluster) nextMachine() string { return rc.name() + "-" + strconv.Itoa(rc.done+1) }
 
-// store keeps what the controller must know at its next step. It reports whether the wait is another one, so that the
-// controller looks again.
+// store persists the state that the controller needs for its next step. It reports whether the phase or reason changed, which
+// requires another reconcile.
 func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 	o := &rc.stored
 	if changed = step.Phase != o.Phase || step.Reason != o.Reason; changed {
@@ -129,16 +129,15 @@ func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 	o.Worked = o.Worked.Run(step.WorkAllowed && o.ProgressDeadline > 0, rc.now)
 	o.Blocked = step.CountBlocked(o.Blocked, rc.now)
 	if waits := step.Phase == policy.Pending || step.Phase == policy.Deferred; step.Starts || waits && step.Settled {
-		o.StartedAt = rc.since(step.Starts, o.StartedAt)
+		o.StartedAt = rc.transitionTime(step.Starts, o.StartedAt)
 	}
-	o.ProvenSince = rc.since(step.AllProven, o.ProvenSince)
-	o.Deferral.Since = rc.since(step.DeferralCounts, o.Deferral.Since)
+	o.ProvenSince = rc.transitionTime(step.AllProven, o.ProvenSince)
+	o.Deferral.Since = rc.transitionTime(step.DeferralCounts, o.Deferral.Since)
 	return changed
 }
 
-// since is when something began that is so now: at the stored time or, if there is none, now. It is zero if it is not
-// so.
-func (rc *rolloutCluster) since(is bool, stored time.Time) time.Time {
+// transitionTime returns the transition time of a condition: zero if it is false, otherwise the stored time, which defaults to now.
+func (rc *rolloutCluster) transitionTime(is bool, stored time.Time) time.Time {
 	switch {
 	case !is:
 		return time.Time{}
@@ -148,8 +147,8 @@ func (rc *rolloutCluster) since(is bool, stored time.Time) time.Time {
 	return stored
 }
 
-// carryOut makes the writes of a step.
-func (rc *rolloutCluster) carryOut(step cluster.Step) {
+// applyStep applies the action of a step to the simulated cluster.
+func (rc *rolloutCluster) applyStep(step cluster.Step) {
 	switch step.Action {
 	case cluster.TakeClaim:
 		rc.holder = rc

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package simulate runs rollouts in virtual time. The real policy.Decide and cluster.Next decide; only machines, people
-// and failures are simulated. Time jumps from event to event, so a year of waiting costs nothing. The same input always
-// gives the same result.
+// Package simulate runs rollouts in virtual time. The real policy.Decide and cluster.Next decide; only machines, users and
+// failures are simulated. Time jumps from event to event, so a year of waiting costs nothing. The same input always gives the
+// same result.
 //
-// The simulated clusters follow the rules of their upgrade method. In place, a machine starts only while the hub's permission lasts,
-// which ends within an hour if the hub is down. Cluster API finishes a control plane, and continues with a pool until the hub holds it.
+// The simulated clusters follow the rules of their upgrade method. In place, a machine starts only while the hub's permission
+// lasts, which ends within an hour if the hub is down. Cluster API finishes a control plane, and continues with a pool until
+// the hub holds it.
 package simulate

@@ -8,19 +8,19 @@ import (
 	"time"
 )
 
-// Event is one thing that happens during the simulation.
+// Event is an external change that occurs during the simulation.
 type Event struct {
 	At time.Time `json:"at"`
 	// Kind decides which of the other fields are used.
 	Kind EventKind `json:"kind"`
-	// Cluster (path or ID), Member (name) or Wave (name) that the event is about.
+	// Cluster (a path or ID), Member and Wave identify the subject of the event.
 	Cluster string `json:"cluster,omitempty"`
 	Member  string `json:"member,omitempty"`
 	Wave    string `json:"wave,omitempty"`
-	// Name of the freeze, approval or check, and By, its author.
+	// Name is the name of the freeze, approval or check. By is its author.
 	Name string `json:"name,omitempty"`
 	By   string `json:"by,omitempty"`
-	// Text is the reason, for people.
+	// Text is a human-readable reason.
 	Text string `json:"text,omitempty"`
 	// From and Until limit a freeze. Until also ends an approval or a deferral. Zero means no limit.
 	From  time.Time `json:"from,omitzero"`
@@ -29,7 +29,7 @@ type Event struct {
 	NewClustersOnly bool `json:"newClustersOnly,omitempty"`
 	// Takes is the duration of each machine from now on.
 	Takes time.Duration `json:"takes,omitempty"`
-	// Version that clusters of this Architecture get from now on. The default architecture is amd64.
+	// Version is the version that clusters of this Architecture get from now on. The default architecture is amd64.
 	Version      string `json:"version,omitempty"`
 	Architecture string `json:"architecture,omitempty"`
 }
@@ -37,11 +37,11 @@ type Event struct {
 // EventKind is the kind of an event.
 type EventKind string
 
-// The kinds of events. Each comment names the fields that the kind uses besides At and Text.
+// These are the kinds of events. Each comment names the fields that the kind uses besides At and Text.
 const (
-	// MachineFails: the current machine of Cluster, or else the next one, fails in all its attempts.
+	// MachineFails fails all attempts on the current machine of Cluster, or on the next one if none is in progress.
 	MachineFails EventKind = "MachineFails"
-	// ClusterSlow: machines of Cluster that begin from now on need Takes. The hub does not know this in advance.
+	// ClusterSlow sets the duration of each later machine of Cluster to Takes. The hub's estimates do not change.
 	ClusterSlow EventKind = "ClusterSlow"
 	// ClusterSick, ClusterUnseen and ClusterWell set the health of Cluster to False, Unknown and True.
 	ClusterSick   EventKind = "ClusterSick"
@@ -50,43 +50,43 @@ const (
 	// ClusterPaused and ClusterResumed pause and resume the Cluster object.
 	ClusterPaused  EventKind = "ClusterPaused"
 	ClusterResumed EventKind = "ClusterResumed"
-	// ClusterClaimed: another hub upgrades Cluster. ClusterFreed: it no longer does.
+	// ClusterClaimed makes another hub claim Cluster. ClusterFreed releases that claim.
 	ClusterClaimed EventKind = "ClusterClaimed"
 	ClusterFreed   EventKind = "ClusterFreed"
-	// OwnerDefers: the owner of Cluster defers the upgrade until Until.
+	// OwnerDefers defers the upgrade of Cluster until Until, on behalf of the cluster owner.
 	OwnerDefers EventKind = "OwnerDefers"
-	// ClusterLeaves: Cluster is deleted.
+	// ClusterLeaves deletes Cluster.
 	ClusterLeaves EventKind = "ClusterLeaves"
-	// CheckFails: the check Name fails in Cluster from now on. CheckPasses: it passes again.
+	// CheckFails makes the check Name fail in Cluster. CheckPasses makes it pass again.
 	CheckFails  EventKind = "CheckFails"
 	CheckPasses EventKind = "CheckPasses"
-	// ReleasePublished: the catalog Name, or each, gets Version. ReleaseBlocked: it blocks Version, which halts its steps.
+	// ReleasePublished adds Version to the catalog Name, or to all catalogs. ReleaseBlocked blocks Version, which halts its steps.
 	ReleasePublished EventKind = "ReleasePublished"
 	ReleaseBlocked   EventKind = "ReleaseBlocked"
-	// LabelFlaps: Cluster is not selected for a short time. This changes nothing (law 15).
+	// LabelFlaps briefly deselects Cluster, which has no effect (invariant "Fixed membership").
 	LabelFlaps EventKind = "LabelFlaps"
-	// MemberSilent: Member does not answer. MemberBack: it answers again.
+	// MemberSilent makes the management cluster Member unreachable. MemberBack makes it reachable again.
 	MemberSilent EventKind = "MemberSilent"
 	MemberBack   EventKind = "MemberBack"
-	// HubDown: the hub does not run. HubBack: it runs again with the state that it had stored.
+	// HubDown stops the hub. HubBack restarts it from its stored state.
 	HubDown EventKind = "HubDown"
 	HubBack EventKind = "HubBack"
-	// Frozen: By creates the freeze Name for Cluster, or for all clusters. Thawed: the freeze is deleted.
+	// Frozen creates the freeze Name as the user By, for Cluster or for all clusters. Thawed deletes it.
 	Frozen EventKind = "Frozen"
 	Thawed EventKind = "Thawed"
-	// Approved and Rejected: By approves or rejects Wave. An approval expires at Until.
+	// Approved and Rejected record the decision of the user By on Wave. An approval expires at Until.
 	Approved EventKind = "Approved"
 	Rejected EventKind = "Rejected"
-	// Promoted: a person ends the soak of Wave.
+	// Promoted ends the soak of Wave early.
 	Promoted EventKind = "Promoted"
 	// PolicyPaused and PolicyResumed pause and resume the policy.
 	PolicyPaused  EventKind = "PolicyPaused"
 	PolicyResumed EventKind = "PolicyResumed"
-	// PolicyEdited: the settings change, and earlier approvals are no longer valid. Name is the new digest.
+	// PolicyEdited sets the digest to Name, which invalidates earlier approvals.
 	PolicyEdited EventKind = "PolicyEdited"
-	// TargetMoves: clusters get Version from now on.
+	// TargetMoves makes the channel install Version from now on.
 	TargetMoves EventKind = "TargetMoves"
-	// RolloutCancelled: a person cancels the rollout. TargetChanges: a newer target replaces it.
+	// RolloutCancelled cancels the rollout. TargetChanges supersedes it with a newer target.
 	RolloutCancelled EventKind = "RolloutCancelled"
 	TargetChanges    EventKind = "TargetChanges"
 )

@@ -38,7 +38,7 @@ func (r *rollout) decide() {
 	r.incremental, r.outdated = nil, false
 	r.updateChecks()
 	r.countActiveElsewhere()
-	before := r.snapshot()
+	before := r.fleetForWatcher()
 	d := policy.Decide(r.fleet, r.now)
 	r.decisions++
 	r.idleDecisions++
@@ -72,8 +72,8 @@ func (r *rollout) detectLoop(d policy.Decision) {
 	}
 }
 
-// store keeps what the hub would store in its objects: clocks and final phases. It reports
-// whether the next decision can be different.
+// store records the state that the hub would store in its objects: clocks and final phases. It reports whether the next
+// decision can be different.
 func (r *rollout) store(d policy.Decision) bool {
 	changed := false
 	for i, state := range d.Waves {
@@ -140,7 +140,7 @@ func (r *rollout) writeIntents(d policy.Decision) {
 	}
 }
 
-// writeInstructions tells the controllers what has changed for their clusters, and returns these clusters.
+// writeInstructions updates the instructions for the upgrade controller, and returns the clusters for which they changed.
 func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluster) []*rolloutCluster {
 	holds := make(map[string]policy.Waiting, len(d.Held))
 	for _, held := range d.Held {
@@ -164,8 +164,8 @@ func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluste
 	return changed
 }
 
-// countActiveElsewhere updates what the fleet knows about other rollouts: clusters in flight in members and under
-// limits, and rollouts that go first where both want the same cluster.
+// countActiveElsewhere updates the fleet's view of other rollouts: their clusters in progress per management cluster and per
+// limit, and their precedence on shared clusters.
 func (r *rollout) countActiveElsewhere() {
 	active := maps.Clone(r.activeElsewhere)
 	for _, other := range r.rollouts {
@@ -185,15 +185,15 @@ func (r *rollout) countActiveElsewhere() {
 	}
 }
 
-// countOtherRollouts updates limits and rivals. It is needed only when several rollouts run.
+// countOtherRollouts updates limits and competing rollouts. It is needed only when several rollouts run.
 func (r *rollout) countOtherRollouts() {
-	beside := 0
+	inOtherSteps := 0
 	for _, other := range r.rollouts {
 		if other != r && r.in.Step != "" && other.in.Name == r.in.Name {
-			beside += inFlight(other.fleet)
+			inOtherSteps += inFlight(other.fleet)
 		}
 	}
-	r.needsDecision, r.fleet.BesideActive = r.needsDecision || beside != r.fleet.BesideActive, beside
+	r.needsDecision, r.fleet.BesideActive = r.needsDecision || inOtherSteps != r.fleet.BesideActive, inOtherSteps
 	for i := range r.fleet.Limits {
 		limit := &r.fleet.Limits[i]
 		others := r.activeInOtherRollouts(i, limit.Label)
@@ -202,14 +202,13 @@ func (r *rollout) countOtherRollouts() {
 	}
 	for i := range r.fleet.Clusters {
 		c := &r.fleet.Clusters[i]
-		rival := r.rival(c.Path)
-		r.needsDecision = r.needsDecision || (rival == nil) != (c.Rival == nil)
-		c.Rival = rival
+		competingRollout := r.competingRollout(c.Path)
+		r.needsDecision = r.needsDecision || (competingRollout == nil) != (c.Rival == nil)
+		c.Rival = competingRollout
 	}
 }
 
-// activeInOtherRollouts counts, by group, the clusters that other rollouts have in flight under the limit with this
-// label.
+// activeInOtherRollouts counts, by group, the clusters that other rollouts have in progress under the limit with this label.
 func (r *rollout) activeInOtherRollouts(limit int, label string) map[string]int {
 	counts := map[string]int{}
 	maps.Copy(counts, r.in.Fleet.Limits[limit].Elsewhere)
@@ -227,27 +226,27 @@ func (r *rollout) activeInOtherRollouts(limit int, label string) map[string]int 
 	return counts
 }
 
-// rival returns the rollout that wants the same cluster now and goes first, or nil.
-func (r *rollout) rival(path string) *policy.Rival {
+// competingRollout returns a rollout with precedence that is about to upgrade the same cluster, or nil.
+func (r *rollout) competingRollout(path string) *policy.Rival {
 	for _, other := range r.rollouts {
 		rc := other.byPath[path]
-		if other != r && rc != nil && goesBefore(other, r) && other.wants(rc) {
+		if other != r && rc != nil && hasPrecedence(other, r) && other.isAboutToUpgrade(rc) {
 			return &policy.Rival{Rollout: other.in.Name, Priority: other.in.Priority}
 		}
 	}
 	return nil
 }
 
-// goesBefore reports whether a rollout goes before another one.
-func goesBefore(r, other *rollout) bool {
+// hasPrecedence reports whether r has precedence over other, by priority and then by input order.
+func hasPrecedence(r, other *rollout) bool {
 	if r.in.Priority != other.in.Priority {
 		return r.in.Priority > other.in.Priority
 	}
 	return slices.Index(r.rollouts, r) < slices.Index(r.rollouts, other)
 }
 
-// wants reports whether the rollout is at the wave of this cluster, and the cluster is not done.
-func (r *rollout) wants(rc *rolloutCluster) bool {
+// isAboutToUpgrade reports whether the rollout is at the wave of this cluster, and the cluster is not done.
+func (r *rollout) isAboutToUpgrade(rc *rolloutCluster) bool {
 	c := r.fleet.Clusters[rc.index]
 	phase := r.lastDecision.Phase
 	if phase != policy.PhaseProgressing && phase != policy.PhaseCatchingUp || cluster.Final(c.Phase) {
@@ -266,7 +265,7 @@ func inFlight(f policy.Fleet) int {
 	return count
 }
 
-// ended reports whether the rollout is in a final phase with nothing in flight.
+// ended reports whether the rollout is in a final phase with no cluster in progress.
 func (r *rollout) ended() bool {
 	switch r.lastDecision.Phase {
 	case policy.PhaseSucceeded, policy.PhaseCompletedWithFailures, policy.PhaseHalted, policy.PhaseCancelled,
@@ -278,8 +277,8 @@ func (r *rollout) ended() bool {
 	return false
 }
 
-// snapshot copies the fleet for Input.Watch.
-func (r *rollout) snapshot() policy.Fleet {
+// fleetForWatcher copies the fleet for Input.Watch.
+func (r *rollout) fleetForWatcher() policy.Fleet {
 	if r.in.Watch == nil || r.in.Brief {
 		return policy.Fleet{}
 	}
@@ -298,9 +297,9 @@ func (r *rollout) notifyWatcher(step Step) {
 	r.in.Watch(step)
 }
 
-// notifyRemaining reports the machines that began after the last decision.
+// notifyRemaining reports the machines that started after the last decision.
 func (r *rollout) notifyRemaining() {
 	if len(r.newBatches) > 0 {
-		r.notifyWatcher(Step{Before: r.snapshot()})
+		r.notifyWatcher(Step{Before: r.fleetForWatcher()})
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// loggedState is what the log said last. Only changes are logged.
+// loggedState is the most recently logged state, which is kept so that only changes are logged.
 type loggedState struct {
 	phase, waves, waits string
 	missed              window.Span
@@ -34,7 +34,7 @@ func formatTime(t time.Time) string {
 	return t.UTC().Format("Mon 02 Jan 15:04")
 }
 
-// name is the last part of the path.
+// name returns the last part of the path.
 func (rc *rolloutCluster) name() string { return rc.path[strings.LastIndex(rc.path, "/")+1:] }
 
 // logIntent logs a new intent of a cluster.
@@ -43,11 +43,11 @@ func (r *rollout) logIntent(c policy.Cluster, change policy.IntentChange) {
 	if !change.NotAfter.IsZero() {
 		until = ", machines may start until " + formatTime(change.NotAfter)
 	}
-	begun := r.byID[c.ID].done > 0 || c.Phase == policy.Holding || c.Phase == policy.Progressing
+	started := r.byID[c.ID].done > 0 || c.Phase == policy.Holding || c.Phase == policy.Progressing
 	switch {
 	case change.Intent == policy.Run && c.Intent == policy.Run:
 		r.addEntry(StartEntry, c.Path, "may start machines until %s", formatTime(change.NotAfter))
-	case change.Intent == policy.Run && begun:
+	case change.Intent == policy.Run && started:
 		r.addEntry(StartEntry, c.Path, "continues%s", until)
 	case change.Intent == policy.Run:
 		r.addEntry(StartEntry, c.Path, "starts%s", until)
@@ -105,7 +105,7 @@ func (rc *rolloutCluster) logMachines() {
 	rc.addEntry(MachineEntry, rc.path, "starts machines %d to %d of %d", first, last, rc.total)
 }
 
-// logChanges logs what changed since the last instant: the phase, the waves and the reason for waiting.
+// logChanges logs changes to the phase, the waves and the reason for waiting.
 func (r *rollout) logChanges() {
 	switch {
 	case !r.ended():
@@ -148,9 +148,9 @@ func (r *rollout) logClusterWaits() {
 		clusterWaits[wait.ID] = text
 		named := wait.Waiting
 		named.Message = wait.Path + ": " + named.Message
-		said := r.byID[wait.ID].status.Message == wait.Waiting.Message
+		alreadyLogged := r.byID[wait.ID].status.Message == wait.Waiting.Message
 		if r.logged.clusterWaits[wait.ID] != text && r.logged.waits != text &&
-			r.logged.waits != formatWaiting(named) && !said {
+			r.logged.waits != formatWaiting(named) && !alreadyLogged {
 			r.addEntry(WaitEntry, wait.Path, "waits: %s", text)
 		}
 	}

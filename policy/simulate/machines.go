@@ -11,22 +11,22 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// beginMachines begins the next machines if that is allowed.
-func (rc *rolloutCluster) beginMachines() {
-	if !rc.mayBegin() {
+// startMachines starts the next machines if that is allowed.
+func (rc *rolloutCluster) startMachines() {
+	if !rc.mayStartMachine() {
 		return
 	}
 	now := rc.now
 	next := rc.work[0]
-	takes := next.Each
-	if rc.takes > 0 {
-		takes = rc.takes
+	machineDuration := next.Each
+	if rc.machineDuration > 0 {
+		machineDuration = rc.machineDuration
 	}
 	rc.running = &Batch{
-		At: now, Until: now.Add(takes), ID: rc.result.ID, Work: rc.workIndex, Count: min(max(1, next.AtOnce), next.Machines),
+		At: now, Until: now.Add(machineDuration), ID: rc.result.ID, Work: rc.workIndex, Count: min(max(1, next.AtOnce), next.Machines),
 		Claimed: rc.holder == rc, LastContact: rc.lastContact(),
 	}
-	rc.stored.Blocked = policy.Clock{} // the controller sees that a machine began
+	rc.stored.Blocked = policy.Clock{} // the controller observes the machine's start
 	rc.rollout.newBatches = append(rc.rollout.newBatches, *rc.running)
 	rc.lastChange, rc.idleDecisions = now, 0
 	if rc.result.Began.IsZero() {
@@ -37,13 +37,13 @@ func (rc *rolloutCluster) beginMachines() {
 	rc.queue.schedule(rc.running.Until, rc.reconcile)
 }
 
-// mayBegin reports whether another machine starts in the management cluster, which does not ask the hub.
-func (rc *rolloutCluster) mayBegin() bool {
-	return rc.upgrading && rc.running == nil && rc.failure == "" && !rc.gone && !rc.paused &&
+// mayStartMachine reports whether the management cluster starts another machine, which it decides without contacting the hub.
+func (rc *rolloutCluster) mayStartMachine() bool {
+	return rc.upgrading && rc.running == nil && rc.failure == "" && !rc.deleted && !rc.paused &&
 		rc.health == policy.Healthy && rc.model().mayStart(rc)
 }
 
-// lastContact is when the hub could last reach the cluster.
+// lastContact returns when the hub could last reach the cluster.
 func (rc *rolloutCluster) lastContact() time.Time {
 	at := rc.now
 	if m := rc.fleet.Members[rc.member]; !m.Ready {
@@ -98,7 +98,7 @@ func (rc *rolloutCluster) recordSpan(batch Batch) {
 	*spans = append(*spans, window.Span{Start: batch.At, End: batch.Until})
 }
 
-// countWindow counts the windows in which machines began.
+// countWindow counts the windows in which machines started.
 func (rc *rolloutCluster) countWindow() {
 	set := rc.windowSet(rc.fleet.Clusters[rc.index])
 	_, lastWindow, open := set.Fits(rc.now, 0)

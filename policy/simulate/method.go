@@ -18,7 +18,7 @@ type machineModel interface {
 	mayStart(rc *rolloutCluster) bool
 	// describe adds the state of the method to the observation of a node group.
 	describe(rc *rolloutCluster, index int, o *cluster.Owner)
-	// stop carries out cluster.WithdrawOwner.
+	// stop implements cluster.WithdrawOwner.
 	stop(rc *rolloutCluster)
 	// fail makes a batch of machines fail.
 	fail(rc *rolloutCluster, batch Batch)
@@ -53,7 +53,7 @@ func (engine) fail(rc *rolloutCluster, _ Batch) { rc.failure = "refresh refused 
 // that does not start fails its cluster only after the timeout.
 type clusterAPI struct{}
 
-// defaultMachineTimeout is that of a policy.
+// defaultMachineTimeout matches the default of a RolloutPolicy.
 const defaultMachineTimeout = 30 * time.Minute
 
 func (clusterAPI) mayStart(rc *rolloutCluster) bool { return !rc.held }
@@ -68,7 +68,7 @@ func (clusterAPI) describe(rc *rolloutCluster, index int, o *cluster.Owner) {
 		o.Replacement.Spec = cluster.SpecOutdated
 	}
 	for i := range o.Machines {
-		o.Machines[i].LastError = "" // it has no error to report
+		o.Machines[i].LastError = "" // Cluster API reports no errors
 	}
 }
 

@@ -13,15 +13,15 @@ import (
 
 // Prediction is when a cluster will be upgraded if nothing fails.
 type Prediction struct {
-	// Start of its first machine from now on, and End of the upgrade.
+	// Start is when the next machine starts, and End is when the upgrade finishes.
 	Start, End time.Time
-	// Window in which the upgrade begins. It is zero if the upgrade may begin at any time.
+	// Window is the maintenance window in which the upgrade starts. It is zero if no calendar applies.
 	Window window.Span
 }
 
-// Predict returns, by ID, when the remaining clusters will be upgraded. It assumes that approvals are given at once
-// and that members stay as they are. There is no prediction for a cluster that cannot be reached or does not finish
-// within a year. The number of decisions is limited, so in a large fleet the last clusters may have no prediction.
+// Predict returns, by ID, when the remaining clusters will be upgraded. It assumes that approvals are given at once and that
+// the state of the management clusters does not change. There is no prediction for a cluster that cannot be reached or does not
+// finish within a year. The number of decisions is limited, so in a large fleet the last clusters may have no prediction.
 func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
 	if slices.ContainsFunc(fleet.Clusters, tooLarge) {
 		return nil
@@ -39,7 +39,7 @@ func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
 	return predictions
 }
 
-// maxDecisions keeps a prediction within a few seconds: the decisions look at about two million clusters in total.
+// maxDecisions keeps a prediction within a few seconds: the decisions evaluate about two million clusters in total.
 func maxDecisions(clusters int) int { return 100 + 2_000_000/max(1, clusters) }
 
 // MaxMachines is the largest cluster that can be simulated: twice the number of nodes that Kubernetes supports.

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-func TestPredictSaysWhenEachClusterIsUpgradedAndInWhichWindow(t *testing.T) {
+func TestPredictReturnsTheTimesAndWindowOfEachCluster(t *testing.T) {
 	night := func(day string) window.Span {
 		start := at(day + " 22:00")
 		return window.Span{Start: start, End: start.Add(4 * time.Hour)}
@@ -51,7 +51,7 @@ func TestPredictSaysWhenEachClusterIsUpgradedAndInWhichWindow(t *testing.T) {
 			edit: func(f *policy.Fleet) { f.Stopped = policy.PhaseHalted },
 			want: map[string]simulate.Prediction{},
 		},
-		"what is half-way goes on with what is left": {
+		"a partial upgrade continues with its remaining machines": {
 			edit: func(f *policy.Fleet) {
 				c := &f.Clusters[0]
 				c.Intent, c.Phase = policy.Hold, policy.Holding
@@ -94,7 +94,7 @@ func TestRunDoesNotChangeItsInput(t *testing.T) {
 	}
 }
 
-// BenchmarkSimulate500 simulates 500 clusters of 12 members over several weeks.
+// BenchmarkSimulate500 simulates 500 clusters of 12 management clusters over several weeks.
 func BenchmarkSimulate500(b *testing.B) {
 	paths := clusterPaths(500, 12)
 	s := newScenario().canaries(paths[0]).wave(policy.Wave{Name: "early", MaxConcurrency: 5}, paths[1:50]...).

@@ -27,7 +27,7 @@ func (q *queue) schedule(at time.Time, run func()) {
 	heap.Push(q, item{at, q.count, run})
 }
 
-// next is the time of the next action. It returns false if there is none.
+// next returns the time of the next action. It returns false if there is none.
 func (q *queue) next() (time.Time, bool) {
 	if len(q.items) == 0 {
 		return time.Time{}, false

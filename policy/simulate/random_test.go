@@ -21,9 +21,8 @@ import (
 // runs is the number of random scenarios. The seed of a scenario is its number.
 const runs = 2000
 
-// TestLawsHoldInRandomWorlds simulates rollouts with random failures and checks every step. A seed that fails prints
-// its timeline.
-func TestLawsHoldInRandomWorlds(t *testing.T) {
+// Rollouts are simulated with random failures, and every step is checked. A failing seed prints its timeline.
+func TestInvariantsHoldInRandomScenarios(t *testing.T) {
 	for _, batch := range []string{"seen at once", "seen late"} {
 		t.Run(batch, func(t *testing.T) {
 			t.Parallel()
@@ -43,8 +42,8 @@ func TestLawsHoldInRandomWorlds(t *testing.T) {
 	}
 }
 
-// TestOneRolloutAtATimeDrivesAClusterInRandomWorlds simulates two policies that select many of the same clusters.
-func TestOneRolloutAtATimeDrivesAClusterInRandomWorlds(t *testing.T) {
+// Two policies select many of the same clusters.
+func TestOnlyOneRolloutUpgradesAClusterAtATime(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(runs / 10) {
 		one, two := randomScenario(seed), randomScenario(seed+1_000_000)
@@ -251,10 +250,10 @@ func randomEvents(s *scenario, rng *rand.Rand, members []string) {
 		first = simulate.Event{At: at, Kind: simulate.PolicyPaused}
 		end = simulate.Event{At: until, Kind: simulate.PolicyResumed}
 	default:
-		first, end = randomPersonEvents(rng, kind, at, until, w, c)
+		first, end = randomUserEvents(rng, kind, at, until, w, c)
 	}
 	s.events(first)
-	if first.Kind == simulate.MemberSilent && rng.IntN(2) == 0 { // all members at about the same time
+	if first.Kind == simulate.MemberSilent && rng.IntN(2) == 0 { // all management clusters at about the same time
 		for _, other := range members {
 			later := at.Add(time.Duration(rng.IntN(15)) * time.Minute)
 			s.events(simulate.Event{At: later, Kind: simulate.MemberSilent, Member: other},
@@ -266,8 +265,8 @@ func randomEvents(s *scenario, rng *rand.Rand, members []string) {
 	}
 }
 
-// randomPersonEvents returns a freeze, an approval or a rejection.
-func randomPersonEvents(rng *rand.Rand, kind int, at, until time.Time, w, c string) (first, end simulate.Event) {
+// randomUserEvents returns a freeze, an approval or a rejection.
+func randomUserEvents(rng *rand.Rand, kind int, at, until time.Time, w, c string) (first, end simulate.Event) {
 	name := fmt.Sprintf("f%d", rng.IntN(1000))
 	switch kind {
 	case 14:

@@ -12,46 +12,45 @@ import (
 
 // Result is the result of one rollout.
 type Result struct {
-	// Clusters in the order of the plan, and Waves in order.
+	// Clusters and Waves are in plan order.
 	Clusters []ClusterResult
 	Waves    []WaveResult
 	// Log contains every change of the decision, the waves and the clusters.
 	Log []Entry
-	// Phase, Reason and Message at the end.
+	// Phase, Reason and Message are the final status of the rollout.
 	Phase           policy.Phase
 	Reason, Message string
-	// EndedAt is when the rollout reached a final phase with nothing in flight. It is zero if that did not happen.
+	// EndedAt is when the rollout reached a final phase with no cluster in progress. It is zero if that did not happen.
 	EndedAt time.Time
 	// Stopped is the reason why the rollout does not end. It is empty if the rollout ended.
 	Stopped string
-	// Peak is the highest number of clusters in flight. Decisions is how often policy.Decide ran.
+	// Peak is the highest number of clusters in progress. Decisions is how often policy.Decide ran.
 	Peak, Decisions int
 }
 
 // ClusterResult is the result of one cluster.
 type ClusterResult struct {
-	// ID, Path, Member and Wave as planned.
+	// ID, Path, Member and Wave are copied from the plan.
 	ID, Path, Member, Wave string
 	// Spans are the times when machines were being upgraded. Spans without a pause between them are joined.
 	Spans []window.Span
-	// Began is when the first machine began. Ended is when the cluster reached a final phase. Zero means never.
+	// Began is when the first machine started. Ended is when the cluster reached a final phase. Zero means never.
 	Began, Ended time.Time
-	// Phase, Reason and Message at the end.
+	// Phase, Reason and Message are the final status of the cluster.
 	Phase           policy.ClusterPhase
 	Reason, Message string
-	// Window in which the first machine began, zero if it may begin at any time. Windows is the number of windows
-	// used.
+	// Window is the maintenance window in which the first machine started, or zero if no calendar applies. Windows is the number of windows used.
 	Window  window.Span
 	Windows int
 }
 
 // WaveResult is the result of one wave.
 type WaveResult struct {
-	// Name, and State at the end.
+	// Name identifies the wave, and State is its final state.
 	Name  string
 	State policy.WaveState
-	// Began is when the first cluster was told to run. Complete is when the wave was closed. SoakedUntil is when the
-	// next wave was allowed to begin. Zero means never.
+	// Began is when the first cluster received the intent Run. Complete is when the wave was closed. SoakedUntil is when the next
+	// wave was allowed to start. Zero means never.
 	Began, Complete, SoakedUntil time.Time
 }
 
@@ -67,18 +66,18 @@ type Entry struct {
 // EntryKind is the kind of a log entry.
 type EntryKind string
 
-// The kinds of log entries.
+// These are the kinds of log entries.
 const (
-	// EventEntry: an event of the input happened.
+	// EventEntry records an event from the input.
 	EventEntry EntryKind = "Happening"
-	// MachineEntry: machines began.
+	// MachineEntry records the start of a batch of machines.
 	MachineEntry EntryKind = "Machine"
-	// ClusterEntry: the phase or reason of a cluster changed.
+	// ClusterEntry records a change to the phase or reason of a cluster.
 	ClusterEntry EntryKind = "Cluster"
-	// RolloutEntry: the phase or reason of the rollout changed, or the counts of its waves.
+	// RolloutEntry records a change to the phase, reason or wave counts of the rollout.
 	RolloutEntry EntryKind = "Rollout"
-	// StartEntry: the intent of a cluster changed.
+	// StartEntry records a change to the intent of a cluster.
 	StartEntry EntryKind = "Starts"
-	// WaitEntry: the reason why no other cluster begins.
+	// WaitEntry records why no other cluster starts.
 	WaitEntry EntryKind = "Waits"
 )

@@ -15,12 +15,12 @@ import (
 
 // rollout is the state of one rollout in the hub.
 type rollout struct {
-	*world
+	*simulation
 	in           Input
 	fleet        policy.Fleet
 	clusters     []*rolloutCluster
 	byID, byPath map[string]*rolloutCluster
-	// activeElsewhere counts clusters in flight that are not part of this simulation.
+	// activeElsewhere counts clusters in progress that are not part of this simulation.
 	activeElsewhere map[string]int
 	versions        map[string]string
 	windowSets      map[string]window.Set
@@ -53,9 +53,9 @@ type rollout struct {
 }
 
 // addRollout adds a rollout with the state that its fleet describes.
-func (w *world) addRollout(in Input) {
+func (s *simulation) addRollout(in Input) {
 	r := &rollout{
-		world: w, in: in, fleet: clone(in.Fleet), byID: map[string]*rolloutCluster{},
+		simulation: s, in: in, fleet: clone(in.Fleet), byID: map[string]*rolloutCluster{},
 		byPath: map[string]*rolloutCluster{}, needsDecision: true, windowSets: map[string]window.Set{},
 		activeElsewhere: map[string]int{}, versions: maps.Clone(in.Versions),
 	}
@@ -68,8 +68,8 @@ func (w *world) addRollout(in Input) {
 			r.fleet.Waves[i].Approvals, r.fleet.Waves[i].MinApprovals = 0, 0
 		}
 	}
-	w.rollouts = append(w.rollouts, r)
-	w.queue.schedule(in.From, func() { r.needsDecision = true })
+	s.rollouts = append(s.rollouts, r)
+	s.queue.schedule(in.From, func() { r.needsDecision = true })
 	for name, m := range r.fleet.Members {
 		r.activeElsewhere[name] = m.Active
 	}
@@ -103,7 +103,7 @@ func clone(f policy.Fleet) policy.Fleet {
 	f.Members = maps.Clone(f.Members)
 	f.Freezes = slices.Clone(f.Freezes)
 	f.Approvals = slices.Clone(f.Approvals)
-	f.Limits, f.WaveChecks = slices.Clone(f.Limits), nil // checks pass unless an event says otherwise
+	f.Limits, f.WaveChecks = slices.Clone(f.Limits), nil // checks pass unless an event fails them
 	return f
 }
 

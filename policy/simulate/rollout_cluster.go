@@ -12,52 +12,51 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// rolloutCluster is a cluster in one rollout: its controller in the hub, which asks package cluster what to do, and its
-// machines in the member.
+// rolloutCluster simulates one cluster of one rollout: the upgrade controller on the hub, which calls cluster.Next, and the
+// machines in the management cluster.
 type rolloutCluster struct {
 	*rollout
 	*sharedCluster
 
-	// index of the cluster in the fleet.
+	// index is the position of the cluster in fleet.Clusters.
 	index int
-	// written is what the hub has written for the controller; read is what the controller has read of that.
+	// written holds the latest instructions from the rollout, and read those that the controller has observed.
 	written, read instructions
-	// stored is what the controller has stored of its last steps. The rest of an observation is made anew each time.
+	// stored is the state that the controller persists between steps. The rest of an observation is rebuilt each time.
 	stored cluster.Observation
-	// checkAt is when the controller looks again without an event. Zero means never.
-	checkAt time.Time
-	// checkDeadlines are the timeouts of checks for which it is woken.
+	// nextReconcile is the time of the next scheduled reconcile, or zero if there is none.
+	nextReconcile time.Time
+	// checkDeadlines are the check timeouts for which a reconcile is scheduled.
 	checkDeadlines []time.Time
 
-	// planned is all the work, by owner: the control plane before the workers.
+	// planned is all the work, by node group: the control plane before the workers.
 	planned []policy.Work
-	// granted counts the owners that were given the target. upgrading is set while the last of them still has it.
+	// granted counts the node groups that were given the target. upgrading is set while the last of them still has it.
 	granted   int
 	upgrading bool
-	// startBefore is the permission: machines begin only before it.
+	// startBefore is the time at which the permission to start machines expires.
 	startBefore time.Time
 
-	// work that is left. workIndex is the index of its first item in planned. total and done count machines.
+	// work is the remaining work. workIndex is the index of its first item in planned. total and done count machines.
 	work                   []policy.Work
 	workIndex, total, done int
 	running                *Batch
-	// failure says why the next machine is never upgraded.
+	// failure is the error with which the next machine has permanently failed.
 	failure string
 	// held is set while the hub keeps Cluster API from continuing with a pool.
 	held bool
 
-	// status that the controller reported last. reportNumber counts reports; lastReceived is the newest that the hub
-	// saw.
+	// status is the status that the controller reported last. reportNumber counts reports; lastReceived is the newest that the hub saw.
 	status       policy.Cluster
 	lastReceived int
 	reportNumber int
 
 	result ClusterResult
-	// lastWindow is the window in which machines last began.
+	// lastWindow is the window in which machines last started.
 	lastWindow window.Span
 }
 
-// instructions are what the hub writes for the controller of a cluster.
+// instructions correspond to the fields that the rollout controller writes to the spec of a ClusterUpgrade.
 type instructions struct {
 	// generation counts the changes.
 	generation int
@@ -66,7 +65,7 @@ type instructions struct {
 	// notAfterFor is the role that notAfter was calculated for.
 	notAfterFor cluster.Role
 	hold        policy.Waiting
-	// waveOpen is only told to a cluster whose wait depends on it.
+	// waveOpen is only set for a cluster whose wait depends on it.
 	waveOpen bool
 }
 
@@ -108,14 +107,14 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 	return rc
 }
 
-// maxSteps is how many steps a controller may take at one instant. The longest way needs ten.
+// maxSteps is how many steps a controller may take at one instant. The longest sequence needs ten.
 const maxSteps = 50
 
-// reconcile does what the controller of the cluster does: it takes steps until there is none, and reports its status.
-// Machines continue even while the hub is down.
+// reconcile simulates the upgrade controller: it takes steps until there is none, and reports its status. Machines continue
+// even while the hub is down.
 func (rc *rolloutCluster) reconcile() {
 	rc.finishMachines()
-	defer rc.beginMachines()
+	defer rc.startMachines()
 	if rc.hubDown() {
 		return
 	}
@@ -131,27 +130,27 @@ func (rc *rolloutCluster) reconcile() {
 		if changed := rc.store(step); step.Action == cluster.None && !changed {
 			break
 		}
-		rc.carryOut(step)
+		rc.applyStep(step)
 		step = cluster.Next(rc.observe(), rc.now)
 	}
-	rc.checkAgain(step.Recheck)
-	if step.Reason != policy.ReasonWindowEnded { // at the next instant the hub says when the cluster goes on
+	rc.requeueAt(step.Recheck)
+	if step.Reason != policy.ReasonWindowEnded { // the next decision reports when the cluster continues
 		rc.report(step)
 	}
 }
 
-// checkAgain reconciles the cluster at a time, and no longer at the one that was set before.
-func (rc *rolloutCluster) checkAgain(at time.Time) {
-	if at.Equal(rc.checkAt) {
+// requeueAt schedules the next reconcile, replacing any that it scheduled before.
+func (rc *rolloutCluster) requeueAt(at time.Time) {
+	if at.Equal(rc.nextReconcile) {
 		return
 	}
-	rc.checkAt = at
+	rc.nextReconcile = at
 	if at.IsZero() {
 		return
 	}
 	rc.queue.schedule(at, func() {
-		if rc.checkAt.Equal(at) {
-			rc.checkAt = time.Time{}
+		if rc.nextReconcile.Equal(at) {
+			rc.nextReconcile = time.Time{}
 			rc.reconcile()
 		}
 	})
@@ -198,11 +197,11 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 	c.Wave, c.Intent, c.NotAfter, c.Rival, c.Groups = was.Wave, was.Intent, was.NotAfter, was.Rival, was.Groups
 	c.ReleasingSlot = was.ReleasingSlot && !released
 	rc.changed(rc.index)
-	rc.needsDecision = rc.needsDecision || differs(was, *c)
+	rc.needsDecision = rc.needsDecision || affectsDecision(was, *c)
 }
 
-// differs reports whether a decision can depend on the difference.
-func differs(a, b policy.Cluster) bool {
+// affectsDecision reports whether a decision can depend on the difference.
+func affectsDecision(a, b policy.Cluster) bool {
 	waits := b.Phase != policy.Progressing && (a.Reason != b.Reason || a.Message != b.Message || !a.Until.Equal(b.Until))
 	return a.Phase != b.Phase || waits || a.Settled != b.Settled || a.ReleasingSlot != b.ReleasingSlot ||
 		a.Health != b.Health || nextMachineDuration(a) != nextMachineDuration(b) || len(a.Work) != len(b.Work)

@@ -12,14 +12,14 @@ import (
 // Run simulates one rollout until it ends, cannot continue, or reaches Until.
 func Run(in Input) Result { return RunAll([]Input{in})[0] }
 
-// RunAll simulates several rollouts that share members and perhaps clusters. Each begins at its own From. Until and
-// Lag are those of the first input, which must have the earliest From. Only one rollout at a time upgrades a cluster.
-// Events apply to all rollouts.
+// RunAll simulates several rollouts that share management clusters and perhaps clusters. Each starts at its own From. Until and
+// Lag are those of the first input, which must have the earliest From. Only one rollout at a time upgrades a cluster. Events
+// apply to all rollouts.
 func RunAll(ins []Input) []Result {
-	w := newWorld(ins)
-	w.run()
+	s := newSimulation(ins)
+	s.run()
 	results := make([]Result, 0, len(ins))
-	for _, r := range w.rollouts {
+	for _, r := range s.rollouts {
 		results = append(results, r.result())
 	}
 	return results
@@ -40,7 +40,7 @@ func (r *rollout) result() Result {
 	return result
 }
 
-// stopped returns why the rollout does not end, or an empty text.
+// stopped returns why the rollout does not end, or an empty string.
 func (r *rollout) stopped() string {
 	d := r.lastDecision
 	switch {
@@ -57,12 +57,12 @@ func (r *rollout) stopped() string {
 	case len(d.ClusterWaits) > 0:
 		return d.ClusterWaits[0].Path + ": " + formatWaiting(d.ClusterWaits[0].Waiting)
 	default:
-		return leftInFlight(r.fleet)
+		return describeStalledClusters(r.fleet)
 	}
 }
 
-// leftInFlight names the clusters that are in flight and report nothing.
-func leftInFlight(f policy.Fleet) string {
+// describeStalledClusters names the clusters that are in progress and report no status.
+func describeStalledClusters(f policy.Fleet) string {
 	var left []string
 	for _, c := range f.Clusters {
 		if c.InFlight() {

@@ -18,22 +18,22 @@ type sharedCluster struct {
 	health       policy.Health
 	healthSince  time.Time
 	// paused is set while the Cluster is paused, gone when it is deleted.
-	paused, gone bool
-	// claimedBy is another hub that upgrades the cluster. ownerRequest is what its owner asks for.
+	paused, deleted bool
+	// claimedBy is another hub that upgrades the cluster. ownerRequest is the cluster owner's deferral or hold.
 	claimedBy    string
 	ownerRequest cluster.OwnerRequest
-	// blocked is why the cluster cannot begin at all: it was so at the beginning, and no event changes it.
+	// blocked is the initial status of a cluster that cannot start, for a reason that no event can clear.
 	blocked *policy.Cluster
-	// takes is the real duration of each machine. Zero means as expected.
-	takes time.Duration
+	// machineDuration is the real duration of each machine. Zero means as expected.
+	machineDuration time.Duration
 	// failing is set if the next machine that ends will fail.
 	failing bool
 	// holder is the cluster in the rollout that claimed it.
 	holder *rolloutCluster
 }
 
-// newSharedCluster returns a cluster in its state at the beginning. What a cluster waits for then stays until an event
-// removes it. Members that do not answer, health and freezes are simulated separately.
+// newSharedCluster returns a cluster in its initial state. An initial wait lasts until an event clears it. Unreachable
+// management clusters, health and freezes are simulated separately.
 func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 	shared := &sharedCluster{path: c.Path, member: c.Member, health: c.Health, healthSince: c.HealthSince}
 	if shared.health == policy.HealthUnknown {

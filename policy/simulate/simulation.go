@@ -13,8 +13,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// world is what all rollouts share: the time, the members and the clusters.
-type world struct {
+// simulation is the state that all simulated rollouts share: the clock, the event queue and the clusters.
+type simulation struct {
 	// checksChanged means that an event has changed the result of a check.
 	checksChanged bool
 	now, until    time.Time
@@ -30,77 +30,77 @@ type world struct {
 	lastChange    time.Time
 	idleDecisions int
 	lag           time.Duration
-	// owners and machines are used again for each observation.
+	// owners and machines are buffers that are reused for each observation.
 	owners   []cluster.Owner
 	machines []cluster.Machine
 	rand     *rand.Rand
 }
 
-func newWorld(ins []Input) *world {
+func newSimulation(ins []Input) *simulation {
 	first := ins[0]
-	w := &world{
+	s := &simulation{
 		now: first.From, until: first.Until, sharedClusters: map[string]*sharedCluster{},
 		lag: first.Lag, rand: rand.New(rand.NewPCG(first.Seed, 22)), lastChange: first.From,
 	}
-	if w.until.IsZero() {
-		w.until = first.From.AddDate(1, 0, 0)
+	if s.until.IsZero() {
+		s.until = first.From.AddDate(1, 0, 0)
 	}
 	for i := range ins {
-		w.addRollout(ins[i])
+		s.addRollout(ins[i])
 	}
 	for _, in := range ins {
-		w.scheduleEvents(in.Events)
+		s.scheduleEvents(in.Events)
 	}
-	return w
+	return s
 }
 
-func (w *world) scheduleEvents(events []Event) {
+func (s *simulation) scheduleEvents(events []Event) {
 	for _, event := range events {
-		w.pendingEvents++
-		w.queue.schedule(event.At, func() {
-			w.pendingEvents--
-			w.lastChange, w.idleDecisions = w.now, 0
-			w.applyEvent(event)
+		s.pendingEvents++
+		s.queue.schedule(event.At, func() {
+			s.pendingEvents--
+			s.lastChange, s.idleDecisions = s.now, 0
+			s.applyEvent(event)
 		})
 	}
 }
 
-func (w *world) hubDown() bool { return !w.hubDownSince.IsZero() }
+func (s *simulation) hubDown() bool { return !s.hubDownSince.IsZero() }
 
 // afterLag runs a function after a random part of the lag, or at once if there is none.
-func (w *world) afterLag(run func()) {
-	if w.lag <= 0 {
+func (s *simulation) afterLag(run func()) {
+	if s.lag <= 0 {
 		run()
 		return
 	}
-	w.queue.schedule(w.now.Add(time.Duration(w.rand.Int64N(int64(w.lag)))), run)
+	s.queue.schedule(s.now.Add(time.Duration(s.rand.Int64N(int64(s.lag)))), run)
 }
 
 // run goes from event to event until nothing more happens.
-func (w *world) run() {
+func (s *simulation) run() {
 	for {
-		w.queue.run(w.now)
-		w.decide()
-		at, found := w.next()
-		if !found || at.After(w.until) || w.finished() {
+		s.queue.run(s.now)
+		s.decide()
+		at, found := s.next()
+		if !found || at.After(s.until) || s.finished() {
 			break
 		}
-		w.now = at
+		s.now = at
 	}
-	for _, r := range w.rollouts {
+	for _, r := range s.rollouts {
 		r.finishIncremental()
 		r.notifyRemaining()
 	}
 }
 
-// next is the time of the next event or decision. It returns false if there is none.
-func (w *world) next() (time.Time, bool) {
-	at, found := w.queue.next()
-	if w.hubDown() {
+// next returns the time of the next event or decision. It returns false if there is none.
+func (s *simulation) next() (time.Time, bool) {
+	at, found := s.queue.next()
+	if s.hubDown() {
 		return at, found
 	}
-	for _, r := range w.rollouts {
-		if r.recheck.After(w.now) && (!found || r.recheck.Before(at)) {
+	for _, r := range s.rollouts {
+		if r.recheck.After(s.now) && (!found || r.recheck.Before(at)) {
 			at, found = r.recheck, true
 		}
 	}
@@ -108,41 +108,41 @@ func (w *world) next() (time.Time, bool) {
 }
 
 // decide makes decisions until nothing changes.
-func (w *world) decide() {
-	if w.hubDown() {
+func (s *simulation) decide() {
+	if s.hubDown() {
 		return
 	}
 	for again := true; again; {
 		again = false
-		for _, r := range w.rollouts {
+		for _, r := range s.rollouts {
 			for r.decisionDue() {
 				again = true
 				r.decide()
 			}
 		}
 	}
-	for _, r := range w.rollouts {
+	for _, r := range s.rollouts {
 		r.logChanges()
 	}
 }
 
-// A simulation stops after this time and this many decisions without any other change. What has not happened by then
-// waits for something that is not in the input.
+// A simulation stops after this time and this many decisions without any other change. Any remaining work then depends on an
+// event that is not in the input.
 const (
 	maxIdleTime      = 100 * 24 * time.Hour
 	maxIdleDecisions = 300
 )
 
 // finished reports whether all rollouts have ended or cannot continue.
-func (w *world) finished() bool {
-	if w.pendingEvents > 0 {
+func (s *simulation) finished() bool {
+	if s.pendingEvents > 0 {
 		return false
 	}
-	if w.idleDecisions > maxIdleDecisions && w.now.Sub(w.lastChange) > maxIdleTime {
+	if s.idleDecisions > maxIdleDecisions && s.now.Sub(s.lastChange) > maxIdleTime {
 		return true
 	}
 	continues := func(r *rollout) bool { return !r.ended() && !r.limitReached() && !r.noWindowFits() }
-	return !slices.ContainsFunc(w.rollouts, continues)
+	return !slices.ContainsFunc(s.rollouts, continues)
 }
 
 // noWindowFits reports whether the rollout waits only for windows that are too short. Such a wait has searched a year ahead, so

@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Timeline formats the log for people: a heading for each day and the time in UTC where it changes. The result of the
-// rollout and of each cluster follows.
+// Timeline formats the log as text: a heading for each day and the time in UTC where it changes. The result of the rollout and
+// of each cluster follows.
 func (r Result) Timeline() string {
 	var b strings.Builder
 	day, clock := "", ""
@@ -90,7 +90,7 @@ func joinNames(names []string) string {
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
-// width of a line.
+// width is the maximum length of a line.
 const width = 120
 
 // wrap breaks a text at spaces and indents the following lines.
@@ -124,7 +124,7 @@ func (r Result) outcome() string {
 	return fmt.Sprintf("%s, and is blocked: %s; %s.", end, r.Stopped, peak)
 }
 
-// describe describes the result of a cluster.
+// describe formats the result of a cluster.
 func (c ClusterResult) describe() string {
 	line := fmt.Sprintf("%-9s", c.Phase)
 	if c.Began.IsZero() {
