@@ -75,7 +75,7 @@ func BenchmarkCompile(b *testing.B) {
 	}
 }
 
-// BenchmarkSetNextNever is about calendars that are never open together, with a filled cache.
+// BenchmarkSetNextNever searches calendars that are never open together, with a filled cache.
 func BenchmarkSetNextNever(b *testing.B) {
 	now, a, other := at("2026-09-26T03:00Z"), nights(b), mornings(b)
 	for b.Loop() {

@@ -14,17 +14,17 @@ const (
 	MaxDuration = 31 * 24 * time.Hour
 )
 
-// Spec is a calendar as people write it.
+// Spec is the user-provided definition of a calendar.
 type Spec struct {
 	// TimeZone is the name of a region, such as Europe/Berlin. Empty means UTC.
 	TimeZone string
-	// Windows say when maintenance is allowed. There must be at least one.
+	// Windows define when maintenance is allowed. There must be at least one.
 	Windows []Recurrence
-	// Exclusions say when it is not allowed, even during a window.
+	// Exclusions define when maintenance is not allowed, even during a window.
 	Exclusions []Exclusion
 }
 
-// Recurrence says when something begins, in the time zone of the calendar, and how long it lasts. Exactly one of
+// Recurrence defines when a window or exclusion starts, in the time zone of the calendar, and how long it lasts. Exactly one of
 // Schedule and RRule is set.
 type Recurrence struct {
 	// Schedule is a cron expression with five fields.
@@ -34,7 +34,7 @@ type Recurrence struct {
 	//	DTSTART;TZID=Europe/Berlin:20261018T023000
 	//	RRULE:FREQ=WEEKLY;BYDAY=SU
 	//
-	// DTSTART can be left out if the rule has BYHOUR and the day, and neither COUNT nor INTERVAL.
+	// DTSTART can be omitted if the rule has BYHOUR and the day, and neither COUNT nor INTERVAL.
 	RRule string
 	// Duration is elapsed time, from MinDuration to MaxDuration.
 	Duration time.Duration
@@ -48,8 +48,7 @@ type Exclusion struct {
 	From, To string
 }
 
-// Calendar says when maintenance is allowed. It does not change and is safe for concurrent use. Before 1900 and from
-// 2200 on it is closed.
+// Calendar is a compiled Spec. It is immutable and safe for concurrent use. It is closed before 1900 and from 2200 on.
 type Calendar struct {
 	location   *time.Location
 	windows    []recurrence
@@ -60,8 +59,7 @@ type Calendar struct {
 	mu        sync.RWMutex
 	blocks    map[int64][]span
 	cacheUsed int
-	// closedPeriods are remembered for sets of this calendar and others. If there are too many, nextReplaced is
-	// overwritten.
+	// closedPeriods are cached for sets of this calendar and others. If there are too many, nextReplaced is overwritten.
 	closedPeriods []closedPeriod
 	nextReplaced  int
 }

@@ -8,10 +8,10 @@ import (
 	"weak"
 )
 
-// A search with at least this many steps is remembered.
-const minRememberedSteps = 64
+// minCachedSteps is the number of steps from which the result of a search is cached.
+const minCachedSteps = 64
 
-// maxClosedPeriods is how many closed periods a calendar remembers.
+// maxClosedPeriods is how many closed periods a calendar caches.
 const maxClosedPeriods = 64
 
 // closedPeriod is a long time during which a calendar and others are never open together. The weak pointers let the
@@ -25,19 +25,16 @@ func (p *closedPeriod) isOf(others []*Calendar) bool {
 	return slices.EqualFunc(p.others, others, func(a weak.Pointer[Calendar], b *Calendar) bool { return a.Value() == b })
 }
 
-// closedPeriodCache remembers long periods without an opening, since each decision asks for the same sets of
-// calendars.
+// closedPeriodCache stores long periods without a window, because every decision queries the same sets of calendars.
 type closedPeriodCache interface {
 	stateSource
-	// skipClosed returns the end of the remembered closed period that contains a time, or the time itself if there
-	// is none.
+	// skipClosed returns the end of the cached closed period that contains a time, or the time itself if there is none.
 	skipClosed(at int64) int64
-	// rememberClosed stores a long closed period.
-	rememberClosed(closed span)
+	// cacheClosed stores a long closed period.
+	cacheClosed(closed span)
 }
 
-// skipClosed implements closedPeriodCache. The period holds for the calendars of the set, so also with spans taken
-// out.
+// skipClosed implements closedPeriodCache. The period holds for the calendars of the set, so it remains valid when Except removes spans.
 func (s Set) skipClosed(at int64) int64 {
 	if len(s.calendars) < 2 {
 		return at
@@ -53,14 +50,14 @@ func (s Set) skipClosed(at int64) int64 {
 	return at
 }
 
-// rememberClosed implements closedPeriodCache. Only what the calendars alone keep closed is stored.
-func (s Set) rememberClosed(closed span) {
+// cacheClosed implements closedPeriodCache. It stores only periods that are closed regardless of Except.
+func (s Set) cacheClosed(closed span) {
 	switch {
 	case len(s.calendars) < 2:
 	case len(s.closed) == 0:
-		s.calendars[0].rememberClosedWith(s.calendars[1:], closed)
+		s.calendars[0].cacheClosedWith(s.calendars[1:], closed)
 	default:
-		// After the last span that was taken out, only the calendars keep the set closed.
+		// After the last excepted span, only the calendars keep the set closed.
 		all, at := Set{calendars: s.calendars}, closed.start
 		for _, removed := range s.closed {
 			if at < removed.end && removed.end < closed.end {
@@ -73,8 +70,8 @@ func (s Set) rememberClosed(closed span) {
 	}
 }
 
-// rememberClosedWith stores a period. If it touches the stored period of the same calendars, they become one.
-func (c *Calendar) rememberClosedWith(others []*Calendar, closed span) {
+// cacheClosedWith stores a period. If it touches the stored period of the same calendars, they become one.
+func (c *Calendar) cacheClosedWith(others []*Calendar, closed span) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for i := range c.closedPeriods {

@@ -20,8 +20,7 @@ func mornings(t testing.TB) *window.Calendar {
 	return compile(t, testSpec("Europe/Berlin", cron("0 8 * * *", 2*hour)))
 }
 
-// TestCalendarsThatAreNeverOpenTogetherAreSearchedOnce: a search of 45 years has thousands of steps, and every
-// decision needs its result.
+// A search of 45 years has thousands of steps, and every decision needs its result.
 func TestCalendarsThatAreNeverOpenTogetherAreSearchedOnce(t *testing.T) {
 	now := at("2026-09-26T03:00Z")
 	frozen := window.Span{Start: now.AddDate(0, 0, -1), End: now.AddDate(0, 0, 20)}
@@ -78,7 +77,7 @@ func TestTheCacheOfASetDoesNotChangeResults(t *testing.T) {
 				out := drawSpan(t)
 				set, fresh = set.Except(out), fresh.Except(out)
 			}
-			if diff := cmp.Diff(answers(fresh, now), answers(set, now)); diff != "" {
+			if diff := cmp.Diff(querySet(fresh, now), querySet(set, now)); diff != "" {
 				t.Fatalf("at %s (-new +used):\n%s", now, diff)
 			}
 		}
@@ -93,14 +92,14 @@ func drawRare(t *rapid.T) window.Spec {
 	return testSpec(rapid.SampledFrom(zones).Draw(t, "zone"), cron(schedule, rapid.SampledFrom(durations).Draw(t, "duration")))
 }
 
-type answered struct {
+type queryResults struct {
 	Open, Closes, Opens, Fits bool
 	ClosesAt, FitsAt          time.Time
 	Next                      window.Span
 }
 
-func answers(s window.Set, now time.Time) answered {
-	var a answered
+func querySet(s window.Set, now time.Time) queryResults {
+	var a queryResults
 	a.Open = s.Open(now)
 	a.ClosesAt, a.Closes = s.ClosesAt(now)
 	a.Next, a.Opens = s.Next(now)

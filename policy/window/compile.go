@@ -10,9 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Compile checks a Spec and makes a Calendar of it. If something is wrong, the error is of type Problems and
-// contains all problems. Warnings are about a Spec that is valid but probably not what its author wants, such as a
-// window that is longer than the time to the next one.
+// Compile validates a Spec and builds its Calendar. The error is of type Problems and lists every problem. Warnings describe
+// settings that are valid but probably unintended, such as a window that overlaps its next occurrence.
 func Compile(s Spec) (c *Calendar, warnings Problems, err error) {
 	compiler := compiler{}
 	location, problem := loadZone(s.TimeZone)

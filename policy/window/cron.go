@@ -41,7 +41,7 @@ var (
 	}
 )
 
-// The positions of the fields in an expression.
+// These are the positions of the fields in an expression.
 const (
 	minuteField = iota
 	hourField
@@ -57,7 +57,7 @@ const (
 
 // parseCron reads a cron expression with five fields.
 func parseCron(text string) (*rule, *Problem) {
-	if problem := checkDialect(text); problem != nil {
+	if problem := checkExtensions(text); problem != nil {
 		return nil, problem
 	}
 	fields := strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == '\t' })
@@ -94,8 +94,8 @@ func parseCron(text string) (*rule, *Problem) {
 	return r, nil
 }
 
-// checkDialect refuses extensions that only some programs support.
-func checkDialect(text string) *Problem {
+// checkExtensions rejects nonstandard cron extensions.
+func checkExtensions(text string) *Problem {
 	trimmed := strings.TrimSpace(text)
 	upper := strings.ToUpper(trimmed)
 	switch {
@@ -144,7 +144,7 @@ func (f cronField) parse(text string) (numbers, *Problem) {
 
 // parseItem reads a number, a range or *, with or without a step.
 func (f cronField) parseItem(text string) (numbers, *Problem) {
-	if problem := f.checkMarks(text); problem != nil {
+	if problem := f.checkSpecialCharacters(text); problem != nil {
 		return nil, problem
 	}
 	span, step, stepped := strings.Cut(text, "/")
@@ -186,8 +186,8 @@ func (f cronField) parseRange(text string) (low, high int, ranged bool, problem 
 	return low, high, true, problem
 }
 
-// checkMarks refuses special characters that only some programs support.
-func (f cronField) checkMarks(text string) *Problem {
+// checkSpecialCharacters rejects nonstandard special characters.
+func (f cronField) checkSpecialCharacters(text string) *Problem {
 	upper := strings.ToUpper(text)
 	switch {
 	case text == "":
@@ -225,7 +225,7 @@ func (f cronField) parseNumber(text string) (int, *Problem) {
 	return n, nil
 }
 
-// checkRange refuses ranges that end before they begin, and ranges with 7 for Sunday.
+// checkRange rejects ranges that end before they start, and ranges with 7 for Sunday.
 func (f cronField) checkRange(text string, low, high int, ranged bool) *Problem {
 	const with7 = "has 7 for Sunday in a range, where it is not allowed"
 	switch {

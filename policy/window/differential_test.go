@@ -24,7 +24,7 @@ var zones = []string{
 	"Africa/Casablanca", "Asia/Gaza", "Asia/Beirut", "Asia/Jerusalem", "Asia/Kathmandu", "Asia/Tokyo",
 }
 
-// The tests look at these two years.
+// The tests cover these two years.
 var (
 	firstDate = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	lastDate  = time.Date(2027, 12, 31, 0, 0, 0, 0, time.UTC)
@@ -37,7 +37,7 @@ type place struct {
 	changes  []time.Time
 }
 
-func zoneDirs(t *testing.T) []place {
+func loadTestZones(t *testing.T) []place {
 	t.Helper()
 	out := make([]place, len(zones))
 	for i, zone := range zones {
@@ -199,7 +199,7 @@ func agrees(t *rapid.T, places []place, recurrence window.Recurrence, rule slowR
 }
 
 func TestCronAgreesWithTheSlowEvaluator(t *testing.T) {
-	places := zoneDirs(t)
+	places := loadTestZones(t)
 	rapid.Check(t, func(t *rapid.T) {
 		text, rule := drawCron(t)
 		duration := rapid.SampledFrom(durations).Draw(t, "duration")
@@ -208,7 +208,7 @@ func TestCronAgreesWithTheSlowEvaluator(t *testing.T) {
 }
 
 func TestRRulesAgreeWithTheSlowEvaluator(t *testing.T) {
-	places := zoneDirs(t)
+	places := loadTestZones(t)
 	rapid.Check(t, func(t *rapid.T) {
 		rule := drawRule(t)
 		duration := rapid.SampledFrom(durations).Draw(t, "duration")
@@ -216,7 +216,7 @@ func TestRRulesAgreeWithTheSlowEvaluator(t *testing.T) {
 	})
 }
 
-func TestCronAndRRuleGiveTheSameOpenings(t *testing.T) {
+func TestCronAndRRuleProduceTheSameWindows(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text, rule := drawCron(t)
 		rule.start = firstDate.AddDate(0, 0, -10)

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package window computes when maintenance is allowed. The result depends only on the calendars and the time that is
-// asked for (law 9), not on the current time.
+// Package window computes when maintenance is allowed. The result depends only on the calendars and the time passed in,
+// never on the system clock (invariant "Windows before each start").
 //
 // A calendar has recurring windows and exclusions, in one time zone. Their durations are elapsed time. Their starts
 // are local times: each date and time of a schedule happens once. If the clock shows a time twice, the first one

@@ -15,7 +15,7 @@ import (
 
 const page = "../../docs/calendars.md"
 
-func TestRefusedExamplesOfThePageAreRefused(t *testing.T) {
+func TestInvalidExamplesInTheDocsAreRejected(t *testing.T) {
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
@@ -33,12 +33,12 @@ func TestRefusedExamplesOfThePageAreRefused(t *testing.T) {
 	}
 	for _, expression := range expressions {
 		if strings.ContainsAny(expression, " @") {
-			if len(refusal(t, testSpec("UTC", cron(expression, hour)))) != 1 {
+			if len(compileProblems(t, testSpec("UTC", cron(expression, hour)))) != 1 {
 				t.Errorf("%s has several problems", expression)
 			}
 			continue
 		}
-		// This is a part of a field: at least one field must refuse it.
+		// This is a part of a field: at least one field must reject it.
 		if !slices.ContainsFunc([]int{0, 1, 2, 3, 4}, func(field int) bool {
 			fields := []string{"0", "2", "*", "*", "*"}
 			fields[field] = expression

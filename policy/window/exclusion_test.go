@@ -28,12 +28,12 @@ func exceptDays(zone, rule string, duration time.Duration) window.Spec {
 	return spec
 }
 
-func TestExclusions(t *testing.T) {
+func TestExclusionsCloseTheCalendar(t *testing.T) {
 	tests := map[string]struct {
 		spec   window.Spec
 		probes [][]probe
 	}{
-		"C037: dates are whole local days": {
+		"dates are whole local days": {
 			except("Europe/Berlin", "2026-12-24", "2026-12-26"),
 			[][]probe{
 				open("2026-12-23T22:59:59Z"), closed("2026-12-23T23:00Z", "2026-12-26T22:59:59Z"), open("2026-12-26T23:00Z"),
@@ -50,23 +50,23 @@ func TestExclusions(t *testing.T) {
 			exceptDays("Europe/Berlin", "DTSTART:20201024\nRRULE:FREQ=YEARLY", 48*hour),
 			[][]probe{open("2026-10-23T21:59:59Z"), closed("2026-10-23T22:00Z", "2026-10-25T22:59:59Z"), open("2026-10-25T23:00Z")},
 		},
-		"C037: a day of 23 hours": {
+		"a day of 23 hours": {
 			except("Europe/Berlin", "2026-03-29", "2026-03-29"),
 			[][]probe{open("2026-03-28T22:59:59Z"), closed("2026-03-28T23:00Z", "2026-03-29T21:59:59Z"), open("2026-03-29T22:00Z")},
 		},
-		"C037: a day that begins at one o'clock": {
+		"a day that starts at one o'clock": {
 			except("Africa/Cairo", "2026-04-24", "2026-04-24"),
 			[][]probe{open("2026-04-23T21:59:59Z"), closed("2026-04-23T22:00Z", "2026-04-24T20:59:59Z"), open("2026-04-24T21:00Z")},
 		},
-		"C037: a day before one that begins at one o'clock": {
+		"a day before one that starts at one o'clock": {
 			except("Africa/Cairo", "2026-04-23", "2026-04-23"),
 			[][]probe{open("2026-04-22T21:59:59Z"), closed("2026-04-22T22:00Z", "2026-04-23T21:59:59Z"), open("2026-04-23T22:00Z")},
 		},
-		"C037: a day whose last hour comes twice": {
+		"a day whose last hour comes twice": {
 			except("Africa/Cairo", "2026-10-29", "2026-10-29"),
 			[][]probe{open("2026-10-28T20:59:59Z"), closed("2026-10-28T21:00Z", "2026-10-29T21:59:59Z"), open("2026-10-29T22:00Z")},
 		},
-		"C037: a day that the region skipped": {
+		"a day that the region skipped": {
 			except("Pacific/Apia", "2011-12-30", "2011-12-30"), [][]probe{open("2011-12-30T09:59:59Z", "2011-12-30T10:00Z")},
 		},
 		"a midnight that the clock skips": {
@@ -80,13 +80,13 @@ func TestExclusions(t *testing.T) {
 				open("2010-11-07T03:30Z"),
 			},
 		},
-		"C037: the time To is not excluded": {
+		"the time To is not excluded": {
 			except("Europe/Berlin", "2026-12-24T18:00:00+01:00", "2026-12-24T18:00:30.5Z"),
 			[][]probe{
 				open("2026-12-24T16:59:59Z"), closed("2026-12-24T17:00Z", "2026-12-24T18:00:30.4Z"), open("2026-12-24T18:00:30.5Z"),
 			},
 		},
-		"C037: one that recurs": {
+		"one that recurs": {
 			window.Spec{
 				TimeZone: "Europe/Berlin", Windows: []window.Recurrence{cron("0 22 * * *", 6*hour)},
 				Exclusions: []window.Exclusion{{Recurrence: rrule("RRULE:FREQ=MONTHLY;BYMONTHDAY=-1;BYHOUR=0", 24*hour)}},
@@ -101,36 +101,36 @@ func TestExclusions(t *testing.T) {
 	}
 }
 
-// TestExclusionsRefused: only one format of a time is supported, so that it cannot be misread.
-func TestExclusionsRefused(t *testing.T) {
+// Only one time format is accepted, so that a value cannot be misread.
+func TestInvalidExclusionsAreRejected(t *testing.T) {
 	const (
 		fix     = "; write a time such as 2026-12-24T18:00:00Z, or a date such as 2026-12-24"
 		neither = ": is neither a time with its zone nor a date" + fix
 		noDate  = ": is not a date from 1900 to 2199" + fix
 	)
 	tests := map[string]struct{ from, to, want string }{
-		"C027: a bare hour":       {"4", "2026-12-26", `.from: "4"` + neither},
-		"C027: a time of day":     {"04:00pm", "2026-12-26", `.from: "04:00pm"` + neither},
-		"C027: 9:04pm":            {"9:04pm", "2026-12-26", `.from: "9:04pm"` + neither},
-		"C027: 24:00":             {"24:00", "2026-12-26", `.from: "24:00"` + neither},
-		"C027: 0:00":              {"0:00", "2026-12-26", `.from: "0:00"` + neither},
-		"C027: 04:00:30":          {"04:00:30", "2026-12-26", `.from: "04:00:30"` + neither},
-		"C027: a blank":           {" 2026-12-24", "2026-12-26", `.from: " 2026-12-24"` + neither},
-		"C027: no zone":           {"2026-12-24T18:00:00", "2026-12-26", `.from: "2026-12-24T18:00:00"` + neither},
-		"C027: no seconds":        {"2026-12-24T18:00Z", "2026-12-26", `.from: "2026-12-24T18:00Z"` + neither},
-		"C027: a short hour":      {"2026-12-24T8:00:00Z", "2026-12-26", `.from: "2026-12-24T8:00:00Z"` + neither},
-		"C027: a short day":       {"2026-12-4", "2026-12-26", `.from: "2026-12-4"` + neither},
-		"C027: a comma":           {"2026-12-24T18:00:00,5Z", "2026-12-26", `.from: "2026-12-24T18:00:00,5Z"` + neither},
-		"C027: an hour of 24":     {"2026-12-24T24:00:00Z", "2026-12-26", `.from: "2026-12-24T24:00:00Z": is not a time from 1900 to 2199` + fix},
+		"a bare hour":             {"4", "2026-12-26", `.from: "4"` + neither},
+		"a time of day":           {"04:00pm", "2026-12-26", `.from: "04:00pm"` + neither},
+		"9:04pm":                  {"9:04pm", "2026-12-26", `.from: "9:04pm"` + neither},
+		"24:00":                   {"24:00", "2026-12-26", `.from: "24:00"` + neither},
+		"0:00":                    {"0:00", "2026-12-26", `.from: "0:00"` + neither},
+		"04:00:30":                {"04:00:30", "2026-12-26", `.from: "04:00:30"` + neither},
+		"a blank":                 {" 2026-12-24", "2026-12-26", `.from: " 2026-12-24"` + neither},
+		"no zone":                 {"2026-12-24T18:00:00", "2026-12-26", `.from: "2026-12-24T18:00:00"` + neither},
+		"no seconds":              {"2026-12-24T18:00Z", "2026-12-26", `.from: "2026-12-24T18:00Z"` + neither},
+		"a short hour":            {"2026-12-24T8:00:00Z", "2026-12-26", `.from: "2026-12-24T8:00:00Z"` + neither},
+		"a short day":             {"2026-12-4", "2026-12-26", `.from: "2026-12-4"` + neither},
+		"a comma":                 {"2026-12-24T18:00:00,5Z", "2026-12-26", `.from: "2026-12-24T18:00:00,5Z"` + neither},
+		"an hour of 24":           {"2026-12-24T24:00:00Z", "2026-12-26", `.from: "2026-12-24T24:00:00Z": is not a time from 1900 to 2199` + fix},
 		"a date that no year has": {"2026-02-29", "2026-03-01", `.from: "2026-02-29"` + noDate},
 		"a year that is too late": {"2026-12-24", "9999-12-31", `.to: "9999-12-31"` + noDate},
 		"no end":                  {"2026-12-24", "", `.to: is missing, but from and to are needed together` + fix},
-		"no beginning":            {"", "2026-12-24", `.from: is missing, but from and to are needed together` + fix},
-		"an end before the beginning": {
+		"no start":                {"", "2026-12-24", `.from: is missing, but from and to are needed together` + fix},
+		"an end before the start": {
 			"2026-12-24", "2026-12-23", `.to: "2026-12-23": is not after from; ` +
 				`write one after 2026-12-24`,
 		},
-		"an end at the beginning": {
+		"an end at the start": {
 			"2026-12-24T18:00:00Z", "2026-12-24T19:00:00+01:00", `.to: "2026-12-24T19:00:00+01:00": is not after from; ` +
 				`write one after 2026-12-24T18:00:00Z`,
 		},
@@ -145,7 +145,7 @@ func TestExclusionsRefused(t *testing.T) {
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			got := refusal(t, except("Europe/Berlin", tc.from, tc.to)).Error()
+			got := compileProblems(t, except("Europe/Berlin", tc.from, tc.to)).Error()
 			if diff := cmp.Diff("exclusions[0]"+tc.want, got); diff != "" {
 				t.Errorf("message (-want +got):\n%s", diff)
 			}

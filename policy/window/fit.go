@@ -5,16 +5,16 @@ package window
 
 import "time"
 
-// Packing says when several pieces of work can be done.
+// Packing describes how a sequence of tasks fits into maintenance windows.
 type Packing struct {
-	// Start is when the first piece begins, End is when the last one ends.
+	// Start is when the first task starts, and End is when the last one ends.
 	Start, End time.Time
-	// Openings is the number of openings that are needed.
+	// Openings is the number of windows that are needed.
 	Openings int
 }
 
-// Fits returns the first time from t on at which work of duration d can begin and end before the set closes, and the
-// opening that contains it. It returns false if there is no such time within the Horizon.
+// Fits returns the first time from t on at which work of duration d can start and finish before the set closes, and the window
+// that contains it. It returns false if there is no such time within the Horizon.
 func (s Set) Fits(t time.Time, d time.Duration) (at time.Time, in Span, ok bool) {
 	if s.Always() {
 		return t, Span{}, true
@@ -39,7 +39,7 @@ func (s Set) fits(from, d int64) (at int64, in span, ok bool) {
 	}
 	at = from
 	for range maxSteps {
-		opening, found := nextOpening(s, at)
+		opening, found := nextWindow(s, at)
 		if !found || opening.start > addClamped(from, int64(Horizon)) {
 			break
 		}
@@ -51,13 +51,13 @@ func (s Set) fits(from, d int64) (at int64, in span, ok bool) {
 	return 0, span{}, false
 }
 
-// Longest returns the length of the longest opening that begins after t, within the Horizon. It is zero if there is
-// no opening, and the longest Duration if one never closes.
+// Longest returns the length of the longest window that starts after t, within the Horizon. It is zero if there is no window,
+// and the longest Duration if one never closes.
 func (s Set) Longest(t time.Time) time.Duration {
 	from := instantOf(t)
 	bound, longest := addClamped(from, int64(Horizon)), int64(0)
 	for at, steps := from, 0; steps < maxSteps; steps++ {
-		opening, found := nextOpening(s, at)
+		opening, found := nextWindow(s, at)
 		if !found || opening.start > bound {
 			break
 		}
@@ -66,9 +66,8 @@ func (s Set) Longest(t time.Time) time.Duration {
 	return time.Duration(longest)
 }
 
-// Pack plans n pieces of work of duration d, one after another, each within one opening. It returns false if an
-// opening that is long enough is missing within the Horizon, or if the work would take more than 45 years. Without
-// pieces, or with a duration of zero, the work begins and ends at t.
+// Pack schedules n consecutive tasks of duration d, each within one window. It returns false if no window within the Horizon is
+// long enough, or if the tasks would take more than 45 years. If n or d is zero, the result starts and ends at t.
 func (s Set) Pack(t time.Time, d time.Duration, n int) (Packing, bool) {
 	if n <= 0 || d <= 0 {
 		return Packing{Start: t, End: t}, true

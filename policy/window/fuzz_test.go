@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// FuzzWindow makes calendars of random text. None may panic (C024). A refused one has a field and a message. An
-// accepted one opens and closes when it says.
+// FuzzWindow compiles calendars from random text, which must not panic. A rejected calendar must have a field and a message for
+// each problem, and an accepted one must open and close at the times that it reports.
 func FuzzWindow(f *testing.F) {
 	f.Add("Europe/Berlin", "0 2 * * 6", "", "", "", 240, int64(1_790_000_000))
 	f.Add("America/New_York", "", "DTSTART:20260301T023000\nRRULE:FREQ=WEEKLY;BYDAY=SU", "2026-12-24", "2026-12-26", 60, int64(1_773_000_000))

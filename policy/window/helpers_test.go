@@ -43,7 +43,7 @@ func compile(t testing.TB, spec window.Spec) *window.Calendar {
 	return calendar
 }
 
-// probe says whether a calendar should be open at a time.
+// probe is the expected state of a calendar at a time.
 type probe struct {
 	at   string
 	open bool
@@ -88,7 +88,7 @@ func short(t time.Time) string {
 	return t.Format(time.RFC3339Nano)
 }
 
-// openings formats the next n openings.
+// openings formats the next n windows.
 func openings(calendar *window.Calendar, from string, n int) []string {
 	return text(window.NewSet(calendar).Openings(at(from), n)...)
 }

@@ -19,9 +19,9 @@ type Problem struct {
 	Field string
 	// Text is the value of the field, shortened if it is long. It is empty if the value is missing.
 	Text string
-	// Message says what is wrong.
+	// Message describes the problem.
 	Message string
-	// Fix says what to do, such as "write 6,0".
+	// Fix suggests a correction, such as "write 6,0".
 	Fix string
 }
 

@@ -97,7 +97,7 @@ func checkOpenings(t failer, o opener, now time.Time) {
 	}
 }
 
-func TestOpeningsBeginAndEndWhenTheStateChanges(t *testing.T) {
+func TestWindowsStartAndEndWhenTheStateChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		set, now := drawSet(t), drawInstant(t)
 		checkOpenings(t, set, now)
@@ -135,7 +135,7 @@ func TestASetIsTheIntersection(t *testing.T) {
 	})
 }
 
-func TestOpenTimeIsTheSumOfTheOpenings(t *testing.T) {
+func TestOpenTimeIsTheSumOfTheWindows(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		set, span, frozen := drawSet(t), drawSpan(t), drawSpan(t)
 		var sum time.Duration
@@ -206,7 +206,7 @@ func TestWorkFitsAtTheFirstInstantItCan(t *testing.T) {
 	})
 }
 
-func TestPiecesArePackedOneAfterAnother(t *testing.T) {
+func TestTasksArePackedConsecutively(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		set, now := drawSet(t), drawInstant(t)
 		takes := time.Duration(rapid.IntRange(1, 5*60).Draw(t, "takes")) * time.Minute

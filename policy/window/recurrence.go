@@ -22,7 +22,7 @@ func (r *rule) occurs(day int64) bool {
 	return false
 }
 
-// starts are the local times at which something begins: those of a rule, with RDATE and without EXDATE.
+// starts are the local times at which a window or exclusion starts: those of a rule, with RDATE and without EXDATE.
 type starts struct {
 	rule *rule
 	// first and last limit the rule by local time, lastInstant limits it by UTC time in seconds. All three are
@@ -49,7 +49,7 @@ type recurrence struct {
 	location *time.Location
 	// duration is in nanoseconds.
 	duration int64
-	// pattern are the spans of a normal day, in nanoseconds from its midnight. It is nil if days differ.
+	// pattern holds the spans of a normal day, in nanoseconds from its midnight. It is nil if days differ.
 	pattern []span
 }
 
@@ -61,7 +61,7 @@ func newRecurrence(s starts, location *time.Location, duration time.Duration) re
 	return r
 }
 
-// patternOf returns the spans of a day that begin at some times, in nanoseconds from its midnight.
+// patternOf returns the spans of a day that start at the given times, in nanoseconds from its midnight.
 func (r *recurrence) patternOf(times []int64) []span {
 	spans := make([]span, len(times))
 	for i, time := range times {
@@ -97,7 +97,7 @@ func (r *recurrence) appendSpans(spans []span, within span) []span {
 	return spans
 }
 
-// appendDay appends the spans that begin on a day at some times.
+// appendDay appends the spans that start on a day at the given times.
 func (r *recurrence) appendDay(spans []span, day int64, times []int64, offsets *offsetCache) []span {
 	midnight := day * daySeconds
 	periods := offsets.aroundDay(day)
@@ -124,7 +124,7 @@ func (r *recurrence) appendDay(spans []span, day int64, times []int64, offsets *
 	return spans
 }
 
-// from returns the span that begins at a UTC time in seconds.
+// from returns the span that starts at a UTC time in seconds.
 func (r *recurrence) from(at int64) span {
 	if !r.allDay {
 		return span{at * second, at*second + r.duration}
@@ -134,13 +134,12 @@ func (r *recurrence) from(at int64) span {
 	return span{dayStart(r.location, first) * second, dayEnd(r.location, last) * second}
 }
 
-// isExcluded reports whether EXDATE takes out a start.
+// isExcluded reports whether EXDATE removes a start.
 func (s *starts) isExcluded(wall, at int64) bool {
 	return s.exdates[wall] || s.exdateDays[floorDiv(wall, daySeconds)] || s.exdateInstants[at]
 }
 
-// offsetCache returns the UTC offsets of days. It is fast if days are asked for in order, since most days have one
-// offset.
+// offsetCache returns the UTC offsets of days. It is fast if days are queried in order, since most days have one offset.
 type offsetCache struct {
 	location *time.Location
 	periods  offsetPeriods

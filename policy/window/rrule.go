@@ -124,7 +124,7 @@ func (r *rruleReader) readDates(line, params, value string, into *[]dateTime) *P
 	return nil
 }
 
-// valueFormat are the parameters that say how to read the values of a line.
+// valueFormat holds the parameters that determine how the values of a line are parsed.
 type valueFormat struct {
 	hasTZID bool
 	// kind is DATE, DATE-TIME or empty.
@@ -171,7 +171,7 @@ type dateTime struct {
 	utc, dateOnly bool
 }
 
-// The formats of RFC 5545.
+// These are the date and time formats of RFC 5545.
 const (
 	dateLayout  = "20060102"
 	localLayout = "20060102T150405"
@@ -253,7 +253,7 @@ func (r *rruleReader) readEnd(s *starts, parts ruleParts) *Problem {
 	return nil
 }
 
-// addExdate takes out a start, or all starts of a date.
+// addExdate excludes a start, or all starts of a date.
 func (s *starts) addExdate(date dateTime) {
 	if s.daysNearExdates == nil {
 		s.exdates, s.exdateDays, s.exdateInstants = map[int64]bool{}, map[int64]bool{}, map[int64]bool{}

@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// TestRRulesRefused: the time zone of the calendar is Europe/Berlin.
-func TestRRulesRefused(t *testing.T) {
+// The time zone of the calendar is Europe/Berlin.
+func TestInvalidRRulesAreRejected(t *testing.T) {
 	const start = "DTSTART:20261018T023000\n"
 	tests := map[string]struct{ rrule, want string }{
 		"only DTSTART": {
@@ -163,7 +163,7 @@ func TestRRulesRefused(t *testing.T) {
 	}
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
-			got := refusal(t, testSpec("Europe/Berlin", rrule(tc.rrule, hour))).Error()
+			got := compileProblems(t, testSpec("Europe/Berlin", rrule(tc.rrule, hour))).Error()
 			if diff := cmp.Diff("windows[0].rrule: "+tc.want, got); diff != "" {
 				t.Errorf("message (-want +got):\n%s", diff)
 			}
@@ -180,10 +180,10 @@ func TestRRules(t *testing.T) {
 	}{
 		"day and time are those of DTSTART": {start + "RRULE:FREQ=WEEKLY", []string{"01-05 22:00", "01-12 22:00", "01-19 22:00"}},
 		"a rule without DTSTART":            {"FREQ=MONTHLY;BYDAY=-1FR;BYHOUR=20;BYMINUTE=15", []string{"01-30 20:15", "02-27 20:15", "03-27 20:15"}},
-		"every other week, which begins on Monday": {
+		"every other week, which starts on Monday": {
 			start + "RRULE:FREQ=WEEKLY;INTERVAL=2;BYDAY=SU,MO", []string{"01-05 22:00", "01-11 22:00", "01-19 22:00", "01-25 22:00"},
 		},
-		"every other week, which begins on Sunday": {
+		"every other week, which starts on Sunday": {
 			start + "RRULE:FREQ=WEEKLY;INTERVAL=2;WKST=SU;BYDAY=SU,MO", []string{"01-05 22:00", "01-18 22:00", "01-19 22:00", "02-01 22:00"},
 		},
 		"the last workday of a month": {
@@ -239,7 +239,7 @@ func TestRRules(t *testing.T) {
 	}
 }
 
-func TestWarnings(t *testing.T) {
+func TestCompileWarnsAboutLikelyMistakes(t *testing.T) {
 	const start = "DTSTART:20261018T023000\n" // a Sunday
 	excluded := func(spec window.Spec, exclusions ...window.Exclusion) window.Spec {
 		spec.Exclusions = exclusions
@@ -249,17 +249,17 @@ func TestWarnings(t *testing.T) {
 		spec window.Spec
 		want string
 	}{
-		"C020: a window that is longer than the time to the next one": {
+		"a window that is longer than the time to the next one": {
 			testSpec("UTC", rrule("DTSTART:20260926T050000\nRRULE:FREQ=WEEKLY;BYDAY=SA,SU", 38*hour)),
 			"windows[0].duration: \"38h\": is longer than the 24h from one start (Sat 2026-09-26 05:00) to the next (Sun 2026-09-27 05:00), " +
 				"so the occurrences merge; write at most 24h",
 		},
-		"C020: the same with cron": {
+		"the same with cron": {
 			testSpec("UTC", cron("30 3,4 * * *", 2*hour)),
 			"windows[0].duration: \"2h\": is longer than the 1h from one start (Fri 2027-01-01 03:30) to the next (Fri 2027-01-01 04:30), so " +
 				"the occurrences merge; write at most 1h",
 		},
-		"C026: whole days do not overlap": {testSpec("Europe/Berlin", cron("0 0 * * *", 24*hour)), ""},
+		"whole days do not overlap": {testSpec("Europe/Berlin", cron("0 0 * * *", 24*hour)), ""},
 		"a DTSTART that does not match": {
 			testSpec("UTC", rrule(start+"RRULE:FREQ=WEEKLY;BYDAY=MO", hour)),
 			"windows[0].rrule: \"DTSTART:20261018T023000\\nRRULE:FREQ=WEEKLY;BYDAY=MO\": has DTSTART at Sun 2026-10-18 02:30, which its RRULE " +

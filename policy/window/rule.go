@@ -18,8 +18,8 @@ const (
 	yearly
 )
 
-// rule says on which local dates and at which times something begins. Cron expressions and RRULEs are both converted
-// to rules, so that they give the same result.
+// rule defines the local dates and times at which a recurrence starts. Cron expressions and RRULEs are both converted to rules,
+// so that they give the same result.
 type rule struct {
 	freq frequency
 	// interval is 1 if every period counts, 2 if every other one does, and so on. It is counted from the period that

@@ -14,8 +14,7 @@ import (
 // maxTimesPerDay limits the number of starts on one day.
 const maxTimesPerDay = 24 * 60
 
-// listParts are the parts of an RRULE that are lists of numbers, with their limits. negative allows to count from
-// the end.
+// listParts are the parts of an RRULE that are lists of numbers, with their limits. negative allows counting from the end.
 var listParts = map[string]struct {
 	low, high int
 	negative  bool
@@ -162,7 +161,7 @@ func (p *ruleParts) readWeekdays(text string) *Problem {
 	return nil
 }
 
-// check refuses combinations that RFC 5545, 3.3.10, does not allow.
+// check rejects combinations that RFC 5545, 3.3.10, does not allow.
 func (p *ruleParts) check() *Problem {
 	frequency := p.text["FREQ"]
 	inMonth := p.freq == monthly || p.freq == yearly && p.text["BYMONTH"] != ""
@@ -193,7 +192,7 @@ func (p *ruleParts) hasChoice() bool {
 	return p.has("BYDAY", "BYMONTH", "BYWEEKNO", "BYYEARDAY", "BYMONTHDAY", "BYHOUR", "BYMINUTE", "BYSECOND")
 }
 
-// rule converts the parts to a rule. What they do not say is taken from dtstart, if there is one.
+// rule converts the parts to a rule. Omitted values are taken from dtstart, if there is one.
 func (p *ruleParts) rule(dtstart *int64) (*rule, *Problem) {
 	if dtstart == nil {
 		if problem := p.checkComplete(); problem != nil {
@@ -234,7 +233,7 @@ func (p *ruleParts) listOr(name string, n int64) numbers {
 	return numbers{int(n)}
 }
 
-// fillDates takes the day from DTSTART if no part says it.
+// fillDates takes the day from DTSTART if no part specifies it.
 func (p *ruleParts) fillDates(r *rule) {
 	first := dateOf(r.anchor)
 	if p.hasDay() {
@@ -255,7 +254,7 @@ func (p *ruleParts) fillDates(r *rule) {
 
 func (p *ruleParts) hasDay() bool { return p.has("BYDAY", "BYMONTHDAY", "BYYEARDAY") }
 
-// checkComplete refuses a rule that needs a DTSTART. It is called if there is none.
+// checkComplete rejects a rule that needs a DTSTART. It is called if there is none.
 func (p *ruleParts) checkComplete() *Problem {
 	const fix = "add a line such as DTSTART:20261018T023000 before it"
 	switch {

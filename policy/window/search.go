@@ -12,7 +12,7 @@ const searchRange = 45 * 366 * 24 * int64(time.Hour)
 // together.
 const maxSteps = 1 << 18
 
-// The cache is asked once in so many steps of a search.
+// stepsPerCacheLookup is the number of search steps between two cache lookups.
 const stepsPerCacheLookup = 16
 
 // stateSource is a Calendar or a Set.
@@ -38,13 +38,13 @@ func stateEnd(s stateSource, at int64) int64 {
 		}
 		current.until = next.until
 	}
-	if cached && steps >= minRememberedSteps {
-		cache.rememberClosed(span{at, current.until})
+	if cached && steps >= minCachedSteps {
+		cache.cacheClosed(span{at, current.until})
 	}
 	return found
 }
 
-// stateStart returns when the state at a time began, or noStart if it did not begin within the searchRange.
+// stateStart returns when the state at a time started, or noStart if it did not start within the searchRange.
 func stateStart(s stateSource, at int64) int64 {
 	bound := addClamped(at, -searchRange)
 	current := s.stateAt(at)
@@ -79,15 +79,15 @@ func closesAt(s stateSource, t time.Time) (time.Time, bool) {
 }
 
 func next(s stateSource, t time.Time) (Span, bool) {
-	opening, found := nextOpening(s, instantOf(t))
+	opening, found := nextWindow(s, instantOf(t))
 	if !found {
 		return Span{}, false
 	}
 	return opening.times(), true
 }
 
-// nextOpening returns the current opening that begins after a time.
-func nextOpening(s stateSource, at int64) (span, bool) {
+// nextWindow returns the first window that starts after a time.
+func nextWindow(s stateSource, at int64) (span, bool) {
 	if s.stateAt(at).open {
 		at = stateEnd(s, at)
 	}

@@ -8,13 +8,13 @@ import (
 	"time"
 )
 
-// Horizon is how far ahead Fits, Longest and Pack look for an opening.
+// Horizon is how far ahead Fits, Longest and Pack search for a window.
 const Horizon = 366 * 24 * time.Hour
 
 // Set combines calendars. It is open if all of them are open. The zero value is always open.
 type Set struct {
 	calendars []*Calendar
-	// closed are spans during which the set is closed, whatever the calendars say.
+	// closed are spans during which the set is closed, regardless of its calendars.
 	closed []span
 }
 
@@ -50,11 +50,11 @@ func (s Set) ClosesAt(t time.Time) (time.Time, bool) { return closesAt(s, t) }
 // Next returns when the set opens next, as Calendar.Next does.
 func (s Set) Next(t time.Time) (Span, bool) { return next(s, t) }
 
-// Openings returns the next n openings that begin after t, or fewer if there are no more.
+// Openings returns the next n windows that start after t, or fewer if there are no more.
 func (s Set) Openings(t time.Time, n int) []Span {
 	var openings []Span
 	for at := instantOf(t); len(openings) < n; {
-		opening, found := nextOpening(s, at)
+		opening, found := nextWindow(s, at)
 		if !found {
 			break
 		}

@@ -72,7 +72,7 @@ func TestASetIsOpenWhenEveryCalendarIs(t *testing.T) {
 	}
 }
 
-func TestCalendarsThatAreNeverOpenTogetherHaveNoOpening(t *testing.T) {
+func TestDisjointCalendarsHaveNoCommonWindow(t *testing.T) {
 	mondays, tuesdays := compile(t, testSpec("UTC", cron("0 2 * * 1", hour))), compile(t, testSpec("UTC", cron("0 2 * * 2", hour)))
 	if opening, found := window.NewSet(mondays, tuesdays).Next(at("2026-09-26T03:00Z")); found || opening != (window.Span{}) {
 		t.Errorf("opens at %s, %t", opening.Start, found)
@@ -95,7 +95,7 @@ func TestASetIsClosedDuringExceptedSpans(t *testing.T) {
 		except []window.Span
 		want   []string
 	}{
-		"in the middle of an opening": {
+		"in the middle of a window": {
 			window.NewSet(nights(t)),
 			[]window.Span{freeze("2026-09-26T03:00Z", "2026-09-26T03:30Z")},
 			[]string{"2026-09-26T02:00Z..2026-09-26T03:00Z", "2026-09-26T03:30Z..2026-09-26T06:00Z"},
@@ -154,18 +154,18 @@ func TestExceptDoesNotChangeTheSet(t *testing.T) {
 	}
 }
 
-func TestOpenTimeCountsWhatIsOpen(t *testing.T) {
+func TestOpenTimeCountsOnlyOpenPeriods(t *testing.T) {
 	set := window.NewSet(nights(t))
 	for name, tc := range map[string]struct {
 		from, to string
 		want     time.Duration
 	}{
-		"a week":                      {"2026-09-21T00:00Z", "2026-09-28T00:00Z", 28 * hour},
-		"from the middle":             {"2026-09-26T05:00Z", "2026-09-27T03:00Z", 2 * hour},
-		"within one opening":          {"2026-09-26T03:00Z", "2026-09-26T03:00:01Z", time.Second},
-		"nothing":                     {"2026-09-26T07:00Z", "2026-09-27T02:00Z", 0},
-		"an end before the beginning": {"2026-09-28T00:00Z", "2026-09-21T00:00Z", 0},
-		"five years":                  {"2026-01-01T00:00Z", "2031-01-01T00:00Z", 4 * 1826 * hour},
+		"a week":                  {"2026-09-21T00:00Z", "2026-09-28T00:00Z", 28 * hour},
+		"from the middle":         {"2026-09-26T05:00Z", "2026-09-27T03:00Z", 2 * hour},
+		"within one window":       {"2026-09-26T03:00Z", "2026-09-26T03:00:01Z", time.Second},
+		"nothing":                 {"2026-09-26T07:00Z", "2026-09-27T02:00Z", 0},
+		"an end before the start": {"2026-09-28T00:00Z", "2026-09-21T00:00Z", 0},
+		"five years":              {"2026-01-01T00:00Z", "2031-01-01T00:00Z", 4 * 1826 * hour},
 	} {
 		if got := set.OpenTime(at(tc.from), at(tc.to)); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
@@ -213,7 +213,7 @@ func TestWorkFitsAlsoBefore1970(t *testing.T) {
 	}
 }
 
-func TestPack(t *testing.T) {
+func TestPackDistributesTasksOverWindows(t *testing.T) {
 	set := window.NewSet(nights(t))
 	for name, tc := range map[string]struct {
 		now      string
@@ -278,7 +278,7 @@ func TestACalendarIsSafeForConcurrentUse(t *testing.T) {
 	wait.Wait()
 }
 
-func TestTheLongestOpening(t *testing.T) {
+func TestLongestReturnsTheLongestUpcomingWindow(t *testing.T) {
 	now := at("2026-09-24T12:00Z")
 	both := compile(t, testSpec("UTC", cron("0 2 * * *", hour), cron("0 2 * * 6", 4*hour)))
 	once := compile(t, testSpec("UTC", cron("0 2 29 2 *", 4*hour)))
@@ -287,14 +287,14 @@ func TestTheLongestOpening(t *testing.T) {
 		from time.Time
 		want time.Duration
 	}{
-		"of different lengths":       {window.NewSet(both), now, 4 * hour},
-		"with a freeze":              {window.NewSet(both).Except(window.Span{Start: at("2026-09-26T00:00Z")}), now, hour},
-		"without one that has begun": {window.NewSet(once), at("2028-02-29T03:00Z"), 0},
-		"one that begins now":        {window.NewSet(once), at("2028-02-29T02:00Z").Add(-1), 4 * hour},
-		"none within a year":         {window.NewSet(once), now, 0},
-		"none at all":                {window.NewSet(nights(t), nil), now, 0},
-		"one that never closes":      {window.Set{}.Except(window.Span{End: now.Add(hour)}), now, math.MaxInt64},
-		"always open":                {window.Set{}, now, 0},
+		"of different lengths":         {window.NewSet(both), now, 4 * hour},
+		"with a freeze":                {window.NewSet(both).Except(window.Span{Start: at("2026-09-26T00:00Z")}), now, hour},
+		"without one that has started": {window.NewSet(once), at("2028-02-29T03:00Z"), 0},
+		"one that starts now":          {window.NewSet(once), at("2028-02-29T02:00Z").Add(-1), 4 * hour},
+		"none within a year":           {window.NewSet(once), now, 0},
+		"none at all":                  {window.NewSet(nights(t), nil), now, 0},
+		"one that never closes":        {window.Set{}.Except(window.Span{End: now.Add(hour)}), now, math.MaxInt64},
+		"always open":                  {window.Set{}, now, 0},
 	} {
 		if got := tc.set.Longest(tc.from); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)

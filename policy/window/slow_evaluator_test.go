@@ -228,10 +228,10 @@ func nthOf(date time.Time, direction int, ofYear bool) int {
 	return n
 }
 
-// slowOpen returns for each minute between two times whether something is open that began at one of the local times.
-// It starts earlier, to know what began before.
+// slowOpen reports, for each minute between from and to, whether a window with one of the local start times is open. It also
+// scans the time before from, to find windows that are already open.
 func slowOpen(location *time.Location, starts map[int64]bool, duration time.Duration, from, to time.Time) []bool {
-	// in minutes since 1970
+	// All values are in minutes.
 	first, last, length := from.Unix()/60, to.Unix()/60, int64(duration/time.Minute)
 	var began []int64
 	shown := map[int64]bool{}

@@ -120,14 +120,13 @@ func subtract(from, removed []span) []span {
 	return left
 }
 
-// state says whether something is open, and that this is the same at least from the instant from until before until.
+// state records whether a calendar is open. It is valid at least for the interval [from, until).
 type state struct {
 	open        bool
 	from, until int64
 }
 
-// stateWithin returns the state at a time, where spans are the openings within a span. They must be a result of
-// union.
+// stateWithin returns the state at a time, where spans are the windows within a span. They must be a result of union.
 func stateWithin(at int64, spans []span, within span) state {
 	i, _ := slices.BinarySearchFunc(spans, at, func(s span, at int64) int {
 		if s.end <= at {

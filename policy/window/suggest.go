@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// Some wishes need an RRULE instead of cron. These functions suggest the RRULE that was probably meant.
+// Some schedules cannot be expressed in cron. The functions in this file suggest the RRULE that was probably intended.
 
-// rruleForBothDays is for an expression that restricts both day fields.
+// rruleForBothDays suggests an RRULE for an expression that restricts both day fields.
 func rruleForBothDays(fields []string, sets []numbers) string {
 	days, weekdays := sets[dayField], sets[weekdayField]
 	nth := ""
@@ -32,7 +32,7 @@ func rruleForBothDays(fields []string, sets []numbers) string {
 	return "use rrule: RRULE:FREQ=MONTHLY;" + part + ";BYHOUR=2"
 }
 
-// rruleForLastOrNth is for an expression with L, 5L or SUN#1 in a day field. It returns nothing for others.
+// rruleForLastOrNth suggests an RRULE for an expression with L, 5L or SUN#1 in a day field. It returns an empty string for others.
 func rruleForLastOrNth(fields []string) string {
 	weekday := strings.ToUpper(fields[weekdayField])
 	switch {
@@ -57,8 +57,7 @@ func rruleForLastOrNth(fields []string) string {
 	return monthlyRRule(fields, fmt.Sprintf("BYDAY=%d%s", n, rruleWeekdays[number%7]))
 }
 
-// monthlyRRule suggests an RRULE with the months, hours and minutes of an expression. It returns nothing if they are
-// long lists.
+// monthlyRRule suggests an RRULE with the months, hours and minutes of an expression. It returns an empty string if they are long lists.
 func monthlyRRule(fields []string, days string) string {
 	parts := []string{"use rrule: RRULE:FREQ=MONTHLY"}
 	if months, problem := cronFields[monthField].parse(fields[monthField]); problem != nil {

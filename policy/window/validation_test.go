@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// refusal compiles a Spec that is wrong, and returns its problems.
-func refusal(t *testing.T, spec window.Spec) window.Problems {
+// compileProblems compiles an invalid Spec, and returns its problems.
+func compileProblems(t *testing.T, spec window.Spec) window.Problems {
 	t.Helper()
 	calendar, _, err := window.Compile(spec)
 	if err == nil || calendar != nil {
@@ -28,91 +28,91 @@ func refusal(t *testing.T, spec window.Spec) window.Problems {
 	return problems
 }
 
-func TestSchedulesRefused(t *testing.T) {
+func TestInvalidSchedulesAreRejected(t *testing.T) {
 	tests := map[string]struct{ schedule, want string }{
-		"C011: both day fields": {
+		"both day fields": {
 			"0 2 1-7 * 0",
 			"restricts day of month and day of week, and cron opens on days that match either of them; " +
 				"use rrule: RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2;BYMINUTE=0",
 		},
-		"C011: Friday the 13th": {
+		"Friday the 13th": {
 			"30 2,4 13 6,7 FRI",
 			"restricts day of month and day of week, and cron opens on days that match either of them; " +
 				"use rrule: RRULE:FREQ=MONTHLY;BYMONTH=6,7;BYMONTHDAY=13;BYDAY=FR;BYHOUR=2,4;BYMINUTE=30",
 		},
-		"C011: both day fields every minute": {
+		"both day fields every minute": {
 			"* * 8-14 * 1",
 			"restricts day of month and day of week, and cron opens on days that match either of them; " +
 				"use rrule: RRULE:FREQ=MONTHLY;BYDAY=2MO;BYHOUR=2",
 		},
-		"C012: #": {
+		"#": {
 			"0 2 * * SUN#1",
 			`day of week "SUN#1" counts the weekdays of a month, which cron cannot do; ` +
 				`use rrule: RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2;BYMINUTE=0`,
 		},
-		"C012: L as a day": {
+		"L as a day": {
 			"0 2 L * *",
 			`day of month "L" means the last day, which cron cannot do; ` +
 				`use rrule: RRULE:FREQ=MONTHLY;BYMONTHDAY=-1;BYHOUR=2;BYMINUTE=0`,
 		},
-		"C012: L as a weekday": {
+		"L as a weekday": {
 			"0 2 * * 5L",
 			`day of week "5L" means the last day, which cron cannot do; ` +
 				`use rrule: RRULE:FREQ=MONTHLY;BYDAY=-1FR;BYHOUR=2;BYMINUTE=0`,
 		},
-		"C012: W": {
+		"W": {
 			"0 2 15W * *",
 			`day of month "15W" means the nearest weekday, which cron cannot do; use rrule with BYSETPOS`,
 		},
-		"C012: ?": {"0 2 ? * 0", `day of month "?" is not standard cron; write *`},
-		"C012: H": {
+		"?": {"0 2 ? * 0", `day of month "?" is not standard cron; write *`},
+		"H": {
 			"H 2 * * 0",
 			`minute "H" means a random time, which is not supported; write minutes 0 to 59, for example 30`,
 		},
-		"C012: @weekly": {"@weekly", "does not show the time of day; write 0 0 * * 0"},
-		"C012: six fields": {
+		"@weekly": {"@weekly", "does not show the time of day; write 0 0 * * 0"},
+		"six fields": {
 			"0 0 2 * * 0",
 			"needs 5 fields (minute, hour, day, month, weekday), and has 6; " +
 				"write 0 2 * * 0, without the field for seconds",
 		},
-		"C012: four fields": {
+		"four fields": {
 			"2 * * 0",
 			"needs 5 fields (minute, hour, day, month, weekday), and has 4; write for example 0 2 * * 0",
 		},
-		"C012: a zone": {
+		"a zone": {
 			"TZ=EST 0 2 * * 0",
 			"has a time zone, which a schedule cannot have; write the time zone in timeZone",
 		},
-		"C012: a zone with CRON_TZ": {
+		"a zone with CRON_TZ": {
 			"CRON_TZ=EST 0 2 * * 0",
 			"has a time zone, which a schedule cannot have; write the time zone in timeZone",
 		},
-		"C024: an hour of 24": {
+		"an hour of 24": {
 			"* 7-24 * * 0-6",
 			`hour "24" is out of range; write hours 0 to 23, for example 2`,
 		},
-		"C025: from Saturday to Sunday": {
+		"from Saturday to Sunday": {
 			"0 0 * * sat-sun",
 			`day of week "sat-sun" is a range that ends before it starts; write 6,0`,
 		},
-		"C025: from Monday to Sunday": {
+		"from Monday to Sunday": {
 			"30 10 * * 1-7",
 			`day of week "1-7" has 7 for Sunday in a range, where it is not allowed; ` +
 				`write * for every day, or for example 1-6,0`,
 		},
-		"C025: from Friday to Sunday": {
+		"from Friday to Sunday": {
 			"0 0 * * 5-7",
 			`day of week "5-7" has 7 for Sunday in a range, where it is not allowed; write 5-6,0`,
 		},
-		"C025: from Sunday to Tuesday": {
+		"from Sunday to Tuesday": {
 			"0 0 * * 7-2",
 			`day of week "7-2" has 7 for Sunday in a range, where it is not allowed; write 0-2`,
 		},
-		"C025: over New Year": {
+		"over New Year": {
 			"0 0 1 NOV-feb *",
 			`month "NOV-feb" is a range that ends before it starts; write 11-12,1-2`,
 		},
-		"C025: over midnight": {
+		"over midnight": {
 			"0 22-4 * * *",
 			`hour "22-4" is a range that ends before it starts; write 22-23,0-4`,
 		},
@@ -153,7 +153,7 @@ func TestSchedulesRefused(t *testing.T) {
 	for name, tc := range tests {
 		t.Run(name, func(t *testing.T) {
 			ok := cron("0 2 * * *", hour)
-			got := refusal(t, testSpec("UTC", ok, ok, cron(tc.schedule, hour)))
+			got := compileProblems(t, testSpec("UTC", ok, ok, cron(tc.schedule, hour)))
 			want := window.Problems{{Field: "windows[2].schedule", Text: tc.schedule, Message: tc.want}}
 			want[0].Message, want[0].Fix, _ = strings.Cut(tc.want, "; ")
 			if diff := cmp.Diff(want, got); diff != "" {
@@ -163,19 +163,19 @@ func TestSchedulesRefused(t *testing.T) {
 	}
 }
 
-func TestC025_TheMessageHasFieldTextAndWhatToWrite(t *testing.T) {
+func TestProblemNamesTheFieldValueAndFix(t *testing.T) {
 	ok := cron("0 2 * * *", hour)
 	const want = "windows[2].schedule: \"0 0 * * sat-sun\": day of week \"sat-sun\" is a range that ends before it starts; write 6,0; " +
 		"windows[3].schedule: \"30 10 * * 1-7\": day of week \"1-7\" has 7 for Sunday in a range, where it is not allowed; write * for " +
 		"every day, or for example 1-6,0"
-	got := refusal(t, testSpec("UTC", ok, ok, cron("0 0 * * sat-sun", hour), cron("30 10 * * 1-7", hour))).Error()
+	got := compileProblems(t, testSpec("UTC", ok, ok, cron("0 0 * * sat-sun", hour), cron("30 10 * * 1-7", hour))).Error()
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("message (-want +got):\n%s", diff)
 	}
 }
 
-// TestSchedulesAccepted: expressions that are unusual, with an ordinary one that is the same.
-func TestSchedulesAccepted(t *testing.T) {
+// Each unusual expression is compared with an ordinary equivalent.
+func TestUnusualSchedulesAreAccepted(t *testing.T) {
 	for schedule, same := range map[string]string{
 		"0 2 * * 7":         "0 2 * * 0",
 		"0 2 * * 6,7":       "0 2 * * 0,6",
@@ -198,54 +198,54 @@ func TestSchedulesAccepted(t *testing.T) {
 	}
 }
 
-// TestZonesRefused: only names of regions are passed to time.LoadLocation.
-func TestZonesRefused(t *testing.T) {
+// Only names of regions are passed to time.LoadLocation.
+func TestInvalidTimeZonesAreRejected(t *testing.T) {
 	const (
 		region = "is not the name of a region (upper and lower case matter)"
 		fixed  = "is a fixed offset or an abbreviation, which does not follow clock changes"
 		local  = "depends on the machine that the hub runs on"
 	)
 	for name, tc := range map[string]struct{ zone, want string }{
-		"C030: Local":           {"Local", local},
-		"C030: local":           {"local", local},
-		"C032: EST":             {"EST", fixed},
-		"C032: GMT+2":           {"GMT+2", fixed},
-		"C032: UTC+02:00":       {"UTC+02:00", fixed},
-		"C032: Etc/GMT-2":       {"Etc/GMT-2", fixed},
-		"C032: EST5EDT":         {"EST5EDT", fixed},
-		"C032: +02:00":          {"+02:00", fixed},
-		"C146: a schedule":      {"UTC 0 2 * * *", region},
-		"C146: a path up":       {"../../etc/passwd", region},
-		"C146: a path inside":   {"Europe/../../etc/passwd", region},
-		"C146: a path from /":   {"/etc/localtime", region},
-		"C146: lower case":      {"europe/berlin", region},
-		"C146: a line break":    {"Europe/Berlin\n", region},
-		"C146: a blank":         {" Europe/Berlin", region},
-		"C146: leap seconds":    {"right/Europe/Berlin", region},
-		"C146: utc":             {"utc", region},
-		"C146: a country":       {"Japan", region},
-		"C146: an empty half":   {"Europe/", region},
-		"C146: a backslash":     {`Europe\Berlin`, region},
-		"C146: an unknown area": {"Mars/Phobos", region},
-		"C146: an unknown city": {"Europe/Atlantis", "is not in the time zone data (" + window.ZoneData() + ")"},
+		"Local":           {"Local", local},
+		"local":           {"local", local},
+		"EST":             {"EST", fixed},
+		"GMT+2":           {"GMT+2", fixed},
+		"UTC+02:00":       {"UTC+02:00", fixed},
+		"Etc/GMT-2":       {"Etc/GMT-2", fixed},
+		"EST5EDT":         {"EST5EDT", fixed},
+		"+02:00":          {"+02:00", fixed},
+		"a schedule":      {"UTC 0 2 * * *", region},
+		"a path up":       {"../../etc/passwd", region},
+		"a path inside":   {"Europe/../../etc/passwd", region},
+		"a path from /":   {"/etc/localtime", region},
+		"lower case":      {"europe/berlin", region},
+		"a line break":    {"Europe/Berlin\n", region},
+		"a blank":         {" Europe/Berlin", region},
+		"leap seconds":    {"right/Europe/Berlin", region},
+		"utc":             {"utc", region},
+		"a country":       {"Japan", region},
+		"an empty half":   {"Europe/", region},
+		"a backslash":     {`Europe\Berlin`, region},
+		"an unknown area": {"Mars/Phobos", region},
+		"an unknown city": {"Europe/Atlantis", "is not in the time zone data (" + window.ZoneData() + ")"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			want := window.Problems{{Field: "timeZone", Text: tc.zone, Message: tc.want, Fix: "write a region such as Europe/Berlin, or UTC"}}
-			if diff := cmp.Diff(want, refusal(t, testSpec(tc.zone, cron("0 2 * * *", hour)))); diff != "" {
+			if diff := cmp.Diff(want, compileProblems(t, testSpec(tc.zone, cron("0 2 * * *", hour)))); diff != "" {
 				t.Errorf("problems (-want +got):\n%s", diff)
 			}
 		})
 	}
 }
 
-func TestC146_ALongZoneIsShortenedInTheMessage(t *testing.T) {
-	got := refusal(t, testSpec(strings.Repeat("Europe/", 1500), cron("0 2 * * *", hour))).Error()
+func TestLongTimeZoneIsTruncatedInTheMessage(t *testing.T) {
+	got := compileProblems(t, testSpec(strings.Repeat("Europe/", 1500), cron("0 2 * * *", hour))).Error()
 	if len(got) > 400 || !strings.Contains(got, "…") {
 		t.Errorf("a message of %d bytes: %.400s", len(got), got)
 	}
 }
 
-func TestC035_ADurationIsRequiredAndLimited(t *testing.T) {
+func TestDurationIsRequiredAndLimited(t *testing.T) {
 	const fix = "; write a duration from 15m to 744h, for example 4h"
 	for text, want := range map[string]string{
 		"0s":     `windows[0].duration: is missing` + fix,
@@ -254,12 +254,12 @@ func TestC035_ADurationIsRequiredAndLimited(t *testing.T) {
 		"14m59s": `windows[0].duration: "14m59s": is shorter than 15m` + fix,
 		"10000h": `windows[0].duration: "10000h": is longer than 744h` + fix,
 	} {
-		t.Run("C035: "+text, func(t *testing.T) {
+		t.Run(text, func(t *testing.T) {
 			duration, err := time.ParseDuration(text)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(want, refusal(t, testSpec("UTC", cron("0 2 * * *", duration))).Error()); diff != "" {
+			if diff := cmp.Diff(want, compileProblems(t, testSpec("UTC", cron("0 2 * * *", duration))).Error()); diff != "" {
 				t.Errorf("message (-want +got):\n%s", diff)
 			}
 		})
@@ -267,26 +267,26 @@ func TestC035_ADurationIsRequiredAndLimited(t *testing.T) {
 	compile(t, testSpec("UTC", cron("0 2 * * *", window.MinDuration), cron("0 2 * * *", window.MaxDuration)))
 }
 
-// TestEmptyRefused: a missing value never means that the calendar is always open.
-func TestEmptyRefused(t *testing.T) {
+// A missing value never means that the calendar is always open.
+func TestIncompleteCalendarsAreRejected(t *testing.T) {
 	const noWindow = `windows: has no window, so the calendar would never open; ` +
 		`add a window, for example {schedule: "0 2 * * 6", duration: 4h}`
 	for name, tc := range map[string]struct {
 		spec window.Spec
 		want string
 	}{
-		"C029: no windows": {
+		"no windows": {
 			testSpec("UTC"), noWindow,
 		},
-		"C028: windows that are an empty list": {
+		"windows that are an empty list": {
 			window.Spec{Windows: []window.Recurrence{}},
 			noWindow,
 		},
-		"C028: an rrule without its days": {
+		"an rrule without its days": {
 			testSpec("UTC", rrule("RRULE:FREQ=WEEKLY;BYDAY=;BYHOUR=2", hour)),
 			`windows[0].rrule: "BYDAY=": has no name or no value; write parts as NAME=value, with semicolons between them`,
 		},
-		"C029: a window without a schedule": {
+		"a window without a schedule": {
 			testSpec("UTC", cron("", hour)), `windows[0]: has neither schedule nor rrule; write for example schedule: "0 2 * * 6"`,
 		},
 		"a window with both": {
@@ -317,7 +317,7 @@ func TestEmptyRefused(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(tc.want, refusal(t, tc.spec).Error()); diff != "" {
+			if diff := cmp.Diff(tc.want, compileProblems(t, tc.spec).Error()); diff != "" {
 				t.Errorf("message (-want +got):\n%s", diff)
 			}
 		})

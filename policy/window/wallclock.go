@@ -89,7 +89,7 @@ func earliestInstant(location *time.Location, wall int64) int64 {
 	return offsetPeriodsAround(location, wall, wall).earliest(wall)
 }
 
-// dayStart returns when a local date begins, also if the clock skips midnight.
+// dayStart returns when a local date starts, even if the clock skips midnight.
 func dayStart(location *time.Location, day int64) int64 {
 	at := earliestInstant(location, day*daySeconds)
 	if p := offsetPeriodAt(location, at); at+p.offset > day*daySeconds {
@@ -98,7 +98,7 @@ func dayStart(location *time.Location, day int64) int64 {
 	return at
 }
 
-// dayEnd returns when a local date has ended, also if the clock shows midnight twice.
+// dayEnd returns when a local date has ended, even if the clock shows midnight twice.
 func dayEnd(location *time.Location, day int64) int64 {
 	midnight := (day + 1) * daySeconds
 	return offsetPeriodsAround(location, midnight, midnight).latest(midnight)
@@ -157,7 +157,7 @@ func floorDiv(a, b int64) int64 {
 	return q
 }
 
-// formatWall formats a local time for people.
+// formatWall formats a local time for messages.
 func formatWall(wall int64) string {
 	layout := "Mon 2006-01-02 15:04"
 	if wall%60 != 0 {

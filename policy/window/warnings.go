@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// So many starts, or seconds, are checked for windows that overlap the next one.
+// These constants limit the search for a window that overlaps its next occurrence.
 const (
 	maxCheckedStarts = 100
 	checkedSeconds   = 2 * 366 * daySeconds
@@ -46,7 +46,7 @@ func (s *starts) each(location *time.Location, from int64, visit func(wall int64
 	}
 }
 
-// checkStarts refuses a schedule without any start, and warns about a DTSTART or EXDATE that has no effect.
+// checkStarts rejects a schedule without any start, and warns about a DTSTART or EXDATE that has no effect.
 func (c *compiler) checkStarts(field string, spec Recurrence, s *starts) {
 	name, text := ".schedule", spec.Schedule
 	if spec.RRule != "" {
@@ -85,7 +85,7 @@ func (s *starts) includes(wall int64) bool {
 	return false
 }
 
-// warnIfOverlapping warns if a window is longer than the time to its next start (C020).
+// warnIfOverlapping warns if a window is longer than the time to its next start.
 func (c *compiler) warnIfOverlapping(field string, r *recurrence) {
 	duration := time.Duration(r.duration)
 	seen := 0
@@ -107,7 +107,7 @@ func (c *compiler) warnIfOverlapping(field string, r *recurrence) {
 	})
 }
 
-// checkFrom returns from when on starts are checked.
+// checkFrom returns the local time from which starts are checked.
 func (s *starts) checkFrom() int64 {
 	switch end := min(s.last, s.lastInstant); {
 	case s.first != math.MinInt64:

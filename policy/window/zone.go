@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 	"time"
-	_ "time/tzdata" // for images without time zone data (C144)
+	_ "time/tzdata" // for images without time zone data
 )
 
 // areas are the first parts of region names. Others, such as Etc, have fixed offsets or count leap seconds.
@@ -52,8 +52,8 @@ var fixedOffset = regexp.MustCompile(`^(Etc/[A-Za-z]{1,9})?([A-Z]{1,5})?([+-]?[0
 // zoneDirs are the directories in which package time looks for time zone data before it uses the embedded data.
 var zoneDirs = []string{"/usr/share/zoneinfo", "/usr/share/lib/zoneinfo", "/usr/lib/locale/TZ", "/etc/zoneinfo"}
 
-// ZoneData says which time zone data is used, with its version if it is known. It is that of the machine, or else
-// the embedded data of the Go release.
+// ZoneData describes the time zone database in use, with its version if that is known. The host's database takes precedence
+// over the one embedded with the Go release.
 func ZoneData() string {
 	sources := zoneDirs
 	if set := os.Getenv("ZONEINFO"); set != "" {

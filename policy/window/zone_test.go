@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-func TestC144_ZoneDataIsInEveryProgramThatHasCalendars(t *testing.T) {
+func TestTimeZoneDataIsEmbedded(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "zone.go", nil, parser.ImportsOnly)
 	if err != nil {
 		t.Fatal(err)
@@ -31,7 +31,7 @@ func TestC144_ZoneDataIsInEveryProgramThatHasCalendars(t *testing.T) {
 	}
 }
 
-func TestC144_ZonesAreLoaded(t *testing.T) {
+func TestTimeZonesAreLoaded(t *testing.T) {
 	for zone, open := range map[string]string{
 		"Europe/Berlin":    "2026-07-04T00:30Z",
 		"America/New_York": "2026-07-04T06:30Z",
@@ -46,7 +46,7 @@ func TestC144_ZonesAreLoaded(t *testing.T) {
 	}
 }
 
-func TestC147_ZoneDataHasItsVersionIfItIsKnown(t *testing.T) {
+func TestZoneDataIncludesItsVersionIfKnown(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string) {
 		path := filepath.Join(dir, name)
@@ -77,7 +77,7 @@ func TestC147_ZoneDataHasItsVersionIfItIsKnown(t *testing.T) {
 	want("of unknown version from " + zip)
 }
 
-func TestC147_WithoutFilesTheZoneDataIsThatOfTheGoRelease(t *testing.T) {
+func TestZoneDataFallsBackToTheGoRelease(t *testing.T) {
 	t.Setenv("ZONEINFO", "")
 	got := window.ZoneData()
 	if _, err := os.Stat("/usr/share/zoneinfo/Europe/Berlin"); err == nil {
@@ -91,8 +91,8 @@ func TestC147_WithoutFilesTheZoneDataIsThatOfTheGoRelease(t *testing.T) {
 	}
 }
 
-// TestTheLastDayOfALeapYearFarAhead: for these days ZoneBounds of package time returns an end that has passed.
-func TestTheLastDayOfALeapYearFarAhead(t *testing.T) {
+// On these days, time.Time.ZoneBounds returns an end that is in the past.
+func TestCalendarOpensOnTheLastDayOfADistantLeapYear(t *testing.T) {
 	calendar := compile(t, testSpec("Europe/Berlin", cron("0 2 * * *", hour)))
 	for _, day := range []string{"2040-12-30", "2040-12-31", "2041-01-01", "2196-12-31"} {
 		opens := at(day + "T01:00Z")
