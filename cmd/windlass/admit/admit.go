@@ -18,14 +18,14 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// The cost limits of the API server for all rules of an object, and for one rule.
+// These are the CEL cost limits of the API server for all rules of an object, and for one rule.
 const (
 	objectBudget = 10_000_000
 	ruleBudget   = 1_000_000
 )
 
-// Create sets the defaults of an object and returns why the API server would refuse to create it. It ignores the
-// status. An object without a namespace is valid.
+// Create sets the defaults of an object and returns the errors with which the API server would reject its creation. It ignores
+// the status. An object without a namespace is valid.
 func Create(object map[string]any) (field.ErrorList, error) {
 	k, err := kindOf(object)
 	if err != nil {
@@ -58,7 +58,7 @@ func Shape(object map[string]any) (field.ErrorList, error) {
 	return errs, nil
 }
 
-// schemaErrors are all errors of an object except those of rules.
+// schemaErrors returns all validation errors of an object except those of CEL rules.
 func (k *kind) schemaErrors(object map[string]any) field.ErrorList {
 	named := &unstructured.Unstructured{Object: maps.Clone(object)}
 	if metadata, is := object["metadata"].(map[string]any); is {
@@ -84,7 +84,7 @@ func blocked(errs field.ErrorList) bool {
 	return slices.ContainsFunc(errs, func(e *field.Error) bool { return slices.Contains(blocking, e.Type) })
 }
 
-// Text is an error as one line. For a value of the wrong type it adds the description of the field.
+// Text formats an error as one line. For a value of the wrong type it adds the description of the field.
 func Text(object map[string]any, e *field.Error) string {
 	if description := describe(object, e.Field); e.Type == field.ErrorTypeTypeInvalid && description != "" {
 		return e.Error() + "; " + description

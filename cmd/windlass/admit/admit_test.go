@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
 )
 
-// object is one of the hub's kinds; its spec is least, changed at the top.
-func object(t *testing.T, kind, name, least, change string) map[string]any {
+// object returns a Windlass object whose spec is base, with the top-level fields of change applied.
+func object(t *testing.T, kind, name, base, change string) map[string]any {
 	t.Helper()
 	parse := func(text string) map[string]any {
 		data, err := yaml.YAMLToJSONStrict([]byte(text))
@@ -31,7 +31,7 @@ func object(t *testing.T, kind, name, least, change string) map[string]any {
 		return m
 	}
 	o := parse(fmt.Sprintf("{apiVersion: fleet.windlass.dev/v1alpha1, kind: %s, metadata: {name: %q}}", kind, name))
-	spec := parse(least)
+	spec := parse(base)
 	maps.Copy(spec, parse(change))
 	o["spec"] = spec
 	return o
@@ -44,10 +44,10 @@ const (
 	calendar = `{windows: [{schedule: 0 2 * * 6, duration: 4h}]}`
 )
 
-func TestErrorsAreThoseOfTheAPIServer(t *testing.T) {
+func TestErrorsMatchTheAPIServer(t *testing.T) {
 	for name, tc := range map[string]struct {
-		kind, name, least, change string
-		want                      []string
+		kind, name, base, change string
+		want                     []string
 	}{
 		"nothing is wrong": {"RolloutPolicy", "p", policy, `{}`, nil},
 		"a value of no type": {"RolloutPolicy", "p", policy, `{paused: sometimes}`, []string{`spec.paused: Invalid value: "string": spec.paused in body must be of type boolean: "string"; ` +
@@ -68,7 +68,7 @@ func TestErrorsAreThoseOfTheAPIServer(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := object(t, tc.kind, tc.name, tc.least, tc.change)
+			o := object(t, tc.kind, tc.name, tc.base, tc.change)
 			errs, err := admit.Create(o)
 			if err != nil {
 				t.Fatal(err)
@@ -84,7 +84,7 @@ func TestErrorsAreThoseOfTheAPIServer(t *testing.T) {
 	}
 }
 
-func TestDefaultsAreThoseOfTheAPIServer(t *testing.T) {
+func TestDefaultsMatchTheAPIServer(t *testing.T) {
 	o := object(t, "ManagementCluster", "m", member, `{}`)
 	if errs, err := admit.Create(o); err != nil || len(errs) > 0 {
 		t.Fatalf("%v %v", errs, err)

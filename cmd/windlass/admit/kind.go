@@ -28,7 +28,7 @@ type kind struct {
 	rules func() *cel.Validator
 }
 
-// CRDs are those of this program: what a hub of the same version has.
+// CRDs returns the CRDs embedded in this binary, which match those of a hub of the same version.
 var CRDs = sync.OnceValues(func() ([]apiextensionsv1.CustomResourceDefinition, error) {
 	files, err := fs.Glob(config.Files, "chart/templates/crds/*.yaml")
 	if err != nil {
@@ -96,7 +96,7 @@ func newKind(properties *apiextensionsv1.JSONSchemaProps) (*kind, error) {
 
 var index = regexp.MustCompile(`\[[^]]*\]`)
 
-// describe is the first sentence of the description of a field, if its schema has one.
+// describe returns the first sentence of the description of a field, if its schema has one.
 func describe(object map[string]any, path string) string {
 	k, err := kindOf(object)
 	if err != nil {

@@ -20,9 +20,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// canary chooses one of the planned clusters: by its label, if that says that it is for trying things and no other cluster has
-// it; else by its name.
-func canary(planned []*fleetv1.WorkloadCluster, labels []counted) string {
+// canary returns the YAML that selects one planned cluster as the canary. It prefers a label that marks exactly one cluster as
+// non-production, and otherwise names a cluster.
+func canary(planned []*fleetv1.WorkloadCluster, labels []valueCount) string {
 	for _, label := range labels {
 		_, value, _ := strings.Cut(label.name, ": ")
 		if label.count == 1 && slices.Contains([]string{"canary", "test", "staging", "dev"}, value) &&
@@ -40,11 +40,11 @@ func canary(planned []*fleetv1.WorkloadCluster, labels []counted) string {
 func mayReadWorkloads(objects *files.Objects) bool {
 	members := count(objects.Clusters, memberOf)
 	return !slices.ContainsFunc(objects.Members, func(mc *fleetv1.ManagementCluster) bool {
-		return !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) && slices.ContainsFunc(members, func(m counted) bool { return m.name == mc.Name })
+		return !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) && slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
 	})
 }
 
-func byLabel(label counted) string { return "selector: {matchLabels: {" + label.name + "}}" }
+func byLabel(label valueCount) string { return "selector: {matchLabels: {" + label.name + "}}" }
 
 func byName(wc *fleetv1.WorkloadCluster) string { return "names: [" + wc.Path() + "]" }
 
@@ -63,7 +63,7 @@ func kubeletsOf(wc *fleetv1.WorkloadCluster) map[string]int {
 	return machines
 }
 
-// labelsOf are the labels of a cluster as YAML, without the one that the hub adds.
+// labelsOf returns the labels of a cluster as YAML, without those that the hub adds.
 func labelsOf(wc *fleetv1.WorkloadCluster) map[string]int {
 	all := map[string]int{}
 	for key, value := range wc.Labels {
@@ -75,34 +75,34 @@ func labelsOf(wc *fleetv1.WorkloadCluster) map[string]int {
 	return all
 }
 
-// counted is something that clusters have.
-type counted struct {
+// valueCount is a value, such as a label or a version, with its number of occurrences.
+type valueCount struct {
 	name  string
 	count int
 }
 
-// count adds up what clusters have, the most frequent first.
-func count(clusters []*fleetv1.WorkloadCluster, of func(*fleetv1.WorkloadCluster) map[string]int) []counted {
+// count sums the values of all clusters, and returns them with the most frequent first.
+func count(clusters []*fleetv1.WorkloadCluster, of func(*fleetv1.WorkloadCluster) map[string]int) []valueCount {
 	sum := map[string]int{}
 	for _, wc := range clusters {
 		for name, n := range of(wc) {
 			sum[name] += n
 		}
 	}
-	var all []counted
+	var all []valueCount
 	for _, name := range slices.Sorted(maps.Keys(sum)) {
-		all = append(all, counted{name, sum[name]})
+		all = append(all, valueCount{name, sum[name]})
 	}
-	slices.SortStableFunc(all, func(a, b counted) int { return cmp.Compare(b.count, a.count) })
+	slices.SortStableFunc(all, func(a, b valueCount) int { return cmp.Compare(b.count, a.count) })
 	return all
 }
 
-// list writes the most frequent: "v1.33.4 (9), v1.33.9 (3)".
-func list(all []counted) string {
+// list formats the most frequent values, such as "v1.33.4 (9), v1.33.9 (3)".
+func list(all []valueCount) string {
 	const shown = 3
 	var words []string
 	for _, c := range all[:min(len(all), shown)] {
-		words = append(words, fmt.Sprintf("%s (%d)", format.Line(c.name), c.count)) // clusters choose what version they report
+		words = append(words, fmt.Sprintf("%s (%d)", format.Line(c.name), c.count)) // a version that a cluster reports is untrusted
 	}
 	if len(all) > shown {
 		words = append(words, "…")

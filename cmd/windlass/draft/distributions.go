@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// distribution is the clusters that one policy can upgrade, since their versions have the same form.
+// distribution is a group of clusters that one policy can upgrade, since their versions have the same form.
 type distribution struct {
 	provider capi.Provider
 	clusters []*fleetv1.WorkloadCluster
@@ -33,7 +33,7 @@ func byDistribution(clusters []*fleetv1.WorkloadCluster) []distribution {
 
 func (d distribution) name() string { return strings.ToLower(d.provider.Name) }
 
-// selection selects the clusters: by name if the inventory is from a release without the label.
+// selection returns the YAML that selects the clusters. It uses their names if the inventory predates the distribution label.
 func (d distribution) selection() string {
 	var paths []string
 	labelled := true
@@ -41,7 +41,7 @@ func (d distribution) selection() string {
 		paths, labelled = append(paths, wc.Path()), labelled && wc.Labels[fleetv1.DistributionLabel] == d.name()
 	}
 	if labelled {
-		return byLabel(counted{name: fleetv1.DistributionLabel + ": " + d.name()})
+		return byLabel(valueCount{name: fleetv1.DistributionLabel + ": " + d.name()})
 	}
 	return "names: [" + strings.Join(paths, ", ") + "]"
 }

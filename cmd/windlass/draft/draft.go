@@ -31,24 +31,24 @@ import (
 //go:embed policy.yaml.tmpl
 var text string
 
-var form = template.Must(template.New("policy").Parse(text))
+var policyTemplate = template.Must(template.New("policy").Parse(text))
 
-// draft is what the template is filled with.
+// draft holds the data of the policy template.
 type draft struct {
 	Provider        capi.Provider
 	Name, Namespace string
-	// Members, Labels and Kubelets are what there is, counted.
+	// Members, Labels and Kubelets list the most frequent management clusters, labels and kubelet versions.
 	Members, Labels, Kubelets string
-	// Channel to upgrade to, and the Next one. Minor: the channel is of another minor version than most machines run.
+	// Channel is the target channel, and Next that of the following minor version. Minor is true if Channel is a minor upgrade for most machines.
 	Channel, Next string
 	Minor         bool
-	// Version to which Cluster API is to bring the machines. Empty: they are upgraded in place.
+	// Version is the target for replacement by Cluster API. It is empty for an in-place upgrade.
 	Version string
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
 	Some, Canaries string
-	// Selection selects the clusters of one distribution; empty: all are selected.
+	// Selection selects the clusters of one distribution. If it is empty, all are selected.
 	Selection string
-	// Calendar that exists, or an example.
+	// Calendar is the name of an existing calendar, or an example.
 	Calendar string
 	// Check is the name of a Check with builtin Workloads; empty if the hub may not read all clusters.
 	Check string
@@ -66,7 +66,7 @@ func Policy(objects *files.Objects, namespace, name string, now time.Time) (stri
 // Probe returns an error unless the hub can run builtin Workloads in each of the clusters.
 type Probe func([]*fleetv1.WorkloadCluster) error
 
-// ProbedPolicy is Policy, but comments out the check of a policy for whose clusters the probe fails.
+// ProbedPolicy is like Policy, but comments out the check of a policy for whose clusters the probe fails.
 func ProbedPolicy(objects *files.Objects, namespace, name string, now time.Time, probe Probe) (string, error) {
 	checked := false // only a policy that names the check is probed
 	text, err := policies(objects, namespace, name, now, func(clusters []*fleetv1.WorkloadCluster) error {
@@ -75,7 +75,7 @@ func ProbedPolicy(objects *files.Objects, namespace, name string, now time.Time,
 	})
 	if check, exists := workloadsCheck(objects); err == nil && !exists && checked {
 		var b strings.Builder
-		err = form.ExecuteTemplate(&b, "check", draft{Namespace: namespace, Check: check})
+		err = policyTemplate.ExecuteTemplate(&b, "check", draft{Namespace: namespace, Check: check})
 		text += b.String()
 	}
 	return text, err
@@ -102,7 +102,7 @@ func policies(objects *files.Objects, namespace, name string, now time.Time, pro
 	}
 	var texts []string
 	var comments strings.Builder
-	var refused error
+	var rejected error
 	for _, g := range groups {
 		some, d := *objects, draft{Namespace: namespace, Selection: g.selection()}
 		if some.Clusters = g.clusters; name != "" {
@@ -112,11 +112,11 @@ func policies(objects *files.Objects, namespace, name string, now time.Time, pro
 			texts = append(texts, text)
 		} else {
 			comments.WriteString(format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name, err))))
-			refused = cmp.Or(refused, err)
+			rejected = cmp.Or(rejected, err)
 		}
 	}
 	if len(texts) == 0 {
-		return "", refused
+		return "", rejected
 	}
 	return comments.String() + strings.Join(texts, "---\n"), nil
 }
@@ -133,11 +133,11 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 				hint.ForHub("windlass doctor", flags)+" -n "+namespace)
 		})
 	}
-	runs, err := version.Parse(kubelets[0].name)
+	current, err := version.Parse(kubelets[0].name)
 	if err != nil {
 		return "", fmt.Errorf("the version that most machines run: %w", err)
 	}
-	labels := slices.DeleteFunc(count(objects.Clusters, labelsOf), func(label counted) bool { return label.count == len(objects.Clusters) })
+	labels := slices.DeleteFunc(count(objects.Clusters, labelsOf), func(label valueCount) bool { return label.count == len(objects.Clusters) })
 	d.Members, d.Labels, d.Kubelets = list(count(objects.Clusters, memberOf)), list(labels), list(kubelets)
 	d.Some, d.Calendar = byName(objects.Clusters[0]), "nights"
 	if len(labels) > 0 {
@@ -146,7 +146,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	if len(objects.Calendars) > 0 {
 		d.Calendar = objects.Calendars[0].Name
 	}
-	if err := d.aim(objects, provider, runs, labels, now); err != nil {
+	if err := d.chooseTarget(objects, provider, current, labels, now); err != nil {
 		return "", err
 	}
 	d.Name = cmp.Or(name, d.Name)
@@ -176,34 +176,34 @@ func (d *draft) addCheck(objects *files.Objects, probe Probe) {
 
 func unsupported(wc *fleetv1.WorkloadCluster) bool { return wc.Status.Unsupported != "" }
 
-// aim chooses the target, the name after it, and the canary: one of the clusters that the target suits.
-func (d *draft) aim(objects *files.Objects, provider capi.Provider, runs version.Version, labels []counted, now time.Time) error {
-	minor := func(later int) string { return strings.TrimPrefix(runs.Minor(later), "v") }
-	var refused error
+// chooseTarget chooses the target, derives the policy's name from it, and picks an eligible cluster as the canary.
+func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, current version.Version, labels []valueCount, now time.Time) error {
+	minor := func(later int) string { return strings.TrimPrefix(current.Minor(later), "v") }
+	var rejected error
 	inPlace, prefix := slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace), "k8s"
 	if d.Selection != "" {
 		prefix = strings.ToLower(provider.Name)
 	}
 	for later := range 2 {
-		if !inPlace { // which patches there are is not known, but the first of the next minor version is one
-			later, d.Version, d.Provider = 1, runs.Minor(1)+".0"+provider.Build.First, provider
+		if !inPlace { // the available patches are unknown, but every minor version has a .0 release
+			later, d.Version, d.Provider = 1, current.Minor(1)+".0"+provider.Build.First, provider
 		}
 		d.Name = prefix + "-" + strings.ReplaceAll(minor(later), ".", "-")
 		d.Channel, d.Next, d.Minor = minor(later)+"-classic/stable", minor(later+1)+"-classic/stable", later > 0
-		d.Canaries = "none: true" // until it is known which clusters the target suits
+		d.Canaries = "none: true" // until the eligible clusters are known
 		planned, err := d.plan(objects, now)
 		if len(planned) > 0 {
 			d.Canaries = canary(planned, labels)
 			return nil
 		}
-		refused = cmp.Or(refused, err)
+		rejected = cmp.Or(rejected, err)
 	}
-	return refused
+	return rejected
 }
 
 func (d draft) text() (string, error) {
 	var b strings.Builder
-	err := form.Execute(&b, d)
+	err := policyTemplate.Execute(&b, d)
 	return b.String(), err
 }
 
@@ -221,8 +221,8 @@ func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadC
 	if err := errors.Join(json.Unmarshal(data, &object), json.Unmarshal(data, p)); err != nil {
 		return nil, err
 	}
-	if refused, err := admit.Create(object); err != nil || len(refused) > 0 { // for its name
-		return nil, errors.Join(err, refused.ToAggregate())
+	if rejected, err := admit.Create(object); err != nil || len(rejected) > 0 { // validates the name
+		return nil, errors.Join(err, rejected.ToAggregate())
 	}
 	alone := *objects
 	alone.Policies = []*fleetv1.RolloutPolicy{p}

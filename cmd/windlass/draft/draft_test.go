@@ -20,7 +20,7 @@ import (
 
 var now = time.Date(2026, 12, 1, 9, 30, 0, 0, time.UTC)
 
-// cluster runs a version, and was last refreshed to a release.
+// cluster returns a WorkloadCluster with the given kubelet version and last release.
 func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.WorkloadCluster {
 	healthy := metav1.Condition{Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue}
 	one := func(name string) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: name, Count: 3}} }
@@ -45,10 +45,10 @@ func hub(clusters ...*fleetv1.WorkloadCluster) *files.Objects {
 	}
 }
 
-func TestADraftCanBePlannedAsItIs(t *testing.T) {
+func TestDraftCanBePlannedWithoutEdits(t *testing.T) {
 	const current = "channel=1.33-classic/stable"
-	sick := cluster("eu-1", "v1.33.4", "unknown", nil)
-	sick.Status.Conditions = nil
+	unhealthy := cluster("eu-1", "v1.33.4", "unknown", nil)
+	unhealthy.Status.Conditions = nil
 	labels := func(tier, region string) map[string]string {
 		return map[string]string{"tier": tier, "region": region, "fleet.windlass.dev/management-cluster": "mgmt-eu", "gpu": "true"}
 	}
@@ -61,7 +61,7 @@ func TestADraftCanBePlannedAsItIs(t *testing.T) {
 			cluster("eu-1", "v1.33.4", "unknown", labels("prod", "eu")), cluster("eu-2", "v1.33.9", current, labels("prod", "eu")),
 			cluster("eu-3", "v1.33.4", "unknown", labels("test", "ap")),
 		), "mgmt-eu/shop/eu-3"},
-		"by-name": {hub(sick, cluster("eu-2", "v1.33.4", "unknown", nil), cluster("eu-3", "v1.32.1", "unknown", nil)), "mgmt-eu/shop/eu-2"},
+		"by-name": {hub(unhealthy, cluster("eu-2", "v1.33.4", "unknown", nil), cluster("eu-3", "v1.32.1", "unknown", nil)), "mgmt-eu/shop/eu-2"},
 		"replaced": {hub(func() *fleetv1.WorkloadCluster {
 			wc := cluster("eu-1", "v1.33.4", "unknown", nil)
 			wc.Status.ControlPlane.Version, wc.Status.NotInPlace = "v1.33.4", "machines of a KubeadmControlPlane cannot be upgraded in place"
@@ -95,7 +95,7 @@ func TestADraftCanBePlannedAsItIs(t *testing.T) {
 	}
 }
 
-// A cluster must not be able to write into a policy.
+// A cluster must not be able to inject fields into a policy.
 func TestTheVersionThatAClusterReportsStaysAComment(t *testing.T) {
 	clusters := hub(cluster("eu-1", "v1.33.4", "unknown", nil), cluster("eu-2", "v1.33.4\rstatus: {rollout: forged}", "unknown", nil))
 	got, err := draft.Policy(clusters, "fleet", "", now)
@@ -104,14 +104,14 @@ func TestTheVersionThatAClusterReportsStaysAComment(t *testing.T) {
 	}
 }
 
-func TestWithoutADraftItSaysWhy(t *testing.T) {
+func TestPolicyExplainsWhyItCannotCreateADraft(t *testing.T) {
 	unread := cluster("eu-2", "v1.33.4", "unknown", nil)
 	unread.Status = fleetv1.WorkloadClusterStatus{}
 	taken := hub(cluster("eu-1", "v1.33.4", "unknown", nil))
 	taken.Policies = []*fleetv1.RolloutPolicy{{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1-33"}}}
 	for name, tc := range map[string]struct {
-		hub        *files.Objects
-		name, says string
+		hub            *files.Objects
+		name, wantText string
 	}{
 		"no cluster":           {hub(), "", "windlass doctor -n fleet to find the cause"},
 		"one is not known yet": {hub(cluster("eu-1", "v1.33.4", "unknown", nil), unread), "", "InventoryIncomplete"},
@@ -122,11 +122,11 @@ func TestWithoutADraftItSaysWhy(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := draft.Policy(tc.hub, "fleet", tc.name, now)
-			if tc.says == "" && err == nil {
+			if tc.wantText == "" && err == nil {
 				return
 			}
-			if err == nil || tc.says == "" || !strings.Contains(err.Error(), tc.says) {
-				t.Errorf("%v, want %q in it", err, tc.says)
+			if err == nil || tc.wantText == "" || !strings.Contains(err.Error(), tc.wantText) {
+				t.Errorf("%v, want %q in it", err, tc.wantText)
 			}
 		})
 	}

@@ -13,22 +13,22 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
-// Common are the options that plan and simulate share.
+// Common holds the options that plan and simulate share.
 type Common struct {
-	// Files and folders with the policy and the inventory; "-" means Stdin.
+	// Files are the files and directories with the policy and the inventory; "-" means Stdin.
 	Files []string
 	Stdin io.Reader
 	// Warnings receives notes on deprecated fields and on input that has no effect. It may be nil.
 	Warnings io.Writer
 	// Progress, if set, receives the current step, and an empty text before anything is printed.
 	Progress func(step string)
-	// Policy by name; empty: the only one.
+	// Policy is the name of the policy. It may be empty if there is only one.
 	Policy string
 	// From is when the rollout starts: a date or a time; empty means now.
 	From string
 	// Zone is the time zone of the dates in options and in the output.
 	Zone string
-	// Output is text, json or yaml; empty: text.
+	// Output is text (the default), json or yaml.
 	Output string
 	// HubNamespace is the namespace whose Freezes apply to all namespaces.
 	HubNamespace string

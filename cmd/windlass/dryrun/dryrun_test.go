@@ -53,22 +53,22 @@ func planned(t *testing.T, p dryrun.Plan) string {
 	return out.String()
 }
 
-// pageIs compares a page with a file.
-func pageIs(t *testing.T, name, got string) {
+// expectGolden checks the width of the output and compares it with a golden file.
+func expectGolden(t *testing.T, name, got string) {
 	t.Helper()
 	golden.Fits(t, 120, got)
 	golden.Equal(t, "testdata/"+name, regexp.MustCompile(`plan [0-9a-f]{12}`).ReplaceAllString(got, "plan <digest>"))
 }
 
-func TestASimulationReadsLikeACalendarOverTheEndOfAYear(t *testing.T) {
-	pageIs(t, "simulation.txt", simulated(t, dryrun.Simulation{Common: common(fleet), Events: "testdata/events.yaml"}))
+func TestSimulateOutputAcrossAYearBoundary(t *testing.T) {
+	expectGolden(t, "simulation.txt", simulated(t, dryrun.Simulation{Common: common(fleet), Events: "testdata/events.yaml"}))
 }
 
-func TestAPlanReadsLikeATimetable(t *testing.T) {
-	pageIs(t, "plan.txt", planned(t, dryrun.Plan{Common: common(fleet)}))
+func TestPlanOutputListsExpectedTimes(t *testing.T) {
+	expectGolden(t, "plan.txt", planned(t, dryrun.Plan{Common: common(fleet)}))
 }
 
-func TestTimesAreShownInTheZoneThatIsAskedFor(t *testing.T) {
+func TestTimesAreShownInTheRequestedZone(t *testing.T) {
 	c := common(fleet)
 	c.Zone = "America/New_York"
 	out := simulated(t, dryrun.Simulation{Common: c, Approve: true})
@@ -81,7 +81,7 @@ func TestTimesAreShownInTheZoneThatIsAskedFor(t *testing.T) {
 	}
 }
 
-func TestWithoutApprovalsItSaysThatItWaitsAndNamesTheFlag(t *testing.T) {
+func TestMissingApprovalsAreReportedWithTheApproveFlag(t *testing.T) {
 	out := simulated(t, dryrun.Simulation{Common: common(fleet)})
 	for _, want := range []string{
 		"The rollout does not end: AwaitingApproval: wave rest has 0 of 1 approvals", "--approve", "NOT STARTED (3): 3 of rest",
@@ -95,23 +95,23 @@ func TestWithoutApprovalsItSaysThatItWaitsAndNamesTheFlag(t *testing.T) {
 	}
 }
 
-func TestApprovalsThatAManagementClusterAsksForAreShown(t *testing.T) {
-	asks := changed(t, "access: Upgrade}", "access: Upgrade, minApprovals: 2}")
-	if out := planned(t, dryrun.Plan{Common: common(asks)}); strings.Count(out, "starts after 2 approvals") < 2 {
+func TestApprovalsRequiredByAManagementClusterAreShown(t *testing.T) {
+	withMinApprovals := changed(t, "access: Upgrade}", "access: Upgrade, minApprovals: 2}")
+	if out := planned(t, dryrun.Plan{Common: common(withMinApprovals)}); strings.Count(out, "starts after 2 approvals") < 2 {
 		t.Errorf("not for canaries and a wave:\n%s", out)
 	}
-	out := simulated(t, dryrun.Simulation{Common: common(asks)})
+	out := simulated(t, dryrun.Simulation{Common: common(withMinApprovals)})
 	for _, want := range []string{"wave canaries has 0 of 2 approvals", "ManagementCluster mgmt-a requires 2 (minApprovals)"} {
 		if !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
 			t.Errorf("%q is missing in:\n%s", want, out)
 		}
 	}
-	if out := simulated(t, dryrun.Simulation{Common: common(asks), Approve: true}); !strings.Contains(out, "\nSucceeded on ") {
+	if out := simulated(t, dryrun.Simulation{Common: common(withMinApprovals), Approve: true}); !strings.Contains(out, "\nSucceeded on ") {
 		t.Errorf("with approvals given it does not end:\n%s", out)
 	}
 }
 
-func TestJSONAndYAMLSayTheSame(t *testing.T) {
+func TestJSONAndYAMLOutputAreEquivalent(t *testing.T) {
 	decode := func(form string) forecast.Summary {
 		c := common(fleet)
 		c.Output = form
@@ -139,7 +139,7 @@ func TestJSONAndYAMLSayTheSame(t *testing.T) {
 	}
 }
 
-func TestThePictureIsXMLWithABarForEachCluster(t *testing.T) {
+func TestSVGIsValidXMLWithABarPerCluster(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "out.svg")
 	simulated(t, dryrun.Simulation{Common: common(fleet), Events: "testdata/events.yaml", SVG: path})
 	picture, err := os.ReadFile(path)
@@ -178,10 +178,10 @@ func TestTheLogComesFirstAndNamesClusters(t *testing.T) {
 	}
 }
 
-func TestInvalidFlagsAreNamedWithWhatToWrite(t *testing.T) {
+func TestInvalidFlagsAreReportedWithAnAcceptedValue(t *testing.T) {
 	for name, tc := range map[string]struct {
-		edit func(*dryrun.Simulation)
-		says string
+		edit     func(*dryrun.Simulation)
+		wantText string
 	}{
 		"no file":        {func(s *dryrun.Simulation) { s.Files = nil }, "required, for example -f policy.yaml"},
 		"a bad date":     {func(s *dryrun.Simulation) { s.From = "1st of May" }, `--from "1st of May" is neither a date nor a time; write, for example, 2026-12-01`},
@@ -198,8 +198,8 @@ func TestInvalidFlagsAreNamedWithWhatToWrite(t *testing.T) {
 			s := dryrun.Simulation{Common: common(fleet), Approve: true}
 			tc.edit(&s)
 			err := s.Run(io.Discard, now)
-			if err == nil || !strings.Contains(err.Error(), tc.says) {
-				t.Errorf("said %v, want %q in it", err, tc.says)
+			if err == nil || !strings.Contains(err.Error(), tc.wantText) {
+				t.Errorf("said %v, want %q in it", err, tc.wantText)
 			}
 		})
 	}

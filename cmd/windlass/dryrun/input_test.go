@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// changed is the small fleet with one text replaced by another.
+// changed returns a copy of the small fleet with one string replaced.
 func changed(t *testing.T, before, after string) string {
 	t.Helper()
 	return edited(t, fleet, before, after)
@@ -50,17 +50,17 @@ func file(t *testing.T, name, text string) string {
 	return path
 }
 
-func TestPoliciesThatTheHubWouldRefuseAreRefusedWithItsMessage(t *testing.T) {
+func TestInvalidPoliciesAreRejectedWithTheHubsMessage(t *testing.T) {
 	const second = "---\napiVersion: fleet.windlass.dev/v1alpha1\nkind: RolloutPolicy\nmetadata: {name: other, namespace: fleet}\nspec: {target: {channel: 1.33-classic/stable}, clusters: {all: true}, canaries: {none: true}, " +
 		"waves: [{name: rest, rest: true}], anyTime: true}\n"
-	for name, tc := range map[string]struct{ before, after, says string }{
+	for name, tc := range map[string]struct{ before, after, wantText string }{
 		"a misspelt field": {"maxFailures: 1", "maxFailure: 1", "spec.waves[0].maxFailure; did you mean maxFailures?"},
 		"a canary that is not there": {
 			"{names: [mgmt-a/shop/a-1], soak", "{names: [mgmt-a/shop/a-9], soak", "RolloutPolicy small cannot be planned: ClusterNotFound",
 		},
-		"a wave that would never move": {"maxConcurrency: 2", "maxConcurrency: 0", "spec.waves[1].maxConcurrency: Invalid value: 0: "},
+		"a wave with zero concurrency": {"maxConcurrency: 2", "maxConcurrency: 0", "spec.waves[1].maxConcurrency: Invalid value: 0: "},
 		"a wave that takes no cluster": {"rest: true", "names: [mgmt-b/shop/b-1]", "ClustersInNoWave"},
-		"a label that is none": {
+		"an invalid label": {
 			"clusters: {all: true}", `clusters: {selector: {matchLabels: {"a b": c}}}`,
 			`RolloutPolicy small: spec.clusters.selector: key: Invalid value: "a b": `,
 		},
@@ -71,21 +71,21 @@ func TestPoliciesThatTheHubWouldRefuseAreRefusedWithItsMessage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := dryrun.Simulation{Common: common(changed(t, tc.before, tc.after))}.Run(io.Discard, now)
-			if err == nil || !strings.Contains(err.Error(), tc.says) {
-				t.Errorf("said %v, want %q in it", err, tc.says)
+			if err == nil || !strings.Contains(err.Error(), tc.wantText) {
+				t.Errorf("said %v, want %q in it", err, tc.wantText)
 			}
 		})
 	}
 }
 
-func TestAPolicyThatNamesNoNamespaceTakesThatOfItsInventory(t *testing.T) {
+func TestPolicyNamespaceDefaultsToTheInventoryNamespace(t *testing.T) {
 	path := changed(t, "{name: small, namespace: fleet}", "{name: small}")
 	if out := simulated(t, dryrun.Simulation{Common: common(path), Approve: true}); !strings.Contains(out, "RolloutPolicy fleet/small") {
 		t.Errorf("it says:\n%s", out)
 	}
 }
 
-func TestACalendarThatCannotBeUsedIsNamedAndClosed(t *testing.T) {
+func TestMissingCalendarIsReportedAndClosed(t *testing.T) {
 	path := changed(t, "calendars: [nights]", "calendars: [night]")
 	out := simulated(t, dryrun.Simulation{Common: common(path), Approve: true})
 	for _, want := range []string{"Calendar night applies to 5 clusters; closed: ", "The rollout does not end: CalendarInvalid"} {
@@ -95,39 +95,39 @@ func TestACalendarThatCannotBeUsedIsNamedAndClosed(t *testing.T) {
 	}
 }
 
-func TestFreezesOfTheHubsOwnNamespaceCountAndThoseOfOthersDoNot(t *testing.T) {
-	for namespace, says := range map[string]string{
+func TestFreezesApplyFromTheHubNamespaceButNotFromOthers(t *testing.T) {
+	for namespace, wantText := range map[string]string{
 		"windlass-system": "Freeze windlass-system/new-year covers every cluster", "elsewhere": "Calendar nights applies",
 	} {
 		c := common(changed(t, "{name: new-year, namespace: fleet}", "{name: new-year, namespace: "+namespace+"}"))
 		c.HubNamespace = "windlass-system"
 		out := simulated(t, dryrun.Simulation{Common: c, Approve: true})
-		if !strings.Contains(out, says) || strings.Contains(out, "elsewhere/new-year") {
+		if !strings.Contains(out, wantText) || strings.Contains(out, "elsewhere/new-year") {
 			t.Errorf("%s:\n%s", namespace, out)
 		}
 	}
 }
 
-func TestInvalidEventsAreRefusedWithTheirPlace(t *testing.T) {
-	for name, tc := range map[string]struct{ text, says string }{
+func TestInvalidEventsAreRejectedWithTheirPosition(t *testing.T) {
+	for name, tc := range map[string]struct{ text, wantText string }{
 		"no list":             {"at: x\n", "not a list of events; write, for example, "},
 		"a misspelt field":    {"- {att: x}\n", "event 1: unknown field att; did you mean at? (known fields: architecture, at, by, "},
 		"no event":            {"- MachineFails\n", "event 1: a string is not an event; write, for example, {at: "},
 		"a number for a text": {"- {at: 5}\n", "event 1: at must be a string, not a number"},
 		"a day":               {"- {at: 2026-12-29, kind: HubDown}\n", `event 1: at: "2026-12-29" is not a time; write, for example, 2026-12-07T18:00:00Z`},
-		"no length of time": {
+		"an invalid duration": {
 			`- {at: "2026-12-29T10:00:00Z", kind: ClusterSlow, cluster: mgmt-a/shop/a-3, takes: long}`,
 			`event 1: takes: "long" is not a duration; write, for example, 45m or 2h30m`,
 		},
 		"a slow cluster without a time": {
 			`- {at: "2026-12-29T10:00:00Z", kind: ClusterSlow, cluster: mgmt-a/shop/a-3}`, "event 1: takes is missing",
 		},
-		"no instant":           {"- {kind: HubDown}\n", "event 1: at is missing; write, for example, 2026-12-07T18:00:00Z"},
-		"no kind":              {`- {at: "2026-12-29T10:00:00Z"}`, "event 1: kind is missing; write, for example, "},
-		"an unknown kind":      {`- {at: "2026-12-29T10:00:00Z", kind: HubSleeps}`, `event 1: kind "HubSleeps" is not known; use one of `},
-		"a cluster of no plan": {`- {at: "2026-12-29T10:00:00Z", kind: MachineFails, cluster: a-3}`, `event 1: cluster: "a-3" is not in the plan`},
-		"an unknown member":    {`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent, member: mgmt-x}`, `ManagementCluster "mgmt-x" is not in the inventory`},
-		"an unknown wave":      {`- {at: "2026-12-29T10:00:00Z", kind: Approved, wave: rets, by: a}`, `event 1: wave: "rets" is not in the plan`},
+		"no instant":                    {"- {kind: HubDown}\n", "event 1: at is missing; write, for example, 2026-12-07T18:00:00Z"},
+		"no kind":                       {`- {at: "2026-12-29T10:00:00Z"}`, "event 1: kind is missing; write, for example, "},
+		"an unknown kind":               {`- {at: "2026-12-29T10:00:00Z", kind: HubSleeps}`, `event 1: kind "HubSleeps" is not known; use one of `},
+		"a cluster outside the plan":    {`- {at: "2026-12-29T10:00:00Z", kind: MachineFails, cluster: a-3}`, `event 1: cluster: "a-3" is not in the plan`},
+		"an unknown management cluster": {`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent, member: mgmt-x}`, `ManagementCluster "mgmt-x" is not in the inventory`},
+		"an unknown wave":               {`- {at: "2026-12-29T10:00:00Z", kind: Approved, wave: rets, by: a}`, `event 1: wave: "rets" is not in the plan`},
 		"a field that the kind does not use": {
 			`- {at: "2026-12-29T10:00:00Z", kind: MemberSilent, member: mgmt-a, until: "2026-12-29T11:00:00Z"}`,
 			"event 1: until has no effect on MemberSilent, whose fields are at, kind, member, text",
@@ -140,14 +140,14 @@ func TestInvalidEventsAreRefusedWithTheirPlace(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := dryrun.Simulation{Common: common(fleet), Events: file(t, "events.yaml", tc.text)}
-			if err := s.Run(io.Discard, now); err == nil || !strings.Contains(err.Error(), tc.says) {
-				t.Errorf("said %v, want %q in it", err, tc.says)
+			if err := s.Run(io.Discard, now); err == nil || !strings.Contains(err.Error(), tc.wantText) {
+				t.Errorf("said %v, want %q in it", err, tc.wantText)
 			}
 		})
 	}
 }
 
-func TestAPlanAsksTheHubForTheInventoryThatFilesDoNotHold(t *testing.T) {
+func TestPlanReadsTheInventoryFromTheHubIfTheFilesHaveNone(t *testing.T) {
 	data, err := os.ReadFile(fleet)
 	if err != nil {
 		t.Fatal(err)
@@ -174,12 +174,12 @@ func TestAPlanAsksTheHubForTheInventoryThatFilesDoNotHold(t *testing.T) {
 	}
 }
 
-func TestAPlanSaysWhichClustersHaveNoExpectedTime(t *testing.T) {
-	silent := changed(t, "name: mgmt-b, namespace: fleet, uid: mgmt-b}\nspec: {kubeconfigSecretRef: {name: mgmt-b}, engine: Agent, refresh: K8sd, access: Upgrade}\n"+
+func TestPlanReportsClustersWithoutAnExpectedTime(t *testing.T) {
+	unreachable := changed(t, "name: mgmt-b, namespace: fleet, uid: mgmt-b}\nspec: {kubeconfigSecretRef: {name: mgmt-b}, engine: Agent, refresh: K8sd, access: Upgrade}\n"+
 		"status:\n  conditions: [{type: Ready, status: \"True\", reason: Available", "name: mgmt-b, namespace: fleet, uid: mgmt-b}\n"+
 		"spec: {kubeconfigSecretRef: {name: mgmt-b}, engine: Agent, refresh: K8sd, access: Upgrade}\n"+
 		"status:\n  conditions: [{type: Ready, status: \"False\", reason: Unreachable")
-	out := planned(t, dryrun.Plan{Common: common(silent)})
+	out := planned(t, dryrun.Plan{Common: common(unreachable)})
 	for _, want := range []string{
 		"  4    mgmt-b/shop/b-1  cp 3 + md 9  -                     -                     MemberUnreachable\n",
 		"Expected end: Tue 2026-12-29 22:40 UTC, after 46h40m", "The time of 2 clusters is not known",
@@ -202,8 +202,8 @@ func TestAClusterWhoseWorkersAreNewerThanItsControlPlaneIsNamed(t *testing.T) {
 	}
 }
 
-// People look at a plan before they allow the hub to carry it out.
-func TestAPlanShowsTheWholeCalendarBeforeTheHubMayUpgrade(t *testing.T) {
+// Users review a plan before they grant the hub upgrade access.
+func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 	const b = "engine: Agent, refresh: K8sd, access: Upgrade}\nstatus:\n  conditions: [{type: Ready, status: \"True\", reason: "
 	readOnly := changed(t, "access: Upgrade", "access: ReadOnly")
 	path := edited(t, readOnly, b+"Available", b+"UpgradeNotPermitted, message: may not patch machines")
@@ -221,7 +221,7 @@ func TestAPlanShowsTheWholeCalendarBeforeTheHubMayUpgrade(t *testing.T) {
 	}
 }
 
-func TestInputWithoutEffectIsNamed(t *testing.T) {
+func TestUnusedInputIsReported(t *testing.T) {
 	for name, tc := range map[string]struct{ before, after, want string }{
 		"nothing": {"fireworks", "holiday", ""},
 		"a Freeze in another namespace": {

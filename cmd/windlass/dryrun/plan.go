@@ -48,7 +48,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		}
 	}
 	if len(names) > 1 {
-		fromFiles = files.Objects{} // what one policy does not use, another may
+		fromFiles = files.Objects{} // an object that one policy ignores may apply to another
 	}
 	var errs []error
 	for i, name := range names {
@@ -60,7 +60,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 	return errors.Join(errs...)
 }
 
-// policies returns the names of the policies to plan: as text, all of the files unless one is chosen.
+// policies returns the names of the policies to plan. Text output covers all policies in the files, unless one is selected.
 func (p Plan) policies(fromFiles *files.Objects) []string {
 	if p.Policy != "" || len(fromFiles.Policies) < 2 || cmp.Or(p.Output, "text") != "text" {
 		return []string{p.Policy}

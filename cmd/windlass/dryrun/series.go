@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// series simulates a policy with several versions. course receives the course of the simulation, unless it is nil.
-func (c Common) series(objects *files.Objects, in simulate.Input, events string, zone *time.Location, course *replay.Replay) (o forecast.SeriesSummary, err error) {
+// series simulates a policy with several versions, and records the simulation unless recording is nil.
+func (c Common) series(objects *files.Objects, in simulate.Input, events string, zone *time.Location, recording *replay.Replay) (o forecast.SeriesSummary, err error) {
 	c.progress("Simulating")
 	defer c.progress("")
 	s, err := forecast.NewSeries(objects, c.Policy, c.HubNamespace, in.From)
@@ -33,10 +33,10 @@ func (c Common) series(objects *files.Objects, in simulate.Input, events string,
 			c.warn("VersionCatalog "+catalog.Name+": ", []string{"its source is not read here; use the catalog of the hub, or list releases in spec.versions"})
 		}
 	}
-	if course == nil {
+	if recording == nil {
 		return s.Simulate(in, zone)
 	}
-	return s.Replay(in, zone, course)
+	return s.Replay(in, zone, recording)
 }
 
 func (c Common) printSeries(out io.Writer, o forecast.SeriesSummary, zone *time.Location) error {
@@ -47,7 +47,7 @@ func (s Simulation) runSeries(out io.Writer, objects *files.Objects, in simulate
 	if s.SVG != "" {
 		return errors.New("--svg draws one rollout, and the policy has several versions; omit it")
 	}
-	o, err := s.series(objects, in, s.Events, zone, s.course)
+	o, err := s.series(objects, in, s.Events, zone, s.recording)
 	for i := 0; err == nil && s.Log && i < len(o.Steps); i++ {
 		err = printLog(out, fmt.Sprintf("%s %s: ", o.Steps[i].Policy, o.Steps[i].Version), o.Steps[i].Result, zone)
 	}

@@ -36,14 +36,14 @@ type Simulation struct {
 	// MustSucceed returns an error if the rollout does not succeed.
 	MustSucceed bool
 
-	// course receives the course of the simulation, unless it is nil.
-	course *replay.Replay
+	// recording receives the recorded simulation for the dashboard. It may be nil.
+	recording *replay.Replay
 }
 
-// UnsuccessfulError says how a rollout ended that had to succeed.
+// UnsuccessfulError is returned if MustSucceed is set and the rollout does not succeed.
 type UnsuccessfulError struct{ Phase, Message string }
 
-// Error contains the phase and the message.
+// Error implements the error interface.
 func (e *UnsuccessfulError) Error() string {
 	return "--must-succeed: the rollout ends " + e.Phase + ": " + e.Message
 }
@@ -81,13 +81,13 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 			return err
 		}
 	}
-	if s.course == nil {
+	if s.recording == nil {
 		return s.report(out, r, r.Simulate(in, zone), zone)
 	}
-	return s.report(out, r, r.Replay(objects, in, zone, s.course), zone)
+	return s.report(out, r, r.Replay(objects, in, zone, s.recording), zone)
 }
 
-// Serve is Run, and then shows the simulation in the dashboard until the context ends. Port 0 means any free one.
+// Serve calls Run, and then shows the simulation in the dashboard until the context ends. Port 0 means any free one.
 func (s Simulation) Serve(ctx context.Context, out io.Writer, now time.Time, port int) error {
 	_, zone, err := s.parse(now)
 	switch {
@@ -98,20 +98,20 @@ func (s Simulation) Serve(ctx context.Context, out io.Writer, now time.Time, por
 	case cmp.Or(s.Output, "text") != "text":
 		return fmt.Errorf("--board and --output %s are mutually exclusive", s.Output)
 	}
-	s.course = &replay.Replay{}
+	s.recording = &replay.Replay{}
 	if err := s.Run(out, now); err != nil {
 		return err
 	}
 	if _, err := fmt.Fprintln(out); err != nil {
 		return err
 	}
-	return board.ServeSimulation(ctx, board.Options{Port: port, Out: out, Zone: zone}, s.course)
+	return board.ServeSimulation(ctx, board.Options{Port: port, Out: out, Zone: zone}, s.recording)
 }
 
 func (s Simulation) report(out io.Writer, r *forecast.Rollout, t *forecast.Simulation, zone *time.Location) error {
 	s.progress("")
 	if s.SVG != "" {
-		if err := draw(s.SVG, r, t); err != nil {
+		if err := writeSVG(s.SVG, r, t); err != nil {
 			return err
 		}
 	}
@@ -146,7 +146,7 @@ func printLog(out io.Writer, prefix string, t *forecast.Simulation, zone *time.L
 	return nil
 }
 
-func draw(name string, r *forecast.Rollout, t *forecast.Simulation) error {
+func writeSVG(name string, r *forecast.Rollout, t *forecast.Simulation) error {
 	file, err := os.Create(name)
 	if err != nil {
 		return fmt.Errorf("--svg: %w", err)

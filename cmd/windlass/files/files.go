@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package files reads objects of the hub from YAML or JSON files. In kinds that people write, an unknown field or a
-// value that the API server would refuse is an error. In kinds that the hub writes, unknown fields are ignored, so that
-// the inventory of a newer hub can be read.
+// Package files reads objects of the hub from YAML or JSON files. In kinds that users write, an unknown field or a value that
+// the API server would reject is an error. In kinds that the hub writes, unknown fields are ignored, so that the inventory of a
+// newer hub can be read.
 package files
 
 import (
@@ -41,7 +41,7 @@ const Stdin = manifest.Stdin
 // Read reads files, standard input, and the .yaml, .yml and .json files of directories in the order of their names. The
 // error lists the documents that the hub would reject, with their file and position.
 func Read(stdin io.Reader, paths ...string) (*Objects, error) {
-	all := &reading{Objects: &Objects{}, seen: map[string]string{}, foreign: map[string][]string{}}
+	all := &collector{Objects: &Objects{}, seen: map[string]string{}, foreign: map[string][]string{}}
 	reader := manifest.Reader{Stdin: stdin}
 	err := reader.Read(all.add, paths...)
 	all.Notes = reader.Notes
@@ -55,8 +55,8 @@ func Read(stdin io.Reader, paths ...string) (*Objects, error) {
 	return all.Objects, err
 }
 
-// reading collects the objects while files are read.
-type reading struct {
+// collector collects the objects while files are read.
+type collector struct {
 	*Objects
 	// seen is the file and document of each object, by kind, namespace and name.
 	seen map[string]string

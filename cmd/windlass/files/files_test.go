@@ -36,14 +36,14 @@ const freeze = header + "kind: Freeze\nmetadata: {name: f}\nspec: {scope: {all: 
 
 const member = header + "kind: ManagementCluster\nmetadata: {name: m}\nspec: {kubeconfigSecretRef: {name: m}}\n"
 
-// least is the spec of a policy that an API server takes.
-const least = "  target: {channel: 1.33-classic/stable}\n  clusters: {all: true}\n  canaries: {none: true}\n" +
+// minimalSpec is the minimal valid spec of a policy.
+const minimalSpec = "  target: {channel: 1.33-classic/stable}\n  clusters: {all: true}\n  canaries: {none: true}\n" +
 	"  waves: [{name: rest, rest: true}]\n  anyTime: true\n"
 
-func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
+func TestErrorsIncludeThePositionAndAFix(t *testing.T) {
 	for name, tc := range map[string]struct {
-		text string
-		says []string
+		text     string
+		wantText []string
 	}{
 		"a misspelt field of a wave": {
 			policy("  waves:\n  - {name: a, rest: true}\n  - {name: b, maxFailure: 2}\n"),
@@ -60,7 +60,7 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 			policy("  wafes: []\n  targett: {}\n"),
 			[]string{"spec.wafes; did you mean waves?", "spec.targett; did you mean target?"},
 		},
-		"a field like no other": {policy("  zzz: 1\n"), []string{"unknown field spec.zzz (known fields: anyTime, "}},
+		"an unknown field without a suggestion": {policy("  zzz: 1\n"), []string{"unknown field spec.zzz (known fields: anyTime, "}},
 		"a field beside the spec": {
 			header + "kind: Freeze\nmetadata: {name: f}\nspecs: {}\n",
 			[]string{"unknown field specs; did you mean spec?"},
@@ -70,23 +70,23 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 			[]string{"unknown field metadata.namspace; did you mean namespace?"},
 		},
 		"the second document": {
-			policy(least) + "---\n" + named("q", least+"  pause: true\n"),
+			policy(minimalSpec) + "---\n" + named("q", minimalSpec+"  pause: true\n"),
 			[]string{"f.yaml, document 2, RolloutPolicy q: unknown field spec.pause; did you mean paused?"},
 		},
 		"an item of a list": {
 			"apiVersion: v1\nkind: List\nitems:\n- {apiVersion: fleet.windlass.dev/v1alpha1, kind: Freeze, metadata: {name: f}, spec: {effects: x}}\n",
 			[]string{"document 1, items[0], Freeze f: unknown field spec.effects; did you mean effect?"},
 		},
-		"a key that stands there twice": {policy("  paused: true\n  paused: false\n"), []string{"f.yaml, document 1", "paused"}},
+		"a repeated key": {policy("  paused: true\n  paused: false\n"), []string{"f.yaml, document 1", "paused"}},
 		"a value of another type": {
-			policy(least + "  paused: sometimes\n"),
+			policy(minimalSpec + "  paused: sometimes\n"),
 			[]string{`RolloutPolicy p: spec.paused: Invalid value: "string": spec.paused in body must be of type boolean`},
 		},
-		"what a rule refuses": {
-			policy(least + "  calendars: [nights]\n"),
+		"a violated validation rule": {
+			policy(minimalSpec + "  calendars: [nights]\n"),
 			[]string{"RolloutPolicy p: spec.calendars: Forbidden: spec.calendars: cannot be combined with anyTime"},
 		},
-		"a misspelt field beside what is missing without it": {
+		"a misspelled required field": {
 			policy("  targett: {channel: 1.33-classic/stable}\n"),
 			[]string{"unknown field spec.targett; did you mean target?", "spec.target: Required value: spec.target: is required"},
 		},
@@ -96,7 +96,7 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 			[]string{`WorkloadCluster w: status.observedTime: Invalid value: "int64": status.observedTime in body must be of type date-time`},
 		},
 		"the same object twice": {
-			policy(least) + "---\n" + policy(least),
+			policy(minimalSpec) + "---\n" + policy(minimalSpec),
 			[]string{"f.yaml, document 2, RolloutPolicy p: the same object is in ", "f.yaml, document 1; remove one of them"},
 		},
 		"an object without a name": {
@@ -109,7 +109,7 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 			header + "kind: Freeze\nmetadata:\n\tname: f\n",
 			[]string{"document 1: yaml: line 4: found character that cannot start any token: YAML does not allow tabs for indentation; use spaces"},
 		},
-		"what kubectl would drop": {policy(least) + "...\n" + policy(least), []string{`kubectl ignores the end of this document, after "..."`, "write --- between documents"}},
+		"input that kubectl would drop": {policy(minimalSpec) + "...\n" + policy(minimalSpec), []string{`kubectl ignores the end of this document, after "..."`, "write --- between documents"}},
 		"an unknown kind": {
 			header + "kind: Rolloutpolicy\nmetadata: {name: p}\n",
 			[]string{`kind "Rolloutpolicy" is not known`, "RolloutPolicy, ManagementCluster"},
@@ -127,7 +127,7 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 			if err == nil {
 				t.Fatal("it was read")
 			}
-			for _, want := range tc.says {
+			for _, want := range tc.wantText {
 				if !strings.Contains(err.Error(), want) {
 					t.Errorf("said %q, want %q in it", err, want)
 				}
@@ -136,7 +136,7 @@ func TestErrorsNameThePlaceAndWhatToWrite(t *testing.T) {
 	}
 }
 
-func TestADocumentThatCannotBeReadIsNotCalledEmpty(t *testing.T) {
+func TestInvalidDocumentIsNotReportedAsEmpty(t *testing.T) {
 	_, err := files.Read(nil, write(t, "f.yaml", "a: ["))
 	if err == nil || strings.Contains(err.Error(), "is empty") {
 		t.Errorf("said %v", err)
@@ -145,11 +145,11 @@ func TestADocumentThatCannotBeReadIsNotCalledEmpty(t *testing.T) {
 
 func TestLineEndingsAndSeparatorsDoNotMatter(t *testing.T) {
 	for name, text := range map[string]string{
-		"carriage returns":        strings.ReplaceAll(policy(least), "\n", "\r\n"),
-		"a byte order mark":       "\ufeff" + policy(least),
-		"an end of the document":  policy(least) + "...\n\n  # the end\n",
-		"comments at separators":  "--- # first\n" + policy(least) + "--- # nothing\n# more\n",
-		"separators at both ends": "---\n---\n" + policy(least) + "---\n",
+		"carriage returns":        strings.ReplaceAll(policy(minimalSpec), "\n", "\r\n"),
+		"a byte order mark":       "\ufeff" + policy(minimalSpec),
+		"an end of the document":  policy(minimalSpec) + "...\n\n  # the end\n",
+		"comments at separators":  "--- # first\n" + policy(minimalSpec) + "--- # nothing\n# more\n",
+		"separators at both ends": "---\n---\n" + policy(minimalSpec) + "---\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			objects, err := files.Read(nil, write(t, "f.yaml", text))
@@ -161,7 +161,7 @@ func TestLineEndingsAndSeparatorsDoNotMatter(t *testing.T) {
 }
 
 func TestADashMeansStandardInput(t *testing.T) {
-	objects, err := files.Read(strings.NewReader(policy(least)), files.Stdin)
+	objects, err := files.Read(strings.NewReader(policy(minimalSpec)), files.Stdin)
 	if err != nil || len(objects.Policies) != 1 {
 		t.Errorf("%d policies; %v", len(objects.Policies), err)
 	}
@@ -182,7 +182,7 @@ func TestMissingFieldsGetTheDefaultsOfTheAPIServer(t *testing.T) {
 	}
 }
 
-func TestAFileThatIsNotThereAndAFolderWithoutManifestsAreNamed(t *testing.T) {
+func TestMissingFilesAndEmptyDirectoriesAreReported(t *testing.T) {
 	empty := t.TempDir()
 	_, err := files.Read(nil, "/nowhere.yaml", empty)
 	if err == nil || !strings.Contains(err.Error(), "/nowhere.yaml") || !strings.Contains(err.Error(), empty+": contains no .yaml") {
@@ -190,8 +190,8 @@ func TestAFileThatIsNotThereAndAFolderWithoutManifestsAreNamed(t *testing.T) {
 	}
 }
 
-func TestListsAndFoldersAreReadAndWhatANewerHubWroteIsPassedOver(t *testing.T) {
-	dir := filepath.Dir(write(t, "b.yaml", policy(least)))
+func TestListsAndDirectoriesAreReadAndNewerInventoryFieldsAreIgnored(t *testing.T) {
+	dir := filepath.Dir(write(t, "b.yaml", policy(minimalSpec)))
 	list := `{"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":""},"items":[
 		{"apiVersion":"fleet.windlass.dev/v1alpha1","kind":"WorkloadCluster","metadata":{"name":"w","resourceVersion":"7",
 			"managedFields":[{"manager":"hub","operation":"Update","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{}}}]},"status":{"news":1}},
@@ -201,7 +201,7 @@ func TestListsAndFoldersAreReadAndWhatANewerHubWroteIsPassedOver(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "a.json"), []byte(list), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	kustomization := []byte("resources: [b.yaml]\n") // a folder in Git has one
+	kustomization := []byte("resources: [b.yaml]\n") // common in a GitOps directory
 	if err := os.WriteFile(filepath.Join(dir, "kustomization.yaml"), kustomization, 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -216,11 +216,11 @@ func TestListsAndFoldersAreReadAndWhatANewerHubWroteIsPassedOver(t *testing.T) {
 }
 
 func TestMergeKeepsTheExistingObject(t *testing.T) {
-	existing, err := files.Read(nil, write(t, "u.yaml", policy(least+"  paused: true\n")))
+	existing, err := files.Read(nil, write(t, "u.yaml", policy(minimalSpec+"  paused: true\n")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	added, err := files.Read(nil, write(t, "l.yaml", policy(least)+"---\n"+freeze))
+	added, err := files.Read(nil, write(t, "l.yaml", policy(minimalSpec)+"---\n"+freeze))
 	if err != nil {
 		t.Fatal(err)
 	}

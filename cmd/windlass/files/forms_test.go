@@ -80,7 +80,7 @@ func forms() map[string]string {
 	}
 }
 
-func TestEveryFormGivesTheObjectsOfTheCleanFile(t *testing.T) {
+func TestEquivalentEncodingsProduceTheSameObjects(t *testing.T) {
 	all := forms()
 	want := must(files.Read(strings.NewReader(all["clean"]), files.Stdin))
 	if len(want.Policies) != 1 || len(want.Calendars) != 1 || len(want.Freezes) != 1 {
@@ -96,9 +96,9 @@ func TestEveryFormGivesTheObjectsOfTheCleanFile(t *testing.T) {
 	}
 }
 
-func TestAFormThatCannotBeReadGetsOneErrorWithItsCause(t *testing.T) {
+func TestInvalidInputProducesOneErrorWithItsCause(t *testing.T) {
 	target := func(version string) string {
-		return policy(strings.Replace(least, "stable}", "stable, version: "+version+"}", 1))
+		return policy(strings.Replace(minimalSpec, "stable}", "stable, version: "+version+"}", 1))
 	}
 	const inPolicy = ", document 1, RolloutPolicy p: "
 	tests := map[string]struct{ text, want string }{
@@ -165,7 +165,7 @@ func TestAFormThatCannotBeReadGetsOneErrorWithItsCause(t *testing.T) {
 func TestADirectoryIsReadAsKubectlReadsItAndSkippedManifestsAreNamed(t *testing.T) {
 	dir, link := t.TempDir(), filepath.Join(t.TempDir(), "link")
 	for name, text := range map[string]string{
-		"sub/policy.yml": policy(least), "FREEZE.YAML": freeze, "README.md": "text", ".github/ci.yaml": "on: push", "._policy.yaml": "\x00\x05",
+		"sub/policy.yml": policy(minimalSpec), "FREEZE.YAML": freeze, "README.md": "text", ".github/ci.yaml": "on: push", "._policy.yaml": "\x00\x05",
 		"namespace.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: fleet}\n",
 	} {
 		path := filepath.Join(dir, name)

@@ -19,8 +19,8 @@ import (
 // maxHints limits how often a document is parsed again for the text of a field.
 const maxHints = 20
 
-// texts words the errors of the API server. A common mistake gets one message, with the value as written and its fix.
-func texts(d manifest.Document, values map[string]any, refused field.ErrorList) []string {
+// errorTexts formats the validation errors of the API server. A common mistake gets one message, with the value as written and its fix.
+func errorTexts(d manifest.Document, values map[string]any, refused field.ErrorList) []string {
 	var all []string
 	hints := map[string]string{}
 	for _, e := range refused[:min(len(refused), maxHints)] {

@@ -25,7 +25,7 @@ import (
 const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, Check, VersionCatalog, and lists of them"
 
 // add reads one object.
-func (r *reading) add(d manifest.Document) error {
+func (c *collector) add(d manifest.Document) error {
 	place := d.Place
 	values, is := d.Value.(map[string]any)
 	if !is {
@@ -39,19 +39,19 @@ func (r *reading) add(d manifest.Document) error {
 	object := fmt.Sprintf("%s, %s %s", place, kind, cmp.Or(o.GetName(), "without a name"))
 	if isForeign(o) {
 		key := kind + " (" + o.GetAPIVersion() + ")"
-		r.foreign[key] = append(r.foreign[key], cmp.Or(o.GetName(), "one without a name"))
+		c.foreign[key] = append(c.foreign[key], cmp.Or(o.GetName(), "one without a name"))
 		return nil
 	}
 	if o.GetAPIVersion() != fleetv1.GroupVersion.String() {
 		return fmt.Errorf("%s: apiVersion %q is not known; use %s", object, o.GetAPIVersion(), fleetv1.GroupVersion)
 	}
 	key := kind + " " + o.GetNamespace() + "/" + o.GetName()
-	if before, twice := r.seen[key]; twice && o.GetName() != "" {
+	if before, twice := c.seen[key]; twice && o.GetName() != "" {
 		return fmt.Errorf("%s: the same object is in %s; remove one of them", object, before)
 	}
-	r.seen[key] = place
+	c.seen[key] = place
 	d.Place = object
-	return r.addKind(kind, d, values)
+	return c.addKind(kind, d, values)
 }
 
 // isForeign reports whether an object belongs to another API, rather than being one of the hub with a misspelled apiVersion.
@@ -69,64 +69,64 @@ func checkTimeZone(place string, values map[string]any) error {
 	return nil
 }
 
-func (r *reading) addKind(kind string, d manifest.Document, values map[string]any) error {
+func (c *collector) addKind(kind string, d manifest.Document, values map[string]any) error {
 	switch kind {
 	case "RolloutPolicy":
-		return readChecked(&r.Policies, func(o *fleetv1.RolloutPolicy) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.Policies, func(o *fleetv1.RolloutPolicy) []string { return o.Spec.Unknown }, d, values)
 	case "ManagementCluster":
-		return readChecked(&r.Members, func(o *fleetv1.ManagementCluster) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.Members, func(o *fleetv1.ManagementCluster) []string { return o.Spec.Unknown }, d, values)
 	case "MaintenanceCalendar":
-		return cmp.Or(readChecked(&r.Calendars, func(o *fleetv1.MaintenanceCalendar) []string { return o.Spec.Unknown }, d, values),
+		return cmp.Or(readValidated(&c.Calendars, func(o *fleetv1.MaintenanceCalendar) []string { return o.Spec.Unknown }, d, values),
 			checkTimeZone(d.Place, values))
 	case "Freeze":
-		return readChecked(&r.Freezes, func(o *fleetv1.Freeze) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.Freezes, func(o *fleetv1.Freeze) []string { return o.Spec.Unknown }, d, values)
 	case "Approval":
-		return readChecked(&r.Approvals, func(o *fleetv1.Approval) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.Approvals, func(o *fleetv1.Approval) []string { return o.Spec.Unknown }, d, values)
 	case "Check":
-		return readChecked(&r.Checks, func(o *fleetv1.Check) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.Checks, func(o *fleetv1.Check) []string { return o.Spec.Unknown }, d, values)
 	case "VersionCatalog":
-		return readChecked(&r.Catalogs, func(o *fleetv1.VersionCatalog) []string { return o.Spec.Unknown }, d, values)
+		return readValidated(&c.Catalogs, func(o *fleetv1.VersionCatalog) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
-		return readAsIs(&r.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
+		return readUnvalidated(&c.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
 	case "Rollout", "ClusterUpgrade", "RolloutAction", "RolloutRecord", "CheckRun":
 		return nil // a simulation starts a new rollout; those of the hub are not needed
 	}
 	return fmt.Errorf("%s: kind %q is not known; use one of %s", d.Place, kind, kinds)
 }
 
-// readChecked reads an object of a kind that people write. It sets the defaults and refuses what the API server would
-// refuse. The spec of such a kind keeps its unknown fields, which unknown returns.
-func readChecked[T any](into *[]*T, unknown func(*T) []string, d manifest.Document, values map[string]any) error {
+// readValidated reads an object of a kind that users write. It sets the defaults and validates the object as the API server
+// would. The spec of such a kind keeps its unknown fields, which unknown returns.
+func readValidated[T any](into *[]*T, unknown func(*T) []string, d manifest.Document, values map[string]any) error {
 	refused, err := admit.Create(values)
 	if err != nil {
 		return fmt.Errorf("%s: %w", d.Place, err)
 	}
 	if len(refused) == 0 {
-		return readAsIs(into, unknown, d, values)
+		return readUnvalidated(into, unknown, d, values)
 	}
-	misspelt, _ := decode(new(T), unknown, values) // refused already contains the error
-	return joined(d.Place, append(misspelt, texts(d, values, refused)...))
+	misspelled, _ := decode(new(T), unknown, values) // refused already contains the error
+	return joinErrors(d.Place, append(misspelled, errorTexts(d, values, refused)...))
 }
 
-// readAsIs reads an object without the checks of the API server.
-func readAsIs[T any](into *[]*T, unknown func(*T) []string, d manifest.Document, values map[string]any) error {
+// readUnvalidated reads an object without the checks of the API server.
+func readUnvalidated[T any](into *[]*T, unknown func(*T) []string, d manifest.Document, values map[string]any) error {
 	object := new(T)
 	wrong, err := decode(object, unknown, values)
 	if err != nil {
 		shape, _ := admit.Shape(values)
-		if wrong = append(wrong, texts(d, values, shape)...); len(wrong) == 0 {
+		if wrong = append(wrong, errorTexts(d, values, shape)...); len(wrong) == 0 {
 			wrong = []string{"cannot be read: " + err.Error()}
 		}
 	}
 	if len(wrong) > 0 {
-		return joined(d.Place, wrong)
+		return joinErrors(d.Place, wrong)
 	}
 	*into = append(*into, object)
 	return nil
 }
 
-// decode fills an object and returns the misspelt fields. The error means that a value has the wrong type.
-func decode[T any](object *T, unknown func(*T) []string, values map[string]any) (misspelt []string, err error) {
+// decode fills an object and returns the misspelled fields. The error means that a value has the wrong type.
+func decode[T any](object *T, unknown func(*T) []string, values map[string]any) (misspelled []string, err error) {
 	data, err := json.Marshal(values)
 	if err != nil {
 		return nil, err
@@ -141,18 +141,18 @@ func decode[T any](object *T, unknown func(*T) []string, values map[string]any) 
 			err = errors.Join(err, errors.New(why))
 			continue
 		}
-		misspelt = append(misspelt, spelling.Field(object, path))
+		misspelled = append(misspelled, spelling.Field(object, path))
 	}
 	for _, one := range unknownFields {
 		var field kjson.FieldError
 		if errors.As(one, &field) && !strings.HasPrefix(field.FieldPath(), "status.") {
-			misspelt = append(misspelt, spelling.Field(object, field.FieldPath()))
+			misspelled = append(misspelled, spelling.Field(object, field.FieldPath()))
 		}
 	}
-	return misspelt, err
+	return misspelled, err
 }
 
-func joined(place string, texts []string) error {
+func joinErrors(place string, texts []string) error {
 	var errs []error
 	for _, text := range texts {
 		errs = append(errs, fmt.Errorf("%s: %s", place, text))
@@ -160,7 +160,7 @@ func joined(place string, texts []string) error {
 	return errors.Join(errs...)
 }
 
-// decodePartStrictly checks a spec or a status whose own UnmarshalJSON would leave out what it cannot decode.
+// decodePartStrictly checks a spec or a status whose own UnmarshalJSON would silently drop values that it cannot decode.
 func decodePartStrictly(object reflect.Type, part string, value any) (unknown []error, err error) {
 	field, found := object.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, part) })
 	if !found {

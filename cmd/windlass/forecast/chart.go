@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Chart is the timeline of a simulation: a row for each cluster, by wave, then by management cluster.
+// Chart returns the timeline of a simulation: a row for each cluster, by wave, then by management cluster.
 func (r *Rollout) Chart(t *Simulation) gantt.Chart {
 	end := t.from
 	for _, c := range t.Clusters {
@@ -65,7 +65,7 @@ func (r *Rollout) Chart(t *Simulation) gantt.Chart {
 	return chart
 }
 
-// bars are the times in which machines of a cluster were upgraded, and a mark where it was deferred.
+// bars returns the periods in which a cluster's machines were upgraded, and a marker for each deferral.
 func (t *Simulation) bars(c simulate.ClusterResult) []gantt.Bar {
 	ended := map[policy.ClusterPhase]gantt.Kind{policy.Succeeded: gantt.Done, policy.Failed: gantt.Failed}
 	kind := cmp.Or(ended[c.Phase], gantt.Active)
@@ -80,7 +80,7 @@ func (t *Simulation) bars(c simulate.ClusterResult) []gantt.Bar {
 	return list
 }
 
-// hours are the times in which calendars are all open; nil, which means always, if there are none.
+// hours returns the periods in which all of the calendars are open. Without calendars it returns nil, which means always.
 func (r *Rollout) hours(names []string, span window.Span) []window.Span {
 	if len(names) == 0 {
 		return nil

@@ -42,8 +42,8 @@ type eventFields struct {
 	Architecture string             `json:"architecture"`
 }
 
-// ReadEvents reads a list of events from a YAML file. The error names the event and the field, and says what to write.
-// A cluster or management cluster that is not in the rollout is an error, too.
+// ReadEvents reads a list of events from a YAML file. The error names the event and the field, and suggests a valid value. A
+// cluster or management cluster that is not in the rollout is an error, too.
 func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
 	var events []simulate.Event
 	err := (&manifest.Reader{Stdin: os.Stdin}).Read(func(d manifest.Document) error {
@@ -68,11 +68,11 @@ func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	return events, r.checkThaws(path, events)
+	return events, r.checkFreezeRemovals(path, events)
 }
 
-// checkThaws rejects an event that ends a freeze which neither the files nor an earlier event contain.
-func (r *Rollout) checkThaws(path string, events []simulate.Event) error {
+// checkFreezeRemovals rejects an event that ends a freeze which neither the files nor an earlier event contain.
+func (r *Rollout) checkFreezeRemovals(path string, events []simulate.Event) error {
 	for i, thaw := range events {
 		if thaw.Kind != simulate.Thawed {
 			continue
@@ -94,7 +94,7 @@ func (r *Rollout) checkThaws(path string, events []simulate.Event) error {
 	return nil
 }
 
-// event reads one event.
+// event decodes and validates one event.
 func (r *Rollout) event(data []byte) (simulate.Event, error) {
 	var h eventFields
 	unknown, err := kjson.UnmarshalStrict(data, &h, kjson.DisallowUnknownFields)
@@ -116,13 +116,13 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 		Kind: h.Kind, Cluster: h.Cluster, Member: h.Member, Wave: h.Wave, Name: h.Name, By: h.By, Text: h.Text,
 		NewClustersOnly: h.NewClusters, Version: h.Version, Architecture: h.Architecture,
 	}
-	err = errors.Join(instant(&e.At, "at", h.At), instant(&e.From, "from", h.From), instant(&e.Until, "until", h.Until),
-		duration(&e.Takes, "takes", h.Takes), r.check(h))
+	err = errors.Join(parseTime(&e.At, "at", h.At), parseTime(&e.From, "from", h.From), parseTime(&e.Until, "until", h.Until),
+		parseDuration(&e.Takes, "takes", h.Takes), r.validateEvent(h))
 	return e, err
 }
 
-// instant reads a time; a field that is not set stays zero.
-func instant(into *time.Time, field, text string) error {
+// parseTime parses an RFC 3339 time. An empty field leaves it zero.
+func parseTime(into *time.Time, field, text string) error {
 	if text == "" {
 		return nil
 	}
@@ -134,7 +134,7 @@ func instant(into *time.Time, field, text string) error {
 	return nil
 }
 
-func duration(into *time.Duration, field, text string) error {
+func parseDuration(into *time.Duration, field, text string) error {
 	if text == "" {
 		return nil
 	}
@@ -146,8 +146,8 @@ func duration(into *time.Duration, field, text string) error {
 	return nil
 }
 
-// kinds of events, and the fields that each needs beside at.
-func kinds() map[simulate.EventKind][]string {
+// requiredFields returns, for each kind of event, the fields that it requires in addition to at.
+func requiredFields() map[simulate.EventKind][]string {
 	const cluster, member, wave = "cluster", "member", "wave"
 	return map[simulate.EventKind][]string{
 		simulate.MachineFails: {cluster}, simulate.ClusterSlow: {cluster, "takes"}, simulate.ClusterSick: {cluster},
@@ -162,7 +162,7 @@ func kinds() map[simulate.EventKind][]string {
 	}
 }
 
-// optionalFields are those that a kind uses if they are set. Every kind uses text.
+// optionalFields returns the fields that a kind uses if they are set. Every kind uses text.
 func optionalFields(kind simulate.EventKind) []string {
 	return map[simulate.EventKind][]string{
 		simulate.Frozen: {"by", "cluster", "from", "until", "newClustersOnly"}, simulate.TargetMoves: {"architecture"},
@@ -181,9 +181,9 @@ func (h eventFields) set() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(fields)), func(name string) bool { return !fields[name] })
 }
 
-// check returns what is wrong with an event: a missing field, or something that is not in this fleet.
-func (r *Rollout) check(h eventFields) error {
-	needs, known := kinds()[h.Kind]
+// validateEvent rejects an event with missing or unused fields, or with a name that is not in this fleet.
+func (r *Rollout) validateEvent(h eventFields) error {
+	needs, known := requiredFields()[h.Kind]
 	set, used := h.set(), slices.Concat([]string{"at", "kind"}, needs, optionalFields(h.Kind), []string{"text"})
 	missing := slices.IndexFunc(needs, func(field string) bool { return !slices.Contains(set, field) })
 	unused := slices.IndexFunc(set, func(field string) bool { return !slices.Contains(used, field) })
@@ -194,7 +194,7 @@ func (r *Rollout) check(h eventFields) error {
 		return errors.New("kind is missing; write, for example, MachineFails")
 	case !known:
 		var names []string
-		for _, kind := range slices.Sorted(maps.Keys(kinds())) {
+		for _, kind := range slices.Sorted(maps.Keys(requiredFields())) {
 			names = append(names, string(kind))
 		}
 		return fmt.Errorf("kind %q is not known; use one of %s", h.Kind, strings.Join(names, ", "))
@@ -216,7 +216,7 @@ func (r *Rollout) checkRelease(h eventFields) error {
 		return fmt.Errorf("version: %q must be a full version, for example v1.34.2", h.Version)
 	case ofCatalog && len(r.catalogs) == 0, r.Hub.Rollout != nil:
 		return fmt.Errorf("%s with a version needs a policy with target.follow, and its VersionCatalog", h.Kind)
-	case h.Name != "" && named(r.catalogs, h.Name) == nil:
+	case h.Name != "" && findByName(r.catalogs, h.Name) == nil:
 		return fmt.Errorf("name: VersionCatalog %q is not in the files", h.Name)
 	}
 	return nil

@@ -16,15 +16,15 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Overview says what a policy selects in an inventory, and under which rules it is rolled out.
+// Overview summarizes the clusters that a policy selects and the rules of its rollout.
 type Overview struct {
-	// Policy by name and Namespace, its Target, and the Version of a cluster that is done.
+	// Policy and Namespace identify the policy. Target is its target, and Version the minimum kubelet version.
 	Policy    string `json:"policy"`
 	Namespace string `json:"namespace,omitempty"`
 	Target    string `json:"target"`
 	Version   string `json:"version"`
-	// Members and Selected count the management clusters and clusters that the policy selects. The others count the
-	// selected clusters by what the plan does with them.
+	// Members and Selected count the management clusters and clusters that the policy selects. The others break the selected
+	// clusters down by their planning result.
 	Members    int `json:"members"`
 	Selected   int `json:"selected"`
 	Planned    int `json:"planned"`
@@ -36,12 +36,12 @@ type Overview struct {
 	Terms []Terms `json:"terms"`
 	// Limits apply to all waves together.
 	Limits []Limit `json:"limits,omitempty"`
-	// ReserveBudget: clusters in progress count as failures until they are done.
+	// ReserveBudget is true if clusters in progress count as failures until they are done.
 	ReserveBudget bool `json:"reserveBudget,omitempty"`
-	// Calendars and Freezes that apply to clusters of the plan.
+	// Calendars and Freezes are those that apply to clusters of the plan.
 	Calendars []Calendar `json:"calendars,omitempty"`
 	Freezes   []Freeze   `json:"freezes,omitempty"`
-	// Checks of the policy.
+	// Checks are the checks of the policy.
 	Checks []fleetv1.PolicyCheck `json:"checks,omitempty"`
 	// NotSuited are the ineligible clusters, which cannot be upgraded to the target.
 	NotSuited []Cluster `json:"notSuited,omitempty"`
@@ -51,7 +51,7 @@ type Overview struct {
 	Templates []TemplateChange `json:"templates,omitempty"`
 	// Warnings name planned clusters whose upgrade may be reverted, may stall or may interrupt their API.
 	Warnings []string `json:"warnings,omitempty"`
-	// Missing must be changed before the rollout can run. The times are as if it had been.
+	// Missing lists the unmet prerequisites of the rollout. The forecast assumes that they are met.
 	Missing []Missing `json:"missing,omitempty"`
 }
 
@@ -64,11 +64,10 @@ type Terms struct {
 	Planned     int `json:"planned"`
 	Selected    int `json:"selected"`
 	TakenBefore int `json:"takenBefore,omitempty"`
-	// MaxConcurrency and MaxFailures, in clusters.
+	// MaxConcurrency and MaxFailures are numbers of clusters.
 	MaxConcurrency int `json:"maxConcurrency"`
 	MaxFailures    int `json:"maxFailures"`
-	// Approvals that the wave needs, its Soak time, and its Deadline, which counts only time in which upgrades are
-	// allowed.
+	// Approvals is the number of required approvals, and Soak the soak duration. Deadline counts only the time in which upgrades are allowed.
 	Approvals int    `json:"approvals,omitempty"`
 	Soak      string `json:"soakDuration,omitempty"`
 	Deadline  string `json:"deadline,omitempty"`
@@ -76,7 +75,7 @@ type Terms struct {
 
 // Limit is the maximum number of clusters in progress in each group.
 type Limit struct {
-	// Label whose values are the groups; if it is empty, each management cluster is a group.
+	// Label is the key by whose values clusters are grouped. If it is empty, they are grouped by management cluster.
 	Label string `json:"label,omitempty"`
 	Max   int    `json:"max"`
 }
@@ -85,20 +84,20 @@ type Limit struct {
 type Calendar struct {
 	Name     string `json:"name"`
 	Clusters int    `json:"clusters"`
-	// Own: it applies by its own clusterSelector, not because the policy names it.
+	// Own is true if the calendar applies by its own clusterSelector, not because the policy names it.
 	Own bool `json:"ownSelector,omitempty"`
 	// Zones are the time zones of its windows.
 	Zones []string `json:"zones,omitempty"`
-	// Problem says why the calendar cannot be used, and is always closed.
+	// Problem is set if the calendar is missing or invalid, and therefore always closed.
 	Problem string `json:"problem,omitempty"`
 }
 
-// Freeze is a time in which upgrades are stopped.
+// Freeze is a period in which upgrades are stopped.
 type Freeze struct {
 	Name   string `json:"name"`
 	By     string `json:"by,omitempty"`
 	Reason string `json:"reason,omitempty"`
-	// Clusters counts the clusters that it covers; 0 means all. NewClustersOnly: clusters that have started continue.
+	// Clusters counts the clusters that it covers; 0 means all. If NewClustersOnly is true, clusters that have started continue.
 	Clusters        int       `json:"clusters,omitempty"`
 	NewClustersOnly bool      `json:"newClustersOnly,omitempty"`
 	From            time.Time `json:"from,omitzero"`
@@ -151,7 +150,7 @@ func (r *Rollout) members() int {
 	return len(seen)
 }
 
-// calendars are the calendars that apply to planned clusters, by name.
+// calendars returns the calendars that apply to planned clusters, by name.
 func (r *Rollout) calendars() []Calendar {
 	clusters := map[string]int{}
 	for i := range r.Fleet.Clusters {

@@ -16,13 +16,13 @@ import (
 // Preview is a plan with the expected times of each cluster.
 type Preview struct {
 	Overview `json:",inline"`
-	// From is when the rollout would start. EndsAt is the latest expected end of a cluster. Untold counts the clusters
-	// without an expected time. Stopped says why the rollout does not end, if it does not.
+	// From is when the rollout would start. EndsAt is the latest expected end of a cluster. Untold counts the clusters without an
+	// expected time. Stopped explains why the rollout does not end, if it does not.
 	From    time.Time `json:"from"`
 	EndsAt  time.Time `json:"endsAt,omitzero"`
 	Untold  int       `json:"untold,omitempty"`
 	Stopped string    `json:"stopped,omitempty"`
-	// Waves in order.
+	// Waves are in rollout order.
 	Waves []PreviewWave `json:"waves"`
 	// AtTarget are the clusters that need no upgrade.
 	AtTarget []string `json:"clustersAtTarget,omitempty"`
@@ -34,7 +34,7 @@ type PreviewWave struct {
 	// Begins and Ends are the expected times, absent if unknown.
 	Begins time.Time `json:"begins,omitzero"`
 	Ends   time.Time `json:"ends,omitzero"`
-	// Clusters in plan order.
+	// Clusters are in plan order.
 	Clusters []PreviewCluster `json:"clusters"`
 }
 
@@ -43,10 +43,10 @@ type PreviewCluster struct {
 	Position int     `json:"position"`
 	Path     string  `json:"path"`
 	Owners   []Owner `json:"owners"`
-	// Start of its first machine and End of its last, as expected. If they are absent, Reason says why.
+	// Start and End are the expected times of the upgrade. If they are unknown, Reason is set.
 	Start time.Time `json:"start,omitzero"`
 	End   time.Time `json:"end,omitzero"`
-	// WindowStart and WindowEnd of the window in which it starts, in the time zone of its calendar; absent if no
+	// WindowStart and WindowEnd bound the window in which the upgrade starts, in the time zone of its calendar. They are nil if no
 	// calendar applies.
 	WindowStart *time.Time `json:"windowStart,omitempty"`
 	WindowEnd   *time.Time `json:"windowEnd,omitempty"`
@@ -56,7 +56,7 @@ type PreviewCluster struct {
 	Message string `json:"message,omitempty"`
 }
 
-// Owner owns machines of a cluster: a control plane or a MachineDeployment.
+// Owner is a node group of a cluster: its control plane or a pool of workers.
 type Owner struct {
 	Kind     string            `json:"kind"`
 	Name     string            `json:"name"`
@@ -77,7 +77,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 	for _, wc := range r.Hub.WorkloadClusters {
 		recorded[wc.Name] = wc
 	}
-	i := 0 // position in the plan, whose order the upgrades, the fleet and the simulation have, too
+	i := 0 // the upgrades, the fleet and the simulation all list clusters in plan order
 	for _, w := range r.Plan.Waves {
 		wave := PreviewWave{Name: w.Name}
 		for _, placed := range w.Clusters {
@@ -96,7 +96,7 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 	return p
 }
 
-// preview is the expected upgrade of a cluster with these calendars.
+// preview returns the expected upgrade of a cluster with these calendars.
 func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewCluster {
 	one := PreviewCluster{Path: c.Path}
 	if c.Phase != policy.Succeeded {
@@ -111,7 +111,7 @@ func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewC
 	return one
 }
 
-// zoneOf is the time zone of the first calendar that can be used.
+// zoneOf returns the time zone of the first valid calendar, or UTC.
 func (r *Rollout) zoneOf(calendars []string) *time.Location {
 	for _, key := range calendars {
 		if hours := r.Fleet.Calendars[key].Hours; hours != nil {
@@ -121,7 +121,7 @@ func (r *Rollout) zoneOf(calendars []string) *time.Location {
 	return time.UTC
 }
 
-// owners of a cluster in the order in which they are upgraded.
+// owners returns the node groups of a cluster in the order in which they are upgraded.
 func owners(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []Owner {
 	list := make([]Owner, 0, len(cu.Spec.Owners))
 	for i, counted := range observe.OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {

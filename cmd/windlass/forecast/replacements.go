@@ -63,15 +63,15 @@ func changesClass(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 }
 
 func (p *printer) templates(changes []TemplateChange) {
-	const shown = 20
-	for _, c := range changes[:min(len(changes), shown)] {
+	const maxListed = 20
+	for _, c := range changes[:min(len(changes), maxListed)] {
 		kind := "Machine template"
 		if c.Class {
 			kind = "ClusterClass"
 		}
 		p.wrapped("  ", "    ", fmt.Sprintf("%s %s changes to %s in %s.", kind, c.From, c.To, policy.JoinNames(c.Objects)))
 	}
-	if more := len(changes) - shown; more > 0 {
+	if more := len(changes) - maxListed; more > 0 {
 		p.line("  Use -o json to see %s.", format.Plural(more, "more template change"))
 	}
 }

@@ -15,39 +15,39 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// Replay is Simulate, and also stores the course of the simulation. objects are those that the rollout was planned from.
-func (r *Rollout) Replay(objects *files.Objects, in simulate.Input, zone *time.Location, course *replay.Replay) *Simulation {
+// Replay is like Simulate, but also records the simulation in dst. objects are those from which the rollout was planned.
+func (r *Rollout) Replay(objects *files.Objects, in simulate.Input, zone *time.Location, dst *replay.Replay) *Simulation {
 	t, in := r.prepare(in, zone)
 	in = t.record(r, in)
 	t.finish(simulate.Run(in))
-	*course = newReplay(objects, r.Policy.Namespace, in)
-	course.Inventory.Freezes, course.Recordings = r.Hub.Freezes, []*replay.Recording{t.recording}
+	*dst = newReplay(objects, r.Policy.Namespace, in)
+	dst.Inventory.Freezes, dst.Recordings = r.Hub.Freezes, []*replay.Recording{t.recording}
 	p := r.Policy.DeepCopy()
 	p.Status = fleetv1.RolloutPolicyStatus{
 		ObservedGeneration: p.Generation, Rollout: r.Hub.Rollout.Name,
 		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
 	}
-	course.SetPolicies(in.From, []*fleetv1.RolloutPolicy{p}, catalogsAt(objects, p.Namespace, in.From))
+	dst.SetPolicies(in.From, []*fleetv1.RolloutPolicy{p}, catalogsAt(objects, p.Namespace, in.From))
 	return t
 }
 
-// Replay is Simulate, and also stores the course of the simulation.
-func (s *Series) Replay(in simulate.Input, zone *time.Location, course *replay.Replay) (SeriesSummary, error) {
+// Replay is like Simulate, but also records the simulation in dst.
+func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *replay.Replay) (SeriesSummary, error) {
 	namespace := s.policies[0].Namespace
-	in.From, s.course = s.now, course
-	*course = newReplay(s.objects, namespace, in)
-	course.Inventory.Freezes = within(s.objects.Freezes, namespace, s.hubNamespace)
+	in.From, s.recording = s.now, dst
+	*dst = newReplay(s.objects, namespace, in)
+	dst.Inventory.Freezes = inNamespaces(s.objects.Freezes, namespace, s.hubNamespace)
 	o, err := s.Simulate(in, zone)
 	for _, step := range s.steps {
-		course.Recordings = append(course.Recordings, step.simulation.recording)
+		dst.Recordings = append(dst.Recordings, step.simulation.recording)
 	}
 	return o, err
 }
 
 func newReplay(objects *files.Objects, namespace string, in simulate.Input) replay.Replay {
 	return replay.Replay{Namespace: namespace, From: in.From, Until: in.Until, Events: in.Events, Inventory: files.Objects{
-		Members: within(objects.Members, namespace), Clusters: within(objects.Clusters, namespace),
-		Calendars: within(objects.Calendars, namespace), Checks: within(objects.Checks, namespace),
+		Members: inNamespaces(objects.Members, namespace), Clusters: inNamespaces(objects.Clusters, namespace),
+		Calendars: inNamespaces(objects.Calendars, namespace), Checks: inNamespaces(objects.Checks, namespace),
 	}}
 }
 
@@ -65,7 +65,7 @@ func (t *Simulation) record(r *Rollout, in simulate.Input) simulate.Input {
 
 // catalogsAt returns copies of the catalogs of a namespace, with their listed versions in the status.
 func catalogsAt(objects *files.Objects, namespace string, at time.Time) (all []*fleetv1.VersionCatalog) {
-	for _, c := range within(objects.Catalogs, namespace) {
+	for _, c := range inNamespaces(objects.Catalogs, namespace) {
 		c = c.DeepCopy()
 		c.Status.Versions, c.Status.Source = observe.WithListed(c, nil, at), c.Spec.Source
 		if c.Status.ReadAt != nil { // a forecast assumes that the source keeps its releases

@@ -29,13 +29,13 @@ import (
 
 // Rollout is a rollout that is planned and has not started.
 type Rollout struct {
-	// Policy of the rollout, its Plan, and the Hub as it would be with the ClusterUpgrades of the rollout.
+	// Policy and Plan define the rollout. Hub holds the objects that the hub would have after committing the plan.
 	Policy *fleetv1.RolloutPolicy
 	Plan   plan.Plan
 	Hub    observe.Hub
 	// Fleet is the input of policy.Decide.
 	Fleet policy.Fleet
-	// Missing says which management clusters the hub may not upgrade yet. Fleet is as if it might.
+	// Missing lists the management clusters that the hub is not yet allowed to upgrade. Fleet assumes that it is allowed.
 	Missing []Missing
 	// At is when it was planned.
 	At time.Time
@@ -48,7 +48,7 @@ type Rollout struct {
 	catalogs []*fleetv1.VersionCatalog
 }
 
-// Missing is what must be changed before the hub may upgrade the clusters of a management cluster.
+// Missing is an unmet prerequisite for upgrading the clusters of a management cluster.
 type Missing struct {
 	ManagementCluster string `json:"managementCluster"`
 	Message           string `json:"message"`
@@ -95,12 +95,12 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	hub.Upgrades = nil
 	hub = observe.Committed(hub, inv, made, report.Committed(hub.Rollout.Status, made, at))
 	fleet := observe.Fleet(hub)
-	return &Rollout{Policy: p, Plan: made, Hub: hub, Missing: permit(fleet.Members, hub), Fleet: fleet, At: at}, nil
+	return &Rollout{Policy: p, Plan: made, Hub: hub, Missing: assumeUpgradeAccess(fleet.Members, hub), Fleet: fleet, At: at}, nil
 }
 
-// permit lets the hub upgrade every management cluster, so that people see what a policy would do before they allow it.
-// It returns what is missing for that, where clusters are planned.
-func permit(members map[string]policy.Member, hub observe.Hub) []Missing {
+// assumeUpgradeAccess marks every management cluster as upgradable, so that users can preview a policy before they grant access. It returns
+// the unmet prerequisites of those with planned clusters.
+func assumeUpgradeAccess(members map[string]policy.Member, hub observe.Hub) []Missing {
 	planned := map[string]bool{}
 	for _, cu := range hub.Upgrades {
 		planned[cu.Spec.ManagementCluster] = planned[cu.Spec.ManagementCluster] || cu.Spec.Ineligible == nil
@@ -117,7 +117,7 @@ func permit(members map[string]policy.Member, hub observe.Hub) []Missing {
 	return missing
 }
 
-// hubOf contains the objects that the hub would have for the rollout.
+// hubOf returns the objects that the hub would have for the rollout.
 func hubOf(objects *files.Objects, p *fleetv1.RolloutPolicy, target fleetv1.Target, hubNamespace string) observe.Hub {
 	return observe.Hub{
 		Rollout: &fleetv1.Rollout{
@@ -126,15 +126,15 @@ func hubOf(objects *files.Objects, p *fleetv1.RolloutPolicy, target fleetv1.Targ
 				Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: p.Status.Number + 1,
 			},
 		},
-		Policy: p, Calendars: within(objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
-		Freezes: within(objects.Freezes, p.Namespace, hubNamespace), Checks: within(objects.Checks, p.Namespace),
+		Policy: p, Calendars: inNamespaces(objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
+		Freezes: inNamespaces(objects.Freezes, p.Namespace, hubNamespace), Checks: inNamespaces(objects.Checks, p.Namespace),
 	}
 }
 
-// policyIn is the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the
+// policyIn returns the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the
 // inventory, if there is only one.
 func policyIn(objects *files.Objects, name string) (*fleetv1.RolloutPolicy, error) {
-	p, err := choose(objects.Policies, name)
+	p, err := selectPolicy(objects.Policies, name)
 	if err != nil {
 		return nil, err
 	}
@@ -206,7 +206,7 @@ func (t *Simulation) finish(result simulate.Result) {
 	}
 }
 
-// waveOf is the wave in which a cluster was upgraded: the last one, catch-up, if its own wave was complete without it.
+// waveOf returns the wave in which a cluster was upgraded: the last one, catch-up, if its own wave was complete without it.
 func (t *Simulation) waveOf(c simulate.ClusterResult) string {
 	for _, w := range t.Waves {
 		if w.Name == c.Wave && !w.Complete.IsZero() && (c.Began.IsZero() || c.Began.After(w.Complete)) {
@@ -216,8 +216,8 @@ func (t *Simulation) waveOf(c simulate.ClusterResult) string {
 	return c.Wave
 }
 
-// choose finds the policy by name, or the only one.
-func choose(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.RolloutPolicy, error) {
+// selectPolicy finds the policy by name, or the only one.
+func selectPolicy(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.RolloutPolicy, error) {
 	names := make([]string, 0, len(policies))
 	for _, p := range policies {
 		if p.Name == name || name == "" && len(policies) == 1 {
@@ -235,18 +235,18 @@ func choose(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.RolloutPol
 	return nil, fmt.Errorf("there is no RolloutPolicy %q; available: %s", name, strings.Join(names, ", "))
 }
 
-// inventory contains the clusters that a policy of this namespace can select.
+// inventory returns the clusters that a policy of this namespace can select.
 func inventory(objects *files.Objects, namespace string) observe.Inventory {
 	inv := observe.Inventory{
-		Members: map[string]*fleetv1.ManagementCluster{}, Clusters: within(objects.Clusters, namespace),
+		Members: map[string]*fleetv1.ManagementCluster{}, Clusters: inNamespaces(objects.Clusters, namespace),
 	}
-	for _, mc := range within(objects.Members, namespace) {
+	for _, mc := range inNamespaces(objects.Members, namespace) {
 		inv.Members[mc.Name] = mc
 	}
 	return inv
 }
 
-// within are the objects of some namespaces, and those without a namespace.
-func within[T metav1.Object](all []T, namespaces ...string) []T {
+// inNamespaces returns the objects in the given namespaces, and those without a namespace.
+func inNamespaces[T metav1.Object](all []T, namespaces ...string) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(o T) bool { return o.GetNamespace() != "" && !slices.Contains(namespaces, o.GetNamespace()) })
 }

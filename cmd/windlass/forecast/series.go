@@ -38,8 +38,8 @@ type Series struct {
 	in          simulate.Input
 	zone        *time.Location
 	now         time.Time
-	// course is nil unless the simulation is recorded.
-	course *replay.Replay
+	// recording is nil unless the simulation is recorded.
+	recording *replay.Replay
 }
 
 type seriesStep struct {
@@ -52,11 +52,11 @@ func (s *seriesStep) ended() bool { return s.Hub.Rollout.Status.EndedAt != nil }
 
 // HasSteps reports whether the chosen policy has several versions.
 func HasSteps(objects *files.Objects, name string) bool {
-	p, err := choose(objects.Policies, name)
+	p, err := selectPolicy(objects.Policies, name)
 	return err == nil && p.Spec.Target.HasSteps()
 }
 
-// NewSeries prepares the simulation of a policy for which HasSteps is true. It starts without rollouts, whatever the hub has.
+// NewSeries prepares the simulation of a policy for which HasSteps is true. It starts without rollouts, regardless of those on the hub.
 func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) (*Series, error) {
 	p, err := policyIn(objects, name)
 	if err != nil {
@@ -67,7 +67,7 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 		own := p.DeepCopy()
 		own.Namespace, own.UID, own.Status = namespace, types.UID(p.Name), fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified}
 		s.policies = slices.Insert(s.policies, 0, own)
-		p = named(within(objects.Policies, namespace), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
+		p = findByName(inNamespaces(objects.Policies, namespace), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
 	}
 	s.catalogs = catalogsAt(objects, s.policies[0].Namespace, at)
 	return s, checkInventory(s.inv)
@@ -92,18 +92,18 @@ func Rollouts(objects *files.Objects, name, hubNamespace string, at time.Time) (
 	return all, err
 }
 
-func named[T metav1.Object](all []T, name string) (found T) {
+func findByName[T metav1.Object](all []T, name string) (found T) {
 	if i := slices.IndexFunc(all, func(o T) bool { return o.GetName() == name }); i >= 0 {
 		return all[i]
 	}
 	return found
 }
 
-func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return named(s.policies, name) }
+func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(s.policies, name) }
 
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
-	series := observe.Series{Policy: p, Catalog: named(s.catalogs, f.Catalog), After: s.policy(f.After), Inventory: s.inv}
+	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, f.Catalog), After: s.policy(f.After), Inventory: s.inv}
 	for _, step := range s.steps {
 		if step.Policy == p {
 			series.Rollouts = append(series.Rollouts, step.Hub.Rollout)
@@ -126,8 +126,8 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		if err != nil {
 			return SeriesSummary{}, err
 		}
-		if s.course != nil {
-			s.course.SetPolicies(s.now, s.policies, s.catalogs)
+		if s.recording != nil {
+			s.recording.SetPolicies(s.now, s.policies, s.catalogs)
 		}
 		if len(events) > 0 {
 			next = policy.Earlier(next, events[0].At)
@@ -156,7 +156,7 @@ func (s *Series) applyToCatalogs(e simulate.Event) {
 	}
 }
 
-// startSteps starts what is due, and returns when a policy changes next without an event.
+// startSteps starts the rollouts that are due, and returns when a policy changes next without an event.
 func (s *Series) startSteps() (next time.Time, err error) {
 	for _, p := range s.policies {
 		for p.Spec.Target.HasSteps() {
@@ -209,7 +209,7 @@ func (s *Series) simulateOverlapping() {
 				return e.Kind == simulate.ReleasePublished || e.At.Before(step.At) && !e.Lasts()
 			})
 		}
-		if step.simulation, in = step.prepare(in, s.zone); s.course != nil {
+		if step.simulation, in = step.prepare(in, s.zone); s.recording != nil {
 			in = step.simulation.record(step.Rollout, in)
 		}
 		inputs = append(inputs, in)

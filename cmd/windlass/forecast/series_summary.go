@@ -25,7 +25,7 @@ type SeriesSummary struct {
 	From   time.Time `json:"from"`
 	// Steps are the rollouts in the order of their start.
 	Steps []StepSummary `json:"steps"`
-	// Waiting says what is still to come at the end, and Ineligible names the clusters that no step includes.
+	// Waiting describes the steps that are still pending at the end, and Ineligible names the clusters that no step includes.
 	Waiting    []string `json:"waiting,omitempty"`
 	Ineligible []string `json:"ineligible,omitempty"`
 	// Versions counts the clusters of the inventory at the end.
@@ -109,26 +109,26 @@ func (o SeriesSummary) Unsuccessful() (StepSummary, bool) {
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.Version, fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.when(s.StartedAt), p.when(s.EndedAt), s.Phase})
+		rows = append(rows, []any{i + 1, s.Policy, s.Version, fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
 		if s.Plan != nil {
 			p.line("STEP %d: %s", i+1, s.Version)
 			_ = s.Plan.Text(&p.b, zone) // writing to a strings.Builder does not fail
 			p.line("")
 		}
 	}
-	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.when(o.From), zone)
+	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
 	if len(o.Steps) > 0 {
 		p.line("")
 		p.table(rows)
 	}
-	var trouble, versions []string
+	var failures, versions []string
 	for i, s := range o.Steps {
 		if s.Phase != string(fleetv1.RolloutSucceeded) {
-			trouble = append(trouble, fmt.Sprintf("step %d: %s", i+1, s.Message))
+			failures = append(failures, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
 	}
 	p.list("WARNINGS", o.simulatedWarnings())
-	p.list("NOT SUCCEEDED", trouble)
+	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)
 	for _, v := range slices.SortedFunc(maps.Keys(o.Versions), version.CompareReleases) {

@@ -13,10 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// Summary says what happened in a simulated rollout, and on which day.
+// Summary is the result of a simulated rollout, by wave and by day.
 type Summary struct {
 	Overview `json:",inline"`
-	// From is when the simulation started. EndedAt is when the rollout ended. If it did not end, Stopped says why.
+	// From is when the simulation started. EndedAt is when the rollout ended. If it did not end, Stopped explains why.
 	From    time.Time `json:"from"`
 	EndedAt time.Time `json:"endedAt,omitzero"`
 	Phase   string    `json:"phase"`
@@ -43,19 +43,19 @@ type Wave struct {
 	Ends      time.Time `json:"ends,omitzero"`
 	// Soaked is the end of the soak time: from then on the next wave may start.
 	Soaked time.Time `json:"soaked,omitzero"`
-	// Waiting is what it waits for at the end.
+	// Waiting is the reason for which the wave still waits when the simulation ends.
 	Waiting string `json:"waiting,omitempty"`
 	// Nights counts the days on which machines were upgraded.
 	Nights int `json:"nights"`
 }
 
-// Day is what happened on one day.
+// Day summarizes one day of a simulation.
 type Day struct {
 	Date   string `json:"date"`
 	Begun  int    `json:"begun"`
 	Done   int    `json:"done"`
 	Failed int    `json:"failed,omitempty"`
-	// Waves in which clusters started, Happened lists the events of the day, and Waits says why other clusters waited.
+	// Waves lists the waves in which clusters started, Happened lists the events of the day, and Waits explains why other clusters waited.
 	Waves    []string `json:"waves,omitempty"`
 	Happened []string `json:"happened,omitempty"`
 	Waits    []Wait   `json:"waits,omitempty"`
@@ -113,7 +113,7 @@ func (t *Simulation) wave(w simulate.WaveResult) Wave {
 	return wave
 }
 
-// days are the days on which something happened.
+// days returns the days on which something happened.
 func (t *Simulation) days() []Day {
 	byDate := map[string]*Day{}
 	on := func(date string) *Day {
@@ -124,7 +124,7 @@ func (t *Simulation) days() []Day {
 	}
 	for _, c := range t.Clusters {
 		if !c.Began.IsZero() {
-			on(dayOf(c.Began, t.zone)).begin(c.Wave)
+			on(dayOf(c.Began, t.zone)).countStart(c.Wave)
 		}
 		switch {
 		case c.Ended.IsZero():
@@ -152,8 +152,8 @@ func (t *Simulation) days() []Day {
 	return all
 }
 
-// begin counts a cluster of a wave that started on the day.
-func (d *Day) begin(wave string) {
+// countStart counts a cluster of a wave that started on the day.
+func (d *Day) countStart(wave string) {
 	d.Begun++
 	if !slices.Contains(d.Waves, wave) {
 		d.Waves = append(d.Waves, wave)

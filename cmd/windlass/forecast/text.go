@@ -17,24 +17,24 @@ import (
 )
 
 const (
-	moment = "Mon 2006-01-02 15:04"
-	date   = "Mon 2006-01-02"
-	// shown is the number of clusters that a list shows.
-	shown = 12
-	// gap is the number of days without events from which on a line says so.
-	gap = 4
+	timeLayout = "Mon 2006-01-02 15:04"
+	date       = "Mon 2006-01-02"
+	// maxListed is the number of clusters that a list shows.
+	maxListed = 12
+	// minIdleDays is the minimum number of consecutive idle days for which a line is printed.
+	minIdleDays = 4
 )
 
 // Text prints the summary as text, with times in a time zone.
 func (o Summary) Text(w io.Writer, zone *time.Location) error {
 	p := &printer{zone: zone}
-	p.head(o.Overview)
-	p.line("Simulated from %s; all times are in %s.", p.when(o.From), zone)
+	p.overview(o.Overview)
+	p.line("Simulated from %s; all times are in %s.", p.formatTime(o.From), zone)
 	p.line("")
 	p.waves(o)
 	p.days(o.Days)
-	p.left(o)
-	p.notSuited(o.Overview)
+	p.notUpgraded(o)
+	p.ineligible(o.Overview)
 	p.end(o)
 	p.missing(o.Overview)
 	_, err := io.WriteString(w, p.b.String())
@@ -45,7 +45,7 @@ func (p *printer) waves(o Summary) {
 	rows := [][]any{{"WAVE", "CLUSTERS", "DONE", "FAILED", "DEFERRED", "DAYS", "STARTED", "COMPLETED", "SOAKED UNTIL"}}
 	for _, w := range o.Waves {
 		rows = append(rows, []any{
-			w.Name, w.Planned, w.Succeeded, w.Failed, w.Deferred, w.Nights, p.when(w.Begins), p.when(w.Ends), p.when(w.Soaked),
+			w.Name, w.Planned, w.Succeeded, w.Failed, w.Deferred, w.Nights, p.formatTime(w.Begins), p.formatTime(w.Ends), p.formatTime(w.Soaked),
 		})
 	}
 	p.table(rows)
@@ -57,7 +57,7 @@ func (p *printer) waves(o Summary) {
 	p.line("")
 }
 
-// days prints what happened, day by day.
+// days prints the progress, events and waits of each day.
 func (p *printer) days(all []Day) {
 	if len(all) == 0 {
 		return
@@ -69,7 +69,7 @@ func (p *printer) days(all []Day) {
 		if err != nil {
 			continue // it was written by this package
 		}
-		if quiet := int(day.Sub(last).Hours()/24) - 1; !last.IsZero() && quiet >= gap {
+		if quiet := int(day.Sub(last).Hours()/24) - 1; !last.IsZero() && quiet >= minIdleDays {
 			p.line("%-15s no changes for %s", "…", text.Count(quiet, "day"))
 		}
 		last = day
@@ -85,16 +85,16 @@ func (p *printer) days(all []Day) {
 	p.line("")
 }
 
-// text is a wait as one sentence: which clusters, the reason, the message.
+// text formats a wait with its clusters, reason and message.
 func (w Wait) text() string {
-	who := "wave " + w.Wave
+	subject := "wave " + w.Wave
 	if w.Clusters > 0 {
-		who = format.Plural(w.Clusters, "cluster") + " of " + who
+		subject = format.Plural(w.Clusters, "cluster") + " of " + subject
 	}
 	if w.Clusters > 1 && w.More {
-		who = "at least " + who
+		subject = "at least " + subject
 	}
-	return fmt.Sprintf("%s, %s: %s", who, w.Reason, w.Message)
+	return fmt.Sprintf("%s, %s: %s", subject, w.Reason, w.Message)
 }
 
 func (p *printer) end(o Summary) {
@@ -105,11 +105,11 @@ func (p *printer) end(o Summary) {
 		}
 		return
 	}
-	p.wrapped("", "  ", fmt.Sprintf("%s on %s %s, after %s, at most %s at once: %s", o.Phase, p.when(o.EndedAt), p.zone,
+	p.wrapped("", "  ", fmt.Sprintf("%s on %s %s, after %s, at most %s at once: %s", o.Phase, p.formatTime(o.EndedAt), p.zone,
 		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), o.Message))
 }
 
-// printer writes text for people.
+// printer builds the human-readable output.
 type printer struct {
 	b    strings.Builder
 	zone *time.Location
@@ -117,12 +117,12 @@ type printer struct {
 
 func (p *printer) line(format string, args ...any) { fmt.Fprintf(&p.b, format+"\n", args...) }
 
-// when formats a time, "-" if there is none.
-func (p *printer) when(t time.Time) string {
+// formatTime formats a time, "-" if there is none.
+func (p *printer) formatTime(t time.Time) string {
 	if t.IsZero() {
 		return "-"
 	}
-	return t.In(p.zone).Format(moment)
+	return t.In(p.zone).Format(timeLayout)
 }
 
 // table prints rows with aligned columns.
@@ -150,32 +150,32 @@ func (p *printer) clusters(title, about string, list []Cluster) {
 		return
 	}
 	p.line("%s (%d): %s", title, len(list), about)
-	for _, c := range list[:min(len(list), shown)] {
+	for _, c := range list[:min(len(list), maxListed)] {
 		p.wrapped("  ", "    ", c.text())
 	}
-	p.leftOut(len(list))
+	p.endList(len(list))
 }
 
-// leftOut ends a list of so many clusters, and says how many of them are not shown.
-func (p *printer) leftOut(all int) {
-	if all > shown {
-		p.line("  and %d more; -o json lists all", all-shown)
+// endList ends a list of clusters with the number of those that were omitted.
+func (p *printer) endList(all int) {
+	if all > maxListed {
+		p.line("  and %d more; -o json lists all", all-maxListed)
 	}
 	p.line("")
 }
 
-// left prints the clusters that did not succeed, and counts those that only waited for their turn.
-func (p *printer) left(o Summary) {
-	var left []Cluster
+// notUpgraded prints the clusters that did not succeed, and counts those that were only queued.
+func (p *printer) notUpgraded(o Summary) {
+	var notUpgraded []Cluster
 	waiting := map[string]int{}
 	for _, c := range o.Late {
 		if c.Phase == string(policy.Pending) && (c.Reason == "" || c.Reason == policy.ReasonWaiting) {
 			waiting[c.Wave]++
 		} else {
-			left = append(left, c)
+			notUpgraded = append(notUpgraded, c)
 		}
 	}
-	p.clusters("NOT UPGRADED", "deferred, failed, or not finished at the end", left)
+	p.clusters("NOT UPGRADED", "deferred, failed, or not finished at the end", notUpgraded)
 	var words []string
 	for _, w := range o.Waves {
 		if n := waiting[w.Name]; n > 0 {
@@ -183,11 +183,11 @@ func (p *printer) left(o Summary) {
 		}
 	}
 	if len(words) > 0 {
-		p.line("NOT STARTED (%d): %s\n", len(o.Late)-len(left), strings.Join(words, ", "))
+		p.line("NOT STARTED (%d): %s\n", len(o.Late)-len(notUpgraded), strings.Join(words, ", "))
 	}
 }
 
-func (p *printer) notSuited(h Overview) {
+func (p *printer) ineligible(h Overview) {
 	p.clusters("INELIGIBLE", "cannot be upgraded to this target; they are not modified and do not count as failures", h.NotSuited)
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
-// head prints the overview.
-func (p *printer) head(h Overview) {
+// overview prints the overview.
+func (p *printer) overview(h Overview) {
 	name := h.Policy
 	if h.Namespace != "" {
 		name = h.Namespace + "/" + name
@@ -48,7 +48,7 @@ func (p *printer) head(h Overview) {
 	p.line("")
 }
 
-// missing prints what must be changed before the rollout can run.
+// missing prints the unmet prerequisites of the rollout.
 func (p *printer) missing(h Overview) {
 	if len(h.Missing) == 0 {
 		return
@@ -60,7 +60,7 @@ func (p *printer) missing(h Overview) {
 	}
 }
 
-// String is the rules of a wave as text.
+// String formats the rules of a wave as text.
 func (t Terms) String() string {
 	words := []string{fmt.Sprintf("%d at once", t.MaxConcurrency)}
 	switch {
@@ -118,23 +118,23 @@ func (p *printer) calendar(c Calendar) {
 }
 
 func (p *printer) freeze(f Freeze) {
-	what, whom := "no machine starts", "every cluster"
+	effect, scope := "no machine starts", "every cluster"
 	if f.NewClustersOnly {
-		what = "no cluster starts"
+		effect = "no cluster starts"
 	}
 	if f.Clusters > 0 {
-		whom = format.Plural(f.Clusters, "cluster")
+		scope = format.Plural(f.Clusters, "cluster")
 	}
 	span := ""
 	if !f.From.IsZero() {
-		span = " from " + p.when(f.From)
+		span = " from " + p.formatTime(f.From)
 	}
 	if f.Until.IsZero() {
 		span += " until further notice"
 	} else {
-		span += " until " + p.when(f.Until)
+		span += " until " + p.formatTime(f.Until)
 	}
-	text := fmt.Sprintf("Freeze %s covers %s: %s%s", f.Name, whom, what, span)
+	text := fmt.Sprintf("Freeze %s covers %s: %s%s", f.Name, scope, effect, span)
 	if f.Reason != "" {
 		text += fmt.Sprintf(" (%s; %s)", f.Reason, f.By)
 	}

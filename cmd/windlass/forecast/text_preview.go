@@ -17,20 +17,20 @@ import (
 // Text prints the plan as text, with times in a time zone.
 func (v Preview) Text(w io.Writer, zone *time.Location) error {
 	p := &printer{zone: zone}
-	p.head(v.Overview)
+	p.overview(v.Overview)
 	p.wrapped("", "  ", fmt.Sprintf("Expected times, if the rollout starts on %s, nothing fails and every wave is approved "+
 		"immediately. START and END are in %s. WINDOW is the maintenance window in which the upgrade starts, in the time zone of its "+
-		"calendar; (+1) means that one more window is needed.", p.when(v.From), zone))
+		"calendar; (+1) means that one more window is needed.", p.formatTime(v.From), zone))
 	for _, wave := range v.Waves {
 		p.line("")
 		p.previewWave(wave)
 	}
 	p.line("")
-	p.notSuited(v.Overview)
+	p.ineligible(v.Overview)
 	if len(v.AtTarget) > 0 {
 		p.line("AT TARGET (%d): nothing to do", len(v.AtTarget))
-		p.wrapped("  ", "  ", strings.Join(v.AtTarget[:min(len(v.AtTarget), shown)], ", "))
-		p.leftOut(len(v.AtTarget))
+		p.wrapped("  ", "  ", strings.Join(v.AtTarget[:min(len(v.AtTarget), maxListed)], ", "))
+		p.endList(len(v.AtTarget))
 	}
 	p.previewEnd(v)
 	p.missing(v.Overview)
@@ -40,7 +40,7 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 
 func (p *printer) previewEnd(v Preview) {
 	if !v.EndsAt.IsZero() {
-		p.line("Expected end: %s %s, after %s. Nothing was created.", p.when(v.EndsAt), p.zone, days(v.EndsAt.Sub(v.From)))
+		p.line("Expected end: %s %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), p.zone, days(v.EndsAt.Sub(v.From)))
 	}
 	if v.Untold > 0 {
 		p.line("The time of %s is not known: WINDOW shows the reason.", format.Plural(v.Untold, "cluster"))
@@ -58,19 +58,19 @@ func (p *printer) previewWave(wave PreviewWave) {
 	case wave.Begins.IsZero():
 		p.line("%s: %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"))
 	default:
-		p.line("%s: %s, from %s until %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"), p.when(wave.Begins), p.when(wave.Ends))
+		p.line("%s: %s, from %s until %s", wave.Name, format.Plural(len(wave.Clusters), "cluster"), p.formatTime(wave.Begins), p.formatTime(wave.Ends))
 	}
 	rows := [][]any{{"  POS", "CLUSTER", "MACHINES", "START", "END", "WINDOW"}}
 	for _, c := range wave.Clusters {
 		rows = append(rows, []any{
-			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.when(c.Start), p.when(c.End),
+			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.formatTime(c.Start), p.formatTime(c.End),
 			cmp.Or(c.Reason, c.window()),
 		})
 	}
 	p.table(rows)
 }
 
-// machines counts the machines by owner, in the order of the upgrade.
+// machines counts the machines by node group, in the order of the upgrade.
 func (c PreviewCluster) machines() string {
 	var words []string
 	for _, o := range c.Owners {
@@ -83,7 +83,7 @@ func (c PreviewCluster) machines() string {
 	return strings.Join(words, " + ")
 }
 
-// window is the window in which the upgrade starts, and how many more it needs.
+// window formats the window in which the upgrade starts, and how many more it needs.
 func (c PreviewCluster) window() string {
 	if c.WindowStart == nil {
 		return "any time"

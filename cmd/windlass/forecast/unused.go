@@ -57,7 +57,7 @@ func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
 				c.Name, c.Namespace, namespace))
 		}
 	}
-	if others := len(objects.Clusters) - len(within(objects.Clusters, namespace)); others > 0 {
+	if others := len(objects.Clusters) - len(inNamespaces(objects.Clusters, namespace)); others > 0 {
 		notes = append(notes, fmt.Sprintf("the policy in namespace %s cannot select the WorkloadClusters of other namespaces (%d)", namespace, others))
 	}
 	if len(objects.Approvals) > 0 {

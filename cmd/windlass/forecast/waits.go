@@ -15,26 +15,25 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Wait is why clusters were not begun on a day, or did not go on.
+// Wait is a reason for which clusters did not start or continue on a given day.
 type Wait struct {
-	// Reason is one of docs/status.md. Message is the one of the wave or of one of its clusters.
+	// Reason is documented in docs/status.md. Message comes from the wave or from one of its clusters.
 	Reason  string `json:"reason"`
 	Wave    string `json:"wave"`
 	Message string `json:"message"`
-	// Clusters counts the clusters that waited; 0 means the whole wave. More: there may be more, since a decision lists
-	// only some.
+	// Clusters counts the clusters that waited; 0 means the whole wave. More is true if the count is a lower bound, since a
+	// decision lists only some.
 	Clusters int  `json:"clusters,omitempty"`
 	More     bool `json:"more,omitempty"`
 }
 
-// waitLog records during a simulation why clusters wait. It leaves out everyday reasons: a closed calendar, a full
-// wave, a cluster that waits for its turn.
+// waitLog records why clusters wait during a simulation. It omits routine reasons, such as a closed calendar or a concurrency limit.
 type waitLog struct {
 	fleet policy.Fleet
-	// ours are the calendars that the policy names. Others apply by their own selector.
+	// policyCalendars are the calendars that the policy names. Others apply by their own selector.
 	policyCalendars []string
 	zone            *time.Location
-	// waits by day, in order. lastMessage is the newest message of each key.
+	// waits holds the waits of each day, in order. lastMessage is the newest message of each key.
 	waits       map[string][]*dayWait
 	lastMessage map[waitKey]string
 	// phases are the newest phases of the clusters. holdingSince is when a cluster in phase Holding entered it.
@@ -65,7 +64,7 @@ func newWaitLog(fleet policy.Fleet, calendars []string, zone *time.Location) *wa
 	}
 }
 
-// routine reports whether a reason is an everyday one, which is not recorded.
+// routine reports whether a reason is expected in any rollout, and is therefore not recorded.
 func routine(reason string) bool {
 	return policy.ReasonIs(reason, policy.Routine) || reason == policy.ReasonOnHold
 }
@@ -84,7 +83,7 @@ func (l *waitLog) watch(m simulate.Step) {
 	notePhase := func(i int) {
 		if c := &m.After.Clusters[i]; l.phases[i] != c.Phase {
 			l.phases[i] = c.Phase
-			l.phaseChanged(m.At, c, waveNow(&m.After, c))
+			l.phaseChanged(m.At, c, currentWave(&m.After, c))
 		}
 	}
 	for _, i := range m.Changed {
@@ -98,8 +97,8 @@ func (l *waitLog) watch(m simulate.Step) {
 	}
 }
 
-// waveNow is the wave to which a cluster belongs now: the last one, catch-up, after its own wave has closed.
-func waveNow(f *policy.Fleet, c *policy.Cluster) string {
+// currentWave returns the wave to which a cluster belongs now: the last one, catch-up, after its own wave has closed.
+func currentWave(f *policy.Fleet, c *policy.Cluster) string {
 	w := f.Waves[c.Wave]
 	if last := f.Waves[len(f.Waves)-1]; last.CatchUp && !w.ClosedAt.IsZero() {
 		w = last
@@ -146,15 +145,15 @@ func (l *waitLog) closedCalendars(m simulate.Step, wave string) {
 	l.lastDay, l.lastOpen = day, open
 	for i := range m.After.Clusters {
 		c := &m.After.Clusters[i]
-		begun := c.Phase != policy.Pending && c.Phase != ""
-		if len(c.Calendars) < 2 || begun || m.After.Waves[c.Wave].Name != wave {
+		started := c.Phase != policy.Pending && c.Phase != ""
+		if len(c.Calendars) < 2 || started || m.After.Waves[c.Wave].Name != wave {
 			continue
 		}
-		shut := slices.DeleteFunc(slices.Clone(c.Calendars), func(key string) bool { return open[key] })
-		if len(shut) != 1 {
+		closed := slices.DeleteFunc(slices.Clone(c.Calendars), func(key string) bool { return open[key] })
+		if len(closed) != 1 {
 			continue
 		}
-		name := l.fleet.Calendars[shut[0]].Name
+		name := l.fleet.Calendars[closed[0]].Name
 		if !slices.Contains(l.policyCalendars, name) {
 			l.add(m.At, waitKey{reason: policy.ReasonWindowClosed, wave: wave, detail: name},
 				fmt.Sprintf("calendar %s is closed for them, while the calendars of the policy are open", name), c.Path, false)
@@ -185,7 +184,7 @@ func (l *waitLog) add(at time.Time, k waitKey, message, path string, more bool) 
 	}
 }
 
-// remove deletes the record that a cluster held.
+// remove deletes the recorded hold of a cluster.
 func (l *waitLog) remove(at time.Time, path string) {
 	day := dayOf(at, l.zone)
 	l.waits[day] = slices.DeleteFunc(l.waits[day], func(t *dayWait) bool {
@@ -197,7 +196,7 @@ func (l *waitLog) remove(at time.Time, path string) {
 	})
 }
 
-// ofDay are the waits of one day.
+// ofDay returns the waits of one day.
 func (l *waitLog) ofDay(day string) []Wait {
 	list := make([]Wait, 0, len(l.waits[day]))
 	for _, t := range l.waits[day] {

@@ -11,9 +11,8 @@ import (
 	"k8s.io/cli-runtime/pkg/printers"
 )
 
-// Escaped writes what a terminal would act on as characters that can be read, as kubectl does. Texts of objects come
-// from clusters of others, and could clear the screen and draw a report of their own. JSON and YAML mean the same after
-// it.
+// Escaped is a writer that escapes terminal control characters, as kubectl does. Text from other clusters is untrusted, and
+// could otherwise clear the screen and forge output. Escaping does not change the meaning of JSON or YAML.
 type Escaped struct{ io.Writer }
 
 func (e Escaped) Write(p []byte) (int, error) {
@@ -23,8 +22,8 @@ func (e Escaped) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// controls are the control characters that kubectl leaves as they are, other than the ends of lines and tabs. The last
-// ones begin a command on many terminals, as ESC does.
+// controls escapes the control characters that kubectl does not, except for line endings and tabs. Like ESC, the C1 controls
+// start an escape sequence on many terminals.
 var controls = func() *strings.Replacer {
 	var pairs []string
 	for r := range rune(0xa0) {
@@ -35,5 +34,5 @@ var controls = func() *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }()
 
-// Line is a text of an object as a part of one line.
+// Line removes control characters and collapses whitespace, so that untrusted text stays on one line.
 func Line(words string) string { return strings.Join(strings.Fields(printable(words)), " ") }

@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Check returns an error for an unknown format. plain is the name of the default format; more are known only to one
-// command.
+// Check returns an error for an unknown format. plain is the name of the default format, and more lists the formats that are
+// specific to a command.
 func Check(name, plain string, more ...string) error {
 	known := slices.Concat([]string{plain}, more, []string{"json", "yaml"})
 	if name == "" || slices.Contains(known, name) {
@@ -25,7 +25,7 @@ func Check(name, plain string, more ...string) error {
 	return fmt.Errorf("--output %q is not a known format; use %s or %s", name, strings.Join(known[:last], ", "), known[last])
 }
 
-// YAML is a value as YAML, whatever characters its texts have.
+// YAML encodes a value as YAML, even if its strings contain control characters.
 func YAML(value any) ([]byte, error) {
 	text, err := json.Marshal(value)
 	if err != nil {
@@ -34,8 +34,8 @@ func YAML(value any) ([]byte, error) {
 	return yaml.JSONToYAML([]byte(controls.Replace(string(text))))
 }
 
-// Print writes a value in a format that Check accepts. people writes the default format.
-func Print(out io.Writer, name string, value any, people func(io.Writer) error) error {
+// Print writes a value in a format that Check accepts. printText writes the default format.
+func Print(out io.Writer, name string, value any, printText func(io.Writer) error) error {
 	switch name {
 	case "json":
 		encoder := json.NewEncoder(out)
@@ -49,5 +49,5 @@ func Print(out io.Writer, name string, value any, people func(io.Writer) error) 
 		_, err = out.Write(text)
 		return err
 	}
-	return people(out)
+	return printText(out)
 }

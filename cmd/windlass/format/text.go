@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Wrap breaks a text into lines of at most width columns, with one indent for the first line and another for the others. A
-// word that is longer than a line is broken, too, so that nothing is left out.
+// Wrap breaks a text into lines of at most width columns, with one indent for the first line and another for the others. A word
+// that is longer than a line is broken, too, so that nothing is lost.
 func Wrap(width int, first, others, text string) string {
 	var b strings.Builder
 	line, space := first, ""
@@ -35,12 +35,12 @@ func Wrap(width int, first, others, text string) string {
 	return b.String()
 }
 
-// Plural counts something: "1 cluster", "2 clusters".
+// Plural formats a count with its noun, such as "1 cluster" or "2 clusters".
 func Plural(n int, noun string) string {
 	return text.Count(n, noun)
 }
 
-// Duration is a duration as people write it in a policy, such as 2h; it is empty for zero.
+// Duration formats a duration as it is written in a policy, such as 2h. It returns an empty string for zero.
 func Duration(d time.Duration) string {
 	if d == 0 {
 		return ""
@@ -49,9 +49,9 @@ func Duration(d time.Duration) string {
 }
 
 // Instant reads the date or time of a flag, also in the formats that the CLI prints; an empty text means the default.
-func Instant(flag, text string, zone *time.Location, otherwise time.Time) (time.Time, error) {
+func Instant(flag, text string, zone *time.Location, fallback time.Time) (time.Time, error) {
 	if text == "" {
-		return otherwise, nil
+		return fallback, nil
 	}
 	weekday, rest := "", text
 	if len(text) > len("Mon ") && text[3] == ' ' {

@@ -11,15 +11,15 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Chart is what to draw.
+// Chart is the content of a Gantt chart.
 type Chart struct {
 	// Title and Subtitle are above the chart.
 	Title, Subtitle string
 	// Span is the time that is shown. Bars and hours outside of it are not drawn.
 	Span window.Span
-	// Zone of the days; nil: UTC.
+	// Zone is the time zone of the time axis. It defaults to UTC.
 	Zone *time.Location
-	// Groups of rows, from top to bottom.
+	// Groups are drawn from top to bottom.
 	Groups []Group
 	// Freezes are drawn over all rows.
 	Freezes []Freeze
@@ -29,25 +29,24 @@ type Chart struct {
 type Group struct {
 	// Name and Note are shown on the left.
 	Name, Note string
-	// Rows, from top to bottom.
+	// Rows are drawn from top to bottom.
 	Rows []Row
 }
 
 // Row is a cluster.
 type Row struct {
-	// Label of the row. It is shown if there is room, and as the tooltip of a bar.
+	// Label is shown if there is room, and as the tooltip of a bar.
 	Label string
-	// Part of the group, here a management cluster. The first row of a part shows it if there is no room for labels.
+	// Part names a subdivision of the group, such as a management cluster. The first row of a part shows it if there is no room for labels.
 	Part string
-	// Hours are the times in which its calendars are open; nil means always. Neighbouring rows with the same Key have
-	// the same hours.
+	// Hours are the times in which its calendars are open; nil means always. Adjacent rows with the same Key have the same hours.
 	Hours []window.Span
 	Key   string
 	// Bars are the times in which machines were upgraded.
 	Bars []Bar
 }
 
-// Bar is a time in which machines of a cluster were upgraded.
+// Bar is a period in which machines of a cluster were upgraded.
 type Bar struct {
 	Span window.Span
 	Kind Kind
@@ -56,19 +55,19 @@ type Bar struct {
 // Kind is the state of the cluster after the bar. It is also the CSS class.
 type Kind string
 
-// The kinds of bars.
+// These are the kinds of bars.
 const (
-	// Done: the cluster succeeded.
+	// Done marks a cluster that succeeded.
 	Done Kind = "done"
-	// Active: it is not finished.
+	// Active marks a cluster that is still in progress.
 	Active Kind = "active"
-	// Failed: it failed.
+	// Failed marks a cluster that failed.
 	Failed Kind = "failed"
-	// Deferred: it was deferred; drawn at the time when it would have started.
+	// Deferred marks the time at which a deferred cluster would have started.
 	Deferred Kind = "deferred"
 )
 
-// Freeze is a time in which nothing may start.
+// Freeze is a period in which nothing may start.
 type Freeze struct {
 	Span window.Span
 	Name string

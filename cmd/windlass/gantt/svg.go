@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Sizes in pixels.
+// All sizes are in pixels.
 const (
 	left, right, top, bottom = 210, 20, 86, 20
 	width                    = 1280
@@ -22,17 +22,17 @@ const (
 	maxRow                   = 16   // height of a row if there are few
 	minRow                   = 2.6  // height of a row if there are many
 	maxHeight                = 1400 // of all rows together
-	labelled                 = 10   // from this height on a row shows its label
+	minLabelHeight           = 10   // from this height on a row shows its label
 	minBar                   = 1.5  // width of a short bar
 )
 
-// style is part of the picture, so that it looks the same everywhere.
+// style is embedded in the SVG, so that it looks the same everywhere.
 const style = `text{font-family:system-ui,sans-serif;font-size:11px;fill:#24292f}
 .title{font-size:17px;font-weight:600}.sub{fill:#57606a}.wave{font-weight:600}.note,.day,.part{fill:#57606a;font-size:10px}
 .back{fill:#fff}.closed{fill:#eceff2}.open{fill:#fff}.freeze{fill:#cf222e;fill-opacity:.12}.line{stroke:#d0d7de;stroke-width:1}
 .done{fill:#1a7f37}.active{fill:#0969da}.failed{fill:#cf222e}.deferred{fill:#bf8700}`
 
-// SVG writes the chart as a picture.
+// SVG writes the chart as an SVG image.
 func (c Chart) SVG(w io.Writer) error {
 	d := &drawing{Chart: c, row: c.rowHeight()}
 	d.zone = cmp.Or(c.Zone, time.UTC)
@@ -40,12 +40,12 @@ func (c Chart) SVG(w io.Writer) error {
 	for _, g := range c.Groups {
 		height += d.heightOf(g) + gap
 	}
-	d.put(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%.0f" viewBox="0 0 %d %.0f" role="img">`, width,
+	d.printf(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%.0f" viewBox="0 0 %d %.0f" role="img">`, width,
 		height, width, height)
-	d.put("\n<title>%s</title>\n<style>%s</style>\n", text(c.Title), style)
-	d.put(`<rect class="back" width="%d" height="%.0f"/>`+"\n", width, height)
-	d.put(`<text class="title" x="14" y="26">%s</text>`+"\n", text(c.Title))
-	d.put(`<text class="sub" x="14" y="44">%s</text>`+"\n", text(c.Subtitle))
+	d.printf("\n<title>%s</title>\n<style>%s</style>\n", escapeXML(c.Title), style)
+	d.printf(`<rect class="back" width="%d" height="%.0f"/>`+"\n", width, height)
+	d.printf(`<text class="title" x="14" y="26">%s</text>`+"\n", escapeXML(c.Title))
+	d.printf(`<text class="sub" x="14" y="44">%s</text>`+"\n", escapeXML(c.Subtitle))
 	d.legend()
 	y := float64(top)
 	for _, g := range c.Groups {
@@ -54,12 +54,12 @@ func (c Chart) SVG(w io.Writer) error {
 	}
 	d.freezes(height - bottom - gap)
 	d.days(height - bottom - gap)
-	d.put("</svg>\n")
+	d.printf("</svg>\n")
 	_, err := w.Write(d.out.Bytes())
 	return err
 }
 
-// drawing is a picture while it is written.
+// drawing holds the state for rendering a chart.
 type drawing struct {
 	Chart
 	out  bytes.Buffer
@@ -67,9 +67,9 @@ type drawing struct {
 	zone *time.Location
 }
 
-func (d *drawing) put(format string, args ...any) { fmt.Fprintf(&d.out, format, args...) }
+func (d *drawing) printf(format string, args ...any) { fmt.Fprintf(&d.out, format, args...) }
 
-// rowHeight is the height that lets all rows fit into the picture.
+// rowHeight returns the height that lets all rows fit into the image.
 func (c Chart) rowHeight() float64 {
 	rows := 0
 	for _, g := range c.Groups {
@@ -80,7 +80,7 @@ func (c Chart) rowHeight() float64 {
 
 func (d *drawing) heightOf(g Group) float64 { return max(2*maxRow, float64(len(g.Rows))*d.row) }
 
-// x is the horizontal position of a time; a time outside of the chart is at its edge.
+// x returns the horizontal position of a time; a time outside of the chart is at its edge.
 func (d *drawing) x(t time.Time) float64 {
 	whole := d.Span.End.Sub(d.Span.Start)
 	if whole <= 0 {
@@ -96,12 +96,12 @@ func (d *drawing) box(class string, s window.Span, y, height, minWidth float64, 
 		return
 	}
 	from, to := d.x(s.Start), d.x(s.End)
-	d.put(`<rect class="%s" x="%.1f" y="%.1f" width="%.1f" height="%.1f"`, class, from, y, max(minWidth, to-from), height)
+	d.printf(`<rect class="%s" x="%.1f" y="%.1f" width="%.1f" height="%.1f"`, class, from, y, max(minWidth, to-from), height)
 	if tooltip == "" {
-		d.put("/>\n")
+		d.printf("/>\n")
 		return
 	}
-	d.put("><title>%s</title></rect>\n", text(tooltip))
+	d.printf("><title>%s</title></rect>\n", escapeXML(tooltip))
 }
 
 func (d *drawing) legend() {
@@ -114,16 +114,16 @@ func (d *drawing) legend() {
 		{"closed", "calendar closed"},
 		{"freeze", "freeze"},
 	} {
-		d.put(`<rect class="%s" x="%.0f" y="54" width="12" height="10"/>`, one.class, x)
-		d.put(`<text class="note" x="%.0f" y="63">%s</text>`+"\n", x+16, one.name)
+		d.printf(`<rect class="%s" x="%.0f" y="54" width="12" height="10"/>`, one.class, x)
+		d.printf(`<text class="note" x="%.0f" y="63">%s</text>`+"\n", x+16, one.name)
 		const letter = 6.2
 		x += 36 + letter*float64(len(one.name))
 	}
 }
 
 func (d *drawing) group(g Group, y float64) {
-	d.put(`<text class="wave" x="14" y="%.1f">%s</text>`, y+12, text(g.Name))
-	d.put(`<text class="note" x="14" y="%.1f">%s</text>`+"\n", y+25, text(g.Note))
+	d.printf(`<text class="wave" x="14" y="%.1f">%s</text>`, y+12, escapeXML(g.Name))
+	d.printf(`<text class="note" x="14" y="%.1f">%s</text>`+"\n", y+25, escapeXML(g.Note))
 	for i := 0; i < len(g.Rows); {
 		j := i + 1
 		for j < len(g.Rows) && g.Rows[j].Key == g.Rows[i].Key {
@@ -137,8 +137,8 @@ func (d *drawing) group(g Group, y float64) {
 		if i == 0 || row.Part != g.Rows[i-1].Part {
 			d.part(g.Rows[i:], at)
 		}
-		if d.row >= labelled {
-			d.put(`<text class="note" text-anchor="end" x="%d" y="%.1f">%s</text>`+"\n", left-6, at+d.row-4, text(row.Label))
+		if d.row >= minLabelHeight {
+			d.printf(`<text class="note" text-anchor="end" x="%d" y="%.1f">%s</text>`+"\n", left-6, at+d.row-4, escapeXML(row.Label))
 		}
 		for _, bar := range row.Bars {
 			d.box(string(bar.Kind), bar.Span, at+d.row/10, d.row*8/10, minBar, d.tooltip(row, bar))
@@ -152,8 +152,8 @@ func (d *drawing) part(rows []Row, at float64) {
 	for count < len(rows) && rows[count].Part == rows[0].Part {
 		count++
 	}
-	if rows[0].Part != "" && d.row < labelled && float64(count)*d.row >= labelled {
-		d.put(`<text class="part" text-anchor="end" x="%d" y="%.1f">%s</text>`+"\n", left-6, at+labelled-1, text(rows[0].Part))
+	if rows[0].Part != "" && d.row < minLabelHeight && float64(count)*d.row >= minLabelHeight {
+		d.printf(`<text class="part" text-anchor="end" x="%d" y="%.1f">%s</text>`+"\n", left-6, at+minLabelHeight-1, escapeXML(rows[0].Part))
 	}
 }
 
@@ -168,7 +168,7 @@ func (d *drawing) hours(open []window.Span, y, height float64) {
 	}
 }
 
-// tooltip is the text that a browser shows for a bar.
+// tooltip returns the text that a browser shows for a bar.
 func (d *drawing) tooltip(row Row, bar Bar) string {
 	const clock = "Mon 2 Jan 2006 15:04"
 	return fmt.Sprintf("%s: %s – %s, %s", row.Label, bar.Span.Start.In(d.zone).Format(clock),
@@ -179,7 +179,7 @@ func (d *drawing) freezes(end float64) {
 	for _, s := range d.Freezes {
 		d.box("freeze", s.Span, top, end-top, minBar, s.Name)
 		if s.Span.End.After(d.Span.Start) && s.Span.Start.Before(d.Span.End) {
-			d.put(`<text class="note" x="%.1f" y="%d">%s</text>`+"\n", d.x(s.Span.Start)+3, top-14, text(s.Name))
+			d.printf(`<text class="note" x="%.1f" y="%d">%s</text>`+"\n", d.x(s.Span.Start)+3, top-14, escapeXML(s.Name))
 		}
 	}
 }
@@ -197,14 +197,14 @@ func (d *drawing) days(end float64) {
 			continue
 		}
 		x := d.x(day)
-		d.put(`<line class="line" x1="%.1f" y1="%d" x2="%.1f" y2="%.1f"/>`, x, top-10, x, end)
-		d.put(`<text class="day" x="%.1f" y="%d">%s</text>`+"\n", x+2, top-2, day.Format("Mon 2 Jan 2006"))
+		d.printf(`<line class="line" x1="%.1f" y1="%d" x2="%.1f" y2="%.1f"/>`, x, top-10, x, end)
+		d.printf(`<text class="day" x="%.1f" y="%d">%s</text>`+"\n", x+2, top-2, day.Format("Mon 2 Jan 2006"))
 	}
 }
 
-// text escapes a text for XML.
-func text(s string) string {
+// escapeXML escapes a text for XML.
+func escapeXML(s string) string {
 	var b bytes.Buffer
-	_ = xml.EscapeText(&b, []byte(s)) // a buffer takes everything
+	_ = xml.EscapeText(&b, []byte(s)) // writing to a bytes.Buffer does not fail
 	return b.String()
 }

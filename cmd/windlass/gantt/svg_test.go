@@ -47,7 +47,7 @@ func draw(t *testing.T, c gantt.Chart) string {
 	return b.String()
 }
 
-// elements counts the elements of a picture by class; a picture that is no XML fails.
+// elements counts the elements of an SVG by class. It fails the test if the XML is invalid.
 func elements(t *testing.T, picture string) map[string]int {
 	t.Helper()
 	count := map[string]int{}
@@ -70,7 +70,7 @@ func elements(t *testing.T, picture string) map[string]int {
 	}
 }
 
-func TestAPictureOf500ClustersIsXMLWithABarForEachAndStaysSmall(t *testing.T) {
+func TestSVGOf500ClustersIsSmallAndHasABarPerCluster(t *testing.T) {
 	picture := draw(t, chart(500))
 	count := elements(t, picture)
 	const legend = 1
@@ -85,7 +85,7 @@ func TestAPictureOf500ClustersIsXMLWithABarForEachAndStaysSmall(t *testing.T) {
 	}
 }
 
-func TestFewRowsHaveTheirLabelsShownAndManyHaveNot(t *testing.T) {
+func TestRowLabelsAreShownOnlyInSmallCharts(t *testing.T) {
 	const shown = `text-anchor="end"`
 	if got := strings.Count(draw(t, chart(20)), shown); got != 20 {
 		t.Errorf("%d labels of 20", got)
@@ -95,7 +95,7 @@ func TestFewRowsHaveTheirLabelsShownAndManyHaveNot(t *testing.T) {
 	}
 }
 
-func TestWhatLiesOutsideTheSpanIsNotDrawnAndAnEmptyChartIsAPicture(t *testing.T) {
+func TestBarsOutsideTheSpanAreOmittedAndAnEmptyChartIsValid(t *testing.T) {
 	c := chart(4)
 	c.Groups[0].Rows[0].Bars = []gantt.Bar{{hours(-9, -3), gantt.Active}, {hours(9999, 10000), gantt.Active}}
 	const legend = 1
@@ -105,7 +105,7 @@ func TestWhatLiesOutsideTheSpanIsNotDrawnAndAnEmptyChartIsAPicture(t *testing.T)
 	elements(t, draw(t, gantt.Chart{}))
 }
 
-func TestManyRowsAreNamedByTheirPartsAndFewByThemselves(t *testing.T) {
+func TestLargeChartsLabelPartsInsteadOfRows(t *testing.T) {
 	named := func(rows int) int {
 		c := chart(rows)
 		for g := range c.Groups {

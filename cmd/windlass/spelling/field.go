@@ -14,8 +14,7 @@ import (
 
 var index = regexp.MustCompile(`\[[0-9]+\]$`)
 
-// Field is the message for a field that does not exist: its path, the name that was probably meant, and the fields that
-// exist there.
+// Field returns the message for a field that does not exist: its path, the name that was probably meant, and the fields that exist there.
 func Field(object any, path string) string {
 	parent, name := reflect.TypeOf(object), path
 	if dot := strings.LastIndex(path, "."); dot >= 0 {
@@ -31,7 +30,7 @@ func Field(object any, path string) string {
 	return text + " (known fields: " + strings.Join(known, ", ") + ")"
 }
 
-// child is the type of a field; for "waves[1]" that of an item of the list. It is nil for an unknown field.
+// child returns the type of a field, or the element type for a step such as "waves[1]". It returns nil for an unknown field.
 func child(parent reflect.Type, step string) reflect.Type {
 	field := fields(parent)[index.ReplaceAllString(step, "")]
 	for strings.HasSuffix(step, "]") && field != nil {
@@ -43,7 +42,7 @@ func child(parent reflect.Type, step string) reflect.Type {
 	return field
 }
 
-// fields are the fields of a struct by JSON name, including those of embedded structs.
+// fields returns the fields of a struct by JSON name, including those of embedded structs.
 func fields(t reflect.Type) map[string]reflect.Type {
 	all := map[string]reflect.Type{}
 	if t = withoutPointer(t); t == nil || t.Kind() != reflect.Struct {
@@ -62,7 +61,7 @@ func fields(t reflect.Type) map[string]reflect.Type {
 	return all
 }
 
-// withoutPointer is the type that a pointer points to.
+// withoutPointer returns the type that a pointer points to.
 func withoutPointer(t reflect.Type) reflect.Type {
 	for t != nil && t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -70,7 +69,7 @@ func withoutPointer(t reflect.Type) reflect.Type {
 	return t
 }
 
-// Nearest is the known name that differs least from a misspelt one: by at most three letters, and at most half of them.
+// Nearest returns the known name that differs least from a misspelled one: by at most three letters, and at most half of them.
 // It is empty if there is none.
 func Nearest(name string, known []string) string {
 	best, least := "", min(3, len(name)/2)+1

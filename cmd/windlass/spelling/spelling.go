@@ -4,7 +4,7 @@
 // Package spelling suggests existing names for misspelled ones.
 package spelling
 
-// Distance is how many letters must be added, removed or changed to turn one name into another.
+// Distance returns the Levenshtein distance between two names.
 func Distance(from, to string) int {
 	row := make([]int, len(to)+1)
 	for j := range row {

@@ -9,7 +9,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 )
 
-func TestEachLetterThatDiffersCountsOnce(t *testing.T) {
+func TestDistanceCountsSingleLetterEdits(t *testing.T) {
 	for _, c := range []struct {
 		from, to string
 		want     int

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
-func TestATableGivesLongNamesALineOfTheirOwn(t *testing.T) {
+func TestTablePutsLongNamesOnTheirOwnLine(t *testing.T) {
 	const long = "mgmt-eu-central/team-with-a-long-name/cluster-with-a-long-name"
 	got := format.Table("  ", "CLUSTER SINCE WHY", []format.Row{
 		{Cells: []string{"mgmt-a/shop/eu-1", "3m", "Upgrading: eu-1-cp-1 is being refreshed, and this goes on for a while"}},
@@ -36,8 +36,7 @@ func TestATableGivesLongNamesALineOfTheirOwn(t *testing.T) {
 	}
 }
 
-// TestNoTextIsWiderThanATerminal: and nothing is left out of it.
-func TestNoTextIsWiderThanATerminal(t *testing.T) {
+func TestOutputFitsTheTerminalWithoutLosingText(t *testing.T) {
 	words := rapid.SliceOfN(rapid.StringMatching(`[a-zA-Zé生/."'{}:-]{1,200}|[a-z/]{1,12}`), 0, 12)
 	rapid.Check(t, func(t *rapid.T) {
 		given := words.Draw(t, "words")
@@ -82,7 +81,7 @@ func shellArguments(command string) []string {
 	return slices.DeleteFunc(args, func(arg string) bool { return arg == "" })
 }
 
-func TestWhatATerminalWouldActOnIsLeftOut(t *testing.T) {
+func TestControlCharactersAreRemoved(t *testing.T) {
 	if got := format.Wrap(format.Width, "", "", "red \x1b[31malert\x07\nagain"); got != "red [31malert again\n" {
 		t.Errorf("%q", got)
 	}

@@ -12,10 +12,10 @@ import (
 )
 
 const (
-	// Width is how many columns every line fits in: those of a terminal that nobody has made wider.
+	// Width is the maximum line width, which is that of a default terminal.
 	Width = 80
-	// leastText is how many columns the last cell of a table has at least, if it needs them.
-	leastText = 28
+	// minLastColumnWidth is the width that is reserved for the last column of a table, if its content needs it.
+	minLastColumnWidth = 28
 	// gap is the number of columns between two cells.
 	gap = 2
 )
@@ -31,11 +31,11 @@ func Command(indent, command string) string {
 		}
 		for open := rune(0); columns(line+space+word)+len(` \`) > Width; {
 			head, tail := cut(word, Width-columns(line)-len(`'\`))
-			if open = openQuote(open, head); open == '\'' { // in which a backslash does not continue the line
+			if open = openQuote(open, head); open == '\'' { // a backslash does not continue the line inside single quotes
 				head, tail, open = head+"'", "'"+tail, 0
 			}
 			b.WriteString(line + head + "\\\n")
-			line, word = "", tail // an indent would begin another word
+			line, word = "", tail // an indent would split the word
 		}
 		line, space = line+space+word, " "
 	}
@@ -72,9 +72,9 @@ func openQuote(open rune, text string) rune {
 
 // Row is a row of a table.
 type Row struct {
-	// Above are whole lines over the cells.
+	// Above holds complete lines that are printed before the cells.
 	Above string
-	// Cells: a name, which gets a line of its own if it is long; short words; a text, which is wrapped. There may be none.
+	// Cells may be empty. The first is a name, which gets its own line if it is long. The last is wrapped, and the others must be short.
 	Cells []string
 }
 
@@ -104,20 +104,20 @@ func Table(indent, header string, rows []Row) string {
 	return b.String()
 }
 
-// widthsOf are the widths of all columns but the last, which gets what is left of the room. The first is as wide as the
-// longest name that leaves the last column enough.
+// widthsOf returns the widths of all columns but the last, which takes the remaining space. The first column fits the longest
+// name that leaves enough space for the last.
 func widthsOf(rows []Row, count, room int) []int {
-	widest := func(column, most int) int {
+	widest := func(column, maxWidth int) int {
 		found := 0
 		for _, row := range rows {
-			if column < len(row.Cells) && columns(row.Cells[column]) <= most {
+			if column < len(row.Cells) && columns(row.Cells[column]) <= maxWidth {
 				found = max(found, columns(row.Cells[column]))
 			}
 		}
 		return found
 	}
 	widths := make([]int, count-1)
-	room -= min(leastText, widest(count-1, 1<<20))
+	room -= min(minLastColumnWidth, widest(count-1, 1<<20))
 	for i := 1; i < count-1; i++ {
 		widths[i] = widest(i, 1<<20)
 		room -= widths[i] + gap
@@ -126,18 +126,18 @@ func widthsOf(rows []Row, count, room int) []int {
 	return widths
 }
 
-// cut splits a word after so many columns, and after one character at least.
-func cut(word string, most int) (head, tail string) {
+// cut splits a word after the given number of columns. The head has at least one character.
+func cut(word string, maxWidth int) (head, tail string) {
 	used := 0
 	for i, r := range word {
-		if used += text.RuneWidth(r); used > most && i > 0 {
+		if used += text.RuneWidth(r); used > maxWidth && i > 0 {
 			return word[:i], word[i:]
 		}
 	}
 	return word, ""
 }
 
-// printable leaves out characters that a terminal would act on.
+// printable removes control characters other than whitespace.
 func printable(words string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) && !unicode.IsSpace(r) {
