@@ -23,14 +23,14 @@ import (
 // Namespace is where the hub runs.
 const Namespace = "windlass-system"
 
-// FleetNamespace is where ManagementClusters and policies live, unless the chart is told otherwise.
+// FleetNamespace is the chart's default namespace for ManagementClusters and policies.
 const FleetNamespace = "fleet"
 
-// Release is what Helm calls an installed hub.
+// Release is the name of the hub's Helm release.
 const Release = "windlass"
 
-// Chart is the Helm chart that installs a hub. version is that of a release, such as v0.1.0, and image that of the hub, as <repository>@<digest>.
-// Without an image the user must name one.
+// Chart returns the Helm chart that installs a hub. version is that of a release, such as v0.1.0, and image that of the hub, as
+// <repository>@<digest>. Without an image the user must name one.
 func Chart(version, image string) (*chart.Chart, error) {
 	root, err := fs.Sub(Files, "chart")
 	if err != nil {
@@ -59,8 +59,8 @@ func Chart(version, image string) (*chart.Chart, error) {
 	return loader.LoadFiles(files)
 }
 
-// Manifests are the objects that a chart installs, in an order in which they can be applied, the namespace of the hub first.
-// Helm makes that one itself, so the chart does not have it.
+// Manifests renders the objects of a chart in installation order. It prepends the hub's Namespace, which is not in the chart
+// because Helm creates it.
 func Manifests(c *chart.Chart, values map[string]any) ([]byte, error) {
 	all, err := util.ToRenderValues(c, values, common.ReleaseOptions{Name: Release, Namespace: Namespace, IsInstall: true, Revision: 1},
 		common.DefaultCapabilities)

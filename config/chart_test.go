@@ -26,10 +26,10 @@ import (
 	"github.com/windlass-dev/windlass/config"
 )
 
-// image is one by its digest.
+// image is a reference by digest.
 var image = "registry.example.com/windlass-hub@sha256:" + strings.Repeat("a", 64)
 
-// render returns what the chart installs.
+// render returns the objects that the chart installs.
 func render(t *testing.T, values map[string]any) ([]*unstructured.Unstructured, error) {
 	t.Helper()
 	chart, err := config.Chart("1.2.3", image)
@@ -69,7 +69,7 @@ func names(all []*unstructured.Unstructured, kind string) []string {
 	return found
 }
 
-func TestTheChartInstallsWhatItsValuesSay(t *testing.T) {
+func TestValuesControlTheInstalledObjects(t *testing.T) {
 	usual, err := render(t, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -102,8 +102,8 @@ func TestTheChartInstallsWhatItsValuesSay(t *testing.T) {
 	}
 }
 
-// Who removes the chart keeps the fleet: with its kind or its namespace each object would go, too.
-func TestKindsAndNamespacesStayWhenTheChartIsRemoved(t *testing.T) {
+// Deleting a CRD or a namespace would also delete the fleet's objects.
+func TestCRDsAndNamespacesAreKeptOnUninstall(t *testing.T) {
 	all, err := render(t, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -127,8 +127,8 @@ func TestKindsAndNamespacesStayWhenTheChartIsRemoved(t *testing.T) {
 	}
 }
 
-// A template that reads braces in a description as its own would change it.
-func TestGeneratedFilesAreInstalledAsTheyAre(t *testing.T) {
+// Helm would alter a description if it interpreted its braces as template actions.
+func TestGeneratedFilesAreInstalledUnchanged(t *testing.T) {
 	all, err := render(t, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -152,18 +152,18 @@ func TestGeneratedFilesAreInstalledAsTheyAre(t *testing.T) {
 	}
 }
 
-func TestAWrongValueIsRefused(t *testing.T) {
+func TestInvalidValuesAreRejected(t *testing.T) {
 	for name, c := range map[string]struct {
 		values map[string]any
 		want   string
 	}{
-		"misspelt":                     {map[string]any{"replica": 3}, "replica"},
-		"a tag, which can be moved":    {map[string]any{"image": map[string]any{"digest": "v1"}}, "digest"},
-		"no image":                     {map[string]any{"image": map[string]any{"repository": ""}}, "repository"},
-		"no namespace":                 {map[string]any{"namespaces": []any{}}, "namespaces"},
-		"a hub without a name":         {map[string]any{"hubID": ""}, "hubID"},
-		"an argument that is no flag":  {map[string]any{"args": []any{"max-clusters-per-member"}}, "args"},
-		"a switch that is not a truth": {map[string]any{"monitoring": map[string]any{"alerts": "yes"}}, "alerts"},
+		"misspelt":                       {map[string]any{"replica": 3}, "replica"},
+		"a mutable tag":                  {map[string]any{"image": map[string]any{"digest": "v1"}}, "digest"},
+		"no image":                       {map[string]any{"image": map[string]any{"repository": ""}}, "repository"},
+		"no namespace":                   {map[string]any{"namespaces": []any{}}, "namespaces"},
+		"a hub without a name":           {map[string]any{"hubID": ""}, "hubID"},
+		"an argument that is not a flag": {map[string]any{"args": []any{"max-clusters-per-member"}}, "args"},
+		"an invalid boolean":             {map[string]any{"monitoring": map[string]any{"alerts": "yes"}}, "alerts"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if _, err := render(t, c.values); err == nil || !strings.Contains(err.Error(), c.want) {
@@ -173,8 +173,8 @@ func TestAWrongValueIsRefused(t *testing.T) {
 	}
 }
 
-// A cluster that makes a program use much memory must not take that of its neighbours.
-func TestTheMemoryOfProgramsIsLimited(t *testing.T) {
+// A cluster that drives up a container's memory use must not starve other Pods on the node.
+func TestContainersHaveMemoryLimits(t *testing.T) {
 	all, err := render(t, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -259,7 +259,7 @@ func renderYAML(t *testing.T, values string) []*unstructured.Unstructured {
 	return all
 }
 
-func TestTheImageOfTheHub(t *testing.T) {
+func TestImageValuesSelectTheHubImage(t *testing.T) {
 	for values, want := range map[string]string{
 		"{}": image,
 		"image: {repository: mirror.example.com/hub}":          "mirror.example.com/hub@sha256:" + strings.Repeat("a", 64),

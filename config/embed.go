@@ -7,8 +7,8 @@ package config
 
 import "embed"
 
-// Files are the Helm chart, under chart, and what `windlass register` applies to a management cluster: under member for the hub's
-// user there, under engine for an agent.
+// Files holds the Helm chart in chart, and the manifests that `windlass register` applies to a management cluster: those for
+// the hub's user in member, and those for the agent in engine.
 //
 //go:embed all:chart member/*.yaml engine/*.yaml
 var Files embed.FS

@@ -11,9 +11,9 @@ import (
 	_ "golang.org/x/crypto/x509roots/fallback" // the images have no CA certificates
 )
 
-// make release sets these with -ldflags -X. Programs that are built in another way have none of them.
+// make release sets these with -ldflags -X. They are empty in other builds.
 var (
-	// Version such as v0.1.0.
+	// Version is the release version, such as v0.1.0.
 	Version string
 	commit  string
 	// HubImage is the image of the hub with its digest. Only the CLI knows the images.

@@ -31,7 +31,7 @@ type options struct {
 	log            zap.Options
 }
 
-// command is the engine's command line.
+// command returns the root command of the engine.
 func command() *cobra.Command {
 	o := options{}
 	c := &cobra.Command{
@@ -77,7 +77,7 @@ func command() *cobra.Command {
 	return c
 }
 
-// complete checks the flags and fills in what follows from them.
+// complete validates the flags and derives the engine's options from them.
 func (o *options) complete() error {
 	for _, text := range o.controlPlanes {
 		gk := schema.ParseGroupKind(text)

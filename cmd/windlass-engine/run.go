@@ -24,8 +24,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/watchdog"
 )
 
-// run hosts the engine until ctx ends. The manager brings cache, health and metrics; the election is the engine's own, which
-// gives the Lease back when all work has ended.
+// run hosts the engine until ctx is done. The manager provides the cache, health probes and metrics. The engine runs its own
+// leader election, and releases the Lease once all work has finished.
 func run(ctx context.Context, o options) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {

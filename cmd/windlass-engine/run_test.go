@@ -13,8 +13,8 @@ import (
 	"testing"
 )
 
-// TestFault23_ASetUpThatFailsEndsTheProgram: main ends with what run returns, and run goes on after no failure.
-func TestFault23_ASetUpThatFailsEndsTheProgram(t *testing.T) {
+// run must return every setup error, so that main exits with it.
+func TestSetupFailureStopsTheEngine(t *testing.T) {
 	for name, c := range map[string]struct {
 		kubeconfig string
 		args       []string

@@ -13,21 +13,22 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// upToDateWithin is how long the engine waits for the hub's writes on a member. One rollout that cannot be decided must not keep it from
-// the machines of all others.
-const upToDateWithin = time.Minute
+// upToDateTimeout limits how long the engine waits for the hub's writes to a management cluster, so that one rollout that cannot
+// be decided does not block the machines of all others.
+const upToDateTimeout = time.Minute
 
-// gate says whether the engine may work in a member. After a connection, and after each silence, the hub goes first: the clusters may still
-// carry a permission to begin machines, though people have paused or frozen them since (law 22).
+// gate decides whether the engine may work in a management cluster. After each connection or outage, the hub must reconcile
+// first: a cluster may still have permission to start machines although it has since been paused or frozen
+// (invariant "Every stop counts").
 type gate struct {
 	health func() member.Health
-	// upToDate reports whether the member's clusters carry what this hub wants.
+	// upToDate reports whether the hub's current intents have been written to the management cluster.
 	upToDate func() bool
 	clock    clock.PassiveClock
 	logger   logr.Logger
 
 	mu sync.Mutex
-	// returns is Health.Returns when the last wait began, and since is when that was.
+	// returns is Health.Returns when the last wait started, and since is when that was.
 	returns int
 	since   time.Time
 	open    bool
@@ -44,8 +45,8 @@ func (g *gate) isOpen() bool {
 		g.returns, g.since, g.open = health.Returns, g.clock.Now(), false
 	}
 	g.open = g.open || g.upToDate()
-	if !g.open && g.clock.Since(g.since) >= upToDateWithin {
-		g.logger.Info("starting the engine before all upgrades of the management cluster are reconciled", "waited", upToDateWithin.String())
+	if !g.open && g.clock.Since(g.since) >= upToDateTimeout {
+		g.logger.Info("starting the engine before all upgrades of the management cluster are reconciled", "waited", upToDateTimeout.String())
 		g.open = true
 	}
 	return g.open

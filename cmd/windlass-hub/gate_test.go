@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-func TestLaw22_TheEngineWaitsForTheHubAfterAConnectionAndAfterEachSilence(t *testing.T) {
+func TestEngineWaitsForTheHubAfterEachConnectionAndOutage(t *testing.T) {
 	now := clocktesting.NewFakeClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
 	ready := func(returns int) member.Health { return member.Health{State: member.Ready, Returns: returns} }
 	g := &gate{clock: now}
@@ -29,7 +29,7 @@ func TestLaw22_TheEngineWaitsForTheHubAfterAConnectionAndAfterEachSilence(t *tes
 		{what: "the hub is reachable again", after: time.Hour, health: ready(1)},
 		{what: "the hub has written again", health: ready(1), upToDate: true, want: true},
 		{what: "it was silent while the engine did not ask", after: time.Hour, health: ready(2)},
-		{what: "the hub needs long", after: upToDateWithin - time.Second, health: ready(2)},
+		{what: "the hub needs long", after: upToDateTimeout - time.Second, health: ready(2)},
 		{what: "the hub needs too long", after: time.Second, health: ready(2), want: true},
 	} {
 		now.Step(step.after)

@@ -21,11 +21,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/upgrade"
 )
 
-// engineWorkers are many, since most of their time is waiting for members and nodes.
+// engineWorkers is high because workers mostly wait for management clusters and nodes.
 const engineWorkers = 64
 
-// host lets the hub's engine serve every engaged member that has none of its own, on the caches that the hub has of it
-// anyway.
+// host runs the hub's engine for every engaged management cluster without an agent. It shares the hub's existing caches.
 type host struct {
 	hub      client.Client
 	members  *member.Provider
@@ -37,7 +36,7 @@ type host struct {
 // Start runs the engine.
 func (h host) Start(ctx context.Context) error { return h.engine.Run(ctx) }
 
-// Engage serves a member until it is disengaged. It does not block.
+// Engage serves a management cluster until it is disengaged. It does not block.
 func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl cluster.Cluster) error {
 	mc := &fleetv1.ManagementCluster{}
 	if err := h.hub.Get(ctx, member.Key(name), mc); err != nil {
@@ -57,7 +56,7 @@ func (h host) Engage(ctx context.Context, name multicluster.ClusterName, cl clus
 		Name: string(name), Cluster: cl, Connection: cl.GetConfig(), Kinds: m.Kinds, Provider: mc.Spec.Refresh != fleetv1.RefreshK8sd, MayWork: g.isOpen,
 		MayStart: func(key client.ObjectKey) bool { return h.upgrades.MayStart(ctx, name, key, h.rollouts.Current) },
 	}
-	last := "" // a member that is silent for days is worth one line
+	last := "" // log a repeated error only once during an outage
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		// An engine that finds the gate closed tries again after 10 s. Waiting for the gate here saves that time at each start.
 		if wait.PollUntilContextCancel(ctx, 250*time.Millisecond, true, func(context.Context) (bool, error) { return g.isOpen(), nil }) != nil {

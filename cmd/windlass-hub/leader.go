@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/metrics"
 )
 
-// leaderClient returns the constructor of the client with which all controllers write to the hub. It asks mayWrite before
-// each write: a leader that slept longer than its lease must not write for the moment until it notices.
+// leaderClient returns the constructor of the client with which all controllers write to the hub. It calls mayWrite before each
+// write: a leader that was suspended past its Lease must not write before it notices the loss.
 func leaderClient(mayWrite func() error) client.NewClientFunc {
 	return func(cfg *rest.Config, o client.Options) (client.Client, error) {
 		gated := *o.HTTPClient
@@ -39,7 +39,7 @@ func (t leaderTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.Method != http.MethodGet {
 		if err := t.mayWrite(); err != nil {
 			if r.Body != nil {
-				_ = r.Body.Close() // a RoundTripper closes it in any case
+				_ = r.Body.Close() // a RoundTripper must always close the body
 			}
 			return nil, err
 		}

@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-func TestAHubThatMayNotLeadOnlyReads(t *testing.T) {
+func TestHubWithoutTheLeaseOnlyReads(t *testing.T) {
 	var methods []string
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		methods = append(methods, r.Method)

@@ -17,7 +17,7 @@ func newLogger(o *zap.Options) logr.Logger {
 	return zap.New(zap.UseFlagOptions(o), zap.RawZapOpts(lazy))
 }
 
-// lazyCore makes each With of zap a WithLazy, which logr cannot ask for.
+// lazyCore turns each With into a WithLazy, which logr does not expose.
 type lazyCore struct{ zapcore.Core }
 
 func (c lazyCore) With(fields []zapcore.Field) zapcore.Core {

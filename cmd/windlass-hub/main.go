@@ -15,7 +15,7 @@ import (
 
 func main() {
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(50) // nearly all of its memory is what it has cached, which is there to stay
+		debug.SetGCPercent(50) // most of the heap is long-lived cache data
 	}
 	if err := command().ExecuteContext(ctrl.SetupSignalHandler()); err != nil {
 		fmt.Fprintln(os.Stderr, "windlass-hub:", err)

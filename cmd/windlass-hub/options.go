@@ -23,7 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// options of the hub.
+// options holds the flags of the hub.
 type options struct {
 	hubID          string
 	leaseNamespace string
@@ -43,7 +43,7 @@ type options struct {
 	log            zap.Options
 }
 
-// command is the hub's command line.
+// command returns the root command of the hub.
 func command() *cobra.Command {
 	o := options{}
 	c := &cobra.Command{
@@ -117,7 +117,7 @@ func (o options) validate() error {
 	return err
 }
 
-// kinds reads the control plane kinds.
+// kinds parses --control-plane-kinds.
 func (o options) kinds() ([]schema.GroupKind, error) {
 	kinds := make([]schema.GroupKind, 0, len(o.controlPlanes))
 	for _, text := range o.controlPlanes {

@@ -62,14 +62,14 @@ const (
 	stuckAfter = 3 * time.Minute
 )
 
-// run starts every controller of the hub and waits for the end of ctx.
+// run starts every controller of the hub and blocks until ctx is done.
 func run(ctx context.Context, o options) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("reading the hub's kubeconfig: %w", err)
 	}
 	incluster.BypassProxy(cfg)
-	cfg.QPS = -1 // the hub writes a few objects at a time, and the API server itself shares its time out fairly
+	cfg.QPS = -1 // the hub writes few objects at a time, and relies on API Priority and Fairness
 	cfg.Wrap(watchdog.Timeouts(requestTimeout))
 	dog := &watchdog.Watchdog{Limit: stuckAfter, Clock: clock.RealClock{}}
 	lock, err := leaderLease(cfg, o, dog)
@@ -107,7 +107,7 @@ func run(ctx context.Context, o options) error {
 	return mgr.Start(ctx)
 }
 
-// controllers is everything that runs in the hub.
+// controllers registers all controllers and runnables of the hub with the manager.
 func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *lease.Lock, mayWrite func() error, o options) error {
 	local, now := mgr.GetLocalManager(), clock.RealClock{}
 	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
@@ -156,7 +156,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	)
 }
 
-// leaderLease returns the lock of the leader election, which is checked before each write to a member.
+// leaderLease returns the lock of the leader election, which is checked before each write to a management cluster.
 func leaderLease(cfg *rest.Config, o options, dog *watchdog.Watchdog) (*lease.Lock, error) {
 	leases, err := coordinationclient.NewForConfig(cfg)
 	if err != nil {

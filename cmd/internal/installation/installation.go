@@ -39,7 +39,7 @@ type Objects struct {
 // Fingerprint summarizes the content of Objects, so that the hub need not contain the chart.
 type Fingerprint struct {
 	Revision int `json:"revision"`
-	// CRDs by name.
+	// CRDs are keyed by name.
 	CRDs map[string]CRD `json:"crds"`
 	// Policies has a hash for each admission policy that is enforced by a binding.
 	Policies map[string]string `json:"policies"`
@@ -131,11 +131,11 @@ type Differences struct {
 	MissingFields map[string][]string
 	// ChangedCRDs have all fields, but other validation rules, defaults, columns or descriptions.
 	ChangedCRDs []string
-	// MissingPolicies do not exist or are not enforced. ChangedPolicies have another content.
+	// MissingPolicies do not exist or are not enforced. ChangedPolicies have different content.
 	MissingPolicies, ChangedPolicies []string
 }
 
-// Compare returns what is missing or different in an installation. Different content is accepted if it is of a newer revision.
+// Compare returns the objects of an installation that are missing or differ. Different content is accepted if it is of a newer revision.
 func (f Fingerprint) Compare(installed Fingerprint) Differences {
 	d := Differences{MissingFields: map[string][]string{}}
 	newer := installed.Revision > f.Revision
@@ -165,7 +165,7 @@ func (f Fingerprint) Compare(installed Fingerprint) Differences {
 	return d
 }
 
-// LosesData reports whether the API server would drop or refuse what the hub writes.
+// LosesData reports whether the API server would reject the hub's writes or prune fields from them.
 func (d Differences) LosesData() bool { return len(d.MissingCRDs)+len(d.MissingFields) > 0 }
 
 // Err describes the differences and names the command that removes them. It is nil if there are none.

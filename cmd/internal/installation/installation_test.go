@@ -103,7 +103,7 @@ func newerRevision(o *installation.Objects) {
 	o.CRDs[0].Annotations["fleet.windlass.dev/revision"] = "1000"
 }
 
-func TestCompare(t *testing.T) {
+func TestCompareFindsMissingAndChangedObjects(t *testing.T) {
 	type changes = []func(*installation.Objects)
 	for name, tc := range map[string]struct {
 		changes changes
@@ -157,7 +157,7 @@ func reader(t *testing.T, change func(*installation.Objects), fails error) clien
 	return b.Build()
 }
 
-func TestMonitor(t *testing.T) {
+func TestMonitorReportsReadinessAndWhetherTheHubMayWrite(t *testing.T) {
 	current, unreachable := reader(t, nil, nil), reader(t, nil, errors.New("connection refused"))
 	oldCRD, oldPolicy := reader(t, dropField, nil), reader(t, addVariable, nil)
 	oldRBAC := reader(t, nil, apierrors.NewForbidden(schema.GroupResource{Resource: "customresourcedefinitions"}, approvals, errors.New("no")))
