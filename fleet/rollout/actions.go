@@ -27,7 +27,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// maxUrgent is how long UpgradeNow may last, and its default.
+// maxUrgent is the maximum and default duration of an UpgradeNow action.
 const maxUrgent = 24 * time.Hour
 
 // actionRunner applies or refuses RolloutActions.
@@ -40,8 +40,8 @@ type actionRunner struct {
 	decide           func(context.Context, observe.Hub) (reconcile.Result, error)
 }
 
-// openActions are the actions about a Rollout that have no result yet, the oldest first.
-func openActions(ctx context.Context, hub client.Reader, rollout types.NamespacedName) ([]*fleetv1.RolloutAction, error) {
+// pendingActions returns the RolloutActions of a Rollout that have no result yet, oldest first.
+func pendingActions(ctx context.Context, hub client.Reader, rollout types.NamespacedName) ([]*fleetv1.RolloutAction, error) {
 	all, err := objects.List[fleetv1.RolloutAction](ctx, hub, client.InNamespace(rollout.Namespace))
 	all = slices.DeleteFunc(all, func(a *fleetv1.RolloutAction) bool {
 		return a.Spec.Rollout != rollout.Name || a.Status.Result != "" || !a.DeletionTimestamp.IsZero()
@@ -52,51 +52,51 @@ func openActions(ctx context.Context, hub client.Reader, rollout types.Namespace
 	return all, err
 }
 
-// act carries out one action. Its clusters are written first, then the Rollout, which remembers the action, and its own
-// status last. So after a crash anywhere the next try finds what was done before, and does only the rest.
+// act applies one action. It writes the ClusterUpgrades first, then the Rollout, which records the action, and the
+// action's own status last. After a crash at any point, the next reconcile therefore makes only the remaining writes.
 func (r actionRunner) act(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) error {
 	done := recorded(h.Rollout, a)
 	if done != nil && isRepeat(h.Rollout, a, done) {
-		return r.answer(ctx, a, fleetv1.ActionRefused, fmt.Sprintf("an action with this name and spec was applied at %s; to repeat it, "+
+		return r.writeResult(ctx, a, fleetv1.ActionRefused, fmt.Sprintf("an action with this name and spec was applied at %s; to repeat it, "+
 			"use another name", done.At.UTC().Format(time.RFC3339)), r.clock.Now())
 	}
 	var err error
 	if done == nil {
-		done, err = r.carryOut(ctx, h, a)
+		done, err = r.applyOrRefuse(ctx, h, a)
 	}
 	if err == nil && done != nil && a.Spec.Verb == fleetv1.VerbCancel && h.Rollout.Status.EndedAt == nil {
-		_, err = r.decide(ctx, h) // withdraws its clusters: other rollouts may have their turn next
+		_, err = r.decide(ctx, h) // Withdraw its clusters now, because other Rollouts may be reconciled next.
 	}
 	if apierrors.IsConflict(err) {
-		return nil // somebody has written since the cache was read; that event triggers the next try
+		return nil // The cache is stale. The watch event of the conflicting write triggers a retry.
 	}
 	if err != nil || done == nil {
 		return err
 	}
-	return r.answer(ctx, a, fleetv1.ActionDone, done.Message, done.At.Time)
+	return r.writeResult(ctx, a, fleetv1.ActionDone, done.Message, done.At.Time)
 }
 
-// carryOut does what an action asks for, or refuses it and returns nil.
-func (r actionRunner) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (*fleetv1.RecordedAction, error) {
+// applyOrRefuse applies an action and returns its record. It returns nil if the action is refused.
+func (r actionRunner) applyOrRefuse(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (*fleetv1.RecordedAction, error) {
 	now := r.clock.Now()
 	refusal, err := r.refusal(ctx, h, a)
 	if err != nil {
 		return nil, err
 	}
 	if refusal != "" {
-		return nil, r.answer(ctx, a, fleetv1.ActionRefused, refusal, now)
+		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, refusal, now)
 	}
 	f := fleetFor(h, a)
 	o := policy.Act(f, policy.Action{
 		Name: a.Name, Verb: policy.Verb(a.Spec.Verb), Clusters: a.Spec.Clusters,
 	}, now)
 	if o.Refused {
-		return nil, r.answer(ctx, a, fleetv1.ActionRefused, o.Message, now)
+		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, o.Message, now)
 	}
 	log.FromContext(ctx).Info("applying an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
 		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
-		o.Message, err = r.createRestarted(ctx, policyOfName(h), h.Rollout.Spec.Target, restartNumber(h, a), a)
+		o.Message, err = r.createRestarted(ctx, policyByName(h), h.Rollout.Spec.Target, restartNumber(h, a), a)
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
 		failures, remark := overrideChecks(h, f, a, o, now)
 		o.Message += remark
@@ -105,15 +105,16 @@ func (r actionRunner) carryOut(ctx context.Context, h observe.Hub, a *fleetv1.Ro
 		err = r.writer.writeStatus(ctx, h.Rollout, status)
 	}
 	if taken, is := errors.AsType[*restartedError](err); is {
-		return nil, r.answer(ctx, a, fleetv1.ActionRefused, taken.Error(), now)
+		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, taken.Error(), now)
 	}
 	return &fleetv1.RecordedAction{Message: o.Message, At: metav1.NewTime(now)}, err
 }
 
-// recorded returns the record of an action or of a copy of it, which may come back from Git or from a backup; nil if there is none.
+// recorded returns the Rollout's record of an action, or nil. It also matches a copy of the action that was restored
+// from Git or from a backup.
 func recorded(ro *fleetv1.Rollout, a *fleetv1.RolloutAction) *fleetv1.RecordedAction {
 	i := slices.IndexFunc(ro.Status.Actions, func(done fleetv1.RecordedAction) bool {
-		if done.SpecHash == "" { // of an earlier release
+		if done.SpecHash == "" { // Earlier releases stored no hash.
 			return done.Name == a.Name && done.Verb == a.Spec.Verb && done.By == a.Spec.By && done.Reason == a.Spec.Reason
 		}
 		return done.Name == a.Name && done.SpecHash == report.SpecHash(a)
@@ -124,13 +125,15 @@ func recorded(ro *fleetv1.Rollout, a *fleetv1.RolloutAction) *fleetv1.RecordedAc
 	return &ro.Status.Actions[i]
 }
 
-// isRepeat reports whether an action was created again after it was carried out, other than by a restore of the whole Rollout.
+// isRepeat reports whether an action was created again after it was applied, other than by a restore of the whole
+// Rollout.
 func isRepeat(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, done *fleetv1.RecordedAction) bool {
 	another := done.UID != a.UID && (done.UID != "" || a.CreationTimestamp.After(done.At.Time))
 	return another && !ro.CreationTimestamp.After(done.At.Time)
 }
 
-// fleetFor returns the input for an action, in which only the clusters that this very action has changed carry its name.
+// fleetFor returns the input for policy.Act. It clears the action name on clusters that another action changed, because
+// names can be reused.
 func fleetFor(h observe.Hub, a *fleetv1.RolloutAction) policy.Fleet {
 	reused := slices.ContainsFunc(h.Rollout.Status.Actions, func(done fleetv1.RecordedAction) bool { return done.Name == a.Name })
 	others := map[string]bool{}
@@ -146,7 +149,7 @@ func fleetFor(h observe.Hub, a *fleetv1.RolloutAction) policy.Fleet {
 	return f
 }
 
-// refusal says why an action is refused whatever the state of its Rollout; empty: it is not.
+// refusal returns why an action is refused regardless of the state of its Rollout, or an empty string.
 func (r actionRunner) refusal(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (string, error) {
 	if why, err := r.unauthorized(ctx, a); why != "" || err != nil {
 		return why, err
@@ -166,7 +169,7 @@ func (r actionRunner) refusal(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	return "", nil
 }
 
-// unauthorized returns why an action cannot be trusted; empty if it can.
+// unauthorized returns why an action cannot be trusted, or an empty string.
 func (r actionRunner) unauthorized(ctx context.Context, a *fleetv1.RolloutAction) (string, error) {
 	if why := a.Spec.WhyUnknown(); why != "" {
 		return why, nil
@@ -177,7 +180,7 @@ func (r actionRunner) unauthorized(ctx context.Context, a *fleetv1.RolloutAction
 	return r.unverifiedAction(ctx, a)
 }
 
-// urgentUntil is when UpgradeNow ends.
+// urgentUntil returns when UpgradeNow ends.
 func urgentUntil(a *fleetv1.RolloutAction) time.Time {
 	if a.Spec.Until != nil {
 		return a.Spec.Until.Time
@@ -185,7 +188,7 @@ func urgentUntil(a *fleetv1.RolloutAction) time.Time {
 	return a.CreationTimestamp.Add(maxUrgent)
 }
 
-// actOnClusters writes on the ClusterUpgrades what an action changes, a piece in each turn.
+// actOnClusters applies an action to one batch of ClusterUpgrades, and returns errMoreBatches if more remain.
 func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction, ids []string) error {
 	var wants []desiredSpec
 	for _, cu := range h.Upgrades {
@@ -206,14 +209,14 @@ func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleet
 		}
 		wants = append(wants, desiredSpec{cu, spec})
 	}
-	if err := r.writer.writeSpecs(ctx, piece(wants)); err != nil || len(wants) <= pieceSize {
+	if err := r.writer.writeSpecs(ctx, firstBatch(wants)); err != nil || len(wants) <= batchSize {
 		return err
 	}
-	return errMore
+	return errMoreBatches
 }
 
-// answer writes the result of an action, once.
-func (r actionRunner) answer(
+// writeResult writes the result of an action. The optimistic lock ensures that it is written only once.
+func (r actionRunner) writeResult(
 	ctx context.Context, a *fleetv1.RolloutAction, result fleetv1.ActionResult, message string, at time.Time,
 ) error {
 	s := fleetv1.RolloutActionStatus{
@@ -221,15 +224,15 @@ func (r actionRunner) answer(
 	}
 	_, err := objects.WriteStatus(ctx, r.hub, a, &a.Status, s, client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {
-		return nil // it was answered, and the cache has not seen that yet
+		return nil // The action already has a result that is not in the cache yet.
 	}
 	return client.IgnoreNotFound(err)
 }
 
-// restartRefusal says why no new Rollout may be made for an action; empty: it may. One that was made for it before does not
-// count.
+// restartRefusal returns why a Restart may not create a Rollout, or an empty string. It ignores a Rollout that an
+// earlier attempt created for the same action.
 func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
-	p := policyOfName(h)
+	p := policyByName(h)
 	if p == nil {
 		return fmt.Sprintf("RolloutPolicy %s no longer exists: apply it again", h.Rollout.Spec.Policy.Name)
 	}
@@ -248,8 +251,9 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	return ""
 }
 
-// policyOfName is the policy that has the name of the Rollout's now, or nil. It may have been created after that was deleted.
-func policyOfName(h observe.Hub) *fleetv1.RolloutPolicy {
+// policyByName returns the RolloutPolicy with the name that the Rollout references, or nil. Its UID differs if the
+// policy was deleted and recreated.
+func policyByName(h observe.Hub) *fleetv1.RolloutPolicy {
 	i := slices.IndexFunc(h.Policies, func(p *fleetv1.RolloutPolicy) bool {
 		return p.Name == h.Rollout.Spec.Policy.Name && p.DeletionTimestamp.IsZero()
 	})
@@ -259,20 +263,20 @@ func policyOfName(h observe.Hub) *fleetv1.RolloutPolicy {
 	return h.Policies[i]
 }
 
-// answerWithoutRollout answers the actions about a Rollout that does not exist.
-func (r actionRunner) answerWithoutRollout(ctx context.Context, rollout types.NamespacedName) error {
-	actions, err := openActions(ctx, r.hub, rollout)
+// handleOrphanedActions handles the pending actions that reference a Rollout that does not exist.
+func (r actionRunner) handleOrphanedActions(ctx context.Context, rollout types.NamespacedName) error {
+	actions, err := pendingActions(ctx, r.hub, rollout)
 	if err != nil || len(actions) == 0 {
 		return err
 	}
 	if err := r.live.Get(ctx, rollout, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
-		return err // the cache has not seen it yet
+		return err // The Rollout is not in the cache yet.
 	}
 	var errs []error
 	for _, a := range actions {
 		result, message, err := r.actWithoutRollout(ctx, a)
 		if err == nil {
-			err = r.answer(ctx, a, result, message, r.clock.Now())
+			err = r.writeResult(ctx, a, result, message, r.clock.Now())
 		}
 		errs = append(errs, err)
 	}

@@ -19,10 +19,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// ask creates a RolloutAction.
-func (h *hub) ask(name, rollout string, verb fleetv1.Verb, clusters ...string) {
+// createAction creates a RolloutAction.
+func (h *hub) createAction(name, rollout string, verb fleetv1.Verb, clusters ...string) {
 	h.t.Helper()
-	h.create1(&fleetv1.RolloutAction{
+	h.mustCreate(&fleetv1.RolloutAction{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, CreationTimestamp: metav1.NewTime(h.clock.Now())},
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: rollout, Verb: verb, Clusters: clusters, By: "oncall@example.com", Reason: "disk replaced",
@@ -30,14 +30,14 @@ func (h *hub) ask(name, rollout string, verb fleetv1.Verb, clusters ...string) {
 	})
 }
 
-func (h *hub) create1(o client.Object) {
+func (h *hub) mustCreate(o client.Object) {
 	h.t.Helper()
 	if err := h.live.Create(h.t.Context(), o); err != nil {
 		h.t.Fatal(err)
 	}
 }
 
-// result is what the hub has answered, or nothing.
+// result returns the result of a RolloutAction, if it has one.
 func (h *hub) result(action string) string {
 	h.t.Helper()
 	a := &fleetv1.RolloutAction{}
@@ -53,7 +53,7 @@ func (h *hub) fail(name string) {
 	})
 }
 
-// halted is a fleet of which two clusters have failed, which is one too many.
+// halted returns a fleet in which two clusters have failed, one more than the failure budget allows.
 func halted(t *testing.T) (h *hub, name string) {
 	t.Helper()
 	h, name = started(t)
@@ -67,9 +67,9 @@ func halted(t *testing.T) (h *hub, name string) {
 	return h, name
 }
 
-func TestAfterAHaltAClusterIsTriedAgainAndTheRolloutContinues(t *testing.T) {
+func TestRetryContinuesAHaltedRollout(t *testing.T) {
 	h, name := halted(t)
-	h.ask("again", name, fleetv1.VerbRetry, "mgmt-a/shop/b")
+	h.createAction("again", name, fleetv1.VerbRetry, "mgmt-a/shop/b")
 	h.settle(name)
 	if got := h.result("again"); !strings.HasPrefix(got, "Done retrying with new attempts: mgmt-a/shop/b") {
 		t.Fatalf("answer %q", got)
@@ -79,7 +79,7 @@ func TestAfterAHaltAClusterIsTriedAgainAndTheRolloutContinues(t *testing.T) {
 	if cu.Spec.Retries != 1 || cu.Spec.Action != "again" {
 		t.Fatalf("spec %+v", cu.Spec)
 	}
-	h.setStatus(name+"-b", func(s *fleetv1.ClusterUpgradeStatus) { // as its controller answers
+	h.setStatus(name+"-b", func(s *fleetv1.ClusterUpgradeStatus) { // Simulate the upgrade controller.
 		*s = fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradePending, Retries: 1, ObservedGeneration: s.ObservedGeneration}
 	})
 	h.settle(name)
@@ -95,16 +95,16 @@ func TestAfterAHaltAClusterIsTriedAgainAndTheRolloutContinues(t *testing.T) {
 
 func TestResumeContinuesAHaltedRollout(t *testing.T) {
 	h, name := halted(t)
-	h.ask("go-on", name, fleetv1.VerbResume)
+	h.createAction("go-on", name, fleetv1.VerbResume)
 	h.settle(name)
 	if s := h.status(name); s.Phase != fleetv1.RolloutProgressing || s.ResumedAt == nil || h.running() != 1 {
 		t.Errorf("%q: %s, %d run", h.result("go-on"), s.Phase, h.running())
 	}
 }
 
-// Other rollouts may have their turn after each reconcile. The controller of a cluster writes its status at any time, so that a
-// withdrawal may be refused at first.
-func TestNothingBeginsAfterACancelIsAnswered(t *testing.T) {
+// Other Rollouts may be reconciled between any two reconciles. The upgrade controller can write a status at any time,
+// so the first attempt to withdraw a cluster may conflict.
+func TestNothingStartsAfterACancelIsDone(t *testing.T) {
 	h, name := started(t)
 	refuse := true
 	h.interceptPatches(func(cu client.Object, patch func() error) error {
@@ -113,7 +113,7 @@ func TestNothingBeginsAfterACancelIsAnswered(t *testing.T) {
 		}
 		return patch()
 	})
-	h.ask("stop", name, fleetv1.VerbCancel)
+	h.createAction("stop", name, fleetv1.VerbCancel)
 	for _, want := range []string{"", "Done cancelled"} {
 		if _, err := h.reconcile(name); err != nil {
 			t.Fatal(err)
@@ -126,9 +126,9 @@ func TestNothingBeginsAfterACancelIsAnswered(t *testing.T) {
 	}
 }
 
-func TestACancelledRolloutStaysSoAndTheSameTargetIsRestartedOnRequest(t *testing.T) {
+func TestACancelledRolloutStaysCancelledAndCanBeRestarted(t *testing.T) {
 	h, name := started(t)
-	h.ask("stop", name, fleetv1.VerbCancel)
+	h.createAction("stop", name, fleetv1.VerbCancel)
 	h.settle(name)
 	if s := h.status(name); s.Phase != fleetv1.RolloutCancelled || s.EndedAt != nil {
 		t.Fatalf("%s, ended at %v", s.Phase, s.EndedAt)
@@ -143,8 +143,8 @@ func TestACancelledRolloutStaysSoAndTheSameTargetIsRestartedOnRequest(t *testing
 	if n := len(h.allRollouts()); n != 1 {
 		t.Fatalf("%d rollouts after a cancel", n)
 	}
-	h.ask("anew", name, fleetv1.VerbRestart)
-	h.ask("twice", name, fleetv1.VerbRestart)
+	h.createAction("anew", name, fleetv1.VerbRestart)
+	h.createAction("twice", name, fleetv1.VerbRestart)
 	h.settle(name)
 	if got := h.result("anew"); !strings.HasPrefix(got, "Done Rollout ") {
 		t.Fatalf("restart: %q", got)
@@ -167,12 +167,12 @@ func TestACancelledRolloutStaysSoAndTheSameTargetIsRestartedOnRequest(t *testing
 	}
 }
 
-// TestAnActionIsDoneOnce also if the hub ends before or after any of its writes.
-func TestAnActionIsDoneOnce(t *testing.T) {
+// The hub crashes before and after each of its writes.
+func TestAnActionIsAppliedOnceAcrossCrashes(t *testing.T) {
 	ends := errors.New("the hub ends")
 	for point := 1; ; point++ {
 		h, name := halted(t)
-		h.ask("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a", "mgmt-a/shop/b")
+		h.createAction("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a", "mgmt-a/shop/b")
 		seen := 0
 		h.atWrite = func() error {
 			if seen++; seen == point {
@@ -182,7 +182,7 @@ func TestAnActionIsDoneOnce(t *testing.T) {
 		}
 		_, err := h.reconcile(name)
 		if err == nil && point > 8 {
-			return // there are no more writes
+			return // There are no more writes to interrupt.
 		}
 		if !errors.Is(err, ends) {
 			t.Fatalf("point %d: %v", point, err)
@@ -202,18 +202,18 @@ func TestAnActionIsDoneOnce(t *testing.T) {
 	}
 }
 
-// TestACopyOfAnActionDoesNothing: it comes back from Git or from a backup after it was deleted.
+// The action is deleted, and then restored from Git or from a backup.
 func TestACopyOfAnActionDoesNothing(t *testing.T) {
 	h, name := halted(t)
-	h.ask("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a")
+	h.createAction("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a")
 	h.settle(name)
 	a := &fleetv1.RolloutAction{}
 	h.get("again", a)
 	if err := h.live.Delete(t.Context(), a); err != nil {
 		t.Fatal(err)
 	}
-	h.setStatus(name+"-a", func(s *fleetv1.ClusterUpgradeStatus) { s.Retries = 1 }) // it has failed once more
-	h.ask("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a")
+	h.setStatus(name+"-a", func(s *fleetv1.ClusterUpgradeStatus) { s.Retries = 1 }) // The cluster has failed again.
+	h.createAction("again", name, fleetv1.VerbRetry, "mgmt-a/shop/a")
 	h.settle(name)
 	cu := &fleetv1.ClusterUpgrade{}
 	h.get(name+"-a", cu)
@@ -222,14 +222,14 @@ func TestACopyOfAnActionDoesNothing(t *testing.T) {
 	}
 }
 
-func TestActionsThatAreRefusedWhateverTheRolloutDoes(t *testing.T) {
+func TestInvalidActionsAreRefusedRegardlessOfRolloutState(t *testing.T) {
 	h, name := started(t)
-	h.ask("no-such", "k8s-00000", fleetv1.VerbCancel)
+	h.createAction("no-such", "k8s-00000", fleetv1.VerbCancel)
 	h.settle("k8s-00000")
 	if got := h.result("no-such"); got != "Refused there is no Rollout k8s-00000 in namespace fleet" {
 		t.Errorf("no such rollout: %q", got)
 	}
-	h.create1(&fleetv1.RolloutAction{
+	h.mustCreate(&fleetv1.RolloutAction{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "long", CreationTimestamp: metav1.NewTime(h.clock.Now())},
 		Spec: fleetv1.RolloutActionSpec{
 			Rollout: name, Verb: fleetv1.VerbUpgradeNow, Clusters: []string{"mgmt-a/shop/c"}, By: "jane", Reason: "r",
@@ -241,14 +241,14 @@ func TestActionsThatAreRefusedWhateverTheRolloutDoes(t *testing.T) {
 		t.Errorf("for too long: %q", got)
 	}
 	h.rollouts.UnverifiedAction = func(context.Context, *fleetv1.RolloutAction) (string, error) { return "who is that", nil }
-	h.ask("stranger", name, fleetv1.VerbCancel)
+	h.createAction("stranger", name, fleetv1.VerbCancel)
 	h.settle(name)
 	if got := h.result("stranger"); got != "Refused who is that" || h.status(name).Phase != fleetv1.RolloutProgressing {
 		t.Errorf("an author that is not verified: %q", got)
 	}
 }
 
-// TestAnEndedRolloutIsNeverWritten, whatever happens to its clusters later.
+// Later changes to its clusters do not affect an ended Rollout.
 func TestAnEndedRolloutIsNeverWritten(t *testing.T) {
 	h, name := started(t)
 	for _, cluster := range []string{"-a", "-b", "-c"} {
@@ -260,11 +260,11 @@ func TestAnEndedRolloutIsNeverWritten(t *testing.T) {
 	if before.Status.EndedAt == nil {
 		t.Fatalf("not ended: %+v", before.Status)
 	}
-	h.create1(newCluster("d"))
+	h.mustCreate(newCluster("d"))
 	h.setStatus(name+"-a", func(s *fleetv1.ClusterUpgradeStatus) {
 		s.Versions = []fleetv1.ProvenVersion{{Architecture: "amd64", Version: "v1.33.10"}}
 	})
-	h.ask("stop", name, fleetv1.VerbCancel)
+	h.createAction("stop", name, fleetv1.VerbCancel)
 	h.settle(name)
 	after := &fleetv1.Rollout{}
 	h.get(name, after)

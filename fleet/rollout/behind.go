@@ -17,10 +17,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// behindInterval is how often the clusters that are behind are counted: each change of a cluster would be too often.
+// behindInterval is how often the clusters that are behind are counted. Counting on every cluster change would be too
+// expensive.
 const behindInterval = time.Minute
 
-// behind returns the clusters that the newest Rollout of a policy leaves behind; nil while it has no plan.
+// behind returns the clusters that the newest Rollout of a policy leaves behind, or nil while it has no plan.
 func (r *PolicyReconciler) behind(ctx context.Context, p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) (*fleetv1.ClustersBehind, error) {
 	if ro.Status.Plan == nil {
 		return nil, nil //nolint:nilnil // not known yet
@@ -34,8 +35,8 @@ func (r *PolicyReconciler) behind(ctx context.Context, p *fleetv1.RolloutPolicy,
 	return &fleetv1.ClustersBehind{Count: int32(len(paths)), Clusters: paths[:min(len(paths), 10)]}, err
 }
 
-// upgradeBehind creates the next Rollout for clusters that are behind, if the policy asks for that and its newest Rollout
-// has succeeded. It returns the newest Rollout.
+// upgradeBehind creates the next Rollout for clusters that are behind, if the policy enables that and its newest
+// Rollout has succeeded. It returns the newest Rollout.
 func (r *PolicyReconciler) upgradeBehind(
 	ctx context.Context, p *fleetv1.RolloutPolicy, last *fleetv1.Rollout,
 ) (*fleetv1.Rollout, error) {
@@ -49,16 +50,16 @@ func (r *PolicyReconciler) upgradeBehind(
 	}
 	live, err := r.readLive(ctx, p)
 	if err != nil || numberOf(live) != last.Spec.Number {
-		return last, client.IgnoreNotFound(err) // the cache has not seen the newest one yet
+		return last, client.IgnoreNotFound(err) // The newest Rollout is not in the cache yet.
 	}
 	return next, objects.Create(ctx, r.Hub, next)
 }
 
 func (r *PolicyReconciler) mayUpgradeBehind(p *fleetv1.RolloutPolicy, last *fleetv1.Rollout) bool {
-	asked := p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade && !p.Spec.Paused
+	enabled := p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade && !p.Spec.Paused
 	phase, ended := last.Status.Phase, last.Status.EndedAt
 	succeeded := phase == fleetv1.RolloutSucceeded || phase == fleetv1.RolloutCompletedWithFailures
-	return asked && succeeded && ended != nil && r.Clock.Now().Sub(ended.Time) >= observe.BehindPause
+	return enabled && succeeded && ended != nil && r.Clock.Now().Sub(ended.Time) >= observe.BehindPause
 }
 
 // hasClustersBehind reports whether a Rollout for clusters that are behind would upgrade one.
@@ -74,7 +75,7 @@ func (r *PolicyReconciler) hasClustersBehind(ctx context.Context, p *fleetv1.Rol
 	}
 	made, err := plan.Make(in)
 	if _, is := errors.AsType[*plan.Error](err); is {
-		return false, nil // no cluster can be planned now
+		return false, nil // No cluster can be planned at the moment.
 	}
 	return made.Patch+made.Minor > 0, err
 }

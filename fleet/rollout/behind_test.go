@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// TestClustersThatAreBehindGetTheNextRollout an hour after the last one has ended, if the policy asks for it. A cluster that
-// had failed is not taken again.
+// If the policy enables it, the next Rollout is created an hour after the last one ended. It excludes clusters that
+// failed.
 func TestClustersThatAreBehindGetTheNextRollout(t *testing.T) {
 	h, name := started(t)
 	p := &fleetv1.RolloutPolicy{}
@@ -30,7 +30,7 @@ func TestClustersThatAreBehindGetTheNextRollout(t *testing.T) {
 	if s := h.status(name); s.Phase != fleetv1.RolloutCompletedWithFailures || s.EndedAt == nil {
 		t.Fatalf("%s", s.Phase)
 	}
-	for _, cluster := range []string{"b", "c"} { // as the inventory sees them now
+	for _, cluster := range []string{"b", "c"} { // Update the inventory.
 		h.bringToTarget("mgmt-a-" + cluster + "-" + cluster)
 	}
 	h.clock.Step(2 * time.Hour)
@@ -38,8 +38,8 @@ func TestClustersThatAreBehindGetTheNextRollout(t *testing.T) {
 	if n := len(h.allRollouts()); n != 1 {
 		t.Fatalf("%d rollouts, and only the cluster that failed is behind", n)
 	}
-	h.create1(newCluster("d"))
-	h.create1(newCluster("e"))
+	h.mustCreate(newCluster("d"))
+	h.mustCreate(newCluster("e"))
 	h.reconcilePolicy()
 	h.reconcilePolicy()
 	all := h.allRollouts()

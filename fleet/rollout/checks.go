@@ -27,8 +27,9 @@ func (in inputs) readChecks(ctx context.Context, h *observe.Hub) error {
 	return cmp.Or(readAll(ctx, in.hub, h.Rollout.Namespace, &h.Checks), readAll(ctx, in.hub, h.Rollout.Namespace, &h.CheckRuns))
 }
 
-// storeChecks copies the checks of the policy and their revisions into the status, where other controllers read them. That comes before
-// any decision, so no cluster starts without them, and no edit is evaluated before it is recorded. It reports whether they had changed.
+// storeChecks copies the checks of the policy and their revisions into the status, where other controllers read them.
+// It runs before any decision, so no cluster starts without them, and no edit is evaluated before it is recorded. It
+// reports whether they had changed.
 func (r *Reconciler) storeChecks(ctx context.Context, h observe.Hub) (bool, error) {
 	stored := &h.Rollout.Status
 	if len(h.CheckRules())+len(stored.Checks) == 0 {
@@ -61,7 +62,7 @@ func checkFailures(h observe.Hub) []fleetv1.CheckFailure {
 	return history.WithResults(h.Rollout.Status.CheckHistory.Failures, results)
 }
 
-// overrideChecks returns the failures after an action, and what its author must know about them.
+// overrideChecks returns the check failures after an action, and a warning to append to the action's result.
 func overrideChecks(h observe.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o policy.Outcome, now time.Time) (all []fleetv1.CheckFailure, remark string) {
 	var paths []string
 	var bypassed []policy.Check
@@ -95,7 +96,7 @@ func overridden(c *policy.Cluster, wave string, rules []fleetv1.PolicyCheck, a *
 	return checks, true
 }
 
-// requestChecks asks for the runs that a decision waits for, and stops the others.
+// requestChecks requests the CheckRuns that a decision is waiting for, and stops the others.
 func (w writer) requestChecks(ctx context.Context, h observe.Hub, d policy.Decision) error {
 	existing := slices.DeleteFunc(slices.Clone(h.CheckRuns), func(run *fleetv1.CheckRun) bool {
 		return run.Spec.Rollout == nil || run.Spec.Rollout.UID != h.Rollout.UID || runs.IsOfUpgrade(run)
@@ -104,7 +105,7 @@ func (w writer) requestChecks(ctx context.Context, h observe.Hub, d policy.Decis
 }
 
 func rolloutOfRun(_ context.Context, run *fleetv1.CheckRun) []reconcile.Request {
-	if run.Spec.Rollout == nil || runs.IsOfUpgrade(run) && run.Status.Result != fleetv1.CheckFailed { // a failure is recorded at once
+	if run.Spec.Rollout == nil || runs.IsOfUpgrade(run) && run.Status.Result != fleetv1.CheckFailed { // Failures are recorded immediately.
 		return nil
 	}
 	return []reconcile.Request{request(run.Namespace, run.Spec.Rollout.Name)}

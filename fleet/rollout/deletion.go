@@ -22,25 +22,25 @@ import (
 
 // finalizer records a Rollout that ends, and deletes the ClusterUpgrades of a deleted one.
 type finalizer struct {
-	hub    client.Client
-	live   client.Reader
-	memory *memories
+	hub     client.Client
+	live    client.Reader
+	backlog *backlogs
 }
 
-// release removes the finalizer of a deleted Rollout when none of its upgrades is in flight, or after releaseTimeout:
-// a management cluster that does not answer must not keep the object forever.
+// release removes the finalizer of a deleted Rollout once none of its upgrades is in progress, or after releaseTimeout,
+// so that an unreachable management cluster cannot block the deletion.
 func (f finalizer) release(ctx context.Context, ro *fleetv1.Rollout, h observe.Hub, now time.Time) (reconcile.Result, error) {
 	left := ro.DeletionTimestamp.Add(releaseTimeout).Sub(now)
 	mine := observe.OwnUpgrades(h)
 	if left > 0 && slices.ContainsFunc(mine, observe.InFlight) {
 		return reconcile.Result{RequeueAfter: left}, nil
 	}
-	if err := f.record(ctx, h, endedBy(ro.Status, now)); err != nil {
+	if err := f.record(ctx, h, withEndTime(ro.Status, now)); err != nil {
 		return reconcile.Result{}, err
 	}
-	m := f.memory.of(ro)
+	m := f.backlog.of(ro)
 	m.toDelete = slices.DeleteFunc(mine, func(cu *fleetv1.ClusterUpgrade) bool { return !cu.DeletionTimestamp.IsZero() })
-	if err := f.deletePiece(ctx, m); err != nil {
+	if err := f.deleteBatch(ctx, m); err != nil {
 		return reconcile.Result{}, err
 	}
 	if len(m.toDelete) > 0 {
@@ -62,8 +62,8 @@ func (f finalizer) removeFinalizer(ctx context.Context, base *fleetv1.Rollout) (
 	return reconcile.Result{}, client.IgnoreNotFound(err)
 }
 
-// deleteUpgradesOf deletes the ClusterUpgrades of a Rollout that no longer exists, in pieces. One that has ended has no finalizer, so
-// they outlive it.
+// deleteUpgradesOf deletes the ClusterUpgrades of a Rollout that no longer exists, in batches. A Rollout that has ended
+// has no finalizer, so they outlive it.
 func (f finalizer) deleteUpgradesOf(ctx context.Context, key types.NamespacedName) error {
 	all, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, f.hub, key.Namespace)
 	left := slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
@@ -73,13 +73,13 @@ func (f finalizer) deleteUpgradesOf(ctx context.Context, key types.NamespacedNam
 		return err
 	}
 	if err := f.live.Get(ctx, key, &fleetv1.Rollout{}); !apierrors.IsNotFound(err) {
-		return err // the cache has not seen the Rollout yet
+		return err // The Rollout is not in the cache yet.
 	}
-	return cmp.Or(objects.Delete(ctx, f.hub, piece(left)...), errMore)
+	return cmp.Or(objects.Delete(ctx, f.hub, firstBatch(left)...), errMoreBatches)
 }
 
-func (f finalizer) deletePiece(ctx context.Context, m *memory) error {
-	next := piece(m.toDelete)
+func (f finalizer) deleteBatch(ctx context.Context, m *backlog) error {
+	next := firstBatch(m.toDelete)
 	m.toDelete = m.toDelete[len(next):]
 	return objects.Delete(ctx, f.hub, next...)
 }

@@ -14,7 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// halfDone is a rollout with one wave of five clusters, of which three are being upgraded.
+// halfDone returns a rollout with one wave of five clusters, of which three are being upgraded.
 func halfDone(t *testing.T) (h *hub, name string) {
 	t.Helper()
 	p := newPolicy("k8s")
@@ -33,18 +33,18 @@ func halfDone(t *testing.T) (h *hub, name string) {
 
 // Each case edits the policy during a rollout, and checks the running clusters and, after a has succeeded, the next
 // ones. docs/policy.md has the table.
-func TestC134_WhichEditsApplyAtOnce(t *testing.T) {
+func TestPolicyEditsApplyImmediatelyOrToTheNextRollout(t *testing.T) {
 	type intents = map[string]fleetv1.Intent
-	atWork := intents{"a": "Run", "b": "Run", "c": "Run"}
+	inProgress := intents{"a": "Run", "b": "Run", "c": "Run"}
 	next := intents{"a": "Run", "b": "Run", "c": "Run", "d": "Run"}
 	held := intents{"a": "Hold", "b": "Hold", "c": "Hold"}
 	cases := map[string]struct {
 		edit          func(*fleetv1.RolloutPolicySpec)
 		before, after intents
 	}{
-		"no edit": {func(*fleetv1.RolloutPolicySpec) {}, atWork, next},
+		"no edit": {func(*fleetv1.RolloutPolicySpec) {}, inProgress, next},
 		"a lower concurrency starts none, and stops none": {
-			func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromInt32(1)) }, atWork, atWork,
+			func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromInt32(1)) }, inProgress, inProgress,
 		},
 		"a higher concurrency starts more": {
 			func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromString("80%")) },
@@ -52,37 +52,37 @@ func TestC134_WhichEditsApplyAtOnce(t *testing.T) {
 			intents{"a": "Run", "b": "Run", "c": "Run", "d": "Run", "e": "Run"},
 		},
 		"a limit starts none, and stops none": {
-			func(s *fleetv1.RolloutPolicySpec) { s.Limits = []fleetv1.Limit{{Per: "ManagementCluster", Max: 1}} }, atWork, atWork,
+			func(s *fleetv1.RolloutPolicySpec) { s.Limits = []fleetv1.Limit{{Per: "ManagementCluster", Max: 1}} }, inProgress, inProgress,
 		},
-		"a pause holds what is at work": {
+		"a pause holds clusters in progress": {
 			func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }, held, intents{"a": "Hold", "b": "Hold", "c": "Hold"},
 		},
-		"a later window holds what is at work": {
+		"a later window holds clusters in progress": {
 			func(s *fleetv1.RolloutPolicySpec) { s.AnyTime, s.Calendars = nil, []string{"nights"} },
 			held,
 			intents{"a": "Hold", "b": "Hold", "c": "Hold"},
 		},
-		"an approval shuts the gate for the next": {
-			func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} }, atWork, atWork,
+		"a new approval requirement blocks the next cluster": {
+			func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} }, inProgress, inProgress,
 		},
-		"a wave by another name keeps what it had": {
+		"a renamed wave keeps its settings": {
 			func(s *fleetv1.RolloutPolicySpec) {
 				s.Waves[0].Name, s.Waves[0].MaxConcurrency = "renamed", new(intstr.FromInt32(1))
-			}, atWork, next,
+			}, inProgress, next,
 		},
 		"a wave in front of it waits for the next rollout": {
 			func(s *fleetv1.RolloutPolicySpec) {
 				s.Waves = append([]fleetv1.Wave{{Name: "front", Percent: new(int32(50))}}, s.Waves...)
-			}, atWork, next,
+			}, inProgress, next,
 		},
 		"a canary waits for the next rollout": {
-			func(s *fleetv1.RolloutPolicySpec) { s.Canaries = fleetv1.Canaries{Names: []string{"mgmt-a/shop/e"}} }, atWork, next,
+			func(s *fleetv1.RolloutPolicySpec) { s.Canaries = fleetv1.Canaries{Names: []string{"mgmt-a/shop/e"}} }, inProgress, next,
 		},
 		"a cluster that is not selected any more stays planned": {
 			func(s *fleetv1.RolloutPolicySpec) {
 				s.Clusters = fleetv1.ClusterSelection{Names: []string{"mgmt-a/shop/a"}}
 			},
-			atWork, next,
+			inProgress, next,
 		},
 	}
 	for name, c := range cases {
@@ -97,7 +97,7 @@ func TestC134_WhichEditsApplyAtOnce(t *testing.T) {
 			h.succeed(rollout + "-a")
 			h.settle(rollout)
 			got := h.active(rollout)
-			got["a"] = c.after["a"] // it has ended, so its intent does not matter
+			got["a"] = c.after["a"] // It has ended, so its intent does not matter.
 			if diff := cmp.Diff(c.after, got); diff != "" {
 				t.Errorf("after the next success (-want +got):\n%s", diff)
 			}
@@ -108,7 +108,7 @@ func TestC134_WhichEditsApplyAtOnce(t *testing.T) {
 	}
 }
 
-func TestC134_ALowerLimitStopsNoRunningCluster(t *testing.T) {
+func TestALowerLimitStopsNoRunningCluster(t *testing.T) {
 	h, name := halfDone(t)
 	h.policy(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromInt32(1)) })
 	for _, c := range []string{"a", "b", "c"} {
@@ -127,7 +127,7 @@ func TestC134_ALowerLimitStopsNoRunningCluster(t *testing.T) {
 	}
 }
 
-func TestC134_PlannedClustersKeepTheirSettings(t *testing.T) {
+func TestPlannedClustersKeepTheirSettings(t *testing.T) {
 	h, name := halfDone(t)
 	settings := func() map[string]fleetv1.UpgradeSettings {
 		all := map[string]fleetv1.UpgradeSettings{}
@@ -151,7 +151,7 @@ func TestC134_PlannedClustersKeepTheirSettings(t *testing.T) {
 	}
 }
 
-func TestC134_ANewTargetReplacesTheRollout(t *testing.T) {
+func TestANewTargetReplacesTheRollout(t *testing.T) {
 	h, old := halfDone(t)
 	h.setTarget(second)
 	h.reconcilePolicy()

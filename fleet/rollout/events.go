@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// reportStatus writes the status after a decision. Then it records what people want to hear of at once, and what no status keeps:
-// an opening that was missed, and calendars that were removed. Each is reported once: the status that was written remembers it.
+// reportStatus writes the status after a decision, and then emits events for notable changes, a missed maintenance
+// window and the removal of all calendars. Each event is emitted once, because it is derived from a status change.
 func (r *Reconciler) reportStatus(
 	ctx context.Context, ro *fleetv1.Rollout, next fleetv1.RolloutStatus, f policy.Fleet, d policy.Decision,
 ) error {
@@ -38,7 +38,7 @@ func (r *Reconciler) reportStatus(
 	return nil
 }
 
-// calendarsRemoved reports whether the policy named calendars before and now says anyTime.
+// calendarsRemoved reports whether the policy named calendars before and now sets anyTime.
 func calendarsRemoved(before, after string) bool {
 	was, err := plan.ParseSettings(before)
 	if err != nil || was.AnyTime {
@@ -48,7 +48,7 @@ func calendarsRemoved(before, after string) bool {
 	return err == nil && is.AnyTime
 }
 
-// countNotStarted counts the clusters that were not asked to start yet.
+// countNotStarted counts the clusters that have not been started yet.
 func countNotStarted(f policy.Fleet) int {
 	n := 0
 	for i := range f.Clusters {

@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestC139_EventsGrowNeitherWithClustersNorWithTime(t *testing.T) {
+func TestEventsGrowNeitherWithClustersNorWithTime(t *testing.T) {
 	for want, end := range map[string]func(*hub, string){"Warning Halted": (*hub).fail, "Normal Ended": (*hub).succeed} {
 		p, clusters := newPolicy("k8s"), numbered(200)
 		p.Spec.Waves[0].MaxConcurrency = new(intstr.FromString("100%"))
@@ -33,7 +33,7 @@ func TestC139_EventsGrowNeitherWithClustersNorWithTime(t *testing.T) {
 	}
 }
 
-func TestC140_ASecondFailureHasAnEventOfItsOwn(t *testing.T) {
+func TestASecondFailureHasItsOwnEvent(t *testing.T) {
 	p := newPolicy("k8s")
 	p.Spec.Waves[0].MaxFailures = new(intstr.FromInt32(0))
 	h, name := newRollout(t, p, "a", "b", "c")
@@ -47,6 +47,6 @@ func TestC140_ASecondFailureHasAnEventOfItsOwn(t *testing.T) {
 		if got := h.newEvents(); len(got) != 1 || !strings.Contains(got[0], why) || !strings.Contains(message, why) {
 			t.Errorf("%s: events %q, status %q", why, got, message)
 		}
-		h.ask("after-"+cluster, name, fleetv1.VerbResume)
+		h.createAction("after-"+cluster, name, fleetv1.VerbResume)
 	}
 }

@@ -11,8 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 )
 
-// freshness remembers the resourceVersions that this process wrote or read live, by namespace. Decisions are made only
-// on a cache that has seen them (law 4). In a new leader it is empty: each namespace is read live first.
+// freshness tracks, by namespace, the resourceVersions that this process wrote or read from the API server. Decisions
+// wait until the cache has caught up with them (invariant "Intent before effect"). A new leader tracks nothing yet, so
+// it first reads each namespace without the cache.
 type freshness struct {
 	mu sync.Mutex
 	// required are the lowest resourceVersions that a list of a namespace must contain, by UID. A namespace that this
@@ -37,7 +38,7 @@ func (f *freshness) isKnown(namespace string) bool {
 	return f.required[namespace] != nil
 }
 
-// note remembers the resourceVersion of a write. A namespace that is not known is read live before the next decision
+// note records the resourceVersion of a write. A namespace that is not known is read live before the next decision
 // anyway.
 func (f *freshness) note(namespace string, uid types.UID, version string) {
 	f.mu.Lock()
@@ -47,7 +48,8 @@ func (f *freshness) note(namespace string, uid types.UID, version string) {
 	}
 }
 
-// invalidate is called when a write may or may not have succeeded: the namespace must be read live again.
+// invalidate forces the next decision to read the namespace without the cache. It is called when the outcome of a write
+// is unknown.
 func (f *freshness) invalidate(namespace string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -17,8 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// gather reads the hub. current is false while the cache has not seen our own last write. A new leader reads the
-// Rollouts and ClusterUpgrades live once (law 4).
+// gather reads the inputs of a decision. current is false while the cache lacks this controller's last write. A new
+// leader lists the Rollouts and ClusterUpgrades once without the cache (invariant "Intent before effect").
 func (r *Reconciler) gather(ctx context.Context, ro *fleetv1.Rollout) (h observe.Hub, inv observe.Inventory, current bool, err error) {
 	h = observe.Hub{Rollout: ro, Compiled: &r.compiled}
 	if current, err = r.readOwnObjects(ctx, &h); err != nil || !current {
@@ -40,10 +40,10 @@ func (r *Reconciler) readOwnObjects(ctx context.Context, h *observe.Hub) (curren
 		reader = r.Live
 	}
 	seen := map[types.UID]string{}
-	if h.Upgrades, err = versioned[fleetv1.ClusterUpgrade](ctx, reader, ro.Namespace, seen); err != nil {
+	if h.Upgrades, err = listWithVersions[fleetv1.ClusterUpgrade](ctx, reader, ro.Namespace, seen); err != nil {
 		return false, err
 	}
-	if h.Rollouts, err = versioned[fleetv1.Rollout](ctx, reader, ro.Namespace, seen); err != nil {
+	if h.Rollouts, err = listWithVersions[fleetv1.Rollout](ctx, reader, ro.Namespace, seen); err != nil {
 		return false, err
 	}
 	if known {
@@ -59,9 +59,9 @@ func (r *Reconciler) readOwnObjects(ctx context.Context, h *observe.Hub) (curren
 	return current, nil
 }
 
-// versioned returns the objects of a kind, and adds their resourceVersions to seen. They are only read: copies of a whole fleet for each
-// decision would cost more than the decision.
-func versioned[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, seen map[types.UID]string) ([]P, error) {
+// listWithVersions returns the objects of a kind, and adds their resourceVersions to seen. They must not be modified, because
+// copying a whole fleet for each decision would cost more than the decision.
+func listWithVersions[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, seen map[types.UID]string) ([]P, error) {
 	all, err := objects.Shared[T, P](ctx, c, namespace)
 	for _, o := range all {
 		seen[o.GetUID()] = o.GetResourceVersion()
@@ -69,7 +69,8 @@ func versioned[T any, P object[T]](ctx context.Context, c client.Reader, namespa
 	return all, err
 }
 
-// inputs finds the cached objects that a Rollout depends on, and the Rollouts that depend on an object. Any goroutine may use it.
+// inputs finds the cached objects that a Rollout depends on, and the Rollouts that depend on an object. It is safe for
+// concurrent use.
 type inputs struct {
 	hub          client.Reader
 	hubNamespace string
@@ -78,19 +79,18 @@ type inputs struct {
 // readControls reads the objects with which users stop a rollout: actions, policies, calendars, Freezes and the catalog.
 func (in inputs) readControls(ctx context.Context, h *observe.Hub) (err error) {
 	namespace := h.Rollout.Namespace
-	h.Actions, err = openActions(ctx, in.hub, client.ObjectKeyFromObject(h.Rollout))
+	h.Actions, err = pendingActions(ctx, in.hub, client.ObjectKeyFromObject(h.Rollout))
 	err = cmp.Or(err, appendCopies(ctx, in.hub, namespace, &h.Policies), appendCopies(ctx, in.hub, namespace, &h.Calendars),
 		appendCopies(ctx, in.hub, namespace, &h.Freezes))
 	if err == nil && in.hubNamespace != "" && in.hubNamespace != namespace {
 		err = appendCopies(ctx, in.hub, in.hubNamespace, &h.Freezes)
 	}
 	if h.Relate(); err == nil && h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
-		h.Catalog, err = optional[fleetv1.VersionCatalog](ctx, in.hub, namespace, h.Policy.Spec.Target.Follow.Catalog)
+		h.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, in.hub, namespace, h.Policy.Spec.Target.Follow.Catalog)
 	}
 	return err
 }
 
-// readApprovals reads the Approvals of the Rollout.
 func (r *Reconciler) readApprovals(ctx context.Context, h *observe.Hub) (err error) {
 	if h.Approvals, err = objects.List[fleetv1.Approval](ctx, r.Hub, client.InNamespace(h.Rollout.Namespace)); err != nil {
 		return err
@@ -101,8 +101,9 @@ func (r *Reconciler) readApprovals(ctx context.Context, h *observe.Hub) (err err
 	return nil
 }
 
-// verifiedAuthors returns a function that reports whether the API server verified the author of an Approval. If that
-// is not known, no author counts as verified: waves that need approval wait, and everything else continues (law 3).
+// verifiedAuthors returns a function that reports whether the API server verified the author of an Approval. If that is
+// not known, no author counts as verified: waves that need approval wait, and everything else continues
+// (invariant "Unknown is never success").
 func (r *Reconciler) verifiedAuthors(ctx context.Context, approvals []*fleetv1.Approval) func(*fleetv1.Approval) bool {
 	r.authorsUnknown = false
 	if r.AuthorsVerified == nil || len(approvals) == 0 {

@@ -15,11 +15,11 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// HealthSource knows how current the inventory of each management cluster is.
+// HealthSource reports how current the inventory of each management cluster is.
 type HealthSource interface {
-	// ConfirmedAt is when the management cluster last answered while all its watches worked.
+	// ConfirmedAt returns when the management cluster last responded while all its watches were healthy.
 	ConfirmedAt(multicluster.ClusterName) time.Time
-	// Confirm asks it again, without waiting for the answer.
+	// Confirm probes the management cluster asynchronously.
 	Confirm(context.Context, multicluster.ClusterName)
 }
 
@@ -34,7 +34,8 @@ func (r *Reconciler) healthAsOf(inv observe.Inventory) map[string]time.Time {
 	return all
 }
 
-// confirmHealth asks the management clusters that a soak is waiting for, and returns when to decide again; zero if there are none.
+// confirmHealth probes the management clusters that a soak is waiting for. It returns when to decide again, or the zero
+// time if there are none.
 func (r *Reconciler) confirmHealth(ctx context.Context, ro *fleetv1.Rollout, d policy.Decision, now time.Time) time.Time {
 	if len(d.AwaitsHealthOf) == 0 {
 		return time.Time{}

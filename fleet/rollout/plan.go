@@ -27,26 +27,26 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// planner takes a new Rollout to its committed plan.
+// planner computes and commits the plan of a new Rollout.
 type planner struct {
-	hub    client.Writer
-	writer writer
-	clock  clock.PassiveClock
-	memory *memories
+	hub     client.Writer
+	writer  writer
+	clock   clock.PassiveClock
+	backlog *backlogs
 }
 
-// plan creates the ClusterUpgrades of a Rollout and then commits the plan. Before the commit each try updates them to
-// the current inventory; after it they stay as they are (law 15). After a crash before the commit, planning starts
-// again.
+// plan creates the ClusterUpgrades of a Rollout and then commits the plan. Before the commit each reconcile updates
+// them to the current inventory; after it they are fixed (invariant "Fixed membership"). After a crash before the
+// commit, planning starts again.
 func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventory) (committed bool, err error) {
 	ro := h.Rollout
 	if why := cmp.Or(h.Policy.Spec.WhyUnknown(), ro.Spec.Unreadable); why != "" {
 		h.PlanReason, h.PlanMessage = policy.ReasonUnknownField, why
-		pl.memory.of(ro).toCreate = nil
+		pl.backlog.of(ro).toCreate = nil
 		return false, nil
 	}
-	if m := pl.memory.of(ro); len(m.toCreate) > 0 {
-		return false, pl.createPiece(ctx, m)
+	if m := pl.backlog.of(ro); len(m.toCreate) > 0 {
+		return false, pl.createBatch(ctx, m)
 	}
 	if why := missingInventory(inv); why != "" {
 		h.PlanReason, h.PlanMessage = policy.ReasonInventoryIncomplete, why
@@ -73,11 +73,12 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 	if err != nil || made {
 		return false, err
 	}
-	pl.memory.of(ro).prediction = prediction{}
+	pl.backlog.of(ro).prediction = prediction{}
 	return true, pl.writer.writeStatus(ctx, ro, status)
 }
 
-// missingInventory says which management clusters have clusters that are not recorded yet.
+// missingInventory returns a message that lists the management clusters whose inventory is incomplete, or an empty
+// string.
 func missingInventory(inv observe.Inventory) string {
 	recorded := map[string]int32{}
 	for _, wc := range inv.Clusters {
@@ -103,12 +104,12 @@ func missingInventory(inv observe.Inventory) string {
 	return "waiting for the clusters of " + strings.Join(missing[:min(len(missing), shown)], ", ")
 }
 
-// syncUpgrades creates and deletes ClusterUpgrades until they match the plan, in pieces. It reports whether anything is
-// left to do: the plan is committed only when a later reconcile finds that they match.
+// syncUpgrades creates and deletes ClusterUpgrades until they match the plan, in batches. It reports whether anything
+// is left to do: the plan is committed only when a later reconcile finds that they match.
 func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, wanted observe.Hub) (bool, error) {
 	want := observe.ByName(observe.OwnUpgrades(wanted))
 	left := false
-	var stale []*fleetv1.ClusterUpgrade // not in the plan, or not like this
+	var stale []*fleetv1.ClusterUpgrade // These are not in the plan, or differ from it.
 	for _, cu := range observe.OwnUpgrades(*h) {
 		if w := want[cu.Name]; w == nil || !sameSpec(w, cu) {
 			left = true
@@ -116,30 +117,30 @@ func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, wanted obser
 				stale = append(stale, cu)
 			}
 		}
-		delete(want, cu.Name) // a stale one is created again after its deletion
+		delete(want, cu.Name) // A stale upgrade is recreated after its deletion.
 	}
-	if err := objects.Delete(ctx, pl.hub, piece(stale)...); err != nil || len(want) == 0 {
+	if err := objects.Delete(ctx, pl.hub, firstBatch(stale)...); err != nil || len(want) == 0 {
 		return left, err
 	}
-	m := pl.memory.of(h.Rollout)
+	m := pl.backlog.of(h.Rollout)
 	m.toCreate = slices.SortedFunc(maps.Values(want), func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Compare(a.Spec.Position, b.Spec.Position)
 	})
 	if now := pl.clock.Now(); m.prediction.result == nil || now.Sub(m.prediction.at) >= predictionInterval {
 		m.prediction = predict(observe.Fleet(wanted), "", now)
 	}
-	return true, pl.createPiece(ctx, m)
+	return true, pl.createBatch(ctx, m)
 }
 
-// createPiece creates the next ClusterUpgrades with their predictions, once these are known. Those that cannot be created are
-// tried again when the plan is compared next.
-func (pl planner) createPiece(ctx context.Context, m *memory) error {
+// createBatch creates the next ClusterUpgrades with their predictions, once these are known. Those that cannot be
+// created are retried when the plan is compared next.
+func (pl planner) createBatch(ctx context.Context, m *backlog) error {
 	if !m.prediction.ready() {
 		return nil
 	}
-	next := piece(m.toCreate)
+	next := firstBatch(m.toCreate)
 	if m.toCreate = m.toCreate[len(next):]; len(m.toCreate) == 0 {
-		m.toCreate = nil // frees them
+		m.toCreate = nil // Release the backing array.
 	}
 	for _, cu := range next {
 		if p, found := m.prediction.result[cu.Name]; found {
@@ -153,5 +154,5 @@ func (pl planner) createPiece(ctx context.Context, m *memory) error {
 func sameSpec(want, is *fleetv1.ClusterUpgrade) bool {
 	spec := is.Spec
 	spec.Predicted = want.Spec.Predicted
-	return reflect.DeepEqual(&want.Spec, &spec) || equality.Semantic.DeepEqual(want.Spec, spec) // the first is quicker
+	return reflect.DeepEqual(&want.Spec, &spec) || equality.Semantic.DeepEqual(want.Spec, spec) // DeepEqual is the fast path.
 }

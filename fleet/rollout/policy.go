@@ -60,18 +60,18 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 	return r.reconcileVersion(ctx, p)
 }
 
-// reconcileVersion compares the one version of a policy with that of its newest Rollout.
+// reconcileVersion compares the target of a single-version policy with that of its newest Rollout.
 func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	target, err := observe.Resolve(p.Spec.Target)
 	if err == nil {
-		err = r.mayInstall(target)
+		err = r.checkInstallable(target)
 	}
 	if err != nil {
 		return reconcile.Result{}, r.report(ctx, p, nil, &notReady{policy.ReasonInvalid, err.Error()}, nil)
 	}
 	newest, err := newestOf(ctx, r.Hub, p)
 	if err == nil && !current(p, newest, target) {
-		// The cache may not have seen our own last Rollout: read live before another one is created.
+		// The cache may lack the Rollout that was created last, so read from the API server before creating another.
 		newest, err = r.readLive(ctx, p)
 	}
 	if err != nil {
@@ -101,8 +101,8 @@ func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.Roll
 	return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, p, newest, why, behind)
 }
 
-// mayInstall returns why a target may not be carried out by this hub, whoever asks for it.
-func (r *PolicyReconciler) mayInstall(t fleetv1.Target) error {
+// checkInstallable returns an error if the hub's configuration forbids a target, regardless of the policy's author.
+func (r *PolicyReconciler) checkInstallable(t fleetv1.Target) error {
 	if !observe.Method(t.ClusterAPI).Traits().InstallsSnap {
 		return nil
 	}
@@ -112,8 +112,8 @@ func (r *PolicyReconciler) mayInstall(t fleetv1.Target) error {
 	return nil
 }
 
-// next creates the next Rollout of a policy. It returns none if this target was cancelled: why says when and how; nil
-// means that the policy's last Rollout was deleted.
+// next creates the next Rollout of a policy, unless its target was cancelled. In that case it returns no Rollout, and
+// either the reason, or nil if the policy's last Rollout was deleted.
 func (r *PolicyReconciler) next(
 	ctx context.Context, p *fleetv1.RolloutPolicy, newest *fleetv1.Rollout, target fleetv1.Target,
 ) (*fleetv1.Rollout, *notReady, error) {
@@ -126,11 +126,11 @@ func (r *PolicyReconciler) next(
 		}
 	}
 	ro := newRollout(p, target, max(numberOf(newest), p.Status.Number)+1)
-	return ro, nil, objects.Create(ctx, r.Hub, ro) // a second attempt has the same name
+	return ro, nil, objects.Create(ctx, r.Hub, ro) // The name is deterministic, so a retry creates no duplicate.
 }
 
-// calendars returns the first calendar of the policy that cannot be used, or nil. With such a calendar the policy is
-// planned, but nothing starts (law 9).
+// calendars reports the first calendar of the policy that cannot be used, if any. With such a calendar the policy is
+// planned, but nothing starts (invariant "Windows before each start").
 func (r *PolicyReconciler) calendars(ctx context.Context, p *fleetv1.RolloutPolicy) (*notReady, error) {
 	list, err := objects.List[fleetv1.MaintenanceCalendar](ctx, r.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
@@ -142,7 +142,7 @@ func (r *PolicyReconciler) calendars(ctx context.Context, p *fleetv1.RolloutPoli
 	return nil, nil //nolint:nilnil // all calendars are valid
 }
 
-// notReady is why a policy is not carried out.
+// notReady holds the reason and message of a policy's Ready=False condition.
 type notReady struct{ reason, message string }
 
 // readLive reads the newest Rollout and the policy's status without the cache.
@@ -161,8 +161,8 @@ func current(p *fleetv1.RolloutPolicy, newest *fleetv1.Rollout, target fleetv1.T
 		sameTarget(newest.Spec.Target, target)
 }
 
-// cancelled reports whether the last Rollout had this target and was deleted. That cancels it: only a Restart or a new target
-// starts another Rollout (law 6).
+// cancelled reports whether the last Rollout had this target and was deleted. That cancels it: only a Restart or a new
+// target starts another Rollout (invariant "Failure budget").
 func cancelled(p *fleetv1.RolloutPolicy, target fleetv1.Target) bool {
 	return p.Status.Number > 0 && p.Status.Rollout == Name(p, target, p.Status.Number)
 }
@@ -191,12 +191,13 @@ func newRollout(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) *
 // sameTarget reports whether two targets are the same. Both have their defaults filled in (see observe.Resolve).
 func sameTarget(a, b fleetv1.Target) bool { return equality.Semantic.DeepEqual(a, b) }
 
-// Name is the name of a Rollout: the policy's with 5 characters of a hash of its UID, the target and the number.
+// Name returns the name of a Rollout: the policy name, followed by 5 characters of a hash of the policy UID, the target
+// and the number.
 func Name(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) string {
 	text := fmt.Appendf(nil, "%s\x00%s\x00%s\x00%d", p.UID, observe.Text(target), target.Version, number)
 	target.Channel, target.Revision, target.LocalPath, target.Version = nil, nil, nil, ""
 	if rest, err := json.Marshal(target); err == nil && string(rest) != "{}" {
-		text = append(text, rest...) // any difference makes another target
+		text = append(text, rest...) // Every other field also identifies the target.
 	}
 	sum := sha256.Sum256(text)
 	return p.Name + "-" + hex.EncodeToString(sum[:])[:5]
@@ -208,7 +209,7 @@ func rolloutsOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) 
 	return slices.DeleteFunc(all, func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }), err
 }
 
-// newestOf is the newest Rollout of a policy, or nil.
+// newestOf returns the newest Rollout of a policy, or nil.
 func newestOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) (newest *fleetv1.Rollout, err error) {
 	all, err := rolloutsOf(ctx, c, p)
 	for _, ro := range all {
@@ -219,7 +220,7 @@ func newestOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) (n
 	return newest, err
 }
 
-// report writes on the policy whether it is accepted and planned. The progress is on the Rollout.
+// report updates the policy status with whether it is accepted and planned. Progress is reported on the Rollout.
 func (r *PolicyReconciler) report(
 	ctx context.Context, p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, why *notReady, behind *fleetv1.ClustersBehind,
 ) error {
@@ -263,7 +264,7 @@ func (r *PolicyReconciler) report(
 	return client.IgnoreNotFound(err)
 }
 
-// atTarget says why a Rollout upgrades no cluster, and how to ask for a newer patch.
+// atTarget explains why a Rollout upgrades no cluster, and how to target a newer patch version.
 func atTarget(ro *fleetv1.Rollout) string {
 	text := fmt.Sprintf("every selected cluster (%d) is already at the target", ro.Status.Plan.AtTarget)
 	if v := ro.Spec.Target.Version; version.OnlyMinor(v) {

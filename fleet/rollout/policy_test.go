@@ -60,7 +60,7 @@ func TestATargetCreatesOneRollout(t *testing.T) {
 	}
 }
 
-func TestAnOldCacheCausesNoSecondRollout(t *testing.T) {
+func TestAStaleCacheCausesNoSecondRollout(t *testing.T) {
 	h := newHub(t, newPolicy("k8s"))
 	h.freezeCache()
 	h.reconcilePolicy()
@@ -165,7 +165,7 @@ func TestThePolicyReportsItsState(t *testing.T) {
 			t.Errorf("%+v", c)
 		}
 	})
-	t.Run("nothing to do, and what would be", func(t *testing.T) {
+	t.Run("nothing to do, with a hint", func(t *testing.T) {
 		p := newPolicy("k8s")
 		p.Spec.Target.Version = ""
 		h := newHub(t, p)
@@ -182,7 +182,7 @@ func TestThePolicyReportsItsState(t *testing.T) {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 	})
-	t.Run("planned, with what it comes to", func(t *testing.T) {
+	t.Run("planned, with the effective values", func(t *testing.T) {
 		h := newHub(t, newPolicy("k8s"))
 		h.reconcilePolicy()
 		ro := h.allRollouts()[0]
@@ -229,7 +229,7 @@ func TestARefusedRolloutIsAnError(t *testing.T) {
 	}
 }
 
-func TestName(t *testing.T) {
+func TestRolloutNamesDependOnPolicyTargetAndNumber(t *testing.T) {
 	p := newPolicy(strings.Repeat("k", 40))
 	name := rollout.Name(p, first, 1)
 	if len(name) != 46 || !strings.HasPrefix(name, p.Name+"-") || len(validation.IsDNS1123Label(name)) > 0 {
@@ -252,7 +252,7 @@ func TestName(t *testing.T) {
 	}
 }
 
-// Only a new target starts another rollout (law 6).
+// Only a new target starts another rollout (invariant "Failure budget").
 func TestADeletedRolloutIsNotCreatedAgain(t *testing.T) {
 	h := newHub(t, newPolicy("k8s"))
 	h.reconcilePolicy()
@@ -310,7 +310,8 @@ func TestAnyChangeOfTheTargetCreatesARollout(t *testing.T) {
 	}
 }
 
-// Also after the Rollout was deleted, which cancels it: the hash in its name does not depend on the form.
+// This also holds after the Rollout was cancelled by deletion, because the hash in its name does not depend on the
+// form.
 func TestTheSameTargetInAnotherFormIsTheSameRollout(t *testing.T) {
 	zone := time.FixedZone("", 3600)
 	for name, change := range map[string]func(*fleetv1.Target){

@@ -20,39 +20,40 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Predictions are only information, so they must not slow the hub down.
+// Predictions are informational, so they must not slow the hub down.
 const (
 	// predictionInterval is the shortest time between two predictions for a rollout; delayedPredictionInterval applies
 	// when the only change is that clusters are late.
 	predictionInterval        = time.Minute
 	delayedPredictionInterval = 10 * time.Minute
-	// quickPrediction is the number of clusters up to which a prediction takes less time than the writes of a turn.
-	quickPrediction = 250
-	// predictionsAtOnce is how many are written in a predictionInterval.
-	predictionsAtOnce = 50
+	// syncPredictionLimit is the number of clusters up to which a prediction takes less time than the writes of one
+	// reconcile.
+	syncPredictionLimit = 250
+	// maxPredictionWrites is the maximum number of predictions written per predictionInterval.
+	maxPredictionWrites = 50
 	// minPredictionChange is how much a prediction must change before it is written again.
 	minPredictionChange = 10 * time.Minute
 )
 
-// prediction is the last one of a Rollout.
+// prediction holds the latest prediction for a Rollout.
 type prediction struct {
 	inputs string
 	at     time.Time
-	// running is where the result arrives; nil when it has.
+	// running delivers the result of a background prediction. It is nil once the result was received.
 	running chan map[string]fleetv1.Prediction
 	// result is kept until it is written.
 	result map[string]fleetv1.Prediction
 }
 
-// predict begins a prediction. That of a large rollout takes seconds, and is made beside the worker.
+// predict starts a prediction. A large rollout takes seconds to predict, so that runs in the background.
 func predict(f policy.Fleet, inputs string, now time.Time) prediction {
-	if len(f.Clusters) <= quickPrediction {
+	if len(f.Clusters) <= syncPredictionLimit {
 		return prediction{inputs: inputs, at: now, result: observe.Predictions(f, now)}
 	}
 	running := make(chan map[string]fleetv1.Prediction, 1)
 	go func() {
 		defer close(running)
-		defer func() { // as in a reconcile, one rollout must not end the hub
+		defer func() { // As in a reconcile, a panic in one rollout must not crash the hub.
 			if cause := recover(); cause != nil {
 				log.Log.Error(fmt.Errorf("panic: %v", cause), "predicting a rollout", "rollout", f.Name)
 			}
@@ -62,7 +63,7 @@ func predict(f policy.Fleet, inputs string, now time.Time) prediction {
 	return prediction{inputs: inputs, at: now, running: running}
 }
 
-// ready takes the result if it has arrived, and reports whether it is no longer waited for.
+// ready receives the result without blocking, and reports whether the prediction has finished.
 func (p *prediction) ready() bool {
 	select {
 	case p.result = <-p.running:
@@ -94,7 +95,7 @@ func (w writer) updatePredictions(
 		*last = predict(f, inputs, now)
 	}
 	if !last.ready() {
-		return nextTurn, nil
+		return batchDelay, nil
 	}
 	left, err := w.writePredictions(ctx, h, last.result)
 	if err != nil {
@@ -125,12 +126,12 @@ func predictionOverdue(h observe.Hub, now time.Time) bool {
 
 // needsPrediction reports whether a cluster of the rollout has not started yet, or is in progress.
 func needsPrediction(h observe.Hub, cu *fleetv1.ClusterUpgrade) bool {
-	atWork := cu.Spec.Intent == fleetv1.IntentRun || cu.Spec.Intent == fleetv1.IntentHold
+	inProgress := cu.Spec.Intent == fleetv1.IntentRun || cu.Spec.Intent == fleetv1.IntentHold
 	return cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Ineligible == nil &&
-		!policy.ClusterPhase(cu.Status.Phase).Ended() && (atWork || observe.NeverAsked(cu))
+		!policy.ClusterPhase(cu.Status.Phase).Ended() && (inProgress || observe.NeverAsked(cu))
 }
 
-// writePredictions writes the predictions that changed. It returns left when there are more than it may write at once.
+// writePredictions writes up to maxPredictionWrites changed predictions, and reports whether more are left.
 func (w writer) writePredictions(
 	ctx context.Context, h observe.Hub, all map[string]fleetv1.Prediction,
 ) (left bool, err error) {
@@ -146,7 +147,7 @@ func (w writer) writePredictions(
 		if !predictionChanged(cu.Spec.Predicted, next) {
 			continue
 		}
-		if wrote == predictionsAtOnce {
+		if wrote == maxPredictionWrites {
 			return true, nil
 		}
 		wrote++
@@ -157,8 +158,8 @@ func (w writer) writePredictions(
 	return false, nil
 }
 
-// keepStart returns the prediction with the start and the window that were predicted before, if the cluster was
-// already asked to start.
+// keepStart returns the prediction with the start and the window that were predicted before, if the cluster has already
+// been started.
 func keepStart(cu *fleetv1.ClusterUpgrade, p fleetv1.Prediction) *fleetv1.Prediction {
 	if was := cu.Spec.Predicted; was != nil && !observe.NeverAsked(cu) {
 		p.StartAt, p.Window = was.StartAt, was.Window
@@ -166,8 +167,8 @@ func keepStart(cu *fleetv1.ClusterUpgrade, p fleetv1.Prediction) *fleetv1.Predic
 	return &p
 }
 
-// writePrediction writes a prediction. For a cluster that was not asked to start it also records the new generation,
-// so that this write is not mistaken for a start.
+// writePrediction writes a prediction. For a cluster that has not been started, it also records the new generation, so
+// that this write is not mistaken for a start.
 func (w writer) writePrediction(ctx context.Context, cu *fleetv1.ClusterUpgrade, p *fleetv1.Prediction) error {
 	next := cu.DeepCopy()
 	next.Spec.Predicted = p
@@ -177,8 +178,8 @@ func (w writer) writePrediction(ctx context.Context, cu *fleetv1.ClusterUpgrade,
 	return w.patchUpgrade(ctx, cu, next)
 }
 
-// keepSlotFree records that the next change of a waiting upgrade's spec is only information. Otherwise the upgrade would count as in
-// progress until its status has that generation.
+// keepSlotFree records that the next change of a waiting upgrade's spec is informational. Otherwise the upgrade would
+// count as in progress until its status has that generation.
 func keepSlotFree(next *fleetv1.ClusterUpgrade) {
 	metav1.SetMetaDataAnnotation(&next.ObjectMeta, observe.PredictionAnnotation, strconv.FormatInt(next.Generation+1, 10))
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// predictions are the predicted start times, by the last part of the ClusterUpgrade's name.
+// predictions returns the predicted start times, by the last part of the ClusterUpgrade's name.
 func (h *hub) predictions(rollout string) map[string]time.Time {
 	h.t.Helper()
 	all := map[string]time.Time{}
@@ -66,7 +66,7 @@ func TestAnEditUpdatesPredictionsWithinAMinute(t *testing.T) {
 		if cu.Annotations[observe.PredictionAnnotation] == "" {
 			t.Errorf("%s does not say that nothing but its prediction was written", cu.Name)
 		}
-		cu.Generation++ // as a real API server does
+		cu.Generation++ // A real API server does this.
 		if observe.InFlight(&cu) {
 			t.Errorf("%s holds a slot", cu.Name)
 		}
@@ -80,7 +80,7 @@ func TestAnEditUpdatesPredictionsWithinAMinute(t *testing.T) {
 	}
 }
 
-// versions are the resourceVersions of all ClusterUpgrades.
+// versions returns the resourceVersions of all ClusterUpgrades.
 func (h *hub) versions() map[string]string {
 	h.t.Helper()
 	all := map[string]string{}

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rollout carries out a RolloutPolicy: it creates a Rollout for each target, commits its plan, decides which
+// Package rollout executes a RolloutPolicy: it creates a Rollout for each target, commits its plan, decides which
 // clusters may start, and writes that as the intents of their ClusterUpgrades. It reads and writes the hub only.
 package rollout
 
@@ -33,10 +33,11 @@ import (
 )
 
 const (
-	// staleCacheDelay is how soon to try again when the cache has not seen our own last write. Usually its event comes
-	// first.
+	// staleCacheDelay is the requeue delay when the cache lacks this controller's last write. The watch event usually
+	// arrives sooner.
 	staleCacheDelay = time.Second
-	// releaseTimeout is how long the deletion of a Rollout waits until its upgrades are withdrawn (law 20).
+	// releaseTimeout is how long the deletion of a Rollout waits until its upgrades are withdrawn
+	// (invariant "Bounded deletion").
 	releaseTimeout = 20 * time.Second
 )
 
@@ -61,20 +62,20 @@ type Reconciler struct {
 	// AuthorsVerified returns a function that reports whether the API server verified the author of an Approval.
 	// Without it, or after an error, no author is verified.
 	AuthorsVerified func(context.Context, []*fleetv1.Approval) (func(*fleetv1.Approval) bool, error)
-	// UnverifiedAction says why the API server did not verify the author of a RolloutAction; empty if it did. Without it no
-	// action is carried out.
+	// UnverifiedAction returns why the API server did not verify the author of a RolloutAction, or an empty string. If
+	// it is nil, all actions are refused.
 	UnverifiedAction func(context.Context, *fleetv1.RolloutAction) (string, error)
-	// Health tells how current the health of clusters is. Without it, health counts as current.
+	// Health reports how current the health of clusters is. If it is nil, health counts as current.
 	Health HealthSource
-	// Events records events about what no status keeps. It may be nil.
+	// Events records Kubernetes events. It may be nil.
 	Events events.EventRecorder
 
 	fresh    freshness
 	compiled observe.Calendars
-	memory   memories
-	// decided has the keys of the Rollouts for which Decided is true.
+	backlog  backlogs
+	// decided holds the keys of the Rollouts for which Decided is true.
 	decided sync.Map
-	// applied has, by Rollout, the controls for which the cache has all stops.
+	// applied holds, for each Rollout, the last result of controlsFingerprint for which all resulting stops are in the cache.
 	applied sync.Map
 	// authorsUnknown is true when the last check of the authors of Approvals failed. No event reports when it works
 	// again, so it is retried.
@@ -83,26 +84,26 @@ type Reconciler struct {
 
 func (r *Reconciler) inputs() inputs       { return inputs{r.Hub, r.HubNamespace} }
 func (r *Reconciler) writer() writer       { return writer{r.Hub, &r.fresh, r.RateLimit} }
-func (r *Reconciler) planner() planner     { return planner{r.Hub, r.writer(), r.Clock, &r.memory} }
-func (r *Reconciler) finalizer() finalizer { return finalizer{r.Hub, r.Live, &r.memory} }
+func (r *Reconciler) planner() planner     { return planner{r.Hub, r.writer(), r.Clock, &r.backlog} }
+func (r *Reconciler) finalizer() finalizer { return finalizer{r.Hub, r.Live, &r.backlog} }
 
 func (r *Reconciler) actionRunner() actionRunner {
 	return actionRunner{r.Hub, r.Live, r.writer(), r.Clock, r.UnverifiedAction, r.decide}
 }
 
-// Reconcile plans a Rollout that has no plan; for any other it decides which clusters may start. What people ask of it
-// comes first. The status of a Rollout that has ended is never written again.
+// Reconcile plans a new Rollout, or decides which clusters of a planned one may start. Pending RolloutActions are
+// handled first. The status of a Rollout that has ended is never written again.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ro, err := r.read(ctx, req.NamespacedName)
 	if apierrors.IsNotFound(err) {
 		r.forget(req.NamespacedName)
-		return r.again(reconcile.Result{}, cmp.Or(r.actionRunner().answerWithoutRollout(ctx, req.NamespacedName), r.finalizer().deleteUpgradesOf(ctx, req.NamespacedName)))
+		return r.withRequeue(reconcile.Result{}, cmp.Or(r.actionRunner().handleOrphanedActions(ctx, req.NamespacedName), r.finalizer().deleteUpgradesOf(ctx, req.NamespacedName)))
 	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	if err := r.goOn(ctx, ro); err != nil {
-		return r.again(reconcile.Result{}, err)
+	if err := r.writePendingBatch(ctx, ro); err != nil {
+		return r.withRequeue(reconcile.Result{}, err)
 	}
 	h, inv, current, err := r.gather(ctx, ro)
 	if err != nil {
@@ -113,38 +114,39 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	ro = h.Rollout
 	if len(h.Actions) > 0 {
-		return r.again(reconcile.Result{}, r.actionRunner().act(ctx, h, h.Actions[0])) // the event of the write triggers the next reconcile
+		return r.withRequeue(reconcile.Result{}, r.actionRunner().act(ctx, h, h.Actions[0])) // The write triggers the next reconcile.
 	}
 	if ro.Status.EndedAt != nil {
 		return r.afterEnd(ctx, h)
 	}
 	if changed, err := r.storeChecks(ctx, h); changed {
-		return r.again(reconcile.Result{}, err)
+		return r.withRequeue(reconcile.Result{}, err)
 	}
 	if isPlanning(ro) && h.Policy != nil && !h.Superseded {
-		return r.again(r.planAndReport(ctx, h, inv))
+		return r.withRequeue(r.planAndReport(ctx, h, inv))
 	}
-	r.memory.of(ro).toCreate = nil
-	return r.again(r.decide(ctx, h))
+	r.backlog.of(ro).toCreate = nil
+	return r.withRequeue(r.decide(ctx, h))
 }
 
-// planAndReport works on the plan, and says what it waits for unless it is committed then.
+// planAndReport advances the plan. While that is not committed, it reports the reason in the status.
 func (r *Reconciler) planAndReport(ctx context.Context, h observe.Hub, inv observe.Inventory) (reconcile.Result, error) {
 	committed, err := r.planner().plan(ctx, &h, inv)
 	if err != nil || committed {
-		return reconcile.Result{}, err // the event of the write triggers the next reconcile
+		return reconcile.Result{}, err // The write triggers the next reconcile.
 	}
 	result, err := r.decide(ctx, h)
-	if err == nil && len(r.memory.of(h.Rollout).toCreate) > 0 {
-		err = errMore
+	if err == nil && len(r.backlog.of(h.Rollout).toCreate) > 0 {
+		err = errMoreBatches
 	}
 	return result, err
 }
 
-// again decides soon again if work is left, if an object has changed since it was read, or if the authors of Approvals could not be checked.
-func (r *Reconciler) again(result reconcile.Result, err error) (reconcile.Result, error) {
-	if errors.Is(err, errMore) {
-		return reconcile.Result{RequeueAfter: nextTurn}, nil
+// withRequeue schedules an early reconcile if work is left, if an object has changed since it was read, or if the authors of
+// Approvals could not be checked.
+func (r *Reconciler) withRequeue(result reconcile.Result, err error) (reconcile.Result, error) {
+	if errors.Is(err, errMoreBatches) {
+		return reconcile.Result{RequeueAfter: batchDelay}, nil
 	}
 	if apierrors.IsConflict(err) {
 		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
@@ -165,7 +167,7 @@ func (r *Reconciler) afterEnd(ctx context.Context, h observe.Hub) (reconcile.Res
 }
 
 // read reads a Rollout. One without a plan is read live: if its plan is already committed, planning again would delete
-// running upgrades (law 15).
+// running upgrades (invariant "Fixed membership").
 func (r *Reconciler) read(ctx context.Context, key types.NamespacedName) (*fleetv1.Rollout, error) {
 	ro := &fleetv1.Rollout{}
 	if err := r.Hub.Get(ctx, key, ro); err != nil || ro.Status.Plan != nil {
@@ -185,7 +187,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
 	}
 	if key := client.ObjectKeyFromObject(ro); len(stops) == 0 {
-		if r.applied.Store(key, controlsOf(h)); len(others) == 0 {
+		if r.applied.Store(key, controlsFingerprint(h)); len(others) == 0 {
 			r.decided.Store(key, nil)
 		}
 	}
@@ -205,11 +207,11 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 			return reconcile.Result{}, err
 		}
 	}
-	if err := cmp.Or(r.writer().writeSpecs(ctx, piece(others)), r.writer().requestChecks(ctx, h, d)); err != nil {
+	if err := cmp.Or(r.writer().writeSpecs(ctx, firstBatch(others)), r.writer().requestChecks(ctx, h, d)); err != nil {
 		return reconcile.Result{}, err
 	}
-	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetails(&ro.Status, &status) {
-		return reconcile.Result{RequeueAfter: wait}, nil // the intents are written; details may wait
+	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetailsChanged(&ro.Status, &status) {
+		return reconcile.Result{RequeueAfter: wait}, nil // The intents are written, and status details can wait.
 	}
 	if err := r.reportStatus(ctx, ro, status, f, d); err != nil {
 		return reconcile.Result{}, err
@@ -217,17 +219,17 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if !ro.DeletionTimestamp.IsZero() {
 		return r.finalizer().release(ctx, ro, h, now)
 	}
-	again, err := r.writer().updatePredictions(ctx, h, f, &r.memory.of(ro).prediction, now)
-	return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.RequeueAt(next, now), again)}, err
+	predictAfter, err := r.writer().updatePredictions(ctx, h, f, &r.backlog.of(ro).prediction, now)
+	return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.RequeueAt(next, now), predictAfter)}, err
 }
 
-// onlyDetails reports whether a status may be written later. Requesters and failed checks could not be derived again.
-func onlyDetails(was, is *fleetv1.RolloutStatus) bool {
+// onlyDetailsChanged reports whether a status may be written later. Requesters and failed checks could not be derived again.
+func onlyDetailsChanged(was, is *fleetv1.RolloutStatus) bool {
 	return is.Phase == was.Phase && is.Wave == was.Wave && is.EndedAt == nil && slices.Equal(is.RequestedBy, was.RequestedBy) &&
 		len(is.CheckHistory.Failures) == len(was.CheckHistory.Failures)
 }
 
-// status is the new status of the Rollout after a decision.
+// status returns the new status of the Rollout after a decision.
 func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) fleetv1.RolloutStatus {
 	s := report.Rollout(h.Rollout, f, d, now)
 	s.CheckHistory.Failures, s.Caveat = checkFailures(h), f.Caveat
@@ -237,7 +239,7 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 		return s
 	}
 	if text := covered.Text(); len(text) <= fleetv1.MaxSettings {
-		s.Settings = text // otherwise the next digest covers the settings of that time
+		s.Settings = text // If they do not fit, the next digest covers the settings that are current then.
 	}
 	if !report.Ended(s.Phase) {
 		s.ETA = observe.ETA(h)
@@ -245,8 +247,8 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 	return s
 }
 
-// intents returns the specs that change: those that stop a cluster, and the others. A start is written on the hub before anything is
-// written to a management cluster (law 4).
+// intents returns the specs that change: those that stop a cluster, and the others. A start is written on the hub
+// before anything is written to a management cluster (invariant "Intent before effect").
 func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUpgrade) *metav1.Time) (stops, others []desiredSpec) {
 	held := map[string]*fleetv1.Waiting{}
 	for _, hold := range d.Held {
@@ -272,7 +274,7 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
 		spec.Hold, spec.WindowEnd = held[cu.Name], windowEnd(cu)
 		if spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.NotAfterPool != cu.Spec.NotAfterPool ||
-			spec.WindowEnd != cu.Spec.WindowEnd { // most have no hold, and need no deep comparison
+			spec.WindowEnd != cu.Spec.WindowEnd { // Most upgrades have no hold, and need no deep comparison.
 			wants = append(wants, desiredSpec{cu, spec})
 		}
 	}
@@ -301,15 +303,15 @@ func deadlineFor(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.Cluster
 	return spec.NotAfterFor, spec.NotAfterPool
 }
 
-// controlsOf identifies the versions of the objects with which users stop a rollout.
-func controlsOf(h observe.Hub) string {
+// controlsFingerprint identifies the versions of the objects with which users stop a rollout.
+func controlsFingerprint(h observe.Hub) string {
 	all := []string{fmt.Sprint(h.Rollout.UID, h.Rollout.DeletionTimestamp.IsZero(), h.Rollout.Status.Phase == fleetv1.RolloutCancelled)}
 	add := func(o client.Object) { all = append(all, fmt.Sprint(o.GetUID(), o.GetGeneration())) }
 	if h.Policy != nil {
 		add(h.Policy)
 	}
 	if h.Catalog != nil {
-		all = append(all, fmt.Sprint(h.Catalog.UID, h.Catalog.ResourceVersion)) // a withdrawal is in its status
+		all = append(all, fmt.Sprint(h.Catalog.UID, h.Catalog.ResourceVersion)) // Withdrawn releases are in the status.
 	}
 	for _, o := range h.Freezes {
 		add(o)
@@ -324,10 +326,10 @@ func controlsOf(h observe.Hub) string {
 	return strings.Join(all, ",")
 }
 
-// Current reports whether the intents of a Rollout's clusters reflect its policy, Freezes, calendars and actions as the cache has them.
-// Any goroutine may call it.
+// Current reports whether the intents of a Rollout's clusters reflect its policy, Freezes, calendars and actions in
+// their cached versions. It is safe for concurrent use.
 func (r *Reconciler) Current(ctx context.Context, rollout types.NamespacedName) bool {
 	applied, found := r.applied.Load(rollout)
 	h := observe.Hub{Rollout: &fleetv1.Rollout{}}
-	return found && r.Hub.Get(ctx, rollout, h.Rollout) == nil && r.inputs().readControls(ctx, &h) == nil && applied == controlsOf(h)
+	return found && r.Hub.Get(ctx, rollout, h.Rollout) == nil && r.inputs().readControls(ctx, &h) == nil && applied == controlsFingerprint(h)
 }

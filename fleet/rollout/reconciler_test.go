@@ -23,7 +23,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// fleet is a hub with policy k8s, its Rollout, and three clusters of one management cluster.
+// fleet returns a hub with policy k8s, its Rollout, and three clusters of one management cluster.
 func fleet(t *testing.T) (h *hub, name string) {
 	t.Helper()
 	h = newHub(t, newPolicy("k8s"), member("mgmt-a", 3), newCluster("a"), newCluster("b"), newCluster("c"))
@@ -31,7 +31,7 @@ func fleet(t *testing.T) (h *hub, name string) {
 	return h, h.allRollouts()[0].Name
 }
 
-// started is a fleet with a committed plan, whose first cluster is running.
+// started returns a fleet with a committed plan, whose first cluster is running.
 func started(t *testing.T) (h *hub, name string) {
 	t.Helper()
 	h, name = fleet(t)
@@ -71,7 +71,7 @@ func TestAPlanIsCommittedWhenAllUpgradesExist(t *testing.T) {
 	}
 }
 
-func TestTheSpecOfAClusterUpgrade(t *testing.T) {
+func TestAClusterUpgradeIsCreatedWithThePlannedSpec(t *testing.T) {
 	h, name := fleet(t)
 	if _, err := h.reconcile(name); err != nil {
 		t.Fatal(err)
@@ -148,7 +148,7 @@ func uids(upgrades []fleetv1.ClusterUpgrade) map[string]types.UID {
 	return all
 }
 
-// After the commit, deleted clusters stay in the plan and new ones do not join it (law 15).
+// After the commit, deleted clusters stay in the plan and new ones do not join it (invariant "Fixed membership").
 func TestThePlanFollowsTheInventoryUntilTheCommit(t *testing.T) {
 	h, name := fleet(t)
 	if _, err := h.reconcile(name); err != nil {
@@ -192,7 +192,7 @@ func (h *hub) remove(cluster string) {
 	}
 }
 
-// A new process with an old cache must not delete running upgrades.
+// A new process with a stale cache must not delete running upgrades.
 func TestACommittedPlanIsNotRepeated(t *testing.T) {
 	h, name := fleet(t)
 	if _, err := h.reconcile(name); err != nil {
@@ -220,8 +220,8 @@ func TestACommittedPlanIsNotRepeated(t *testing.T) {
 	}
 }
 
-// A decision waits until the cache has seen the last one (law 4).
-func TestALimitHoldsWithAnOldCache(t *testing.T) {
+// A decision waits until the cache has seen the last one (invariant "Intent before effect").
+func TestALimitHoldsWithAStaleCache(t *testing.T) {
 	h, name := fleet(t)
 	for range 2 {
 		if _, err := h.reconcile(name); err != nil {
@@ -244,7 +244,7 @@ func TestALimitHoldsWithAnOldCache(t *testing.T) {
 	}
 }
 
-// A new leader reads live while the cache has not seen the start by the last leader (law 4).
+// A new leader reads live while the cache has not seen the start by the last leader (invariant "Intent before effect").
 func TestALimitHoldsAcrossLeaders(t *testing.T) {
 	h, name := fleet(t)
 	for range 2 {
@@ -267,8 +267,8 @@ func TestALimitHoldsAcrossLeaders(t *testing.T) {
 	}
 }
 
-// withStaleCache is a fleet with a committed plan. In the old cache that is returned one cluster could not start, so
-// that a decision on it would start another one.
+// withStaleCache returns a fleet with a committed plan, and a stale cache in which one cluster cannot start. A decision
+// based on that cache would start a different cluster.
 func withStaleCache(t *testing.T) (h *hub, name string, old client.Reader) {
 	t.Helper()
 	h, name = fleet(t)
@@ -349,7 +349,7 @@ func TestAHubThatMayNotLeadStartsNothing(t *testing.T) {
 	}
 }
 
-// Running clusters of the old rollout count against the limit of the new one (law 4).
+// Running clusters of the old rollout count against the limit of the new one (invariant "Intent before effect").
 func TestANewTargetStopsTheOldRollout(t *testing.T) {
 	h, old := started(t)
 	h.setTarget(second)
@@ -378,7 +378,7 @@ func TestANewTargetStopsTheOldRollout(t *testing.T) {
 	}
 }
 
-// Running upgrades are withdrawn, and the Rollout is deleted after that or after 20 s (law 20).
+// Running upgrades are withdrawn, and the Rollout is deleted after that or after 20 s (invariant "Bounded deletion").
 func TestDeletingARolloutCancelsIt(t *testing.T) {
 	for name, settles := range map[string]bool{"and settled": true, "of a member that is away": false} {
 		t.Run(name, func(t *testing.T) {
@@ -412,7 +412,7 @@ func TestDeletingARolloutCancelsIt(t *testing.T) {
 	}
 }
 
-// One of them is added after the Rollout was read.
+// One finalizer is added after the Rollout was read.
 func TestDeletingKeepsOtherFinalizers(t *testing.T) {
 	h, rollout := started(t)
 	ro := &fleetv1.Rollout{}
@@ -481,7 +481,7 @@ func TestPlanningWaitsUntilSomethingCanBeUpgraded(t *testing.T) {
 			"InventoryIncomplete",
 			"waiting for the clusters of mgmt-a (1 of 2 recorded)",
 		},
-		"a member was never looked at": {
+		"a management cluster was never reconciled": {
 			[]client.Object{member("mgmt-a", 1), newCluster("a"), silent},
 			"InventoryIncomplete",
 			"waiting for the clusters of mgmt-b (not reconciled yet)",

@@ -20,17 +20,17 @@ import (
 )
 
 // record creates the record of a Rollout that ends with this status. It must exist before the status is written: a
-// Rollout that has ended is not looked at again.
+// Rollout that has ended is not evaluated again.
 func (f finalizer) record(ctx context.Context, h observe.Hub, s fleetv1.RolloutStatus) error {
 	if s.EndedAt == nil || h.Rollout.Status.EndedAt != nil {
 		return nil
 	}
-	m, parts := f.memory.of(h.Rollout), record.Parts(h, s)
+	m, parts := f.backlog.of(h.Rollout), record.Parts(h, s)
 	if m.toRecord == nil {
 		m.toRecord = parts[1:]
 	}
-	if len(m.toRecord) > recordsPerTurn {
-		return cmp.Or(f.recordPiece(ctx, m), errMore)
+	if len(m.toRecord) > recordBatchSize {
+		return cmp.Or(f.recordBatch(ctx, m), errMoreBatches)
 	}
 	if err := record.Write(ctx, unlessTerminating{f.hub}, slices.Concat(parts[:1], m.toRecord)); err != nil {
 		m.toRecord = nil
@@ -40,11 +40,11 @@ func (f finalizer) record(ctx context.Context, h observe.Hub, s fleetv1.RolloutS
 	return nil
 }
 
-// recordPiece creates the next parts of a record that lacks more than those of one turn.
-func (f finalizer) recordPiece(ctx context.Context, m *memory) error {
-	err := objects.Create(ctx, unlessTerminating{f.hub}, m.toRecord[:recordsPerTurn]...)
-	if m.toRecord = m.toRecord[recordsPerTurn:]; err != nil {
-		m.toRecord = nil // it is begun again
+// recordBatch creates the next batch of parts of a record that is too large for one reconcile.
+func (f finalizer) recordBatch(ctx context.Context, m *backlog) error {
+	err := objects.Create(ctx, unlessTerminating{f.hub}, m.toRecord[:recordBatchSize]...)
+	if m.toRecord = m.toRecord[recordBatchSize:]; err != nil {
+		m.toRecord = nil // The next reconcile starts over.
 	}
 	return err
 }
@@ -53,7 +53,7 @@ func (f finalizer) recordPiece(ctx context.Context, m *memory) error {
 // deleted with the namespace.
 type unlessTerminating struct{ client.Writer }
 
-// Create creates an object.
+// Create creates an object, and ignores the error for a terminating namespace.
 func (w unlessTerminating) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
 	if err := w.Writer.Create(ctx, o, opts...); !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		return err
@@ -61,8 +61,8 @@ func (w unlessTerminating) Create(ctx context.Context, o client.Object, opts ...
 	return nil
 }
 
-// endedBy is a status with the time of its end, for a deleted Rollout that could not end in time.
-func endedBy(s fleetv1.RolloutStatus, now time.Time) fleetv1.RolloutStatus {
+// withEndTime returns the status with endedAt defaulted to now, for a deleted Rollout that did not end in time.
+func withEndTime(s fleetv1.RolloutStatus, now time.Time) fleetv1.RolloutStatus {
 	s.EndedAt = cmp.Or(s.EndedAt, fleetv1.WholeSeconds(now))
 	return s
 }

@@ -17,7 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// records are the parts of all records.
+// records returns the parts of all records.
 func (h *hub) records() []fleetv1.RolloutRecord {
 	h.t.Helper()
 	return h.list(&fleetv1.RolloutRecordList{}).(*fleetv1.RolloutRecordList).Items
@@ -45,7 +45,7 @@ func (h *hub) delete(o client.Object) {
 }
 
 // The hub crashes before it writes the status with endedAt: the record exists, and stays as it is.
-func TestLaw23_TheRecordExistsBeforeTheEnd(t *testing.T) {
+func TestTheRecordIsCreatedBeforeTheRolloutEnds(t *testing.T) {
 	h, name := started(t)
 	crash := errors.New("crash")
 	h.rollouts.Hub = interceptor.NewClient(h.cache.(client.WithWatch), interceptor.Funcs{SubResourcePatch: func(
@@ -99,7 +99,7 @@ func TestADeletedRolloutHasARecord(t *testing.T) {
 	}
 }
 
-func TestToDeleteARolloutThatHasEndedDoesNotCancelIt(t *testing.T) {
+func TestDeletingAnEndedRolloutDoesNotCancelIt(t *testing.T) {
 	h, name := started(t)
 	h.finish(name)
 	ro := &fleetv1.Rollout{}

@@ -16,7 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// createRestarted creates the Rollout for a Restart. Its name follows from its number, so that a second attempt creates no second one.
+// createRestarted creates the Rollout for a Restart. Its name follows from its number, so that a retry creates no
+// duplicate.
 func (r actionRunner) createRestarted(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64, a *fleetv1.RolloutAction,
 ) (message string, err error) {
@@ -34,7 +35,7 @@ func (r actionRunner) createRestarted(
 	return restarted(ro), nil
 }
 
-// restartNumber is the number of the Rollout for a Restart. It is the same in a second attempt.
+// restartNumber returns the number of the Rollout that a Restart creates. It is stable across retries.
 func restartNumber(h observe.Hub, a *fleetv1.RolloutAction) int64 {
 	if !h.Rollout.Spec.Step {
 		return h.Rollout.Spec.Number + 1
@@ -42,7 +43,7 @@ func restartNumber(h observe.Hub, a *fleetv1.RolloutAction) int64 {
 	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
 		return h.Rollouts[i].Spec.Number
 	}
-	return max(observe.NextNumber(policyOfName(h), h.Rollouts), h.Rollout.Spec.Number+1)
+	return max(observe.NextNumber(policyByName(h), h.Rollouts), h.Rollout.Spec.Number+1)
 }
 
 func restarted(ro *fleetv1.Rollout) string {
@@ -64,7 +65,7 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 		return "", "", err
 	}
 	if i := slices.IndexFunc(rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
-		return fleetv1.ActionDone, restarted(rollouts[i]), nil // by an earlier attempt
+		return fleetv1.ActionDone, restarted(rollouts[i]), nil // An earlier attempt created it.
 	}
 	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, r.live, client.InNamespace(a.Namespace))
 	if err != nil {
@@ -84,7 +85,7 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 	return fleetv1.ActionRefused, missing, nil
 }
 
-// restartStep restarts a step without a Rollout, unless it has got one since the status of its policy was written.
+// restartStep restarts a step without a Rollout, unless one was created since the status of its policy was written.
 func (r actionRunner) restartStep(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
 ) (fleetv1.ActionResult, string, error) {

@@ -29,7 +29,7 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 	edited := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	return objects.NewController(mgr, "rolloutpolicy", "policy", 4).
 		For(&fleetv1.RolloutPolicy{}, edited).
-		Watches(&fleetv1.Rollout{}, referenced(func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }), builder.WithPredicates(shownOnPolicy())).
+		Watches(&fleetv1.Rollout{}, enqueueReferenced(func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }), builder.WithPredicates(shownOnPolicy())).
 		Watches(&fleetv1.MaintenanceCalendar{}, handler.EnqueueRequestsFromMapFunc(r.policiesOfCalendar), edited).
 		Watches(&fleetv1.VersionCatalog{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
@@ -51,8 +51,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.Check{}, open, edited).
 		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(rolloutOfRun), runs.Changed())).
 		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfFreeze), edited).
-		Watches(&fleetv1.Approval{}, referenced(func(a *fleetv1.Approval) string { return a.Spec.Rollout })).
-		Watches(&fleetv1.RolloutAction{}, referenced(rolloutOfAction)).
+		Watches(&fleetv1.Approval{}, enqueueReferenced(func(a *fleetv1.Approval) string { return a.Spec.Rollout })).
+		Watches(&fleetv1.RolloutAction{}, enqueueReferenced(rolloutOfAction)).
 		Watches(&fleetv1.WorkloadCluster{}, handler.EnqueueRequestsFromMapFunc(r.inputs().unplannedRollouts)).
 		Watches(&fleetv1.WorkloadCluster{}, open,
 			builder.WithPredicates(objects.Changed(observe.AffectsRollout))).
@@ -60,7 +60,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Complete(watchdog.Track("rollout", r))
 }
 
-// shownOnPolicy filters out the progress of a Rollout: each look at a policy goes through the whole fleet.
+// shownOnPolicy passes only the Rollout changes that affect the policy status, because each reconcile of a policy scans
+// the whole fleet.
 func shownOnPolicy() predicate.Predicate {
 	shown := func(ro *fleetv1.Rollout) []any {
 		var s fleetv1.RolloutPolicyStatus
@@ -72,8 +73,9 @@ func shownOnPolicy() predicate.Predicate {
 	})
 }
 
-// referenced enqueues the object that another one of its namespace names, unless that name is empty.
-func referenced[T client.Object](name func(T) string) handler.EventHandler {
+// enqueueReferenced returns a handler that enqueues the object with the given name in the same namespace, unless the name is
+// empty.
+func enqueueReferenced[T client.Object](name func(T) string) handler.EventHandler {
 	return handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 		if from, is := o.(T); is && name(from) != "" {
 			return []reconcile.Request{request(o.GetNamespace(), name(from))}
@@ -82,7 +84,7 @@ func referenced[T client.Object](name func(T) string) handler.EventHandler {
 	})
 }
 
-// rolloutOfAction is the rollout that a RolloutAction names, until the action has a result.
+// rolloutOfAction returns the rollout that a RolloutAction names, until the action has a result.
 func rolloutOfAction(a *fleetv1.RolloutAction) string {
 	if a.Status.Result != "" {
 		return ""
@@ -128,7 +130,7 @@ func (in inputs) rolloutsOfUpgrade(ctx context.Context, o client.Object) []recon
 	}
 	own := request(cu.Namespace, cu.Spec.Rollout.Name)
 	if cu.Status.Phase == "" && observe.NeverAsked(cu) {
-		return []reconcile.Request{own} // it is only planned
+		return []reconcile.Request{own} // It is only planned, so it frees no slot.
 	}
 	return append(in.openRollouts(ctx, o), own)
 }

@@ -11,7 +11,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestOnlyWhatAPolicyShowsOfItsRolloutWakesIt(t *testing.T) {
+func TestOnlyRolloutChangesShownOnThePolicyEnqueueIt(t *testing.T) {
 	type status = fleetv1.RolloutStatus
 	plan, waiting := &fleetv1.RolloutPlan{Total: 3}, &fleetv1.Waiting{Message: "for something"}
 	for name, c := range map[string]struct {

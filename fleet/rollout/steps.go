@@ -60,15 +60,15 @@ func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPol
 	if s.Rollouts, err = rolloutsOf(ctx, r.Hub, p); err != nil || p.Spec.Target.Follow == nil {
 		return s, err
 	}
-	if s.Catalog, err = optional[fleetv1.VersionCatalog](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.Catalog); err != nil {
+	if s.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.Catalog); err != nil {
 		return s, err
 	}
-	s.After, err = optional[fleetv1.RolloutPolicy](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.After)
+	s.After, err = getOptional[fleetv1.RolloutPolicy](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.After)
 	return s, err
 }
 
-// optional returns an object; nil if it has no name or does not exist.
-func optional[T any, P object[T]](ctx context.Context, c client.Reader, namespace, name string) (o P, err error) {
+// getOptional returns the named object, or nil if the name is empty or the object does not exist.
+func getOptional[T any, P object[T]](ctx context.Context, c client.Reader, namespace, name string) (o P, err error) {
 	if name == "" {
 		return o, nil
 	}
@@ -123,7 +123,7 @@ func (r *PolicyReconciler) followers(ctx context.Context, o client.Object) []rec
 	})
 }
 
-// restartableStep returns the target that a Restart of a Rollout starts again although that does not exist.
+// restartableStep returns the target of the policy step whose Rollout, now deleted, had the given name.
 func restartableStep(p *fleetv1.RolloutPolicy, name string) (fleetv1.Target, bool) {
 	for _, step := range p.Status.Steps {
 		if step.Rollout == name {

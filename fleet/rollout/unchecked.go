@@ -28,7 +28,7 @@ func (w writer) markUnchecked(ctx context.Context, h observe.Hub, d policy.Decis
 		return nil
 	}
 	changes := uncheckedChanges(h, d, s)
-	for _, change := range piece(changes) {
+	for _, change := range firstBatch(changes) {
 		next := change.cluster.DeepCopy()
 		if metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.UncheckedAnnotation, change.baseline); change.passed {
 			delete(next.Annotations, fleetv1.UncheckedAnnotation)
@@ -37,8 +37,8 @@ func (w writer) markUnchecked(ctx context.Context, h observe.Hub, d policy.Decis
 			return fmt.Errorf("annotating WorkloadCluster %s: %w", next.Name, err)
 		}
 	}
-	if len(changes) > pieceSize && s.EndedAt != nil {
-		return errMore
+	if len(changes) > batchSize && s.EndedAt != nil {
+		return errMoreBatches
 	}
 	return nil
 }
@@ -91,7 +91,8 @@ func lastUpgrades(all []*fleetv1.ClusterUpgrade) map[string]*fleetv1.ClusterUpgr
 	return last
 }
 
-// activeAt is when an upgrade last started a node group or found its cluster at the target; zero if it has done neither.
+// activeAt returns when an upgrade last started a node group or found its cluster at the target, or the zero time if it
+// has done neither.
 func activeAt(cu *fleetv1.ClusterUpgrade) time.Time {
 	at := fleetv1.Instant(cu.Status.ProvenSince)
 	if cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Status.Reason == policy.ReasonCheckFailed {

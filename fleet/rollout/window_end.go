@@ -12,7 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// windowEnds returns a function for the field windowEnd of an upgrade. Only a method that continues without the hub needs it.
+// windowEnds returns a function that computes spec.windowEnd of an upgrade. Only a method that continues without the
+// hub needs it.
 func windowEnds(f policy.Fleet, now time.Time) func(*fleetv1.ClusterUpgrade) *metav1.Time {
 	if f.Method.Traits().NeedsPermission {
 		return func(*fleetv1.ClusterUpgrade) *metav1.Time { return nil }
@@ -23,11 +24,11 @@ func windowEnds(f policy.Fleet, now time.Time) func(*fleetv1.ClusterUpgrade) *me
 		stored := cu.Spec.WindowEnd
 		switch {
 		case cu.Spec.Intent == fleetv1.IntentWait, cu.Status.Settled && cu.Status.EndedAt != nil:
-			return stored // it is not in progress
+			return stored // The upgrade is not in progress.
 		case !found:
 			return nil
 		case end.Equal(now) && stored != nil && !stored.After(now):
-			return stored // it closed earlier
+			return stored // The window closed earlier.
 		}
 		return fleetv1.WholeSeconds(end)
 	}

@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 )
 
-// stopsAtOnce is how many stops are written in parallel.
-const stopsAtOnce = 128
+// maxParallelStops is how many stops are written in parallel.
+const maxParallelStops = 128
 
 // writer stores the results of decisions, and notes its writes so that the next decision waits until the cache has them.
 type writer struct {
@@ -44,18 +44,18 @@ func (w desiredSpec) stops() bool {
 	return was.Intent == fleetv1.IntentRun && (is.Intent != fleetv1.IntentRun || earlier)
 }
 
-// writeStops writes all stops, before anything else of a decision.
+// writeStops writes all stops in parallel. They are the first writes of a decision.
 func (w writer) writeStops(ctx context.Context, h observe.Hub, stops []desiredSpec) error {
 	errs := make([]error, len(stops))
 	var group errgroup.Group
-	group.SetLimit(stopsAtOnce)
+	group.SetLimit(maxParallelStops)
 	for i, want := range stops {
 		group.Go(func() error {
 			errs[i] = w.writeStop(ctx, want)
 			return nil
 		})
 	}
-	_ = group.Wait() // the errors are in errs
+	_ = group.Wait() // The errors are collected in errs.
 	err := objects.Join(errs...)
 	if err != nil {
 		w.fresh.invalidate(h.Rollout.Namespace)
@@ -74,9 +74,9 @@ func (w writer) writeStop(ctx context.Context, want desiredSpec) error {
 	return nil
 }
 
-// writeSpecs writes the spec of each cluster, even if writing another one fails (case C075). A conflict is returned
-// only when there is no other error. After any other error it is unknown whether the write succeeded, so the next
-// decision uses a live list (law 4).
+// writeSpecs writes the spec of each cluster, even if writing another one fails. A conflict is returned only when there
+// is no other error. After any other error it is unknown whether the write succeeded, so the next decision uses a live
+// list (invariant "Intent before effect").
 func (w writer) writeSpecs(ctx context.Context, wants []desiredSpec) error {
 	var errs []error
 	var stale error
@@ -96,7 +96,7 @@ func (w writer) writeSpecs(ctx context.Context, wants []desiredSpec) error {
 // writeSpec writes the spec of a ClusterUpgrade if it has changed.
 func (w writer) writeSpec(ctx context.Context, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) error {
 	if equality.Semantic.DeepEqual(spec, cu.Spec) {
-		return nil // nothing has changed
+		return nil
 	}
 	next := cu.DeepCopy()
 	next.Spec = spec
@@ -110,7 +110,7 @@ func (w writer) writeSpec(ctx context.Context, cu *fleetv1.ClusterUpgrade, spec 
 	return w.patchUpgrade(ctx, cu, next)
 }
 
-// patchUpgrade writes what differs between cu and next, and remembers the write, so that the next decision sees it.
+// patchUpgrade patches cu to match next, and records the write so that the next decision sees it.
 func (w writer) patchUpgrade(ctx context.Context, cu, next *fleetv1.ClusterUpgrade) error {
 	if err := w.hub.Patch(ctx, next, client.MergeFromWithOptions(cu, client.MergeFromWithOptimisticLock{})); err != nil {
 		return fmt.Errorf("writing ClusterUpgrade %s: %w", cu.Name, err)
@@ -119,7 +119,7 @@ func (w writer) patchUpgrade(ctx context.Context, cu, next *fleetv1.ClusterUpgra
 	return nil
 }
 
-// writeStatus writes the status if it has changed, and remembers the write, so that the next decision sees it.
+// writeStatus writes the status if it has changed, and records the write, so that the next decision sees it.
 func (w writer) writeStatus(ctx context.Context, ro *fleetv1.Rollout, s fleetv1.RolloutStatus) error {
 	wrote, err := objects.WriteStatus(ctx, w.hub, ro, &ro.Status, s)
 	if client.IgnoreNotFound(err) != nil {

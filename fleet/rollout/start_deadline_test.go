@@ -12,8 +12,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// The end is calculated for machines of one role, so no machine of another role starts before it is updated.
-func TestLaw10TheEndOfAnIntentNamesItsRole(t *testing.T) {
+// The start deadline is calculated for machines of one role, so no machine of another role starts before it is updated.
+func TestTheStartDeadlineNamesItsRole(t *testing.T) {
 	for text, c := range map[string]struct {
 		workers time.Duration
 		until   string
@@ -59,7 +59,7 @@ func TestLaw10TheEndOfAnIntentNamesItsRole(t *testing.T) {
 			is(fleetv1.RoleWorkers, c.until)
 			h.setStatus(name+"-a", func(s *fleetv1.ClusterUpgradeStatus) { s.Owners[1].Done = 3 })
 			h.settle(name)
-			is(fleetv1.RoleWorkers, "2026-11-30T06:00:00Z") // all machines have started
+			is(fleetv1.RoleWorkers, "2026-11-30T06:00:00Z") // All machines have started.
 		})
 	}
 }

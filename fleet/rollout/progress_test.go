@@ -23,7 +23,7 @@ import (
 // errNotLeader is the error of writes when the hub may no longer be the leader.
 var errNotLeader = errors.New("the lease is old")
 
-// twoWavePolicy is the policy k8s with a wave for clusters a and b, and a wave for the rest.
+// twoWavePolicy returns the policy k8s with a wave for clusters a and b, and a wave for the rest.
 func twoWavePolicy(concurrency int32) *fleetv1.RolloutPolicy {
 	p := newPolicy("k8s")
 	p.Spec.Waves = []fleetv1.Wave{
@@ -33,7 +33,7 @@ func twoWavePolicy(concurrency int32) *fleetv1.RolloutPolicy {
 	return p
 }
 
-// newRollout is a hub with a policy, its Rollout, and clusters of one management cluster.
+// newRollout returns a hub with a policy, its Rollout, and clusters of one management cluster.
 func newRollout(t *testing.T, p *fleetv1.RolloutPolicy, clusters ...string) (h *hub, name string) {
 	t.Helper()
 	objects := []client.Object{p, member("mgmt-a", int32(len(clusters)))}
@@ -45,7 +45,7 @@ func newRollout(t *testing.T, p *fleetv1.RolloutPolicy, clusters ...string) (h *
 	return h, h.allRollouts()[0].Name
 }
 
-// active are the intents other than Wait, by the last part of the ClusterUpgrade's name.
+// active returns the intents other than Wait, by the last part of the ClusterUpgrade's name.
 func (h *hub) active(rollout string) map[string]fleetv1.Intent {
 	h.t.Helper()
 	all := map[string]fleetv1.Intent{}
@@ -57,8 +57,8 @@ func (h *hub) active(rollout string) map[string]fleetv1.Intent {
 	return all
 }
 
-// There are never more than two clusters in flight, even if the cache is old and hubs restart at random.
-func TestC050_ALimitHoldsWhateverTheCacheShows(t *testing.T) {
+// There are never more than two clusters in progress, even if the cache is stale and hubs restart at random.
+func TestALimitHoldsWithStaleCachesAndRestarts(t *testing.T) {
 	const runs, looks, limit = 12, 24, 2
 	for seed := range uint64(runs) {
 		random := rand.New(rand.NewPCG(seed, 50))
@@ -102,7 +102,7 @@ func (h *hub) inFlight() int {
 	return n
 }
 
-// finishOne lets one of the clusters in flight succeed.
+// finishOne lets one of the clusters in progress succeed.
 func (h *hub) finishOne(random *rand.Rand) {
 	h.t.Helper()
 	var running []string
@@ -116,8 +116,8 @@ func (h *hub) finishOne(random *rand.Rand) {
 	}
 }
 
-// An old cache causes no second start, status write or event.
-func TestC128_ACacheThatIsBehindDelaysAndRepeatsNothing(t *testing.T) {
+// A stale cache causes no second start, status write or event.
+func TestAStaleCacheOnlyDelaysDecisions(t *testing.T) {
 	h, name := rolloutAt(t, "2026-11-30T01:00:00Z", policyWith("nights"), calendar("nights", "0 2 * * *", 4*time.Hour))
 	h.settle(name)
 	h.at("2026-11-30T07:00:00Z")
@@ -138,7 +138,7 @@ func TestC128_ACacheThatIsBehindDelaysAndRepeatsNothing(t *testing.T) {
 }
 
 // The new process gets no events from before its start.
-func TestC053_TheNextWaveBeginsAfterARestart(t *testing.T) {
+func TestTheNextWaveStartsAfterARestart(t *testing.T) {
 	h, name := newRollout(t, twoWavePolicy(2), "a", "b", "c")
 	h.settle(name)
 	if diff := cmp.Diff(map[string]fleetv1.Intent{"a": "Run", "b": "Run"}, h.active(name)); diff != "" {
@@ -158,7 +158,7 @@ func TestC053_TheNextWaveBeginsAfterARestart(t *testing.T) {
 	}
 }
 
-func TestLaw15_AWaveIsClosedBeforeTheNextStarts(t *testing.T) {
+func TestAWaveIsClosedBeforeTheNextStarts(t *testing.T) {
 	h, name := newRollout(t, twoWavePolicy(2), "a", "b", "c")
 	h.settle(name)
 	h.succeed(name + "-a")
@@ -176,7 +176,7 @@ func TestLaw15_AWaveIsClosedBeforeTheNextStarts(t *testing.T) {
 }
 
 // Cluster d is added with the labels of the wave, c is deleted.
-func TestC062_WhoJoinsOrLeavesDoesNotStopTheRun(t *testing.T) {
+func TestAddedAndDeletedClustersDoNotStopTheRollout(t *testing.T) {
 	h, name := newRollout(t, newPolicy("k8s"), "a", "b", "c")
 	h.settle(name)
 	h.succeed(name + "-a")
@@ -216,12 +216,13 @@ func (h *hub) atTarget(cluster string) {
 	}
 }
 
-// Who is selected after the plan was committed, and whoever else is left, is seen on the policy. Nothing starts again.
-func TestLaw15_WhoJoinsLaterIsBehindAndNotUpgraded(t *testing.T) {
+// The policy status lists the clusters that were selected after the plan was committed, and any others that are behind.
+// No new rollout starts.
+func TestAClusterAddedLaterIsBehindAndNotUpgraded(t *testing.T) {
 	h, name := newRollout(t, newPolicy("k8s"), "a", "b")
 	behind := func() *fleetv1.ClustersBehind {
 		result, err := h.policies.Reconcile(t.Context(), request("k8s"))
-		if err != nil || result.RequeueAfter != time.Minute { // docs/policy.md: at most a minute old
+		if err != nil || result.RequeueAfter != time.Minute { // The list is documented to be at most a minute old.
 			t.Errorf("looks again after %s, %v", result.RequeueAfter, err)
 		}
 		p := &fleetv1.RolloutPolicy{}
@@ -253,15 +254,15 @@ func TestLaw15_WhoJoinsLaterIsBehindAndNotUpgraded(t *testing.T) {
 	}
 }
 
-// heldFor is why a ClusterUpgrade is held.
-func (h *hub) heldFor(name string) *fleetv1.Waiting {
+// holdReason returns why a ClusterUpgrade is held.
+func (h *hub) holdReason(name string) *fleetv1.Waiting {
 	h.t.Helper()
 	cu := &fleetv1.ClusterUpgrade{}
 	h.get(name, cu)
 	return cu.Spec.Hold
 }
 
-// Machines in progress finish first, and deleting the Freeze continues the rollout (law 22).
+// Machines in progress finish first, and deleting the Freeze continues the rollout (invariant "Every stop counts").
 func TestAFreezeInTheHubNamespaceStopsEveryPolicy(t *testing.T) {
 	h, name := started(t)
 	h.startMachine(name + "-a")
@@ -285,14 +286,14 @@ func TestAFreezeInTheHubNamespaceStopsEveryPolicy(t *testing.T) {
 	if s := h.status(name); h.running() != 0 || h.holding() != 1 || s.Waiting == nil || s.Waiting.Reason != "Frozen" {
 		t.Errorf("%d run, %d hold, waiting %+v", h.running(), h.holding(), s.Waiting)
 	}
-	if why := h.heldFor(name + "-a"); why == nil || why.Reason != "Frozen" || !strings.Contains(why.Message, "INC0042") {
+	if why := h.holdReason(name + "-a"); why == nil || why.Reason != "Frozen" || !strings.Contains(why.Message, "INC0042") {
 		t.Errorf("its ClusterUpgrade is told %+v", why)
 	}
-	for _, paused := range []bool{true, false} { // it stays held, but the reason changes
+	for _, paused := range []bool{true, false} { // The cluster stays held, but the reason changes.
 		h.policy(func(s *fleetv1.RolloutPolicySpec) { s.Paused = paused })
 		h.settle(name)
 		want := map[bool]string{true: "Paused", false: "Frozen"}[paused]
-		if why := h.heldFor(name + "-a"); h.holding() != 1 || why == nil || why.Reason != want {
+		if why := h.holdReason(name + "-a"); h.holding() != 1 || why == nil || why.Reason != want {
 			t.Errorf("paused %v: %d hold, it is told %+v", paused, h.holding(), why)
 		}
 	}
@@ -303,7 +304,7 @@ func TestAFreezeInTheHubNamespaceStopsEveryPolicy(t *testing.T) {
 	if h.running() != 1 {
 		t.Errorf("%d run when it is gone", h.running())
 	}
-	if why := h.heldFor(name + "-a"); why != nil {
+	if why := h.holdReason(name + "-a"); why != nil {
 		t.Errorf("it runs and is told %+v", why)
 	}
 }
@@ -351,8 +352,8 @@ func TestAWaveStartsWhenItIsApproved(t *testing.T) {
 	}
 }
 
-// TestWhoAskedCannotApproveAfterTheEditOfSomebodyElse: the Rollout remembers them.
-func TestWhoAskedCannotApproveAfterTheEditOfSomebodyElse(t *testing.T) {
+// The Rollout keeps earlier requesters in its status.
+func TestARequesterCannotApproveAfterAnotherUsersEdit(t *testing.T) {
 	p := newPolicy("k8s")
 	p.Spec.Waves[0].Approval, p.Spec.Change = &fleetv1.ApprovalGate{Count: 1}, &fleetv1.Change{RequestedBy: "joe"}
 	h, name := newRollout(t, p, "a", "b")

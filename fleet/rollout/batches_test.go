@@ -17,10 +17,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// The only worker decides about all rollouts. None may keep it while it writes a large plan, starts or stops many clusters, or
-// deletes it.
-func TestALargeRolloutLetsOthersInBetween(t *testing.T) {
-	const most = 25 // writes in one turn
+// A single worker reconciles all Rollouts. None may occupy it while writing a large plan, starting or stopping many
+// clusters, or being deleted.
+func TestALargeRolloutDoesNotStarveOthers(t *testing.T) {
+	const most = 25 // writes per reconcile
 	clusters := numbered(2*most + 10)
 	p := newPolicy("k8s")
 	p.Spec.Waves[0].MaxConcurrency = new(intstr.FromString("100%"))
@@ -49,7 +49,7 @@ func TestALargeRolloutLetsOthersInBetween(t *testing.T) {
 	}
 	turns("starting", func() bool { return h.running() == len(clusters) })
 	edit(h, newPolicy("k8s"), func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = true })
-	if _, err := h.reconcile(name); err != nil || h.running() > 0 { // stops are not written in turns
+	if _, err := h.reconcile(name); err != nil || h.running() > 0 { // Stops are not batched.
 		t.Fatalf("%d clusters run after the first turn of a pause: %v", h.running(), err)
 	}
 	for _, c := range clusters {
@@ -66,7 +66,7 @@ func TestALargeRolloutLetsOthersInBetween(t *testing.T) {
 	}
 }
 
-func TestAnActionAboutManyClustersIsCarriedOutInTurnsAndAnsweredLast(t *testing.T) {
+func TestALargeActionIsAppliedInBatchesBeforeItsResultIsWritten(t *testing.T) {
 	clusters := numbered(61)
 	h, name := newRollout(t, newPolicy("k8s"), clusters...)
 	h.settle(name)
@@ -74,7 +74,7 @@ func TestAnActionAboutManyClustersIsCarriedOutInTurnsAndAnsweredLast(t *testing.
 	for _, c := range clusters[1:] {
 		paths = append(paths, "mgmt-a/shop/"+c)
 	}
-	h.ask("not-these", name, fleetv1.VerbSkip, paths...)
+	h.createAction("not-these", name, fleetv1.VerbSkip, paths...)
 	for _, want := range []int{25, 50, 60} {
 		result, err := h.rollouts.Reconcile(t.Context(), request(name))
 		if err != nil {
@@ -101,7 +101,7 @@ func numbered(n int) []string {
 	return names
 }
 
-func TestALargeRolloutIsPredictedAndRecordedInTurns(t *testing.T) {
+func TestALargeRolloutIsPredictedAndRecordedInBatches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		clusters := numbered(510)
 		h, name := newRollout(t, newPolicy("k8s"), clusters...)
@@ -130,7 +130,7 @@ func TestALargeRolloutIsPredictedAndRecordedInTurns(t *testing.T) {
 	})
 }
 
-func TestLaw21AnUnknownFieldStopsAPlanThatIsHalfWritten(t *testing.T) {
+func TestAnUnknownFieldStopsAPartlyWrittenPlan(t *testing.T) {
 	h, name := newRollout(t, newPolicy("k8s"), numbered(175)...)
 	turn := func(after time.Duration, want int) {
 		t.Helper()

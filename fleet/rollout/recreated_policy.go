@@ -17,8 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// inherited returns why a target does not start: an earlier policy of the same name had it, and its Rollout has not ended, or was cancelled
-// and has the returned record. To delete a policy and to create it again is not a new intent.
+// inherited returns why a target must not start because of an earlier policy with the same name and target. Either that
+// policy's Rollout has not ended, or it was cancelled, in which case its record is returned too. Recreating a policy
+// does not override a cancellation.
 func (r *PolicyReconciler) inherited(ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target) (*notReady, *fleetv1.RolloutRecord, error) {
 	all, err := objects.List[fleetv1.Rollout](ctx, r.Live, client.InNamespace(p.Namespace), client.MatchingLabels{observe.PolicyLabel: p.Name})
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// A policy that was deleted and created again is the same intent if it has the same target.
-func TestAPolicyThatComesBack(t *testing.T) {
+// Recreating a policy with the same target does not override a cancellation.
+func TestARecreatedPolicyInheritsACancellation(t *testing.T) {
 	for name, c := range map[string]struct {
 		finished bool
 		target   fleetv1.Target
@@ -57,7 +57,7 @@ func TestAPolicyThatComesBack(t *testing.T) {
 			if !c.starts && !(strings.HasPrefix(is, "Cancelled: ") && strings.HasSuffix(is, c.says+old+" -n fleet")) {
 				t.Errorf("it says %s", is)
 			}
-			h.ask("anew", old, fleetv1.VerbRestart)
+			h.createAction("anew", old, fleetv1.VerbRestart)
 			h.settle(old)
 			h.reconcilePolicy()
 			if got := h.result("anew"); strings.HasPrefix(got, "Done ") == c.starts || len(h.allRollouts()) != 2 {
@@ -67,8 +67,8 @@ func TestAPolicyThatComesBack(t *testing.T) {
 	}
 }
 
-// There is nothing that an action could name.
-func TestAPolicyThatComesBackWithoutItsCancelledRollout(t *testing.T) {
+// No Rollout is left for an action to reference.
+func TestARecreatedPolicyInheritsTheCancellationOfADeletedRollout(t *testing.T) {
 	h, old := started(t)
 	ro := &fleetv1.Rollout{}
 	h.get(old, ro)
@@ -79,7 +79,7 @@ func TestAPolicyThatComesBackWithoutItsCancelledRollout(t *testing.T) {
 	again := newPolicy("k8s")
 	h.delete(again)
 	again.UID = ""
-	h.create1(again)
+	h.mustCreate(again)
 	h.reconcilePolicy()
 	h.get("k8s", again)
 	c := meta.FindStatusCondition(again.Status.Conditions, fleetv1.ReadyCondition)

@@ -41,7 +41,7 @@ func (h *hub) interceptPatches(answer func(cu client.Object, patch func() error)
 
 var errAnswer = errors.New("the API server is unreachable")
 
-func TestC075_AFailedWriteStopsNoOther(t *testing.T) {
+func TestAFailedWriteDoesNotPreventOtherWrites(t *testing.T) {
 	p := newPolicy("k8s")
 	p.Spec.Waves[0].MaxConcurrency = new(intstr.FromInt32(3))
 	h := newHub(t, p, member("mgmt-a", 3), newCluster("a"), newCluster("b"), newCluster("c"))
@@ -72,7 +72,7 @@ func TestC075_AFailedWriteStopsNoOther(t *testing.T) {
 }
 
 // With every third write refused a rollout needs at most twice as many decisions, and none of them is an error.
-func TestC129_ConflictsDelayARolloutAndStopNothing(t *testing.T) {
+func TestConflictsOnlyDelayARollout(t *testing.T) {
 	decisions := func(refused int) int {
 		h, name := newRollout(t, newPolicy("k8s"), "a", "b", "c", "d", "e")
 		writes := 0
@@ -100,7 +100,7 @@ func TestC129_ConflictsDelayARolloutAndStopNothing(t *testing.T) {
 }
 
 // The write succeeded, but its response was lost and the cache has not seen it.
-func TestLaw4AfterAnUnclearWriteTheHubReadsLive(t *testing.T) {
+func TestAWriteWithAnUnknownOutcomeForcesAnUncachedRead(t *testing.T) {
 	h := newHub(t, newPolicy("k8s"), member("mgmt-a", 2), newCluster("a"), newCluster("b"))
 	h.reconcilePolicy()
 	name := h.allRollouts()[0].Name
@@ -141,13 +141,13 @@ func TestLaw4AfterAnUnclearWriteTheHubReadsLive(t *testing.T) {
 	if _, err := h.reconcile(name); err != nil {
 		t.Fatal(err)
 	}
-	want := map[string]string{name + "-a": "Wait act", name + "-b": "Wait act"} // a keeps its slot until it is released
+	want := map[string]string{name + "-a": "Wait act", name + "-b": "Wait act"} // Cluster a keeps its slot until it is released.
 	if diff := cmp.Diff(want, h.intents()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 
-func TestADeletedRolloutIsNoError(t *testing.T) {
+func TestADeletedRolloutIsNotAnError(t *testing.T) {
 	h, name := started(t)
 	under := h.cache.(client.WithWatch)
 	gone := apierrors.NewNotFound(fleetv1.GroupVersion.WithResource("rollouts").GroupResource(), name)

@@ -33,7 +33,7 @@ const namespace = "fleet"
 // hub is the hub's API server with a cache that can be frozen.
 type hub struct {
 	t *testing.T
-	// live is the API server; cache is what the controllers read.
+	// live is the API server, and cache is the client from which the controllers read.
 	live, cache client.Client
 	clock       *clocktesting.FakeClock
 	// frozen replaces the cache while it is set; with onlyRollouts it does so for Rollouts only.
@@ -171,7 +171,6 @@ func (h *hub) upgrades() []fleetv1.ClusterUpgrade {
 	return h.list(&fleetv1.ClusterUpgradeList{}).(*fleetv1.ClusterUpgradeList).Items
 }
 
-// running counts the clusters whose intent is Run.
 func (h *hub) running() int {
 	h.t.Helper()
 	n := 0
@@ -215,7 +214,7 @@ func request(name string) reconcile.Request {
 	return reconcile.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: name}}
 }
 
-// member is a ManagementCluster that is ready and has this number of clusters.
+// member returns a ManagementCluster that is ready and has this number of clusters.
 func member(name string, clusters int32) *fleetv1.ManagementCluster {
 	return &fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("uid-" + name)},
@@ -227,7 +226,7 @@ func member(name string, clusters int32) *fleetv1.ManagementCluster {
 	}
 }
 
-// newCluster is a healthy WorkloadCluster of mgmt-a at v1.33.4.
+// newCluster returns a healthy WorkloadCluster of mgmt-a at v1.33.4.
 func newCluster(name string) *fleetv1.WorkloadCluster {
 	count := func(name string) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: name, Count: 3}} }
 	return &fleetv1.WorkloadCluster{
@@ -300,7 +299,7 @@ func (h *hub) setStatus(name string, change func(*fleetv1.ClusterUpgradeStatus))
 	}
 }
 
-// intents are the intents of all clusters.
+// intents returns the intents of all clusters.
 func (h *hub) intents() map[string]string {
 	h.t.Helper()
 	all := map[string]string{}
@@ -310,7 +309,7 @@ func (h *hub) intents() map[string]string {
 	return all
 }
 
-// changedIntents are the intents that differ from before.
+// changedIntents returns the intents that differ from before.
 func (h *hub) changedIntents(before map[string]string) string {
 	h.t.Helper()
 	return cmp.Diff(before, h.intents())

@@ -51,7 +51,7 @@ func (h *hub) patchPolicySpecs(patch string) {
 	h.policies.Hub, h.rollouts.Hub = h.cache, h.cache
 }
 
-func TestLaw21APolicyWithAnUnknownFieldIsNotAccepted(t *testing.T) {
+func TestAPolicyWithAnUnknownFieldIsNotAccepted(t *testing.T) {
 	cases := map[string]struct{ patch, field, explain string }{
 		"matchExpressions beside matchLabels": {
 			`{"clusters":{"selector":{"matchLabels":{"tier":"prod"},"matchExpresions":[{"key":"region"}]}}}`,
@@ -63,7 +63,7 @@ func TestLaw21APolicyWithAnUnknownFieldIsNotAccepted(t *testing.T) {
 		},
 		"paused": {`{"puased":true}`, "spec.puased", "rolloutpolicy.spec"},
 		"order":  {`{"upgrade":{"oder":"WorkersOnly"}}`, "spec.upgrade.oder", "rolloutpolicy.spec.upgrade"},
-		"a wave's": {
+		"in a wave": {
 			`{"waves":[{"name":"rest","rest":true,"maxConcurency":1}]}`, "spec.waves[0].maxConcurency", "rolloutpolicy.spec.waves",
 		},
 	}
@@ -96,7 +96,7 @@ func TestLaw21APolicyWithAnUnknownFieldIsNotAccepted(t *testing.T) {
 	}
 }
 
-// waits is why a Rollout waits.
+// waits returns why a Rollout waits.
 func (h *hub) waits(name string) (phase fleetv1.RolloutPhase, reason, message string) {
 	h.t.Helper()
 	ro := &fleetv1.Rollout{}
@@ -107,7 +107,7 @@ func (h *hub) waits(name string) (phase fleetv1.RolloutPhase, reason, message st
 	return ro.Status.Phase, ro.Status.Waiting.Reason, ro.Status.Waiting.Message
 }
 
-func TestLaw21ARolloutWhosePolicyHasAnUnknownFieldIsNotPlanned(t *testing.T) {
+func TestARolloutWhosePolicyHasAnUnknownFieldIsNotPlanned(t *testing.T) {
 	h, name := fleet(t)
 	h.patchPolicySpecs(`{"clusters":{"managmentClusterSelector":{}}}`)
 	h.settle(name)
@@ -123,7 +123,7 @@ func TestLaw21ARolloutWhosePolicyHasAnUnknownFieldIsNotPlanned(t *testing.T) {
 	}
 }
 
-func TestLaw21AnUnknownFieldInItsPolicyStopsARollout(t *testing.T) {
+func TestAnUnknownFieldInItsPolicyStopsARollout(t *testing.T) {
 	h, name := started(t)
 	h.patchPolicySpecs(`{"puased":true}`)
 	h.settle(name)

@@ -14,8 +14,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// passes lets time pass, and has the hub decide whenever it asked for that. The hub is another process each time.
-func (h *hub) passes(name, until string) {
+// runUntil advances the clock, and reconciles at each requeue time. The hub is restarted for each reconcile.
+func (h *hub) runUntil(name, until string) {
 	h.t.Helper()
 	end, err := time.Parse(time.RFC3339, until)
 	if err != nil {
@@ -39,10 +39,10 @@ func TestAWaveIsAnnouncedOnce(t *testing.T) {
 		edit  func(*fleetv1.RolloutPolicySpec)
 		want  []string
 	}{
-		"15 minutes before":                   {from: "2026-12-05T01:00:00Z", want: []string{soon + "15m, at 2026-12-05T02:00:00Z"}},
-		"at once where less is left":          {from: "2026-12-05T01:51:00Z", want: []string{soon + "9m, at 2026-12-05T02:00:00Z"}},
-		"not where it begins within a minute": {from: "2026-12-05T01:59:30Z"},
-		"not where it begins at once":         {from: "2026-12-05T02:00:00Z"},
+		"15 minutes before":                {from: "2026-12-05T01:00:00Z", want: []string{soon + "15m, at 2026-12-05T02:00:00Z"}},
+		"immediately if less time is left": {from: "2026-12-05T01:51:00Z", want: []string{soon + "9m, at 2026-12-05T02:00:00Z"}},
+		"not if it starts within a minute": {from: "2026-12-05T01:59:30Z"},
+		"not if it starts immediately":     {from: "2026-12-05T02:00:00Z"},
 		"not while the policy is paused": {
 			from: "2026-12-05T01:00:00Z", edit: func(p *fleetv1.RolloutPolicySpec) { p.Paused = true },
 		},
@@ -64,7 +64,7 @@ func TestAWaveIsAnnouncedOnce(t *testing.T) {
 			}
 			h, name := rolloutAt(t, c.from, p, objects...)
 			h.settle(name)
-			h.passes(name, "2026-12-05T02:30:00Z")
+			h.runUntil(name, "2026-12-05T02:30:00Z")
 			if diff := cmp.Diff(c.want, h.newEvents()); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}

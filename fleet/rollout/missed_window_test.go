@@ -11,7 +11,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestC042_AMissedOpeningIsReportedOnceAcrossRestarts(t *testing.T) {
+func TestAMissedWindowIsReportedOnceAcrossRestarts(t *testing.T) {
 	p := policyWith("nights")
 	p.Spec.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1}
 	h, name := rolloutAt(t, "2026-11-30T01:00:00Z", p, calendar("nights", "0 2 * * *", 4*time.Hour))

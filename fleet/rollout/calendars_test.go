@@ -16,7 +16,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// calendar opens at each time of a cron schedule, for d.
+// calendar returns a calendar with a window of duration d at each time of a cron schedule.
 func calendar(name, schedule string, d time.Duration) *fleetv1.MaintenanceCalendar {
 	return &fleetv1.MaintenanceCalendar{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID("uid-" + name), Generation: 1},
@@ -26,7 +26,7 @@ func calendar(name, schedule string, d time.Duration) *fleetv1.MaintenanceCalend
 	}
 }
 
-// policyWith is the policy k8s with calendars. Its machines take five minutes each.
+// policyWith returns the policy k8s with calendars. Its machines take five minutes each.
 func policyWith(calendars ...string) *fleetv1.RolloutPolicy {
 	p := newPolicy("k8s")
 	p.Spec.AnyTime, p.Spec.Calendars = nil, calendars
@@ -36,7 +36,7 @@ func policyWith(calendars ...string) *fleetv1.RolloutPolicy {
 	return p
 }
 
-// rolloutAt is a hub at a given time with policy k8s, its Rollout, and two clusters of one management cluster.
+// rolloutAt returns a hub at a given time with policy k8s, its Rollout, and two clusters of one management cluster.
 func rolloutAt(t *testing.T, at string, p *fleetv1.RolloutPolicy, calendars ...client.Object) (h *hub, name string) {
 	t.Helper()
 	h = newHub(t, append(calendars, p, member("mgmt-a", 2), newCluster("a"), newCluster("b"))...)
@@ -45,7 +45,6 @@ func rolloutAt(t *testing.T, at string, p *fleetv1.RolloutPolicy, calendars ...c
 	return h, h.allRollouts()[0].Name
 }
 
-// at sets the clock.
 func (h *hub) at(text string) {
 	h.t.Helper()
 	now, err := time.Parse(time.RFC3339, text)
@@ -79,7 +78,7 @@ func (h *hub) policy(change func(*fleetv1.RolloutPolicySpec)) {
 	edit(h, newPolicy("k8s"), func(p *fleetv1.RolloutPolicy) { change(&p.Spec) })
 }
 
-// newEvents are the events since the last call.
+// newEvents returns the events since the last call.
 func (h *hub) newEvents() []string {
 	var all []string
 	for {
@@ -93,7 +92,7 @@ func (h *hub) newEvents() []string {
 }
 
 // A cluster that waits for a window starts when it opens, without any event.
-func TestC023_NothingButTheClockWakesIt(t *testing.T) {
+func TestARolloutIsRequeuedForTheNextWindow(t *testing.T) {
 	h, name := rolloutAt(t, "2026-11-30T15:30:00Z", policyWith("late"), calendar("late", "0 16 * * *", time.Hour))
 	h.settle(name)
 	s := h.status(name)
@@ -122,7 +121,7 @@ func TestC023_NothingButTheClockWakesIt(t *testing.T) {
 	}
 }
 
-func TestC024_ABadCalendarStopsItsPolicyAndNoOther(t *testing.T) {
+func TestAnInvalidCalendarStopsOnlyItsPolicy(t *testing.T) {
 	other := newPolicy("other")
 	other.Spec.Priority = new(int32(-1))
 	h, name := rolloutAt(t, "2026-11-30T02:00:00Z", policyWith("bad"), calendar("bad", "* 7-24 * * 0-6", time.Hour), other)
@@ -159,8 +158,8 @@ func TestC024_ABadCalendarStopsItsPolicyAndNoOther(t *testing.T) {
 	}
 }
 
-// Clusters in flight are held, and continue when the calendar is back.
-func TestLaw9_ADeletedCalendarStaysClosed(t *testing.T) {
+// Clusters in progress are held, and continue when the calendar is recreated.
+func TestADeletedCalendarStaysClosed(t *testing.T) {
 	nights := calendar("nights", "0 2 * * *", 4*time.Hour)
 	h, name := rolloutAt(t, "2026-11-30T02:00:00Z", policyWith("nights"), nights)
 	h.settle(name)
@@ -190,7 +189,6 @@ func TestLaw9_ADeletedCalendarStaysClosed(t *testing.T) {
 	}
 }
 
-// holding counts the clusters whose intent is Hold.
 func (h *hub) holding() int {
 	h.t.Helper()
 	n := 0
@@ -203,7 +201,7 @@ func (h *hub) holding() int {
 }
 
 // The event is recorded once.
-func TestC029_TakingTheLastCalendarAwayIsSaid(t *testing.T) {
+func TestRemovingTheLastCalendarEmitsAnEvent(t *testing.T) {
 	h, name := rolloutAt(t, "2026-11-30T12:00:00Z", policyWith("nights"), calendar("nights", "0 2 * * *", 4*time.Hour))
 	h.settle(name)
 	if h.running() != 0 {
@@ -217,7 +215,7 @@ func TestC029_TakingTheLastCalendarAwayIsSaid(t *testing.T) {
 	}
 }
 
-func TestC029_APolicyThatSaysNoTimeIsClosed(t *testing.T) {
+func TestAPolicyWithoutCalendarsOrAnyTimeIsClosed(t *testing.T) {
 	for name, calendars := range map[string][]string{"absent": nil, "an empty list": {}} {
 		t.Run(name, func(t *testing.T) {
 			h, name := rolloutAt(t, "2026-11-30T02:00:00Z", policyWith(calendars...))
@@ -233,7 +231,7 @@ func TestC029_APolicyThatSaysNoTimeIsClosed(t *testing.T) {
 	}
 }
 
-func TestC031_EditingOnlyTheTimeZoneMovesTheNextOpeningAtOnce(t *testing.T) {
+func TestEditingTheTimeZoneMovesTheNextWindowImmediately(t *testing.T) {
 	nights := calendar("nights", "0 1 * * *", time.Hour)
 	nights.Spec.TimeZone = new("Africa/Abidjan")
 	h, name := rolloutAt(t, "2026-09-16T12:00:00Z", policyWith("nights"), nights)
@@ -253,7 +251,7 @@ func TestC031_EditingOnlyTheTimeZoneMovesTheNextOpeningAtOnce(t *testing.T) {
 	}
 }
 
-func TestC042_AWindowThatPassedWhileTheHubWasDownIsSaidOnce(t *testing.T) {
+func TestAWindowMissedWhileTheHubWasDownIsReportedOnce(t *testing.T) {
 	h, name := rolloutAt(t, "2026-11-30T01:00:00Z", policyWith("nights"), calendar("nights", "0 2 * * *", 4*time.Hour))
 	h.settle(name)
 	h.at("2026-11-30T07:00:00Z")
@@ -271,7 +269,7 @@ func TestC042_AWindowThatPassedWhileTheHubWasDownIsSaidOnce(t *testing.T) {
 	}
 }
 
-func TestC042_ARestartInsideTheWindowRepeatsNothing(t *testing.T) {
+func TestARestartInsideTheWindowRepeatsNothing(t *testing.T) {
 	h, name := rolloutAt(t, "2026-11-30T02:00:00Z", policyWith("nights"), calendar("nights", "0 2 * * *", 4*time.Hour))
 	h.settle(name)
 	h.at("2026-11-30T02:20:00Z")
@@ -286,8 +284,8 @@ func TestC042_ARestartInsideTheWindowRepeatsNothing(t *testing.T) {
 	}
 }
 
-// The end of a wave is written before the next one begins. That write must not hide what people want to hear of.
-func TestAnApprovalIsWantedAsSoonAsTheWaveBeforeIsComplete(t *testing.T) {
+// The end of a wave is written before the next wave starts. That extra write must not suppress events.
+func TestApprovalIsRequestedAsSoonAsThePreviousWaveCompletes(t *testing.T) {
 	p := newPolicy("k8s")
 	p.Spec.Waves = append([]fleetv1.Wave{{Name: "early", Percent: new(int32(50))}}, p.Spec.Waves...)
 	p.Spec.Waves[1].Approval = &fleetv1.ApprovalGate{Count: 1}
