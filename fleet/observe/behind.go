@@ -18,9 +18,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Behind returns the paths of the clusters that a rollout leaves behind: its policy selects them, the target suits them,
-// a machine is not at the target, and the rollout will not upgrade them. A cluster that was selected after the plan was
-// committed never joins it (law 15).
+// Behind returns the paths of the clusters that a rollout leaves behind: its policy selects them, they are eligible for
+// the target, a machine is not at the target, and the rollout will not upgrade them. A cluster that was selected after
+// the plan was committed never joins it (invariant "Fixed membership").
 func Behind(h Hub, inv Inventory) ([]string, error) {
 	upgrades := map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade{}
 	for _, cu := range OwnUpgrades(h) {
@@ -28,7 +28,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	}
 	left := Inventory{Members: inv.Members}
 	for _, wc := range h.withVerifiedPools(inv).Clusters {
-		if cu := upgrades[fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}]; !h.comes(wc, cu) && needsUpgrade(wc, cu, h) {
+		if cu := upgrades[fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}]; !h.willUpgrade(wc, cu) && needsUpgrade(wc, cu, h) {
 			left.Clusters = append(left.Clusters, wc)
 		}
 	}
@@ -41,7 +41,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	in.Waves = []plan.WaveSpec{{Name: fleetv1.WaveCatchUp, Rest: true}}
 	p, err := plan.Make(in)
 	if _, is := errors.AsType[*plan.Error](err); is {
-		return nil, nil // no cluster can be planned now
+		return nil, nil // No cluster can be planned at the moment.
 	}
 	var paths []string
 	for _, w := range p.Waves {
@@ -52,7 +52,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	return paths, err
 }
 
-// Input is what the plan of the Rollout depends on.
+// Input returns the planner's input for the Rollout.
 func (h Hub) Input(inv Inventory) (plan.Input, error) {
 	if h.Rollout.Spec.Behind {
 		inv.Upgrades = nil
@@ -62,9 +62,8 @@ func (h Hub) Input(inv Inventory) (plan.Input, error) {
 	return h.PlanInput(inv)
 }
 
-// BehindInput is what the plan of a rollout for clusters that are behind depends on: all selected clusters are in one wave,
-// the last one of the policy. Clusters that the last rollout of this target failed with, or that were left out, are not
-// taken again.
+// BehindInput returns the planner's input for a rollout of clusters that are behind. All selected clusters are placed
+// in the policy's last wave. Clusters that failed or were skipped in the previous rollout of this target are excluded.
 func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
 	in, err := h.behindInput(h.withVerifiedPools(inv))
 	if err != nil {
@@ -90,13 +89,13 @@ func (h Hub) behindInput(inv Inventory) (plan.Input, error) {
 	failed := h.failedBefore()
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
-		in.Candidates[i].Unchecked = false // each catch-up would repeat a check that an operator has overridden
+		in.Candidates[i].Unchecked = false // Otherwise each catch-up would repeat a check that an operator has overridden.
 	}
 	return in, nil
 }
 
-// failedBefore are the WorkloadClusters that must not be taken again, by name: the last rollout before this one did not
-// succeed with them, or had not taken them for that reason itself.
+// failedBefore returns the names of the WorkloadClusters to exclude: those that failed or were skipped in the previous
+// rollout, and those that it had already excluded for this reason.
 func (h Hub) failedBefore() map[string]bool {
 	var last *fleetv1.Rollout
 	for _, ro := range h.Rollouts {
@@ -117,8 +116,9 @@ func (h Hub) failedBefore() map[string]bool {
 	return failed
 }
 
-// comes reports whether the rollout will still upgrade a cluster, or has done it since the cluster was recorded.
-func (h Hub) comes(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade) bool {
+// willUpgrade reports whether the rollout will still upgrade a cluster, or has upgraded it since the inventory last observed
+// it.
+func (h Hub) willUpgrade(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade) bool {
 	if cu == nil {
 		return false
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-func TestC062_WhoIsNotAtTheTargetAndDoesNotComeIsBehind(t *testing.T) {
+func TestAClusterIsBehindIfItIsNotAtTheTargetAndWillNotBeUpgraded(t *testing.T) {
 	atTarget := func(wc *fleetv1.WorkloadCluster) {
 		wc.Status.ControlPlane = new(owner("cp", already, map[string]int32{"v1.33.9": 3}))
 	}
@@ -41,7 +41,7 @@ func TestC062_WhoIsNotAtTheTargetAndDoesNotComeIsBehind(t *testing.T) {
 		"one that failed":                             {joined: atTarget, change: phase(fleetv1.UpgradeFailed), want: []string{planned}},
 		"one that is deferred":                        {joined: atTarget, change: phase(fleetv1.UpgradeDeferred)},
 		"one that was left at the end":                {joined: atTarget, change: ended, want: []string{planned}},
-		"one that the target fits not":                {joined: func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane.ByKubelet[0].Name = "v1.34.0" }},
+		"one that is ineligible for the target":       {joined: func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane.ByKubelet[0].Name = "v1.34.0" }},
 		"one that succeeded before it was recorded":   {joined: atTarget, change: succeeded(-time.Hour), want: []string{planned}},
 		"one that succeeded, and whose record is old": {joined: atTarget, change: succeeded(time.Second)},
 		"one that another rollout failed to upgrade": {joined: atTarget, change: func(h *observe.Hub) {
@@ -81,7 +81,7 @@ func TestAClusterThatWasRefreshedAgainIsNotBehind(t *testing.T) {
 	}
 }
 
-// Only the prediction in the spec has changed (law 4).
+// Only the prediction in the spec has changed (invariant "Intent before effect").
 func TestAPredictionUsesNoSlot(t *testing.T) {
 	predicted := func(generation string) func(*fleetv1.ClusterUpgrade) {
 		return func(cu *fleetv1.ClusterUpgrade) {
@@ -92,12 +92,12 @@ func TestAPredictionUsesNoSlot(t *testing.T) {
 		cu       *fleetv1.ClusterUpgrade
 		inFlight bool
 	}{
-		"predicted once":                  {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("2")), false},
-		"started after it was predicted":  {upgrade("a", intent(fleetv1.IntentRun, 3, 1), predicted("2")), true},
-		"taken back, not yet seen":        {upgrade("a", intent(fleetv1.IntentWait, 4, 3), predicted("2")), true},
-		"taken back and given up":         {upgrade("a", intent(fleetv1.IntentWait, 4, 4), predicted("2")), false},
-		"a mark that is no number":        {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("two")), true},
-		"a mark that is less than no one": {upgrade("a", intent(fleetv1.IntentWait, 1, 0), predicted("-1")), false},
+		"predicted once":                         {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("2")), false},
+		"started after it was predicted":         {upgrade("a", intent(fleetv1.IntentRun, 3, 1), predicted("2")), true},
+		"revoked, not yet observed":              {upgrade("a", intent(fleetv1.IntentWait, 4, 3), predicted("2")), true},
+		"revoked and released":                   {upgrade("a", intent(fleetv1.IntentWait, 4, 4), predicted("2")), false},
+		"an annotation that is not a number":     {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("two")), true},
+		"an annotation with an older generation": {upgrade("a", intent(fleetv1.IntentWait, 1, 0), predicted("-1")), false},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -111,13 +111,13 @@ func TestAPredictionUsesNoSlot(t *testing.T) {
 func TestAPlanPredictsWhenEachClusterIsUpgraded(t *testing.T) {
 	berlin := func(wc *fleetv1.WorkloadCluster) { wc.Status.TimeZone = "Europe/Berlin" }
 	a, b := seen("mgmt-a/shop/a", berlin), seen("mgmt-a/shop/b", berlin)
-	h := hubOf(naming("nights"), []*fleetv1.MaintenanceCalendar{calendar("nights", "0 22 * * *", 2*time.Hour, perCluster)}, a, b)
+	h := hubOf(policyWithCalendars("nights"), []*fleetv1.MaintenanceCalendar{calendar("nights", "0 22 * * *", 2*time.Hour, perCluster)}, a, b)
 	h.Rollout.Status.Waves = []fleetv1.WaveStatus{{Name: "early", Planned: 2, MaxConcurrency: 1}}
 	h.Members["mgmt-a"].Spec.Access = fleetv1.AccessUpgrade
 	h.Members["mgmt-a"].Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
 	for i, cu := range h.Upgrades {
 		cu.Spec.Position = int32(i + 1)
-		planned()(cu) // three machines of half an hour each
+		planned()(cu) // Three machines take half an hour each.
 	}
 	got, predictions := map[string]string{}, observe.Predictions(observe.Fleet(h), now)
 	for _, cu := range h.Upgrades {
@@ -142,24 +142,24 @@ func TestAPlanPredictsWhenEachClusterIsUpgraded(t *testing.T) {
 	}
 }
 
-func TestAffectsRollout(t *testing.T) {
+func TestOnlyRelevantClusterChangesAffectARollout(t *testing.T) {
 	cases := map[string]struct {
 		change  func(*fleetv1.WorkloadCluster)
 		matters bool
 	}{
 		"none": {func(*fleetv1.WorkloadCluster) {}, false},
-		"when it was seen": {func(wc *fleetv1.WorkloadCluster) {
+		"the observation time": {func(wc *fleetv1.WorkloadCluster) {
 			wc.Status.ObservedTime = new(metav1.NewTime(now.Add(time.Hour)))
 		}, false},
-		"what its health says": {func(wc *fleetv1.WorkloadCluster) { wc.Status.Conditions[0].Message = "fine" }, false},
-		"who claims it":        {func(wc *fleetv1.WorkloadCluster) { wc.Status.ClaimedBy = "hub/ns/ro" }, false},
-		"its health":           {func(wc *fleetv1.WorkloadCluster) { wc.Status.Conditions[0].Status = "False" }, true},
-		"a label":              {func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" }, true},
-		"its time zone":        {func(wc *fleetv1.WorkloadCluster) { wc.Status.TimeZone = "Asia/Tokyo" }, true},
-		"its ClusterClass":     {func(wc *fleetv1.WorkloadCluster) { wc.Status.ClusterClass = "quick-start" }, true},
-		"that it is not seen":  {func(wc *fleetv1.WorkloadCluster) { wc.Status.ObservedTime = nil }, true},
-		"its machines":         {func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane.ByKubelet[0].Count = 2 }, true},
-		"how long they take": {func(wc *fleetv1.WorkloadCluster) {
+		"the health message": {func(wc *fleetv1.WorkloadCluster) { wc.Status.Conditions[0].Message = "fine" }, false},
+		"the claim holder":   {func(wc *fleetv1.WorkloadCluster) { wc.Status.ClaimedBy = "hub/ns/ro" }, false},
+		"its health":         {func(wc *fleetv1.WorkloadCluster) { wc.Status.Conditions[0].Status = "False" }, true},
+		"a label":            {func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" }, true},
+		"its time zone":      {func(wc *fleetv1.WorkloadCluster) { wc.Status.TimeZone = "Asia/Tokyo" }, true},
+		"its ClusterClass":   {func(wc *fleetv1.WorkloadCluster) { wc.Status.ClusterClass = "quick-start" }, true},
+		"no longer observed": {func(wc *fleetv1.WorkloadCluster) { wc.Status.ObservedTime = nil }, true},
+		"its machines":       {func(wc *fleetv1.WorkloadCluster) { wc.Status.ControlPlane.ByKubelet[0].Count = 2 }, true},
+		"machine durations": {func(wc *fleetv1.WorkloadCluster) {
 			wc.Status.Durations = []fleetv1.RoleDuration{{Role: fleetv1.RoleWorkers, Samples: 3}}
 		}, true},
 	}

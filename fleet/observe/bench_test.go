@@ -25,8 +25,8 @@ func BenchmarkFleet10k(b *testing.B) {
 		clusters = append(clusters, wc)
 	}
 	nights := calendar("nights", "0 2 * * *", 4*time.Hour, perCluster)
-	bound := calendar("bound", "0 0 * * 6", 48*time.Hour, binds(selector("site", "site-7")))
-	h := hubOf(naming("nights"), []*fleetv1.MaintenanceCalendar{nights, bound}, clusters...)
+	bound := calendar("bound", "0 0 * * 6", 48*time.Hour, withClusterSelector(selector("site", "site-7")))
+	h := hubOf(policyWithCalendars("nights"), []*fleetv1.MaintenanceCalendar{nights, bound}, clusters...)
 	for _, cu := range h.Upgrades {
 		planned()(cu)
 	}

@@ -39,11 +39,12 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{},
 	}
 	if h.Policy == nil {
-		return x // the rollout is cancelled
+		return x // The rollout is cancelled.
 	}
 	x.namedByPolicy = h.Policy.Spec.Calendars
 	if len(x.namedByPolicy) == 0 && !value(h.Policy.Spec.AnyTime) {
-		// The API server rejects a policy with neither. If one exists, it never opens (law 21).
+		// The API server rejects a policy with neither. If one exists, it never opens
+		// (invariant "No implicit widening").
 		x.namedByPolicy = []string{""}
 		x.all[""] = policy.Calendar{Message: noCalendar}
 	}
@@ -51,7 +52,7 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 		if cal.Spec.ClusterSelector == nil {
 			continue
 		}
-		selects, _ := selectorOf("spec.clusterSelector", cal.Spec.ClusterSelector, false) // nil if it is invalid
+		selects, _ := selectorOf("spec.clusterSelector", cal.Spec.ClusterSelector, false) // The selector is nil if it is invalid.
 		x.selecting = append(x.selecting, selectingCalendar{cal.Name, selects})
 	}
 	return x
@@ -121,12 +122,12 @@ func (x *calendarFinder) compiled(cal *fleetv1.MaintenanceCalendar, zone string)
 	return c
 }
 
-// zone is the time zone of a cluster: the one stored when it was planned, else the current one.
+// zone returns the time zone that was stored when the cluster was planned, and falls back to its current one.
 func (x *calendarFinder) zone(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string {
 	return cmp.Or(cu.Spec.TimeZone, Zone(wc, x.hub.Members[cu.Spec.ManagementCluster]))
 }
 
-// Zone is the time zone of a cluster, else that of its management cluster; it may be empty.
+// Zone returns the time zone of a cluster, and falls back to that of its management cluster. It may be empty.
 func Zone(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) string {
 	zone := ""
 	if wc != nil {

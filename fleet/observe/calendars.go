@@ -20,8 +20,8 @@ const maxCachedCalendars = 4096
 // Calendars caches compiled calendars by object, generation and time zone. The zero value is ready for use; nil caches
 // nothing. It is safe for concurrent use.
 type Calendars struct {
-	mu   sync.Mutex
-	kept map[compiledKey]compiled
+	mu    sync.Mutex
+	cache map[compiledKey]compiled
 }
 
 type compiledKey struct {
@@ -36,7 +36,7 @@ type compiled struct {
 }
 
 // Compile compiles a calendar. The time zone is used only for one with timeZoneFrom: Cluster. The error names each
-// wrong field, its text and a form that works; such a calendar stays closed.
+// invalid field, its value and an accepted form. Such a calendar stays closed.
 func (c *Calendars) Compile(cal *fleetv1.MaintenanceCalendar, zone string) (*window.Calendar, error) {
 	if c == nil || cal.UID == "" {
 		return compile(cal, zone)
@@ -47,14 +47,14 @@ func (c *Calendars) Compile(cal *fleetv1.MaintenanceCalendar, zone string) (*win
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	key := compiledKey{cal.UID, zone}
-	if found, ok := c.kept[key]; ok && found.generation == cal.Generation {
+	if found, ok := c.cache[key]; ok && found.generation == cal.Generation {
 		return found.hours, found.err
 	}
-	if c.kept == nil || len(c.kept) >= maxCachedCalendars {
-		c.kept = map[compiledKey]compiled{}
+	if c.cache == nil || len(c.cache) >= maxCachedCalendars {
+		c.cache = map[compiledKey]compiled{}
 	}
 	hours, err := compile(cal, zone)
-	c.kept[key] = compiled{cal.Generation, hours, err}
+	c.cache[key] = compiled{cal.Generation, hours, err}
 	return hours, err
 }
 
@@ -105,8 +105,8 @@ func WindowSpec(s *fleetv1.MaintenanceCalendarSpec, zone string) window.Spec {
 	return spec
 }
 
-// WrongCalendar says why the first calendar of a policy that cannot be used is wrong, and what to do; empty if all can
-// be used.
+// WrongCalendar returns a message about the first missing or invalid calendar of a policy, or an empty string if all
+// are valid.
 func (c *Calendars) WrongCalendar(
 	spec *fleetv1.RolloutPolicySpec, namespace string, calendars []*fleetv1.MaintenanceCalendar,
 ) string {
@@ -139,7 +139,7 @@ func invalid(name string, err error) string {
 	return fmt.Sprintf("MaintenanceCalendar %s cannot be read, so it is closed: %v", name, err)
 }
 
-// value returns what a pointer points to, or the zero value.
+// value dereferences p, and returns the zero value if p is nil.
 func value[T any](p *T) T {
 	if p == nil {
 		return *new(T)

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// calendar opens at each time of a cron schedule, for d.
+// calendar returns a calendar with a window of duration d at each time of a cron schedule.
 func calendar(name, schedule string, d time.Duration, change ...func(*fleetv1.MaintenanceCalendar)) *fleetv1.MaintenanceCalendar {
 	cal := &fleetv1.MaintenanceCalendar{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID("uid-" + name), Generation: 1},
@@ -36,12 +36,12 @@ func perCluster(cal *fleetv1.MaintenanceCalendar) {
 	cal.Spec.TimeZoneFrom = fleetv1.TimeZoneFromCluster
 }
 
-func binds(s *metav1.LabelSelector) func(*fleetv1.MaintenanceCalendar) {
+func withClusterSelector(s *metav1.LabelSelector) func(*fleetv1.MaintenanceCalendar) {
 	return func(cal *fleetv1.MaintenanceCalendar) { cal.Spec.ClusterSelector = s }
 }
 
-// naming is a policy with these calendars.
-func naming(names ...string) *fleetv1.RolloutPolicy {
+// policyWithCalendars returns a policy with these calendars.
+func policyWithCalendars(names ...string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s", UID: "uid-k8s"},
 		Spec:       fleetv1.RolloutPolicySpec{Calendars: names},
@@ -49,19 +49,19 @@ func naming(names ...string) *fleetv1.RolloutPolicy {
 }
 
 func anyTime() *fleetv1.RolloutPolicy {
-	p := naming()
+	p := policyWithCalendars()
 	p.Spec.AnyTime = new(true)
 	return p
 }
 
-// of is the upgrade of a recorded cluster.
+// of returns the upgrade of a recorded cluster.
 func of(wc *fleetv1.WorkloadCluster, change ...func(*fleetv1.ClusterUpgrade)) *fleetv1.ClusterUpgrade {
 	cu := upgrade(wc.Spec.Cluster.Name, change...)
 	cu.Spec.WorkloadCluster = fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}
 	return cu
 }
 
-// hubOf is a hub with one rollout for clusters of mgmt-a.
+// hubOf returns a hub with one rollout for clusters of mgmt-a.
 func hubOf(p *fleetv1.RolloutPolicy, calendars []*fleetv1.MaintenanceCalendar, clusters ...*fleetv1.WorkloadCluster) observe.Hub {
 	h := observe.Hub{
 		Rollout: rollout(func(ro *fleetv1.Rollout) {
@@ -96,8 +96,8 @@ func calendarsOf(f policy.Fleet) map[string]map[string]string {
 	return all
 }
 
-// They are those of the policy and those that select the cluster. An invalid one is closed (law 9).
-func TestTheCalendarsOfACluster(t *testing.T) {
+// An invalid calendar is closed (invariant "Windows before each start").
+func TestAClusterHasThePolicysCalendarsAndThoseThatSelectIt(t *testing.T) {
 	prod := seen("mgmt-a/shop/a", func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" })
 	lab := seen("mgmt-a/shop/b")
 	nights, weekends := calendar("nights", "0 2 * * *", 4*time.Hour), calendar("weekends", "0 0 * * 6", 48*time.Hour)
@@ -111,53 +111,53 @@ func TestTheCalendarsOfACluster(t *testing.T) {
 		calendars []*fleetv1.MaintenanceCalendar
 		want      hours
 	}{
-		"C029: anyTime: true is any time": {
+		"anyTime: true is any time": {
 			anyTime(), []*fleetv1.MaintenanceCalendar{nights}, hours{"a": {}, "b": {}},
 		},
-		"C029: neither calendars nor anyTime is never": {
-			naming(), nil, hours{"a": {"": "closed"}, "b": {"": "closed"}},
+		"neither calendars nor anyTime is never": {
+			policyWithCalendars(), nil, hours{"a": {"": "closed"}, "b": {"": "closed"}},
 		},
-		"C029: an empty list is never": {
-			naming([]string{}...), nil, hours{"a": {"": "closed"}, "b": {"": "closed"}},
+		"an empty list is never": {
+			policyWithCalendars([]string{}...), nil, hours{"a": {"": "closed"}, "b": {"": "closed"}},
 		},
 		"those that the policy names": {
-			naming("weekends", "nights"),
+			policyWithCalendars("weekends", "nights"),
 			[]*fleetv1.MaintenanceCalendar{nights, weekends},
 			hours{"a": {"nights": "", "weekends": ""}, "b": {"nights": "", "weekends": ""}},
 		},
 		"one that is absent is closed": {
-			naming("nights"),
+			policyWithCalendars("nights"),
 			[]*fleetv1.MaintenanceCalendar{weekends},
 			hours{"a": {"nights": "closed"}, "b": {"nights": "closed"}},
 		},
-		"C024: one that cannot be read is closed, and the other is as it was": {
-			naming("nights", "weekends"),
+		"one that cannot be read is closed, and the other is as it was": {
+			policyWithCalendars("nights", "weekends"),
 			[]*fleetv1.MaintenanceCalendar{calendar("nights", "* 7-24 * * 0-6", time.Hour), weekends},
 			hours{"a": {"nights": "closed", "weekends": ""}, "b": {"nights": "closed", "weekends": ""}},
 		},
-		"law 21: one with a misspelt field is closed": {
-			naming("nights"),
+		"one with a misspelled field is closed": {
+			policyWithCalendars("nights"),
 			[]*fleetv1.MaintenanceCalendar{misspelt},
 			hours{"a": {"nights": "closed"}, "b": {"nights": "closed"}},
 		},
 		"one that binds clusters by its selector": {
 			anyTime(),
-			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, binds(selector("tier", "prod")))},
+			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, withClusterSelector(selector("tier", "prod")))},
 			hours{"a": {"nights": ""}, "b": {}},
 		},
 		"one that binds clusters beside one that the policy names": {
-			naming("weekends"),
-			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, binds(selector("tier", "prod"))), weekends},
+			policyWithCalendars("weekends"),
+			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, withClusterSelector(selector("tier", "prod"))), weekends},
 			hours{"a": {"nights": "", "weekends": ""}, "b": {"weekends": ""}},
 		},
 		"one that binds clusters and cannot be read closes these": {
 			anyTime(),
-			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 24 * * *", time.Hour, binds(selector("tier", "prod")))},
+			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 24 * * *", time.Hour, withClusterSelector(selector("tier", "prod")))},
 			hours{"a": {"nights": "closed"}, "b": {}},
 		},
 		"one whose selector cannot be read may bind any, and closes all": {
 			anyTime(),
-			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, binds(unreadable))},
+			[]*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, withClusterSelector(unreadable))},
 			hours{"a": {"nights": "closed"}, "b": {"nights": "closed"}},
 		},
 	}
@@ -172,7 +172,7 @@ func TestTheCalendarsOfACluster(t *testing.T) {
 }
 
 // With timeZoneFrom: Cluster, 02:00 is local time everywhere.
-func TestOneCalendarForManyZones(t *testing.T) {
+func TestOneCalendarFollowsEachClustersTimeZone(t *testing.T) {
 	zoned := func(zone string) func(*fleetv1.WorkloadCluster) {
 		return func(wc *fleetv1.WorkloadCluster) { wc.Status.TimeZone = zone }
 	}
@@ -180,7 +180,7 @@ func TestOneCalendarForManyZones(t *testing.T) {
 		return func(cu *fleetv1.ClusterUpgrade) { cu.Spec.TimeZone = zone }
 	}
 	of := func(wc *fleetv1.WorkloadCluster, change ...func(*fleetv1.ClusterUpgrade)) observe.Hub {
-		h := hubOf(naming("nights"), []*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, perCluster)}, wc)
+		h := hubOf(policyWithCalendars("nights"), []*fleetv1.MaintenanceCalendar{calendar("nights", "0 2 * * *", time.Hour, perCluster)}, wc)
 		for _, c := range change {
 			c(h.Upgrades[0])
 		}
@@ -191,7 +191,7 @@ func TestOneCalendarForManyZones(t *testing.T) {
 	cases := map[string]struct {
 		hub observe.Hub
 		key string
-		// opens is the next opening; empty means that there is none.
+		// opens is the start of the next window, or empty if there is none.
 		opens string
 	}{
 		"the zone of the cluster": {
@@ -202,11 +202,11 @@ func TestOneCalendarForManyZones(t *testing.T) {
 			of(seen("mgmt-a/shop/a", zoned("Europe/Berlin")), frozen("America/New_York")), "nights@America/New_York",
 			"2026-11-30T07:00:00Z",
 		},
-		"none is closed": {of(seen("mgmt-a/shop/a")), "nights@", ""},
-		"one that is none is closed, and the calendar is not to blame": {
+		"a missing zone is closed": {of(seen("mgmt-a/shop/a")), "nights@", ""},
+		"an invalid zone is closed, and not reported as a calendar error": {
 			of(seen("mgmt-a/shop/a", zoned("Mars/Olympus"))), "nights@Mars/Olympus", "",
 		},
-		"C146: one that looks like a path is closed": {
+		"one that looks like a path is closed": {
 			of(seen("mgmt-a/shop/a", zoned("../../etc/passwd"))), "nights@../../etc/passwd", "",
 		},
 	}
@@ -234,7 +234,7 @@ func TestOneCalendarForManyZones(t *testing.T) {
 }
 
 // The cache of compiled calendars must notice the edit.
-func TestC031_EditingOnlyTheTimeZoneMovesTheNextOpeningAtOnce(t *testing.T) {
+func TestEditingTheTimeZoneMovesTheNextWindowImmediately(t *testing.T) {
 	at := func(text string) time.Time {
 		when, err := time.Parse(time.RFC3339, text)
 		if err != nil {
@@ -244,7 +244,7 @@ func TestC031_EditingOnlyTheTimeZoneMovesTheNextOpeningAtOnce(t *testing.T) {
 	}
 	cal := calendar("nights", "0 1 * * *", time.Hour)
 	kept := &observe.Calendars{}
-	h := hubOf(naming("nights"), []*fleetv1.MaintenanceCalendar{cal}, seen("mgmt-a/shop/a"))
+	h := hubOf(policyWithCalendars("nights"), []*fleetv1.MaintenanceCalendar{cal}, seen("mgmt-a/shop/a"))
 	h.Compiled = kept
 	look := func(zone string, generation int64) policy.Calendar {
 		cal.Spec.TimeZone, cal.Generation = &zone, generation
@@ -301,7 +301,7 @@ func TestCalendarsAreCompiledOncePerObjectGenerationAndZone(t *testing.T) {
 }
 
 // The API server would reject these objects, but may have stored them earlier.
-func TestC024_WhatIsWrongWithACalendarIsSaid(t *testing.T) {
+func TestCalendarErrorsNameTheProblem(t *testing.T) {
 	stored := func(change func(*fleetv1.MaintenanceCalendarSpec)) []*fleetv1.MaintenanceCalendar {
 		cal := calendar("nights", "0 2 * * *", time.Hour)
 		change(&cal.Spec)
@@ -311,22 +311,22 @@ func TestC024_WhatIsWrongWithACalendarIsSaid(t *testing.T) {
 		calendars []*fleetv1.MaintenanceCalendar
 		says      []string
 	}{
-		"it is fine": {stored(func(*fleetv1.MaintenanceCalendarSpec) {}), nil},
-		"it is not there": {
+		"a valid calendar": {stored(func(*fleetv1.MaintenanceCalendarSpec) {}), nil},
+		"a missing calendar": {
 			nil, []string{"spec.calendars[0]", `"nights"`, `"fleet"`, "create it"},
 		},
-		"C024: an hour of 24": {
+		"an hour of 24": {
 			[]*fleetv1.MaintenanceCalendar{calendar("nights", "* 7-24 * * 0-6", time.Hour)},
 			[]string{"spec.calendars[0]", "nights", "spec.windows[0].schedule", "7-24", "write"},
 		},
 		"no window": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.Windows = nil }), []string{"spec.windows"},
 		},
-		"C146: a zone that is none": {
+		"an unknown time zone": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.TimeZone = new("../../etc/passwd") }),
 			[]string{"spec.timeZone", "../../etc/passwd", "write"},
 		},
-		"C030: an empty zone": {
+		"an empty zone": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.TimeZone = new("") }),
 			[]string{"spec.timeZone", "omit it for UTC"},
 		},
@@ -334,7 +334,7 @@ func TestC024_WhatIsWrongWithACalendarIsSaid(t *testing.T) {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.TimeZone, s.TimeZoneFrom = new("UTC"), "Cluster" }),
 			[]string{"spec.timeZone", "cannot be combined"},
 		},
-		"a zone from somewhere": {
+		"an unsupported timeZoneFrom": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.TimeZoneFrom = "Moon" }),
 			[]string{"spec.timeZoneFrom", "Moon", "use Cluster"},
 		},
@@ -348,7 +348,7 @@ func TestC024_WhatIsWrongWithACalendarIsSaid(t *testing.T) {
 			}),
 			[]string{"spec.exclusions[0].from", "24.12."},
 		},
-		"a selector that takes all": {
+		"an empty selector": {
 			stored(func(s *fleetv1.MaintenanceCalendarSpec) { s.ClusterSelector = &metav1.LabelSelector{} }),
 			[]string{"spec.clusterSelector", "for example"},
 		},

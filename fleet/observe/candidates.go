@@ -26,7 +26,7 @@ import (
 // unknown is the name under which the inventory counts machines that do not report a value.
 const unknown = "unknown"
 
-// Inventory is what a policy may select from, in its own namespace.
+// Inventory holds the clusters in a namespace that a policy can select.
 type Inventory struct {
 	Members  map[string]*fleetv1.ManagementCluster
 	Clusters []*fleetv1.WorkloadCluster
@@ -45,8 +45,8 @@ func (inv Inventory) startedAt() map[string]time.Time {
 	return all
 }
 
-// contradicted has the names of the WorkloadClusters in which an upgrade found evidence against a version. The inventory does not have
-// all sources.
+// contradicted returns the names of the WorkloadClusters in which an upgrade found evidence against a version. The
+// inventory does not read every source of evidence.
 func (inv Inventory) contradicted(target string) map[string]bool {
 	all := map[string]bool{}
 	for _, cu := range inv.Upgrades {
@@ -95,7 +95,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		if c.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed); !c.AllowSingleControlPlane {
 			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, in.Target))
 		}
-		c.DrainNotPermitted = settings.Drain != nil && !drains(mc)
+		c.DrainNotPermitted = settings.Drain != nil && !canDrain(mc)
 		in.Candidates = append(in.Candidates, c)
 	}
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
@@ -109,17 +109,17 @@ func unchecked(wc *fleetv1.WorkloadCluster, rules []fleetv1.PolicyCheck) bool {
 	return marked && slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return history.AfterUpgrade(r.At) })
 }
 
-// drains reports whether nodes of a management cluster can be drained. An agent always has the permissions for that.
-func drains(mc *fleetv1.ManagementCluster) bool {
+// canDrain reports whether nodes of a management cluster can be drained. An agent always has the permissions for that.
+func canDrain(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent || mc.Status.Engine != nil && mc.Status.Engine.Drain
 }
 
-// Text is the target as it is written into annotations.
+// Text returns the target as it is written into annotations.
 func Text(t fleetv1.Target) string { return t.Text() }
 
-// Resolve returns the one form of a target that a Rollout carries, so that the same intent is never another Rollout: it
-// leaves out what is the default, writes the version into the names of machine templates, and sets the version that the upgrade
-// must reach. For a channel without a version that is the minor version at the beginning of the track.
+// Resolve returns the canonical form of a target, so that equivalent targets never result in different Rollouts. It
+// omits default values, expands the version in machine template names, and sets the version that the upgrade must
+// reach. For a channel without a version, that is the minor version with which its track starts.
 func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
 	if t.MinorUpgrade == fleetv1.MinorUpgradeRefuse {
 		t.MinorUpgrade = ""
@@ -141,7 +141,7 @@ func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
 	return t, nil
 }
 
-// waveSpec reads a wave. It repeats the checks of the API server, because a wave may be older than they are.
+// waveSpec converts a wave. It repeats the API server's validation, because the object may predate those rules.
 func waveSpec(i int, w *fleetv1.Wave) (plan.WaveSpec, error) {
 	spec := plan.WaveSpec{Name: w.Name, Rest: value(w.Rest), Percent: int(value(w.Percent))}
 	if w.Name == fleetv1.WaveCanaries || w.Name == fleetv1.WaveCatchUp {
@@ -160,7 +160,8 @@ func waveSpec(i int, w *fleetv1.Wave) (plan.WaveSpec, error) {
 	return spec, nil
 }
 
-// amount reads a number or a percentage. Other text is an error, not a number (law 21).
+// amount parses an integer or a percentage. Any other string is an error, even a numeric one
+// (invariant "No implicit widening").
 func amount(v *intstr.IntOrString, otherwise plan.Amount) (plan.Amount, error) {
 	if v == nil {
 		return otherwise, nil
@@ -171,7 +172,7 @@ func amount(v *intstr.IntOrString, otherwise plan.Amount) (plan.Amount, error) {
 	return plan.ParseAmount(v.String())
 }
 
-// candidate converts a selected cluster, without what depends on the policy's selectors.
+// candidate converts a selected cluster, except for the fields that depend on the policy's selectors.
 func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) plan.Candidate {
 	c := plan.Candidate{
 		ID: wc.Name, Member: wc.Spec.ManagementCluster, Unsupported: wc.Status.Unsupported, ClusterClass: wc.Status.ClusterClass,
@@ -216,8 +217,9 @@ func architecturesOf(wc *fleetv1.WorkloadCluster) []string {
 	return all
 }
 
-// versionsOf returns the versions of an owner's machines. A machine without a node must not keep other clusters from being planned:
-// its own cluster is unhealthy, and waits. The owner's version stands in for it, except where upgrades in place have made that obsolete.
+// versionsOf returns the versions of a node group's machines. A machine without a node must not keep other clusters
+// from being planned: its own cluster is unhealthy, and waits. The node group's version stands in for it, except where
+// in-place upgrades have made that obsolete.
 func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
 	unreadable := func(text string) bool {
 		_, err := version.Parse(text)
@@ -230,12 +232,12 @@ func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
 	return known
 }
 
-// atTarget reports whether every machine that the order includes is proven: it has the target's release and a kubelet
-// that fits, and the cluster is healthy (law 3). The inventory does not record when a machine was refreshed, so with
-// refreshedAfter no cluster is at the target.
+// atTarget reports whether every machine that the order includes is verified: it has the target's release and a
+// matching kubelet version, and the cluster is healthy (invariant "Unknown is never success"). The inventory does not
+// record when a machine was refreshed, so with refreshedAfter no cluster is at the target.
 func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bool {
 	healthy := meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
-	changing := wc.Status.ClaimedBy != "" // the inventory lags behind an upgrade
+	changing := wc.Status.ClaimedBy != "" // The inventory lags behind an upgrade in progress.
 	if !healthy || changing || !t.RefreshedAfter.IsZero() || !hasTemplates(wc, t) {
 		return false
 	}
@@ -249,8 +251,8 @@ func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bo
 	return true
 }
 
-// hasTemplates reports whether a cluster has the ClusterClass that the target asks for, if any; without a ClusterClass, whether its
-// owners have the machine templates.
+// hasTemplates reports whether a cluster uses the target's ClusterClass, if the target names one. For a cluster without
+// a ClusterClass, it reports whether the node groups use the target's machine templates.
 func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 	if wc.Status.ClusterClass != "" {
 		return t.ClusterClass == "" || wc.Status.ClusterClass == t.ClusterClass
@@ -259,11 +261,11 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 	return (wc.Status.ControlPlane == nil || !changes(*wc.Status.ControlPlane)) && !slices.ContainsFunc(wc.Status.Pools, changes)
 }
 
-// hasRelease reports whether every machine of an owner was last upgraded to the target. Where Cluster API replaces machines the
-// owner's version says that, once all its machines have it.
+// hasRelease reports whether every machine of a node group was last upgraded to the target. When Cluster API replaces
+// machines, that means that the group has the target version and no outdated machines.
 func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
 	if t.Traits().WritesVersion {
-		ahead := o.Hosted && all(o.ByKubelet, func(runs string) bool { return version.Newer(runs, t.Version) }) // by a release channel
+		ahead := o.Hosted && all(o.ByKubelet, func(runs string) bool { return version.Newer(runs, t.Version) }) // A release channel upgraded it.
 		return (version.SpecFits(o.Version, t.Version) || ahead) && o.Outdated == 0
 	}
 	return all(o.ByRelease, func(release string) bool { return release == t.Text })
@@ -286,7 +288,7 @@ func carried(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) ver
 	return version.CarriedBySome
 }
 
-// OwnersOf are the owners that an order includes, in that order.
+// OwnersOf returns the node groups that an order includes, in upgrade order.
 func OwnersOf(wc *fleetv1.WorkloadCluster, order policy.Order) []fleetv1.OwnerStatus {
 	var owners []fleetv1.OwnerStatus
 	if order != policy.WorkersOnly && wc.Status.ControlPlane != nil {

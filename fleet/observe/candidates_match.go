@@ -56,8 +56,8 @@ func newMatcher(spec *fleetv1.RolloutPolicySpec) (*matcher, error) {
 	return m, nil
 }
 
-// selectorOf reads a selector; nil if there is none. An empty selector would match every cluster, so it is an error
-// unless all is set (law 21).
+// selectorOf parses a label selector, and returns nil if there is none. An empty selector would match every cluster, so
+// it is an error unless all is set (invariant "No implicit widening").
 func selectorOf(field string, s *metav1.LabelSelector, all bool) (labels.Selector, error) {
 	if s == nil {
 		return nil, nil
@@ -73,7 +73,7 @@ func selectorOf(field string, s *metav1.LabelSelector, all bool) (labels.Selecto
 }
 
 // selects reports whether the policy selects a cluster: by name, by all, or by its selectors. Without any of them it
-// selects nothing (law 21).
+// selects nothing (invariant "No implicit widening").
 func (m *matcher) selects(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, path string) bool {
 	switch {
 	case m.all, m.names[path]:
@@ -89,7 +89,7 @@ func (m *matcher) canary(wc *fleetv1.WorkloadCluster, path string) bool {
 	return m.canaryNames[path] || (m.canaries != nil && m.canaries.Matches(labels.Set(wc.Labels)))
 }
 
-// waves are the indexes of the waves that match a cluster, ascending.
+// waves returns the indexes of the waves that match a cluster, ascending.
 func (m *matcher) waves(wc *fleetv1.WorkloadCluster, path string) []int {
 	named := m.namedWaves[path]
 	matches := slices.Clone(named)

@@ -29,7 +29,7 @@ var (
 	already = map[string]int32{channel: 3}
 )
 
-// owner is an owner with its machines counted by release and kubelet.
+// owner returns a node group with its machines counted by release and kubelet.
 func owner(name string, releases, kubelets map[string]int32) fleetv1.OwnerStatus {
 	o := fleetv1.OwnerStatus{
 		Kind: "MachineDeployment", Name: name, Replicas: 3, Ready: 3,
@@ -44,7 +44,7 @@ func owner(name string, releases, kubelets map[string]int32) fleetv1.OwnerStatus
 	return o
 }
 
-// seen is a healthy cluster at v1.33.4 that was never refreshed.
+// seen returns a healthy cluster at v1.33.4 that was never refreshed.
 func seen(path string, change ...func(*fleetv1.WorkloadCluster)) *fleetv1.WorkloadCluster {
 	parts := strings.Split(path, "/")
 	cp := owner(parts[2]+"-cp", map[string]int32{"unknown": 3}, map[string]int32{"v1.33.4": 3})
@@ -98,13 +98,13 @@ func TestAMissingFieldSelectsNothing(t *testing.T) {
 	}{
 		"nothing given selects nothing": {fleetv1.ClusterSelection{}, nil, nil},
 		"all that is false is not all":  {fleetv1.ClusterSelection{All: new(false)}, nil, nil},
-		"all whose members are registered": {
+		"all whose management clusters are registered": {
 			fleetv1.ClusterSelection{All: new(true)}, []string{"a1", "a2", "b1", "b2"}, nil,
 		},
 		"by label": {
 			fleetv1.ClusterSelection{Selector: selector("tier", "prod")}, []string{"a1", "b1"}, nil,
 		},
-		"by a label of the member": {
+		"by a label of the management cluster": {
 			fleetv1.ClusterSelection{ManagementClusterSelector: selector("region", "eu")}, []string{"a1", "a2"}, nil,
 		},
 		"by both, which must both match": {
@@ -115,16 +115,16 @@ func TestAMissingFieldSelectsNothing(t *testing.T) {
 		"by name": {
 			fleetv1.ClusterSelection{Names: []string{"mgmt-a/shop/a2", "mgmt-b/shop/b2"}}, []string{"a2", "b2"}, nil,
 		},
-		"by names that nobody has": {
+		"by names that no cluster has": {
 			fleetv1.ClusterSelection{Names: []string{"mgmt-a/shop/a2", "mgmt-a/shop/b2", "a1"}},
 			[]string{"a2"},
 			[]string{"a1", "mgmt-a/shop/b2"},
 		},
-		"by the name of one whose member is not registered": {
+		"by the name of one whose management cluster is not registered": {
 			fleetv1.ClusterSelection{Names: []string{"mgmt-c/shop/c1"}}, nil, []string{"mgmt-c/shop/c1"},
 		},
-		"by a label that nobody has": {fleetv1.ClusterSelection{Selector: selector("tier", "lab")}, nil, nil},
-		"by a label in another case": {fleetv1.ClusterSelection{Selector: selector("Tier", "prod")}, nil, nil},
+		"by a label that no cluster has": {fleetv1.ClusterSelection{Selector: selector("tier", "lab")}, nil, nil},
+		"by a label in another case":     {fleetv1.ClusterSelection{Selector: selector("Tier", "prod")}, nil, nil},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -154,11 +154,11 @@ func TestDrainingNeedsPermissions(t *testing.T) {
 		status  *fleetv1.EngineStatus
 		want    bool
 	}{
-		"no drain is asked for":       {nil, fleetv1.EngineHub, &fleetv1.EngineStatus{}, false},
-		"the hub may read Secrets":    {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, "", &fleetv1.EngineStatus{Drain: true}, false},
-		"the hub may not":             {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, "", &fleetv1.EngineStatus{}, true},
-		"whether it may is not known": {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, "", nil, true},
-		"an agent has its own rights": {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, fleetv1.EngineAgent, nil, false},
+		"draining is not enabled":           {nil, fleetv1.EngineHub, &fleetv1.EngineStatus{}, false},
+		"the hub may read Secrets":          {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, "", &fleetv1.EngineStatus{Drain: true}, false},
+		"the hub may not":                   {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, "", &fleetv1.EngineStatus{}, true},
+		"the hub's permissions are unknown": {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, "", nil, true},
+		"an agent has its own permissions":  {&fleetv1.PolicyUpgrade{Drain: &fleetv1.Drain{}}, fleetv1.EngineAgent, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inventory := fleet()
@@ -186,7 +186,7 @@ func TestCanariesMatchByNameAndLabel(t *testing.T) {
 		absent   []string
 		none     bool
 	}{
-		"none, said":  {fleetv1.Canaries{None: new(true)}, nil, nil, true},
+		"none, true":  {fleetv1.Canaries{None: new(true)}, nil, nil, true},
 		"none, false": {fleetv1.Canaries{None: new(false)}, nil, nil, false},
 		"by name":     {fleetv1.Canaries{Names: []string{"mgmt-a/shop/a1"}}, []string{"a1"}, nil, false},
 		"by label":    {fleetv1.Canaries{Selector: selector("name", "b1")}, []string{"b1"}, nil, false},

@@ -17,14 +17,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// followed decides which versions a policy may install from its catalog, which is nil if it does not exist.
-type followed struct {
+// followedCatalog decides which versions a policy may install from its catalog, which is nil if it does not exist.
+type followedCatalog struct {
 	policy  *fleetv1.RolloutPolicy
 	catalog *fleetv1.VersionCatalog
 }
 
-// unavailable returns why the catalog cannot be used at all; empty if it can.
-func (f followed) unavailable() string {
+// unavailable returns why the catalog cannot be used at all, or an empty string if it can.
+func (f followedCatalog) unavailable() string {
 	if f.catalog == nil {
 		return "does not exist"
 	}
@@ -35,15 +35,15 @@ func (f followed) unavailable() string {
 }
 
 // inherited reports whether an earlier catalog has blocked a version, or else withdrawn it, and the current one has not accepted it.
-func (f followed) inherited(v string, blocked bool) bool {
+func (f followedCatalog) inherited(v string, blocked bool) bool {
 	return slices.ContainsFunc(f.policy.Status.Excluded, func(e fleetv1.ExcludedVersion) bool {
 		matches := e.Blocked == blocked && (e.Version == v || blocked && strings.HasPrefix(v, e.Version+"+"))
 		return matches && (f.unavailable() != "" || e.CatalogUID != f.catalog.UID && !f.catalog.Accepts(v))
 	})
 }
 
-// blocked returns why a version is blocked; empty if it is not.
-func (f followed) blocked(v string) string {
+// blocked returns why a version is blocked, or an empty string if it is not.
+func (f followedCatalog) blocked(v string) string {
 	switch name := f.policy.Spec.Target.Follow.Catalog; {
 	case f.catalog != nil && f.catalog.Blocks(v):
 		return fmt.Sprintf("VersionCatalog %s blocks %s", name, v)
@@ -53,15 +53,15 @@ func (f followed) blocked(v string) string {
 	return ""
 }
 
-func (f followed) seen(v string) fleetv1.SeenVersion {
+func (f followedCatalog) seen(v string) fleetv1.SeenVersion {
 	if i := slices.IndexFunc(f.catalog.Status.Versions, func(s fleetv1.SeenVersion) bool { return s.Version == v }); i >= 0 {
 		return f.catalog.Status.Versions[i]
 	}
 	return fleetv1.SeenVersion{}
 }
 
-// withdrawn returns why a version counts as withdrawn; empty if it does not.
-func (f followed) withdrawn(v string) string {
+// withdrawn returns why a version counts as withdrawn, or an empty string if it does not.
+func (f followedCatalog) withdrawn(v string) string {
 	switch {
 	case f.catalog.Accepts(v):
 	case f.seen(v).Withdrawn:
@@ -73,14 +73,15 @@ func (f followed) withdrawn(v string) string {
 }
 
 // has reports whether the catalog lists a version, or its current source has published it.
-func (f followed) has(v string) bool {
+func (f followedCatalog) has(v string) bool {
 	c := f.catalog
 	listed := slices.ContainsFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == v })
 	return listed || f.seen(v).Published && !f.outdated()
 }
 
-// outdated reports whether the status is that of another source, or of an earlier release that did not record what a source withdrew.
-func (f followed) outdated() bool {
+// outdated reports whether the status is that of another source, or of an earlier release that did not record which
+// versions a source withdrew.
+func (f followedCatalog) outdated() bool {
 	s := &f.catalog.Status
 	ready := meta.FindStatusCondition(s.Conditions, fleetv1.ReadyCondition)
 	return s.Source != f.catalog.Spec.Source || s.ReadAt == nil && s.Failures == 0 && ready != nil && ready.Reason == fleetv1.SourceWentBackwardsReason
@@ -93,13 +94,14 @@ func aheadOfChannel(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion) bool {
 	})
 }
 
-// ofMinor returns the versions of a minor version, the newest first.
-func (f followed) ofMinor(minor int) []fleetv1.SeenVersion {
+// ofMinor returns the versions of a minor version, newest first.
+func (f followedCatalog) ofMinor(minor int) []fleetv1.SeenVersion {
 	return slices.DeleteFunc(slices.Clone(f.catalog.Status.Versions), func(v fleetv1.SeenVersion) bool { return minorNumber(v.Version) != minor })
 }
 
-// inChannel returns the releases that the policy's channel installs now, on any architecture; none if it has no such channel.
-func (f followed) inChannel(minor int) []fleetv1.SeenVersion {
+// inChannel returns the releases that the policy's channel installs now, on any architecture, or nil if the policy has
+// no such channel.
+func (f followedCatalog) inChannel(minor int) []fleetv1.SeenVersion {
 	if f.catalog == nil || !onlyNewest(f.policy.Spec.Target) {
 		return nil
 	}
@@ -107,7 +109,7 @@ func (f followed) inChannel(minor int) []fleetv1.SeenVersion {
 	if offered := slices.DeleteFunc(slices.Clone(all), func(v fleetv1.SeenVersion) bool { return !v.Offered }); f.catalog.Spec.Source == fleetv1.SourceSnap && len(offered) > 0 {
 		return offered
 	}
-	for _, e := range f.policy.Status.Excluded { // a catalog that omits a release does not take it out of the channel
+	for _, e := range f.policy.Status.Excluded { // Omitting a release from a catalog does not remove it from the channel.
 		if minorNumber(e.Version) == minor && f.inherited(e.Version, true) && (len(all) == 0 || version.Newer(e.Version, all[0].Version)) {
 			return []fleetv1.SeenVersion{{Version: e.Version}}
 		}
@@ -116,7 +118,7 @@ func (f followed) inChannel(minor int) []fleetv1.SeenVersion {
 }
 
 // releases returns the candidates of a minor version. Those that must not be installed, for whatever reason, are Blocked.
-func (f followed) releases(minor int) (all []plan.Release) {
+func (f followedCatalog) releases(minor int) (all []plan.Release) {
 	versions := f.inChannel(minor)
 	if len(versions) == 0 {
 		versions = f.ofMinor(minor)
@@ -136,8 +138,8 @@ func (f followed) releases(minor int) (all []plan.Release) {
 	return all
 }
 
-// undecided returns the newest release after last that the catalog does not block, and why it is excluded nevertheless, if it is.
-func (f followed) undecided(minor int, last string) (v, why string) {
+// newestUnblocked returns the newest release after last that the catalog does not block, and why it is excluded nevertheless, if it is.
+func (f followedCatalog) newestUnblocked(minor int, last string) (v, why string) {
 	all := slices.DeleteFunc(append(f.ofMinor(minor), f.inChannel(minor)...), func(v fleetv1.SeenVersion) bool {
 		return f.catalog.Blocks(v.Version) || last != "" && version.CompareReleases(v.Version, last) <= 0
 	})
@@ -153,7 +155,7 @@ func (s Series) explainExclusion(one *step) {
 	if s.Catalog == nil {
 		return
 	}
-	v, why := followed{s.Policy, s.Catalog}.undecided(one.minor, one.Version)
+	v, why := followedCatalog{s.Policy, s.Catalog}.newestUnblocked(one.minor, one.Version)
 	if v == "" && completed(one.Phase) && value(one.Behind).Count > 0 && !s.Catalog.Blocks(one.Version) {
 		if hold := value(s.hub(one.last).catalogHold()); hold.Reason == policy.ReasonVersionWithdrawn {
 			v, why = one.Version, hold.Message
@@ -168,11 +170,11 @@ func (s Series) explainExclusion(one *step) {
 	}
 }
 
-// Excluded returns status.excluded of the policy: the blocked and withdrawn versions of its catalog, and those of earlier catalogs on
-// which this one is silent.
+// Excluded returns status.excluded of the policy: the blocked and withdrawn versions of its catalog, and those of
+// earlier catalogs that the current one does not override.
 func (s Series) Excluded() []fleetv1.ExcludedVersion {
 	c := s.Catalog
-	if (followed{s.Policy, c}).unavailable() != "" {
+	if (followedCatalog{s.Policy, c}).unavailable() != "" {
 		return s.Policy.Status.Excluded
 	}
 	all := slices.DeleteFunc(slices.Clone(s.Policy.Status.Excluded), func(e fleetv1.ExcludedVersion) bool {
@@ -194,12 +196,12 @@ func (s Series) Excluded() []fleetv1.ExcludedVersion {
 
 func (h Hub) follows() bool { return h.Policy != nil && h.Policy.Spec.Target.Follow != nil }
 
-// blocked returns why the version of the Rollout is blocked, which halts it; empty if it is not.
+// blocked returns why the version of the Rollout is blocked, which halts it, or an empty string if it is not.
 func (h Hub) blocked() string {
 	if !h.follows() {
 		return ""
 	}
-	f, own := followed{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version
+	f, own := followedCatalog{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version
 	if why := f.blocked(own); why != "" {
 		return why
 	}
@@ -211,12 +213,12 @@ func (h Hub) blocked() string {
 	return ""
 }
 
-// catalogHold returns why the catalog does not offer the version of the Rollout, which pauses it; nil if it does.
+// catalogHold returns why the catalog does not offer the version of the Rollout, which pauses it, or nil if it does.
 func (h Hub) catalogHold() *policy.Waiting {
 	if !h.follows() {
 		return nil
 	}
-	f, own, name := followed{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version, "VersionCatalog "+h.Policy.Spec.Target.Follow.Catalog
+	f, own, name := followedCatalog{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version, "VersionCatalog "+h.Policy.Spec.Target.Follow.Catalog
 	hold := func(reason, why string) *policy.Waiting {
 		return &policy.Waiting{Reason: reason, Message: why + "; no further machine starts"}
 	}

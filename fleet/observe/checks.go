@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Checks is what the checks of a rollout depend on.
+// Checks holds the inputs from which the CheckRuns of a rollout are derived.
 type Checks struct {
 	Rollout *fleetv1.Rollout
 	Rules   []fleetv1.PolicyCheck
@@ -57,7 +57,8 @@ func (c Checks) revision(check string) int32 {
 	return c.Rollout.Status.CheckHistory.Revision(check).Number
 }
 
-// CheckRules returns the checks of the policy. A rollout that it has superseded or that has outlived it keeps those that it last had.
+// CheckRules returns the checks of the policy. A Rollout that is superseded, or whose policy was deleted, uses the copy
+// in its status.
 func (h Hub) CheckRules() []fleetv1.PolicyCheck {
 	if h.Policy == nil || h.Superseded {
 		return h.Rollout.Status.Checks
@@ -86,11 +87,11 @@ func (c Checks) newRun(rule fleetv1.PolicyCheck, wave string, cu *fleetv1.Cluste
 		s.ClusterUpgrade, s.WorkloadCluster, s.Cluster, s.From = cu.Name, cu.Spec.WorkloadCluster.Name, new(cu.Spec.Cluster), cu.Spec.From
 		s.NoDrain = NoDrain(cu)
 	}
-	if n := c.revision(rule.Name); n > 0 && rule.At != fleetv1.Finally { // which decides nothing, and must not run twice
+	if n := c.revision(rule.Name); n > 0 && rule.At != fleetv1.Finally { // Finally checks decide nothing, and must not run twice.
 		run.Spec.Revision, attempt = n, fmt.Sprint(attempt, " revision ", n)
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %s", owner, wave, rule.At, rule.Name, attempt))
-	run.Name += fmt.Sprintf("-%x", sum[:5]) // the admission policy windlass-checkruns reserves such names
+	run.Name += fmt.Sprintf("-%x", sum[:5]) // The admission policy windlass-checkruns reserves such names.
 	return run
 }
 
@@ -109,14 +110,15 @@ func (c Checks) at(point fleetv1.CheckPoint, cu *fleetv1.ClusterUpgrade, attempt
 	return runs
 }
 
-// attemptOf changes with each start and each retry of a cluster.
+// attemptOf returns an identifier that changes with each start and each retry of a cluster.
 func attemptOf(cu *fleetv1.ClusterUpgrade) string {
 	return fmt.Sprint(cu.Status.Retries, " ", cu.Status.Starts)
 }
 
-// OfUpgrade returns the runs that a cluster needs before and after its upgrade. The latter have another name after each node group that
-// starts and each machine that is verified, so that no earlier result counts (invariant 24). The time of the last progress covers a
-// machine that is verified again, and Verified one that was replaced between two reads.
+// OfUpgrade returns the runs that a cluster needs before and after its upgrade. The latter have another name after each
+// node group that starts and each machine that is verified, so that no earlier result counts
+// (invariant "Checks need data"). The time of the last progress covers a machine that is verified again, and Verified
+// one that was replaced between two reads.
 func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.CheckRun {
 	if len(c.Rules) == 0 || bypassesChecks(cu, now) {
 		return nil
@@ -131,7 +133,7 @@ func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.
 		return spec != nil && spec.Builtin == fleetv1.BuiltinWorkloads && rule.AppliesTo(cu.Spec.Wave) &&
 			rule.At != fleetv1.BeforeWave && rule.At != fleetv1.BeforeCluster
 	})
-	if i >= 0 && granted.IsZero() { // later, the damage of the upgrade would become the baseline
+	if i >= 0 && granted.IsZero() { // A later baseline would include the damage done by the upgrade.
 		run := c.newRun(fleetv1.PolicyCheck{Name: c.Rules[i].Name, At: fleetv1.BeforeCluster}, cu.Spec.Wave, cu, "baseline "+attemptOf(cu))
 		run.Spec.RecordsBaseline, runs = true, append(runs, run)
 	}
@@ -223,8 +225,8 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 		var last *fleetv1.CheckRun
 		for _, run := range runs {
 			s := &run.Spec
-			its := s.Rollout != nil && s.Rollout.UID == cu.Spec.Rollout.UID && s.Wave == cu.Spec.Wave && cmp.Or(s.ClusterUpgrade, cu.Name) == cu.Name
-			if its && s.Check == rule.Name && s.At == rule.At && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
+			belongs := s.Rollout != nil && s.Rollout.UID == cu.Spec.Rollout.UID && s.Wave == cu.Spec.Wave && cmp.Or(s.ClusterUpgrade, cu.Name) == cu.Name
+			if belongs && s.Check == rule.Name && s.At == rule.At && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
 				(last == nil || supersedes(run, last)) {
 				last = run
 			}
@@ -236,7 +238,8 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 	return latest
 }
 
-// supersedes prefers the newer run: the Job of a stopped one may finish later.
+// supersedes reports whether run is newer than other. It compares creation times first, because the Job of a stopped
+// run may finish later.
 func supersedes(run, other *fleetv1.CheckRun) bool {
 	return cmp.Or(run.CreationTimestamp.Compare(other.CreationTimestamp.Time), run.Status.ObservedAt.Compare(other.Status.ObservedAt.Time)) > 0
 }
@@ -252,32 +255,32 @@ func (b *builder) addChecks(f *policy.Fleet) {
 		f.CheckRules = append(f.CheckRules, policy.CheckRule{Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves, Timeout: timeout})
 	}
 	paths := map[string]string{}
-	for i, cu := range b.mine {
+	for i, cu := range b.ownUpgrades {
 		paths[cu.Name] = f.Clusters[i].Path
 		for _, run := range c.afterEnd(cu) {
 			f.Clusters[i].Checks = append(f.Clusters[i].Checks, c.State(run, paths[cu.Name]))
 		}
 	}
 	f.WaveChecks = map[string][]policy.Check{}
-	for _, run := range c.beforeWaves(b.mine) {
+	for _, run := range c.beforeWaves(b.ownUpgrades) {
 		f.WaveChecks[run.Spec.Wave] = append(f.WaveChecks[run.Spec.Wave], c.State(run, paths[run.Spec.ClusterUpgrade]))
 	}
 }
 
-// RequestedRuns returns the runs that a decision has asked for.
+// RequestedRuns returns the runs that a decision requests.
 func RequestedRuns(h Hub, d policy.Decision) []*fleetv1.CheckRun {
 	if len(d.CheckRuns) == 0 {
 		return nil
 	}
-	c, mine := h.RolloutChecks(), newBuilder(&h).mine
-	runs, wanted := c.beforeWaves(mine), set(d.CheckRuns)
-	for _, cu := range mine {
+	c, ownUpgrades := h.RolloutChecks(), newBuilder(&h).ownUpgrades
+	runs, wanted := c.beforeWaves(ownUpgrades), set(d.CheckRuns)
+	for _, cu := range ownUpgrades {
 		runs = append(runs, c.afterEnd(cu)...)
 	}
 	return slices.DeleteFunc(runs, func(run *fleetv1.CheckRun) bool { return !wanted[run.Name] })
 }
 
-// checkSettings are the checks as an approval covers them.
+// checkSettings returns the checks in the form that the plan digest covers.
 func checkSettings(h Hub) (all []plan.CheckSettings) {
 	c := NewChecks(h.Rollout, h.CheckRules(), h.Checks, nil)
 	for _, rule := range c.Rules {
@@ -285,7 +288,7 @@ func checkSettings(h Hub) (all []plan.CheckSettings) {
 		if spec := c.Specs[rule.Name]; spec != nil {
 			s.Hash = plan.ContentHash(spec)
 		}
-		if n := c.revision(rule.Name); n > 0 { // restoring a Check must not restore the approvals from before its edit
+		if n := c.revision(rule.Name); n > 0 { // Reverting a Check must not restore the approvals from before its edit.
 			s.Hash += fmt.Sprint(".", n)
 		}
 		all = append(all, s)

@@ -22,34 +22,36 @@ import (
 // Hub is everything on the hub that a decision about a rollout depends on.
 type Hub struct {
 	Rollout *fleetv1.Rollout
-	// Policy of the rollout; nil if it was deleted, even if another policy has its name now.
+	// Policy is the policy of the rollout. It is nil if that was deleted, even if another policy now has its name.
 	Policy *fleetv1.RolloutPolicy
 	// Catalog is the one that the policy follows, if that exists.
 	Catalog *fleetv1.VersionCatalog
-	// Catalogs of the namespace, among which Relate finds Catalog.
+	// Catalogs are those of the namespace, among which Relate finds Catalog.
 	Catalogs []*fleetv1.VersionCatalog
 	// Superseded means that the policy has a newer Rollout, or no longer has the version of this step.
 	Superseded bool
 	Members    map[string]*fleetv1.ManagementCluster
-	// Upgrades are all ClusterUpgrades of the namespace, because limits count those of every rollout (law 4).
+	// Upgrades are all ClusterUpgrades of the namespace, because limits count those of every rollout
+	// (invariant "Intent before effect").
 	Upgrades []*fleetv1.ClusterUpgrade
 	// Siblings are the UIDs of the other Rollouts of the same policy.
 	Siblings map[types.UID]bool
-	// PlanReason and PlanMessage say why planning waits.
+	// PlanReason and PlanMessage explain why planning is blocked.
 	PlanReason, PlanMessage string
 
-	// WorkloadClusters, Calendars and Approvals of the namespace.
+	// WorkloadClusters, Calendars and Approvals are those of the namespace.
 	WorkloadClusters []*fleetv1.WorkloadCluster
 	Calendars        []*fleetv1.MaintenanceCalendar
 	Approvals        []*fleetv1.Approval
-	// Checks and CheckRuns of the namespace, if the rollout has checks.
+	// Checks and CheckRuns are those of the namespace, if the rollout has checks.
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun
-	// Freezes of the namespace and of the hub's own namespace, which apply to every namespace.
+	// Freezes are those of the namespace and of the hub's own namespace, which apply to every namespace.
 	Freezes []*fleetv1.Freeze
-	// Actions about the rollout that have no result yet, the oldest first.
+	// Actions are the RolloutActions of the rollout that have no result yet, oldest first.
 	Actions []*fleetv1.RolloutAction
-	// Rollouts and Policies of the namespace, to find rollouts that want the same clusters.
+	// Rollouts and Policies are those of the namespace. They are used to find rollouts that compete for the same
+	// clusters.
 	Rollouts []*fleetv1.Rollout
 	Policies []*fleetv1.RolloutPolicy
 	// AuthorsVerified reports whether the API server verified the author of an Approval; nil means that none is
@@ -107,7 +109,7 @@ func Fleet(h Hub) policy.Fleet {
 		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
 		Members:         b.members(),
 		OtherActive:     b.otherActive,
-		BesideActive:    b.besideActive,
+		BesideActive:    b.otherStepsActive,
 		Proven:          Proven(ro.Status.Proven),
 		OnMovedHalt:     ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
 		Waves:           b.waves(),
@@ -120,7 +122,7 @@ func Fleet(h Hub) policy.Fleet {
 		CatchUpFor:      fleetv1.DefaultCatchUpUntil,
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
-	f.Stopped, f.StoppedReason, f.StoppedMessage = lastingPhase(ro)
+	f.Stopped, f.StoppedReason, f.StoppedMessage = stoppedPhase(ro)
 	if h.Policy != nil {
 		applySettings(&f, &h.Policy.Spec)
 	}
@@ -134,7 +136,7 @@ func Fleet(h Hub) policy.Fleet {
 	return f
 }
 
-// applySettings sets the fields that apply at once when the policy is edited.
+// applySettings sets the fields that apply immediately when the policy is edited.
 func applySettings(f *policy.Fleet, s *fleetv1.RolloutPolicySpec) {
 	f.UnknownField = s.WhyUnknown()
 	f.ReserveBudget = s.FailureBudget == fleetv1.BudgetReserved
@@ -150,8 +152,8 @@ func applySettings(f *policy.Fleet, s *fleetv1.RolloutPolicySpec) {
 	}
 }
 
-// requesters are all who have requested the target of the rollout, also in earlier rollouts of its policy: another person's
-// edit does not make them approvers.
+// requesters returns every user who requested the rollout's target, including in earlier rollouts of its policy. An
+// edit by another user therefore does not allow them to approve.
 func requesters(h Hub) []string {
 	all := slices.Clone(h.Rollout.Status.RequestedBy)
 	for _, ro := range h.Rollouts {
@@ -167,7 +169,7 @@ func requesters(h Hub) []string {
 	return all
 }
 
-// lastWaiting is the wait in the current status.
+// lastWaiting converts status.waiting of a Rollout.
 func lastWaiting(ro *fleetv1.Rollout) *policy.Waiting {
 	w := ro.Status.Waiting
 	if w == nil {
@@ -179,18 +181,18 @@ func lastWaiting(ro *fleetv1.Rollout) *policy.Waiting {
 	}
 }
 
-// builder holds what several parts of a Fleet need.
+// builder holds the indexes and counts from which a policy.Fleet is built.
 type builder struct {
 	hub *Hub
-	// mine are the eligible ClusterUpgrades of the rollout, in plan order.
-	mine []*fleetv1.ClusterUpgrade
+	// ownUpgrades are the eligible ClusterUpgrades of the rollout, in plan order.
+	ownUpgrades []*fleetv1.ClusterUpgrade
 	// byName are the WorkloadClusters, by name.
 	byName map[string]*fleetv1.WorkloadCluster
-	// active counts the clusters in flight by management cluster; otherActive counts those of other Rollouts of the
+	// active counts the clusters in progress by management cluster; otherActive counts those of other Rollouts of the
 	// policy.
-	active                    map[string]int
-	otherActive, besideActive int
-	// elsewhere are the upgrades in flight of all other Rollouts.
+	active                        map[string]int
+	otherActive, otherStepsActive int
+	// elsewhere are the upgrades in progress in all other Rollouts.
 	elsewhere []*fleetv1.ClusterUpgrade
 }
 
@@ -202,35 +204,36 @@ func newBuilder(h *Hub) *builder {
 	}
 	for _, cu := range h.Upgrades {
 		if cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Ineligible == nil {
-			b.mine = append(b.mine, cu)
+			b.ownUpgrades = append(b.ownUpgrades, cu)
 		}
 	}
-	sortByPosition(b.mine)
-	next := slices.IndexFunc(b.mine, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Intent == fleetv1.IntentWait })
+	sortByPosition(b.ownUpgrades)
+	next := slices.IndexFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Intent == fleetv1.IntentWait })
 	for _, cu := range h.Upgrades {
-		mine := cu.Spec.Rollout.UID == h.Rollout.UID
-		if next >= 0 && passesSlot(cu, b.mine[next]) {
+		isOwn := cu.Spec.Rollout.UID == h.Rollout.UID
+		if next >= 0 && yieldsSlot(cu, b.ownUpgrades[next]) {
 			continue
 		}
-		if !InFlight(cu) || ended[cu.Spec.Rollout.UID] { // what an ended rollout left on a silent member is no upgrade
+		if !InFlight(cu) || ended[cu.Spec.Rollout.UID] { // Cleanup that an ended rollout left on an unreachable management cluster uses no slot.
 			continue
 		}
 		b.active[cu.Spec.ManagementCluster]++
 		b.countSibling(cu)
-		if !mine {
+		if !isOwn {
 			b.elsewhere = append(b.elsewhere, cu)
 		}
 	}
 	return b
 }
 
-// unreadable names an object of the rollout whose spec cannot be decoded completely; empty if there is none.
+// unreadable returns a message about the first object of the rollout whose spec cannot be fully decoded, or an empty
+// string.
 func (b *builder) unreadable() string {
 	const advice = " cannot be read: %s. Cancel the rollout and restart it"
 	if ro := b.hub.Rollout; ro.Spec.Unreadable != "" {
 		return fmt.Sprintf("Rollout %s"+advice, ro.Name, ro.Spec.Unreadable)
 	}
-	for _, cu := range b.mine {
+	for _, cu := range b.ownUpgrades {
 		if cu.Spec.Unreadable != "" {
 			return fmt.Sprintf("ClusterUpgrade %s"+advice, cu.Name, cu.Spec.Unreadable)
 		}
@@ -238,13 +241,14 @@ func (b *builder) unreadable() string {
 	return ""
 }
 
-// passesSlot reports whether a withdrawn upgrade, which only waits for Cluster API, leaves its slot to the next upgrade of its cluster.
-// That one may be the fix for what it waits for.
-func passesSlot(from, to *fleetv1.ClusterUpgrade) bool {
+// yieldsSlot reports whether a withdrawn upgrade, which only waits for Cluster API, leaves its slot to the next upgrade
+// of its cluster. The next upgrade may fix the problem that blocks Cluster API.
+func yieldsSlot(from, to *fleetv1.ClusterUpgrade) bool {
 	return from.Spec.Intent == fleetv1.IntentWithdraw && from.Status.Settled && from.Spec.WorkloadCluster == to.Spec.WorkloadCluster
 }
 
-// recorded is the WorkloadCluster of an upgrade; nil if it was deleted, even if another one has its name now.
+// recorded returns the WorkloadCluster of an upgrade. It returns nil if that was deleted, even if another one now has
+// its name.
 func (b *builder) recorded(cu *fleetv1.ClusterUpgrade) *fleetv1.WorkloadCluster {
 	wc := b.byName[cu.Spec.WorkloadCluster.Name]
 	if wc == nil || wc.UID != cu.Spec.WorkloadCluster.UID {
@@ -261,15 +265,15 @@ func (b *builder) members() map[string]policy.Member {
 	return members
 }
 
-// clusters are the clusters of the rollout in plan order, and the calendars that apply to them.
+// clusters returns the clusters of the rollout in plan order, and the calendars that apply to them.
 func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]policy.Calendar) {
 	index := make(map[string]int, len(waves))
 	for i, w := range waves {
 		index[w.Name] = i
 	}
-	list := slices.Grow([]policy.Cluster(nil), len(b.mine))
-	calendars, rivals, estimator := newCalendarFinder(b.hub), b.rivals(), b.workEstimator()
-	for _, cu := range b.mine {
+	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
+	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
+	for _, cu := range b.ownUpgrades {
 		wave, found := index[cu.Spec.Wave]
 		if !found {
 			wave = -1
@@ -280,13 +284,13 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		c.Groups = b.groups(cu)
 		c.Work = estimator.work(cu, wc)
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
-		c.Rival = rivals[cu.Spec.WorkloadCluster]
+		c.Rival = competitors[cu.Spec.WorkloadCluster]
 		list = append(list, c)
 	}
 	return list, calendars.all
 }
 
-// Proven converts proven versions into a map by architecture.
+// Proven converts verified versions into a map by architecture.
 func Proven(list []fleetv1.ProvenVersion) map[string]string {
 	proven := map[string]string{}
 	for _, p := range list {
@@ -295,8 +299,9 @@ func Proven(list []fleetv1.ProvenVersion) map[string]string {
 	return proven
 }
 
-// lastingPhase is the phase of a rollout that only a person or a new target can change (law 6); empty for any other.
-func lastingPhase(ro *fleetv1.Rollout) (phase policy.Phase, reason, message string) {
+// stoppedPhase returns the stored phase, reason and message if only an action or a new target can change them
+// (invariant "Failure budget"). Otherwise they are empty.
+func stoppedPhase(ro *fleetv1.Rollout) (phase policy.Phase, reason, message string) {
 	lasting := [...]fleetv1.RolloutPhase{fleetv1.RolloutHalted, fleetv1.RolloutCancelled, fleetv1.RolloutSuperseded}
 	if !slices.Contains(lasting[:], ro.Status.Phase) {
 		return "", "", ""
@@ -308,7 +313,7 @@ func lastingPhase(ro *fleetv1.Rollout) (phase policy.Phase, reason, message stri
 }
 
 func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
-	until, _ := time.Parse(time.RFC3339, cu.Status.Until) // it may also be other text
+	until, _ := time.Parse(time.RFC3339, cu.Status.Until) // The field does not always hold a time.
 	c := policy.Cluster{
 		Until: until, NeedsPerson: cu.Status.Until == fleetv1.UntilAct,
 		ID: cu.Name, Path: cu.Path(), Member: cu.Spec.ManagementCluster, Wave: wave,
@@ -355,12 +360,12 @@ func member(mc *fleetv1.ManagementCluster, active int, replaced *fleetv1.Cluster
 	m.Ready = ready.Status == metav1.ConditionTrue
 	if !m.Ready {
 		m.Reason, m.Message, m.Since = ready.Reason, ready.Message, ready.LastTransitionTime.Time
-		m.NeverAnswered = mc.Status.ClusterID == "" // set at its first answer, and kept
+		m.NeverAnswered = mc.Status.ClusterID == "" // The ID is set on the first connection, and never cleared.
 	}
 	return m
 }
 
-// setIfGiven sets a duration if there is a value for it.
+// setIfGiven sets d unless given is nil.
 func setIfGiven(d *time.Duration, given *metav1.Duration) {
 	if given != nil {
 		*d = given.Duration

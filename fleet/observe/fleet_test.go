@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// upgrade is a ClusterUpgrade of rollout ro-1 that has not started.
+// upgrade returns a ClusterUpgrade of rollout ro-1 that has not started.
 func upgrade(name string, change ...func(*fleetv1.ClusterUpgrade)) *fleetv1.ClusterUpgrade {
 	cu := &fleetv1.ClusterUpgrade{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Generation: 1},
@@ -50,27 +50,27 @@ func ineligible(cu *fleetv1.ClusterUpgrade) {
 	cu.Spec.Ineligible = &fleetv1.Ineligible{Reason: fleetv1.DowngradeReason}
 }
 
-// Limits count what the hub wrote (law 4).
+// Limits count the intents that the hub has written (invariant "Intent before effect").
 func TestAnUpgradeUsesASlotUntilItsReleaseIsConfirmed(t *testing.T) {
 	cases := map[string]struct {
 		cu                  *fleetv1.ClusterUpgrade
 		inFlight, returning bool
 	}{
-		"made, never asked for": {upgrade("a"), false, false},
-		"put off, and still asked for": {
+		"created, never started": {upgrade("a"), false, false},
+		"deferred, with the intent to run": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeDeferred), settled), true, false,
 		},
-		"put off, and not confirmed that it is not asked for any more": {
+		"deferred, and the revocation is not confirmed": {
 			upgrade("a", intent(fleetv1.IntentWait, 3, 2), phase(fleetv1.UpgradeDeferred), settled), true, true,
 		},
-		"put off": {
+		"deferred": {
 			upgrade("a", intent(fleetv1.IntentWait, 3, 3), phase(fleetv1.UpgradeDeferred), settled), false, false,
 		},
-		"made, and looked at": {
+		"created and reconciled": {
 			upgrade("a", intent(fleetv1.IntentWait, 1, 1), phase(fleetv1.UpgradePending)), false, false,
 		},
-		"made, not looked at":       {upgrade("a", intent(fleetv1.IntentWait, 1, 0)), false, false},
-		"told to run, not yet seen": {upgrade("a", intent(fleetv1.IntentRun, 2, 1)), true, false},
+		"created, not reconciled":   {upgrade("a", intent(fleetv1.IntentWait, 1, 0)), false, false},
+		"started, not yet observed": {upgrade("a", intent(fleetv1.IntentRun, 2, 1)), true, false},
 		"running": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeProgressing)), true, false,
 		},
@@ -78,14 +78,14 @@ func TestAnUpgradeUsesASlotUntilItsReleaseIsConfirmed(t *testing.T) {
 		"on hold": {
 			upgrade("a", intent(fleetv1.IntentHold, 3, 3), phase(fleetv1.UpgradeHolding)), true, false,
 		},
-		"told to withdraw": {upgrade("a", intent(fleetv1.IntentWithdraw, 3, 2)), true, false},
-		"succeeded, marks still there": {
+		"withdrawing": {upgrade("a", intent(fleetv1.IntentWithdraw, 3, 2)), true, false},
+		"succeeded, annotations not removed": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeSucceeded)), true, false,
 		},
 		"succeeded and settled": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeSucceeded), settled), false, false,
 		},
-		"failed, marks still there": {
+		"failed, annotations not removed": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeFailed)), true, false,
 		},
 		"failed and settled": {
@@ -94,24 +94,24 @@ func TestAnUpgradeUsesASlotUntilItsReleaseIsConfirmed(t *testing.T) {
 		"withdrawn and settled": {
 			upgrade("a", intent(fleetv1.IntentWithdraw, 3, 3), phase(fleetv1.UpgradeSkipped), settled), false, false,
 		},
-		"removed: there is nothing to settle on": {
+		"removed, with nothing to clean up": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeRemoved)), false, false,
 		},
-		"settled, and yet going on": {
+		"settled, but not ended": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeProgressing), settled), true, false,
 		},
-		"taken back, not yet seen": {upgrade("a", intent(fleetv1.IntentWait, 3, 2)), true, true},
-		"taken back, and the claim still held": {
+		"revoked, not yet observed": {upgrade("a", intent(fleetv1.IntentWait, 3, 2)), true, true},
+		"revoked, and the claim is still held": {
 			upgrade("a", intent(fleetv1.IntentWait, 3, 3), claimed), true, true,
 		},
-		"deferred where its claim may not be given back now": {
+		"deferred while its claim cannot be released": {
 			upgrade("a", intent(fleetv1.IntentWait, 3, 3), claimed, phase(fleetv1.UpgradeDeferred)), false, false,
 		},
-		"deferred, and it does not know yet that it waits": {
+		"deferred, and the Wait intent is not yet observed": {
 			upgrade("a", intent(fleetv1.IntentRun, 2, 2), phase(fleetv1.UpgradeDeferred), settled), true, false,
 		},
-		"taken back and given up":           {upgrade("a", intent(fleetv1.IntentWait, 3, 3)), false, false},
-		"not suited, whatever stands there": {upgrade("a", intent(fleetv1.IntentRun, 2, 2), ineligible), false, false},
+		"revoked and released":                 {upgrade("a", intent(fleetv1.IntentWait, 3, 3)), false, false},
+		"ineligible, regardless of its intent": {upgrade("a", intent(fleetv1.IntentRun, 2, 2), ineligible), false, false},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -126,7 +126,7 @@ func TestAnUpgradeUsesASlotUntilItsReleaseIsConfirmed(t *testing.T) {
 	}
 }
 
-// rollout is a Rollout with a committed plan of canaries and one wave.
+// rollout returns a Rollout with a committed plan of canaries and one wave.
 func rollout(change ...func(*fleetv1.Rollout)) *fleetv1.Rollout {
 	ro := &fleetv1.Rollout{
 		ObjectMeta: metav1.ObjectMeta{Name: "ro", UID: "ro-1"},
@@ -146,7 +146,7 @@ func rollout(change ...func(*fleetv1.Rollout)) *fleetv1.Rollout {
 	return ro
 }
 
-func TestFleet(t *testing.T) {
+func TestFleetConvertsHubObjects(t *testing.T) {
 	at := func(position int32, wave string) func(*fleetv1.ClusterUpgrade) {
 		return func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Position, cu.Spec.Wave = position, wave }
 	}
@@ -219,7 +219,7 @@ func TestARolloutWithoutItsPolicyIsCancelled(t *testing.T) {
 		hub  observe.Hub
 		want bool
 	}{
-		"its policy stands":   {observe.Hub{Rollout: rollout(), Policy: policyThere}, false},
+		"its policy exists":   {observe.Hub{Rollout: rollout(), Policy: policyThere}, false},
 		"its policy is gone":  {observe.Hub{Rollout: rollout()}, true},
 		"it is being deleted": {observe.Hub{Rollout: rollout(deleted), Policy: policyThere}, true},
 	}
@@ -232,7 +232,7 @@ func TestARolloutWithoutItsPolicyIsCancelled(t *testing.T) {
 	}
 }
 
-// Law 6; other phases are decided again.
+// Other phases are recomputed by each decision.
 func TestLastingPhasesKeepTheirReason(t *testing.T) {
 	for p, want := range map[fleetv1.RolloutPhase]policy.Phase{
 		fleetv1.RolloutPlanning: "", fleetv1.RolloutProgressing: "", fleetv1.RolloutPaused: "",
@@ -254,7 +254,7 @@ func TestLastingPhasesKeepTheirReason(t *testing.T) {
 	}
 }
 
-func TestAMemberIsReadyOnlyByItsCondition(t *testing.T) {
+func TestAManagementClusterIsReadyOnlyByItsCondition(t *testing.T) {
 	ready := func(status metav1.ConditionStatus, reason string) *fleetv1.ManagementCluster {
 		mc := member("mgmt-a", nil)
 		mc.Spec.Access, mc.Spec.MaxConcurrentClusters = fleetv1.AccessUpgrade, new(int32(3))
@@ -269,10 +269,10 @@ func TestAMemberIsReadyOnlyByItsCondition(t *testing.T) {
 		mc   *fleetv1.ManagementCluster
 		want policy.Member
 	}{
-		"never looked at": {member("mgmt-a", nil), policy.Member{
+		"never reconciled": {member("mgmt-a", nil), policy.Member{
 			NeverAnswered: true, Reason: fleetv1.ConnectingReason, Message: "it has not been reconciled yet",
 		}},
-		"never answered": {
+		"never reachable": {
 			func() *fleetv1.ManagementCluster {
 				mc := ready(metav1.ConditionFalse, "Unreachable")
 				mc.Status.ClusterID = ""
@@ -283,14 +283,14 @@ func TestAMemberIsReadyOnlyByItsCondition(t *testing.T) {
 		"ready": {
 			ready(metav1.ConditionTrue, "Available"), policy.Member{Ready: true, Upgrade: true, MaxConcurrentClusters: 3},
 		},
-		"ready, and the hub lacks rights for upgrades": {
+		"ready, and the hub lacks permissions for upgrades": {
 			ready(metav1.ConditionTrue, fleetv1.UpgradeNotPermittedReason),
 			policy.Member{Ready: true, MaxConcurrentClusters: 3, Message: "m"},
 		},
 		"not ready": {ready(metav1.ConditionFalse, "Unreachable"), policy.Member{
 			Upgrade: true, MaxConcurrentClusters: 3, Reason: "Unreachable", Message: "m", Since: now,
 		}},
-		"law 21: ready at the last look, with an unknown field since": {
+		"ready at the last reconcile, with an unknown field since": {
 			func() *fleetv1.ManagementCluster {
 				mc := ready(metav1.ConditionTrue, "Available")
 				mc.Spec.Unknown = []string{"spec.maxConcurentClusters"}

@@ -14,14 +14,15 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// FreezeSpan is when a Freeze starts and ends, in whole seconds. A zero from means that it always applied, a zero
+// FreezeSpan returns when a Freeze starts and ends, in whole seconds. A zero from means that it always applied, a zero
 // until that it applies until it is deleted.
 func FreezeSpan(s *fleetv1.FreezeSpec) (from, until time.Time) { return floor(s.From), ceil(s.Until) }
 
-// ApprovalExpiry is when an Approval stops counting; zero means never.
+// ApprovalExpiry returns when an Approval stops counting; zero means never.
 func ApprovalExpiry(s *fleetv1.ApprovalSpec) time.Time { return floor(s.ExpiresAt) }
 
-// FreezeUnreadable reports whether the scope of a Freeze is invalid, so that it stops everything (law 21).
+// FreezeUnreadable reports whether the scope of a Freeze is invalid, so that it stops everything
+// (invariant "No implicit widening").
 func FreezeUnreadable(s *fleetv1.FreezeSpec) bool {
 	_, err := selectorOf("spec.scope.selector", s.Scope.Selector, false)
 	return err != nil || mayBeMisspelled(s.Unknown, "spec.scope") || s.Scope.Selector == nil && hasNoScope(&s.Scope)
@@ -51,7 +52,7 @@ func Frozen(s *fleetv1.FreezeSpec, clusters []*fleetv1.WorkloadCluster, members 
 // coverage returns a function that reports whether a readable scope names or selects a cluster. wc may be nil.
 func coverage(s *fleetv1.FreezeScope) func(managementCluster, path string, wc *fleetv1.WorkloadCluster) bool {
 	clusters, members := set(s.Clusters), set(s.ManagementClusters)
-	selects, _ := selectorOf("spec.scope.selector", s.Selector, false) // FreezeUnreadable has checked it
+	selects, _ := selectorOf("spec.scope.selector", s.Selector, false) // FreezeUnreadable has validated it.
 	return func(managementCluster, path string, wc *fleetv1.WorkloadCluster) bool {
 		return members[managementCluster] || clusters[path] ||
 			selects != nil && wc != nil && selects.Matches(labels.Set(wc.Labels))

@@ -8,7 +8,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// limits are the limits of the policy, each with what other rollouts have in flight.
+// limits returns the limits of the policy, each with the number of clusters in progress in other rollouts.
 func (b *builder) limits() []policy.Limit {
 	if b.hub.Policy == nil {
 		return nil
@@ -24,7 +24,7 @@ func (b *builder) limits() []policy.Limit {
 	return list
 }
 
-// groups are the groups in which the limits count a cluster.
+// groups returns the groups in which the limits count a cluster.
 func (b *builder) groups(cu *fleetv1.ClusterUpgrade) []string {
 	if b.hub.Policy == nil || len(b.hub.Policy.Spec.Limits) == 0 {
 		return nil
@@ -36,7 +36,8 @@ func (b *builder) groups(cu *fleetv1.ClusterUpgrade) []string {
 	return list
 }
 
-// group is the management cluster or the value of the label. All clusters without the label are one group.
+// group returns the key under which a limit counts a cluster: its management cluster, or the value of the label. All
+// clusters without the label share one group.
 func (b *builder) group(s fleetv1.Limit, cu *fleetv1.ClusterUpgrade) string {
 	if s.PerLabel == "" {
 		return cu.Spec.ManagementCluster

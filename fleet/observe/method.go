@@ -18,7 +18,7 @@ func Method(clusterAPI *fleetv1.ClusterAPITarget) method.Name { return method.Of
 // Traits returns the traits of the method of a ClusterUpgrade.
 func Traits(cu *fleetv1.ClusterUpgrade) method.Traits { return Method(cu.Spec.ClusterAPI).Traits() }
 
-// GitOpsWarning says that a GitOps tool owns the version of a cluster.
+// GitOpsWarning returns the warning that a GitOps tool owns the version of a cluster.
 func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
 	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade unless it ignores that field (docs/gitops.md)",
 		wc.Path(), wc.Status.GitOpsManager)

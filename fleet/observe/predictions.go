@@ -16,7 +16,7 @@ import (
 )
 
 // Predictions predicts when the clusters of a committed rollout are upgraded, by the name of their ClusterUpgrade. It
-// assumes that approvals are given and pauses end at once, and that management clusters stay as they are.
+// assumes that approvals are given and pauses end immediately, and that management clusters stay as they are.
 func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 	f.Paused = false
 	predictions := simulate.Predict(f, now)
@@ -34,7 +34,7 @@ func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 	return all
 }
 
-// ETA is when the last planned wave is expected to be complete; nil if that is unknown.
+// ETA returns when the last planned wave is expected to be complete, or nil if that is unknown.
 func ETA(h Hub) *metav1.Time {
 	var last *metav1.Time
 	for _, cu := range h.Upgrades {
@@ -53,7 +53,7 @@ func ETA(h Hub) *metav1.Time {
 	return last
 }
 
-// zonesOf is the time zone of each cluster's first calendar.
+// zonesOf returns the time zone of each cluster's first calendar.
 func zonesOf(f policy.Fleet) map[string]*time.Location {
 	zones := make(map[string]*time.Location, len(f.Clusters))
 	for i := range f.Clusters {
@@ -68,8 +68,8 @@ func zonesOf(f policy.Fleet) map[string]*time.Location {
 	return zones
 }
 
-// WindowText formats an opening in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET". It is empty if there is
-// none, and only the start of one that never ends.
+// WindowText formats a maintenance window in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET". It returns an
+// empty string for no window, and only the start for a window that never ends.
 func WindowText(s window.Span, zone *time.Location) string {
 	if s.Start.IsZero() || zone == nil {
 		return ""

@@ -15,7 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// replacementRules find what would make the replacement of a cluster's machines fail or do harm. The first reason counts.
+// replacementRules detect configurations in which replacing a cluster's machines would fail or do harm. The first match
+// wins.
 var replacementRules = [...]func(replacement) policy.Waiting{
 	otherDistribution, pinnedVersion, ignoredPatch, unverifiableBuild, mergedTemplates,
 }
@@ -27,7 +28,7 @@ type replacement struct {
 	target   plan.Target
 }
 
-// ReplacementRefusal returns why a target must not be written to a cluster; no reason if it may.
+// ReplacementRefusal returns why a target must not be written to a cluster. The reason is empty if it may.
 func ReplacementRefusal(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Waiting {
 	if s.ControlPlane == nil || !t.Traits().WritesVersion {
 		return policy.Waiting{}
@@ -64,7 +65,8 @@ func pinnedVersion(r replacement) policy.Waiting {
 	return policy.Waiting{}
 }
 
-// PinnedMessage says that a field of an object, given as Kind/name, takes precedence over the version or conflicts with it.
+// PinnedMessage returns the message that a field of an object, given as Kind/name, takes precedence over the version or
+// conflicts with it.
 func PinnedMessage(object, field string) string {
 	kind, _, _ := strings.Cut(object, "/")
 	return field + " of " + object + " " + pinnedProblem(kind)
@@ -163,7 +165,8 @@ func CommonTemplate(pools []fleetv1.OwnerStatus) (name string, found bool) {
 	return "", false
 }
 
-// NewTemplate returns the machine template to which a target moves a node group; empty if the group keeps its own.
+// NewTemplate returns the machine template to which a target moves a node group, or an empty string if the group keeps
+// its own.
 func NewTemplate(s *fleetv1.WorkloadClusterStatus, o fleetv1.OwnerStatus, t plan.Target) string {
 	name := fleetv1.MachineTemplates{Workers: t.WorkerTemplate}.ForPool(o.Name)
 	if cp := s.ControlPlane; cp != nil && cp.Kind == o.Kind && cp.Name == o.Name {

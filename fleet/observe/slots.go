@@ -10,7 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// InFlight reports whether an upgrade uses a slot, by its intent and by its status (law 4).
+// InFlight reports whether an upgrade occupies a concurrency slot, according to both its intent and its status
+// (invariant "Intent before effect").
 func InFlight(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Spec.Ineligible != nil {
 		return false
@@ -23,8 +24,8 @@ func InFlight(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Spec.Intent != fleetv1.IntentWait || releasingSlot(cu)
 }
 
-// releasingSlot reports whether the intent went back to Wait and the upgrade controller has not confirmed it. It confirms
-// also by deferring a cluster whose claim it may not give back now.
+// releasingSlot reports whether the intent went back to Wait and the upgrade controller has not confirmed it. Deferring
+// a cluster whose claim cannot be released yet also counts as confirmation.
 func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Spec.Intent == fleetv1.IntentWait && !NeverAsked(cu) &&
 		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred)
@@ -34,7 +35,7 @@ func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 // +windlass:annotation=Windlass;ClusterUpgrade
 const PredictionAnnotation = "fleet.windlass.dev/predicted-generation"
 
-// NeverAsked reports whether the cluster was not asked to start since it was planned, or since it last released its slot.
+// NeverAsked reports whether the cluster has not been started since it was planned, or since it last released its slot.
 func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Spec.Intent != fleetv1.IntentWait {
 		return false

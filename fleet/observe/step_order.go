@@ -13,15 +13,15 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// choose returns the Rollout that starts now, and says of the other steps what they wait for.
+// choose returns the Rollout to create now, and sets the wait reason of the other steps.
 func (s Series) choose(steps []*step) (start *fleetv1.RolloutSpec) {
-	var first *step // of steps that run one after another
+	var first *step // If the steps run sequentially, this one blocks the others.
 	sequential := s.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
 	if i := slices.IndexFunc(steps, (*step).running); i >= 0 && sequential {
 		first = steps[i]
 	}
-	for _, one := range s.inTurn(steps) {
-		// A step that no cluster needs now gets those that climb to it.
+	for _, one := range s.inStartOrder(steps) {
+		// A step that no cluster needs yet will receive the clusters that are upgraded from lower minor versions.
 		pending := one.ready != nil || one.Next != "" && one.Reason == policy.ReasonNoNewerVersion
 		if !pending || !s.mayStart(one, first, steps) {
 			continue
@@ -34,13 +34,13 @@ func (s Series) choose(steps []*step) (start *fleetv1.RolloutSpec) {
 	return start
 }
 
-// mayStart reports whether a step starts now, and otherwise gives it the reason.
+// mayStart reports whether a step starts now, and otherwise sets its wait reason.
 func (s Series) mayStart(one, first *step, steps []*step) bool {
 	cancelled := slices.IndexFunc(steps, func(l *step) bool { return l.minor < one.minor && l.needed && l.Phase == fleetv1.RolloutCancelled })
-	switch climbs := s.climbsTo(one.minor); {
-	case first != nil && (one.ready != nil || one.minor > first.minor && climbs):
+	switch minorUpgrade := s.allowsMinorUpgradeTo(one.minor); {
+	case first != nil && (one.ready != nil || one.minor > first.minor && minorUpgrade):
 		one.wait(policy.ReasonWaitingForStep, "the step to %s must end first", first.Minor)
-	case cancelled >= 0 && climbs:
+	case cancelled >= 0 && minorUpgrade:
 		one.wait(policy.ReasonStepCancelled, "rollout %s of an earlier step was cancelled; windlass restart %[1]s -n %s continues",
 			steps[cancelled].Rollout, s.Policy.Namespace)
 	case one.ready == nil:
@@ -53,9 +53,9 @@ func (s Series) mayStart(one, first *step, steps []*step) bool {
 	return false
 }
 
-// inTurn returns the steps in ascending order. A policy that follows releases continues above its last step before it returns to the lower
-// ones, whose new patches would otherwise keep clusters from ever climbing.
-func (s Series) inTurn(steps []*step) []*step {
+// inStartOrder returns the steps in ascending order. A policy that follows releases continues above its last step before it
+// returns to the lower ones, whose new patches would otherwise keep clusters from ever reaching a higher minor version.
+func (s Series) inStartOrder(steps []*step) []*step {
 	last := -1
 	for i, one := range steps {
 		if s.Policy.Spec.Target.Follow != nil && one.last != nil && (last < 0 || one.last.Spec.Number > steps[last].last.Spec.Number) {
@@ -70,8 +70,8 @@ func (s Series) inventoryLags(now time.Time) bool {
 	const longest = 5 * time.Minute
 	recent := map[string]string{}
 	for _, cu := range s.Inventory.Upgrades {
-		mine := slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.UID == cu.Spec.Rollout.UID && ro.Status.EndedAt != nil })
-		if mine && cu.Status.Phase == fleetv1.UpgradeSucceeded && now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < longest && len(cu.Spec.Owners) > 0 {
+		isOwn := slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.UID == cu.Spec.Rollout.UID && ro.Status.EndedAt != nil })
+		if isOwn && cu.Status.Phase == fleetv1.UpgradeSucceeded && now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < longest && len(cu.Spec.Owners) > 0 {
 			recent[cu.Spec.WorkloadCluster.Name] = max(recent[cu.Spec.WorkloadCluster.Name], cu.Spec.Owners[0].Version)
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // A policy with several versions has a step for each minor version. Its Rollouts follow each other within a step, and only the last one
 // of a step counts.
 
-// minorNumber returns 34 for v1.34.2, and -1 for a text that is no version.
+// minorNumber returns 34 for v1.34.2, and -1 for a string that is not a version.
 func minorNumber(text string) int {
 	var major, minor int
 	if _, err := fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d", &major, &minor); err != nil {
@@ -36,7 +36,7 @@ func StepTarget(t fleetv1.Target, v string) fleetv1.Target {
 	if t.Follow != nil && minorNumber(v) > minorNumber(t.Follow.UpTo) {
 		t.MinorUpgrade = ""
 	}
-	resolved, _ := Resolve(t.ForVersion(v)) // which fails only without a version
+	resolved, _ := Resolve(t.ForVersion(v)) // Resolve fails only without a version.
 	return resolved
 }
 
@@ -56,7 +56,7 @@ func Supersedes(a, b *fleetv1.Rollout) bool {
 		return a.Spec.Number > b.Spec.Number
 	}
 	sameStep := minorNumber(a.Spec.Target.Version) == minorNumber(b.Spec.Target.Version)
-	return sameStep && cmp.Or(cmp.Compare(a.Spec.Number, b.Spec.Number), cmp.Compare(a.Name, b.Name)) > 0 // a restart may get the same number
+	return sameStep && cmp.Or(cmp.Compare(a.Spec.Number, b.Spec.Number), cmp.Compare(a.Name, b.Name)) > 0 // A restart may get the same number.
 }
 
 // lastOfStep returns the last Rollout of a policy for a minor version, or nil.
@@ -69,7 +69,8 @@ func lastOfStep(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, minor int
 	return last
 }
 
-// PlanInput is PlanInput for the Rollout. That of a step has only the clusters of its minor version, and those that climb to it.
+// PlanInput returns the planner's input for the Rollout. For a step, it includes only the clusters that run the step's
+// minor version or are upgraded to it.
 func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
 	if err != nil || !h.Rollout.Spec.Step {
@@ -87,7 +88,7 @@ func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 	return in, nil
 }
 
-// minorOf is the newest minor version in the control plane of a cluster; -1 if that is not known.
+// minorOf returns the newest minor version in the control plane of a cluster, or -1 if that is not known.
 func minorOf(c plan.Candidate) int {
 	minor := -1
 	for _, v := range c.ControlPlaneVersions {
@@ -102,7 +103,8 @@ func inStep(c plan.Candidate, t plan.Target) bool {
 	return !ahead && (below == 0 || below == 1 && t.MinorUpgrade)
 }
 
-// unfinishedEarlier returns a function that says why a cluster may not climb from the previous step; empty if it may.
+// unfinishedEarlier returns a function that returns why a cluster may not advance from the previous step, or an empty
+// string if it may.
 func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
 	minor, lost := minorNumber(h.Rollout.Spec.Target.Version)-1, map[string]bool{}
 	previous := lastOfStep(h.Policy, h.Rollouts, minor)
@@ -148,7 +150,7 @@ func (b *builder) countSibling(cu *fleetv1.ClusterUpgrade) {
 	switch own := &b.hub.Rollout.Spec; {
 	case !b.hub.Siblings[cu.Spec.Rollout.UID]:
 	case own.Step && len(cu.Spec.Owners) > 0 && minorNumber(cu.Spec.Owners[0].Version) != minorNumber(own.Target.Version):
-		b.besideActive++
+		b.otherStepsActive++
 	default:
 		b.otherActive++
 	}

@@ -17,10 +17,10 @@ import (
 // Series is everything that the next Rollout of a policy with several versions depends on.
 type Series struct {
 	Policy *fleetv1.RolloutPolicy
-	// Catalog and After are those that target.follow names; nil if they do not exist.
+	// Catalog and After are the objects that target.follow references. Each is nil if it does not exist.
 	Catalog *fleetv1.VersionCatalog
 	After   *fleetv1.RolloutPolicy
-	// Rollouts of the policy, and the Inventory with the ClusterUpgrades of the namespace.
+	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
 	Rollouts  []*fleetv1.Rollout
 	Inventory Inventory
 }
@@ -40,20 +40,21 @@ type Steps struct {
 	Recheck time.Time
 }
 
-// BehindPause is how long after the end of a Rollout the next one may begin for clusters that are behind.
+// BehindPause is the minimum time between the end of a Rollout and the start of one for clusters that are behind.
 const BehindPause = time.Hour
 
-// step is one minor version while it is decided.
+// step holds the state of one minor version during a decision.
 type step struct {
 	fleetv1.PolicyStep
 
 	minor int
 	// last is its last Rollout, unless that was deleted or is no longer wanted.
 	last *fleetv1.Rollout
-	// ready is the Rollout that could start, if no other step stood in its way.
+	// ready is the Rollout that could start, unless another step blocks it.
 	ready      *fleetv1.RolloutSpec
 	ineligible []plan.Ineligible
-	// open means that it has a version, so that clusters can climb through it. needed means that a cluster has its minor version or climbs to it.
+	// open means that the step has a version, so that clusters can be upgraded through it. needed means that a cluster
+	// runs its minor version or will be upgraded to it.
 	open, needed bool
 }
 
@@ -133,16 +134,16 @@ func (s Series) minors(clusters []plan.Candidate) (all []int) {
 	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
-func (s Series) climbsTo(minor int) bool {
+func (s Series) allowsMinorUpgradeTo(minor int) bool {
 	return StepTarget(s.Policy.Spec.Target, minorName(minor)+".0").MinorUpgrade == fleetv1.MinorUpgradeAllow
 }
 
-// reaches reports whether a cluster has a minor version, or climbs to it through the lower steps.
+// reaches reports whether a cluster has a minor version, or will be upgraded to it through the lower steps.
 func (s Series) reaches(c plan.Candidate, minor int, lower []*step) bool {
 	from := minorOf(c)
 	through := slices.IndexFunc(lower, func(l *step) bool { return l.minor > from })
 	between := map[bool]int{true: len(lower) - through}[through >= 0]
-	return from == minor || from < minor && s.climbsTo(minor) && between == minor-from-1
+	return from == minor || from < minor && s.allowsMinorUpgradeTo(minor) && between == minor-from-1
 }
 
 // newStep finds the last Rollout of a minor version. One that was deleted before its end counts as cancelled.
@@ -171,7 +172,7 @@ func completed(p fleetv1.RolloutPhase) bool {
 	return p == fleetv1.RolloutSucceeded || p == fleetv1.RolloutCompletedWithFailures
 }
 
-// next returns the version that follows that of the last Rollout, and what it waits for.
+// next returns the version that follows that of the last Rollout, and why it cannot start yet.
 func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 	t := s.Policy.Spec.Target
 	if t.Follow == nil {
@@ -179,7 +180,7 @@ func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 		return map[bool]string{true: t.Versions[i]}[one.Version == ""], policy.Waiting{}
 	}
 	after := &cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status
-	releases := followed{s.Policy, s.Catalog}.releases(one.minor)
+	releases := followedCatalog{s.Policy, s.Catalog}.releases(one.minor)
 	for i, r := range releases {
 		releases[i].Verified = findVersion(after.Verified, r.Version).At.Time
 	}
@@ -193,7 +194,7 @@ func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 	return next, why
 }
 
-// decide finds out what a step could do by itself.
+// decide evaluates a step without regard to the other steps.
 func (s Series) decide(one *step, now time.Time) {
 	next, why := s.next(one, now)
 	one.Next, one.Reason, one.Message, one.NotBefore = next, why.Reason, why.Message, fleetv1.WholeSeconds(why.Until)
@@ -221,13 +222,13 @@ func (s Series) behind(last *fleetv1.Rollout) *fleetv1.ClustersBehind {
 	if last == nil || last.Status.Plan == nil {
 		return nil
 	}
-	paths, _ := Behind(s.hub(last), Inventory{Members: s.Inventory.Members, Clusters: s.Inventory.Clusters}) // the policy is valid
+	paths, _ := Behind(s.hub(last), Inventory{Members: s.Inventory.Members, Clusters: s.Inventory.Clusters}) // The policy has been validated.
 	return &fleetv1.ClustersBehind{Count: int32(len(paths)), Clusters: paths[:min(len(paths), 10)]}
 }
 
 func (s Series) upgradesBehind(one *step, now time.Time) bool {
-	asked := s.Policy.Spec.CatchUp != nil && s.Policy.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
-	return asked && one.last != nil && completed(one.Phase) && now.Sub(one.last.Status.EndedAt.Time) >= BehindPause && s.hub(one.last).blocked() == "" &&
+	enabled := s.Policy.Spec.CatchUp != nil && s.Policy.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+	return enabled && one.last != nil && completed(one.Phase) && now.Sub(one.last.Status.EndedAt.Time) >= BehindPause && s.hub(one.last).blocked() == "" &&
 		s.hub(one.last).catalogHold() == nil
 }
 
@@ -241,7 +242,7 @@ func (s Series) prepare(one *step, v string, behind bool) {
 	ro := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{
 		Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: StepTarget(p.Spec.Target, v), Number: NextNumber(p, s.Rollouts), Step: true, Behind: behind,
 	}}
-	in, _ := s.hub(ro).Input(s.Inventory) // the policy is valid
+	in, _ := s.hub(ro).Input(s.Inventory) // The policy has been validated.
 	made, err := plan.Make(in)
 	if made.Patch+made.Minor > 0 || err != nil && len(in.Candidates) > 0 && !behind {
 		one.ready = &ro.Spec

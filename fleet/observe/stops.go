@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// freezes are the Freezes that cover a cluster of the rollout, by name.
+// freezes returns the Freezes that cover a cluster of the rollout, by name.
 func (b *builder) freezes() []policy.Freeze {
 	var list []policy.Freeze
 	for _, fz := range b.hub.Freezes {
@@ -39,10 +39,10 @@ func (b *builder) freezes() []policy.Freeze {
 // coveredBy returns which clusters of the rollout a Freeze covers: all, or some.
 func (b *builder) coveredBy(s *fleetv1.FreezeSpec) (all bool, some map[string]bool) {
 	if FreezeUnreadable(s) || value(s.Scope.All) || slices.Contains(s.Scope.Policies, b.hub.Rollout.Spec.Policy.Name) {
-		return true, nil // a Freeze with an invalid scope stops everything (law 21)
+		return true, nil // An invalid scope stops everything (invariant "No implicit widening").
 	}
 	some, covers := map[string]bool{}, coverage(&s.Scope)
-	for _, cu := range b.mine {
+	for _, cu := range b.ownUpgrades {
 		if covers(cu.Spec.ManagementCluster, cu.Path(), b.recorded(cu)) {
 			some[cu.Name] = true
 		}
@@ -61,7 +61,7 @@ func mayBeMisspelled(unknown []string, field string) bool {
 	})
 }
 
-// approvals are the Approvals of the rollout, by name. One with an unknown field counts only if it is a rejection.
+// approvals returns the Approvals of the rollout, by name. One with an unknown field counts only if it is a rejection.
 func (b *builder) approvals() []policy.Approval {
 	var list []policy.Approval
 	for _, a := range b.hub.Approvals {

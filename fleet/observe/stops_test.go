@@ -28,8 +28,8 @@ func freeze(namespace, name string, scope fleetv1.FreezeScope, change ...func(*f
 	return fz
 }
 
-// A Freeze with an invalid scope stops everything (laws 21, 22).
-func TestWhatAFreezeCovers(t *testing.T) {
+// A Freeze with an invalid scope stops everything (invariant "No implicit widening").
+func TestAFreezeCoversTheClustersInItsScope(t *testing.T) {
 	prod := seen("mgmt-a/shop/a", func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" })
 	lab, gone := seen("mgmt-b/shop/b"), seen("mgmt-b/shop/c", func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" })
 	gone.UID = "made anew"
@@ -49,13 +49,13 @@ func TestWhatAFreezeCovers(t *testing.T) {
 		"an unreadable selector":         {fleetv1.FreezeScope{Selector: unreadable}, nil, []string{"all"}},
 		"a selector that is empty":       {fleetv1.FreezeScope{Selector: &metav1.LabelSelector{}}, nil, []string{"all"}},
 		"no scope at all":                {fleetv1.FreezeScope{}, nil, []string{"all"}},
-		"a misspelt scope": {
+		"a misspelled scope": {
 			fleetv1.FreezeScope{Clusters: []string{"mgmt-b/shop/b"}}, []string{"spec.scope.polices"}, []string{"all"},
 		},
 		"a value that cannot be read": {
 			fleetv1.FreezeScope{Clusters: []string{"mgmt-b/shop/b"}}, []string{"spec: no time"}, []string{"all"},
 		},
-		"a misspelt end": {
+		"a misspelled end": {
 			fleetv1.FreezeScope{Clusters: []string{"mgmt-b/shop/b"}}, []string{"spec.untill"}, []string{"b"},
 		},
 	}
@@ -79,7 +79,7 @@ func TestWhatAFreezeCovers(t *testing.T) {
 	}
 }
 
-func TestFreezes(t *testing.T) {
+func TestFleetConvertsFreezes(t *testing.T) {
 	instant := func(seconds, nanoseconds int) *metav1.Time {
 		return new(metav1.NewTime(now.Add(time.Duration(seconds)*time.Second + time.Duration(nanoseconds))))
 	}
@@ -103,8 +103,7 @@ func TestFreezes(t *testing.T) {
 	}
 }
 
-// Only Approvals that name the rollout are included.
-func TestApprovalsOfTheRollout(t *testing.T) {
+func TestOnlyApprovalsThatNameTheRolloutAreIncluded(t *testing.T) {
 	approval := func(name string, change ...func(*fleetv1.Approval)) *fleetv1.Approval {
 		a := &fleetv1.Approval{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, CreationTimestamp: metav1.NewTime(now)},
@@ -127,19 +126,19 @@ func TestApprovalsOfTheRollout(t *testing.T) {
 		approval *fleetv1.Approval
 		change   func(*policy.Approval)
 	}{
-		"as it is": {approval("a"), func(*policy.Approval) {}},
+		"a valid approval": {approval("a"), func(*policy.Approval) {}},
 		"a rejection, until an hour from now": {
 			approval("a", func(a *fleetv1.Approval) {
 				a.Spec.Decision, a.Spec.ExpiresAt = fleetv1.DecisionRejected, new(metav1.NewTime(now.Add(time.Hour)))
 			}),
 			func(a *policy.Approval) { a.Rejected, a.ExpiresAt = true, now.Add(time.Hour) },
 		},
-		"a word that is not known is no approval": {
+		"an unknown decision is not an approval": {
 			approval("a", func(a *fleetv1.Approval) { a.Spec.Decision = "Maybe" }), func(a *policy.Approval) { a.Rejected = true },
 		},
-		"of another rollout":    {approval("a", func(a *fleetv1.Approval) { a.Spec.Rollout = "other" }), nil},
-		"in another namespace":  {approval("a", func(a *fleetv1.Approval) { a.Namespace = "other" }), nil},
-		"with a misspelt field": {approval("a", func(a *fleetv1.Approval) { a.Spec.Unknown = []string{"spec.expires"} }), nil},
+		"of another rollout":      {approval("a", func(a *fleetv1.Approval) { a.Spec.Rollout = "other" }), nil},
+		"in another namespace":    {approval("a", func(a *fleetv1.Approval) { a.Namespace = "other" }), nil},
+		"with a misspelled field": {approval("a", func(a *fleetv1.Approval) { a.Spec.Unknown = []string{"spec.expires"} }), nil},
 		"that is being deleted": {
 			approval("a", func(a *fleetv1.Approval) { a.DeletionTimestamp = new(metav1.NewTime(now)) }), nil,
 		},

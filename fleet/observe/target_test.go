@@ -18,7 +18,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// planOne plans one cluster.
 func planOne(
 	t *testing.T, wc *fleetv1.WorkloadCluster, target fleetv1.Target, upgrade fleetv1.PolicyUpgrade,
 ) plan.Candidate {
@@ -35,7 +34,7 @@ func planOne(
 	return in.Candidates[0]
 }
 
-// at is a cluster with this control plane and this pool of workers.
+// at returns a cluster with this control plane and this pool of workers.
 func at(cp, pool fleetv1.OwnerStatus, change ...func(*fleetv1.WorkloadCluster)) *fleetv1.WorkloadCluster {
 	return seen("mgmt-a/shop/a1", append([]func(*fleetv1.WorkloadCluster){func(wc *fleetv1.WorkloadCluster) {
 		wc.Status.ControlPlane, wc.Status.Pools = &cp, []fleetv1.OwnerStatus{pool}
@@ -48,8 +47,8 @@ func health(status metav1.ConditionStatus) func(*fleetv1.WorkloadCluster) {
 	}
 }
 
-// A cluster is skipped only if it is proven to be at the target (law 3).
-func TestAtTargetIsProofForThisTarget(t *testing.T) {
+// A cluster is skipped only if it is verified to be at the target (invariant "Unknown is never success").
+func TestAtTargetRequiresVerificationForThisTarget(t *testing.T) {
 	newest, older := map[string]int32{"v1.33.9": 3}, map[string]int32{"v1.33.4": 3}
 	mixed := map[string]int32{"v1.33.9": 2, "v1.33.10": 1}
 	minor := fleetv1.Target{Channel: target.Channel, Version: "v1.33"}
@@ -60,7 +59,7 @@ func TestAtTargetIsProofForThisTarget(t *testing.T) {
 		order  fleetv1.Order
 		want   bool
 	}{
-		"every machine is proven": {wc: at(owner("cp", already, newest), owner("md", already, newest)), want: true},
+		"every machine is verified": {wc: at(owner("cp", already, newest), owner("md", already, newest)), want: true},
 		"the right release and an older kubelet": {
 			wc: at(owner("cp", already, newest), owner("md", already, older)),
 		},
@@ -79,19 +78,19 @@ func TestAtTargetIsProofForThisTarget(t *testing.T) {
 		"newer patches beside the version": {
 			wc: at(owner("cp", already, mixed), owner("md", already, newest)), want: true,
 		},
-		"only a minor is wanted, and all machines of an owner agree": {
+		"a minor version target, and all machines of a node group agree": {
 			wc: at(owner("cp", already, newest), owner("md", already, older)), target: minor, want: true,
 		},
-		"only a minor is wanted, and machines of an owner differ": {
+		"a minor version target, and machines of a node group differ": {
 			wc: at(owner("cp", already, mixed), owner("md", already, newest)), target: minor,
 		},
 		"machines are to be refreshed after an instant, and when they were is not recorded": {
 			wc: at(owner("cp", already, newest), owner("md", already, newest)), target: again,
 		},
-		"C067: not healthy": {
+		"not healthy": {
 			wc: at(owner("cp", already, newest), owner("md", already, newest), health(metav1.ConditionFalse)),
 		},
-		"C067: health is not known": {
+		"health is not known": {
 			wc: at(owner("cp", already, newest), owner("md", already, newest), health(metav1.ConditionUnknown)),
 		},
 		"a machine of no known architecture": {
@@ -104,13 +103,13 @@ func TestAtTargetIsProofForThisTarget(t *testing.T) {
 				wc.Status.Unsupported = "a MachinePool"
 			}),
 		},
-		"only the control plane is asked for": {
+		"the order includes only the control plane": {
 			wc: at(owner("cp", already, newest), owner("md", nil, older)), order: fleetv1.OrderControlPlaneOnly, want: true,
 		},
-		"only the workers are asked for": {
+		"the order includes only the workers": {
 			wc: at(owner("cp", nil, older), owner("md", already, newest)), order: fleetv1.OrderWorkersOnly, want: true,
 		},
-		"only the workers are asked for, and they are not": {
+		"the order includes only the workers, which are not at the target": {
 			wc: at(owner("cp", already, newest), owner("md", nil, older)), order: fleetv1.OrderWorkersOnly,
 		},
 	}
@@ -156,7 +155,7 @@ func TestAClusterThatWasNotObservedIsUnknown(t *testing.T) {
 	}
 }
 
-func TestCandidate(t *testing.T) {
+func TestPlanInputConvertsAClusterToACandidate(t *testing.T) {
 	wc := at(owner("cp", already, map[string]int32{"v1.33.9": 3}), owner("md", already, map[string]int32{"v1.33.9": 1}),
 		func(wc *fleetv1.WorkloadCluster) {
 			wc.Status.Pools[0].ByArchitecture = []fleetv1.VersionCount{{Name: "arm64", Count: 1}}
@@ -172,8 +171,8 @@ func TestCandidate(t *testing.T) {
 	}
 }
 
-// The counts do not say which architecture has which version.
-func TestAMixedClusterProvesNoVersion(t *testing.T) {
+// The counts do not show which architecture has which version.
+func TestAMixedClusterVerifiesNoVersion(t *testing.T) {
 	wc := at(owner("cp", already, map[string]int32{"v1.33.9": 3}), owner("md", already, map[string]int32{"v1.33.10": 3}))
 	got := planOne(t, wc, target, fleetv1.PolicyUpgrade{})
 	if !got.AtTarget || got.Kubelets != nil {
@@ -195,7 +194,7 @@ func TestPlanInputTakesTheSettings(t *testing.T) {
 	}
 }
 
-func TestTarget(t *testing.T) {
+func TestTargetIsConvertedForThePlanner(t *testing.T) {
 	cases := map[string]struct {
 		target fleetv1.Target
 		want   plan.Target
@@ -233,7 +232,7 @@ func TestTarget(t *testing.T) {
 	}
 }
 
-func TestResolve(t *testing.T) {
+func TestResolveDerivesTheVersionFromTheChannel(t *testing.T) {
 	cases := map[string]struct {
 		target fleetv1.Target
 		want   string
@@ -243,13 +242,13 @@ func TestResolve(t *testing.T) {
 		"the minor of a track":         {fleetv1.Target{Channel: new("1.33-classic/stable")}, "v1.33", false},
 		"the minor of a bare track":    {fleetv1.Target{Channel: new("1.34")}, "v1.34", false},
 		"a track with risk and branch": {fleetv1.Target{Channel: new("1.34/edge/fix")}, "v1.34", false},
-		"C126: a track with a branch":  {fleetv1.Target{Channel: new("1.33-classic/stable/hotfix-x")}, "v1.33", false},
-		"C126: latest/edge":            {fleetv1.Target{Channel: new("latest/edge")}, "", true},
-		"C120: an older track":         {fleetv1.Target{Channel: new("1.32-classic/stable")}, "v1.32", false},
+		"a track with a branch":        {fleetv1.Target{Channel: new("1.33-classic/stable/hotfix-x")}, "v1.33", false},
+		"latest/edge":                  {fleetv1.Target{Channel: new("latest/edge")}, "", true},
+		"an older track":               {fleetv1.Target{Channel: new("1.32-classic/stable")}, "v1.32", false},
 		"a track without a name":       {fleetv1.Target{Channel: new("latest/stable")}, "", true},
 		"a risk alone":                 {fleetv1.Target{Channel: new("stable")}, "", true},
 		"a track that names a patch":   {fleetv1.Target{Channel: new("1.33.4/stable")}, "", true},
-		"C126: latest/edge and a version": {
+		"latest/edge and a version": {
 			fleetv1.Target{Channel: new("latest/edge"), Version: "v1.33.9"}, "v1.33.9", false,
 		},
 		"a revision is left alone": {fleetv1.Target{Revision: new("640")}, "", false},
@@ -267,7 +266,7 @@ func TestResolve(t *testing.T) {
 	}
 }
 
-// So that a policy that writes out the version has the same rollout.
+// A policy that spells out the version must result in the same Rollout.
 func TestResolveWritesTheVersionIntoTheNamesOfMachineTemplates(t *testing.T) {
 	to := func(controlPlane, workers string) fleetv1.Target {
 		return fleetv1.Target{Version: "v1.34.2", ClusterAPI: &fleetv1.ClusterAPITarget{
@@ -317,7 +316,7 @@ func TestAClusterIsAtTheTargetOnlyWithItsMachineTemplates(t *testing.T) {
 	}
 }
 
-func TestCarriedIncludesOnlyOwnersOfTheOrder(t *testing.T) {
+func TestCarriedIncludesOnlyNodeGroupsOfTheOrder(t *testing.T) {
 	other, newest := map[string]int32{"channel=1.33/edge": 3}, map[string]int32{"v1.33.10": 3}
 	for name, c := range map[string]struct {
 		cp, pool map[string]int32

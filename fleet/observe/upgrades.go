@@ -31,7 +31,7 @@ const (
 	maxZoneLength = 64
 )
 
-// Committed is the hub as it will be right after the plan is committed, before any cluster starts.
+// Committed returns the hub as it will be right after the plan is committed, before any cluster starts.
 func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) Hub {
 	h.Rollout = h.Rollout.DeepCopy()
 	h.Rollout.Status = status
@@ -46,7 +46,7 @@ func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) 
 	return h
 }
 
-// Upgrades are the ClusterUpgrades of a plan in order; those that are not eligible come last.
+// Upgrades returns the ClusterUpgrades of a plan in order; those that are not eligible come last.
 func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	byID := ByName(inv.Clusters)
 	var list []*fleetv1.ClusterUpgrade
@@ -69,7 +69,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	return list
 }
 
-// upgradeOf is the ClusterUpgrade of a cluster in a wave.
+// upgradeOf returns the ClusterUpgrade of a cluster in a wave.
 func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
 	ro, settings := h.Rollout, h.Policy.Spec.Settings()
 	cu := &fleetv1.ClusterUpgrade{
@@ -107,7 +107,7 @@ func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *
 	return cu
 }
 
-// Versions returns the different versions among those that machines report, the oldest first, up to a limit.
+// Versions returns the different versions among those that machines report, oldest first, up to a limit.
 func Versions(kubelets []string) []string {
 	var known []version.Version
 	for _, text := range kubelets {

@@ -18,39 +18,39 @@ import (
 func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
 	verified := slices.Clone(p.Status.Verified)
 	for _, ro := range succeeded(p, rollouts) {
-		overridden := ro.Spec.Behind && findVersion(p.Status.Unverified, reached(ro)).Version != "" // a catch-up does not repeat those checks
-		if h := &ro.Status.CheckHistory; !overridden && history.Unverified(h, "") == "" && findVersion(verified, reached(ro)).Version == "" {
+		overridden := ro.Spec.Behind && findVersion(p.Status.Unverified, reachedVersion(ro)).Version != "" // A catch-up does not repeat those checks.
+		if h := &ro.Status.CheckHistory; !overridden && history.Unverified(h, "") == "" && findVersion(verified, reachedVersion(ro)).Version == "" {
 			verified = append(verified, verification(ro, history.Caveat(h)))
 		}
 	}
 	return verified[max(0, len(verified)-fleetv1.MaxVerified):]
 }
 
-// Unverified returns the last versions that Verified leaves out because of their checks.
+// Unverified returns the last versions that Verified omits because of their checks.
 func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
 	const kept = 10
 	all, verified := slices.Clone(p.Status.Unverified), Verified(p, rollouts)
 	for _, ro := range succeeded(p, rollouts) {
-		why := cmp.Or(history.Unverified(&ro.Status.CheckHistory, ""), findVersion(all, reached(ro)).Caveat)
-		all = slices.DeleteFunc(all, func(v fleetv1.VerifiedVersion) bool { return v.Version == reached(ro) })
-		if why != "" && findVersion(verified, reached(ro)).Version == "" {
+		why := cmp.Or(history.Unverified(&ro.Status.CheckHistory, ""), findVersion(all, reachedVersion(ro)).Caveat)
+		all = slices.DeleteFunc(all, func(v fleetv1.VerifiedVersion) bool { return v.Version == reachedVersion(ro) })
+		if why != "" && findVersion(verified, reachedVersion(ro)).Version == "" {
 			all = append(all, verification(ro, why))
 		}
 	}
 	return all[max(0, len(all)-kept):]
 }
 
-// succeeded returns the Rollouts of a policy that have brought a cluster to a known version, the oldest first.
+// succeeded returns the Rollouts of a policy that have brought a cluster to a known version, oldest first.
 func succeeded(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []*fleetv1.Rollout {
 	sorted := slices.SortedFunc(slices.Values(rollouts), func(a, b *fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 	return slices.DeleteFunc(sorted, func(ro *fleetv1.Rollout) bool {
 		s := &ro.Status
-		return ro.Spec.Policy.UID != p.UID || s.Phase != fleetv1.RolloutSucceeded || s.EndedAt == nil || s.Done == 0 || version.OnlyMinor(reached(ro))
+		return ro.Spec.Policy.UID != p.UID || s.Phase != fleetv1.RolloutSucceeded || s.EndedAt == nil || s.Done == 0 || version.OnlyMinor(reachedVersion(ro))
 	})
 }
 
-// reached is the target version of a Rollout, or the newer one that its channel has installed.
-func reached(ro *fleetv1.Rollout) string {
+// reachedVersion returns the target version of a Rollout, or the newer one that its channel has installed.
+func reachedVersion(ro *fleetv1.Rollout) string {
 	v, proven := ro.Spec.Target.Version, ro.Status.Proven
 	if len(proven) > 0 && (version.Newer(proven[0].Version, v) || version.OnlyMinor(v)) {
 		return proven[0].Version
@@ -59,7 +59,7 @@ func reached(ro *fleetv1.Rollout) string {
 }
 
 func verification(ro *fleetv1.Rollout, caveat string) fleetv1.VerifiedVersion {
-	v := fleetv1.VerifiedVersion{Version: reached(ro), At: *ro.Status.EndedAt}
+	v := fleetv1.VerifiedVersion{Version: reachedVersion(ro), At: *ro.Status.EndedAt}
 	if caveat != "" {
 		v.Rollout, v.Caveat = ro.Name, fleetv1.BoundTo(fleetv1.MaxText, caveat)
 	}
@@ -73,7 +73,7 @@ func findVersion(all []fleetv1.VerifiedVersion, v string) fleetv1.VerifiedVersio
 	return fleetv1.VerifiedVersion{}
 }
 
-// caveat is the value of RolloutStatus.Caveat. Once stored, it outlasts edits of the policies.
+// caveat returns the value of RolloutStatus.Caveat. Once stored, it outlasts edits of the policies.
 func (h Hub) caveat() string {
 	if h.Rollout.Status.Caveat != "" || h.Policy == nil || h.Policy.Spec.Target.Follow == nil {
 		return h.Rollout.Status.Caveat

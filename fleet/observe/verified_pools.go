@@ -11,8 +11,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// withVerifiedPools gives the target's version to MachinePools that report none, if the last upgrade to that version has verified their
-// Nodes. They would otherwise be behind for ever. Only catch-up relies on that: any other rollout reads the Nodes again.
+// withVerifiedPools gives the target's version to MachinePools that report none, if the last upgrade to that version
+// has verified their Nodes. They would otherwise be behind forever. Only catch-up relies on that: any other rollout
+// reads the Nodes again.
 func (h Hub) withVerifiedPools(inv Inventory) Inventory {
 	target := h.Rollout.Spec.Target.Version
 	last := h.lastUpgradesTo(target)
@@ -50,7 +51,8 @@ func (h Hub) lastUpgradesTo(target string) map[fleetv1.LocalRef]*fleetv1.Cluster
 	return last
 }
 
-// reportsNoVersions reports whether it is a MachinePool with neither versions nor Machines, which are counted by architecture.
+// reportsNoVersions reports whether a node group is a MachinePool with neither versions nor Machines, which are counted
+// by architecture.
 func reportsNoVersions(o fleetv1.OwnerStatus) bool {
 	return o.Kind == capi.MachinePoolKind && len(o.ByArchitecture) == 0 && len(o.ByKubelet) == 1 && o.ByKubelet[0].Name == unknown
 }

@@ -17,7 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// FleetVersion is the clusters of a namespace whose oldest kubelet has one version, compared with a catalog.
+// FleetVersion groups the clusters of a namespace whose oldest kubelet has the same version, and compares that with a
+// catalog.
 type FleetVersion struct {
 	Namespace string   `json:"namespace"`
 	Version   string   `json:"version"`
@@ -32,8 +33,8 @@ type FleetVersion struct {
 	EndOfLife     time.Time `json:"endOfLife,omitzero"`
 }
 
-// OldestKubelet returns the oldest version that a machine of a cluster runs; empty if none is known. It has no patch if it is that of a
-// hosted control plane whose provider does not report one.
+// OldestKubelet returns the oldest version that a machine of a cluster runs, or an empty string if none is known. It
+// has no patch if it is that of a hosted control plane whose provider does not report one.
 func OldestKubelet(wc *fleetv1.WorkloadCluster) (oldest string) {
 	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
 		for _, v := range o.ByKubelet {
@@ -77,7 +78,8 @@ func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Vers
 	})
 }
 
-// compare uses the first catalog that knows the minor version and the distribution. One of the snap comes first for clusters that run it.
+// compare compares a version with the first catalog that has its minor version and distribution. A snap catalog is
+// preferred for clusters that run the snap.
 func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) FleetVersion {
 	related := func(seen fleetv1.SeenVersion) bool {
 		return minorNumber(seen.Version) == minorNumber(v.Version) && version.SameDistribution(seen.Version, v.Version)
@@ -113,11 +115,12 @@ func installable(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion) bool {
 
 func patchNumber(text string) (patch int) {
 	var major, minor int
-	_, _ = fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d.%d", &major, &minor, &patch) // 0 without one
+	_, _ = fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d.%d", &major, &minor, &patch) // The patch is 0 if it is missing.
 	return patch
 }
 
-// WithListed returns the versions of a catalog with those that it lists now, the newest first. New ones were first seen now.
+// WithListed returns the versions of a catalog with those that it lists now, newest first. New ones were first seen
+// now.
 func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []fleetv1.SeenVersion {
 	seen := map[string]fleetv1.SeenVersion{}
 	add := func(v string, isPublished bool) {
@@ -138,7 +141,7 @@ func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []
 		add(v, true)
 	}
 	for _, v := range c.Spec.Versions {
-		if !v.Blocked || c.Spec.Source == "" { // one that is blocked before its release has no age yet
+		if !v.Blocked || c.Spec.Source == "" { // A version that is blocked before its release has no age yet.
 			add(v.Version, false)
 		}
 	}

@@ -14,11 +14,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// waves are the planned waves with the current limits of the policy, and the catch-up wave once the plan is committed.
-// The totals are those of the committed plan. A wave that was removed from the policy keeps its stored limits.
+// waves returns the planned waves with the current limits of the policy, and the catch-up wave once the plan is
+// committed. The totals are those of the committed plan. A wave that was removed from the policy keeps its stored
+// limits.
 func (b *builder) waves() []policy.Wave {
 	var list []policy.Wave
-	covered, _ := plan.ParseSettings(b.hub.Rollout.Status.Settings) // empty if invalid
+	covered, _ := plan.ParseSettings(b.hub.Rollout.Status.Settings) // Invalid settings are treated as empty.
 	for i := range b.hub.Rollout.Status.Waves {
 		w := &b.hub.Rollout.Status.Waves[i]
 		if w.Name == fleetv1.WaveCatchUp {
@@ -32,7 +33,7 @@ func (b *builder) waves() []policy.Wave {
 	}
 	first := slices.IndexFunc(list, func(w policy.Wave) bool { return w.Planned > 0 })
 	if p := b.hub.Policy; b.hub.Rollout.Spec.Step && first >= 0 && !list[0].Canary && p != nil && !value(p.Spec.Canaries.None) {
-		list[first].FirstAlone = true // none of the canaries has this minor version
+		list[first].FirstAlone = true // None of the canaries has this minor version.
 	}
 	if b.hub.Rollout.Status.Plan != nil {
 		list = append(list, b.catchUp(list))
@@ -62,7 +63,7 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 		if p := &spec.Waves[i]; p.Name == s.Name {
 			setWaveLimits(&w, p.SoakDuration, p.Deadline, p.Approval)
 			w.DeadlineContinue = p.OnDeadline == fleetv1.OnDeadlineContinue
-			if a, err := amount(p.MaxConcurrency, plan.Amount{Value: 1}); err == nil { // otherwise the old limit stays
+			if a, err := amount(p.MaxConcurrency, plan.Amount{Value: 1}); err == nil { // Otherwise the stored limit applies.
 				w.MaxConcurrency = a.AtLeastOne(w.Planned)
 			}
 			if a, err := amount(p.MaxFailures, plan.Amount{}); err == nil {
@@ -73,9 +74,9 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 	return w
 }
 
-// setMinApprovals sets what the management clusters with clusters in a wave ask for.
+// setMinApprovals sets the minimum approvals of each wave to the highest minApprovals of its management clusters.
 func (b *builder) setMinApprovals(waves []policy.Wave) {
-	for _, cu := range b.mine {
+	for _, cu := range b.ownUpgrades {
 		mc := b.hub.Members[cu.Spec.ManagementCluster]
 		i := slices.IndexFunc(waves, func(w policy.Wave) bool { return w.Name == cu.Spec.Wave })
 		if mc != nil && i >= 0 && int(mc.Spec.MinApprovals) > waves[i].MinApprovals {
@@ -112,7 +113,7 @@ func setWaveLimits(w *policy.Wave, soak, deadline *metav1.Duration, gate *fleetv
 	w.Soak, w.Deadline, w.Approvals = value(soak).Duration, value(deadline).Duration, int(value(gate).Count)
 }
 
-// catchUp is the catch-up wave, with the limits of the last planned wave.
+// catchUp returns the catch-up wave, with the limits of the last planned wave.
 func (b *builder) catchUp(waves []policy.Wave) policy.Wave {
 	w := policy.Wave{Name: fleetv1.WaveCatchUp}
 	for i := range b.hub.Rollout.Status.Waves {

@@ -21,7 +21,7 @@ import (
 func lasting(d time.Duration) *metav1.Duration { return &metav1.Duration{Duration: d} }
 
 // The totals stay those of the commit. A wave that was removed from the policy does not change.
-func TestWavesFollowThePolicyAtOnce(t *testing.T) {
+func TestPolicyEditsApplyToWavesImmediately(t *testing.T) {
 	half, one := intstr.FromString("50%"), intstr.FromInt32(1)
 	early := policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 2, MaxFailures: 1}
 	gone := plan.Settings{Waves: []plan.WaveSettings{{
@@ -35,7 +35,7 @@ func TestWavesFollowThePolicyAtOnce(t *testing.T) {
 		"a wave with all defaults": {
 			[]fleetv1.Wave{{Name: "early"}}, gone, policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 1},
 		},
-		"a percentage is of what was planned": {
+		"a percentage refers to the planned clusters": {
 			[]fleetv1.Wave{{Name: "early", MaxConcurrency: &half, MaxFailures: &half}},
 			gone,
 			policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 2, MaxFailures: 2},
@@ -77,9 +77,8 @@ func TestWavesFollowThePolicyAtOnce(t *testing.T) {
 	}
 }
 
-// The one that asks for most decides, in each wave with clusters of it, and its number is no part of the digest: who lowers
-// it voids no approval.
-func TestWavesNeedWhatTheirManagementClustersAskFor(t *testing.T) {
+// The highest minApprovals in a wave applies. It is not part of the digest, so lowering it invalidates no approval.
+func TestWavesRequireTheMinApprovalsOfTheirManagementClusters(t *testing.T) {
 	h := hubOf(anyTime(), nil, seen("mgmt-a/shop/a"), seen("mgmt-a/shop/b"), seen("mgmt-a/shop/c"))
 	for i, in := range [][2]string{{"canaries", "mgmt-a"}, {"early", "bank"}, {"early", "mgmt-b"}} {
 		h.Upgrades[i].Spec.Wave, h.Upgrades[i].Spec.ManagementCluster = in[0], in[1]
@@ -100,7 +99,7 @@ func TestWavesNeedWhatTheirManagementClustersAskFor(t *testing.T) {
 	}
 }
 
-func TestCanariesFollowThePolicyAtOnce(t *testing.T) {
+func TestPolicyEditsApplyToCanariesImmediately(t *testing.T) {
 	h := hubOf(anyTime(), nil)
 	h.Policy.Spec.Canaries = fleetv1.Canaries{
 		Names: []string{"a"}, SoakDuration: lasting(time.Hour), Deadline: lasting(2 * time.Hour),
@@ -121,7 +120,7 @@ func TestCanariesFollowThePolicyAtOnce(t *testing.T) {
 }
 
 // Catch-up has the limits of the last wave.
-func TestStoredClocks(t *testing.T) {
+func TestWaveClocksAreRestoredFromTheStatus(t *testing.T) {
 	h := hubOf(anyTime(), nil)
 	at := func(minutes int) *metav1.Time {
 		return new(metav1.NewTime(now.Add(time.Duration(minutes) * time.Minute)))
@@ -150,7 +149,7 @@ func TestStoredClocks(t *testing.T) {
 	}
 }
 
-func TestSettingsOfThePolicy(t *testing.T) {
+func TestFleetUsesThePolicySettings(t *testing.T) {
 	h := hubOf(anyTime(), nil)
 	h.Policy.Spec.FailureBudget = fleetv1.BudgetReserved
 	h.Policy.Spec.Unreachable = &fleetv1.Unreachable{Grace: lasting(time.Minute), MaxUnknown: new(int32(0))}
@@ -187,7 +186,7 @@ func TestLimitsCountOtherRollouts(t *testing.T) {
 	}
 	h.Upgrades = append(h.Upgrades,
 		other(clusters[0], fleetv1.IntentRun), other(clusters[1], fleetv1.IntentHold), other(clusters[2], fleetv1.IntentWait))
-	h.Upgrades[0].Spec.Intent = fleetv1.IntentRun // its own are counted elsewhere
+	h.Upgrades[0].Spec.Intent = fleetv1.IntentRun // The rollout's own clusters are counted separately.
 	f := observe.Fleet(h)
 	want := []policy.Limit{
 		{Max: 3, Elsewhere: map[string]int{"mgmt-a": 2}},

@@ -14,22 +14,22 @@ import (
 
 // ineligible names the clusters that no Rollout includes or reports.
 func (s Series) ineligible(clusters []plan.Candidate, steps []*step) (messages []string) {
-	told := map[string]string{}
+	reasons := map[string]string{}
 	for _, one := range slices.Backward(steps) {
 		for _, c := range one.ineligible {
-			told[c.Path] = c.Reason + ": " + c.Message
+			reasons[c.Path] = c.Reason + ": " + c.Message
 		}
 	}
 	for _, c := range clusters {
 		minor := minorOf(c)
 		higher := slices.IndexFunc(steps, func(l *step) bool { return l.minor >= minor && l.open })
 		switch {
-		case told[c.Path] != "":
-			messages = append(messages, told[c.Path])
+		case reasons[c.Path] != "":
+			messages = append(messages, reasons[c.Path])
 		case minor < 0:
 			messages = append(messages, fmt.Sprintf("%s: %s: %s", policy.ReasonUnsupported, c.Path, cmp.Or(c.Unsupported, "its versions have not been read")))
-		case higher >= 0 && (steps[higher].minor == minor || steps[higher].minor == minor+1 && s.climbsTo(minor+1)):
-		case higher >= 0 && s.climbsTo(steps[higher].minor):
+		case higher >= 0 && (steps[higher].minor == minor || steps[higher].minor == minor+1 && s.allowsMinorUpgradeTo(minor+1)):
+		case higher >= 0 && s.allowsMinorUpgradeTo(steps[higher].minor):
 			messages = append(messages, fmt.Sprintf("%s: %s: it runs %s, and the policy has no version of %s", policy.ReasonSkewTooWide, c.Path, minorName(minor), minorName(minor+1)))
 		default:
 			messages = append(messages, fmt.Sprintf("%s: %s: the policy has no version of %s", policy.ReasonNoVersion, c.Path, minorName(minor)))

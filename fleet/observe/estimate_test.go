@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// planned is the upgrade of a control plane and a pool with three machines each, two workers at once.
+// planned returns the upgrade of a control plane and a pool with three machines each, two workers at once.
 func planned(change ...func(*fleetv1.ClusterUpgrade)) func(*fleetv1.ClusterUpgrade) {
 	return func(cu *fleetv1.ClusterUpgrade) {
 		cu.Spec.Upgrade = (&fleetv1.PolicyUpgrade{MaxConcurrentMachines: new(int32(2))}).Settings()
@@ -58,8 +58,7 @@ func took(role fleetv1.OwnerRole, minutes ...int) func(*fleetv1.ClusterUpgrade) 
 	}
 }
 
-// Law 10 says how long each machine takes.
-func TestRemainingWork(t *testing.T) {
+func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 	half := owner("md", map[string]int32{channel: 2, "unknown": 1}, map[string]int32{"v1.33.9": 1, "v1.33.4": 2})
 	work := func(cp, workers time.Duration) []policy.Work {
 		return []policy.Work{{Machines: 3, AtOnce: 1, Each: cp}, {Machines: 2, AtOnce: 2, Each: workers}}
@@ -75,13 +74,13 @@ func TestRemainingWork(t *testing.T) {
 		want   []policy.Work
 	}{
 		"nothing is known: the timeout":                  {cu: planned(), want: work(timeout, timeout)},
-		"what is expected":                               {cu: planned(expected(10 * time.Minute)), want: work(10*time.Minute, 10*time.Minute)},
+		"the expected duration":                          {cu: planned(expected(10 * time.Minute)), want: work(10*time.Minute, 10*time.Minute)},
 		"two samples of the cluster are too few":         {wc: samples(2), cu: planned(), want: work(timeout, timeout)},
 		"three are enough, in whole seconds, rounded up": {wc: samples(3), cu: planned(), want: work(timeout, 7*time.Minute+time.Second)},
 		"four machines of the rollout are too few": {
 			cu: planned(), others: []func(*fleetv1.ClusterUpgrade){took("Workers", 1, 2, 3, 4)}, want: work(timeout, timeout),
 		},
-		"of five the longest counts, those that failed or are not through do not": {
+		"the longest of five counts, ignoring failed and unfinished machines": {
 			cu: planned(), others: []func(*fleetv1.ClusterUpgrade){took("Workers", 1, 2), took("Workers", 3, 5, 4)},
 			want: work(timeout, 5*time.Minute),
 		},
@@ -89,7 +88,7 @@ func TestRemainingWork(t *testing.T) {
 			cu: planned(), others: []func(*fleetv1.ClusterUpgrade){took("Workers", 1, 2, 3, 4, 5, 6, 7, 8, 9, 60)},
 			want: work(timeout, 9*time.Minute),
 		},
-		"those of the cluster go before those of the rollout": {
+		"samples of the cluster take precedence over those of the rollout": {
 			wc: samples(3), cu: planned(), others: []func(*fleetv1.ClusterUpgrade){took("Workers", 9, 9, 9, 9, 9)},
 			want: work(timeout, 7*time.Minute+time.Second),
 		},
@@ -97,7 +96,7 @@ func TestRemainingWork(t *testing.T) {
 			cu:   planned(func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Upgrade.RefreshedAfter = new(metav1.NewTime(now)) }),
 			want: []policy.Work{{Machines: 3, AtOnce: 1, Each: timeout}, {Machines: 3, AtOnce: 2, Each: timeout}},
 		},
-		"a control plane that Cluster API replaces is one piece, and takes as long as replacements do": {
+		"a control plane that Cluster API replaces is one unit, and uses replacement durations": {
 			wc: func(wc *fleetv1.WorkloadCluster) {
 				samples(3)(wc)
 				wc.Status.Replacements = []fleetv1.RoleDuration{{Role: fleetv1.RoleWorkers, P90: *lasting(20 * time.Minute), Samples: 3}}
@@ -111,7 +110,7 @@ func TestRemainingWork(t *testing.T) {
 				{Machines: 2, AtOnce: 1, Each: 20 * time.Minute},
 			},
 		},
-		"once it has begun, what its owners say": {
+		"after the start, the progress of its node groups": {
 			cu: planned(func(cu *fleetv1.ClusterUpgrade) {
 				cu.Status.Owners = []fleetv1.OwnerProgress{
 					{Name: "cp", Role: fleetv1.RoleControlPlane, Total: 3, Done: 3}, {Name: "md", Role: fleetv1.RoleWorkers, Total: 5, Done: 1},
@@ -138,7 +137,6 @@ func TestRemainingWork(t *testing.T) {
 	}
 }
 
-// Laws 3 and 8.
 func TestHealthIsUnknownWhileUnreachable(t *testing.T) {
 	at := func(minutes int) time.Time { return now.Add(time.Duration(minutes) * time.Minute) }
 	cluster := func(status metav1.ConditionStatus, minutes int) *fleetv1.WorkloadCluster {
@@ -160,14 +158,14 @@ func TestHealthIsUnknownWhileUnreachable(t *testing.T) {
 		health policy.Health
 		since  time.Time
 	}{
-		"healthy":                     {cluster("True", 5), reachable("Reachable", "True", 1), policy.Healthy, at(5)},
-		"not healthy":                 {cluster("False", 5), reachable("Reachable", "True", 1), policy.Unhealthy, at(5)},
-		"not known":                   {cluster("Unknown", 5), reachable("Reachable", "True", 1), policy.HealthUnknown, at(5)},
-		"its member is away":          {cluster("True", 5), reachable("Reachable", "False", 9), policy.HealthUnknown, at(9)},
-		"its member is back":          {cluster("True", 5), reachable("Reachable", "True", 20), policy.Healthy, at(20)},
-		"a member that is only ready": {cluster("True", 5), reachable("Ready", "True", 1), policy.Healthy, at(5)},
-		"a member never looked at":    {cluster("True", 5), member("mgmt-a", nil), policy.HealthUnknown, time.Time{}},
-		"a cluster never looked at": {
+		"healthy":                               {cluster("True", 5), reachable("Reachable", "True", 1), policy.Healthy, at(5)},
+		"not healthy":                           {cluster("False", 5), reachable("Reachable", "True", 1), policy.Unhealthy, at(5)},
+		"not known":                             {cluster("Unknown", 5), reachable("Reachable", "True", 1), policy.HealthUnknown, at(5)},
+		"its management cluster is unreachable": {cluster("True", 5), reachable("Reachable", "False", 9), policy.HealthUnknown, at(9)},
+		"its management cluster is reachable again":        {cluster("True", 5), reachable("Reachable", "True", 20), policy.Healthy, at(20)},
+		"a management cluster with only a Ready condition": {cluster("True", 5), reachable("Ready", "True", 1), policy.Healthy, at(5)},
+		"a management cluster that was never reconciled":   {cluster("True", 5), member("mgmt-a", nil), policy.HealthUnknown, time.Time{}},
+		"a cluster that was never observed": {
 			seen("mgmt-a/shop/a", func(wc *fleetv1.WorkloadCluster) { wc.Status.Conditions = nil }),
 			reachable("Reachable", "True", 1), policy.HealthUnknown, at(1),
 		},

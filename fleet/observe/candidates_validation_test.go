@@ -22,27 +22,28 @@ import (
 )
 
 // An amount that the API server would reject is an error when it is read, too.
-func TestC055LimitsAsTheyMayBeStored(t *testing.T) {
+func TestStoredConcurrencyLimitsAreValidatedAndResolved(t *testing.T) {
 	for name, tc := range map[string]struct {
-		// stored is maxConcurrency as JSON; of are the clusters of the wave, want how many of them go at once, 0: refused.
+		// stored is maxConcurrency as JSON, of is the size of the wave, and want is the resulting concurrency, or 0 for
+		// an error.
 		stored   string
 		of, want int
 	}{
-		"C055: 10% of 4 is 1":   {`"10%"`, 4, 1},
-		"C055: 25% of 10 is 2":  {`"25%"`, 10, 2},
-		"C055: 100% of 3 is 3":  {`"100%"`, 3, 3},
-		"C055: 1% of 1 is 1":    {`"1%"`, 1, 1},
-		"C055: 0% is refused":   {`"0%"`, 4, 0},
-		"C055: 150% is refused": {`"150%"`, 4, 0},
-		"C055: -5% is refused":  {`"-5%"`, 4, 0},
-		"C055: 10 as text is refused, which may have been meant as a percentage": {`"10"`, 4, 0},
-		"C055: 10.5 is refused":           {`10.5`, 4, 0},
-		"C055: 10.5 as text is refused":   {`"10.5"`, 4, 0},
-		"C055: 10.5% is refused":          {`"10.5%"`, 4, 0},
-		"C055: none at once is refused":   {`0`, 4, 0},
-		"C055: less than none is refused": {`-1`, 4, 0},
-		"C055: a number is a number":      {`3`, 4, 3},
-		"nothing is the slowest":          {`null`, 40, 1},
+		"10% of 4 is 1":   {`"10%"`, 4, 1},
+		"25% of 10 is 2":  {`"25%"`, 10, 2},
+		"100% of 3 is 3":  {`"100%"`, 3, 3},
+		"1% of 1 is 1":    {`"1%"`, 1, 1},
+		"0% is refused":   {`"0%"`, 4, 0},
+		"150% is refused": {`"150%"`, 4, 0},
+		"-5% is refused":  {`"-5%"`, 4, 0},
+		"10 as text is refused, which may have been meant as a percentage": {`"10"`, 4, 0},
+		"10.5 is refused":              {`10.5`, 4, 0},
+		"10.5 as text is refused":      {`"10.5"`, 4, 0},
+		"10.5% is refused":             {`"10.5%"`, 4, 0},
+		"zero is refused":              {`0`, 4, 0},
+		"a negative number is refused": {`-1`, 4, 0},
+		"an integer is used as given":  {`3`, 4, 3},
+		"the default is 1":             {`null`, 40, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var w fleetv1.Wave
@@ -68,7 +69,7 @@ func TestC055LimitsAsTheyMayBeStored(t *testing.T) {
 	}
 }
 
-// clusters are n clusters of one management cluster.
+// clusters returns n clusters of one management cluster.
 func clusters(n int) observe.Inventory {
 	inv := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{"mgmt-a": member("mgmt-a", nil)}}
 	for i := range n {
@@ -85,7 +86,7 @@ func plans(spec *fleetv1.RolloutPolicySpec, inv observe.Inventory) (plan.Plan, e
 	return plan.Make(in)
 }
 
-func TestC067CanariesAreNeverSkippedSilently(t *testing.T) {
+func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 	newest := map[string]int32{"v1.33.9": 3}
 	done := func(wc *fleetv1.WorkloadCluster) { *wc.Status.ControlPlane = owner("cp", already, newest) }
 	spec := &fleetv1.RolloutPolicySpec{
@@ -98,7 +99,7 @@ func TestC067CanariesAreNeverSkippedSilently(t *testing.T) {
 		inv.Clusters = append(inv.Clusters, seen("mgmt-a/shop/can-1", canary...))
 		return inv
 	}
-	t.Run("C067: one that is absent is named, and nothing is planned", func(t *testing.T) {
+	t.Run("one that is absent is named, and nothing is planned", func(t *testing.T) {
 		typo := spec.DeepCopy()
 		typo.Canaries.Names = append(typo.Canaries.Names, "mgmt-a/shop/can-typo")
 		_, err := plans(typo, fleetOf())
@@ -111,15 +112,15 @@ func TestC067CanariesAreNeverSkippedSilently(t *testing.T) {
 		canary  []func(*fleetv1.WorkloadCluster)
 		planned int
 	}{
-		"C067: at the target and healthy, it has passed": {[]func(*fleetv1.WorkloadCluster){done}, 0},
-		"C067: at the target and not healthy, it is upgraded first": {
+		"at the target and healthy, it has passed": {[]func(*fleetv1.WorkloadCluster){done}, 0},
+		"at the target and not healthy, it is upgraded first": {
 			[]func(*fleetv1.WorkloadCluster){done, health(metav1.ConditionFalse)}, 1,
 		},
-		"C067: at the target, health unknown, it is upgraded first": {
+		"at the target, health unknown, it is upgraded first": {
 			[]func(*fleetv1.WorkloadCluster){done, health(metav1.ConditionUnknown)}, 1,
 		},
-		"C067: not at the target, it is upgraded first": {nil, 1},
-		"C067: at the target by its versions only, it is upgraded too": {
+		"not at the target, it is upgraded first": {nil, 1},
+		"at the target by its versions only, it is upgraded too": {
 			[]func(*fleetv1.WorkloadCluster){unrefreshed(newest)}, 1,
 		},
 	} {
@@ -142,26 +143,26 @@ func unrefreshed(kubelets map[string]int32) func(*fleetv1.WorkloadCluster) {
 	}
 }
 
-func TestC076AnEmptySelectorNeverMeansAll(t *testing.T) {
+func TestAnEmptySelectorNeverMeansAll(t *testing.T) {
 	everyone := []string{"a1", "a2", "b1", "b2"}
 	for name, tc := range map[string]struct {
-		// spec as JSON; want are the clusters that it selects, or says is a part of the error.
-		spec string
-		want []string
-		says string
+		// spec is JSON. want lists the selected clusters, and wantErr is a substring of the error.
+		spec    string
+		want    []string
+		wantErr string
 	}{
-		"C076: absent":                                  {`{}`, nil, ""},
-		"C076: {}":                                      {`{"selector": {}}`, nil, "spec.clusters.selector: {} must not be empty"},
-		"C076: {matchLabels: {}}":                       {`{"selector": {"matchLabels": {}}}`, nil, "spec.clusters.selector: {} must not be empty"},
-		"C076: {matchExpressions: []}":                  {`{"selector": {"matchExpressions": []}}`, nil, "spec.clusters.selector: {} must not be empty"},
-		"C076: a label with an empty value":             {`{"selector": {"matchLabels": {"tier": ""}}}`, nil, ""},
-		"C076: {} of members":                           {`{"managementClusterSelector": {}}`, nil, "spec.clusters.managementClusterSelector: {} must not be empty"},
-		"C076: {} of members beside labels of clusters": {`{"selector": {"matchLabels": {"tier": "prod"}}, "managementClusterSelector": {}}`, nil, "managementClusterSelector: {}"},
-		"C076: no names":                                {`{"names": []}`, nil, ""},
-		"C076: all: true":                               {`{"all": true}`, everyone, ""},
-		"C076: {} and all: true":                        {`{"all": true, "selector": {}}`, everyone, ""},
-		"C076: {} and all: false":                       {`{"all": false, "selector": {}}`, nil, "spec.clusters.selector: {} must not be empty"},
-		"C076: a label that some have":                  {`{"selector": {"matchLabels": {"tier": "prod"}}}`, []string{"a1", "b1"}, ""},
+		"absent":                      {`{}`, nil, ""},
+		"{}":                          {`{"selector": {}}`, nil, "spec.clusters.selector: {} must not be empty"},
+		"{matchLabels: {}}":           {`{"selector": {"matchLabels": {}}}`, nil, "spec.clusters.selector: {} must not be empty"},
+		"{matchExpressions: []}":      {`{"selector": {"matchExpressions": []}}`, nil, "spec.clusters.selector: {} must not be empty"},
+		"a label with an empty value": {`{"selector": {"matchLabels": {"tier": ""}}}`, nil, ""},
+		"{} for management clusters":  {`{"managementClusterSelector": {}}`, nil, "spec.clusters.managementClusterSelector: {} must not be empty"},
+		"{} for management clusters beside labels of clusters": {`{"selector": {"matchLabels": {"tier": "prod"}}, "managementClusterSelector": {}}`, nil, "managementClusterSelector: {}"},
+		"no names":               {`{"names": []}`, nil, ""},
+		"all: true":              {`{"all": true}`, everyone, ""},
+		"{} and all: true":       {`{"all": true, "selector": {}}`, everyone, ""},
+		"{} and all: false":      {`{"all": false, "selector": {}}`, nil, "spec.clusters.selector: {} must not be empty"},
+		"a label that some have": {`{"selector": {"matchLabels": {"tier": "prod"}}}`, []string{"a1", "b1"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			spec := &fleetv1.RolloutPolicySpec{}
@@ -169,8 +170,8 @@ func TestC076AnEmptySelectorNeverMeansAll(t *testing.T) {
 				t.Fatal(err)
 			}
 			in, err := observe.PlanInput(spec, target, fleet())
-			if (err != nil) != (tc.says != "") || err != nil && !strings.Contains(err.Error(), tc.says) {
-				t.Fatalf("got %v, want an error that says %q", err, tc.says)
+			if (err != nil) != (tc.wantErr != "") || err != nil && !strings.Contains(err.Error(), tc.wantErr) {
+				t.Fatalf("got %v, want an error that says %q", err, tc.wantErr)
 			}
 			var got []string
 			for _, c := range in.Candidates {
@@ -181,7 +182,7 @@ func TestC076AnEmptySelectorNeverMeansAll(t *testing.T) {
 			}
 		})
 	}
-	t.Run("C076: a label with an empty value matches that value, not its absence", func(t *testing.T) {
+	t.Run("a label with an empty value matches that value, not its absence", func(t *testing.T) {
 		inv := fleet()
 		inv.Clusters[1].Labels["tier"] = ""
 		in, err := observe.PlanInput(&fleetv1.RolloutPolicySpec{
@@ -195,7 +196,7 @@ func TestC076AnEmptySelectorNeverMeansAll(t *testing.T) {
 		"spec.canaries.selector": {Canaries: fleetv1.Canaries{Selector: &metav1.LabelSelector{}}},
 		"spec.waves[1].selector": {Waves: []fleetv1.Wave{{Name: "a"}, {Name: "b", Selector: &metav1.LabelSelector{}}}},
 	} {
-		t.Run("C076: {} in "+field, func(t *testing.T) {
+		t.Run("{} in "+field, func(t *testing.T) {
 			spec.Clusters.All = new(true)
 			_, err := observe.PlanInput(&spec, target, fleet())
 			if err == nil || !strings.Contains(err.Error(), field+": {} must not be empty, for example ") {
@@ -206,11 +207,11 @@ func TestC076AnEmptySelectorNeverMeansAll(t *testing.T) {
 }
 
 // A cluster that a wave both names and selects matches it once.
-func TestC077WavesOfTheHubsOwnAreNotForPolicies(t *testing.T) {
+func TestReservedWaveNamesAreRejected(t *testing.T) {
 	for _, name := range []string{"canaries", "catch-up"} {
 		_, err := observe.PlanInput(&fleetv1.RolloutPolicySpec{Waves: []fleetv1.Wave{{Name: name}}}, target, fleet())
 		if err == nil || !strings.Contains(err.Error(), "spec.waves[0].name: "+name) {
-			t.Errorf("C077: a wave called %s is read: %v", name, err)
+			t.Errorf("a wave called %s is read: %v", name, err)
 		}
 	}
 	in, err := observe.PlanInput(&fleetv1.RolloutPolicySpec{
@@ -225,12 +226,12 @@ func TestC077WavesOfTheHubsOwnAreNotForPolicies(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff([]int{0, 1, 2}, in.Candidates[0].WaveMatches); diff != "" {
-		t.Errorf("C077: matches (-want +got):\n%s", diff)
+		t.Errorf("matches (-want +got):\n%s", diff)
 	}
 }
 
 // The separator is a character that no name contains.
-func TestC084NamesThatWouldJoinAlikeAreThreeClusters(t *testing.T) {
+func TestClustersWhoseNamesConcatenateAlikeStayDistinct(t *testing.T) {
 	inv := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{
 		"m1": member("m1", nil), "m2": member("m2", nil),
 	}}
@@ -255,12 +256,12 @@ func TestC084NamesThatWouldJoinAlikeAreThreeClusters(t *testing.T) {
 	}
 	want := map[string][]string{"canaries": {"wc-1"}, "one": {"wc-2"}, "rest": {"wc-0"}}
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
-		t.Errorf("C084: waves (-want +got):\n%s", diff)
+		t.Errorf("waves (-want +got):\n%s", diff)
 	}
 	slices.Reverse(inv.Clusters)
 	again, err := plans(spec, inv)
 	if err != nil || again.Hash != made.Hash {
-		t.Errorf("C084: the order of listing changed the plan (%v)", err)
+		t.Errorf("the order of listing changed the plan (%v)", err)
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// How many samples an estimate needs (law 10), and how many are used at most.
+// These constants bound the number of samples in a duration estimate.
 const (
 	minClusterSamples = 3
 	minRolloutSamples = 5
@@ -33,10 +33,10 @@ type workEstimator struct {
 	fitCache map[[2]string]bool
 }
 
-// workEstimator measures the machines of the rollout that succeeded, beginning with its last clusters.
+// workEstimator measures the machines of the rollout that succeeded, starting with its last clusters.
 func (b *builder) workEstimator() workEstimator {
 	samples := map[fleetv1.OwnerRole][]time.Duration{}
-	for _, cu := range slices.Backward(b.mine) {
+	for _, cu := range slices.Backward(b.ownUpgrades) {
 		if cu.Status.StartedAt == nil {
 			continue
 		}
@@ -62,10 +62,10 @@ func (b *builder) workEstimator() workEstimator {
 	return found
 }
 
-// work is the remaining work in a cluster, by owner.
+// work returns the remaining work in a cluster, by node group.
 func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []policy.Work {
 	var list []policy.Work
-	for _, p := range e.unfinishedOwners(cu, wc) {
+	for _, p := range e.unfinishedGroups(cu, wc) {
 		w := policy.Work{Machines: int(p.machines), AtOnce: 1, Each: e.machineDuration(p.role, cu, wc)}
 		switch {
 		case p.pool != "":
@@ -77,7 +77,7 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 			w.Each *= time.Duration(w.Machines)
 			w.Machines, w.Whole = 1, true
 		}
-		// Once a control plane is half upgraded, waiting longer only makes that state last.
+		// Once a control plane is half upgraded, waiting longer only prolongs that state.
 		if within := cu.Spec.Upgrade.WorkersWithin; within != nil && p.role != fleetv1.RoleWorkers && (w.Whole || cu.Status.StartedAt == nil) {
 			w.WorkersWithin = within.Duration
 		}
@@ -86,37 +86,37 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 	return list
 }
 
-// ownerWork is the remaining work of one owner.
-type ownerWork struct {
+// groupWork is the remaining work of one node group.
+type groupWork struct {
 	role     fleetv1.OwnerRole
 	machines int32
 	// pool is the name of a MachinePool.
 	pool string
 }
 
-func newOwnerWork(role fleetv1.OwnerRole, kind, name string, machines int32) ownerWork {
+func newGroupWork(role fleetv1.OwnerRole, kind, name string, machines int32) groupWork {
 	if kind != capi.MachinePoolKind {
 		name = ""
 	}
-	return ownerWork{role, machines, name}
+	return groupWork{role, machines, name}
 }
 
-// unfinishedOwners are the owners with remaining work, in order.
-func (e workEstimator) unfinishedOwners(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []ownerWork {
-	var list []ownerWork
+// unfinishedGroups returns the node groups with remaining work, in order.
+func (e workEstimator) unfinishedGroups(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []groupWork {
+	var list []groupWork
 	for _, o := range cu.Status.Owners {
-		list = append(list, newOwnerWork(o.Role, o.Kind, o.Name, o.Total-o.Done))
+		list = append(list, newGroupWork(o.Role, o.Kind, o.Name, o.Total-o.Done))
 	}
 	if len(cu.Status.Owners) == 0 {
 		for _, o := range cu.Spec.Owners {
-			list = append(list, newOwnerWork(o.Role, o.Kind, o.Name, e.machinesLeft(cu, o, wc)))
+			list = append(list, newGroupWork(o.Role, o.Kind, o.Name, e.machinesLeft(cu, o, wc)))
 		}
 	}
-	return slices.DeleteFunc(list, func(p ownerWork) bool { return p.machines <= 0 })
+	return slices.DeleteFunc(list, func(p groupWork) bool { return p.machines <= 0 })
 }
 
-// NextRole is the role of the machine that starts next in a cluster; empty if unknown. The end of the intent depends
-// on how long such a machine takes.
+// NextRole returns the role of the machine that starts next in a cluster, or an empty string if unknown. The start
+// deadline depends on how long such a machine takes.
 func NextRole(h Hub, cu *fleetv1.ClusterUpgrade) fleetv1.OwnerRole {
 	role, _ := NextGroup(h, cu)
 	return role
@@ -133,18 +133,18 @@ func NextGroup(h Hub, cu *fleetv1.ClusterUpgrade) (role fleetv1.OwnerRole, pool 
 			wc = h.WorkloadClusters[i]
 		}
 	}
-	if left := (workEstimator{fitCache: map[[2]string]bool{}}).unfinishedOwners(cu, wc); len(left) > 0 {
+	if left := (workEstimator{fitCache: map[[2]string]bool{}}).unfinishedGroups(cu, wc); len(left) > 0 {
 		return left[0].role, left[0].pool
 	}
 	return "", ""
 }
 
-// machinesLeft is how many machines of an owner are not at the target, by the inventory. With refreshedAfter it is all
-// of them.
+// machinesLeft returns how many machines of a node group the inventory shows as not at the target. With refreshedAfter,
+// all machines count.
 func (e workEstimator) machinesLeft(
 	cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner, wc *fleetv1.WorkloadCluster,
 ) int32 {
-	seen := ownerOf(o, wc)
+	seen := groupStatus(o, wc)
 	if seen == nil {
 		return 0
 	}
@@ -156,9 +156,9 @@ func (e workEstimator) machinesLeft(
 	switch {
 	case Traits(cu).InstallsSnap:
 	case version.Fits(seen.Version, o.Version) && !version.SpecFits(seen.Version, o.Version):
-		return seen.Replicas // only the build differs, which kubelets do not show
+		return seen.Replicas // Only the build differs, which kubelets do not report.
 	default:
-		return max(seen.Replicas-kubelets, seen.Outdated) // a machine that is replaced has no release
+		return max(seen.Replicas-kubelets, seen.Outdated) // A replaced machine has no release.
 	}
 	return seen.Replicas - min(releases, kubelets)
 }
@@ -173,7 +173,7 @@ func (e workEstimator) fits(kubelet, want string) bool {
 	return fits
 }
 
-func ownerOf(o fleetv1.UpgradeOwner, wc *fleetv1.WorkloadCluster) *fleetv1.OwnerStatus {
+func groupStatus(o fleetv1.UpgradeOwner, wc *fleetv1.WorkloadCluster) *fleetv1.OwnerStatus {
 	if wc == nil {
 		return nil
 	}
@@ -198,7 +198,8 @@ func count(counts []fleetv1.VersionCount, ok func(string) bool) int32 {
 	return sum
 }
 
-// machineDuration is how long a machine of a role takes (law 10), rounded up to whole seconds.
+// machineDuration returns how long a machine of a role takes (invariant "Stop between machines"), rounded up to whole
+// seconds.
 func (e workEstimator) machineDuration(
 	role fleetv1.OwnerRole, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster,
 ) time.Duration {
@@ -212,7 +213,7 @@ func (e workEstimator) estimate(
 	switch {
 	case wc == nil:
 	case role == fleetv1.RoleControlPlane && wc.Status.ControlPlane != nil && wc.Status.ControlPlane.Hosted:
-		// Measured machines say nothing about it.
+		// Machine durations do not apply to a hosted control plane.
 		return cmp.Or(cu.Spec.Upgrade.Machine.Expected, &metav1.Duration{Duration: cu.Spec.Upgrade.TimeoutOfHosted()}).Duration
 	default:
 		measured = *MeasuredDurations(&wc.Status, cu)
@@ -229,8 +230,8 @@ func (e workEstimator) estimate(
 	return cmp.Or(machine.Expected, &machine.Timeout).Duration
 }
 
-// health is the health of a cluster, and since when it is known. It is unknown while its management cluster is not
-// reachable (law 3).
+// health returns the health of a cluster, and since when it is known. It is unknown while its management cluster is not
+// reachable (invariant "Unknown is never success").
 func health(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) (policy.Health, time.Time) {
 	seen, since := isReachable(mc)
 	if wc == nil || !seen {

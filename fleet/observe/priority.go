@@ -18,8 +18,8 @@ type contender struct {
 	rollout *fleetv1.Rollout
 }
 
-// rivals are the rollouts that want a cluster now and have priority, by cluster.
-func (b *builder) rivals() map[fleetv1.LocalRef]*policy.Rival {
+// competitors returns, for each cluster, the rollout with a higher priority that currently competes for it.
+func (b *builder) competitors() map[fleetv1.LocalRef]*policy.Rival {
 	contenders := b.contenders()
 	if len(contenders) == 0 {
 		return nil
@@ -35,16 +35,16 @@ func (b *builder) rivals() map[fleetv1.LocalRef]*policy.Rival {
 			first[at] = c
 		}
 	}
-	rivals := make(map[fleetv1.LocalRef]*policy.Rival, len(first))
+	competitors := make(map[fleetv1.LocalRef]*policy.Rival, len(first))
 	for at, c := range first {
-		rivals[at] = &policy.Rival{
+		competitors[at] = &policy.Rival{
 			Rollout: c.rollout.Namespace + "/" + c.rollout.Name, Priority: int(value(c.policy.Spec.Priority)),
 		}
 	}
-	return rivals
+	return competitors
 }
 
-// contenders are the open Rollouts of policies that have priority over this one, by UID.
+// contenders returns the open Rollouts of policies that have priority over this one, by UID.
 func (b *builder) contenders() map[types.UID]contender {
 	own := b.hub.Policy
 	if own == nil {
@@ -66,7 +66,7 @@ func (b *builder) contenders() map[types.UID]contender {
 	return found
 }
 
-// comparePriority sorts policies that want the same cluster: by priority, then age, then name.
+// comparePriority sorts policies that compete for the same cluster: by priority, then age, then name.
 func comparePriority(a, b *fleetv1.RolloutPolicy) int {
 	return cmp.Or(
 		cmp.Compare(value(b.Spec.Priority), value(a.Spec.Priority)),
@@ -75,7 +75,7 @@ func comparePriority(a, b *fleetv1.RolloutPolicy) int {
 	)
 }
 
-// canStartClusters reports whether a rollout is progressing and its wave is not waiting for a time or a person.
+// canStartClusters reports whether a rollout is progressing and its wave is not waiting for a time or a user action.
 func canStartClusters(ro *fleetv1.Rollout) bool {
 	if ro.Status.Phase != fleetv1.RolloutProgressing && ro.Status.Phase != fleetv1.RolloutCatchingUp {
 		return false

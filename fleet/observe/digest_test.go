@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// approvedHub is a hub with a stored digest, and an Approval for it.
+// approvedHub returns a hub with a stored digest, and an Approval for it.
 func approvedHub(p *fleetv1.RolloutPolicy, calendars ...*fleetv1.MaintenanceCalendar) observe.Hub {
 	h := hubOf(p, calendars, seen("mgmt-a/shop/a", func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" }))
 	planned()(h.Upgrades[0])
@@ -33,11 +33,11 @@ func approvedHub(p *fleetv1.RolloutPolicy, calendars ...*fleetv1.MaintenanceCale
 	return h
 }
 
-// Otherwise they could have others approve what looks slower than what the digest covers.
-func TestWhoRequestedTheChangeKeepsNoDigest(t *testing.T) {
+// Otherwise a requester could have others approve settings that look slower than those that the digest covers.
+func TestARequestersApprovalDoesNotPreserveTheDigest(t *testing.T) {
 	for name, edit := range map[string]func(*observe.Hub){
-		"now":                              func(h *observe.Hub) { h.Policy.Spec.Change = &fleetv1.Change{RequestedBy: "joe"} },
-		"before an edit of another person": func(h *observe.Hub) { h.Rollout.Status.RequestedBy = []string{"joe"} },
+		"now":                        func(h *observe.Hub) { h.Policy.Spec.Change = &fleetv1.Change{RequestedBy: "joe"} },
+		"before another user's edit": func(h *observe.Hub) { h.Rollout.Status.RequestedBy = []string{"joe"} },
 		"in an earlier rollout of the target": func(h *observe.Hub) {
 			earlier := h.Rollout.DeepCopy()
 			earlier.UID, earlier.Status.RequestedBy = "earlier", []string{"joe"}
@@ -53,10 +53,10 @@ func TestWhoRequestedTheChangeKeepsNoDigest(t *testing.T) {
 	}
 }
 
-// Any other edit makes it invalid.
+// Any other edit invalidates the approval.
 func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 	nights := func(schedule string) *fleetv1.MaintenanceCalendar { return calendar("nights", schedule, time.Hour) }
-	bound := calendar("weekends", "0 0 * * 6", time.Hour, binds(selector("tier", "prod")))
+	bound := calendar("weekends", "0 0 * * 6", time.Hour, withClusterSelector(selector("tier", "prod")))
 	cases := map[string]struct {
 		edit func(*observe.Hub)
 		kept bool
@@ -65,7 +65,7 @@ func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 		"a pause":              {func(h *observe.Hub) { h.Policy.Spec.Paused = true }, true},
 		"a lower concurrency":  {func(h *observe.Hub) { h.Policy.Spec.Waves[0].MaxConcurrency = new(intstr.FromInt32(1)) }, true},
 		"a higher concurrency": {func(h *observe.Hub) { h.Policy.Spec.Waves[0].MaxConcurrency = new(intstr.FromInt32(3)) }, false},
-		"a limit more": {
+		"an additional limit": {
 			func(h *observe.Hub) { h.Policy.Spec.Limits = []fleetv1.Limit{{PerLabel: "site", Max: 1}} }, true,
 		},
 		"a soak":             {func(h *observe.Hub) { h.Policy.Spec.Waves[0].SoakDuration = lasting(time.Hour) }, true},
@@ -79,7 +79,7 @@ func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 		"clusters planned although they have a ClusterClass": {
 			func(h *observe.Hub) { h.Upgrades[0].Spec.Upgrade.ManagedTopology = fleetv1.ManagedTopologyAllow }, false,
 		},
-		"what is frozen at planning changes nothing": {
+		"settings that are fixed at planning change nothing": {
 			func(h *observe.Hub) {
 				h.Policy.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
 			}, true,
@@ -87,7 +87,7 @@ func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			h := approvedHub(naming("nights"), nights("0 2 * * *"))
+			h := approvedHub(policyWithCalendars("nights"), nights("0 2 * * *"))
 			c.edit(&h)
 			f := observe.Fleet(h)
 			if kept := f.Digest == h.Rollout.Status.Digest; kept != c.kept {
@@ -101,10 +101,10 @@ func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 }
 
 func TestTheDigestCoversTheContentsOfCalendars(t *testing.T) {
-	bound := calendar("weekends", "0 0 * * 6", time.Hour, binds(selector("tier", "prod")))
+	bound := calendar("weekends", "0 0 * * 6", time.Hour, withClusterSelector(selector("tier", "prod")))
 	broken := calendar("broken", "0 24 * * *", time.Hour)
-	elsewhere := calendar("elsewhere", "0 2 * * *", time.Hour, binds(selector("tier", "lab")))
-	h := approvedHub(naming("nights", "broken", "absent"),
+	elsewhere := calendar("elsewhere", "0 2 * * *", time.Hour, withClusterSelector(selector("tier", "lab")))
+	h := approvedHub(policyWithCalendars("nights", "broken", "absent"),
 		calendar("nights", "0 2 * * *", time.Hour, perCluster), broken, bound, elsewhere)
 	s := observe.Settings(h, observe.Fleet(h))
 	for i := range s.Calendars {

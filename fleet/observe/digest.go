@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Terms returns what an Approval of the rollout covers: the digest and the settings. They do not change while the new
-// settings allow no more than what was approved. Without a committed plan they are empty.
+// Terms returns the digest and the settings that an Approval of the rollout covers. They do not change as long as edits
+// allow no more than was approved. Both are empty until the plan is committed.
 func Terms(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
 	if h.Rollout.Status.Plan == nil {
 		return "", plan.Settings{}
@@ -26,14 +26,14 @@ func Terms(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
 		stored = stored.WithFullHashes(covered)
 		covered = plan.Covered(stored, covered, approved)
 		if digest := h.Rollout.Status.Digest; plan.IsFormat1Digest(digest) && !plan.Widens(stored, covered) && !plan.Widens(covered, stored) {
-			return digest, covered // Approvals name it
+			return digest, covered // Existing Approvals reference this digest.
 		}
 	}
 	return plan.Digest(string(h.Rollout.UID), h.Rollout.Status.Plan.Hash, covered), covered
 }
 
-// Settings are the current settings of a rollout: from the policy where edits apply at once, else those that its
-// clusters were planned with.
+// Settings returns the current settings of a rollout. Those for which edits apply immediately come from the policy, and
+// the others from the planned ClusterUpgrades.
 func Settings(h Hub, f policy.Fleet) plan.Settings {
 	s := plan.SettingsOf(f)
 	if h.Policy == nil {
@@ -50,7 +50,7 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	return s
 }
 
-// planned are the settings that the clusters of the rollout were planned with.
+// planned returns the settings that the clusters of the rollout were planned with.
 func planned(h Hub) fleetv1.UpgradeSettings {
 	for _, cu := range h.Upgrades {
 		if cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Wave != fleetv1.WaveCatchUp {
@@ -60,7 +60,7 @@ func planned(h Hub) fleetv1.UpgradeSettings {
 	return h.Policy.Spec.Settings()
 }
 
-// calendarSettings are the calendars that the policy names, and those that select clusters of the rollout.
+// calendarSettings returns the calendars that the policy names, and those that select clusters of the rollout.
 func calendarSettings(h Hub, f policy.Fleet) []plan.CalendarSettings {
 	byName := ByName(h.Calendars)
 	settings := func(name string, bound bool) plan.CalendarSettings {
