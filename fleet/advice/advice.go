@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package advice decides what requires action on a hub, and which steps resolve it. The CLI, the dashboard and the metrics render its result.
+// Package advice finds the problems on a hub that require action, and the steps that resolve them. The CLI, the
+// dashboard and the metrics render its result.
 package advice
 
 import (
@@ -24,7 +25,7 @@ type Item struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
 	Name      string `json:"name,omitempty"`
-	// Policy that it concerns, if any.
+	// Policy is the name of the affected policy, if any.
 	Policy string `json:"policy,omitempty"`
 	// Reason selects the steps.
 	Reason string `json:"reason"`
@@ -51,16 +52,16 @@ type Why struct {
 	Message string `json:"message,omitempty"`
 	// Freeze is the name of the Freeze that causes it, as <namespace>/<name> if it is in another namespace.
 	Freeze string `json:"freeze,omitempty"`
-	// Since is when this reason began.
+	// Since is when this reason first applied.
 	Since *metav1.Time `json:"since,omitempty"`
-	// Until is a time in RFC 3339; or "act" if a person must do something first; or empty if another event ends
-	// it, such as the end of the cluster before.
+	// Until is an RFC 3339 time, "act" if a user action is required, or empty if another event ends the wait, such as
+	// the previous cluster finishing.
 	Until string `json:"until,omitempty"`
 	// Of is "wave" or "rollout" if this is the reason of the whole wave or rollout; empty if it is its own.
 	Of string `json:"of,omitempty"`
 }
 
-// Required returns all that requires action, starting with the problems that stop the most.
+// Required returns all problems that require action, starting with those that have the widest impact.
 func Required(s *hubstate.State, now time.Time) []Item {
 	a := advisor{s, now}
 	var halted, open, ended []Item
@@ -102,19 +103,19 @@ type subject struct {
 	release  Step
 }
 
-func (a advisor) about(o metav1.Object) subject {
+func (a advisor) subjectOf(o metav1.Object) subject {
 	return subject{advisor: a, kind: reflect.TypeOf(o).Elem().Name(), namespace: o.GetNamespace(), name: o.GetName()}
 }
 
-// label is the name of the object in a message.
+// label returns the name of the object in a message.
 func (s subject) label() string { return s.Qualify(s.namespace, s.name) }
 
 func (s subject) item(reason, what string, causes ...Cause) Item {
 	return Item{Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: reason, What: what, Causes: causes, Steps: s.steps(reason)}
 }
 
-// because returns the item for the object's own reason; none if that is nil.
-func (s subject) because(why *Why, what string) []Item {
+// itemsFor returns the item for the object's own reason, or no item if why is nil.
+func (s subject) itemsFor(why *Why, what string) []Item {
 	if why == nil {
 		return nil
 	}
@@ -125,8 +126,8 @@ func action(reason, message string, since *metav1.Time) *Why {
 	return &Why{Reason: reason, Message: message, Since: since, Until: fleetv1.UntilAct}
 }
 
-// unless returns the reason of a condition that exists and does not have the healthy status.
-func unless(conditions []metav1.Condition, kind string, healthy metav1.ConditionStatus) *Why {
+// conditionProblem returns the reason of a condition that exists and does not have the healthy status.
+func conditionProblem(conditions []metav1.Condition, kind string, healthy metav1.ConditionStatus) *Why {
 	if c := meta.FindStatusCondition(conditions, kind); c != nil && c.Status != healthy {
 		return action(c.Reason, c.Message, &c.LastTransitionTime)
 	}

@@ -56,7 +56,7 @@ func TestEveryProblemInAConditionHasARow(t *testing.T) {
 	}
 }
 
-func TestCommand(t *testing.T) {
+func TestCommandRendersAStepForTheShell(t *testing.T) {
 	for want, step := range map[string]Step{
 		`windlass skip --context=hub ro a/b/c -n fleet --reason="…"`: {Verb: "skip", Args: []string{"ro"}, Clusters: []string{"a/b/c"}, Namespace: "fleet"},
 		`windlass retry --context=hub ro --failed --reason="…"`:      {Verb: "retry", Args: []string{"ro"}, Clusters: make([]string, 11)},

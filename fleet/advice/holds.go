@@ -13,21 +13,21 @@ import (
 
 // Hold keeps Cluster API from replacing machines. An upgrade that stops leaves it on purpose.
 type Hold struct {
-	// Namespace on the hub, and Cluster as <management cluster>/<namespace>/<name>.
+	// Namespace is the namespace on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
-	// Kind and Name of the object in the management cluster.
+	// Kind and Name identify the object in the management cluster.
 	Kind string `json:"kind"`
 	Name string `json:"name"`
 	// Command releases the hold. It needs the kubeconfig context of the management cluster.
 	Command string `json:"command"`
-	// Version is what Cluster API installs once the hold is released; empty if it is not known.
+	// Version is installed by Cluster API once the hold is released. It is empty if unknown.
 	Version string `json:"version,omitempty"`
 	// BlockedBy is a VersionCatalog that blocks that version.
 	BlockedBy string `json:"blockedBy,omitempty"`
 }
 
-// Describe says what is held.
+// Describe returns a description of the held object.
 func (h Hold) Describe() string {
 	if h.Kind == "Cluster" {
 		return "pools are deferred in spec.topology"
@@ -35,7 +35,7 @@ func (h Hold) Describe() string {
 	return h.Kind + " " + h.Name + " is paused"
 }
 
-// Effect says what the release of the hold installs.
+// Effect returns a message that names the version that releasing the hold installs.
 func (h Hold) Effect() string {
 	if h.BlockedBy != "" {
 		return "WARNING: releasing the hold installs " + h.Version + ", which VersionCatalog " + h.BlockedBy + " blocks"
@@ -55,7 +55,7 @@ func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (a
 	return all
 }
 
-// release applies an empty object as the field manager of holds.
+// release returns the step that applies an empty object as the field manager of holds.
 func release(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) Step {
 	return Step{
 		Tool: MemberKubectl, Verb: "apply", Flags: []string{"--server-side", "--field-manager=" + fleetv1.HoldFieldManager},
@@ -63,7 +63,8 @@ func release(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) Step {
 	}
 }
 
-// heldVersion is the version of a paused pool. Deferred pools get that of the topology, which the control plane has if it is ahead of them.
+// heldVersion returns the version of a paused pool. Deferred pools get that of the topology, which the control plane
+// has if it is ahead of them.
 func heldVersion(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 	for _, pool := range s.Pools {
 		switch {
@@ -81,7 +82,7 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 	if len(wc.Status.Holds) == 0 || a.planned(wc.Namespace, wc.Path()) {
 		return nil
 	}
-	s := a.about(wc)
+	s := a.subjectOf(wc)
 	s.name = wc.Path()
 	for _, cu := range a.UpgradesOf(wc.Namespace, s.name) {
 		if ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name); ro != nil && (cu.Status.StartedAt != nil || cu.Status.Starts > 0) {
@@ -90,7 +91,7 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 		}
 	}
 	if p := a.Policy(wc.Namespace, s.policyName); p == nil || !a.Selects(p, wc) {
-		s.rollout = "" // a restart would not include it
+		s.rollout = "" // A restart would not include the cluster.
 	}
 	for i, h := range HoldsOf(wc, a.Catalogs) {
 		s.release = release(wc, wc.Status.Holds[i])

@@ -20,13 +20,14 @@ import (
 )
 
 const (
-	// takeover is how long another replica may need after a Lease has expired.
-	takeover = 5 * time.Second
-	// probeAge is how old the newest probe time of a working hub is at most, with room for clock differences.
-	probeAge = 12 * time.Minute
+	// takeoverGrace is how long another replica may need after a Lease has expired.
+	takeoverGrace = 5 * time.Second
+	// maxProbeAge is the maximum age of the newest probe time on a healthy hub, allowing for clock skew.
+	maxProbeAge = 12 * time.Minute
 )
 
-// hub judges the Lease, or without it the times at which the hub last probed management clusters.
+// hub returns an item if the hub is not running. It checks the Lease or, if that cannot be read, when management
+// clusters were last probed.
 func (a advisor) hub() []Item {
 	l := a.Leader
 	if l == nil {
@@ -35,16 +36,16 @@ func (a advisor) hub() []Item {
 	var why *Why
 	switch now := cmp.Or(l.ServerTime, a.now); {
 	case l.Lease == nil:
-		if last := a.lastProbe(); !last.IsZero() && now.Sub(last) > probeAge {
+		if last := a.lastProbe(); !last.IsZero() && now.Sub(last) > maxProbeAge {
 			why = action(noLeader, "it has not updated the status of any management cluster", &metav1.Time{Time: last})
 		}
 	case ptr.Deref(l.Lease.HolderIdentity, "") == "" || l.Lease.RenewTime == nil:
 		why = action(noLeader, "no replica holds Lease windlass-hub in namespace "+l.Namespace, nil)
-	case now.Sub(l.Lease.RenewTime.Time) > time.Duration(ptr.Deref(l.Lease.LeaseDurationSeconds, 0))*time.Second+takeover:
+	case now.Sub(l.Lease.RenewTime.Time) > time.Duration(ptr.Deref(l.Lease.LeaseDurationSeconds, 0))*time.Second+takeoverGrace:
 		why = action(noLeader, "replica "+*l.Lease.HolderIdentity+" has stopped or is stuck, and no other has taken over",
 			&metav1.Time{Time: l.Lease.RenewTime.Truncate(time.Second)})
 	}
-	return subject{advisor: a, kind: "Hub", namespace: l.Namespace}.because(why, "the hub is not running: this report may be stale, and freezes have no effect")
+	return subject{advisor: a, kind: "Hub", namespace: l.Namespace}.itemsFor(why, "the hub is not running: this report may be stale, and freezes have no effect")
 }
 
 // lastProbe returns when a ready management cluster was last probed, or one without a status was created.
@@ -59,11 +60,11 @@ func (a advisor) lastProbe() (last time.Time) {
 	return last
 }
 
-// Problem returns why a management cluster is not ready, or cannot be used as it was registered; nil if it can.
+// Problem returns why a management cluster is not ready, or cannot be used as it was registered, or nil if it can.
 func Problem(mc *fleetv1.ManagementCluster) *Why {
 	all := mc.Status.Conditions
-	why := cmp.Or(unless(all, fleetv1.ReadyCondition, metav1.ConditionTrue), unless(all, fleetv1.AuthorizedCondition, metav1.ConditionTrue))
-	if ready := unless(all, fleetv1.ReadyCondition, metav1.ConditionFalse); ready != nil && ready.Reason == fleetv1.TooManyClustersReason {
+	why := cmp.Or(conditionProblem(all, fleetv1.ReadyCondition, metav1.ConditionTrue), conditionProblem(all, fleetv1.AuthorizedCondition, metav1.ConditionTrue))
+	if ready := conditionProblem(all, fleetv1.ReadyCondition, metav1.ConditionFalse); ready != nil && ready.Reason == fleetv1.TooManyClustersReason {
 		why = cmp.Or(why, ready)
 	}
 	if why != nil && (why.Reason == fleetv1.UnreachableReason || why.Reason == fleetv1.ConnectingReason) {
@@ -73,31 +74,31 @@ func Problem(mc *fleetv1.ManagementCluster) *Why {
 }
 
 func (a advisor) managementCluster(mc *fleetv1.ManagementCluster) (items []Item) {
-	s := a.about(mc)
+	s := a.subjectOf(mc)
 	s.member = mc.Name
 	name, clusters := "management cluster "+s.label(), text.Count(int(ptr.Deref(mc.Status.Clusters, 0)), "cluster")
 	switch why := Problem(mc); {
 	case why == nil:
-		items = s.because(a.absentRefresher(mc), name+" cannot upgrade machines in place")
+		items = s.itemsFor(a.absentRefresher(mc), name+" cannot upgrade machines in place")
 	case why.Reason == fleetv1.ConnectingReason:
 	case why.Reason == fleetv1.TooManyClustersReason:
-		items = s.because(why, name+" has more clusters than the "+fmt.Sprint(ptr.Deref(mc.Status.Clusters, 0))+" that the hub manages")
+		items = s.itemsFor(why, name+" has more clusters than the "+fmt.Sprint(ptr.Deref(mc.Status.Clusters, 0))+" that the hub manages")
 	case meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition):
-		items = s.because(why, name+" is read-only, and its "+clusters+" wait")
+		items = s.itemsFor(why, name+" is read-only, and its "+clusters+" wait")
 	default:
-		items = s.because(why, name+" is not ready, and its "+clusters+" wait")
+		items = s.itemsFor(why, name+" is not ready, and its "+clusters+" wait")
 	}
 	if len(items) > 0 && mc.Status.Command != "" {
 		items[0].Steps = []Step{{When: "Fix it:", Tool: Shell, Verb: mc.Status.Command}}
 	}
-	if why := unless(mc.Status.Conditions, fleetv1.WriteConfinedCondition, metav1.ConditionTrue); why != nil && why.Reason == fleetv1.NotConfinedReason {
-		items = append(items, s.because(why, name+" does not limit the hub's writes")...)
+	if why := conditionProblem(mc.Status.Conditions, fleetv1.WriteConfinedCondition, metav1.ConditionTrue); why != nil && why.Reason == fleetv1.NotConfinedReason {
+		items = append(items, s.itemsFor(why, name+" does not limit the hub's writes")...)
 	}
 	if mc.Status.MachinePoolsUnread {
 		items = append(items, s.item(poolsUnread, name+": the hub may not list MachinePools, and detects them only by the worker counts of a Cluster"))
 	}
-	expires := unless(mc.Status.Conditions, fleetv1.CredentialExpiresCondition, metav1.ConditionFalse)
-	return append(items, s.because(expires, "the hub's credential for "+name+" expires soon")...)
+	expires := conditionProblem(mc.Status.Conditions, fleetv1.CredentialExpiresCondition, metav1.ConditionFalse)
+	return append(items, s.itemsFor(expires, "the hub's credential for "+name+" expires soon")...)
 }
 
 // absentRefresher reports a missing agent, and missing providers if a cluster can be upgraded in place.

@@ -16,17 +16,17 @@ import (
 )
 
 func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
-	s := a.about(p)
+	s := a.subjectOf(p)
 	s.policyName = p.Name
-	name, why := "policy "+s.label(), unless(p.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
+	name, why := "policy "+s.label(), conditionProblem(p.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
 	switch catalog, ro := s.follow().Catalog, a.Latest(p.Namespace, p.Name); {
 	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && a.Unread["VersionCatalog"] == nil:
 		return []Item{s.item(policy.ReasonCatalogUnavailable, name+" starts nothing, because VersionCatalog "+catalog+" does not exist")}
 	case why == nil || !policy.NeedsPerson(why.Reason):
 	case why.Reason == policy.ReasonCatalogNotReady:
-		items = s.because(why, name+" gets no new releases")
-	case ro == nil || waitOf(ro).Reason != why.Reason: // otherwise the rollout has the item
-		return s.because(why, name+" is not reconciled") // its steps are stale
+		items = s.itemsFor(why, name+" gets no new releases")
+	case ro == nil || waitOf(ro).Reason != why.Reason: // Otherwise the rollout has the item.
+		return s.itemsFor(why, name+" is not reconciled") // The steps in its status are stale.
 	}
 	cancelled := ""
 	for _, step := range p.Status.Steps {
@@ -46,7 +46,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		if step.Reason != why.Reason {
 			why.Message = "its source has withdrawn it, or an earlier VersionCatalog has blocked it"
 		}
-		items = s.because(why, what+s.version)
+		items = s.itemsFor(why, what+s.version)
 	}
 	switch after := s.Policy(s.namespace, s.follow().After); {
 	case step.Reason == policy.ReasonStepCancelled && s.restartable(s.namespace, cancelled):
@@ -59,7 +59,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 	if s.rollout == "" || step.Next == "" {
 		return items
 	}
-	return append(items, s.because(action(step.Reason, step.Message, nil), what+step.Next)...)
+	return append(items, s.itemsFor(action(step.Reason, step.Message, nil), what+step.Next)...)
 }
 
 // runs reports whether a policy has an unfinished rollout of a version.
@@ -69,20 +69,20 @@ func (a advisor) runs(p *fleetv1.RolloutPolicy, v string) bool {
 	})
 }
 
-// follow is empty unless the subject's policy follows a catalog.
+// follow returns target.follow of the subject's policy, or the zero value.
 func (s subject) follow() fleetv1.Follow {
 	return ptr.Deref(cmp.Or(s.Policy(s.namespace, s.policyName), &fleetv1.RolloutPolicy{}).Spec.Target.Follow, fleetv1.Follow{})
 }
 
 func (a advisor) catalog(c *fleetv1.VersionCatalog) []Item {
-	s, why := a.about(c), unless(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
+	s, why := a.subjectOf(c), conditionProblem(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
 	if why != nil && c.Status.Failures > 0 {
 		why.Message += "; the next attempt is at " + fleetv1.UntilText(c.Status.NextReadAt)
 	}
-	return s.because(why, "VersionCatalog "+s.label()+" is not ready")
+	return s.itemsFor(why, "VersionCatalog "+s.label()+" is not ready")
 }
 
 func (a advisor) check(c *fleetv1.Check) []Item {
-	s := a.about(c)
-	return s.because(unless(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue), "Check "+s.label()+" is invalid, so it never passes")
+	s := a.subjectOf(c)
+	return s.itemsFor(conditionProblem(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue), "Check "+s.label()+" is invalid, so it never passes")
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// remedy returns its steps for a subject; none if it does not apply.
+// remedy returns its steps for a subject, or nil if it does not apply.
 type remedy func(subject) []Step
 
 var (
@@ -28,8 +28,8 @@ var (
 	bypassChecks   = bypass("checks", "continue without its checks")
 	bypassCalendar = bypass("calendar", "upgrade a cluster outside its maintenance windows")
 	renew          = register("renew the registration")
-	editCluster    = inMember("fix the cause in its management cluster, and it continues", "edit")
-	inspectCluster = inMember("fix the cause, and it continues. See the state of the cluster", "describe")
+	editCluster    = inManagementCluster("fix the cause in its management cluster, and it continues", "edit")
+	inspectCluster = inManagementCluster("fix the cause, and it continues. See the state of the cluster", "describe")
 )
 
 func act(when, verb string) remedy {
@@ -42,7 +42,7 @@ func onClusters(most int, when, verb string, flags ...string) remedy {
 		for _, cu := range s.clusters[:min(most, len(s.clusters))] {
 			step.Clusters = append(step.Clusters, cu.Path())
 		}
-		return only(len(s.clusters) > 0, step)
+		return stepsIf(len(s.clusters) > 0, step)
 	}
 }
 
@@ -50,7 +50,7 @@ func bypass(what, when string) remedy {
 	return onClusters(1, when, "upgrade-now", "--bypass="+what, "--for=8h")
 }
 
-func only(applies bool, steps ...Step) []Step {
+func stepsIf(applies bool, steps ...Step) []Step {
 	if !applies {
 		return nil
 	}
@@ -61,7 +61,7 @@ func kubectl(when, verb string, args []string, flags ...string) []Step {
 	return []Step{{When: when, Tool: Kubectl, Verb: verb, Args: args, Flags: flags, ReadOnly: verb == "get" || verb == "describe"}}
 }
 
-func inMember(when, verb string) remedy {
+func inManagementCluster(when, verb string) remedy {
 	return func(s subject) []Step {
 		if len(s.clusters) == 0 {
 			return nil
@@ -78,7 +78,7 @@ func register(when string, flags ...string) remedy {
 		if mc != nil && mc.Spec.RenewToken {
 			step.Flags = append(step.Flags, "--renew-token")
 		}
-		return only(mc != nil, step)
+		return stepsIf(mc != nil, step)
 	}
 }
 
@@ -114,7 +114,7 @@ func edit(s subject) []Step {
 }
 
 func plan(s subject) []Step {
-	return only(s.policyName != "", Step{When: "Then check its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true})
+	return stepsIf(s.policyName != "", Step{When: "Then check its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true})
 }
 
 func unpause(s subject) []Step {
@@ -130,7 +130,7 @@ func restartOrNewPolicy(s subject) []Step {
 
 func editCatalog(when string) remedy {
 	return func(s subject) []Step {
-		return only(s.follow().Catalog != "", kubectl(when, "edit", []string{"versioncatalog", s.follow().Catalog})...)
+		return stepsIf(s.follow().Catalog != "", kubectl(when, "edit", []string{"versioncatalog", s.follow().Catalog})...)
 	}
 }
 
@@ -160,7 +160,7 @@ func editCalendar(s subject) []Step {
 			return kubectl("apply the manifest of MaintenanceCalendar "+name, "apply", nil, "-f", "…")
 		}
 	}
-	return only(len(names) > 0, kubectl("change the calendar", "edit", append([]string{"maintenancecalendar"}, names...))...)
+	return stepsIf(len(names) > 0, kubectl("change the calendar", "edit", append([]string{"maintenancecalendar"}, names...))...)
 }
 
 func checkRuns(s subject) []Step {
@@ -177,7 +177,7 @@ func repeatChecks(s subject) []Step {
 			}
 		}
 	}
-	return only(len(args) > 1, kubectl("Then run the check again", "delete", args)...)
+	return stepsIf(len(args) > 1, kubectl("Then run the check again", "delete", args)...)
 }
 
 // approve names the digest, so that it covers only the plan that was reviewed. During catch-up, windlass approve finds the wave.

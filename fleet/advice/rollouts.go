@@ -22,7 +22,7 @@ import (
 
 // ForCluster returns the steps for a cluster that has failed, was left behind, is ineligible or waits for an action other than that of its whole rollout.
 func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, now time.Time) []Step {
-	s := advisor{state, now}.aboutRollout(ro).with(cu)
+	s := advisor{state, now}.rolloutSubject(ro).with(cu)
 	switch no := cu.Spec.Ineligible; {
 	case no != nil && policy.NeedsPerson(no.Reason):
 		return s.steps(no.Reason)
@@ -39,8 +39,8 @@ func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterU
 	return nil
 }
 
-func (a advisor) aboutRollout(ro *fleetv1.Rollout) subject {
-	s := a.about(ro)
+func (a advisor) rolloutSubject(ro *fleetv1.Rollout) subject {
+	s := a.subjectOf(ro)
 	s.policyName, s.rollout, s.version = ro.Spec.Policy.Name, ro.Name, ro.Spec.Target.Version
 	return s
 }
@@ -54,7 +54,7 @@ func (s subject) with(clusters ...*fleetv1.ClusterUpgrade) subject {
 
 // unfinished returns the items of a rollout that has not ended: its own, its failed clusters, and its waiting clusters by reason.
 func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
-	s, why := a.aboutRollout(ro), waitOf(ro)
+	s, why := a.rolloutSubject(ro), waitOf(ro)
 	of := func(n int) string { return text.Count(n, "cluster") + " of rollout " + s.label() }
 	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
 	if stopped {
@@ -82,7 +82,7 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if ro.Status.Phase == fleetv1.RolloutHalted {
 		what = "rollout " + s.label() + " is Halted"
 		byFailure := reason == policy.ReasonCanaryFailed || reason == policy.ReasonFailureBudgetExceeded
-		if !byFailure || len(failed) != 1 || why.Since.Before(failed[0].Status.Since) { // otherwise its message describes the failure
+		if !byFailure || len(failed) != 1 || why.Since.Before(failed[0].Status.Since) { // Otherwise its message describes the failure.
 			all = append(all, causes(failed)...)
 		}
 	}
@@ -90,7 +90,7 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if slices.Contains(causedByCluster, reason) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
 		reason = s.clusters[0].Status.Reason
 		for _, c := range causes(s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason && !isFailed(cu) })) {
-			all = append(all, Cause{c.Cluster, &Why{Reason: reason, Since: c.Why.Since}}) // the rollout repeats the message
+			all = append(all, Cause{c.Cluster, &Why{Reason: reason, Since: c.Why.Since}}) // The rollout already shows the message.
 		}
 	}
 	item := s.item(reason, what, all...)
@@ -131,7 +131,7 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	if !a.IsCurrent(ro) {
 		return nil
 	}
-	s, reason, what := a.aboutRollout(ro), leftBehind, "rollout %s has ended without %s"
+	s, reason, what := a.rolloutSubject(ro), leftBehind, "rollout %s has ended without %s"
 	left, more := causes(a.unsettled(ro, isFailed)), 0
 	if ro.Status.Phase == fleetv1.RolloutCancelled || ro.Status.Phase == fleetv1.RolloutSuperseded {
 		reason, what, left = partiallyUpgraded, "rollout %s has left %s partially upgraded", nil
@@ -215,7 +215,7 @@ func (a advisor) kubelets(cu *fleetv1.ClusterUpgrade) []string {
 	return hubstate.Kubelets(a.ClusterOf(cu), policy.Order(cu.Spec.Upgrade.Order))
 }
 
-// isFailed excludes a cluster whose status does not show a retry or a skip yet.
+// isFailed reports whether a cluster has failed, and has no retry or skip pending.
 func isFailed(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Status.Phase == fleetv1.UpgradeFailed && !cu.Spec.Skip && !cu.TriedAgain()
 }
@@ -224,7 +224,7 @@ func waits(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeFailed
 }
 
-// failureReason is the row for a failed cluster, whose own reason may be that of a wait which lasted too long.
+// failureReason returns the row for a failed cluster, whose own reason may be that of a wait which lasted too long.
 func failureReason(cu *fleetv1.ClusterUpgrade) string {
 	if cu.Status.Reason == policy.ReasonCheckFailed {
 		return policy.ReasonCheckFailed

@@ -33,7 +33,7 @@ const (
 
 // Step is one command.
 type Step struct {
-	// When introduces it.
+	// When is the sentence that introduces the command.
 	When string `json:"when"`
 	Tool Tool   `json:"tool,omitempty"`
 	Verb string `json:"verb"`
@@ -44,7 +44,7 @@ type Step struct {
 	Namespace string   `json:"namespace,omitempty"`
 	// Input is a manifest in JSON for kubectl apply.
 	Input string `json:"input,omitempty"`
-	// ReadOnly means that it only shows something.
+	// ReadOnly means that the command changes nothing.
 	ReadOnly bool `json:"readOnly,omitempty"`
 }
 
@@ -57,7 +57,7 @@ var actions = map[string]policy.Verb{
 // Words returns the arguments of the tool, without --reason.
 func (s Step) Words() []string {
 	const named = 10
-	if s.Verb == "retry" && len(s.Clusters) > named { // names are preferred, since --failed includes clusters that fail later
+	if s.Verb == "retry" && len(s.Clusters) > named { // Names are preferred, since --failed includes clusters that fail later.
 		s.Clusters = []string{"--failed"}
 	}
 	words := slices.Concat([]string{s.Verb}, s.Args, s.Clusters)
@@ -85,7 +85,7 @@ func (s Step) Command(program, hubFlags string) string {
 		line = "kubectl --context=… " + s.Verb
 	}
 	for _, word := range s.Words()[1:] {
-		if !plainWord.MatchString(word) { // a management cluster chooses the names of its objects
+		if !plainWord.MatchString(word) { // Object names come from a management cluster, and are not trusted.
 			word = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 		}
 		line += " " + word
@@ -99,14 +99,14 @@ func (s Step) Command(program, hubFlags string) string {
 	return line
 }
 
-// Accepts reports whether the hub would carry out a step now. It does not know the user's RBAC permissions.
+// Accepts reports whether the hub would accept a step now. It does not know the user's RBAC permissions.
 func Accepts(s *hubstate.State, step Step, now time.Time) bool {
 	switch verb := actions[step.Verb]; {
 	case verb == "":
 		return true
 	case verb == policy.VerbRestart:
 		return advisor{s, now}.restartable(step.Namespace, step.Args[0])
-	default: // a rollout that has not ended accepts cancel, and deciding that takes long for a large one
+	default: // Cancel skips policy.Act, which is slow for a large rollout and accepts it until the rollout ends.
 		ro := s.Rollout(step.Namespace, step.Args[0])
 		return ro != nil && !report.Ended(ro.Status.Phase) &&
 			(verb == policy.VerbCancel || !policy.Act(s.Fleet(ro), policy.Action{Name: "(advice)", Verb: verb, Clusters: step.Clusters}, now).Refused)

@@ -22,7 +22,7 @@ const (
 var (
 	// causedByCluster are the stops of a rollout that take their steps from the reason of the cluster that it waits for.
 	causedByCluster = []string{policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying}
-	// routineStops are those that a user has asked for.
+	// routineStops are the stops that a user has configured on purpose.
 	routineStops = []string{policy.ReasonAwaitingApproval, policy.ReasonPaused, policy.ReasonFrozen}
 )
 

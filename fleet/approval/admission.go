@@ -22,9 +22,9 @@ import (
 
 // +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=windlass-acts,verbs=get;list;watch
 
-// AdmissionPolicy is the name of the ValidatingAdmissionPolicy, and of its binding, that allows people to create
-// Approvals and RolloutActions only in their own name, to delete no Approval of others, and to change a RolloutPolicy only as
-// the one who requests that.
+// AdmissionPolicy is the name of a ValidatingAdmissionPolicy and of its binding. It ensures that users create Approvals
+// and RolloutActions only in their own name, cannot delete the Approvals of others, and can change a RolloutPolicy only
+// as its requester.
 const AdmissionPolicy = "windlass-acts"
 
 // AdmissionDelay is how long API servers may need until they use a changed admission policy.
@@ -49,7 +49,7 @@ var (
 		{admissionv1.Update, "approvals"},
 		{admissionv1.Delete, "approvals"},
 		{admissionv1.Create, "rolloutpolicies"},
-		{admissionv1.Update, "rolloutpolicies"}, // which name who may not approve
+		{admissionv1.Update, "rolloutpolicies"}, // A policy names the requester, who may not approve.
 	}}
 	actions = kind{"RolloutAction", []write{{admissionv1.Create, "rolloutactions"}}}
 )
@@ -67,7 +67,7 @@ type admission struct {
 	problem string
 	// changedAt is when one of them was last changed.
 	changedAt time.Time
-	// createdAt is when the younger one was created.
+	// createdAt is when the newer one was created.
 	createdAt time.Time
 }
 
@@ -78,7 +78,7 @@ func VerifiesFrom(ctx context.Context, c client.Reader) (time.Time, error) {
 	if err != nil || s.problem != "" {
 		return time.Time{}, err
 	}
-	return s.changedAt.Add(AdmissionDelay + time.Second), nil // timestamps have whole seconds
+	return s.changedAt.Add(AdmissionDelay + time.Second), nil // Timestamps are truncated to seconds.
 }
 
 func readAdmission(ctx context.Context, c client.Reader, k kind) (admission, error) {
@@ -95,8 +95,8 @@ func readAdmission(ctx context.Context, c client.Reader, k kind) (admission, err
 	return checkAdmission(p, b, k), nil
 }
 
-// checkAdmission checks whether the policy and its binding apply to every object of a kind. It does not check the expressions:
-// who may change them may also impersonate other people.
+// checkAdmission checks whether the policy and its binding apply to every object of a kind. It does not check the
+// expressions, because anyone who can change them can also impersonate other users.
 func checkAdmission(
 	p *admissionv1.ValidatingAdmissionPolicy, b *admissionv1.ValidatingAdmissionPolicyBinding, k kind,
 ) admission {
@@ -123,7 +123,7 @@ func (k kind) policyProblem(p *admissionv1.ValidatingAdmissionPolicy) string {
 	switch {
 	case !p.DeletionTimestamp.IsZero():
 		return "is being deleted"
-	case s.FailurePolicy != nil && *s.FailurePolicy != admissionv1.Fail: // nil means Fail
+	case s.FailurePolicy != nil && *s.FailurePolicy != admissionv1.Fail: // The default is Fail.
 		return fmt.Sprintf("has spec.failurePolicy %s", *s.FailurePolicy)
 	case len(s.Validations) == 0:
 		return "has no spec.validations"
@@ -154,13 +154,13 @@ func (k kind) bindingProblem(b *admissionv1.ValidatingAdmissionPolicyBinding) st
 	return ""
 }
 
-// isLimited reports whether some namespaces or objects are left out.
+// isLimited reports whether some namespaces or objects are excluded.
 func isLimited(m *admissionv1.MatchResources) bool {
 	limits := func(s *metav1.LabelSelector) bool { return s != nil && len(s.MatchLabels)+len(s.MatchExpressions) > 0 }
 	return limits(m.NamespaceSelector) || limits(m.ObjectSelector) || len(m.ExcludeResourceRules) > 0
 }
 
-// unchecked names the first write that no rule applies to, or returns nothing.
+// unchecked returns a message about the first write that no rule matches, or an empty string.
 func (k kind) unchecked(m *admissionv1.MatchResources, field string) string {
 	for _, w := range k.writes {
 		if !slices.ContainsFunc(m.ResourceRules, w.isMatched) {
@@ -193,7 +193,7 @@ func lastChange(o metav1.Object) time.Time {
 	return at
 }
 
-// unverified says why the author of an object is not verified, or nothing.
+// unverified returns why the author of an object is not verified, or an empty string.
 func (s admission) unverified(by string, created time.Time) string {
 	switch {
 	case s.problem != "":
@@ -208,8 +208,8 @@ func (s admission) unverified(by string, created time.Time) string {
 	return ""
 }
 
-// unverifiedApproval is unverified for an Approval. One that was verified before the last change stays verified, so that approvals
-// and rejections survive an upgrade of Windlass.
+// unverifiedApproval returns why the author of an Approval is not verified. An author who was verified before the last
+// change stays verified, so that approvals and rejections survive an upgrade of Windlass.
 func (s admission) unverifiedApproval(a *fleetv1.Approval) string {
 	if s.problem == "" && a.CreationTimestamp.After(s.createdAt) && s.wasVerified(a) {
 		return ""
@@ -225,7 +225,7 @@ func (s admission) wasVerified(a *fleetv1.Approval) bool {
 	// Older hubs record the result only in the condition. They report AuthorUnverified as soon as the upgrade changes the policy.
 	c := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
 	switch {
-	case c == nil, c.Reason == fleetv1.UnknownFieldReason, c.Reason == fleetv1.UnknownRolloutReason: // the author was not checked
+	case c == nil, c.Reason == fleetv1.UnknownFieldReason, c.Reason == fleetv1.UnknownRolloutReason: // The author was not checked.
 		return false
 	case c.Reason != fleetv1.AuthorUnverifiedReason:
 		return true

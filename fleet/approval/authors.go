@@ -16,8 +16,8 @@ import (
 )
 
 // Authors checks whether the API server has verified the author of an Approval. It has if the admission policy is in
-// force now and has not changed since before the Approval was created, or since the hub verified it. In case of doubt the author
-// is not verified (law 3).
+// force now and has not changed since before the Approval was created, or since the hub verified it. In case of doubt
+// the author is not verified (invariant "Unknown is never success").
 type Authors struct {
 	// Hub reads from the cache, Live from the API server.
 	Hub, Live client.Reader
@@ -26,8 +26,8 @@ type Authors struct {
 	results map[types.NamespacedName]result
 }
 
-// result is that of the check that is made once for each Approval, after it was created, with the admission policy as
-// the API server has it. The cache could be too old to show that the admission policy was removed before.
+// result is the outcome of the check against the uncached admission policy, which runs once for each new Approval. A
+// stale cache could hide that the admission policy was removed before the Approval was created.
 type result struct {
 	uid types.UID
 	// unverified is the reason, or empty.
@@ -43,8 +43,8 @@ func (v *Authors) Verified(ctx context.Context, given []*fleetv1.Approval) (func
 	return func(a *fleetv1.Approval) bool { return unverified(a) == "" }, nil
 }
 
-// Unverified returns a function that says why the author of one of the Approvals is not verified, and what to do. The
-// function returns nothing if the author is verified.
+// Unverified returns a function that explains why the author of one of the Approvals is not verified, and how to fix
+// that. The function returns an empty string for a verified author.
 func (v *Authors) Unverified(ctx context.Context, given []*fleetv1.Approval) (
 	func(*fleetv1.Approval) string, error,
 ) {
@@ -70,7 +70,7 @@ func (v *Authors) Unverified(ctx context.Context, given []*fleetv1.Approval) (
 	}, nil
 }
 
-// checkLive returns the results of the checks with the API server, and makes those that are missing.
+// checkLive returns the results of the uncached checks, and first runs them for new Approvals.
 func (v *Authors) checkLive(ctx context.Context, given []*fleetv1.Approval) (map[types.UID]string, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -100,8 +100,8 @@ func (v *Authors) isNew(a *fleetv1.Approval) bool {
 	return !found || known.uid != a.UID
 }
 
-// UnverifiedAction says why the author of a RolloutAction is not verified, and what to do; it is empty if the author is
-// verified. An action is carried out once, right after it was created, so the API server is asked each time.
+// UnverifiedAction returns why the author of a RolloutAction is not verified and how to fix that, or an empty string.
+// An action is applied once, right after its creation, so each call reads from the API server.
 func (v *Authors) UnverifiedAction(ctx context.Context, a *fleetv1.RolloutAction) (string, error) {
 	live, err := readAdmission(ctx, v.Live, actions)
 	return live.unverified(a.Spec.By, a.CreationTimestamp.Time), err

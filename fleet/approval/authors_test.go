@@ -19,7 +19,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// TestAnAuthorIsVerifiedOnlyByTheCompleteAdmissionPolicy: each of these changes could let Approvals of others through.
+// Each of these changes could admit an Approval in another user's name.
 func TestAnAuthorIsVerifiedOnlyByTheCompleteAdmissionPolicy(t *testing.T) {
 	type (
 		policy  = admissionv1.ValidatingAdmissionPolicy
@@ -28,10 +28,10 @@ func TestAnAuthorIsVerifiedOnlyByTheCompleteAdmissionPolicy(t *testing.T) {
 	some := &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}
 	for name, c := range map[string]struct {
 		change func(*policy, *binding)
-		want   string // a part of the message; empty if the author is verified
+		want   string // a substring of the message; empty if the author is verified
 	}{
 		"unchanged":                {func(*policy, *binding) {}, ""},
-		"failurePolicy left out":   {func(p *policy, _ *binding) { p.Spec.FailurePolicy = nil }, ""},
+		"failurePolicy omitted":    {func(p *policy, _ *binding) { p.Spec.FailurePolicy = nil }, ""},
 		"selectors without limits": {func(p *policy, _ *binding) { p.Spec.MatchConstraints.NamespaceSelector = &metav1.LabelSelector{} }, ""},
 		"it audits too":            {func(_ *policy, b *binding) { b.Spec.ValidationActions = append(b.Spec.ValidationActions, "Audit") }, ""},
 		"every operation":          {func(p *policy, _ *binding) { rule(p).Operations = []admissionv1.OperationType{"*"} }, ""},
@@ -72,7 +72,7 @@ func TestAnAuthorIsVerifiedOnlyByTheCompleteAdmissionPolicy(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p, b := admissionObjects(t)
 			c.change(p, b)
-			w := newWorld(t, p, b, planned(), newApproval("a", "jane"))
+			w := newFixture(t, p, b, planned(), newApproval("a", "jane"))
 			got, _ := w.status(newApproval("a", "jane"))
 			if c.want == "" && got != "True Counted" || c.want != "" &&
 				(!strings.HasPrefix(got, "Unknown AuthorUnverified: ") || !strings.Contains(got, c.want) || !strings.HasSuffix(got, "create a new Approval")) {
@@ -86,7 +86,7 @@ func rule(p *admissionv1.ValidatingAdmissionPolicy) *admissionv1.NamedRuleWithOp
 	return &p.Spec.MatchConstraints.ResourceRules[0]
 }
 
-// dropRule takes away the rule for these operations.
+// dropRule removes the rule for these operations.
 func dropRule(p *admissionv1.ValidatingAdmissionPolicy, operations ...admissionv1.OperationType) {
 	rules := &p.Spec.MatchConstraints.ResourceRules
 	*rules = slices.DeleteFunc(*rules, func(r admissionv1.NamedRuleWithOperations) bool { return slices.Equal(r.Operations, operations) })
@@ -99,12 +99,12 @@ func written(at time.Time, subresource string) []metav1.ManagedFieldsEntry {
 	}}
 }
 
-// TestNoAuthorIsVerifiedWithoutTheAdmissionPolicy, also not if it is installed later.
+// Installing the admission policy later does not verify existing Approvals.
 func TestNoAuthorIsVerifiedWithoutTheAdmissionPolicy(t *testing.T) {
 	p, b := admissionObjects(t)
 	for name, objects := range map[string][]client.Object{"both": {}, "the binding": {p}, "the policy": {b}} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, append(objects, planned(), newApproval("a", "jane"))...)
+			w := newFixture(t, append(objects, planned(), newApproval("a", "jane"))...)
 			const want = "Unknown AuthorUnverified: the author is not verified, since ValidatingAdmissionPolicy " +
 				"windlass-acts or its binding does not exist; run windlass init, then create a new Approval"
 			if got, _ := w.status(newApproval("a", "jane")); got != want {
@@ -128,10 +128,10 @@ func TestNoAuthorIsVerifiedWithoutTheAdmissionPolicy(t *testing.T) {
 	}
 }
 
-// TestAnOldCacheVerifiesNobody: an Approval that was created after the admission policy was removed does not count.
-func TestAnOldCacheVerifiesNobody(t *testing.T) {
-	w := newWorld(t, append(installed(t), planned(), newApproval("a", "jane"))...)
-	w.cache = newWorld(t, installed(t)...).hub // it is not updated
+// An Approval that was created after the admission policy was removed does not count.
+func TestAStaleCacheVerifiesNoAuthor(t *testing.T) {
+	w := newFixture(t, append(installed(t), planned(), newApproval("a", "jane"))...)
+	w.cache = newFixture(t, installed(t)...).hub // This cache is never updated.
 	a, b := newApproval("a", "jane"), newApproval("b", "john")
 	if got, _ := w.status(a); got != "True Counted" {
 		t.Fatalf("status %q", got)
@@ -155,9 +155,9 @@ func TestAnOldCacheVerifiesNobody(t *testing.T) {
 	}
 }
 
-// TestAnErrorOfTheAPIServerIsNotStoredAsAResult: the next check can succeed.
+// The next check must be able to succeed.
 func TestAnErrorOfTheAPIServerIsNotStoredAsAResult(t *testing.T) {
-	w := newWorld(t, append(installed(t), planned(), newApproval("a", "jane"))...)
+	w := newFixture(t, append(installed(t), planned(), newApproval("a", "jane"))...)
 	silent := errors.New("no answer")
 	under, ok := w.hub.(client.WithWatch)
 	if !ok {
@@ -183,14 +183,14 @@ func TestAnErrorOfTheAPIServerIsNotStoredAsAResult(t *testing.T) {
 }
 
 func TestAnApprovalWithTheSameNameIsCheckedAgain(t *testing.T) {
-	w := newWorld(t, append(installed(t), planned())...)
+	w := newFixture(t, append(installed(t), planned())...)
 	first, second := newApproval("a", "jane"), newApproval("a", "jane")
 	second.UID = "uid-second"
 	verified, err := w.authors.Verified(t.Context(), []*fleetv1.Approval{first})
 	if err != nil || !verified(first) {
 		t.Fatal(err)
 	}
-	w.cache = newWorld(t, installed(t)...).hub
+	w.cache = newFixture(t, installed(t)...).hub
 	_, bound := admissionObjects(t)
 	if err := w.hub.Delete(t.Context(), bound); err != nil {
 		t.Fatal(err)
@@ -200,7 +200,7 @@ func TestAnApprovalWithTheSameNameIsCheckedAgain(t *testing.T) {
 	}
 }
 
-func TestAnUpgradeOfTheAdmissionPolicyKeepsWhatWasVerified(t *testing.T) {
+func TestAnUpgradeOfTheAdmissionPolicyKeepsVerifiedAuthors(t *testing.T) {
 	changed := noon.Add(time.Hour)
 	condition := func(reason string, at time.Time) fleetv1.ApprovalStatus {
 		return fleetv1.ApprovalStatus{
@@ -231,7 +231,7 @@ func TestAnUpgradeOfTheAdmissionPolicyKeepsWhatWasVerified(t *testing.T) {
 			}
 			a := newApproval("a", "jane")
 			a.Status = c.status
-			if got := statusOf(t, newWorld(t, p, b), a); (got == "True Counted") != c.want {
+			if got := statusOf(t, newFixture(t, p, b), a); (got == "True Counted") != c.want {
 				t.Errorf("status %q, want it to count: %t", got, c.want)
 			}
 		})

@@ -34,7 +34,7 @@ type Reconciler struct {
 	Hub     client.Client
 	Clock   clock.PassiveClock
 	Authors *Authors
-	// RateLimit of status writes.
+	// RateLimit limits status writes.
 	RateLimit *ratelimit.Limiter[types.UID]
 
 	mu sync.Mutex
@@ -45,7 +45,7 @@ type Reconciler struct {
 // settings are those of a plan, with the digest of the plan.
 type settings struct{ digest, text string }
 
-// Reconcile updates the status, and does so again when the Approval expires.
+// Reconcile updates the status, and requeues for when the Approval expires.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	a := &fleetv1.Approval{}
 	err := r.Hub.Get(ctx, req.NamespacedName, a)
@@ -115,14 +115,14 @@ func (r *Reconciler) policy(ctx context.Context, ro *fleetv1.Rollout) (*fleetv1.
 	if err := r.Hub.Get(ctx, key, p); client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("reading RolloutPolicy %s: %w", key.Name, err)
 	}
-	if p.UID != ro.Spec.Policy.UID || !p.DeletionTimestamp.IsZero() { // without one the UID is empty
+	if p.UID != ro.Spec.Policy.UID || !p.DeletionTimestamp.IsZero() { // The UID is empty if it was not found.
 		return nil, nil //nolint:nilnil // it is gone
 	}
 	return p, nil
 }
 
-// approvedSettings returns the settings that an Approval was given for, or nothing if they are not known. They are
-// remembered while the Rollout has them, so that the status can say what has changed since.
+// approvedSettings returns the settings that an Approval was given for, or an empty string if they are not known. They
+// are cached while the Rollout has them, so that the status can list later changes.
 func (r *Reconciler) approvedSettings(a *fleetv1.Approval, ro *fleetv1.Rollout) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()

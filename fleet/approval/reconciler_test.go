@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// requested is the policy of rollout k8s, whose change a person has requested.
+// requested returns the policy of rollout k8s with the given requester.
 func requested(by string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s", UID: "uid-policy"},
@@ -22,7 +22,7 @@ func requested(by string) *fleetv1.RolloutPolicy {
 	}
 }
 
-func TestTheStatusSaysWhetherAnApprovalCounts(t *testing.T) {
+func TestTheStatusReportsWhetherAnApprovalCounts(t *testing.T) {
 	type parts struct {
 		a      *fleetv1.Approval
 		ro     *fleetv1.Rollout
@@ -49,17 +49,17 @@ func TestTheStatusSaysWhetherAnApprovalCounts(t *testing.T) {
 		"no plan yet": {
 			func(p *parts) { p.ro.Status = fleetv1.RolloutStatus{} }, "False DigestChanged: Rollout k8s has no plan yet",
 		},
-		"another plan":        {func(p *parts) { p.a.Spec.PlanDigest = "d0" }, "False DigestChanged: the plan is d1 now"},
-		"by who requested it": {func(p *parts) { p.p.Spec.Change.RequestedBy = "jane" }, "False RequestedBySelf: jane has requested this change (change.requestedBy of the policy)"},
-		"by who requested it before somebody edited it": {
+		"another plan":     {func(p *parts) { p.a.Spec.PlanDigest = "d0" }, "False DigestChanged: the plan is d1 now"},
+		"by the requester": {func(p *parts) { p.p.Spec.Change.RequestedBy = "jane" }, "False RequestedBySelf: jane has requested this change (change.requestedBy of the policy)"},
+		"by an earlier requester": {
 			func(p *parts) { p.ro.Status.RequestedBy = []string{"jane", "joe"} },
 			"False RequestedBySelf: jane has requested this change (change.requestedBy of the policy)",
 		},
-		"nobody says who requested it": {
+		"the requester is unknown": {
 			func(p *parts) { p.p.Spec.Change = nil },
 			"False RequesterUnknown: the policy does not name the requester of the change; set spec.change.requestedBy",
 		},
-		"a rejection, and nobody says who requested it": {
+		"a rejection, and the requester is unknown": {
 			func(p *parts) { p.p.Spec.Change, p.a.Spec.Decision = nil, fleetv1.DecisionRejected },
 			"True Counted: no cluster of wave rest starts while this rejection exists",
 		},
@@ -92,7 +92,7 @@ func TestTheStatusSaysWhetherAnApprovalCounts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := &parts{a: newApproval("a", "jane"), ro: planned(), p: requested("joe")}
 			c.change(p)
-			w := newWorld(t, append(append(installed(t), p.a, p.ro, p.p), p.others...)...)
+			w := newFixture(t, append(append(installed(t), p.a, p.ro, p.p), p.others...)...)
 			got, requeueAfter := w.status(newApproval("a", "jane"))
 			if got != c.want || requeueAfter != 0 {
 				t.Errorf("status %q, reconciled again after %s; want %q", got, requeueAfter, c.want)
@@ -101,8 +101,8 @@ func TestTheStatusSaysWhetherAnApprovalCounts(t *testing.T) {
 	}
 }
 
-func TestAnApprovalWithAMisspeltFieldDoesNotCount(t *testing.T) {
-	w := newWorld(t, append(installed(t), planned())...)
+func TestAnApprovalWithAMisspelledFieldDoesNotCount(t *testing.T) {
+	w := newFixture(t, append(installed(t), planned())...)
 	a := newApproval("a", "jane")
 	a.Spec.Unknown = []string{"spec.expires"}
 	// The fake client cannot store such a field.
@@ -114,7 +114,7 @@ func TestAnApprovalWithAMisspeltFieldDoesNotCount(t *testing.T) {
 func TestAnApprovalExpiresWithoutAnotherEvent(t *testing.T) {
 	a := newApproval("a", "jane")
 	a.Spec.ExpiresAt = new(metav1.NewTime(noon.Add(time.Minute)))
-	w := newWorld(t, append(installed(t), planned(), a)...)
+	w := newFixture(t, append(installed(t), planned(), a)...)
 	got, requeueAfter := w.status(a)
 	if got != "True Counted" || requeueAfter != 59*time.Second {
 		t.Fatalf("status %q, reconciled again after %s", got, requeueAfter)
@@ -126,14 +126,14 @@ func TestAnApprovalExpiresWithoutAnotherEvent(t *testing.T) {
 	}
 }
 
-// TestTheStatusSaysWhatChanged since the Approval, also after a restart of the hub, until the plan changes again.
-func TestTheStatusSaysWhatChanged(t *testing.T) {
+// The message survives a restart of the hub, until the plan changes again.
+func TestTheStatusListsChangesSinceTheApproval(t *testing.T) {
 	ro := planned()
 	faster := func(n int) string {
 		return plan.Settings{AnyTime: true, Waves: []plan.WaveSettings{{Name: "rest", MaxConcurrency: n}}}.Text()
 	}
 	ro.Status.Settings = faster(2)
-	w := newWorld(t, append(installed(t), ro, newApproval("a", "jane"))...)
+	w := newFixture(t, append(installed(t), ro, newApproval("a", "jane"))...)
 	if got, _ := w.status(newApproval("a", "jane")); got != "True Counted" {
 		t.Fatalf("status %q", got)
 	}
@@ -163,7 +163,7 @@ func TestTheStatusSaysWhatChanged(t *testing.T) {
 
 func TestAStatusIsWrittenAtMostOnceASecond(t *testing.T) {
 	ro := planned()
-	w := newWorld(t, append(installed(t), ro, newApproval("a", "jane"))...)
+	w := newFixture(t, append(installed(t), ro, newApproval("a", "jane"))...)
 	if got, _ := w.status(newApproval("a", "jane")); got != "True Counted" {
 		t.Fatalf("status %q", got)
 	}

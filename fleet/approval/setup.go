@@ -22,8 +22,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
-// CacheOptions limits the cache to the admission policy and binding that Authors reads, since the hub has no right to
-// read others.
+// CacheOptions limits the cache to the admission policy and binding that Authors reads, since the hub has no RBAC
+// permission to read others.
 func CacheOptions() map[client.Object]cache.ByObject {
 	own := cache.ByObject{Field: fields.OneTermEqualSelector("metadata.name", AdmissionPolicy)}
 	return map[client.Object]cache.ByObject{
@@ -60,8 +60,8 @@ func (r *Reconciler) ofRollout(ctx context.Context, o client.Object) []reconcile
 	return r.requests(ctx, o.GetNamespace(), o.GetName())
 }
 
-// ofSameRollout returns the Approvals of the same Rollout, since a new one can replace another, and a deleted one does
-// so no longer.
+// ofSameRollout returns the Approvals of the same Rollout, since creating or deleting one can change whether another is
+// replaced.
 func (r *Reconciler) ofSameRollout(ctx context.Context, o client.Object) []reconcile.Request {
 	a, ok := o.(*fleetv1.Approval)
 	if !ok || a.Spec.Rollout == "" {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package calendar writes the status of MaintenanceCalendars: whether they are valid, whether they are open and when
-// they open next. It decides nothing: rollouts read calendars themselves (law 9).
+// they open next. It decides nothing: rollouts read calendars themselves (invariant "Windows before each start").
 package calendar
 
 import (
@@ -35,7 +35,7 @@ type Reconciler struct {
 	Clock clock.PassiveClock
 }
 
-// Reconcile updates the status, and does so again when the calendar opens or closes.
+// Reconcile updates the status, and requeues for when the calendar opens or closes.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	cal := &fleetv1.MaintenanceCalendar{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, cal); err != nil || !cal.DeletionTimestamp.IsZero() {
@@ -84,14 +84,14 @@ func (r *Reconciler) timeZones(ctx context.Context, cal *fleetv1.MaintenanceCale
 
 // compile compiles a calendar for each of its time zones.
 func compile(cal *fleetv1.MaintenanceCalendar, zones []string) []report.Hours {
-	var noCache *observe.Calendars // the status is not written often
+	var noCache *observe.Calendars // The status is written too rarely to need a cache.
 	list := make([]report.Hours, 0, len(zones))
 	for _, zone := range zones {
 		h := report.Hours{Zone: zone}
 		h.Calendar, h.Err = noCache.Compile(cal, zone)
 		list = append(list, h)
 	}
-	if len(zones) == 0 { // an invalid calendar is invalid in any time zone
+	if len(zones) == 0 { // An invalid calendar is invalid in any time zone.
 		if _, err := noCache.Compile(cal, time.UTC.String()); err != nil {
 			list = append(list, report.Hours{Err: err})
 		}

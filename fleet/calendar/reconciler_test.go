@@ -22,8 +22,8 @@ import (
 
 const namespace = "fleet"
 
-// world is a hub with one calendar.
-type world struct {
+// fixture is a hub with one calendar.
+type fixture struct {
 	t     *testing.T
 	hub   client.Client
 	clock *clocktesting.FakeClock
@@ -31,11 +31,11 @@ type world struct {
 	key   client.ObjectKey
 }
 
-func newWorld(t *testing.T, now string, cal *fleetv1.MaintenanceCalendar, others ...client.Object) *world {
+func newFixture(t *testing.T, now string, cal *fleetv1.MaintenanceCalendar, others ...client.Object) *fixture {
 	t.Helper()
 	hub := fakeapi.Hub(t, append(others, cal)...).Build()
 	c := clocktesting.NewFakeClock(instant(t, now))
-	return &world{
+	return &fixture{
 		t: t, hub: hub, clock: c, r: &calendar.Reconciler{Hub: hub, Clock: c}, key: client.ObjectKeyFromObject(cal),
 	}
 }
@@ -50,7 +50,7 @@ func instant(t *testing.T, text string) time.Time {
 }
 
 // reconcile reconciles once, and returns the status and the RequeueAfter.
-func (w *world) reconcile() (fleetv1.MaintenanceCalendarStatus, time.Duration) {
+func (w *fixture) reconcile() (fleetv1.MaintenanceCalendarStatus, time.Duration) {
 	w.t.Helper()
 	result, err := w.r.Reconcile(w.t.Context(), reconcile.Request{NamespacedName: w.key})
 	if err != nil {
@@ -59,7 +59,7 @@ func (w *world) reconcile() (fleetv1.MaintenanceCalendarStatus, time.Duration) {
 	return w.stored().Status, result.RequeueAfter
 }
 
-func (w *world) stored() *fleetv1.MaintenanceCalendar {
+func (w *fixture) stored() *fleetv1.MaintenanceCalendar {
 	w.t.Helper()
 	cal := &fleetv1.MaintenanceCalendar{}
 	if err := w.hub.Get(w.t.Context(), w.key, cal); err != nil {
@@ -87,8 +87,8 @@ func ready(s fleetv1.MaintenanceCalendarStatus) metav1.Condition {
 	return metav1.Condition{}
 }
 
-func TestTheStatusHasTheNextFiveOpeningsInUTCAndInLocalTime(t *testing.T) {
-	w := newWorld(t, "2026-10-20T12:00:00Z", cron("Europe/Berlin", "0 2 * * 6", "4h"))
+func TestTheStatusHasTheNextFiveWindowsInUTCAndInLocalTime(t *testing.T) {
+	w := newFixture(t, "2026-10-20T12:00:00Z", cron("Europe/Berlin", "0 2 * * 6", "4h"))
 	s, requeueAfter := w.reconcile()
 	var local []string
 	for _, o := range s.Zones[0].Next {
@@ -107,13 +107,13 @@ func TestTheStatusHasTheNextFiveOpeningsInUTCAndInLocalTime(t *testing.T) {
 	if s.Open != fleetv1.CalendarIsClosed || s.Until != "2026-10-24T00:00:00Z" || s.Zone != "Europe/Berlin" || s.ZoneData == "" {
 		t.Errorf("open %s until %s in %s, zone data %q", s.Open, s.Until, s.Zone, s.ZoneData)
 	}
-	if requeueAfter != 5*time.Minute { // the next change is days away, but the clock may be set before
+	if requeueAfter != 5*time.Minute { // The next change is days away, but the clock may be adjusted before then.
 		t.Errorf("reconciled again after %s", requeueAfter)
 	}
 }
 
-func TestC023TheStatusChangesWithTheCalendarWithoutAnotherEvent(t *testing.T) {
-	w := newWorld(t, "2026-09-25T15:30:00Z", cron("", "0 16 * * *", "1h"))
+func TestTheStatusChangesWithTheCalendarWithoutAnotherEvent(t *testing.T) {
+	w := newFixture(t, "2026-09-25T15:30:00Z", cron("", "0 16 * * *", "1h"))
 	for _, want := range []struct {
 		open  fleetv1.CalendarOpen
 		until string
@@ -140,15 +140,15 @@ func TestC023TheStatusChangesWithTheCalendarWithoutAnotherEvent(t *testing.T) {
 	}
 }
 
-func TestC017AHubThatStartsInTheMiddleOfAWindowFindsItOpen(t *testing.T) {
-	s, _ := newWorld(t, "2026-09-26T03:15:00Z", cron("", "0 2 * * 6", "4h")).reconcile()
+func TestAHubThatStartsInTheMiddleOfAWindowFindsItOpen(t *testing.T) {
+	s, _ := newFixture(t, "2026-09-26T03:15:00Z", cron("", "0 2 * * 6", "4h")).reconcile()
 	if s.Open != fleetv1.CalendarIsOpen || s.Until != "2026-09-26T06:00:00Z" {
 		t.Errorf("%s until %s", s.Open, s.Until)
 	}
 }
 
-func TestC031EditingOnlyTheZoneMovesTheNextOpeningAtOnce(t *testing.T) {
-	w := newWorld(t, "2026-09-16T12:00:00Z", cron("Africa/Abidjan", "0 1 * * *", "1h"))
+func TestEditingTheTimeZoneMovesTheNextWindowImmediately(t *testing.T) {
+	w := newFixture(t, "2026-09-16T12:00:00Z", cron("Africa/Abidjan", "0 1 * * *", "1h"))
 	if s, _ := w.reconcile(); s.Until != "2026-09-17T01:00:00Z" {
 		t.Errorf("in Abidjan until %s", s.Until)
 	}
@@ -162,19 +162,19 @@ func TestC031EditingOnlyTheZoneMovesTheNextOpeningAtOnce(t *testing.T) {
 	}
 }
 
-func TestC024And146AnInvalidCalendarIsClosedAndTheMessageSaysWhatToWrite(t *testing.T) {
+func TestAnInvalidCalendarIsClosedAndTheMessageShowsAValidForm(t *testing.T) {
 	for name, c := range map[string]struct {
 		cal  *fleetv1.MaintenanceCalendar
 		says []string
 	}{
-		"C024: an hour of 24":                      {cron("", "* 7-24 * * 0-6", "1h"), []string{"spec.windows[0].schedule", "7-24"}},
-		"C025: a range that ends before it begins": {cron("", "0 0 * * sat-sun", "1h"), []string{"spec.windows[0].schedule", "sat-sun"}},
-		"C146: no such zone":                       {cron("Mars/Phobos", "0 0 * * *", "1h"), []string{"spec.timeZone", "Mars/Phobos"}},
-		"C146: a path":                             {cron("../../etc/passwd", "0 0 * * *", "1h"), []string{"spec.timeZone"}},
-		"C035: no duration":                        {cron("", "0 0 * * *", "0s"), []string{"spec.windows[0].duration"}},
+		"an hour of 24":                      {cron("", "* 7-24 * * 0-6", "1h"), []string{"spec.windows[0].schedule", "7-24"}},
+		"a range that ends before it starts": {cron("", "0 0 * * sat-sun", "1h"), []string{"spec.windows[0].schedule", "sat-sun"}},
+		"no such zone":                       {cron("Mars/Phobos", "0 0 * * *", "1h"), []string{"spec.timeZone", "Mars/Phobos"}},
+		"a path":                             {cron("../../etc/passwd", "0 0 * * *", "1h"), []string{"spec.timeZone"}},
+		"no duration":                        {cron("", "0 0 * * *", "0s"), []string{"spec.windows[0].duration"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, requeueAfter := newWorld(t, "2026-09-16T12:00:00Z", c.cal).reconcile()
+			s, requeueAfter := newFixture(t, "2026-09-16T12:00:00Z", c.cal).reconcile()
 			got := ready(s)
 			if got.Status != metav1.ConditionFalse || got.Reason != fleetv1.InvalidReason {
 				t.Errorf("Ready is %s(%s)", got.Status, got.Reason)
@@ -191,8 +191,8 @@ func TestC024And146AnInvalidCalendarIsClosedAndTheMessageSaysWhatToWrite(t *test
 	}
 }
 
-func TestC020AWindowThatOverlapsTheNextStartIsReadyWithAWarning(t *testing.T) {
-	s, _ := newWorld(t, "2026-09-26T12:00:00Z", cron("", "0 5 * * 6,0", "38h")).reconcile()
+func TestAWindowThatOverlapsTheNextStartIsReadyWithAWarning(t *testing.T) {
+	s, _ := newFixture(t, "2026-09-26T12:00:00Z", cron("", "0 5 * * 6,0", "38h")).reconcile()
 	if got := ready(s); got.Status != metav1.ConditionTrue || !strings.Contains(got.Message, "careful: spec.windows[0]") {
 		t.Errorf("Ready is %s: %s", got.Status, got.Message)
 	}
@@ -215,7 +215,7 @@ func TestTheStatusHasEachTimeZoneOfTheClusters(t *testing.T) {
 		wc.Spec.ManagementCluster, wc.Status.TimeZone = "mgmt", zone
 		return wc
 	}
-	w := newWorld(t, "2026-09-16T17:30:00Z", cal, mc, cluster("a", "Europe/Berlin", "prod"), cluster("b", "", "prod"),
+	w := newFixture(t, "2026-09-16T17:30:00Z", cal, mc, cluster("a", "Europe/Berlin", "prod"), cluster("b", "", "prod"),
 		cluster("c", "America/New_York", "test"), cluster("d", "Europe/Berlin", "prod"))
 	s, requeueAfter := w.reconcile()
 	var zones []string
@@ -232,7 +232,7 @@ func TestTheStatusHasEachTimeZoneOfTheClusters(t *testing.T) {
 }
 
 func TestAnUnchangedStatusIsNotWrittenAgain(t *testing.T) {
-	w := newWorld(t, "2026-09-16T12:00:00Z", cron("", "0 2 * * *", "1h"))
+	w := newFixture(t, "2026-09-16T12:00:00Z", cron("", "0 2 * * *", "1h"))
 	w.reconcile()
 	before := w.stored().ResourceVersion
 	w.clock.Step(time.Hour)

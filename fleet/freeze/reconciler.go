@@ -31,16 +31,16 @@ type Reconciler struct {
 	// Hub reads from the cache.
 	Hub   client.Client
 	Clock clock.PassiveClock
-	// RateLimit of status writes.
+	// RateLimit limits status writes.
 	RateLimit *ratelimit.Limiter[types.UID]
 	// HubNamespace is the namespace of the hub, in which a Freeze covers clusters of all namespaces. If it is empty,
 	// no Freeze does.
 	HubNamespace string
-	// Current reports whether a Rollout has reacted to all Freezes. Without it, each has.
+	// Current reports whether a Rollout has reacted to all Freezes. If it is nil, every Rollout counts as current.
 	Current func(context.Context, types.NamespacedName) bool
 }
 
-// Reconcile updates the status, and does so again when the Freeze begins or ends.
+// Reconcile updates the status, and requeues for when the Freeze starts or ends.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	fz := &fleetv1.Freeze{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, fz); err != nil || !fz.DeletionTimestamp.IsZero() {
@@ -86,7 +86,7 @@ func (r *Reconciler) notHolding(ctx context.Context, fz *fleetv1.Freeze) (upgrad
 		return nil, false, err
 	}
 	h.Rollouts = slices.DeleteFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil || ro.Status.EndedAt != nil })
-	// This comes before the upgrades are read, which then include each start that was decided without the Freeze.
+	// Check this before reading the upgrades, so that they include every start that was decided without the Freeze.
 	confirmed := meta.FindStatusCondition(fz.Status.Conditions, fleetv1.HoldingCondition)
 	if r.Current != nil && (confirmed == nil || confirmed.Status != metav1.ConditionTrue || confirmed.ObservedGeneration != fz.Generation) {
 		undecided = slices.ContainsFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return !r.Current(ctx, client.ObjectKeyFromObject(ro)) })

@@ -49,7 +49,7 @@ func update(t *testing.T, r *freeze.Reconciler, fz *fleetv1.Freeze) time.Duratio
 	return result.RequeueAfter
 }
 
-// newFreeze is a Freeze of namespace fleet.
+// newFreeze returns a Freeze of namespace fleet.
 func newFreeze(change func(*fleetv1.FreezeSpec)) *fleetv1.Freeze {
 	fz := &fleetv1.Freeze{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "holidays", UID: "uid-holidays", Generation: 1},
@@ -59,7 +59,7 @@ func newFreeze(change func(*fleetv1.FreezeSpec)) *fleetv1.Freeze {
 	return fz
 }
 
-func TestAFreezeBeginsAndEndsWithoutAnotherEvent(t *testing.T) {
+func TestAFreezeStartsAndEndsWithoutAnotherEvent(t *testing.T) {
 	fz := newFreeze(func(s *fleetv1.FreezeSpec) {
 		s.Effect = fleetv1.FreezeNoNewClusters
 		s.From, s.Until = new(metav1.NewTime(noon.Add(time.Minute))), new(metav1.NewTime(noon.Add(12*time.Minute)))
@@ -87,7 +87,7 @@ func TestAFreezeBeginsAndEndsWithoutAnotherEvent(t *testing.T) {
 	}
 }
 
-func TestAFreezeWithoutAnEndStaysUntilAPersonDeletesIt(t *testing.T) {
+func TestAFreezeWithoutAnEndStaysUntilItIsDeleted(t *testing.T) {
 	fz := newFreeze(func(*fleetv1.FreezeSpec) {})
 	r, _ := newReconciler(t, fz)
 	requeueAfter := update(t, r, fz)
@@ -106,7 +106,7 @@ func TestAFreezeWithoutAnEndStaysUntilAPersonDeletesIt(t *testing.T) {
 	}
 }
 
-// workloadCluster is a cluster of a management cluster.
+// workloadCluster returns a cluster of a management cluster.
 func workloadCluster(ns, member, name, team string) *fleetv1.WorkloadCluster {
 	wc := &fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{
 		Namespace: ns, Name: member + "-" + name, UID: types.UID("uid-" + ns + name), Labels: map[string]string{"team": team},
@@ -115,7 +115,7 @@ func workloadCluster(ns, member, name, team string) *fleetv1.WorkloadCluster {
 	return wc
 }
 
-// rolloutWith is a rollout of a policy with one cluster.
+// rolloutWith returns a rollout of a policy with one cluster.
 func rolloutWith(policy, cluster string, phase fleetv1.RolloutPhase) []client.Object {
 	ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: policy + string(phase), UID: types.UID(policy + string(phase))}}
 	ro.Spec.Policy.Name, ro.Status.Phase = policy, phase
@@ -125,7 +125,7 @@ func rolloutWith(policy, cluster string, phase fleetv1.RolloutPhase) []client.Ob
 	return []client.Object{ro, cu}
 }
 
-func TestTheStatusSaysWhatAFreezeCovers(t *testing.T) {
+func TestTheStatusReportsTheScopeOfAFreeze(t *testing.T) {
 	objects := []client.Object{
 		workloadCluster(namespace, "mgmt-a", "a", "shop"), workloadCluster(namespace, "mgmt-a", "b", "bank"),
 		workloadCluster(namespace, "mgmt-b", "c", "shop"), workloadCluster("other", "mgmt-a", "d", "shop"),

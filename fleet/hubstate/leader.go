@@ -17,7 +17,7 @@ import (
 
 // Leader is the result of reading the hub's Lease.
 type Leader struct {
-	// Namespace of the hub itself.
+	// Namespace is the hub's own namespace.
 	Namespace string
 	// Lease is empty if it does not exist, and nil if it could not be read.
 	Lease *coordinationv1.LeaseSpec
@@ -27,7 +27,7 @@ type Leader struct {
 
 type serverTimeKey struct{}
 
-// ReadLeader reads the hub's Lease. A user who may not read it is no error.
+// ReadLeader reads the hub's Lease. A missing permission to read it is not an error.
 func ReadLeader(ctx context.Context, hub client.Reader, namespace string) (*Leader, error) {
 	l, lease := &Leader{Namespace: namespace}, &coordinationv1.Lease{}
 	err := hub.Get(context.WithValue(ctx, serverTimeKey{}, &l.ServerTime), client.ObjectKey{Namespace: namespace, Name: "windlass-hub"}, lease)
@@ -48,7 +48,7 @@ type serverClock struct{ http.RoundTripper }
 func (c serverClock) RoundTrip(r *http.Request) (*http.Response, error) {
 	response, err := c.RoundTripper.RoundTrip(r)
 	if at, wanted := r.Context().Value(serverTimeKey{}).(*time.Time); wanted && err == nil {
-		*at, _ = http.ParseTime(response.Header.Get("Date")) // zero if there is none
+		*at, _ = http.ParseTime(response.Header.Get("Date")) // The time is zero without the header.
 	}
 	return response, err
 }

@@ -24,7 +24,7 @@ type Kinds uint
 const (
 	// Rollouts includes their ClusterUpgrades and Approvals.
 	Rollouts Kinds = 1 << iota
-	// CheckRuns are many. Without this, they are read only if a check requires action.
+	// CheckRuns can be numerous. Without this flag, they are read only if a check requires action.
 	CheckRuns
 	// History is RolloutActions and RolloutRecords.
 	History

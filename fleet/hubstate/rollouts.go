@@ -49,7 +49,7 @@ func (s *State) IsCurrent(ro *fleetv1.Rollout) bool {
 	return s.Latest(ro.Namespace, ro.Spec.Policy.Name) == ro
 }
 
-// Relevant returns the current rollouts, and older ones that are still active: by policy, the newest first.
+// Relevant returns the current rollouts, and older ones that are still active, sorted by policy and newest first.
 func (s *State) Relevant() []*fleetv1.Rollout {
 	all := slices.DeleteFunc(slices.Clone(s.Rollouts), func(ro *fleetv1.Rollout) bool {
 		over := report.Ended(ro.Status.Phase) || ro.Status.Phase == fleetv1.RolloutHalted
@@ -93,8 +93,8 @@ func in[P metav1.Object](all []P, namespaces ...string) []P {
 	return slices.DeleteFunc(slices.Clone(all), func(o P) bool { return !slices.Contains(namespaces, o.GetNamespace()) })
 }
 
-// verified reports whether the hub has found that the API server verified the author of an Approval. It has, unless it
-// says Unknown.
+// verified reports whether the hub has found that the API server verified the author of an Approval. That is the case
+// if the Valid condition exists and is not Unknown.
 func verified(a *fleetv1.Approval) bool {
 	valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
 	return valid != nil && valid.Status != metav1.ConditionUnknown

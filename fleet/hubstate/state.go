@@ -96,27 +96,27 @@ func (g *groups[P]) find(all []P, k key, value func(P) string, order func(a, b P
 	return g.byKey[k]
 }
 
-// ManagementCluster returns nil if there is none of that name.
+// ManagementCluster returns the named ManagementCluster, or nil.
 func (s *State) ManagementCluster(namespace, name string) *fleetv1.ManagementCluster {
 	return s.members.find(s.ManagementClusters, key{namespace, name})
 }
 
-// Policy returns nil if there is none of that name.
+// Policy returns the named RolloutPolicy, or nil.
 func (s *State) Policy(namespace, name string) *fleetv1.RolloutPolicy {
 	return s.policies.find(s.Policies, key{namespace, name})
 }
 
-// Rollout returns nil if there is none of that name.
+// Rollout returns the named Rollout, or nil.
 func (s *State) Rollout(namespace, name string) *fleetv1.Rollout {
 	return s.rollouts.find(s.Rollouts, key{namespace, name})
 }
 
-// Catalog returns nil if there is none of that name.
+// Catalog returns the named VersionCatalog, or nil.
 func (s *State) Catalog(namespace, name string) *fleetv1.VersionCatalog {
 	return s.catalogs.find(s.Catalogs, key{namespace, name})
 }
 
-// ClusterOf returns the cluster of an upgrade; nil if it was deleted, even if another one has its name now.
+// ClusterOf returns the cluster of an upgrade, or nil if it was deleted, even if another one has its name now.
 func (s *State) ClusterOf(cu *fleetv1.ClusterUpgrade) *fleetv1.WorkloadCluster {
 	wc := s.clusters.find(s.WorkloadClusters, key{cu.Namespace, cu.Spec.WorkloadCluster.Name})
 	if wc == nil || wc.Spec.Cluster.UID != cu.Spec.Cluster.UID {
@@ -136,7 +136,7 @@ func (s *State) UpgradesIn(ro *fleetv1.Rollout) []*fleetv1.ClusterUpgrade {
 	})
 }
 
-// UpgradesOf returns the upgrades of the cluster with a path, the oldest first.
+// UpgradesOf returns the upgrades of the cluster with a path, oldest first.
 func (s *State) UpgradesOf(namespace, path string) []*fleetv1.ClusterUpgrade {
 	return s.byPath.find(s.ClusterUpgrades, key{namespace, path}, (*fleetv1.ClusterUpgrade).Path, func(a, b *fleetv1.ClusterUpgrade) int {
 		deleted := &fleetv1.Rollout{}
@@ -164,7 +164,7 @@ func (s *State) Warnings() (all []string) {
 	return slices.Compact(all)
 }
 
-// FreezesUnread says that the Freezes of the hub's own namespace are not taken into account.
+// FreezesUnread returns the warning that the Freezes of the hub's own namespace are not taken into account.
 func FreezesUnread(namespace string) string {
 	return "you may not list Freezes in namespace " + namespace + ". They apply to all namespaces, and are not taken into account here."
 }

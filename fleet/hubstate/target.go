@@ -58,13 +58,14 @@ func Reached(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 func groupReached(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus, want fleetv1.UpgradeOwner) bool {
 	refreshed := !slices.ContainsFunc(o.ByRelease, func(release fleetv1.VersionCount) bool { return release.Name != want.Target })
 	return !slices.ContainsFunc(o.ByKubelet, func(kubelet fleetv1.VersionCount) bool {
-		there := version.KubeletFits(kubelet.Name, want.Version) && (refreshed || versionTells(cu, want.Version))
-		return !there && !version.LaterMinor(kubelet.Name, want.Version)
+		atTarget := version.KubeletFits(kubelet.Name, want.Version) && (refreshed || versionIsConclusive(cu, want.Version))
+		return !atTarget && !version.LaterMinor(kubelet.Name, want.Version)
 	})
 }
 
-// versionTells reports whether a machine with the target version was upgraded. In place, it may have had that version before.
-func versionTells(cu *fleetv1.ClusterUpgrade, target string) bool {
+// versionIsConclusive reports whether having the target version shows that a machine was upgraded. With an in-place upgrade,
+// it may have had that version before.
+func versionIsConclusive(cu *fleetv1.ClusterUpgrade, target string) bool {
 	older := func(kubelet string) bool { return !version.Fits(kubelet, target) }
 	switch {
 	case observe.Traits(cu).WritesVersion:

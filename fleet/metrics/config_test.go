@@ -11,11 +11,12 @@ import (
 	"testing"
 )
 
-// metricName is a metric of the hub, without what a histogram adds to its name.
+// metricName matches the name of a hub metric.
 var metricName = regexp.MustCompile(`windlass_[a-z_]*[a-z]`)
 
-// Rules, dashboard and page name no metric that the hub does not have, and the page has them all.
-func TestWhatIsBuiltOnTheMetricsKnowsThem(t *testing.T) {
+// The alert rules, the dashboard and the documentation reference only existing metrics, and the documentation lists
+// them all.
+func TestRulesDashboardAndDocsMatchTheMetrics(t *testing.T) {
 	read := func(file string) string {
 		text, err := os.ReadFile(file)
 		if err != nil {

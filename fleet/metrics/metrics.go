@@ -25,32 +25,32 @@ import (
 
 var all []*prometheus.Desc
 
-// metric declares one. Its first label is the namespace.
+// metric declares a metric whose first label is the namespace.
 func metric(name, help string, labels ...string) *prometheus.Desc {
 	d := prometheus.NewDesc("windlass_"+name, help, append([]string{"namespace"}, labels...), nil)
 	all = append(all, d)
 	return d
 }
 
-// The metrics. Of each policy they tell about its newest Rollout, or the newest of each step.
+// The metrics of a policy describe its newest Rollout, or the newest of each step.
 var (
-	clusters = metric("clusters", "Clusters of a rollout's wave by their state.", "policy", "wave", "state")
-	waiting  = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
-	allowed  = metric("clusters_allowed", "Clusters of a rollout whose machines may start now.", "policy")
-	behind   = metric("clusters_behind", "Clusters that a policy selects and that are not at its target.", "policy")
-	machines = metric("machines", "Machines of a rollout by their state.", "policy", "state")
-	phase    = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
-	person   = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
-	required = metric("actions_required", "Required actions, by the kind of their object.", "kind", "policy", "reason")
-	eta      = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout is expected to complete.", "policy", "rollout")
-	checks   = metric("check_results", "Clusters of a running rollout by the latest result of each check.", "policy", "check", "at", "result")
-	ready    = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
-	answer   = metric("member_last_answer_timestamp_seconds", "When a management cluster last responded, to within five minutes.", "member")
-	expiry   = metric("member_credential_expiry_timestamp_seconds", "When the credential for a management cluster expires.", "member")
-	renewing = metric("member_credential_renewing", "1 if the hub renews the credential on schedule, 0 if that fails (spec.renewToken).", "member")
-	open     = metric("calendar_open", "1 if maintenance is allowed in all time zones of a calendar, 0.5 if in some.", "calendar")
-	opening  = metric("calendar_next_opening_timestamp_seconds", "When a calendar opens next in any time zone.", "calendar")
-	duration = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt until they were verified.", "policy")
+	clusters     = metric("clusters", "Clusters of a rollout's wave by their state.", "policy", "wave", "state")
+	waiting      = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
+	allowed      = metric("clusters_allowed", "Clusters of a rollout whose machines may start now.", "policy")
+	behind       = metric("clusters_behind", "Clusters that a policy selects and that are not at its target.", "policy")
+	machines     = metric("machines", "Machines of a rollout by their state.", "policy", "state")
+	phase        = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
+	needsAction  = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
+	required     = metric("actions_required", "Required actions, by the kind of their object.", "kind", "policy", "reason")
+	eta          = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout is expected to complete.", "policy", "rollout")
+	checks       = metric("check_results", "Clusters of a running rollout by the latest result of each check.", "policy", "check", "at", "result")
+	ready        = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
+	lastResponse = metric("member_last_answer_timestamp_seconds", "When a management cluster last responded, to within five minutes.", "member")
+	expiry       = metric("member_credential_expiry_timestamp_seconds", "When the credential for a management cluster expires.", "member")
+	renewing     = metric("member_credential_renewing", "1 if the hub renews the credential on schedule, 0 if that fails (spec.renewToken).", "member")
+	open         = metric("calendar_open", "1 if maintenance is allowed in all time zones of a calendar, 0.5 if in some.", "calendar")
+	nextWindow   = metric("calendar_next_opening_timestamp_seconds", "When a calendar opens next in any time zone.", "calendar")
+	duration     = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt until they were verified.", "policy")
 
 	versionClusters = metric("version_clusters", "Clusters whose oldest kubelet has a version.", "catalog", "version")
 	patchesBehind   = metric("version_patches_behind", "Patches between a version in use and the newest one that is not blocked.", "catalog", "version")
@@ -60,17 +60,17 @@ var (
 	leader = prometheus.NewDesc("windlass_leader", "1 if this replica is the leader. Other replicas export no other Windlass metrics.", nil, nil)
 )
 
-// buckets of the durations of machines, in seconds.
+// buckets are the histogram buckets for machine durations, in seconds.
 var buckets = []float64{60, 120, 300, 600, 1200, 1800, 3600, 7200}
 
-// Collector makes the series from the hub's caches.
+// Collector computes the metrics from the hub's caches.
 type Collector struct {
 	Hub client.Reader
-	// Elected is closed when this replica begins to lead.
+	// Elected is closed when this replica becomes the leader.
 	Elected <-chan struct{}
 }
 
-// Describe names the metrics.
+// Describe implements prometheus.Collector.
 func (c *Collector) Describe(to chan<- *prometheus.Desc) {
 	to <- leader
 	for _, d := range all {
@@ -78,7 +78,7 @@ func (c *Collector) Describe(to chan<- *prometheus.Desc) {
 	}
 }
 
-// Collect makes the series.
+// Collect implements prometheus.Collector.
 func (c *Collector) Collect(to chan<- prometheus.Metric) {
 	select {
 	case <-c.Elected:
@@ -97,14 +97,13 @@ func (c *Collector) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-// series collects metrics.
 type series []prometheus.Metric
 
 func (s *series) add(d *prometheus.Desc, value float64, labels ...string) {
 	*s = append(*s, prometheus.MustNewConstMetric(d, prometheus.GaugeValue, value, labels...))
 }
 
-// at adds an instant, if there is one.
+// at adds a timestamp, unless it is unset.
 func (s *series) at(d *prometheus.Desc, t *metav1.Time, labels ...string) {
 	if t != nil && !t.IsZero() {
 		s.add(d, float64(t.Unix()), labels...)
@@ -142,7 +141,7 @@ func (s *series) member(mc *fleetv1.ManagementCluster) {
 		}
 	}
 	s.add(ready, is, mc.Namespace, mc.Name, reason)
-	s.at(answer, mc.Status.LastProbeTime, mc.Namespace, mc.Name)
+	s.at(lastResponse, mc.Status.LastProbeTime, mc.Namespace, mc.Name)
 	s.at(expiry, mc.Status.CredentialExpiry, mc.Namespace, mc.Name)
 	if mc.Spec.RenewToken {
 		onSchedule := 1.0
@@ -162,7 +161,7 @@ func (s *series) calendar(c *fleetv1.MaintenanceCalendar) {
 			first = &z.Next[0].OpensAt
 		}
 	}
-	s.at(opening, first, c.Namespace, c.Name)
+	s.at(nextWindow, first, c.Namespace, c.Name)
 }
 
 // run is the newest Rollout of a policy, with those of all its steps and their ClusterUpgrades.
@@ -173,7 +172,7 @@ type run struct {
 	upgrades []*fleetv1.ClusterUpgrade
 }
 
-// newest returns the last Rollouts of a policy; nil if it has none.
+// newest returns the last Rollouts of a policy, or nil if it has none.
 func newest(f *hubstate.State, p *fleetv1.RolloutPolicy) *run {
 	r := &run{Rollout: f.Latest(p.Namespace, p.Name)}
 	if r.Rollout == nil {
@@ -200,7 +199,7 @@ func (s *series) required(f *hubstate.State) {
 		s.add(required, float64(n), labels[:]...)
 	}
 	for labels := range rollouts {
-		s.add(person, 1, labels[:]...)
+		s.add(needsAction, 1, labels[:]...)
 	}
 }
 
@@ -250,29 +249,29 @@ func (s *series) checks(r *run, all []*fleetv1.CheckRun) {
 	}
 }
 
-// upgrades adds what only the ClusterUpgrades of a Rollout know.
+// upgrades adds the metrics that are derived from ClusterUpgrades.
 func (s *series) upgrades(r *run, of string) {
 	reasons, states := map[string]int{}, map[string]int{"working": 0, "refreshed": 0, "failed": 0}
-	mayBegin, took := 0, []time.Duration{}
+	mayStart, durations := 0, []time.Duration{}
 	for _, cu := range r.upgrades {
 		if cu.Status.EndedAt == nil && cu.Status.Reason != "" && cu.Status.Reason != policy.ReasonUpgrading {
 			reasons[cu.Status.Reason]++
 		}
 		if cu.Status.RunningSince != nil {
-			mayBegin++
+			mayStart++
 		}
 		for _, o := range cu.Status.Owners {
 			states["refreshed"] += int(o.Done)
 		}
 		for _, m := range cu.Status.Machines {
 			switch {
-			case cu.GaveUp(m), cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.CurrentMachine == m.Name: // the cleanup removes its times
+			case cu.GaveUp(m), cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.CurrentMachine == m.Name: // Cleanup clears its times.
 				states["failed"]++
 			case m.StartedAt == nil:
 			case m.EndedAt == nil:
 				states["working"]++
 			default:
-				took = append(took, m.EndedAt.Sub(m.StartedAt.Time))
+				durations = append(durations, m.EndedAt.Sub(m.StartedAt.Time))
 			}
 		}
 	}
@@ -282,24 +281,24 @@ func (s *series) upgrades(r *run, of string) {
 	for state, n := range states {
 		s.add(machines, float64(n), r.Namespace, of, state)
 	}
-	s.add(allowed, float64(mayBegin), r.Namespace, of)
-	sum, up := histogram(took)
-	*s = append(*s, prometheus.MustNewConstHistogram(duration, uint64(len(took)), sum, up, r.Namespace, of))
+	s.add(allowed, float64(mayStart), r.Namespace, of)
+	sum, bucketCounts := histogram(durations)
+	*s = append(*s, prometheus.MustNewConstHistogram(duration, uint64(len(durations)), sum, bucketCounts, r.Namespace, of))
 }
 
-// histogram adds durations up, and counts those that fit into each bucket.
-func histogram(took []time.Duration) (sum float64, up map[float64]uint64) {
-	up = make(map[float64]uint64, len(buckets))
+// histogram returns the sum of the durations, and their cumulative count for each bucket.
+func histogram(durations []time.Duration) (sum float64, bucketCounts map[float64]uint64) {
+	bucketCounts = make(map[float64]uint64, len(buckets))
 	for _, b := range buckets {
-		up[b] = 0
-		for _, d := range took {
+		bucketCounts[b] = 0
+		for _, d := range durations {
 			if d.Seconds() <= b {
-				up[b]++
+				bucketCounts[b]++
 			}
 		}
 	}
-	for _, d := range took {
+	for _, d := range durations {
 		sum += d.Seconds()
 	}
-	return sum, up
+	return sum, bucketCounts
 }

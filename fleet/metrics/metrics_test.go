@@ -79,7 +79,7 @@ func addCredentials(e *virtual.Env) {
 	})
 }
 
-func TestWhatAMonitoringSystemReads(t *testing.T) {
+func TestAScrapeReportsTheStateOfTheFleet(t *testing.T) {
 	elected := make(chan struct{})
 	c := &metrics.Collector{Hub: fleet(t).Operator(), Elected: elected}
 	if n := testutil.CollectAndCount(c); n != 1 {

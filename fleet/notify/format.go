@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// format of a request body. Its value is the key in the Secret whose URLs get it.
+// format is the format of a request body. Its value is the Secret key that lists the URLs for it.
 type format string
 
 const (
@@ -37,7 +37,8 @@ func (f format) of(address string) format {
 	return generic
 }
 
-// Messages repeat errors of nodes, which must not mention anyone or become links. A zero-width space after @ ends a mention.
+// Messages quote errors from nodes, which must not mention anyone or become links. A zero-width space after @ ends a
+// mention.
 var (
 	escapeControls = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "@", "@\u200b")
 	escapeMarkdown = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "_", `\_`, "~", `\~`, "[", `\[`, "]", `\]`, "|", `\|`)
@@ -51,7 +52,7 @@ const adaptiveCard = `{"type":"message","attachments":[{"contentType":"applicati
 func (f format) body(m message) string {
 	text := strings.Join(strings.Fields(m.text), " ") + " (" + m.at.UTC().Format(time.RFC3339) + ")"
 	switch f {
-	case teams: // {{ starts a function, and <at> a mention
+	case teams: // In Teams, {{ starts a function and <at> a mention.
 		return fmt.Sprintf(adaptiveCard, quote(strings.NewReplacer("{{", "{\u200b{", "<", "<\u200b").Replace(text)))
 	case slack:
 		return fmt.Sprintf(`{"text":%s,"mrkdwn":false}`, quote(escapeControls.Replace(text)))
@@ -61,6 +62,6 @@ func (f format) body(m message) string {
 }
 
 func quote(text string) []byte {
-	quoted, _ := json.Marshal(text) // a string cannot fail
+	quoted, _ := json.Marshal(text) // Marshaling a string cannot fail.
 	return quoted
 }

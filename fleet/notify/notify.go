@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package notify posts events of rollouts and management clusters to chats.
+// Package notify posts events of rollouts and management clusters to chat webhooks.
 package notify
 
 import (
@@ -81,7 +81,7 @@ func (r *Recorder) Metrics() []prometheus.Collector {
 	return []prometheus.Collector{r.retrying, r.lastDrop}
 }
 
-// Eventf records an event. It never waits.
+// Eventf records an event. It never blocks.
 func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
 	note = fmt.Sprintf(note, args...)
 	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", text.Truncate(strings.ToValidUTF8(note, "?"), maxNote, "…"))

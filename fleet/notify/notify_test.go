@@ -50,7 +50,7 @@ func (c instantClock) After(d time.Duration) <-chan time.Time {
 func start(t *testing.T, handle func(w http.ResponseWriter, req *http.Request, body string), paths ...string) (*Recorder, instantClock) {
 	t.Helper()
 	chat := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-		body, _ := io.ReadAll(req.Body) // only then it is noticed when the client goes
+		body, _ := io.ReadAll(req.Body) // The server notices a disconnect only after the body is read.
 		handle(w, req, string(body))
 	}))
 	t.Cleanup(chat.Close)
@@ -74,7 +74,7 @@ func halted(r *Recorder, namespace, note string) {
 	r.Eventf(ro, nil, "Warning", "Halted", "Deciding", "%s", note)
 }
 
-func TestAChatGetsItsMessagesInOrderWhileAnotherNeverAnswers(t *testing.T) {
+func TestAChatGetsItsMessagesInOrderWhileAnotherHangs(t *testing.T) {
 	told := make(chan string, 100)
 	r, _ := start(t, func(_ http.ResponseWriter, req *http.Request, body string) {
 		if req.URL.Path == "/silent" {
@@ -110,12 +110,12 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 		retryAfter    string
 		want          []time.Duration
 	}{
-		"a server error":       {http.StatusBadGateway, 2, "", []time.Duration{2 * s, 4 * s}},
-		"one that lasts":       {http.StatusInternalServerError, len(day) + 1, "", day},
-		"a rate limit":         {http.StatusTooManyRequests, 1, "90", []time.Duration{90 * s}},
-		"one with a date":      {http.StatusTooManyRequests, 1, noon.Add(time.Minute).Format(http.TimeFormat), []time.Duration{60 * s}},
-		"one for years":        {http.StatusTooManyRequests, 1, "99999999999999", []time.Duration{maxRetry}},
-		"an error of the user": {http.StatusNotFound, 1, "90", nil},
+		"a server error":  {http.StatusBadGateway, 2, "", []time.Duration{2 * s, 4 * s}},
+		"one that lasts":  {http.StatusInternalServerError, len(day) + 1, "", day},
+		"a rate limit":    {http.StatusTooManyRequests, 1, "90", []time.Duration{90 * s}},
+		"one with a date": {http.StatusTooManyRequests, 1, noon.Add(time.Minute).Format(http.TimeFormat), []time.Duration{60 * s}},
+		"one for years":   {http.StatusTooManyRequests, 1, "99999999999999", []time.Duration{maxRetry}},
+		"a client error":  {http.StatusNotFound, 1, "90", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var requests atomic.Int64
@@ -145,7 +145,7 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 	}
 }
 
-func TestForeignTextStaysText(t *testing.T) {
+func TestUntrustedTextIsEscaped(t *testing.T) {
 	m := message{noon, "<!channel> <https://example.com|a> @all\n**b** [c](d)"}
 	const at = " (2026-12-01T12:00:00Z)"
 	type object = map[string]any
@@ -173,7 +173,7 @@ func TestForeignTextStaysText(t *testing.T) {
 
 func TestAFullQueueDropsMessagesButNoEvents(t *testing.T) {
 	recorded := events.NewFakeRecorder(2 * maxWaiting)
-	r := New(recorded, nil, nil) // nobody posts
+	r := New(recorded, nil, nil) // It is not started, so nothing is posted.
 	for range 2 * maxWaiting {
 		halted(r, "fleet", "failed")
 	}
@@ -201,11 +201,11 @@ func TestAnAddressIsNeverLogged(t *testing.T) {
 	closed := httptest.NewTLSServer(http.NotFoundHandler())
 	closed.Close()
 	for name, c := range map[string]struct{ address, says string }{
-		"http":               {"http://chat.example.com/s3cr3t", "must hold https URLs"},
-		"no address":         {"s3cr3t", "must hold https URLs"},
-		"nobody is there":    {closed.URL + "/s3cr3t", closed.Listener.Addr().String() + ": "},
-		"it is refused":      {refused.URL + "/s3cr3t", "returned 403"},
-		"it leads elsewhere": {elsewhere.URL + "/s3cr3t", "returned 302"},
+		"http":              {"http://chat.example.com/s3cr3t", "must hold https URLs"},
+		"no address":        {"s3cr3t", "must hold https URLs"},
+		"it is unreachable": {closed.URL + "/s3cr3t", closed.Listener.Addr().String() + ": "},
+		"it is refused":     {refused.URL + "/s3cr3t", "returned 403"},
+		"it redirects":      {elsewhere.URL + "/s3cr3t", "returned 302"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := New(nil, nil, new(net.Dialer).DialContext)

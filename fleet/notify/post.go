@@ -22,7 +22,7 @@ import (
 const (
 	// maxAge is how long after its event a message is retried.
 	maxAge = 24 * time.Hour
-	// firstRetry doubles after each attempt, unless the chat names a time. maxRetry limits both.
+	// firstRetry doubles after each attempt, unless Retry-After requires a longer delay. maxRetry limits both.
 	firstRetry, maxRetry = 2 * time.Second, 15 * time.Minute
 )
 
@@ -51,7 +51,7 @@ func (r *Recorder) retry(ctx context.Context, namespace string, m message, attem
 		return
 	}
 	log.FromContext(ctx).Info("sending a notification failed", "namespace", namespace, "error", err.Error())
-	// The error is left out, because it could tell a tenant about the hub's network.
+	// The error is omitted, because it could reveal details of the hub's network to a tenant.
 	r.EventRecorder.Eventf(&corev1.ObjectReference{APIVersion: "v1", Kind: "Secret", Namespace: namespace, Name: SecretName}, nil,
 		corev1.EventTypeWarning, "NotificationFailed", "Notifying", "sending a notification failed: check the webhook URLs; the hub's log has the cause")
 	r.retrying.WithLabelValues(namespace).Inc()
@@ -76,7 +76,8 @@ func (r *Recorder) drop(namespace, cause string) {
 
 var errAddress = errors.New("Secret " + SecretName + " must hold https URLs, one per line, for example https://chat.example.com/hooks/1") //nolint:staticcheck // a kind
 
-// post makes one attempt. After an error it returns when to retry, which is backoff unless the chat asks for more; 0 means never.
+// post sends one request. After an error it returns the retry delay, which is backoff unless Retry-After is longer.
+// Zero means that the error is permanent.
 func (r *Recorder) post(ctx context.Context, address, body string, backoff time.Duration) (retry time.Duration, err error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader(body))
 	if err != nil || req.URL.Scheme != "https" || req.URL.Host == "" {
@@ -86,12 +87,12 @@ func (r *Recorder) post(ctx context.Context, address, body string, backoff time.
 	res, err := r.http.Do(req)
 	if err != nil {
 		if full, is := errors.AsType[*url.Error](err); is {
-			err = full.Err // without the URL
+			err = full.Err // Omit the URL, which may contain a token.
 		}
 		return backoff, fmt.Errorf("%s: %w", req.URL.Host, err)
 	}
 	defer func() { _ = res.Body.Close() }()
-	_, _ = io.CopyN(io.Discard, res.Body, 1<<10) // so that the connection is used again
+	_, _ = io.CopyN(io.Discard, res.Body, 1<<10) // Drain the body so that the connection is reused.
 	switch {
 	case res.StatusCode/100 == 2:
 		return 0, nil
@@ -101,7 +102,7 @@ func (r *Recorder) post(ctx context.Context, address, body string, backoff time.
 	return retry, fmt.Errorf("%s returned %s", req.URL.Host, res.Status)
 }
 
-// retryAfter reads seconds or a date; anything else is 0.
+// retryAfter parses a Retry-After header as seconds or a date. It returns 0 for any other value.
 func (r *Recorder) retryAfter(header string) time.Duration {
 	if at, err := http.ParseTime(header); err == nil {
 		return at.Sub(r.clock.Now())

@@ -25,7 +25,7 @@ func newQueues[K comparable](handle func(context.Context, K, message)) *queues[K
 	return &queues[K]{handle: handle, waiting: map[K][]message{}}
 }
 
-// add reports whether there was room for the message.
+// add enqueues a message, and returns false if the queue is full.
 func (q *queues[K]) add(key K, m message) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()

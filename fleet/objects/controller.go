@@ -17,17 +17,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// After an error an object is tried again within firstRetry, and then less and less often.
+// A failed reconcile is retried with exponential backoff between these delays.
 const (
-	firstRetry = 200 * time.Millisecond
-	lastRetry  = time.Minute
+	minRetryDelay = 200 * time.Millisecond
+	maxRetryDelay = time.Minute
 )
 
 // NewController returns the builder of a controller for a kind of the fleet API. Each log line names the object under
-// key, also those that controller-runtime writes about errors.
+// key, including those that controller-runtime writes about errors.
 func NewController(mgr ctrl.Manager, name, key string, workers int) *builder.Builder {
 	logger := mgr.GetLogger().WithValues("controller", name)
-	retry := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](firstRetry, lastRetry)
+	retry := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)
 	return ctrl.NewControllerManagedBy(mgr).Named(name).
 		WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retry}).
 		WithLogConstructor(func(req *reconcile.Request) logr.Logger {

@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/go-multierror"
 )
 
-// Join returns the errors of many objects, clusters or members as one, whose message is a single line. It leaves out
-// nil, and returns nil if nothing else is given.
+// Join combines errors into one with a single-line message. It ignores nil errors, and returns nil if there are no
+// others.
 func Join(errs ...error) error {
 	all := multierror.Append(nil, errs...)
 	all.ErrorFormat = func(errs []error) string {

@@ -27,7 +27,7 @@ type object[T any] interface {
 	client.Object
 }
 
-// scheme knows the list type of each kind.
+// scheme provides the list type of each kind.
 var scheme = runtime.NewScheme()
 
 func init() { utilruntime.Must(fleetv1.AddToScheme(scheme)) }
@@ -51,12 +51,12 @@ func List[T any, P object[T]](ctx context.Context, c client.Reader, opts ...clie
 	return all, err
 }
 
-// Requests returns a request for each object of a kind that take accepts, for the watch of another kind. It looks in a namespace;
-// without one, in all.
+// Requests returns a reconcile request for each object of a kind that take accepts, for use in map functions. An empty
+// namespace means all namespaces.
 func Requests[T any, P object[T]](ctx context.Context, c client.Reader, namespace string, take func(P) bool) []reconcile.Request {
 	all, err := Shared[T, P](ctx, c, namespace)
 	if err != nil {
-		return nil // reading from the cache fails only when the hub stops
+		return nil // Reading from the cache fails only during shutdown.
 	}
 	var requests []reconcile.Request
 	for _, o := range all {
@@ -67,7 +67,7 @@ func Requests[T any, P object[T]](ctx context.Context, c client.Reader, namespac
 	return requests
 }
 
-// Index lets the cache find the objects of a kind by a text. Those whose text is empty are left out.
+// Index adds a field index for a kind. Objects whose value is empty are not indexed.
 func Index[T any, P object[T]](ctx context.Context, i client.FieldIndexer, field string, text func(P) string) error {
 	err := i.IndexField(ctx, P(new(T)), field, func(o client.Object) []string {
 		if p, is := o.(P); is && text(p) != "" {
@@ -96,34 +96,34 @@ func WriteStatus[T, S any, P object[T]](
 	return true, nil
 }
 
-// atOnce is how many objects are written at a time.
-const atOnce = 8
+// maxParallelWrites is how many objects are written at a time.
+const maxParallelWrites = 8
 
-// Create creates objects. Those that exist stay as they are.
+// Create creates objects, and ignores those that already exist.
 func Create[T any, P object[T]](ctx context.Context, c client.Writer, all ...P) error {
-	return each("creating", all, func(o P) error { return client.IgnoreAlreadyExists(c.Create(ctx, o)) })
+	return writeAll("creating", all, func(o P) error { return client.IgnoreAlreadyExists(c.Create(ctx, o)) })
 }
 
-// Delete deletes objects, but no others that have their names now.
+// Delete deletes objects with a UID precondition, so that a recreated object of the same name is kept.
 func Delete[T any, P object[T]](ctx context.Context, c client.Writer, all ...P) error {
-	return each("deleting", all, func(o P) error {
+	return writeAll("deleting", all, func(o P) error {
 		return client.IgnoreNotFound(c.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}))
 	})
 }
 
-// each writes objects, some at a time, goes on after an error, and returns all errors together.
-func each[T any, P object[T]](doing string, all []P, write func(P) error) error {
+// writeAll writes objects concurrently, continues after an error, and returns all errors together.
+func writeAll[T any, P object[T]](verb string, all []P, write func(P) error) error {
 	errs := make([]error, len(all))
 	var group errgroup.Group
-	group.SetLimit(atOnce)
+	group.SetLimit(maxParallelWrites)
 	for i, o := range all {
 		group.Go(func() error {
 			if err := write(o); err != nil {
-				errs[i] = fmt.Errorf("%s %s %s: %w", doing, reflect.TypeFor[T]().Name(), o.GetName(), err)
+				errs[i] = fmt.Errorf("%s %s %s: %w", verb, reflect.TypeFor[T]().Name(), o.GetName(), err)
 			}
 			return nil
 		})
 	}
-	_ = group.Wait() // the errors are in errs
+	_ = group.Wait() // The errors are collected in errs.
 	return Join(errs...)
 }

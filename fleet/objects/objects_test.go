@@ -32,7 +32,7 @@ func hub(t *testing.T, has ...client.Object) client.Client {
 	return b.WithObjects(has...).Build()
 }
 
-// names are those of all Freezes.
+// names returns the names of all Freezes.
 func names(t *testing.T, c client.Client) []string {
 	t.Helper()
 	all, err := objects.List[fleetv1.Freeze](t.Context(), c, client.InNamespace("fleet"))
@@ -60,7 +60,7 @@ func TestJoinedErrorsAreOneLine(t *testing.T) {
 	}
 }
 
-func TestObjectsThatExistStayAndOthersOfTheSameNameAreNotDeleted(t *testing.T) {
+func TestCreateKeepsExistingObjectsAndDeleteChecksTheUID(t *testing.T) {
 	c := hub(t, freeze("old", "uid-1"))
 	if err := objects.Create(t.Context(), c, freeze("old", ""), freeze("new", "")); err != nil {
 		t.Error(err)

@@ -20,10 +20,11 @@ type CachedClient struct {
 	Cache cache.Informers
 }
 
-// Shared returns the objects of a kind in a namespace; without one, in all. They belong to the cache and must not be changed.
+// Shared returns the objects of a kind in a namespace, or in all namespaces if that is empty. They belong to the cache
+// and must not be changed.
 //
-// A client's List copies each struct into the list, even with UnsafeDisableDeepCopy. With 10,000 clusters that was over a quarter of the hub's
-// work, so the objects of a CachedClient are taken from its informer.
+// A client's List copies each struct into the list, even with UnsafeDisableDeepCopy. That is expensive for a large
+// fleet, so the objects of a CachedClient are taken from its informer.
 func Shared[T any, P object[T]](ctx context.Context, c client.Reader, namespace string) ([]P, error) {
 	cached, is := c.(CachedClient)
 	if !is {
@@ -40,7 +41,7 @@ func Shared[T any, P object[T]](ctx context.Context, c client.Reader, namespace 
 	return all, nil
 }
 
-// stored returns what the informer of a kind holds. It waits until that has synced.
+// stored returns the objects in the informer of a kind. It waits until the informer has synced.
 func (c CachedClient) stored(ctx context.Context, kind client.Object, namespace string) ([]any, error) {
 	informer, err := c.Cache.GetInformer(ctx, kind)
 	if err != nil {
@@ -51,7 +52,7 @@ func (c CachedClient) stored(ctx context.Context, kind client.Object, namespace 
 	case !is:
 		return nil, fmt.Errorf("the cache keeps them in a %T, which has no index", informer)
 	case !informer.HasSynced():
-		return nil, &cache.ErrCacheNotStarted{} // an empty list would look like an empty fleet
+		return nil, &cache.ErrCacheNotStarted{} // An empty list would look like an empty fleet.
 	case namespace == "":
 		return indexed.GetIndexer().List(), nil
 	}

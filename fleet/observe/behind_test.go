@@ -92,12 +92,12 @@ func TestAPredictionUsesNoSlot(t *testing.T) {
 		cu       *fleetv1.ClusterUpgrade
 		inFlight bool
 	}{
-		"predicted once":                         {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("2")), false},
-		"started after it was predicted":         {upgrade("a", intent(fleetv1.IntentRun, 3, 1), predicted("2")), true},
-		"revoked, not yet observed":              {upgrade("a", intent(fleetv1.IntentWait, 4, 3), predicted("2")), true},
-		"revoked and released":                   {upgrade("a", intent(fleetv1.IntentWait, 4, 4), predicted("2")), false},
-		"an annotation that is not a number":     {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("two")), true},
-		"an annotation with an older generation": {upgrade("a", intent(fleetv1.IntentWait, 1, 0), predicted("-1")), false},
+		"predicted once":                     {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("2")), false},
+		"started after it was predicted":     {upgrade("a", intent(fleetv1.IntentRun, 3, 1), predicted("2")), true},
+		"revoked, not yet observed":          {upgrade("a", intent(fleetv1.IntentWait, 4, 3), predicted("2")), true},
+		"revoked and released":               {upgrade("a", intent(fleetv1.IntentWait, 4, 4), predicted("2")), false},
+		"an annotation that is not a number": {upgrade("a", intent(fleetv1.IntentWait, 2, 1), predicted("two")), true},
+		"a negative annotation":              {upgrade("a", intent(fleetv1.IntentWait, 1, 0), predicted("-1")), false},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {

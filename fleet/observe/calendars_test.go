@@ -309,7 +309,7 @@ func TestCalendarErrorsNameTheProblem(t *testing.T) {
 	}
 	cases := map[string]struct {
 		calendars []*fleetv1.MaintenanceCalendar
-		says      []string
+		wantParts []string
 	}{
 		"a valid calendar": {stored(func(*fleetv1.MaintenanceCalendarSpec) {}), nil},
 		"a missing calendar": {
@@ -357,10 +357,10 @@ func TestCalendarErrorsNameTheProblem(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			spec := &fleetv1.RolloutPolicySpec{Calendars: []string{"nights"}}
 			message := (&observe.Calendars{}).WrongCalendar(spec, "fleet", c.calendars)
-			if (message == "") != (c.says == nil) {
+			if (message == "") != (c.wantParts == nil) {
 				t.Fatal(message)
 			}
-			for _, part := range c.says {
+			for _, part := range c.wantParts {
 				if !strings.Contains(message, part) {
 					t.Errorf("it does not say %q: %s", part, message)
 				}

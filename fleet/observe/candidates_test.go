@@ -262,8 +262,8 @@ func TestWavesMatchByNameAndLabel(t *testing.T) {
 func TestErrorsNameTheInvalidField(t *testing.T) {
 	bad := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "tier", Operator: "Is"}}}
 	cases := map[string]struct {
-		spec fleetv1.RolloutPolicySpec
-		says []string
+		spec      fleetv1.RolloutPolicySpec
+		wantParts []string
 	}{
 		"clusters": {
 			fleetv1.RolloutPolicySpec{Clusters: fleetv1.ClusterSelection{Selector: bad}},
@@ -296,7 +296,7 @@ func TestErrorsNameTheInvalidField(t *testing.T) {
 			if err == nil {
 				t.Fatalf("it was read as %+v", in)
 			}
-			for _, part := range c.says {
+			for _, part := range c.wantParts {
 				if !strings.Contains(err.Error(), part) {
 					t.Errorf("it does not say %q: %v", part, err)
 				}

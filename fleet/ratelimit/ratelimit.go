@@ -11,8 +11,8 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Interval is the shortest time between two writes of one object, so that many events at once cause one write (law
-// 18).
+// Interval is the shortest time between two writes of one object, so that many events at once cause one write
+// (invariant "Bounded objects and writes").
 const Interval = time.Second
 
 // Limiter remembers for each key when it was last written. Clock is required.
@@ -48,12 +48,12 @@ func (l *Limiter[K]) Wrote(key K) {
 	l.last[key] = l.Clock.Now()
 }
 
-// MaxRequeue is the longest time until an object is looked at again. A longer timer could end late, since timers stop
+// MaxRequeue is the longest time until an object is reconciled again. A longer timer could end late, since timers stop
 // while a machine sleeps and do not notice when its clock is set.
 const MaxRequeue = 5 * time.Minute
 
-// RequeueAt returns the RequeueAfter of an object for which something happens at a time. If at is the zero time,
-// nothing happens, and the result is 0.
+// RequeueAt returns the RequeueAfter for a reconcile that is due at a given time, capped at MaxRequeue. It returns 0
+// for the zero time.
 func RequeueAt(at, now time.Time) time.Duration {
 	if at.IsZero() {
 		return 0
@@ -61,7 +61,7 @@ func RequeueAt(at, now time.Time) time.Duration {
 	return min(max(at.Sub(now), time.Millisecond), MaxRequeue)
 }
 
-// Soonest is the shorter of two values of RequeueAfter, of which 0 means never.
+// Soonest returns the shorter of two values of RequeueAfter, of which 0 means never.
 func Soonest(a, b time.Duration) time.Duration {
 	if a == 0 || b == 0 {
 		return a + b

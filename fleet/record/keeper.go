@@ -37,7 +37,8 @@ type Keeper struct {
 	KeepRecords time.Duration
 }
 
-// Reconcile deletes what is no longer kept of the policies that have or had this name.
+// Reconcile deletes the surplus Rollouts and expired records of all policies, current or deleted, with the requested
+// name.
 func (k *Keeper) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	p := &fleetv1.RolloutPolicy{}
 	if err := k.Hub.Get(ctx, req.NamespacedName, p); client.IgnoreNotFound(err) != nil {

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package record keeps what happened in rollouts. It turns a Rollout that ends into RolloutRecords, finds them again, and
-// deletes Rollouts and records that are no longer kept.
+// Package record stores the history of rollouts. It creates RolloutRecords for a Rollout that ends, looks them up, and
+// deletes Rollouts and records after their retention.
 package record
 
 import (
@@ -22,12 +22,12 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// Parts are the RolloutRecords of a Rollout that ends with this status, in order. Part 1 is about the whole rollout; the
-// others have its clusters.
+// Parts returns the RolloutRecords of a Rollout that ends with this status, in order. Part 1 summarizes the whole
+// rollout; the others have its clusters.
 func Parts(h observe.Hub, s fleetv1.RolloutStatus) []*fleetv1.RolloutRecord {
 	all := slices.Collect(slices.Chunk(clusters(h), fleetv1.MaxRecordedClusters))
 	parts := []*fleetv1.RolloutRecord{part(h.Rollout, 1, len(all)+1)}
-	describe(&parts[0].Spec, h, s)
+	setSummary(&parts[0].Spec, h, s)
 	for i, some := range all {
 		next := part(h.Rollout, i+2, len(all)+1)
 		next.Spec.Clusters = some
@@ -36,27 +36,28 @@ func Parts(h observe.Hub, s fleetv1.RolloutStatus) []*fleetv1.RolloutRecord {
 	return parts
 }
 
-// Name of a part of the record of a Rollout.
+// Name returns the name of one part of a Rollout's record.
 func Name(rollout string, part int) string { return fmt.Sprintf("%s-%d", rollout, part) }
 
-// TargetHash is the same for two targets that mean the same. The target must be resolved, as that of each Rollout is.
+// TargetHash returns a hash that is equal for equivalent targets. The target must be resolved, as that of each Rollout
+// is.
 func TargetHash(t fleetv1.Target) string {
 	text, err := json.Marshal(t)
 	if err != nil {
-		return "" // a Target holds nothing that cannot be written
+		return "" // A Target can always be marshaled.
 	}
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:])[:20]
 }
 
-// labels are those by which the part of a record is found.
+// labels returns the labels by which a part of a record is selected.
 func labels(policy string, target fleetv1.Target, part int) map[string]string {
 	return map[string]string{
 		observe.PolicyLabel: policy, fleetv1.TargetLabel: TargetHash(target), fleetv1.PartLabel: fmt.Sprint(part),
 	}
 }
 
-// part is a part without its content.
+// part returns an empty part of a record.
 func part(ro *fleetv1.Rollout, number, parts int) *fleetv1.RolloutRecord {
 	r := &fleetv1.RolloutRecord{
 		ObjectMeta: metav1.ObjectMeta{
@@ -71,7 +72,7 @@ func part(ro *fleetv1.Rollout, number, parts int) *fleetv1.RolloutRecord {
 	return r
 }
 
-// clusters are the clusters of the rollout in plan order.
+// clusters returns the clusters of the rollout in plan order.
 func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	mine := observe.OwnUpgrades(h)
 	slices.SortFunc(mine, func(a, b *fleetv1.ClusterUpgrade) int {
@@ -105,7 +106,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
 		return c
 	}
-	if s.StartedAt != nil || s.Starts > 0 { // a retry may only have repeated its checks
+	if s.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)

@@ -21,7 +21,7 @@ import (
 
 const namespace = "fleet"
 
-// hour is an instant of the day on which everything happens.
+// hour returns the given hour of the day on which the tests take place.
 func hour(n int) metav1.Time { return metav1.NewTime(time.Date(2026, 12, 1, n, 0, 0, 0, time.UTC)) }
 
 func object(name string, created int) metav1.ObjectMeta {
@@ -83,11 +83,11 @@ func TestEachClusterIsRecorded(t *testing.T) {
 				Windows: 1, Reason: "MachineQuarantined", Message: strings.Repeat("x", 511) + "…",
 			},
 		},
-		"not begun, so its machines say nothing": {
+		"not started, so its machines are ignored": {
 			status: fleetv1.ClusterUpgradeStatus{Machines: machines("v1.33.4")},
 			want:   fleetv1.RecordedCluster{Result: fleetv1.UpgradePending},
 		},
-		"not suited": {
+		"ineligible": {
 			change: func(cu *fleetv1.ClusterUpgrade) {
 				cu.Spec.Ineligible = &fleetv1.Ineligible{Reason: "Downgrade", Message: "it is newer"}
 			},
@@ -99,7 +99,7 @@ func TestEachClusterIsRecorded(t *testing.T) {
 			}},
 			want: fleetv1.RecordedCluster{Result: fleetv1.UpgradeSucceeded, OutsideWindow: "machines cp-1 ended between"},
 		},
-		"at once, in spite of the calendars": {
+		"urgent, bypassing the calendars": {
 			status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeSucceeded, StartedAt: new(hour(2))},
 			change: func(cu *fleetv1.ClusterUpgrade) {
 				cu.Spec.Action, cu.Spec.Urgent = "now", &fleetv1.Urgent{Until: hour(4), Bypass: []fleetv1.Bypass{fleetv1.BypassCalendar}}
@@ -134,7 +134,7 @@ func TestEachClusterIsRecorded(t *testing.T) {
 	}
 }
 
-func TestPart1SaysWhoDidWhat(t *testing.T) {
+func TestPart1RecordsUsersAndTheirActions(t *testing.T) {
 	approval := func(name string, created int, valid string) *fleetv1.Approval {
 		return &fleetv1.Approval{
 			ObjectMeta: object(name, created),
@@ -210,7 +210,7 @@ func TestPart1SaysWhoDidWhat(t *testing.T) {
 	}
 }
 
-func TestLaw18_ARecordOf10000ClustersHasPartsUnder100KiB(t *testing.T) {
+func TestARecordOf10000ClustersHasPartsUnder100KiB(t *testing.T) {
 	h := observe.Hub{Rollout: rollout("k8s-1", 1)}
 	long := strings.Repeat("x", 1024)
 	for i := range 10000 {
@@ -235,7 +235,7 @@ func TestLaw18_ARecordOf10000ClustersHasPartsUnder100KiB(t *testing.T) {
 	}
 }
 
-func TestTargetsThatMeanTheSameHaveOneHash(t *testing.T) {
+func TestEquivalentTargetsHaveOneHash(t *testing.T) {
 	at := time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)
 	target := func(version string, at time.Time) fleetv1.Target {
 		resolved, err := observe.Resolve(fleetv1.Target{

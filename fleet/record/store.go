@@ -14,8 +14,8 @@ import (
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rolloutrecords,verbs=get;list;create
 
-// Write creates parts of a record. Those that exist stay as they are, so it can be repeated after a crash. The first one comes
-// last: where part 1 exists, the record is complete.
+// Write creates the parts of a record. Existing parts are left unchanged, so it can be repeated after a crash. Part 1
+// is created last, so its existence means that the record is complete.
 func Write(ctx context.Context, hub client.Writer, parts []*fleetv1.RolloutRecord) error {
 	if err := objects.Create(ctx, hub, parts[1:]...); err != nil {
 		return err

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// The record is written again after a crash. What exists stays, and part 1 is the last that is created.
+// The record is written again after a crash. Existing parts are kept, and part 1 is created last.
 func TestARecordIsCompleteOncePart1Exists(t *testing.T) {
 	h := observe.Hub{Rollout: rollout("k8s-1", 1)}
 	for i := range 2*fleetv1.MaxRecordedClusters + 1 {
@@ -29,7 +29,7 @@ func TestARecordIsCompleteOncePart1Exists(t *testing.T) {
 	hub := interceptor.NewClient(fakeapi.Hub(t).Build(), interceptor.Funcs{Create: func(
 		ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption,
 	) error {
-		mu.Lock() // parts are created at the same time
+		mu.Lock() // Parts are created concurrently.
 		defer mu.Unlock()
 		if left--; left < 0 {
 			return crash
@@ -55,7 +55,7 @@ func TestARecordIsCompleteOncePart1Exists(t *testing.T) {
 	}
 }
 
-func TestTheLastRecordOfATarget(t *testing.T) {
+func TestLastReturnsTheNewestRecordOfATarget(t *testing.T) {
 	hub := fakeapi.Hub(t).Build()
 	other := fleetv1.Target{Channel: new("1.34-classic/stable"), Version: "v1.34"}
 	for i, target := range []fleetv1.Target{rollout("", 0).Spec.Target, rollout("", 0).Spec.Target, other} {

@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Acted is the status of a Rollout after an action was carried out. Every later decision follows from it. It remembers the
-// action, so that a copy of it that comes back does nothing again.
+// Acted returns the status of a Rollout after an action was applied. Later decisions are based on it. The status
+// records the action, so that a restored copy is not applied again.
 func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now time.Time) fleetv1.RolloutStatus {
 	at := metav1.NewTime(now.Truncate(time.Second))
 	s := *ro.Status.DeepCopy()
@@ -38,7 +38,7 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 		s.Phase, s.ResumedAt = fleetv1.RolloutProgressing, &at
 		for i := range s.Waves {
 			if s.Waves[i].Name == s.Wave {
-				s.Waves[i].Deadline = nil // the time of the wave begins again
+				s.Waves[i].Deadline = nil // Restart the wave's deadline.
 			}
 		}
 	case o.Retrying:
@@ -55,6 +55,6 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 
 // SpecHash identifies the spec of an action.
 func SpecHash(a *fleetv1.RolloutAction) string {
-	text, _ := json.Marshal(a.Spec) // it was JSON
+	text, _ := json.Marshal(a.Spec) // The spec was decoded from JSON, so this cannot fail.
 	return fmt.Sprintf("%.8x", sha256.Sum256(text))
 }

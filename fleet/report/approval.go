@@ -18,16 +18,18 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Gate is what decides whether an Approval counts.
+// Gate holds the inputs that determine whether an Approval counts.
 type Gate struct {
 	// Rollout is the one that the Approval names, or nil.
 	Rollout *fleetv1.Rollout
-	// RequestedBy is the person who asked for the change, and may not approve it. RequesterUnknown: the policy does not say.
+	// RequestedBy is the user who requested the change, and may not approve it. RequesterUnknown means that the policy
+	// names no requester.
 	RequestedBy      string
 	RequesterUnknown bool
 	// Others are the Approvals of that Rollout. They may include the one that is checked.
 	Others []*fleetv1.Approval
-	// Unverified says why the author of an Approval is not verified; empty if the API server verified them.
+	// Unverified returns why the author of an Approval is not verified, or an empty string if the API server verified
+	// them.
 	Unverified func(*fleetv1.Approval) string
 	// ExpiresAt is when the Approval stops counting; zero means never.
 	ExpiresAt time.Time
@@ -71,7 +73,7 @@ func (g *Gate) note(a *fleetv1.Approval) string {
 	return ""
 }
 
-// refusal says why an Approval does not count; the reason is empty if it does.
+// refusal returns why an Approval does not count; the reason is empty if it does.
 func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message string) {
 	if why := a.Spec.WhyUnknown(); why != "" && a.Spec.Decision != fleetv1.DecisionRejected {
 		return fleetv1.UnknownFieldReason, why
@@ -82,7 +84,7 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 	case g.Rollout.Status.Plan != nil && !slices.ContainsFunc(g.Rollout.Status.Waves, named(a.Spec.Wave)):
 		return fleetv1.UnknownRolloutReason, fmt.Sprintf("Rollout %s has no wave %s", a.Spec.Rollout, a.Spec.Wave)
 	}
-	if reason, message := g.doubt(a); reason != "" {
+	if reason, message := g.authorProblem(a); reason != "" {
 		return reason, message
 	}
 	if a.Spec.PlanDigest != g.Rollout.Status.Digest {
@@ -100,8 +102,8 @@ func (g *Gate) refusal(a *fleetv1.Approval, now time.Time) (reason, message stri
 	return "", ""
 }
 
-// doubt says why the author of an Approval may not approve. Anyone may reject.
-func (g *Gate) doubt(a *fleetv1.Approval) (reason, message string) {
+// authorProblem returns why the author of an Approval may not approve. Anyone may reject.
+func (g *Gate) authorProblem(a *fleetv1.Approval) (reason, message string) {
 	switch why := g.Unverified(a); {
 	case a.Spec.Decision == fleetv1.DecisionRejected:
 	case why != "":
@@ -112,7 +114,8 @@ func (g *Gate) doubt(a *fleetv1.Approval) (reason, message string) {
 	return "", ""
 }
 
-// isRequester reports whether a person has asked for the change, now or before somebody else edited the policy.
+// isRequester reports whether a user is the current requester of the change, or was before another user edited the
+// policy.
 func (g *Gate) isRequester(by string) bool {
 	return by != "" && by == g.RequestedBy || slices.Contains(g.Rollout.Status.RequestedBy, by)
 }
@@ -123,25 +126,25 @@ func (g *Gate) isNeeded(a *fleetv1.Approval) bool {
 	return i >= 0 && g.Rollout.Status.Waves[i].Approvals != nil
 }
 
-// digestChanged says what the digest of the plan is now, and which settings allow more than was approved. If the
-// approved settings are no longer known, it keeps the message from when they were.
+// digestChanged returns a message with the current plan digest and the settings that allow more than was approved. If
+// the approved settings are no longer known, it keeps the stored message.
 func (g *Gate) digestChanged(a *fleetv1.Approval) string {
 	digest := g.Rollout.Status.Digest
 	if digest == "" {
 		return fmt.Sprintf("Rollout %s has no plan yet", a.Spec.Rollout)
 	}
 	text := "the plan is " + policy.ShortDigest(digest) + " now"
-	if wider := g.wider(); len(wider) > 0 {
-		return text + ": " + strings.Join(wider, "; ")
+	if widenedSettings := g.widenedSettings(); len(widenedSettings) > 0 {
+		return text + ": " + strings.Join(widenedSettings, "; ")
 	}
-	said := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
-	if said != nil && said.Reason == fleetv1.DigestChangedReason && a.Status.ObservedDigest == digest {
-		return said.Message
+	reported := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition)
+	if reported != nil && reported.Reason == fleetv1.DigestChangedReason && a.Status.ObservedDigest == digest {
+		return reported.Message
 	}
 	return text
 }
 
-func (g *Gate) wider() []string {
+func (g *Gate) widenedSettings() []string {
 	approved, err := plan.ParseSettings(g.Approved)
 	if err != nil {
 		return nil
@@ -153,15 +156,15 @@ func (g *Gate) wider() []string {
 	return plan.Wider(approved, now)
 }
 
-// newer is a later Approval by the same author for the same wave and plan, or nil.
+// newer returns a later Approval by the same author for the same wave and plan, or nil.
 func (g *Gate) newer(a *fleetv1.Approval) *fleetv1.Approval {
 	newest := a
 	for _, o := range g.Others {
 		same := o.Spec.By == a.Spec.By && o.Spec.Wave == a.Spec.Wave && o.Spec.PlanDigest == a.Spec.PlanDigest &&
 			o.Spec.Rollout == a.Spec.Rollout
-		doubt, _ := g.doubt(o)
+		authorProblem, _ := g.authorProblem(o)
 		known := len(o.Spec.Unknown) == 0 || o.Spec.Decision == fleetv1.DecisionRejected
-		if same && o.DeletionTimestamp.IsZero() && known && doubt == "" && countsFirst(o, newest) {
+		if same && o.DeletionTimestamp.IsZero() && known && authorProblem == "" && takesPrecedence(o, newest) {
 			newest = o
 		}
 	}
@@ -171,9 +174,9 @@ func (g *Gate) newer(a *fleetv1.Approval) *fleetv1.Approval {
 	return newest
 }
 
-// countsFirst orders the Approvals of one author: the newest first, and a rejection first if two were created in the
+// takesPrecedence orders the Approvals of one author: the newest first, and a rejection first if two were created in the
 // same second.
-func countsFirst(a, b *fleetv1.Approval) bool {
+func takesPrecedence(a, b *fleetv1.Approval) bool {
 	rejects := func(a *fleetv1.Approval) int {
 		if a.Spec.Decision != fleetv1.DecisionApproved {
 			return 0

@@ -21,7 +21,7 @@ import (
 // Hours is a calendar in one time zone.
 type Hours struct {
 	Zone string
-	// Calendar is nil if it is invalid; Err says why.
+	// Calendar is nil if it is invalid, in which case Err is set.
 	Calendar *window.Calendar
 	Err      error
 }
@@ -35,7 +35,7 @@ func Calendar(
 	s.ObservedGeneration, s.ZoneData = cal.Generation, window.ZoneData()
 	s.Open, s.Until, s.Zone, s.Zones = fleetv1.CalendarIsClosed, "", "", nil
 	at := metav1.NewTime(now.Truncate(time.Second))
-	wrong := firstInvalid(zones)
+	invalid := firstInvalid(zones)
 	readable := readableOf(zones)
 	for _, h := range readable {
 		z, edge := zoneOf(h, now)
@@ -49,11 +49,11 @@ func Calendar(
 		s.Until = fleetv1.UntilText(new(metav1.NewTime(next)))
 	}
 	s.Zones = s.Zones[:min(len(s.Zones), fleetv1.MaxZones)]
-	meta.SetStatusCondition(&s.Conditions, calendarReady(cal, wrong, len(readable), warnings, at))
+	meta.SetStatusCondition(&s.Conditions, calendarReady(cal, invalid, len(readable), warnings, at))
 	return s, next
 }
 
-// firstInvalid is the first time zone in which the calendar is invalid.
+// firstInvalid returns the first time zone in which the calendar is invalid.
 func firstInvalid(zones []Hours) *Hours {
 	for i := range zones {
 		if zones[i].Err != nil {
@@ -68,7 +68,7 @@ func readableOf(zones []Hours) []Hours {
 }
 
 func calendarReady(
-	cal *fleetv1.MaintenanceCalendar, wrong *Hours, readable int, warnings error, at metav1.Time,
+	cal *fleetv1.MaintenanceCalendar, invalid *Hours, readable int, warnings error, at metav1.Time,
 ) metav1.Condition {
 	c := metav1.Condition{
 		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.AcceptedReason,
@@ -78,11 +78,11 @@ func calendarReady(
 	switch {
 	case why != "":
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UnknownFieldReason, fleetv1.Bound(why+"; it is closed")
-	case wrong != nil:
+	case invalid != nil:
 		c.Status, c.Reason = metav1.ConditionFalse, fleetv1.InvalidReason
-		c.Message = fleetv1.Bound(fmt.Sprintf("it is closed: %v", wrong.Err))
+		c.Message = fleetv1.Bound(fmt.Sprintf("it is closed: %v", invalid.Err))
 		if readable > 0 {
-			c.Message = fleetv1.Bound(fmt.Sprintf("in time zone %q it is closed: %v", wrong.Zone, wrong.Err))
+			c.Message = fleetv1.Bound(fmt.Sprintf("in time zone %q it is closed: %v", invalid.Zone, invalid.Err))
 		}
 	case warnings != nil:
 		c.Message = fleetv1.Bound("careful: " + warnings.Error())
@@ -92,7 +92,7 @@ func calendarReady(
 	return c
 }
 
-// zoneOf is the status of a calendar in one time zone, and the next time at which it opens or closes.
+// zoneOf returns the status of a calendar in one time zone, and the next time at which it opens or closes.
 func zoneOf(h Hours, now time.Time) (z fleetv1.CalendarZone, edge time.Time) {
 	z = fleetv1.CalendarZone{TimeZone: h.Zone, Open: h.Calendar.Open(now)}
 	if closes, is := h.Calendar.ClosesAt(now); is {
@@ -144,7 +144,7 @@ func opennessOf(zones []fleetv1.CalendarZone) fleetv1.CalendarOpen {
 	return fleetv1.CalendarIsPartlyOpen
 }
 
-// zoneText is the text of the ZONE column.
+// zoneText returns the text of the ZONE column.
 func zoneText(cal *fleetv1.MaintenanceCalendar, zones []Hours) string {
 	switch {
 	case cal.Spec.TimeZoneFrom == fleetv1.TimeZoneFromCluster && len(zones) != 1:

@@ -20,16 +20,16 @@ const (
 	eventWarning = "Warning"
 )
 
-// Event is a Kubernetes event: for something that no status keeps, or that people want to hear of at once.
+// Event is a Kubernetes event for an occurrence that needs prompt attention, or that no status retains.
 type Event struct {
 	// Type is Normal or Warning.
 	Type string
-	// What is the reason of the event, in one word; Action is what the hub was doing.
+	// What is the reason of the event, and Action is the operation that the hub was performing.
 	What, Action string
 	Message      string
 }
 
-// WindowMissed reports an opening in which no cluster started.
+// WindowMissed reports a maintenance window in which no cluster started.
 func WindowMissed(m policy.Missed) Event {
 	text := fmt.Sprintf("no upgrade started from %s to %s: %s", m.Span.Start.UTC().Format(time.RFC3339),
 		m.Span.End.UTC().Format(time.RFC3339), m.Reason)
@@ -48,11 +48,11 @@ func AnyTime(pending int) Event {
 	}
 }
 
-// Changes reports what people want to hear of a rollout at once: that a wave begins soon, and that it waits for approvals, has
-// halted or has ended. Each is told once, since it is in the change from one written status to the next.
+// Changes returns the events for a status change: a wave starts soon, or the rollout awaits approval, has halted or has
+// ended. Each is emitted once, because it is derived from two consecutive stored statuses.
 func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 	var all []Event
-	say := func(kind, what, format string, args ...any) {
+	emit := func(kind, what, format string, args ...any) {
 		all = append(all, Event{Type: kind, What: what, Action: "Deciding", Message: fleetv1.Bound(fmt.Sprintf(format, args...))})
 	}
 	why := ""
@@ -70,16 +70,16 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 		if after.Skipped > 0 {
 			skipped = fmt.Sprintf(", %d skipped", after.Skipped)
 		}
-		say(kind, "Ended", "%s: %d of %d clusters are at the target, %d failed%s", after.Phase, after.Done, after.Total, after.Failed, skipped)
+		emit(kind, "Ended", "%s: %d of %d clusters are at the target, %d failed%s", after.Phase, after.Done, after.Total, after.Failed, skipped)
 	case after.Phase == fleetv1.RolloutHalted && before.Phase != fleetv1.RolloutHalted:
-		say(eventWarning, "Halted", "action required: %s", why)
+		emit(eventWarning, "Halted", "action required: %s", why)
 	case after.Phase == fleetv1.RolloutAwaitingApproval && moved:
-		say(eventNormal, "ApprovalWanted", "%s", why)
+		emit(eventNormal, "ApprovalWanted", "%s", why)
 	}
 	for i := range after.Waves {
 		w := &after.Waves[i]
 		if at := w.AnnouncedStart; at != nil && (i >= len(before.Waves) || before.Waves[i].AnnouncedStart == nil) {
-			say(eventNormal, "WaveBeginsSoon", "wave %s starts in %s, at %s", w.Name,
+			emit(eventNormal, "WaveBeginsSoon", "wave %s starts in %s, at %s", w.Name,
 				duration.HumanDuration(at.Sub(now).Round(time.Minute)), at.UTC().Format(time.RFC3339))
 		}
 	}

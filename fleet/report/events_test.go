@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/report"
 )
 
-func TestWhatPeopleWantToHearIsToldOnce(t *testing.T) {
+func TestEachNotableStatusChangeEmitsOneEvent(t *testing.T) {
 	status := func(phase fleetv1.RolloutPhase, wave, waits string) fleetv1.RolloutStatus {
 		return fleetv1.RolloutStatus{
 			Phase: phase, Wave: wave, Done: 2, Total: 9, Failed: 1, Waiting: &fleetv1.Waiting{Message: waits},
@@ -38,18 +38,18 @@ func TestWhatPeopleWantToHearIsToldOnce(t *testing.T) {
 		before, after fleetv1.RolloutStatus
 		want          []string
 	}{
-		"nothing new":               {before: progressing, after: progressing},
-		"an approval is wanted":     {before: progressing, after: awaiting, want: []string{"Normal ApprovalWanted: wave early has 0 of 2 approvals"}},
-		"one of two has come":       {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "early", "wave early has 1 of 2 approvals")},
-		"the next wave wants one":   {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "rest", "wave rest"), want: []string{"Normal ApprovalWanted: wave rest"}},
-		"it halts":                  {before: progressing, after: halted, want: []string{"Warning Halted: action required: canary eu-1 has failed"}},
-		"it is still halted":        {before: halted, after: halted},
-		"it succeeds":               {before: progressing, after: ended(fleetv1.RolloutSucceeded), want: []string{"Normal Ended: Succeeded: 2 of 9 clusters are at the target, 1 failed"}},
-		"it is cancelled":           {before: halted, after: ended(fleetv1.RolloutCancelled), want: []string{"Warning Ended: Cancelled: 2 of 9 clusters are at the target, 1 failed"}},
-		"it has already ended":      {before: ended(fleetv1.RolloutSucceeded), after: ended(fleetv1.RolloutSucceeded)},
-		"a wave begins soon":        {before: progressing, after: announced(15*time.Minute - time.Second), want: []string{"Normal WaveBeginsSoon: wave early starts in 15m, at 2026-12-05T01:59:59Z"}},
-		"it was announced before":   {before: announced(time.Hour), after: announced(time.Minute)},
-		"it goes on after approval": {before: awaiting, after: progressing},
+		"nothing new":                     {before: progressing, after: progressing},
+		"an approval is required":         {before: progressing, after: awaiting, want: []string{"Normal ApprovalWanted: wave early has 0 of 2 approvals"}},
+		"one of two approvals is given":   {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "early", "wave early has 1 of 2 approvals")},
+		"the next wave requires approval": {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "rest", "wave rest"), want: []string{"Normal ApprovalWanted: wave rest"}},
+		"it halts":                        {before: progressing, after: halted, want: []string{"Warning Halted: action required: canary eu-1 has failed"}},
+		"it is still halted":              {before: halted, after: halted},
+		"it succeeds":                     {before: progressing, after: ended(fleetv1.RolloutSucceeded), want: []string{"Normal Ended: Succeeded: 2 of 9 clusters are at the target, 1 failed"}},
+		"it is cancelled":                 {before: halted, after: ended(fleetv1.RolloutCancelled), want: []string{"Warning Ended: Cancelled: 2 of 9 clusters are at the target, 1 failed"}},
+		"it has already ended":            {before: ended(fleetv1.RolloutSucceeded), after: ended(fleetv1.RolloutSucceeded)},
+		"a wave starts soon":              {before: progressing, after: announced(15*time.Minute - time.Second), want: []string{"Normal WaveBeginsSoon: wave early starts in 15m, at 2026-12-05T01:59:59Z"}},
+		"it was announced before":         {before: announced(time.Hour), after: announced(time.Minute)},
+		"it continues after approval":     {before: awaiting, after: progressing},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string

@@ -15,7 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// ObservedFreeze is what was found out about a Freeze.
+// ObservedFreeze is the observed state of a Freeze.
 type ObservedFreeze struct {
 	// From is when the Freeze starts, Until when it ends. Zero means no limit on that side.
 	From, Until time.Time
@@ -107,7 +107,7 @@ func inForceText(fz *fleetv1.Freeze, effect fleetv1.FreezeEffect, until time.Tim
 	return fmt.Sprintf("no %s starts %s: %s (%s)", what, when, fz.Spec.Reason, fz.Spec.By)
 }
 
-// scopeText is the text of the SCOPE column.
+// scopeText returns the text of the SCOPE column.
 func scopeText(s *fleetv1.FreezeScope, unreadable bool) string {
 	const longest = 128
 	var text string
@@ -128,5 +128,4 @@ func scopeText(s *fleetv1.FreezeScope, unreadable bool) string {
 	return fleetv1.BoundTo(longest, text)
 }
 
-// formatTime formats a time for messages.
 func formatTime(at time.Time) string { return at.UTC().Format(time.RFC3339) }

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// removedReleases are the owners, by ID, whose release was removed or is removed by this step.
+// removedReleases returns the node groups, by ID, whose release was removed or is removed by this step.
 func removedReleases(owners []fleetv1.OwnerProgress, in Input) map[string]fleetv1.OwnerProgress {
 	rows := map[string]fleetv1.OwnerProgress{}
 	for _, o := range owners {

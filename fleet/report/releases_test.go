@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// removingRelease is the input when a step removes the release of an owner.
+// removingRelease returns the input when a step removes the release of a node group.
 func removingRelease(id, release string) report.Input {
 	return report.Input{
 		Seen: true, Orders: []cluster.ProviderOrders{{Owner: id, Release: release, Status: "done"}},
@@ -24,12 +24,11 @@ func removingRelease(id, release string) report.Input {
 	}
 }
 
-// It is stored once, also for owners that are not upgraded.
-func TestARemovedReleaseIsStored(t *testing.T) {
+func TestARemovedReleaseIsStoredOnceEvenIfItsGroupIsNotUpgraded(t *testing.T) {
 	h := newHistory()
 	h.report(0, removingRelease("CK8sControlPlane/cp", "channel=1.31/stable"))
 	h.report(1, removingRelease("MachineDeployment/md", "channel=1.30/stable"))
-	l := removingRelease("MachineDeployment/md", "") // it was removed before, and stays stored
+	l := removingRelease("MachineDeployment/md", "") // The release was removed earlier, and stays stored.
 	h.report(2, l)
 	l.Step = cluster.Step{Phase: policy.Progressing}
 	got := map[string]string{}

@@ -16,7 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Committed is the status of a Rollout when its plan is committed. The positions and totals never change after that.
+// Committed returns the status of a Rollout when its plan is committed. The positions and totals never change after
+// that.
 func Committed(s fleetv1.RolloutStatus, p plan.Plan, now time.Time) fleetv1.RolloutStatus {
 	at := metav1.NewTime(now.Truncate(time.Second))
 	next := *s.DeepCopy()
@@ -36,7 +37,8 @@ func Committed(s fleetv1.RolloutStatus, p plan.Plan, now time.Time) fleetv1.Roll
 	return next
 }
 
-// Rollout is the status of a Rollout after a decision. A time changes only when the fact that it belongs to changes.
+// Rollout returns the status of a Rollout after a decision. A time changes only when the fact that it belongs to
+// changes.
 func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Time) fleetv1.RolloutStatus {
 	s := *ro.Status.DeepCopy()
 	at := metav1.NewTime(now.Truncate(time.Second))
@@ -73,7 +75,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	return s
 }
 
-// requesters are all who have asked for a rollout.
+// requesters returns the users who have requested a rollout, up to a limit.
 func requesters(f policy.Fleet) []string {
 	all := slices.Clone(f.RequestedBefore)
 	if f.RequestedBy != "" && !slices.Contains(all, f.RequestedBy) {
@@ -82,7 +84,7 @@ func requesters(f policy.Fleet) []string {
 	return all[max(0, len(all)-fleetv1.MaxRequesters):]
 }
 
-// Ended reports whether a rollout has ended. A halted one has not: it waits for a person.
+// Ended reports whether a rollout has ended. A halted one has not: it waits for an action.
 func Ended(p fleetv1.RolloutPhase) bool {
 	switch p {
 	case fleetv1.RolloutSucceeded, fleetv1.RolloutCompletedWithFailures, fleetv1.RolloutCancelled,
@@ -95,7 +97,7 @@ func Ended(p fleetv1.RolloutPhase) bool {
 	return false
 }
 
-// waiting is a wait as the status shows it, and the text for its end.
+// waiting converts a wait for the status, and also returns the value of status.until.
 func waiting(w *policy.Waiting, before *fleetv1.Waiting, at metav1.Time) (*fleetv1.Waiting, string) {
 	if w == nil {
 		return nil, ""
@@ -119,7 +121,8 @@ func waiting(w *policy.Waiting, before *fleetv1.Waiting, at metav1.Time) (*fleet
 	}
 }
 
-// setMissed stores the last missed opening. If it is stored already, its reason stays as it was first reported.
+// setMissed stores the last missed maintenance window. If it is stored already, its reason stays as it was first
+// reported.
 func setMissed(s *fleetv1.RolloutStatus, m *policy.Missed) {
 	if m == nil {
 		return
@@ -133,12 +136,13 @@ func setMissed(s *fleetv1.RolloutStatus, m *policy.Missed) {
 	}
 }
 
-// Hold is the reason why a cluster is held, for the spec of its ClusterUpgrade. When it began is in the status there.
+// Hold converts the reason why a cluster is held for the spec of its ClusterUpgrade. The start time is omitted, because
+// the status of the ClusterUpgrade has it.
 func Hold(w policy.Waiting) *fleetv1.Waiting {
 	return &fleetv1.Waiting{Reason: w.Reason, Message: fleetv1.Bound(w.Message), Until: fleetv1.WholeSeconds(w.Until), Freeze: w.Freeze}
 }
 
-// listClusters lists the failed clusters and those in flight, up to a limit.
+// listClusters lists the failed clusters and those in progress, up to a limit.
 func listClusters(s *fleetv1.RolloutStatus, f policy.Fleet) {
 	s.Failing, s.ActiveClusters = nil, nil
 	for _, c := range f.Clusters {

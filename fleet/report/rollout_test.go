@@ -69,7 +69,7 @@ func (c *rolloutHistory) decide(n int, f policy.Fleet, d policy.Decision) fleetv
 	return c.ro.Status
 }
 
-// planned are the planned waves and the catch-up wave.
+// planned returns the planned waves and the catch-up wave.
 func planned() []policy.Wave {
 	return []policy.Wave{
 		{Name: "canaries", Canary: true, Planned: 1, MaxConcurrency: 1},
@@ -78,7 +78,7 @@ func planned() []policy.Wave {
 	}
 }
 
-// progressing is a decision in the middle of the second wave.
+// progressing returns a decision in the middle of the second wave.
 func progressing() policy.Decision {
 	wait := &policy.Waiting{Reason: policy.ReasonMaxConcurrency, Message: "2 of 2", Until: minute(90)}
 	return policy.Decision{
@@ -145,7 +145,7 @@ func TestRolloutStatusIsStable(t *testing.T) {
 
 func TestAWaitStartsWhenItsReasonChanges(t *testing.T) {
 	c := newRolloutHistory()
-	say := func(n int, w *policy.Waiting) *fleetv1.Waiting {
+	emit := func(n int, w *policy.Waiting) *fleetv1.Waiting {
 		d := progressing()
 		d.Waiting = w
 		return c.decide(n, policy.Fleet{}, d).Waiting
@@ -161,12 +161,12 @@ func TestAWaitStartsWhenItsReasonChanges(t *testing.T) {
 		want *metav1.Time
 		why  string
 	}{
-		{say(0, &policy.Waiting{Reason: "A", Message: "a"}), at(0), "the first"},
-		{say(1, &policy.Waiting{Reason: "A", Message: "b"}), at(0), "another message"},
-		{say(2, &policy.Waiting{Reason: "B"}), at(2), "another reason"},
-		{say(3, nil), nil, "no wait"},
-		{say(4, &policy.Waiting{Reason: "B"}), at(4), "the reason of before, anew"},
-		{say(5, &policy.Waiting{Reason: "B", Since: minute(-9)}), at(-9), "one that knows when it began"},
+		{emit(0, &policy.Waiting{Reason: "A", Message: "a"}), at(0), "the first"},
+		{emit(1, &policy.Waiting{Reason: "A", Message: "b"}), at(0), "another message"},
+		{emit(2, &policy.Waiting{Reason: "B"}), at(2), "another reason"},
+		{emit(3, nil), nil, "no wait"},
+		{emit(4, &policy.Waiting{Reason: "B"}), at(4), "the reason of before, anew"},
+		{emit(5, &policy.Waiting{Reason: "B", Since: minute(-9)}), at(-9), "one that knows when it began"},
 	} {
 		if got := since(step.got); !got.Equal(step.want) {
 			t.Errorf("%s: since %s, want %s", step.why, got, step.want)
@@ -174,15 +174,15 @@ func TestAWaitStartsWhenItsReasonChanges(t *testing.T) {
 	}
 }
 
-func TestUntilOfARollout(t *testing.T) {
+func TestRolloutUntilShowsHowAWaitEnds(t *testing.T) {
 	for name, c := range map[string]struct {
 		waiting *policy.Waiting
 		want    string
 	}{
-		"nothing waits":    {nil, ""},
-		"an event ends it": {&policy.Waiting{Reason: "A"}, fleetv1.UntilEvent},
-		"time ends it":     {&policy.Waiting{Reason: "A", Until: minute(5)}, "2026-11-30T02:05:00Z"},
-		"a person ends it": {&policy.Waiting{Reason: "A", NeedsPerson: true}, "act"},
+		"nothing waits":     {nil, ""},
+		"an event ends it":  {&policy.Waiting{Reason: "A"}, fleetv1.UntilEvent},
+		"time ends it":      {&policy.Waiting{Reason: "A", Until: minute(5)}, "2026-11-30T02:05:00Z"},
+		"an action ends it": {&policy.Waiting{Reason: "A", NeedsPerson: true}, "act"},
 	} {
 		d := progressing()
 		d.Waiting = c.waiting
@@ -192,7 +192,7 @@ func TestUntilOfARollout(t *testing.T) {
 	}
 }
 
-// It starts with the first intent and ends with the last phase. A halted one waits for a person.
+// A rollout starts with its first intent and ends with its final phase. A halted rollout waits for an action.
 func TestRolloutStartsAndEnds(t *testing.T) {
 	c := newRolloutHistory()
 	d := policy.Decision{Phase: policy.PhaseProgressing}
@@ -220,7 +220,7 @@ func TestRolloutStartsAndEnds(t *testing.T) {
 	}
 }
 
-// No list grows with the fleet (law 18).
+// No list grows with the fleet (invariant "Bounded objects and writes").
 func TestRolloutListsAreLimited(t *testing.T) {
 	f := policy.Fleet{}
 	for i := range 1000 {
@@ -239,15 +239,14 @@ func TestRolloutListsAreLimited(t *testing.T) {
 	}
 }
 
-// kstatus reads these conditions.
-func TestC153_RolloutConditions(t *testing.T) {
+func TestRolloutConditionsFollowKstatus(t *testing.T) {
 	act := &policy.Waiting{Reason: "A", NeedsPerson: true}
 	cases := map[string]struct {
 		d    policy.Decision
 		want []string
 	}{
 		"planning": {policy.Decision{Phase: policy.PhasePlanning}, []string{"Reconciling"}},
-		"planning needs a person": {
+		"planning requires action": {
 			policy.Decision{Phase: policy.PhasePlanning, Waiting: act}, []string{"Reconciling", "Stalled"},
 		},
 		"progressing":             {policy.Decision{Phase: policy.PhaseProgressing}, []string{"Reconciling"}},

@@ -15,7 +15,7 @@ import (
 )
 
 // Closes reports whether a wave is closed for the first time in the new status. This is written before the next wave
-// starts: a cluster that returns later must not open the wave again (law 15).
+// starts: a cluster that returns later must not open the wave again (invariant "Fixed membership").
 func Closes(before, after fleetv1.RolloutStatus) bool {
 	closed := func(s fleetv1.RolloutStatus) int {
 		n := 0
@@ -47,7 +47,7 @@ func reportWave(s *fleetv1.RolloutStatus, w policy.Wave, state policy.WaveState,
 	s.Done += shown.Succeeded
 	s.Active += shown.Active
 	s.Failed += shown.Failed
-	if w.CatchUp || !state.Closed { // deferred clusters of a closed wave count in the catch-up wave
+	if w.CatchUp || !state.Closed { // Deferred clusters of a closed wave count in the catch-up wave.
 		s.Deferred += shown.Deferred
 	}
 }
@@ -57,14 +57,14 @@ func keepResults(s *fleetv1.RolloutStatus, before []fleetv1.WaveStatus, deleted 
 	for i := 0; i < len(before) && deleted > 0; i++ {
 		w := &s.Waves[i]
 		succeeded, failed := max(0, before[i].Succeeded-w.Succeeded), max(0, before[i].Failed-w.Failed)
-		failed = max(0, min(failed, deleted-succeeded)) // the others were retried or skipped
+		failed = max(0, min(failed, deleted-succeeded)) // The others were retried or skipped.
 		w.Succeeded, w.Failed = w.Succeeded+succeeded, w.Failed+failed
 		s.Done, s.Failed, deleted = s.Done+succeeded, s.Failed+failed, deleted-succeeded-failed
 	}
 }
 
-// AnnounceWave notes in the status of a wave that it begins soon, so that people are told once. It returns when to look again;
-// zero: after the next event. What begins within a minute is not worth a message.
+// AnnounceWave records in the status that a wave starts soon, so that users are notified once. A wave that starts
+// within a minute is not announced. It returns when to check again, or zero to wait for the next event.
 func AnnounceWave(s *fleetv1.RolloutStatus, f policy.Fleet, d policy.Decision, now time.Time) (again time.Time) {
 	name, at, again := policy.NextWave(f, d, now)
 	for i := range s.Waves {
@@ -85,8 +85,8 @@ func setWaveProgress(s *fleetv1.WaveStatus, w policy.WaveState, at metav1.Time) 
 	s.Succeeded, s.Failed, s.Active = int32(w.Succeeded), int32(w.Failed), int32(w.Active)
 	s.Pending, s.Skipped, s.Deferred = int32(w.Pending), int32(w.Skipped), int32(w.Deferred)
 	s.Waiting, _ = waiting(w.Waiting, s.Waiting, at)
-	begun := w.Active+w.Succeeded+w.Failed > 0 // a rollout may halt before its wave has started
-	if s.StartedAt == nil && s.Phase != fleetv1.WaveWaiting && (begun || s.Phase != fleetv1.WaveHalted) {
+	hasStarted := w.Active+w.Succeeded+w.Failed > 0 // A rollout may halt before its wave has started.
+	if s.StartedAt == nil && s.Phase != fleetv1.WaveWaiting && (hasStarted || s.Phase != fleetv1.WaveHalted) {
 		s.StartedAt = &at
 	}
 	if s.CompletedAt == nil && (s.Phase == fleetv1.WaveSucceeded || s.Phase == fleetv1.WaveEmpty) {
@@ -100,7 +100,7 @@ func setWaveProgress(s *fleetv1.WaveStatus, w policy.WaveState, at metav1.Time) 
 // setApprovals shows how many approvals a wave needs, and which it has.
 func setApprovals(s *fleetv1.WaveStatus, w policy.WaveState) {
 	if a := s.Approvals; s.ClosedAt != nil && a != nil && w.Approvals <= int(a.Needed) && w.Approved <= int(a.Given) {
-		return // who approved it stays known when an Approval expires or is deleted
+		return // Keep the approvers, even if an Approval expires or is deleted.
 	}
 	s.Approvals = nil
 	if w.Approvals > 0 {
@@ -132,7 +132,7 @@ func setDeadline(s *fleetv1.WaveStatus, w policy.Wave, state policy.WaveState, a
 	}
 }
 
-// ceil is a time for a status, rounded up to whole seconds.
+// ceil rounds a time up to whole seconds.
 func ceil(t time.Time) *metav1.Time {
 	return fleetv1.WholeSeconds(t.Add(time.Second - 1).Truncate(time.Second))
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// early is the status of the second wave after a decision.
+// early returns the status of the second wave after a decision.
 func (c *rolloutHistory) early(n int, w policy.Wave, state policy.WaveState) fleetv1.WaveStatus {
 	f := policy.Fleet{Waves: planned()}
 	w.Name, w.Planned = "early", 3
@@ -35,7 +35,7 @@ func TestAWaveShowsTheLimitsThatApplyNow(t *testing.T) {
 	}
 }
 
-func TestApprovalsOfAWave(t *testing.T) {
+func TestAWaveShowsRequiredAndGivenApprovals(t *testing.T) {
 	var many []string
 	for i := range 12 {
 		many = append(many, fmt.Sprint("jane", i))
@@ -57,7 +57,7 @@ func TestApprovalsOfAWave(t *testing.T) {
 	}
 }
 
-func TestAClosedWaveKeepsWhoApprovedIt(t *testing.T) {
+func TestAClosedWaveKeepsItsApprovers(t *testing.T) {
 	for _, closed := range []bool{false, true} {
 		c := newRolloutHistory()
 		c.early(1, policy.Wave{}, policy.WaveState{Approvals: 1, Approved: 1, ApprovedBy: []string{"jane"}})
@@ -72,7 +72,7 @@ func TestAClosedWaveKeepsWhoApprovedIt(t *testing.T) {
 	}
 }
 
-// TestAClosedWaveShowsApprovalsThatItsDeferredClustersNeed: a management cluster asks for more than before.
+// A management cluster raises minApprovals after the wave was closed.
 func TestAClosedWaveShowsApprovalsThatItsDeferredClustersNeed(t *testing.T) {
 	c := newRolloutHistory()
 	c.early(1, policy.Wave{}, policy.WaveState{Approvals: 1, Approved: 1, ApprovedBy: []string{"jane"}, Closed: true})
@@ -85,7 +85,7 @@ func TestAClosedWaveShowsApprovalsThatItsDeferredClustersNeed(t *testing.T) {
 	}
 }
 
-func TestLaw8_AStoredSoakNeverEndsEarly(t *testing.T) {
+func TestAStoredSoakNeverEndsEarly(t *testing.T) {
 	const part = 300 * time.Millisecond
 	got := newRolloutHistory().early(1, policy.Wave{}, policy.WaveState{
 		SoakClock: policy.Clock{Elapsed: time.Minute + part, Since: minute(5).Add(part)}, SoakUntil: minute(9).Add(part),
@@ -102,7 +102,7 @@ func TestLaw8_AStoredSoakNeverEndsEarly(t *testing.T) {
 	}
 }
 
-func TestLaw13_ADeadlineCountsWhileWorkIsAllowed(t *testing.T) {
+func TestADeadlineCountsWhileWorkIsAllowed(t *testing.T) {
 	c := newRolloutHistory()
 	var stored policy.Clock
 	step := func(n int, works bool) *fleetv1.WaveDeadline {
@@ -142,7 +142,7 @@ func TestLaw13_ADeadlineCountsWhileWorkIsAllowed(t *testing.T) {
 }
 
 // The time stays the same, even if a cluster returns later.
-func TestLaw15_AWaveIsClosedOnce(t *testing.T) {
+func TestAWaveIsClosedOnce(t *testing.T) {
 	c := newRolloutHistory()
 	before := *c.ro.Status.DeepCopy()
 	if got := c.early(1, policy.Wave{}, policy.WaveState{}); got.ClosedAt != nil || report.Closes(before, c.ro.Status) {
@@ -185,7 +185,7 @@ func TestAnEmptyCatchUpWaveIsHidden(t *testing.T) {
 	}
 }
 
-// At most twenty are listed (law 18).
+// At most twenty are listed (invariant "Bounded objects and writes").
 func TestDeferredClustersAreListed(t *testing.T) {
 	var f policy.Fleet
 	for i := range 30 {
@@ -209,7 +209,7 @@ func TestDeferredClustersAreListed(t *testing.T) {
 	}
 }
 
-func TestEvents(t *testing.T) {
+func TestMissedWindowsAndRemovedCalendarsAreWarnings(t *testing.T) {
 	missed := report.WindowMissed(policy.Missed{
 		Span:   window.Span{Start: minute(0), End: minute(60)},
 		Reason: policy.ReasonHubDown, Message: strings.Repeat("m", 2000),

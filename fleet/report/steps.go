@@ -22,7 +22,7 @@ import (
 // catalogGrace is how long a catalog may fail before its policies require action.
 const catalogGrace = 24 * time.Hour
 
-// Steps is the status of a policy with several versions.
+// Steps returns the status of a policy with several versions.
 func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.RolloutPolicyStatus {
 	p := series.Policy
 	s := fleetv1.RolloutPolicyStatus{
@@ -41,14 +41,14 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 		b := cmp.Or(step.Behind, &fleetv1.ClustersBehind{})
 		s.Behind.Count += b.Count
 		for _, path := range b.Clusters {
-			if behind[path]++; behind[path] > 1 { // in the step of its minor version, and in the next
+			if behind[path]++; behind[path] > 1 { // It is listed by the step of its minor version and by the next one.
 				s.Behind.Count--
 			} else if len(s.Behind.Clusters) < 10 {
 				s.Behind.Clusters = append(s.Behind.Clusters, path)
 			}
 		}
 	}
-	if climbing(series) { // the next step cannot judge clusters that are between two minor versions
+	if minorUpgradeRunning(series) { // The next step cannot evaluate clusters that are between two minor versions.
 		s.Ineligible, d.Ineligible = p.Status.Ineligible, nil
 	} else if len(d.Ineligible) > 0 {
 		s.Ineligible = &fleetv1.IneligibleClusters{Count: int32(len(d.Ineligible))}
@@ -67,13 +67,13 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 	return s
 }
 
-// climbing reports whether a policy that changes minor versions has a step in progress.
-func climbing(s observe.Series) bool {
+// minorUpgradeRunning reports whether a policy that changes minor versions has a step in progress.
+func minorUpgradeRunning(s observe.Series) bool {
 	return s.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow &&
 		slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.StartedAt != nil && ro.Status.EndedAt == nil })
 }
 
-// stalled is why a valid policy does not keep its clusters up to date.
+// stalled returns why a valid policy does not keep its clusters up to date.
 func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 	if s.Catalog != nil {
 		c := meta.FindStatusCondition(s.Catalog.Status.Conditions, fleetv1.ReadyCondition)
@@ -95,7 +95,7 @@ func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 	return policy.Waiting{}
 }
 
-// failing reports whether a catalog gets no new releases. It still does after a withdrawal.
+// failing reports whether a catalog has stopped receiving releases. A withdrawal alone does not stop it.
 func failing(c *fleetv1.VersionCatalog, ready *metav1.Condition) bool {
 	return ready != nil && ready.Status == metav1.ConditionFalse && (ready.Reason != fleetv1.SourceWentBackwardsReason || c.Status.Failures > 0)
 }

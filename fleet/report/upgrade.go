@@ -21,10 +21,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// Input is what Upgrade creates a status from: what was observed and what was decided.
+// Input holds the observations and the decision from which Upgrade builds a status.
 type Input struct {
 	Owners []cluster.Owner
-	// Orders are the instructions for a provider's controllers on all owners of the cluster.
+	// Orders are the instructions for a provider's controllers on all node groups of the cluster.
 	Orders []cluster.ProviderOrders
 	Step   cluster.Step
 	// Checked means that the rollout has checks.
@@ -35,11 +35,11 @@ type Input struct {
 	States map[string]string
 	// Evidence is that of the node groups, by their IDs.
 	Evidence map[string][]fleetv1.Evidence
-	// Seen means that the management cluster was read. If not, owners and machines keep their last status.
+	// Seen means that the management cluster was read. If not, node groups and machines keep their last status.
 	Seen bool
 }
 
-// Upgrade is the status of a ClusterUpgrade after a step. A time changes only when the fact that it belongs to
+// Upgrade returns the status of a ClusterUpgrade after a step. A time changes only when the fact that it belongs to
 // changes.
 func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.ClusterUpgradeStatus {
 	s := *cu.Status.DeepCopy()
@@ -89,7 +89,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	return s
 }
 
-// untilText is never empty where something waits or failed.
+// untilText returns the value of status.until. It is never empty for an upgrade that is waiting or has failed.
 func untilText(step cluster.Step) string {
 	switch {
 	case step.NeedsPerson, step.Phase == policy.Failed:
@@ -102,8 +102,8 @@ func untilText(step cluster.Step) string {
 	return fleetv1.UntilEvent
 }
 
-// machineToShow is the machine to look at. It is never empty where something waits or failed: without a look at the member it
-// is the one of before, or the owner that is next.
+// machineToShow returns the value of status.currentMachine. It is never empty for an upgrade that is waiting or has
+// failed. If the management cluster was not read, it falls back to the previous value or to the first node group.
 func machineToShow(cu *fleetv1.ClusterUpgrade, in Input) string {
 	step := in.Step
 	failed := step.Phase == policy.Failed
@@ -126,7 +126,7 @@ func setTimes(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav1.Time
 	case step.Starts && s.StartedAt == nil:
 		s.StartedAt = &at
 	case (step.Phase == policy.Pending || step.Phase == policy.Deferred) && step.Settled:
-		s.StartedAt = nil // another upgrade claimed the cluster first, or the slot was released
+		s.StartedAt = nil // Another upgrade claimed the cluster first, or the slot was released.
 	}
 	s.EndedAt = since(cluster.Final(step.Phase), s.EndedAt, at)
 }
@@ -137,8 +137,8 @@ type machineChanges struct {
 	ended   []string
 }
 
-// setProgress lists owners and machines, unfinished machines first. The duration of a machine is dropped if it ended
-// while its management cluster could not be read.
+// setProgress lists node groups and machines, unfinished machines first. The duration of a machine is dropped if it
+// ended while its management cluster could not be read.
 func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at metav1.Time) machineChanges {
 	before, owners := map[string]fleetv1.MachineProgress{}, map[string]fleetv1.OwnerProgress{}
 	for _, m := range s.Machines {
@@ -165,7 +165,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 		delete(previous, o.ID())
 		if o.Gone {
 			proven -= int(owners[o.ID()].Done)
-			s.Owners = append(s.Owners, goneOwner(o, p))
+			s.Owners = append(s.Owners, deletedGroupProgress(o, p))
 			continue
 		}
 		recordGrant(&p, o, in.Step, at)
@@ -184,21 +184,21 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 			p.Done, p.Runs = int32(o.Verified()), fleetv1.BoundTo(fleetv1.MaxText, strings.Join(o.Summary.Versions, " "))
 		}
 		proven -= int(p.Done)
-		p.Phase = ownerPhase(o, p)
+		p.Phase = groupPhase(o, p)
 		s.Owners = append(s.Owners, p)
 	}
 	for _, id := range slices.Sorted(maps.Keys(previous)) {
-		s.Owners = append(s.Owners, previous[id]) // not part of the upgrade, but its release was removed
+		s.Owners = append(s.Owners, previous[id]) // It is not part of the upgrade, but its release was removed.
 	}
-	if proven < 0 { // more than before
+	if proven < 0 { // More machines are verified than before.
 		s.LastProgressAt = &at
 	}
 	s.Machines = limitMachines(unfinished, done)
 	return changes
 }
 
-// recordGrant records an upgrade request before it is written. It forgets one that never took effect when the claim is released, since
-// the next attempt would take it for reverted.
+// recordGrant records an upgrade request before it is written. It forgets one that never took effect when the claim is
+// released, since the next attempt would treat it as reverted.
 func recordGrant(p *fleetv1.OwnerProgress, o cluster.Owner, step cluster.Step, at metav1.Time) {
 	switch {
 	case step.Action == cluster.GrantOwner && step.Owner == o.ID():
@@ -207,15 +207,16 @@ func recordGrant(p *fleetv1.OwnerProgress, o cluster.Owner, step cluster.Step, a
 			p.TemplateSince = &at
 		}
 		if o.RefreshAgain {
-			p.ClearedAt = &at // no machine has a release any more
+			p.ClearedAt = &at // No machine has a release anymore.
 		}
 	case step.Action == cluster.ReleaseClaim && o.Unconfirmed && o.Replacement.Spec == cluster.SpecOutdated:
 		p.GrantedAt = nil
 	}
 }
 
-// goneOwner is the progress of a pool that was deleted. It has no work left, and a new pool of its name starts from the beginning.
-func goneOwner(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.OwnerProgress {
+// deletedGroupProgress returns the progress of a pool that was deleted. It has no work left, and a new pool of its name starts
+// from the beginning.
+func deletedGroupProgress(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.OwnerProgress {
 	p.Phase, p.Total = fleetv1.UpgradeRemoved, 0
 	if !o.Present {
 		p.GrantedAt, p.ClearedAt, p.Written = nil, nil, false
@@ -245,7 +246,7 @@ func machineRow(
 	}
 	setMachineTimes(&row, o, m, at)
 	if row.Attempts == 0 && m.Proven.Good() && hasChanged(old, row) {
-		row.Attempts = 1 // it started and ended since the last status, which removed the count
+		row.Attempts = 1 // It started and finished since the last status, and finishing removes the attempt count.
 	}
 	return row
 }
@@ -255,21 +256,22 @@ func hasChanged(old, row fleetv1.MachineProgress) bool {
 	return old.Name != "" && (old.StartedAt != nil || old.Kubelet != row.Kubelet || old.Release != row.Release)
 }
 
-// setMachineTimes stores when a machine started and ended. A new attempt starts again. The times are removed if the
-// machine is no longer proven after its end, or if its request was withdrawn.
+// setMachineTimes stores when a machine started and ended. A new attempt resets them. The times are removed if the
+// machine is no longer verified after its end, or if its request was withdrawn.
 func setMachineTimes(row *fleetv1.MachineProgress, o cluster.Owner, m cluster.Machine, at metav1.Time) {
-	asked, ended := m.InFlight || m.Requested, m.Proven.Good() || m.Quarantined
+	requested, ended := m.InFlight || m.Requested, m.Proven.Good() || m.Quarantined
 	switch {
-	case asked && !ended && (row.StartedAt == nil || row.EndedAt != nil):
+	case requested && !ended && (row.StartedAt == nil || row.EndedAt != nil):
 		row.StartedAt, row.EndedAt = &at, nil
-	case !asked && !ended && (row.EndedAt != nil || m.Release != o.Target):
+	case !requested && !ended && (row.EndedAt != nil || m.Release != o.Target):
 		row.StartedAt, row.EndedAt = nil, nil
 	case ended && row.EndedAt == nil:
 		row.EndedAt = &at
 	}
 }
 
-// machineTotal is how many machines an owner has. Cluster API makes a new one before it removes the old one, which does not count.
+// machineTotal returns the number of machines in a node group, without the surge machines that Cluster API creates
+// during a replacement.
 func machineTotal(o cluster.Owner) int32 {
 	if o.Summary != nil {
 		return int32(o.Replicas)
@@ -280,7 +282,7 @@ func machineTotal(o cluster.Owner) int32 {
 	return int32(len(o.Machines))
 }
 
-func ownerPhase(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.UpgradePhase {
+func groupPhase(o cluster.Owner, p fleetv1.OwnerProgress) fleetv1.UpgradePhase {
 	failed := slices.ContainsFunc(o.Machines, func(m cluster.Machine) bool { return m.Quarantined })
 	switch {
 	case failed:

@@ -13,13 +13,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// TriedAgain is the status of a ClusterUpgrade that failed, when it begins anew: without attempts and errors. What is known of its
-// owners stays, since a release that was taken off them may have to be returned.
+// TriedAgain returns the status of a failed ClusterUpgrade that is retried, with its attempts and errors reset. The
+// node groups are kept, because a release that was removed from them may have to be restored.
 func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	was := *cu.Status.DeepCopy()
 	for i := range was.Owners {
 		was.Owners[i].Written = false
-		if was.Reason == policy.ReasonChangedByOther { // the operator has seen that change, and wants it overwritten
+		if was.Reason == policy.ReasonChangedByOther { // The operator has seen that change, and wants it overwritten.
 			was.Owners[i].GrantedAt = nil
 		}
 	}
@@ -28,17 +28,17 @@ func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 		Retries: cu.Spec.Retries, Starts: was.Starts, Owners: was.Owners, Windows: was.Windows,
 		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions,
 	}
-	return decidedByPerson(cu, s, now)
+	return statusAfterAction(cu, s, now)
 }
 
-// LeftOut is the status of a ClusterUpgrade that failed, when a person leaves the cluster out.
+// LeftOut returns the status of a failed ClusterUpgrade after a user has skipped the cluster.
 func LeftOut(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	s := *cu.Status.DeepCopy()
 	s.Phase, s.Reason, s.Message = fleetv1.UpgradeSkipped, policy.ReasonSkipped, skippedBy(cu)+", after it had failed"
-	return decidedByPerson(cu, s, now)
+	return statusAfterAction(cu, s, now)
 }
 
-// skipped is a step that names the action which left the cluster out, if one has.
+// skipped sets the reason and message of a step if an action has skipped the cluster.
 func skipped(cu *fleetv1.ClusterUpgrade, step cluster.Step) cluster.Step {
 	if cu.Spec.Skip && step.Phase == policy.Skipped {
 		step.Reason, step.Message = policy.ReasonSkipped, skippedBy(cu)
@@ -46,12 +46,12 @@ func skipped(cu *fleetv1.ClusterUpgrade, step cluster.Step) cluster.Step {
 	return step
 }
 
-// skippedBy says which action left a cluster out.
+// skippedBy returns a message that names the action that skipped a cluster.
 func skippedBy(cu *fleetv1.ClusterUpgrade) string {
 	return "skipped by RolloutAction " + cu.Spec.Action
 }
 
-func decidedByPerson(cu *fleetv1.ClusterUpgrade, s fleetv1.ClusterUpgradeStatus, now time.Time) fleetv1.ClusterUpgradeStatus {
+func statusAfterAction(cu *fleetv1.ClusterUpgrade, s fleetv1.ClusterUpgradeStatus, now time.Time) fleetv1.ClusterUpgradeStatus {
 	at := metav1.NewTime(now.Truncate(time.Second))
 	s.ObservedGeneration, s.Since, s.Until = cu.Generation, &at, ""
 	setSummary(cu, &s)

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-func TestLaw18OnlyWhatCanBeReadAgainMayWait(t *testing.T) {
+func TestOnlyRecoverableProgressMayBeWrittenLate(t *testing.T) {
 	type status = fleetv1.ClusterUpgradeStatus
 	at := new(metav1.Unix(1_800_000_000, 0))
 	before := status{Phase: fleetv1.UpgradeProgressing, Reason: policy.ReasonUpgrading, Owners: []fleetv1.OwnerProgress{{Name: "cp"}}}
@@ -22,17 +22,17 @@ func TestLaw18OnlyWhatCanBeReadAgainMayWait(t *testing.T) {
 		change func(*status)
 		want   bool
 	}{
-		"a machine is done":          {func(s *status) { s.Owners[0].Done, s.Attempts = 1, 1 }, true},
-		"all is read once more":      {func(s *status) { s.Phase = fleetv1.UpgradeVerifying }, true},
-		"it starts":                  {func(s *status) { s.StartedAt = at }, false},
-		"the first owner is granted": {func(s *status) { s.Owners[0].GrantedAt = at }, false},
-		"a release is taken off":     {func(s *status) { s.Owners[0].PreviousRelease = "channel=old" }, false},
-		"releases were cleared":      {func(s *status) { s.Owners[0].ClearedAt = at }, false},
-		"a machine fails":            {func(s *status) { s.LastError = "no disk" }, false},
-		"it is tried again":          {func(s *status) { s.Attempts = 2 }, false},
-		"the intent has changed":     {func(s *status) { s.ObservedGeneration++ }, false},
-		"it waits for the rollout":   {func(s *status) { s.Reason = policy.ReasonWindowUnknown }, false},
-		"it has ended":               {func(s *status) { s.Phase = fleetv1.UpgradeSucceeded }, false},
+		"a machine is done":               {func(s *status) { s.Owners[0].Done, s.Attempts = 1, 1 }, true},
+		"the final verification starts":   {func(s *status) { s.Phase = fleetv1.UpgradeVerifying }, true},
+		"it starts":                       {func(s *status) { s.StartedAt = at }, false},
+		"the first node group is started": {func(s *status) { s.Owners[0].GrantedAt = at }, false},
+		"a release is removed":            {func(s *status) { s.Owners[0].PreviousRelease = "channel=old" }, false},
+		"releases were cleared":           {func(s *status) { s.Owners[0].ClearedAt = at }, false},
+		"a machine fails":                 {func(s *status) { s.LastError = "no disk" }, false},
+		"it is retried":                   {func(s *status) { s.Attempts = 2 }, false},
+		"the intent has changed":          {func(s *status) { s.ObservedGeneration++ }, false},
+		"it waits for the rollout":        {func(s *status) { s.Reason = policy.ReasonWindowUnknown }, false},
+		"it has ended":                    {func(s *status) { s.Phase = fleetv1.UpgradeSucceeded }, false},
 	} {
 		after := before.DeepCopy()
 		c.change(after)
@@ -42,7 +42,8 @@ func TestLaw18OnlyWhatCanBeReadAgainMayWait(t *testing.T) {
 	}
 }
 
-// Else the next try would count as a rewrite, and the hub would give way to Git before it has answered once.
+// Otherwise the next attempt would count as a rewrite, and the hub would yield to a GitOps tool before a single write
+// has succeeded.
 func TestARefusedWriteIsNeitherGrantNorRewrite(t *testing.T) {
 	before := fleetv1.ClusterUpgradeStatus{Owners: []fleetv1.OwnerProgress{{Name: "cp"}}}
 	after := before.DeepCopy()

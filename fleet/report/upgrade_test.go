@@ -53,7 +53,7 @@ func waitingMachine(name string) cluster.Machine {
 	return cluster.Machine{Name: name, Kubelet: "v1.33.4"}
 }
 
-// working is the input in the middle of a control plane upgrade.
+// working returns the input in the middle of a control plane upgrade.
 func working(machines ...cluster.Machine) report.Input {
 	return report.Input{
 		Seen: true, Claimed: true, States: map[string]string{"cp-2": "InProgress"},
@@ -75,7 +75,7 @@ func inFlight(name string) cluster.Machine {
 	}
 }
 
-func TestUpgradeShowsOwnersAndMachines(t *testing.T) {
+func TestUpgradeShowsNodeGroupsAndMachines(t *testing.T) {
 	h := newHistory()
 	pools := cluster.Owner{Kind: "MachineDeployment", Name: "md", Role: cluster.Workers, Replicas: 1}
 	pools.Machines = []cluster.Machine{waitingMachine("md-1")}
@@ -110,16 +110,16 @@ func TestUpgradeShowsOwnersAndMachines(t *testing.T) {
 }
 
 func TestAMachineUpgradedBetweenTwoReportsHasOneAttempt(t *testing.T) {
-	asked := cluster.Machine{Name: "cp-1", Requested: true, Kubelet: "v1.33.9"}
+	requested := cluster.Machine{Name: "cp-1", Requested: true, Kubelet: "v1.33.9"}
 	for name, tc := range map[string]struct {
 		before []cluster.Machine
 		want   int32
 	}{
-		"it ran an older version":     {[]cluster.Machine{waitingMachine("cp-1")}, 1},
-		"it was asked":                {[]cluster.Machine{asked}, 1},
-		"it was tried twice":          {[]cluster.Machine{{Name: "cp-1", InFlight: true, Kubelet: "v1.33.4", Attempts: 2}}, 2},
-		"it was there before us":      {[]cluster.Machine{proven("cp-1")}, 0},
-		"it was never seen otherwise": {nil, 0},
+		"it ran an older version":      {[]cluster.Machine{waitingMachine("cp-1")}, 1},
+		"its upgrade was requested":    {[]cluster.Machine{requested}, 1},
+		"it was tried twice":           {[]cluster.Machine{{Name: "cp-1", InFlight: true, Kubelet: "v1.33.4", Attempts: 2}}, 2},
+		"it was already at the target": {[]cluster.Machine{proven("cp-1")}, 0},
+		"it was never seen otherwise":  {nil, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHistory()
@@ -148,10 +148,10 @@ func TestUpgradeStatusIsStable(t *testing.T) {
 		"ended":                         ended,
 		"starting":                      granting,
 		"more machines than are listed": many,
-		"a member that is not read": {
+		"a management cluster that is not read": {
 			Step: cluster.Step{Phase: policy.Holding, Reason: policy.ReasonMemberUnreachable},
 		},
-		"a machine whose attempts are over": working(cluster.Machine{Name: "cp-1", Quarantined: true, Attempts: 3}),
+		"a machine with no attempts left": working(cluster.Machine{Name: "cp-1", Quarantined: true, Attempts: 3}),
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHistory()
@@ -165,7 +165,7 @@ func TestUpgradeStatusIsStable(t *testing.T) {
 
 func TestSinceChangesWithPhaseAndReason(t *testing.T) {
 	h := newHistory()
-	say := func(n int, phase policy.ClusterPhase, reason, message string) *metav1.Time {
+	emit := func(n int, phase policy.ClusterPhase, reason, message string) *metav1.Time {
 		return h.report(n, report.Input{Step: cluster.Step{Phase: phase, Reason: reason, Message: message}}).Since
 	}
 	for _, c := range []struct {
@@ -173,11 +173,11 @@ func TestSinceChangesWithPhaseAndReason(t *testing.T) {
 		want *metav1.Time
 		why  string
 	}{
-		{say(0, policy.Pending, "Waiting", "a"), at(0), "the first"},
-		{say(1, policy.Pending, "Waiting", "b"), at(0), "another message"},
-		{say(2, policy.Progressing, "Waiting", "b"), at(2), "another phase"},
-		{say(3, policy.Progressing, "Upgrading", "b"), at(3), "another reason"},
-		{say(4, policy.Progressing, "Upgrading", "b"), at(3), "the same"},
+		{emit(0, policy.Pending, "Waiting", "a"), at(0), "the first"},
+		{emit(1, policy.Pending, "Waiting", "b"), at(0), "another message"},
+		{emit(2, policy.Progressing, "Waiting", "b"), at(2), "another phase"},
+		{emit(3, policy.Progressing, "Upgrading", "b"), at(3), "another reason"},
+		{emit(4, policy.Progressing, "Upgrading", "b"), at(3), "the same"},
 	} {
 		if !c.got.Equal(c.want) {
 			t.Errorf("%s: since %s, want %s", c.why, c.got, c.want)
@@ -256,7 +256,7 @@ func TestAnUnreachableClusterKeepsItsLastStatus(t *testing.T) {
 	}
 }
 
-// No list and no text grows with the cluster (law 18). Unfinished machines are first.
+// No list and no text grows with the cluster (invariant "Bounded objects and writes"). Unfinished machines are first.
 func TestUpgradeListsAreLimited(t *testing.T) {
 	l := working()
 	long := strings.Repeat("ä", 3*fleetv1.MaxMessage)
@@ -288,7 +288,7 @@ func TestUpgradeListsAreLimited(t *testing.T) {
 	}
 }
 
-func TestOwnerPhase(t *testing.T) {
+func TestNodeGroupPhaseFollowsItsMachines(t *testing.T) {
 	bad := cluster.Machine{Name: "b", Quarantined: true, Attempts: 3}
 	left := waitingMachine("b")
 	of := func(replicas int, granted bool, machines ...cluster.Machine) cluster.Owner {
@@ -299,13 +299,13 @@ func TestOwnerPhase(t *testing.T) {
 		owner cluster.Owner
 		want  fleetv1.UpgradePhase
 	}{
-		"not granted":              {of(2, false, proven("a"), left), fleetv1.UpgradePending},
-		"granted by somebody else": {foreign, fleetv1.UpgradePending},
-		"granted":                  {of(2, true, proven("a"), left), fleetv1.UpgradeProgressing},
-		"all done":                 {of(1, true, proven("a")), fleetv1.UpgradeSucceeded},
-		"all done, one is missing": {of(2, false, proven("a")), fleetv1.UpgradePending},
-		"one is given up":          {of(2, true, proven("a"), bad), fleetv1.UpgradeFailed},
-		"no machine asked for":     {of(0, false), fleetv1.UpgradeSucceeded},
+		"not granted":               {of(2, false, proven("a"), left), fleetv1.UpgradePending},
+		"granted by another client": {foreign, fleetv1.UpgradePending},
+		"granted":                   {of(2, true, proven("a"), left), fleetv1.UpgradeProgressing},
+		"all done":                  {of(1, true, proven("a")), fleetv1.UpgradeSucceeded},
+		"all done, one is missing":  {of(2, false, proven("a")), fleetv1.UpgradePending},
+		"one is quarantined":        {of(2, true, proven("a"), bad), fleetv1.UpgradeFailed},
+		"zero replicas":             {of(0, false), fleetv1.UpgradeSucceeded},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -317,8 +317,8 @@ func TestOwnerPhase(t *testing.T) {
 	}
 }
 
-// The column MACHINE of a cluster that waits or failed always names where to look.
-func TestLaw17TheMachineToLookAt(t *testing.T) {
+// The MACHINE column is never empty for a cluster that is waiting or has failed.
+func TestCurrentMachineNamesTheMachineToInspect(t *testing.T) {
 	step := func(phase policy.ClusterPhase, current, next string) report.Input {
 		return report.Input{Seen: true, Step: cluster.Step{Phase: phase, CurrentMachine: current, NextMachine: next}}
 	}
@@ -327,13 +327,13 @@ func TestLaw17TheMachineToLookAt(t *testing.T) {
 		inputs []report.Input
 		want   string
 	}{
-		"the one in flight":             {[]report.Input{step(policy.Progressing, "cp-2", "cp-1")}, "cp-2"},
-		"the one that is next":          {[]report.Input{step(policy.Pending, "", "cp-1")}, "cp-1"},
-		"the one that failed, for good": {[]report.Input{step(policy.Failed, "cp-2", "cp-1"), step(policy.Failed, "", "cp-1")}, "cp-2"},
-		"the last one that was seen":    {[]report.Input{step(policy.Progressing, "cp-2", ""), unseen}, "cp-2"},
-		"the owner, of one never seen":  {[]report.Input{unseen}, "CK8sControlPlane/cp"},
-		"none of one that is done":      {[]report.Input{step(policy.Progressing, "cp-2", ""), step(policy.Succeeded, "", "")}, ""},
-		"none while all are proven":     {[]report.Input{step(policy.Verifying, "", "")}, ""},
+		"the one in progress":                           {[]report.Input{step(policy.Progressing, "cp-2", "cp-1")}, "cp-2"},
+		"the one that is next":                          {[]report.Input{step(policy.Pending, "", "cp-1")}, "cp-1"},
+		"the one that failed permanently":               {[]report.Input{step(policy.Failed, "cp-2", "cp-1"), step(policy.Failed, "", "cp-1")}, "cp-2"},
+		"the last one that was seen":                    {[]report.Input{step(policy.Progressing, "cp-2", ""), unseen}, "cp-2"},
+		"the node group, if the cluster was never read": {[]report.Input{unseen}, "CK8sControlPlane/cp"},
+		"none for a finished upgrade":                   {[]report.Input{step(policy.Progressing, "cp-2", ""), step(policy.Succeeded, "", "")}, ""},
+		"none while all are verified":                   {[]report.Input{step(policy.Verifying, "", "")}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHistory()
@@ -348,8 +348,8 @@ func TestLaw17TheMachineToLookAt(t *testing.T) {
 	}
 }
 
-// kstatus reads these conditions. An upgrade that has used up its attempts is not Reconciling for ever.
-func TestC153_UpgradeConditions(t *testing.T) {
+// An upgrade that has exhausted its attempts does not stay Reconciling.
+func TestUpgradeConditionsFollowKstatus(t *testing.T) {
 	cases := map[string]struct {
 		step cluster.Step
 		want []string
@@ -358,7 +358,7 @@ func TestC153_UpgradeConditions(t *testing.T) {
 		"progressing": {cluster.Step{Phase: policy.Progressing, Reason: "Upgrading"}, []string{"Reconciling"}},
 		"verifying":   {cluster.Step{Phase: policy.Verifying, Reason: "Confirming"}, []string{"Reconciling"}},
 		"holding":     {cluster.Step{Phase: policy.Holding, Reason: "OnHold"}, []string{"Reconciling"}},
-		"held until a person": {
+		"held until an action": {
 			cluster.Step{Phase: policy.Holding, Reason: "OnHold", NeedsPerson: true}, []string{"Reconciling", "Stalled"},
 		},
 		"succeeded":             {cluster.Step{Phase: policy.Succeeded, Reason: "Proven"}, []string{"Ready"}},
@@ -399,20 +399,20 @@ func holding(conditions []metav1.Condition) []string {
 	return is
 }
 
-func TestUntil(t *testing.T) {
+func TestUpgradeUntilShowsHowAWaitEnds(t *testing.T) {
 	cases := map[string]struct {
 		step cluster.Step
 		want string
 	}{
-		"an event ends it":   {cluster.Step{Phase: policy.Progressing}, "event"},
-		"its turn ends it":   {cluster.Step{Phase: policy.Pending}, "event"},
-		"it is deferred":     {cluster.Step{Phase: policy.Deferred}, "event"},
-		"it failed":          {cluster.Step{Phase: policy.Failed}, "act"},
-		"it succeeded":       {cluster.Step{Phase: policy.Succeeded}, ""},
-		"it was left out":    {cluster.Step{Phase: policy.Skipped}, ""},
-		"time ends it":       {cluster.Step{WaitUntil: minute(5)}, "2026-11-30T02:05:00Z"},
-		"a person ends it":   {cluster.Step{NeedsPerson: true}, "act"},
-		"a person, not time": {cluster.Step{NeedsPerson: true, WaitUntil: minute(5)}, "act"},
+		"an event ends it":                     {cluster.Step{Phase: policy.Progressing}, "event"},
+		"its turn ends it":                     {cluster.Step{Phase: policy.Pending}, "event"},
+		"it is deferred":                       {cluster.Step{Phase: policy.Deferred}, "event"},
+		"it failed":                            {cluster.Step{Phase: policy.Failed}, "act"},
+		"it succeeded":                         {cluster.Step{Phase: policy.Succeeded}, ""},
+		"it was skipped":                       {cluster.Step{Phase: policy.Skipped}, ""},
+		"time ends it":                         {cluster.Step{WaitUntil: minute(5)}, "2026-11-30T02:05:00Z"},
+		"an action ends it":                    {cluster.Step{NeedsPerson: true}, "act"},
+		"an action takes precedence over time": {cluster.Step{NeedsPerson: true, WaitUntil: minute(5)}, "act"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {

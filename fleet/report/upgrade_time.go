@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// Worked is how long work on a cluster was allowed since the last machine ended.
+// Worked returns how long work on a cluster was allowed since the last machine ended.
 func Worked(s fleetv1.ClusterUpgradeStatus) policy.Clock {
 	return policy.Clock{Elapsed: time.Duration(s.RunSeconds) * time.Second, Since: fleetv1.Instant(s.RunningSince)}
 }
@@ -33,7 +33,7 @@ func setWorkTime(s *fleetv1.ClusterUpgradeStatus, allowed, restart bool, at meta
 	s.RunSeconds, s.RunningSince = int64(c.Elapsed/time.Second), fleetv1.WholeSeconds(c.Since)
 }
 
-// Blocked is for how long no machine of a cluster could begin for a reason that is the cluster's own.
+// Blocked returns how long a problem in the cluster itself has prevented its machines from starting.
 func Blocked(s fleetv1.ClusterUpgradeStatus) policy.Clock {
 	return policy.Clock{Elapsed: time.Duration(s.BlockedSeconds) * time.Second, Since: fleetv1.Instant(s.BlockedSince)}
 }
@@ -45,9 +45,9 @@ func setBlockedTime(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav
 }
 
 // countWindows counts the periods in which machines were allowed to start and one did.
-func countWindows(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, began bool, at metav1.Time) {
+func countWindows(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, machineStarted bool, at metav1.Time) {
 	open := mayStart(cu, at.Time)
-	if began && s.CurrentWindow == nil && (open || s.Windows == 0) {
+	if machineStarted && s.CurrentWindow == nil && (open || s.Windows == 0) {
 		s.Windows++
 		s.CurrentWindow = &at
 	}
@@ -62,8 +62,8 @@ func mayStart(cu *fleetv1.ClusterUpgrade, now time.Time) bool {
 }
 
 // setOutsideWindow reports machines that ended outside a window while their management cluster could not be read, so
-// that the exact time is unknown (law 10). The condition is Unknown while that may happen, True if it did, and removed
-// if it did not.
+// that the exact time is unknown (invariant "Stop between machines"). The condition is Unknown while that may happen,
+// True if it did, and removed if it did not.
 func setOutsideWindow(
 	cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, seen bool, ended []string, at metav1.Time,
 ) {
@@ -71,13 +71,13 @@ func setOutsideWindow(
 		setOutsideWindowCondition(cu, s, status, reason, message, at)
 	}
 	before := meta.FindStatusCondition(s.Conditions, fleetv1.OutsideWindowCondition)
-	atWork := slices.IndexFunc(s.Machines, func(m fleetv1.MachineProgress) bool {
+	inProgress := slices.IndexFunc(s.Machines, func(m fleetv1.MachineProgress) bool {
 		return m.StartedAt != nil && m.EndedAt == nil
 	})
 	switch {
-	case !seen && s.StartedAt != nil && atWork >= 0 && !mayStart(cu, at.Time) && before == nil:
+	case !seen && s.StartedAt != nil && inProgress >= 0 && !mayStart(cu, at.Time) && before == nil:
 		set(metav1.ConditionUnknown, fleetv1.NotObservedReason, fmt.Sprintf("machine %s was being upgraded at the start deadline, and "+
-			"its management cluster is unreachable", s.Machines[atWork].Name))
+			"its management cluster is unreachable", s.Machines[inProgress].Name))
 	case !seen || before == nil || before.Reason != fleetv1.NotObservedReason:
 	case len(ended) == 0:
 		meta.RemoveStatusCondition(&s.Conditions, fleetv1.OutsideWindowCondition)
@@ -88,8 +88,9 @@ func setOutsideWindow(
 	}
 }
 
-// lateAfter is how much later than notAfter a machine may be created before that is reported: its pool is held at that instant.
-const lateAfter = time.Minute
+// lateGracePeriod is the grace period after notAfter before a new machine is reported as late. Its pool is only held at
+// notAfter.
+const lateGracePeriod = time.Minute
 
 // reportLateMachines reports machines that Cluster API has created after the maintenance window. It continues while the hub is down, and
 // always in a control plane. The condition is Unknown while a control plane may continue after its upgrade has stopped.
@@ -117,8 +118,8 @@ func reportLateMachines(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeSta
 }
 
 func windowEnd(cu *fleetv1.ClusterUpgrade, now time.Time) time.Time {
-	if cu.Spec.WindowEnd == nil && cu.Spec.NotAfter != nil && !mayStart(cu, now) { // as earlier releases have stored it
-		return cu.Spec.NotAfter.Add(lateAfter)
+	if cu.Spec.WindowEnd == nil && cu.Spec.NotAfter != nil && !mayStart(cu, now) { // Earlier releases stored no windowEnd.
+		return cu.Spec.NotAfter.Add(lateGracePeriod)
 	}
 	return fleetv1.Instant(cu.Spec.WindowEnd)
 }
@@ -175,7 +176,7 @@ func limitMachines(unfinished, done []fleetv1.MachineProgress) []fleetv1.Machine
 	return append(unfinished, done[:min(len(done), fleetv1.MaxMachines-len(unfinished))]...)
 }
 
-// notStarted is 1 for a machine that has not started, else 0.
+// notStarted returns 1 for a machine that has not started, else 0.
 func notStarted(m fleetv1.MachineProgress) int {
 	if m.StartedAt == nil {
 		return 1
@@ -183,7 +184,7 @@ func notStarted(m fleetv1.MachineProgress) int {
 	return 0
 }
 
-// endTime is when a machine ended; zero if it was never seen to start.
+// endTime returns when a machine ended, or zero if it was never seen to start.
 func endTime(m fleetv1.MachineProgress) time.Time {
 	if m.EndedAt == nil || m.StartedAt == nil {
 		return time.Time{}
@@ -191,7 +192,7 @@ func endTime(m fleetv1.MachineProgress) time.Time {
 	return m.EndedAt.Time
 }
 
-// since returns when a fact became true, given its stored time; nil if it is false.
+// since returns when a fact became true, given its stored time, or nil if it is false.
 func since(holds bool, stored *metav1.Time, now metav1.Time) *metav1.Time {
 	if !holds {
 		return nil

@@ -26,8 +26,7 @@ type clock struct {
 
 func clockOf(s fleetv1.ClusterUpgradeStatus) clock { return clock{s.RunSeconds / 60, s.RunningSince} }
 
-// It stops while the upgrade is held, and restarts with each machine that ends.
-func TestLaw13TheProgressClock(t *testing.T) {
+func TestTheProgressClockStopsWhileHeldAndRestartsWithEachMachine(t *testing.T) {
 	h := newHistory()
 	at1 := func(works bool, machines ...cluster.Machine) report.Input {
 		l := working(machines...)
@@ -62,8 +61,7 @@ func TestLaw13TheProgressClock(t *testing.T) {
 	}
 }
 
-// The time after which a cluster that cannot continue is deferred.
-func TestLaw15TheBlockedClock(t *testing.T) {
+func TestBlockedTimeIsCountedTowardsDeferral(t *testing.T) {
 	h := newHistory()
 	step := func(phase policy.ClusterPhase, blocked bool) report.Input {
 		return report.Input{Step: cluster.Step{Phase: phase, Reason: policy.ReasonClusterUnhealthy, Blocked: blocked}}
@@ -87,8 +85,8 @@ func TestLaw15TheBlockedClock(t *testing.T) {
 	}
 }
 
-// What is left on a cluster that was deferred as it was must be taken back later (law 11).
-func TestLaw11ADeferredClusterForgetsThatItBeganOnlyWhenNothingIsLeft(t *testing.T) {
+// Annotations that remain on a deferred cluster must be removed later (invariant "Nothing is left behind").
+func TestADeferredClusterKeepsItsStartTimeUntilCleanupIsDone(t *testing.T) {
 	h := newHistory()
 	h.report(0, report.Input{Step: cluster.Step{Phase: policy.Progressing, Starts: true}})
 	deferred := report.Input{Step: cluster.Step{Phase: policy.Deferred, Reason: policy.ReasonAccessReadOnly}}
@@ -101,7 +99,7 @@ func TestLaw11ADeferredClusterForgetsThatItBeganOnlyWhenNothingIsLeft(t *testing
 	}
 }
 
-func TestC133NoTimeIsCountedTwiceWhenTheClockStepsBack(t *testing.T) {
+func TestNoTimeIsCountedTwiceWhenTheClockStepsBack(t *testing.T) {
 	h := newHistory()
 	l := working(inFlight("cp-1"))
 	l.Step.WorkAllowed, l.Step.Starts = true, true
@@ -147,7 +145,7 @@ func TestWindowsAreCounted(t *testing.T) {
 	}
 }
 
-func TestLaw10MachinesThatEndUnobservedOutsideAWindowAreReported(t *testing.T) {
+func TestMachinesThatEndUnobservedOutsideAWindowAreReported(t *testing.T) {
 	away := report.Input{Claimed: true, Step: cluster.Step{Phase: policy.Holding, Reason: policy.ReasonMemberUnreachable}}
 	busy, ended := working(inFlight("cp-1"), waitingMachine("cp-2")), working(proven("cp-1"), waitingMachine("cp-2"))
 	type look struct {
@@ -159,7 +157,7 @@ func TestLaw10MachinesThatEndUnobservedOutsideAWindowAreReported(t *testing.T) {
 		inputs []look
 		want   string
 	}{
-		"it ended while nobody looked": {
+		"it ended while unreachable": {
 			[]look{{61, fleetv1.IntentRun, away}, {90, fleetv1.IntentHold, away}, {120, fleetv1.IntentHold, ended}},
 			"True OutsideWindow: machines cp-1 finished between 2026-11-30T03:01:00Z and 2026-11-30T04:00:00Z, while their management " +
 				"cluster was unreachable and no machine was allowed to start",
@@ -169,14 +167,14 @@ func TestLaw10MachinesThatEndUnobservedOutsideAWindowAreReported(t *testing.T) {
 			"True OutsideWindow: machines cp-1 finished between 2026-11-30T03:10:00Z and 2026-11-30T04:00:00Z, while their management " +
 				"cluster was unreachable and no machine was allowed to start",
 		},
-		"nobody inputs yet": {
+		"it is still unreachable": {
 			[]look{{61, fleetv1.IntentRun, away}},
 			"Unknown NotObserved: machine cp-1 was being upgraded at the start deadline, and its management cluster is unreachable",
 		},
-		"it is still at work":              {[]look{{61, fleetv1.IntentHold, away}, {120, fleetv1.IntentHold, busy}}, ""},
-		"it ended before the window did":   {[]look{{30, fleetv1.IntentRun, away}, {50, fleetv1.IntentRun, ended}}, ""},
-		"it was seen to end":               {[]look{{61, fleetv1.IntentHold, busy}, {90, fleetv1.IntentHold, ended}}, ""},
-		"nothing was at work when it went": {[]look{{20, fleetv1.IntentRun, ended}, {61, fleetv1.IntentHold, away}}, ""},
+		"it is still in progress":                            {[]look{{61, fleetv1.IntentHold, away}, {120, fleetv1.IntentHold, busy}}, ""},
+		"it ended before the window did":                     {[]look{{30, fleetv1.IntentRun, away}, {50, fleetv1.IntentRun, ended}}, ""},
+		"it was seen to end":                                 {[]look{{61, fleetv1.IntentHold, busy}, {90, fleetv1.IntentHold, ended}}, ""},
+		"nothing was in progress when it became unreachable": {[]look{{20, fleetv1.IntentRun, ended}, {61, fleetv1.IntentHold, away}}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHistory()
@@ -204,7 +202,7 @@ func TestLaw10MachinesThatEndUnobservedOutsideAWindowAreReported(t *testing.T) {
 	}
 }
 
-// It is timed until it is removed, also while the management cluster does not answer.
+// The deferral is timed until it is removed, even while the management cluster is unreachable.
 func TestADeferralByTheOwnerIsTimed(t *testing.T) {
 	h := newHistory()
 	deferred := func(seen, deferred bool) report.Input {
@@ -232,7 +230,7 @@ func TestADeferralByTheOwnerIsTimed(t *testing.T) {
 }
 
 // A machine whose end was not observed has no start.
-func TestTheTimesOfMachines(t *testing.T) {
+func TestMachineStartAndEndTimesAreRecorded(t *testing.T) {
 	row := func(h *history) fleetv1.MachineProgress { return h.cu.Status.Machines[0] }
 	one := func(m cluster.Machine) report.Input {
 		l := working(m)
@@ -242,14 +240,14 @@ func TestTheTimesOfMachines(t *testing.T) {
 	away := report.Input{Claimed: true, Step: cluster.Step{Phase: policy.Holding, Reason: policy.ReasonMemberUnreachable}}
 	sick := cluster.Machine{Name: "cp-1", Release: "t"}
 	for name, c := range map[string]struct {
-		inputs       []report.Input
-		began, ended *metav1.Time
+		inputs                []report.Input
+		machineStarted, ended *metav1.Time
 	}{
-		"begun and proven":           {[]report.Input{one(inFlight("cp-1")), one(proven("cp-1"))}, at(0), at(1)},
-		"refreshed and proven later": {[]report.Input{one(inFlight("cp-1")), one(sick), one(proven("cp-1"))}, at(0), at(2)},
-		"proven all along":           {[]report.Input{one(proven("cp-1"))}, nil, at(0)},
-		"its end was not seen":       {[]report.Input{one(inFlight("cp-1")), away, one(proven("cp-1"))}, nil, at(2)},
-		"its request was taken back": {[]report.Input{one(inFlight("cp-1")), one(waitingMachine("cp-1"))}, nil, nil},
+		"started and verified":         {[]report.Input{one(inFlight("cp-1")), one(proven("cp-1"))}, at(0), at(1)},
+		"refreshed and verified later": {[]report.Input{one(inFlight("cp-1")), one(sick), one(proven("cp-1"))}, at(0), at(2)},
+		"verified from the start":      {[]report.Input{one(proven("cp-1"))}, nil, at(0)},
+		"its end was not seen":         {[]report.Input{one(inFlight("cp-1")), away, one(proven("cp-1"))}, nil, at(2)},
+		"its request was revoked":      {[]report.Input{one(inFlight("cp-1")), one(waitingMachine("cp-1"))}, nil, nil},
 		"unhealthy for a while later": {
 			[]report.Input{one(inFlight("cp-1")), one(proven("cp-1")), one(sick), one(proven("cp-1"))}, nil, at(3),
 		},
@@ -262,8 +260,8 @@ func TestTheTimesOfMachines(t *testing.T) {
 			for i, l := range c.inputs {
 				h.report(i, l)
 			}
-			if got := row(h); !got.StartedAt.Equal(c.began) || !got.EndedAt.Equal(c.ended) {
-				t.Errorf("from %s to %s, want from %s to %s", got.StartedAt, got.EndedAt, c.began, c.ended)
+			if got := row(h); !got.StartedAt.Equal(c.machineStarted) || !got.EndedAt.Equal(c.ended) {
+				t.Errorf("from %s to %s, want from %s to %s", got.StartedAt, got.EndedAt, c.machineStarted, c.ended)
 			}
 		})
 	}
@@ -292,7 +290,7 @@ func TestMachinesInProgressAndTheLastFinishedAreListed(t *testing.T) {
 	}
 }
 
-func TestC152PartOfAClusterIsCountedAndNoSuccess(t *testing.T) {
+func TestAPartlyUpgradedClusterIsCountedButHasNotSucceeded(t *testing.T) {
 	owner := func(role cluster.Role, name string, machines ...cluster.Machine) cluster.Owner {
 		return cluster.Owner{Kind: "K", Name: name, Role: role, Replicas: len(machines), Machines: machines}
 	}
@@ -311,8 +309,8 @@ func TestC152PartOfAClusterIsCountedAndNoSuccess(t *testing.T) {
 	}
 }
 
-// Cluster API goes on by itself while the hub does not run.
-func TestMachinesThatWereMadeTooLateAreNamed(t *testing.T) {
+// Cluster API continues to replace machines while the hub is down.
+func TestMachinesCreatedAfterTheWindowAreNamed(t *testing.T) {
 	h := newHistory()
 	h.cu.Spec.Intent, h.cu.Spec.NotAfter = fleetv1.IntentHold, at(10)
 	made := func(name string, minute int) cluster.Machine {

@@ -127,8 +127,8 @@ func TestThePolicyReportsItsState(t *testing.T) {
 		return meta.FindStatusCondition(p.Status.Conditions, fleetv1.ReadyCondition)
 	}
 	for name, refused := range map[string]struct {
-		target fleetv1.Target
-		says   string
+		target      fleetv1.Target
+		wantMessage string
 	}{
 		"a target that cannot be read": {fleetv1.Target{Channel: new("latest/stable")}, "for example"},
 		"a file that may not be installed": {
@@ -141,7 +141,7 @@ func TestThePolicyReportsItsState(t *testing.T) {
 			h := newHub(t, p)
 			h.reconcilePolicy()
 			c := ready(h)
-			if c.Status != metav1.ConditionFalse || c.Reason != fleetv1.InvalidReason || !strings.Contains(c.Message, refused.says) {
+			if c.Status != metav1.ConditionFalse || c.Reason != fleetv1.InvalidReason || !strings.Contains(c.Message, refused.wantMessage) {
 				t.Errorf("%+v", c)
 			}
 			if got := h.allRollouts(); len(got) != 0 {

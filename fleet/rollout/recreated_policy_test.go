@@ -16,10 +16,10 @@ import (
 // Recreating a policy with the same target does not override a cancellation.
 func TestARecreatedPolicyInheritsACancellation(t *testing.T) {
 	for name, c := range map[string]struct {
-		finished bool
-		target   fleetv1.Target
-		starts   bool
-		says     string
+		finished    bool
+		target      fleetv1.Target
+		starts      bool
+		wantMessage string
 	}{
 		"after its rollout was cancelled": {false, first, false, "; to upgrade anyway: windlass restart "},
 		"after its rollout succeeded":     {true, first, true, ""},
@@ -54,7 +54,7 @@ func TestARecreatedPolicyInheritsACancellation(t *testing.T) {
 			if started := len(h.allRollouts()) == 2; started != c.starts {
 				t.Errorf("started: %t", started)
 			}
-			if !c.starts && !(strings.HasPrefix(is, "Cancelled: ") && strings.HasSuffix(is, c.says+old+" -n fleet")) {
+			if !c.starts && !(strings.HasPrefix(is, "Cancelled: ") && strings.HasSuffix(is, c.wantMessage+old+" -n fleet")) {
 				t.Errorf("it says %s", is)
 			}
 			h.createAction("anew", old, fleetv1.VerbRestart)

@@ -14,9 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// Surplus returns the Rollouts of a policy that are no longer kept: those that have ended, beyond the newest ones. The
-// newest Rollout, or the newest of each step, is always kept, and so is one without a record. While the newest is being planned all are kept: its plan
-// may leave out clusters that failed in the one before.
+// Surplus returns the ended Rollouts of a policy that exceed its history limit. The newest Rollout, the newest of each
+// step, and any Rollout without a record are always kept. While the newest is being planned all are kept, because its
+// plan may exclude clusters that failed in the previous one.
 func Surplus(rollouts []*fleetv1.Rollout, records []metav1.PartialObjectMetadata, limit int) []*fleetv1.Rollout {
 	recorded := map[string]bool{}
 	for i := range records {

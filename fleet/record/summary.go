@@ -16,8 +16,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// describe fills in what is about the whole rollout: the policy, the end, the totals, and what people did.
-func describe(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutStatus) {
+// setSummary sets the fields that concern the whole rollout: the policy, the result, the totals, and the actions,
+// Approvals and Freezes.
+func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutStatus) {
 	ro := h.Rollout
 	r.Policy, r.Target, r.Version = ro.Spec.Policy.Name, observe.Text(ro.Spec.Target), ro.Spec.Target.Version
 	r.Settings, r.Digest, r.Action = s.Settings, s.Digest, ro.Spec.Action
@@ -57,7 +58,7 @@ func approvals(all []*fleetv1.Approval) []fleetv1.RecordedApproval {
 	return list[max(0, len(list)-fleetv1.MaxRecordedActs):]
 }
 
-// freezes are those that covered clusters of the rollout between its creation and its end.
+// freezes returns the Freezes that covered clusters of the rollout between its creation and its end.
 func freezes(h observe.Hub, end time.Time) []fleetv1.RecordedFreeze {
 	covering := map[string]bool{}
 	for _, fz := range observe.Fleet(h).Freezes {

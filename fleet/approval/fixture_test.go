@@ -27,11 +27,11 @@ import (
 
 const namespace = "fleet"
 
-// noon is when the tests begin.
+// noon is when the tests start.
 var noon = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
 
-// world is a hub with Approvals.
-type world struct {
+// fixture is a hub with Approvals.
+type fixture struct {
 	t *testing.T
 	// hub has the objects. The controller reads the admission policy from cache, which a test can let fall behind.
 	hub, cache client.Client
@@ -40,23 +40,23 @@ type world struct {
 	approvals  *approval.Reconciler
 }
 
-func newWorld(t *testing.T, objects ...client.Object) *world {
+func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	t.Helper()
 	hub := fakeapi.Hub(t, objects...).WithReturnManagedFields().Build()
-	w := &world{t: t, hub: hub, cache: hub, clock: clocktesting.NewFakeClock(noon)}
+	w := &fixture{t: t, hub: hub, cache: hub, clock: clocktesting.NewFakeClock(noon)}
 	w.restart()
 	return w
 }
 
 // replaceObjects gives the hub other objects, without a restart.
-func (w *world) replaceObjects(objects ...client.Object) {
+func (w *fixture) replaceObjects(objects ...client.Object) {
 	w.t.Helper()
-	w.hub = newWorld(w.t, objects...).hub
+	w.hub = newFixture(w.t, objects...).hub
 	w.cache, w.authors.Live, w.approvals.Hub = w.hub, w.hub, w.hub
 }
 
-// restart makes a new controller, which remembers nothing.
-func (w *world) restart() {
+// restart replaces the controller with one that has no state.
+func (w *fixture) restart() {
 	w.authors = &approval.Authors{Hub: reader{&w.cache}, Live: w.hub}
 	w.approvals = &approval.Reconciler{
 		Hub: w.hub, Clock: w.clock, Authors: w.authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: w.clock},
@@ -75,7 +75,7 @@ func (r reader) List(ctx context.Context, l client.ObjectList, opts ...client.Li
 }
 
 // reconcile reconciles an Approval once, reads it again, and returns the RequeueAfter.
-func (w *world) reconcile(a *fleetv1.Approval) time.Duration {
+func (w *fixture) reconcile(a *fleetv1.Approval) time.Duration {
 	w.t.Helper()
 	key := client.ObjectKeyFromObject(a)
 	result, err := w.approvals.Reconcile(w.t.Context(), reconcile.Request{NamespacedName: key})
@@ -89,7 +89,7 @@ func (w *world) reconcile(a *fleetv1.Approval) time.Duration {
 }
 
 // status reconciles an Approval and returns its condition as "<status> <reason>: <message>".
-func (w *world) status(a *fleetv1.Approval) (text string, requeueAfter time.Duration) {
+func (w *fixture) status(a *fleetv1.Approval) (text string, requeueAfter time.Duration) {
 	w.t.Helper()
 	w.clock.Step(ratelimit.Interval)
 	requeueAfter = w.reconcile(a)
@@ -128,14 +128,13 @@ func admissionObjects(t *testing.T) (*admissionv1.ValidatingAdmissionPolicy, *ad
 	return p, b
 }
 
-// installed returns both as a list.
 func installed(t *testing.T) []client.Object {
 	t.Helper()
 	p, b := admissionObjects(t)
 	return []client.Object{p, b}
 }
 
-// newApproval is for wave rest of rollout k8s, created at noon.
+// newApproval returns an Approval for wave rest of rollout k8s, created at noon.
 func newApproval(name, by string) *fleetv1.Approval {
 	return &fleetv1.Approval{
 		ObjectMeta: metav1.ObjectMeta{
@@ -147,7 +146,7 @@ func newApproval(name, by string) *fleetv1.Approval {
 	}
 }
 
-// planned is the rollout k8s, whose wave rest needs an Approval.
+// planned returns the rollout k8s, whose wave rest needs an Approval.
 func planned() *fleetv1.Rollout {
 	return &fleetv1.Rollout{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "k8s", UID: "uid-k8s", Generation: 1},
@@ -162,7 +161,7 @@ func planned() *fleetv1.Rollout {
 }
 
 // statusOf returns the condition of an Approval that is not stored.
-func statusOf(t *testing.T, w *world, a *fleetv1.Approval) string {
+func statusOf(t *testing.T, w *fixture, a *fleetv1.Approval) string {
 	t.Helper()
 	unverified, err := w.authors.Unverified(t.Context(), []*fleetv1.Approval{a})
 	if err != nil {

@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
-// ended is a Rollout of the policy k8s that has ended.
+// ended returns a Rollout of the policy k8s that has ended.
 func ended(name string, created int) *fleetv1.Rollout {
 	ro := rollout(name, created)
 	ro.UID, ro.Spec.Number = types.UID(name), int64(created)
@@ -31,7 +31,7 @@ func ended(name string, created int) *fleetv1.Rollout {
 	return ro
 }
 
-// kept is the metadata of a part of a record.
+// kept returns the metadata of a part of a record.
 func kept(rollout string, part, created int) metav1.PartialObjectMetadata {
 	m := metav1.PartialObjectMetadata{ObjectMeta: object(record.Name(rollout, part), created)}
 	m.Labels = map[string]string{observe.PolicyLabel: "k8s", observe.RolloutLabel: rollout}
@@ -46,7 +46,7 @@ func names[T client.Object](list []T) []string {
 	return texts
 }
 
-func TestSurplusRollouts(t *testing.T) {
+func TestEndedRolloutsBeyondTheLimitAreSurplus(t *testing.T) {
 	going := ended("going", 2)
 	going.Status.EndedAt = nil
 	planned, planning := ended("planned", 3), ended("planning", 3)
@@ -82,7 +82,7 @@ func TestSurplusRollouts(t *testing.T) {
 	}
 }
 
-func TestExpiredRecords(t *testing.T) {
+func TestOldRecordsExpireUnlessStillNeeded(t *testing.T) {
 	records := []metav1.PartialObjectMetadata{
 		kept("c", 1, 4), kept("c", 2, 3), kept("b", 1, 2), kept("a", 2, 1), kept("a", 1, 1),
 	}
@@ -110,7 +110,7 @@ func TestExpiredRecords(t *testing.T) {
 	}
 }
 
-func TestTheKeeperDeletesWhatIsNotKept(t *testing.T) {
+func TestTheKeeperDeletesSurplusRolloutsAndExpiredRecords(t *testing.T) {
 	p := &fleetv1.RolloutPolicy{ObjectMeta: object("k8s", 0), Spec: fleetv1.RolloutPolicySpec{HistoryLimit: new(int32(1))}}
 	another := ended("another", 1)
 	another.Labels[observe.PolicyLabel] = "other"
