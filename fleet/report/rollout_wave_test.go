@@ -209,7 +209,7 @@ func TestDeferredClustersAreListed(t *testing.T) {
 	}
 }
 
-func TestMissedWindowsAndRemovedCalendarsAreWarnings(t *testing.T) {
+func TestEventsDescribeMissedWindowsAndRemovedCalendars(t *testing.T) {
 	missed := report.WindowMissed(policy.Missed{
 		Span:   window.Span{Start: minute(0), End: minute(60)},
 		Reason: policy.ReasonHubDown, Message: strings.Repeat("m", 2000),

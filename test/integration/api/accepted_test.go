@@ -19,11 +19,11 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Each entry changes the least object of its kind to another form that the hub understands.
+// Each entry changes the minimal object of its kind to another form that the hub understands.
 var _ = DescribeTable("is accepted", func(ctx SpecContext, kind, change string) {
-	Expect(try(ctx, strict, object(kind, least(kind), change))).To(Succeed())
+	Expect(dryRunCreate(ctx, strict, object(kind, minimal(kind), change))).To(Succeed())
 },
-	Entry("the least policy", "RolloutPolicy", ``),
+	Entry("the minimal policy", "RolloutPolicy", ``),
 	Entry("a channel with the version that must be reached", "RolloutPolicy", `target: {version: v1.33.9}`),
 	Entry("a channel that is a track alone", "RolloutPolicy", `target: {channel: "1.33"}`),
 	Entry("a channel with a branch", "RolloutPolicy", `target: {channel: 1.33-classic/stable/fix-1}`),
@@ -48,7 +48,7 @@ var _ = DescribeTable("is accepted", func(ctx SpecContext, kind, change string) 
 	Entry("all clusters", "RolloutPolicy", `clusters: {selector: null, all: true}`),
 	Entry("an empty selector with all: true", "RolloutPolicy", `clusters: {selector: {matchLabels: null}, all: true}`),
 	Entry("canaries by selector", "RolloutPolicy", `canaries: {names: null, selector: {matchLabels: {tier: canary}}}`),
-	Entry("no canaries, said", "RolloutPolicy", `canaries: {names: null, none: true}`),
+	Entry("explicitly no canaries", "RolloutPolicy", `canaries: {names: null, none: true}`),
 	Entry("every kind of wave", "RolloutPolicy", `
 waves:
 - {name: named, names: [mgmt-a/shop/eu-2], maxConcurrency: 1, maxFailures: 0}
@@ -61,7 +61,7 @@ waves:
 	Entry("one that upgrades clusters that are behind", "RolloutPolicy", `catchUp: {behind: Upgrade}`),
 	Entry("the deprecated fields of a policy", "RolloutPolicy", `catchUp: {lateJoiners: Include, drift: Report}`),
 	Entry("a policy that keeps its newest rollout alone", "RolloutPolicy", `historyLimit: 0`),
-	Entry("the budget that counts what was seen", "RolloutPolicy", `failureBudget: Observed`),
+	Entry("the budget that counts observed failures", "RolloutPolicy", `failureBudget: Observed`),
 	Entry("every upgrade setting", "RolloutPolicy", `
 upgrade:
   order: WorkersOnly
@@ -71,9 +71,9 @@ upgrade:
   machine: {timeout: 1h30m, maxAttempts: 5, backoff: 90s}`),
 	Entry("durations as Go writes them", "RolloutPolicy", `upgrade: {machine: {timeout: 1h0m1.5s, backoff: 0s}}`),
 
-	Entry("the least management cluster", "ManagementCluster", ``),
-	Entry("one with the controllers that it has", "ManagementCluster", `{engine: Hub, refresh: Provider}`),
-	Entry("one whose nodes the hub asks", "ManagementCluster", `{engine: null, refresh: K8sd}`),
+	Entry("the minimal management cluster", "ManagementCluster", ``),
+	Entry("one that uses its installed providers", "ManagementCluster", `{engine: Hub, refresh: Provider}`),
+	Entry("one whose nodes the hub calls directly", "ManagementCluster", `{engine: null, refresh: K8sd}`),
 	Entry("one with an agent and without refresh", "ManagementCluster", `{engine: Agent}`),
 	Entry("one with deprecated values", "ManagementCluster", `{engine: Provider, grant: Machine}`),
 	Entry("one whose token the hub renews", "ManagementCluster", `{renewToken: true}`),
@@ -87,24 +87,24 @@ minApprovals: 10
 policiesFrom: {from: Same}`),
 )
 
-var _ = Describe("what is left out", func() {
+var _ = Describe("an omitted field", func() {
 	It("gives a management cluster read-only access", func(ctx SpecContext) {
-		mc := object("ManagementCluster", leastManagementCluster, ``)
-		Expect(try(ctx, strict, mc)).To(Succeed())
+		mc := object("ManagementCluster", minimalManagementCluster, ``)
+		Expect(dryRunCreate(ctx, strict, mc)).To(Succeed())
 		Expect(mc.Object["spec"]).To(HaveKeyWithValue("access", "ReadOnly"))
 	})
 
-	It("lets the hub upgrade through the controllers that a management cluster has", func(ctx SpecContext) {
-		mc := object("ManagementCluster", leastManagementCluster, ``)
-		Expect(try(ctx, strict, mc)).To(Succeed())
+	It("lets the hub upgrade through the providers of a management cluster", func(ctx SpecContext) {
+		mc := object("ManagementCluster", minimalManagementCluster, ``)
+		Expect(dryRunCreate(ctx, strict, mc)).To(Succeed())
 		Expect(mc.Object["spec"]).To(And(HaveKeyWithValue("engine", "Hub"), HaveKeyWithValue("refresh", "Provider")))
 	})
 
-	It("is left out of a policy that the API server stores, so that Git and hub see the same", func(ctx SpecContext) {
-		policy := object("RolloutPolicy", leastPolicy, `upgrade: {machine: {}}`)
-		asked := policy.DeepCopy()
-		Expect(try(ctx, strict, policy)).To(Succeed())
-		Expect(policy.Object["spec"]).To(Equal(asked.Object["spec"]))
+	It("is not defaulted in a stored policy, so that Git and the hub agree", func(ctx SpecContext) {
+		policy := object("RolloutPolicy", minimalPolicy, `upgrade: {machine: {}}`)
+		submitted := policy.DeepCopy()
+		Expect(dryRunCreate(ctx, strict, policy)).To(Succeed())
+		Expect(policy.Object["spec"]).To(Equal(submitted.Object["spec"]))
 	})
 })
 
@@ -127,12 +127,12 @@ var _ = Describe("the samples", func() {
 			for document := range strings.SplitSeq(string(data), "\n---\n") {
 				sample := &unstructured.Unstructured{}
 				Expect(yaml.UnmarshalStrict([]byte(document), &sample.Object)).To(Succeed())
-				Expect(try(ctx, strict, sample)).To(Succeed())
+				Expect(dryRunCreate(ctx, strict, sample)).To(Succeed())
 			}
 		})
 	}
 
-	It("are there for each kind that people write", func() {
+	It("exist for each kind that users write", func() {
 		Expect(files).To(ContainElements(
 			HaveSuffix("/managementcluster.yaml"), HaveSuffix("/rolloutpolicy.yaml"), HaveSuffix("/maintenancecalendar.yaml"),
 			HaveSuffix("/freeze.yaml"), HaveSuffix("/approval.yaml"), HaveSuffix("/rolloutaction.yaml"), HaveSuffix("/kustomization.yaml")))
@@ -141,7 +141,7 @@ var _ = Describe("the samples", func() {
 	})
 })
 
-// A typed client must be able to write what the types can say: nothing that Go adds on its own is refused.
+// A typed client must be able to write any valid object, so fields that Go serializes by default must be accepted.
 var _ = It("accepts a policy from Go", func(ctx SpecContext) {
 	policy := &fleetv1.RolloutPolicy{}
 	policy.Namespace, policy.Name = "fleet", "typed"
@@ -152,7 +152,7 @@ var _ = It("accepts a policy from Go", func(ctx SpecContext) {
 		Waves:    []fleetv1.Wave{{Name: "rest", Rest: new(true)}},
 		AnyTime:  new(true),
 	}
-	Expect(try(ctx, strict, policy)).To(Succeed())
+	Expect(dryRunCreate(ctx, strict, policy)).To(Succeed())
 	policy.Spec.AnyTime = nil
-	Expect(apierrors.IsInvalid(try(ctx, strict, policy))).To(BeTrue())
+	Expect(apierrors.IsInvalid(dryRunCreate(ctx, strict, policy))).To(BeTrue())
 })

@@ -17,121 +17,121 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Each entry changes the least calendar. The answer names the field, repeats the text, and says what is accepted.
-var _ = DescribeTable("a MaintenanceCalendar is refused with the field and a form that works",
+// Each entry changes the minimal calendar. The error names the field, the value and an accepted form.
+var _ = DescribeTable("a MaintenanceCalendar is refused with the field and an accepted form",
 	func(ctx SpecContext, change, field, words string) {
-		err := try(ctx, strict, object("MaintenanceCalendar", leastCalendar, change))
+		err := dryRunCreate(ctx, strict, object("MaintenanceCalendar", minimalCalendar, change))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(asWorded(words)))))
 	},
 
-	Entry("C028: windows left out", `windows: null`, "spec.windows",
+	Entry("windows omitted", `windows: null`, "spec.windows",
 		"is required, for example [{schedule: 0 2 * * 6, duration: 4h}]"),
-	Entry("C028: an empty list of windows", `windows: []`, "spec.windows", "is required, for example "),
-	Entry("C028: days, which there are none of", `windows: [{schedule: 0 2 * * 6, duration: 4h, days: []}]`, "spec.windows[]",
+	Entry("an empty list of windows", `windows: []`, "spec.windows", "is required, for example "),
+	Entry("days, which there are none of", `windows: [{schedule: 0 2 * * 6, duration: 4h, days: []}]`, "spec.windows[]",
 		`unknown field "days"; known fields: duration, rrule, schedule`),
-	Entry("C028: days that are null", `windows: [{schedule: 0 2 * * 6, duration: 4h, days: null}]`, "spec.windows[]",
+	Entry("days that are null", `windows: [{schedule: 0 2 * * 6, duration: 4h, days: null}]`, "spec.windows[]",
 		`unknown field "days"; known fields: duration, rrule, schedule`),
-	Entry("a window of nothing", `windows: [{duration: 4h}]`, "spec.windows[0]",
+	Entry("an empty window", `windows: [{duration: 4h}]`, "spec.windows[0]",
 		"exactly one of schedule and rrule is required, for example {schedule: 0 2 * * 6, duration: 4h}"),
 	Entry("a window of two recurrences", `windows: [{schedule: 0 2 * * 6, rrule: "RRULE:FREQ=DAILY;BYHOUR=2", duration: 4h}]`,
 		"spec.windows[0]", "exactly one of schedule and rrule is required"),
-	Entry("more windows than anybody reads",
+	Entry("too many windows",
 		`windows: [`+strings.Repeat(`{schedule: 0 2 * * 6, duration: 4h},`, 21)+`]`, "spec.windows", "must have at most 20 items"),
 
-	Entry("C035: no duration", `windows: [{schedule: 0 2 * * 6}]`, "spec.windows[0].duration",
+	Entry("no duration", `windows: [{schedule: 0 2 * * 6}]`, "spec.windows[0].duration",
 		"is required, for example 4h"),
-	Entry("C035: a duration of zero", window1("0 2 * * 6", "0s"), "spec.windows[0].duration",
+	Entry("a duration of zero", singleWindow("0 2 * * 6", "0s"), "spec.windows[0].duration",
 		"must be a duration from 15m to 744h, for example 4h, 90m"),
-	Entry("C035: a duration below zero", window1("0 2 * * 6", "-1h"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
-	Entry("C035: a duration below the floor", window1("0 2 * * 6", "30s"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
-	Entry("C035: a duration above the ceiling", window1("0 2 * * 6", "10000h"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
-	Entry("a duration in words", window1("0 2 * * 6", "4 hours"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
+	Entry("a duration below zero", singleWindow("0 2 * * 6", "-1h"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
+	Entry("a duration below the floor", singleWindow("0 2 * * 6", "30s"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
+	Entry("a duration above the ceiling", singleWindow("0 2 * * 6", "10000h"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
+	Entry("a duration in words", singleWindow("0 2 * * 6", "4 hours"), "spec.windows[0].duration", "must be a duration from 15m to 744h"),
 
-	Entry("C011: both day fields", window1("0 2 1-7 * 0", "2h"), "spec.windows[0].schedule",
+	Entry("both day fields", singleWindow("0 2 1-7 * 0", "2h"), "spec.windows[0].schedule",
 		"must not set both day fields, because cron matches either of them; write * in one, or for the first Sunday use rrule: "+
 			"RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"),
-	Entry("C011: both day fields, one with a step", window1("0 2 */2 * 1-5", "2h"), "spec.windows[0].schedule", "must not set both day fields"),
-	Entry("C012: SUN#1", window1("0 2 * * SUN#1", "2h"), "spec.windows[0].schedule",
+	Entry("both day fields, one with a step", singleWindow("0 2 */2 * 1-5", "2h"), "spec.windows[0].schedule", "must not set both day fields"),
+	Entry("SUN#1", singleWindow("0 2 * * SUN#1", "2h"), "spec.windows[0].schedule",
 		"the day of the week must be 0 to 6 or sun to sat, without # and L, for example 0 or mon-fri, and 1-6,0 for 1-7; "+
 			"for the first Sunday use rrule: RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"),
-	Entry("C012: L", window1("0 2 L * *", "2h"), "spec.windows[0].schedule",
+	Entry("L", singleWindow("0 2 L * *", "2h"), "spec.windows[0].schedule",
 		"the day of the month must be 1 to 31, without L and W, for example *, 1 or 1-7; for the last day use rrule: RRULE:FREQ=MONTHLY;BYMONTHDAY=-1;BYHOUR=2"),
-	Entry("a date that no year has", window1("0 2 30 2 *", "2h"), "spec.windows[0].schedule", "no year has this date; write 0 2 28 2 *"),
-	Entry("C012: a macro", window1("@weekly", "2h"), "spec.windows[0].schedule",
+	Entry("a date that no year has", singleWindow("0 2 30 2 *", "2h"), "spec.windows[0].schedule", "no year has this date; write 0 2 28 2 *"),
+	Entry("a macro", singleWindow("@weekly", "2h"), "spec.windows[0].schedule",
 		"macros are not supported; write 0 0 * * 0 for @weekly"),
-	Entry("C012: six fields", window1("0 0 2 * * 0", "2h"), "spec.windows[0].schedule",
+	Entry("six fields", singleWindow("0 0 2 * * 0", "2h"), "spec.windows[0].schedule",
 		"must have five fields: minute, hour, day, month and weekday, for example 0 2 * * 6"),
-	Entry("C012: a zone in the schedule", window1("TZ=EST 0 2 * * 0", "2h"), "spec.windows[0].schedule",
+	Entry("a zone in the schedule", singleWindow("TZ=EST 0 2 * * 0", "2h"), "spec.windows[0].schedule",
 		"the time zone belongs in spec.timeZone; write 0 2 * * 6"),
-	Entry("C012: a zone in the schedule, as cron's own", window1("CRON_TZ=UTC 0 2 * * 0", "2h"), "spec.windows[0].schedule",
+	Entry("a zone in the schedule, as cron's own", singleWindow("CRON_TZ=UTC 0 2 * * 0", "2h"), "spec.windows[0].schedule",
 		"the time zone belongs in spec.timeZone"),
-	Entry("C024: an hour of 24", window1("* 7-24 * * 0-6", "2h"), "spec.windows[0].schedule",
+	Entry("an hour of 24", singleWindow("* 7-24 * * 0-6", "2h"), "spec.windows[0].schedule",
 		"the hour must be 0 to 23, for example 2, 22,23 or 0-5"),
-	Entry("a minute of 60", window1("60 2 * * *", "2h"), "spec.windows[0].schedule", "the minute must be 0 to 59, for example 0, 0,30 or */15"),
-	Entry("a 32nd", window1("0 2 32 * *", "2h"), "spec.windows[0].schedule", "the day of the month must be 1 to 31"),
-	Entry("a month that is none", window1("0 2 * sept *", "2h"), "spec.windows[0].schedule",
+	Entry("a minute of 60", singleWindow("60 2 * * *", "2h"), "spec.windows[0].schedule", "the minute must be 0 to 59, for example 0, 0,30 or */15"),
+	Entry("a 32nd", singleWindow("0 2 32 * *", "2h"), "spec.windows[0].schedule", "the day of the month must be 1 to 31"),
+	Entry("an invalid month", singleWindow("0 2 * sept *", "2h"), "spec.windows[0].schedule",
 		"the month must be 1 to 12 or jan to dec, for example *, 6 or jan-mar"),
-	Entry("C025: a range of days that wraps", `
+	Entry("a range of days that wraps", `
 windows:
 - {schedule: 0 2 * * 6, duration: 4h}
 - {schedule: 0 2 * * 0, duration: 4h}
 - {schedule: 0 0 * * sat-sun, duration: 4h}`, "spec.windows[2].schedule",
 		`Invalid value: "0 0 * * sat-sun": schedule: a range of days or months must not end before it starts; write sat,sun for sat-sun, and nov,dec,jan for nov-jan`),
-	Entry("C025: a range to the Sunday after", `
+	Entry("a range to the Sunday after", `
 windows:
 - {schedule: 0 2 * * 6, duration: 4h}
 - {schedule: 0 2 * * 0, duration: 4h}
 - {schedule: 30 10 * * 1-7, duration: 4h}`, "spec.windows[2].schedule",
 		`Invalid value: "30 10 * * 1-7": schedule: the day of the week must be 0 to 6 or sun to sat, without # and L, `+
 			`for example 0 or mon-fri, and 1-6,0 for 1-7`),
-	Entry("C025: a range of hours over midnight", window1("0 22-5 * * *", "1h"), "spec.windows[0].schedule",
+	Entry("a range of hours over midnight", singleWindow("0 22-5 * * *", "1h"), "spec.windows[0].schedule",
 		"a range must not end before it starts; write 22,23,0-5 for 22-5"),
-	Entry("an rrule that is none", `windows: [{rrule: every Sunday, duration: 2h}]`, "spec.windows[0].rrule",
+	Entry("an invalid rrule", `windows: [{rrule: every Sunday, duration: 2h}]`, "spec.windows[0].rrule",
 		"must be an RFC 5545 rule that repeats daily or less often, for example RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2"),
 	Entry("an rrule of hours", `windows: [{rrule: "RRULE:FREQ=HOURLY", duration: 2h}]`, "spec.windows[0].rrule", "daily or less often"),
 
-	Entry("C030: an empty zone", `timeZone: ""`, "spec.timeZone",
+	Entry("an empty zone", `timeZone: ""`, "spec.timeZone",
 		"must be UTC or a region of the IANA time zone database, for example Europe/Berlin or America/New_York"),
-	Entry("C030: Local", `timeZone: Local`, "spec.timeZone", "for example Europe/Berlin or America/New_York"),
-	Entry("C030: local", `timeZone: local`, "spec.timeZone", "for example Europe/Berlin or America/New_York"),
-	Entry("C032: EST", `timeZone: EST`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
-	Entry("C032: GMT+2", `timeZone: GMT+2`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
-	Entry("C032: UTC+02:00", `timeZone: UTC+02:00`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
-	Entry("C032: Etc/GMT-2", `timeZone: Etc/GMT-2`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("Local", `timeZone: Local`, "spec.timeZone", "for example Europe/Berlin or America/New_York"),
+	Entry("local", `timeZone: local`, "spec.timeZone", "for example Europe/Berlin or America/New_York"),
+	Entry("EST", `timeZone: EST`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("GMT+2", `timeZone: GMT+2`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("UTC+02:00", `timeZone: UTC+02:00`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
+	Entry("Etc/GMT-2", `timeZone: Etc/GMT-2`, "spec.timeZone", "offsets and abbreviations do not follow daylight saving time"),
 	Entry("a zone that is a path", `timeZone: /etc/passwd`, "spec.timeZone", "must be UTC or a region"),
-	Entry("a zone that climbs", `timeZone: Europe/../Local`, "spec.timeZone", "must be UTC or a region"),
+	Entry("a zone with a parent directory", `timeZone: Europe/../Local`, "spec.timeZone", "must be UTC or a region"),
 	Entry("a zone with a blank", `timeZone: "Europe/Berlin "`, "spec.timeZone", "must be UTC or a region"),
 	Entry("a zone with a line break", `timeZone: "Europe/Berlin\n"`, "spec.timeZone", "must be UTC or a region"),
-	Entry("a zone and where to take it from", `{timeZone: UTC, timeZoneFrom: Cluster}`, "spec.timeZone",
+	Entry("both timeZone and timeZoneFrom", `{timeZone: UTC, timeZoneFrom: Cluster}`, "spec.timeZone",
 		"cannot be combined with timeZoneFrom; omit both for UTC"),
-	Entry("a zone from somewhere else", `timeZoneFrom: Node`, "spec.timeZoneFrom", `supported values: "Cluster"`),
+	Entry("an unknown timeZoneFrom", `timeZoneFrom: Node`, "spec.timeZoneFrom", `supported values: "Cluster"`),
 
-	Entry("an exclusion of nothing", `exclusions: [{reason: holidays}]`, "spec.exclusions[0]",
+	Entry("an empty exclusion", `exclusions: [{reason: holidays}]`, "spec.exclusions[0]",
 		"exactly one of schedule, rrule, and from with to is required, for example {from: 2026-12-24, to: 2026-12-26}"),
-	Entry("an exclusion that recurs and does not",
+	Entry("an exclusion with both a recurrence and dates",
 		`exclusions: [{schedule: 0 0 1 * *, duration: 24h, from: 2026-12-24, to: 2026-12-26}]`, "spec.exclusions[0]",
 		"exactly one of schedule, rrule, and from with to is required"),
 	Entry("an exclusion without an end", `exclusions: [{from: 2026-12-24}]`, "spec.exclusions[0]", "from and to are required together"),
-	Entry("an exclusion without a beginning", `exclusions: [{to: 2026-12-24}]`, "spec.exclusions[0]", "from and to are required together"),
+	Entry("an exclusion without a start", `exclusions: [{to: 2026-12-24}]`, "spec.exclusions[0]", "from and to are required together"),
 	Entry("an exclusion that recurs without a duration", `exclusions: [{schedule: 0 0 1 * *}]`, "spec.exclusions[0].duration",
 		"is required with schedule and rrule, and not allowed without them, for example {schedule: 0 0 1 * *, duration: 24h}"),
 	Entry("an exclusion of dates with a duration", `exclusions: [{from: 2026-12-24, to: 2026-12-26, duration: 24h}]`,
 		"spec.exclusions[0].duration", "is required with schedule and rrule, and not allowed without them"),
-	Entry("C027: 12-hour text", `exclusions: [{from: "04:00pm", to: "9:04pm"}]`, "spec.exclusions[0].from",
+	Entry("12-hour text", `exclusions: [{from: "04:00pm", to: "9:04pm"}]`, "spec.exclusions[0].from",
 		"from and to must each be a date or an RFC 3339 time, for example 2026-12-24 or 2026-12-24T18:00:00+01:00"),
-	Entry("C027: a bare hour", `exclusions: [{from: "4", to: 2026-12-26}]`, "spec.exclusions[0].from", "must each be a date or an RFC 3339 time"),
-	Entry("C027: 24:00", `exclusions: [{from: "2026-12-24T24:00:00Z", to: "2026-12-26T00:00:00Z"}]`, "spec.exclusions[0].from",
+	Entry("a bare hour", `exclusions: [{from: "4", to: 2026-12-26}]`, "spec.exclusions[0].from", "must each be a date or an RFC 3339 time"),
+	Entry("24:00", `exclusions: [{from: "2026-12-24T24:00:00Z", to: "2026-12-26T00:00:00Z"}]`, "spec.exclusions[0].from",
 		"must each be a date or an RFC 3339 time"),
-	Entry("C027: a time without seconds", `exclusions: [{from: "2026-12-24T04:00Z", to: "2026-12-26T00:00:00Z"}]`,
+	Entry("a time without seconds", `exclusions: [{from: "2026-12-24T04:00Z", to: "2026-12-26T00:00:00Z"}]`,
 		"spec.exclusions[0].from", "must each be a date or an RFC 3339 time"),
-	Entry("C027: a time without a zone", `exclusions: [{from: "2026-12-24T04:00:00", to: "2026-12-26T00:00:00Z"}]`,
+	Entry("a time without a zone", `exclusions: [{from: "2026-12-24T04:00:00", to: "2026-12-26T00:00:00Z"}]`,
 		"spec.exclusions[0].from", "must each be a date or an RFC 3339 time"),
-	Entry("C027: a blank before it", `exclusions: [{from: " 2026-12-24", to: 2026-12-26}]`, "spec.exclusions[0].from",
+	Entry("a blank before it", `exclusions: [{from: " 2026-12-24", to: 2026-12-26}]`, "spec.exclusions[0].from",
 		"must each be a date or an RFC 3339 time"),
-	Entry("C027: a date as others write it", `exclusions: [{from: 24.12.2026, to: 26.12.2026}]`, "spec.exclusions[0].from",
+	Entry("a date in another format", `exclusions: [{from: 24.12.2026, to: 26.12.2026}]`, "spec.exclusions[0].from",
 		"must each be a date or an RFC 3339 time"),
-	Entry("C027: a date that there is not", `exclusions: [{from: 2026-02-30, to: 2026-03-02}]`, "spec.exclusions[0].from",
+	Entry("a date that does not exist", `exclusions: [{from: 2026-02-30, to: 2026-03-02}]`, "spec.exclusions[0].from",
 		"must each be a date or an RFC 3339 time"),
 	Entry("a date and an instant", `exclusions: [{from: 2026-12-24, to: "2026-12-26T00:00:00Z"}]`, "spec.exclusions[0].to",
 		"from and to must both be dates, or both be times"),
@@ -140,31 +140,31 @@ windows:
 	Entry("instants that run backwards, in their zones",
 		`exclusions: [{from: "2026-12-24T18:00:00+01:00", to: "2026-12-24T17:00:00Z"}]`, "spec.exclusions[0].to",
 		"must be later than from"),
-	Entry("C025: a wrapping range in an exclusion", `exclusions: [{schedule: 0 0 * * fri-mon, duration: 24h}]`,
+	Entry("a wrapping range in an exclusion", `exclusions: [{schedule: 0 0 * * fri-mon, duration: 24h}]`,
 		"spec.exclusions[0].schedule", "a range of days or months must not end before it starts"),
 )
 
 var _ = DescribeTable("a MaintenanceCalendar is accepted", func(ctx SpecContext, change string) {
-	Expect(try(ctx, strict, object("MaintenanceCalendar", leastCalendar, change))).To(Succeed())
+	Expect(dryRunCreate(ctx, strict, object("MaintenanceCalendar", minimalCalendar, change))).To(Succeed())
 },
-	Entry("C030: without a zone, which is UTC", ``),
-	Entry("C030: of UTC, said", `timeZone: UTC`),
-	Entry("C032: of a region", `timeZone: America/New_York`),
+	Entry("without a zone, which is UTC", ``),
+	Entry("with an explicit UTC zone", `timeZone: UTC`),
+	Entry("of a region", `timeZone: America/New_York`),
 	Entry("of a region in three parts", `timeZone: America/Argentina/Buenos_Aires`),
 	Entry("of each cluster's zone", `timeZoneFrom: Cluster`),
-	Entry("C012: with 7 for Sunday", window1("0 2 * * 7", "2h")),
-	Entry("C011: with the first Sunday as an rrule", `windows: [{rrule: "RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2", duration: 2h}]`),
+	Entry("with 7 for Sunday", singleWindow("0 2 * * 7", "2h")),
+	Entry("with the first Sunday as an rrule", `windows: [{rrule: "RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2", duration: 2h}]`),
 	Entry("with an rrule of several lines",
 		`windows: [{rrule: "DTSTART;TZID=Europe/Berlin:20261018T023000\nRRULE:FREQ=WEEKLY;BYDAY=SU\nEXDATE:20261101T023000", duration: 2h}]`),
-	Entry("C035: from the floor", window1("0 2 * * 6", "15m")),
-	Entry("C035: to the ceiling", window1("0 2 * * 6", "744h")),
+	Entry("with the minimum duration", singleWindow("0 2 * * 6", "15m")),
+	Entry("with the maximum duration", singleWindow("0 2 * * 6", "744h")),
 	Entry("with one whole day off", `exclusions: [{from: 2026-12-24, to: 2026-12-24}]`),
 	Entry("with hours off", `exclusions: [{from: "2026-12-24T18:00:00+01:00", to: "2026-12-24T17:00:01Z", reason: handover}]`),
-	Entry("that binds clusters by itself", `clusterSelector: {matchLabels: {tier: prod}}`),
+	Entry("with a clusterSelector", `clusterSelector: {matchLabels: {tier: prod}}`),
 )
 
-var _ = It("C029: the last window of a calendar cannot be taken out", func(ctx SpecContext) {
-	calendar := object("MaintenanceCalendar", leastCalendar, ``)
+var _ = It("the last window of a calendar cannot be removed", func(ctx SpecContext) {
+	calendar := object("MaintenanceCalendar", minimalCalendar, ``)
 	calendar.SetName("last-window")
 	create(ctx, calendar)
 	for _, windows := range []string{`[]`, `null`} {
@@ -174,19 +174,19 @@ var _ = It("C029: the last window of a calendar cannot be taken out", func(ctx S
 	}
 })
 
-// window1 is a change to one window.
-func window1(schedule, duration string) string {
+// singleWindow returns a patch that sets a single window.
+func singleWindow(schedule, duration string) string {
 	return `windows: [{schedule: "` + schedule + `", duration: ` + duration + `}]`
 }
 
-// What the API server takes and the hub does not would sit there, accepted and shut.
+// A calendar that the API server accepts but the hub cannot parse would stay closed.
 var _ = Describe("the API server and the hub agree", func() {
 	DescribeTable("on schedules", func(ctx SpecContext, schedules ...string) {
 		for _, schedule := range schedules {
 			calendar := made("MaintenanceCalendar", map[string]any{
 				"windows": []any{map[string]any{"schedule": schedule, "duration": "1h"}},
 			})
-			agree(ctx, calendar, window.Spec{Windows: []window.Recurrence{{Schedule: schedule, Duration: time.Hour}}}, schedule)
+			expectAgreement(ctx, calendar, window.Spec{Windows: []window.Recurrence{{Schedule: schedule, Duration: time.Hour}}}, schedule)
 		}
 	},
 		Entry("of numbers and stars", "* * * * *", "0 2 * * 6", "00 02 01 01 *", "59 23 31 12 *", "0 24 * * *", "60 0 * * *", "0 0 0 * *",
@@ -212,11 +212,11 @@ var _ = Describe("the API server and the hub agree", func() {
 		} {
 			windows := []any{map[string]any{"schedule": "0 2 * * 6", "duration": "1h"}}
 			spec := window.Spec{TimeZone: zone, Windows: []window.Recurrence{{Schedule: "0 2 * * 6", Duration: time.Hour}}}
-			if zone == "" { // left out it is UTC, which the hub reads as the empty text; said, it is refused
-				Expect(try(ctx, strict, made("MaintenanceCalendar", map[string]any{"timeZone": zone, "windows": windows}))).NotTo(Succeed())
+			if zone == "" { // The hub treats an empty zone as omitted, but the API server rejects an explicit empty string.
+				Expect(dryRunCreate(ctx, strict, made("MaintenanceCalendar", map[string]any{"timeZone": zone, "windows": windows}))).NotTo(Succeed())
 				continue
 			}
-			agree(ctx, made("MaintenanceCalendar", map[string]any{"timeZone": zone, "windows": windows}), spec, zone)
+			expectAgreement(ctx, made("MaintenanceCalendar", map[string]any{"timeZone": zone, "windows": windows}), spec, zone)
 		}
 	})
 })
@@ -266,7 +266,7 @@ var _ = Describe("the API server and the hub agree too", func() {
 				"windows": week(), "exclusions": []any{map[string]any{"from": ends[0], "to": ends[1]}},
 			})
 			spec := window.Spec{Windows: weekly, Exclusions: []window.Exclusion{{From: ends[0], To: ends[1]}}}
-			agree(ctx, calendar, spec, ends[0]+" to "+ends[1])
+			expectAgreement(ctx, calendar, spec, ends[0]+" to "+ends[1])
 		}
 	})
 
@@ -279,11 +279,11 @@ var _ = Describe("the API server and the hub agree too", func() {
 				"windows": []any{map[string]any{"rrule": "RRULE:FREQ=YEARLY;BYMONTH=1;BYMONTHDAY=1;BYHOUR=0", "duration": text}},
 			})
 			spec := window.Spec{Windows: []window.Recurrence{{RRule: "RRULE:FREQ=YEARLY;BYMONTH=1;BYMONTHDAY=1;BYHOUR=0", Duration: d}}}
-			agree(ctx, calendar, spec, text)
+			expectAgreement(ctx, calendar, spec, text)
 		}
 	})
 
-	// The grammar of an rrule is more than the API server can check; but nothing that the hub reads is refused.
+	// The API server cannot check the full rrule grammar, but it must accept every rrule that the hub can parse.
 	It("on rrules that can be read", func(ctx SpecContext) {
 		for _, rrule := range []string{
 			"RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2", "FREQ=DAILY;BYHOUR=2", "rrule:freq=daily;byhour=2", "RRULE:BYHOUR=2;FREQ=WEEKLY;BYDAY=SA",
@@ -291,15 +291,15 @@ var _ = Describe("the API server and the hub agree too", func() {
 			"DTSTART:20261018T023000\r\nRRULE:FREQ=YEARLY\r\n", "\n  RRULE:FREQ=DAILY;BYHOUR=2\n", "DTSTART:20261018T023000\nFREQ=DAILY",
 		} {
 			calendar := made("MaintenanceCalendar", map[string]any{"windows": []any{map[string]any{"rrule": rrule, "duration": "1h"}}})
-			agree(ctx, calendar, window.Spec{Windows: []window.Recurrence{{RRule: rrule, Duration: time.Hour}}}, rrule)
+			expectAgreement(ctx, calendar, window.Spec{Windows: []window.Recurrence{{RRule: rrule, Duration: time.Hour}}}, rrule)
 		}
 	})
 })
 
-// agree claims that a calendar is accepted by the API server exactly where the hub can read it.
-func agree(ctx SpecContext, calendar *unstructured.Unstructured, spec window.Spec, text string) {
+// expectAgreement asserts that the API server accepts a calendar if and only if the hub can compile it.
+func expectAgreement(ctx SpecContext, calendar *unstructured.Unstructured, spec window.Spec, text string) {
 	GinkgoHelper()
 	_, _, read := window.Compile(spec)
-	stored := try(ctx, strict, calendar)
+	stored := dryRunCreate(ctx, strict, calendar)
 	Expect(stored == nil).To(Equal(read == nil), "%q: API server: %v; hub: %v", text, stored, read)
 }

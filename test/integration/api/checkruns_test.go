@@ -26,7 +26,7 @@ func checkRunSpecs() {
 	}
 	BeforeAll(func(ctx SpecContext) {
 		for _, user := range []string{"edith", "hub"} {
-			Eventually(may).WithArguments(ctx, user, asked{"create", "fleet.windlass.dev", "checkruns", ""}).Should(BeTrue())
+			Eventually(may).WithArguments(ctx, user, accessRequest{"create", "fleet.windlass.dev", "checkruns", ""}).Should(BeTrue())
 		}
 	})
 

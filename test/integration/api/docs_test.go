@@ -27,9 +27,9 @@ var _ = It("accepts each YAML example of the documentation", func(ctx SpecContex
 			for _, block := range yamlBlock.FindAllSubmatch(text, -1) {
 				o := &unstructured.Unstructured{}
 				Expect(yaml.UnmarshalStrict(block[1], &o.Object)).To(Succeed(), page)
-				if o.GetAPIVersion() != "" { // the others are fragments
+				if o.GetAPIVersion() != "" { // The others are fragments.
 					objects++
-					Expect(try(ctx, strict, o)).To(Succeed(), page)
+					Expect(dryRunCreate(ctx, strict, o)).To(Succeed(), page)
 				}
 			}
 		}

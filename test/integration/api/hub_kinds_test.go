@@ -52,13 +52,13 @@ func rollout(name string) *fleetv1.Rollout {
 	return ro
 }
 
-// create makes an object that goes with the spec.
+// create creates an object that is deleted after the spec.
 func create(ctx context.Context, o client.Object) {
 	ExpectWithOffset(1, strict.Create(ctx, o)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error { return client.IgnoreNotFound(strict.Delete(ctx, o)) })
 }
 
-var _ = Describe("what is frozen", func() {
+var _ = Describe("immutability", func() {
 	DescribeTable("in a ClusterUpgrade", func(ctx SpecContext, edit func(*fleetv1.ClusterUpgradeSpec)) {
 		cu := upgrade("frozen", "ro", "early")
 		create(ctx, cu)
@@ -75,14 +75,14 @@ var _ = Describe("what is frozen", func() {
 		Entry("whether it is a canary", func(s *fleetv1.ClusterUpgradeSpec) { s.Canary = true }),
 		Entry("the position", func(s *fleetv1.ClusterUpgradeSpec) { s.Position = 7 }),
 		Entry("a target", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners[0].Target = "channel=1.34-classic/stable" }),
-		Entry("the owners, all gone", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners = nil }),
+		Entry("the node groups, all removed", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners = nil }),
 		Entry("the method", func(s *fleetv1.ClusterUpgradeSpec) { s.ClusterAPI = &fleetv1.ClusterAPITarget{} }),
 		Entry("the time zone", func(s *fleetv1.ClusterUpgradeSpec) { s.TimeZone = "Europe/Berlin" }),
 		Entry("the settings", func(s *fleetv1.ClusterUpgradeSpec) { s.Upgrade.MaxConcurrentMachines = 9 }),
 		Entry("the versions that ran", func(s *fleetv1.ClusterUpgradeSpec) { s.From = []string{"v1.33.4"} }),
 	)
 
-	It("leaves intent, notAfter, notAfterFor, hold and predicted of a ClusterUpgrade to change", func(ctx SpecContext) {
+	It("does not apply to intent, notAfter, notAfterFor, hold and predicted of a ClusterUpgrade", func(ctx SpecContext) {
 		cu := upgrade("moving", "ro", "early")
 		create(ctx, cu)
 		for _, intent := range []fleetv1.Intent{
@@ -99,14 +99,14 @@ var _ = Describe("what is frozen", func() {
 		Expect(strict.Update(ctx, cu)).To(MatchError(ContainSubstring("spec.intent: ")))
 	})
 
-	It("is a Rollout's spec", func(ctx SpecContext) {
+	It("applies to a Rollout's spec", func(ctx SpecContext) {
 		ro := rollout("frozen")
 		create(ctx, ro)
 		ro.Spec.Number = 2
 		Expect(strict.Update(ctx, ro)).To(MatchError(ContainSubstring("a new target in its RolloutPolicy creates a new Rollout")))
 	})
 
-	It("is a RolloutRecord, also one as large as they come", func(ctx SpecContext) {
+	It("applies to a RolloutRecord's spec, even at the maximum size", func(ctx SpecContext) {
 		h := observe.Hub{Rollout: rollout("ended")}
 		h.Rollout.UID = "u1"
 		for i := range fleetv1.MaxRecordedClusters {
@@ -127,7 +127,7 @@ var _ = Describe("what is frozen", func() {
 		Expect(strict.Update(ctx, parts[1])).To(MatchError(ContainSubstring("a RolloutRecord is immutable")))
 	})
 
-	It("is a WorkloadCluster's identity", func(ctx SpecContext) {
+	It("applies to a WorkloadCluster's identity", func(ctx SpecContext) {
 		wc := &fleetv1.WorkloadCluster{}
 		wc.Namespace, wc.Name = env.HubNamespace, "frozen"
 		wc.Spec = fleetv1.WorkloadClusterSpec{
@@ -166,7 +166,8 @@ var _ = It("selects ClusterUpgrades by rollout, wave and phase", func(ctx SpecCo
 	Expect(names(client.MatchingFields{"status.phase": "Progressing"})).To(ConsistOf("selected-0"))
 })
 
-// A status must stay writable whatever k8sd said: what Bound cuts is accepted, one character more is not.
+// A status must stay writable for any error from k8sd. A message truncated by Bound is accepted, and one more character
+// is not.
 var _ = It("bounds the messages of a status where Bound cuts them", func(ctx SpecContext) {
 	cu := upgrade("bounded", "ro", "early")
 	create(ctx, cu)
@@ -208,7 +209,7 @@ var _ = DescribeTable("kubectl get shows", func(ctx SpecContext, resource string
 	Entry(nil, "rolloutactions", "NAME", "ROLLOUT", "VERB", "RESULT", "MESSAGE", "BY", "AGE"),
 )
 
-var _ = It("prints a ClusterUpgrade's row as people on call read it", func(ctx SpecContext) {
+var _ = It("prints the table row of a ClusterUpgrade", func(ctx SpecContext) {
 	cu := upgrade("printed", "ro", "canaries")
 	create(ctx, cu)
 	cu.Status = fleetv1.ClusterUpgradeStatus{
@@ -229,7 +230,7 @@ var _ = It("prints a ClusterUpgrade's row as people on call read it", func(ctx S
 	}))
 })
 
-var _ = It("prints calendars, freezes and approvals as people on call read them", func(ctx SpecContext) {
+var _ = It("prints the table rows of calendars, Freezes and Approvals", func(ctx SpecContext) {
 	ready := []metav1.Condition{{
 		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.AcceptedReason, LastTransitionTime: metav1.Unix(1, 0),
 	}}
@@ -271,24 +272,24 @@ var _ = It("prints calendars, freezes and approvals as people on call read them"
 		Expect(table.Rows).NotTo(BeEmpty(), resource)
 		var rows [][]any
 		for _, r := range table.Rows {
-			rows = append(rows, r.Cells[:len(r.Cells)-1]) // without the age
+			rows = append(rows, r.Cells[:len(r.Cells)-1]) // Omit the age.
 		}
 		Expect(rows).To(ContainElement(row), resource)
 	}
 })
 
-// status makes the least object of a kind and writes its status.
+// status creates the minimal object of a kind and writes its status.
 func status(ctx context.Context, kind string, into client.Object, write func()) {
 	GinkgoHelper()
-	least := object(kind, least(kind), map[string]string{"Approval": `expiresAt: "2027-01-07T06:00:00Z"`}[kind])
-	least.SetName("printed")
-	create(ctx, least)
-	Expect(hub.Get(ctx, client.ObjectKeyFromObject(least), into)).To(Succeed())
+	minimal := object(kind, minimal(kind), map[string]string{"Approval": `expiresAt: "2027-01-07T06:00:00Z"`}[kind])
+	minimal.SetName("printed")
+	create(ctx, minimal)
+	Expect(hub.Get(ctx, client.ObjectKeyFromObject(minimal), into)).To(Succeed())
 	write()
 	Expect(hub.Status().Update(ctx, into)).To(Succeed())
 }
 
-var _ = It("takes short names", func() {
+var _ = It("serves short names", func() {
 	list, err := discovered()
 	Expect(err).NotTo(HaveOccurred())
 	short := map[string][]string{}

@@ -24,27 +24,27 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// The least that is accepted of each kind that people write.
+// These are the minimal valid specs of the kinds that users write.
 const (
-	leastPolicy = `
+	minimalPolicy = `
 target: {channel: 1.33-classic/stable}
 clusters: {selector: {matchLabels: {tier: prod}}}
 canaries: {names: [mgmt-a/shop/eu-1]}
 waves: [{name: rest, rest: true}]
 anyTime: true
 `
-	leastManagementCluster = `
+	minimalManagementCluster = `
 kubeconfigSecretRef: {name: mgmt-a}
 `
-	leastCalendar = `
+	minimalCalendar = `
 windows: [{schedule: 0 2 * * 6, duration: 4h}]
 `
-	leastFreeze = `
+	minimalFreeze = `
 scope: {all: true}
 reason: Christmas holidays
 by: ` + admin + `
 `
-	leastApproval = `
+	minimalApproval = `
 rollout: k8s-1-33-7c2f1
 wave: early
 planDigest: 5f0c1d9e27b34a68c1d2
@@ -52,26 +52,26 @@ decision: Approved
 reason: canaries checked
 by: ` + admin + `
 `
-	leastAction = `
+	minimalAction = `
 rollout: k8s-1-33-7c2f1
 verb: Retry
 clusters: [mgmt-a/shop/eu-1]
 reason: disk replaced
 by: ` + admin + `
 `
-	// admin is whom the API server takes the clients of this suite for.
+	// admin is the user name of this suite's clients.
 	admin = "windlass-test"
 )
 
-// least is what is accepted of a kind.
-func least(kind string) string {
+// minimal returns the minimal valid spec of a kind.
+func minimal(kind string) string {
 	return map[string]string{
-		"ManagementCluster": leastManagementCluster, "RolloutPolicy": leastPolicy,
-		"MaintenanceCalendar": leastCalendar, "Freeze": leastFreeze, "Approval": leastApproval, "RolloutAction": leastAction,
+		"ManagementCluster": minimalManagementCluster, "RolloutPolicy": minimalPolicy,
+		"MaintenanceCalendar": minimalCalendar, "Freeze": minimalFreeze, "Approval": minimalApproval, "RolloutAction": minimalAction,
 	}[kind]
 }
 
-// object has a spec written in YAML, changed as a merge patch would: what is null goes.
+// object returns an object with a YAML spec, to which change is applied as a merge patch.
 func object(kind, spec, change string) *unstructured.Unstructured {
 	u := &unstructured.Unstructured{Object: map[string]any{"spec": merged(parsed(spec), parsed(change))}}
 	u.SetGroupVersionKind(fleetv1.GroupVersion.WithKind(kind))
@@ -102,11 +102,10 @@ func merged(values, change map[string]any) map[string]any {
 	return values
 }
 
-// try asks the API server whether it would create an object, and leaves nothing behind. What windlass says of the object
-// without a server has to be the same.
-func try(ctx context.Context, c client.Client, o client.Object) error {
+// dryRunCreate creates an object in a dry run, and asserts that the offline validation of windlass has the same result.
+func dryRunCreate(ctx context.Context, c client.Client, o client.Object) error {
 	GinkgoHelper()
-	offline, ours := refusals(o)
+	offline, ours := offlineErrors(o)
 	err := c.Create(ctx, o, client.DryRunAll)
 	if !ours {
 		return err
@@ -120,14 +119,14 @@ func try(ctx context.Context, c client.Client, o client.Object) error {
 			}
 		}
 		Expect(online).To(ConsistOf(messages(offline)), "windlass must say what the API server says")
-	case !apierrors.IsBadRequest(err): // there the object could not even be read
+	case !apierrors.IsBadRequest(err): // A bad request means that the object could not be decoded.
 		Expect(offline).To(BeEmpty(), "windlass must not refuse what the schema accepts: %v", err)
 	}
 	return err
 }
 
-// refusals are what windlass says of an object that is going to be created, where it is of the hub's kinds.
-func refusals(o client.Object) (all field.ErrorList, ours bool) {
+// offlineErrors returns the offline validation errors for a new object, and whether its kind belongs to the fleet API.
+func offlineErrors(o client.Object) (all field.ErrorList, ours bool) {
 	GinkgoHelper()
 	u, is := o.(*unstructured.Unstructured)
 	if !is || u.GroupVersionKind().GroupVersion() != fleetv1.GroupVersion {
@@ -177,7 +176,7 @@ func withTypeAsValue(e field.Error) []string {
 	}
 	switch e.BadValue.(type) {
 	case string:
-		return []string{worded("string"), worded("")} // an int-or-string has no type
+		return []string{worded("string"), worded("")} // An int-or-string has no type.
 	case int64:
 		return []string{worded("integer"), worded("")}
 	case bool:

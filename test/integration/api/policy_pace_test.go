@@ -15,21 +15,21 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// Each entry changes the least policy; what it says is when, how fast and with whose consent.
-var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and a form that works",
+// Each entry changes the schedule, the limits or the approvals of the minimal policy.
+var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and an accepted form",
 	func(ctx SpecContext, change, field, words string) {
-		err := try(ctx, strict, object("RolloutPolicy", leastPolicy, change))
+		err := dryRunCreate(ctx, strict, object("RolloutPolicy", minimalPolicy, change))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(words))))
 	},
 
-	Entry("C029: no calendars and no anyTime", `anyTime: null`, "spec.calendars",
+	Entry("no calendars and no anyTime", `anyTime: null`, "spec.calendars",
 		"is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead"),
-	Entry("C029: an empty list of calendars", `{calendars: [], anyTime: null}`, "spec.calendars",
+	Entry("an empty list of calendars", `{calendars: [], anyTime: null}`, "spec.calendars",
 		"must not be empty, for example [eu-nights]; to upgrade at any time, write anyTime: true instead"),
-	Entry("C029: an empty list of calendars beside anyTime", `calendars: []`, "spec.calendars", "must not be empty"),
+	Entry("an empty list of calendars beside anyTime", `calendars: []`, "spec.calendars", "must not be empty"),
 	Entry("calendars and anyTime", `calendars: [eu-nights]`, "spec.calendars", "cannot be combined with anyTime"),
-	Entry("a calendar's name that is none", `{calendars: [EU nights], anyTime: null}`, "spec.calendars[0]",
+	Entry("an invalid calendar name", `{calendars: [EU nights], anyTime: null}`, "spec.calendars[0]",
 		"each must be the name of a MaintenanceCalendar, for example eu-nights"),
 	Entry("a calendar twice", `{calendars: [eu-nights, eu-nights], anyTime: null}`, "spec.calendars[1]", "Duplicate value"),
 
@@ -46,19 +46,19 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 		"can only be set with a deadline, for example deadline: 8h"),
 	Entry("an unknown onDeadline", `waves: [{name: a, rest: true, deadline: 8h, onDeadline: Skip}]`, "spec.waves[0].onDeadline",
 		`supported values: "Halt", "Continue"`),
-	Entry("an approval of nobody", `canaries: {approval: {count: 0}}`, "spec.canaries.approval.count", "must be 1 to 10, for example 1"),
-	Entry("an approval of everybody", `waves: [{name: a, rest: true, approval: {count: 11}}]`, "spec.waves[0].approval.count",
+	Entry("an approval count of zero", `canaries: {approval: {count: 0}}`, "spec.canaries.approval.count", "must be 1 to 10, for example 1"),
+	Entry("an approval count above the maximum", `waves: [{name: a, rest: true, approval: {count: 11}}]`, "spec.waves[0].approval.count",
 		"must be 1 to 10, for example 1"),
-	Entry("an approval that counts nothing", `waves: [{name: a, rest: true, approval: {}}]`, "spec.waves[0].approval.count", "Required value"),
+	Entry("an approval without a count", `waves: [{name: a, rest: true, approval: {}}]`, "spec.waves[0].approval.count", "Required value"),
 
 	Entry("an empty list of limits", `limits: []`, "spec.limits",
 		"must not be empty, for example [{per: ManagementCluster, max: 3}]; omit it for no limits"),
-	Entry("a limit of nothing", `limits: [{max: 3}]`, "spec.limits[0]",
+	Entry("a limit without a grouping", `limits: [{max: 3}]`, "spec.limits[0]",
 		"exactly one of per and perLabel is required, for example {per: ManagementCluster, max: 3}, or {perLabel: example.com/site, max: 1}"),
-	Entry("a limit of two things", `limits: [{per: ManagementCluster, perLabel: a, max: 3}]`, "spec.limits[0]",
+	Entry("a limit with two groupings", `limits: [{per: ManagementCluster, perLabel: a, max: 3}]`, "spec.limits[0]",
 		"exactly one of per and perLabel is required"),
-	Entry("a limit per something else", `limits: [{per: Region, max: 3}]`, "spec.limits[0].per", `supported values: "ManagementCluster"`),
-	Entry("a limit per what is no label", `limits: [{perLabel: "a b", max: 3}]`, "spec.limits[0].perLabel",
+	Entry("a limit with an unknown grouping", `limits: [{per: Region, max: 3}]`, "spec.limits[0].per", `supported values: "ManagementCluster"`),
+	Entry("a limit with an invalid label", `limits: [{perLabel: "a b", max: 3}]`, "spec.limits[0].perLabel",
 		"must be the key of a label, for example example.com/site"),
 	Entry("a limit without a number", `limits: [{per: ManagementCluster}]`, "spec.limits[0].max", "is required, for example max: 3"),
 	Entry("a limit of zero", `limits: [{per: ManagementCluster, max: 0}]`, "spec.limits[0].max", "must be 1 to 10000, for example 3"),
@@ -66,35 +66,35 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 
 	Entry("no grace", `unreachable: {grace: 0s}`, "spec.unreachable.grace", "must be a duration from 1s to 24h, for example 10m"),
 	Entry("a grace of days", `unreachable: {grace: 25h}`, "spec.unreachable.grace", "must be a duration from 1s to 24h"),
-	Entry("an unknown answer to silence", `unreachable: {beforeStart: Skip}`, "spec.unreachable.beforeStart",
+	Entry("an unknown unreachable.beforeStart", `unreachable: {beforeStart: Skip}`, "spec.unreachable.beforeStart",
 		`supported values: "CatchUp", "Wait", "Fail"`),
-	Entry("fewer unknown than none", `unreachable: {maxUnknown: -1}`, "spec.unreachable.maxUnknown", "must be 0 to 10000, for example 3"),
+	Entry("a negative maxUnknown", `unreachable: {maxUnknown: -1}`, "spec.unreachable.maxUnknown", "must be 0 to 10000, for example 3"),
 	Entry("a deferral below zero", `deferral: {max: -1h}`, "spec.deferral.max",
 		"must be a duration from 0s to 8760h, for example 168h; 0s disables deferrals"),
-	Entry("an unknown answer to clusters behind", `catchUp: {behind: Halt}`, "spec.catchUp.behind", `supported values: "Report", "Upgrade"`),
-	Entry("catch-up until at once", `catchUp: {until: 0s}`, "spec.catchUp.until", "must be a duration from 1s to 8760h, for example 720h"),
-	Entry("a priority beyond reason", `priority: 1001`, "spec.priority", "must be -1000 to 1000, for example 0 or 10"),
+	Entry("an unknown catchUp.behind", `catchUp: {behind: Halt}`, "spec.catchUp.behind", `supported values: "Report", "Upgrade"`),
+	Entry("a catchUp.until of zero", `catchUp: {until: 0s}`, "spec.catchUp.until", "must be a duration from 1s to 8760h, for example 720h"),
+	Entry("a priority above the maximum", `priority: 1001`, "spec.priority", "must be -1000 to 1000, for example 0 or 10"),
 	Entry("an empty change", `change: {reference: ""}`, "spec.change.reference", "must not be empty, for example CHG0042"),
-	Entry("a change of nobody", `change: {requestedBy: " "}`, "spec.change.requestedBy", "must not be empty, for example jane@example.com"),
+	Entry("a change with an empty requester", `change: {requestedBy: " "}`, "spec.change.requestedBy", "must not be empty, for example jane@example.com"),
 
-	Entry("an expectation of zero", `upgrade: {machine: {expected: 0s}}`, "spec.upgrade.machine.expected",
+	Entry("an expected duration of zero", `upgrade: {machine: {expected: 0s}}`, "spec.upgrade.machine.expected",
 		"must be a duration from 1s to 8760h, for example 10m"),
-	Entry("an expectation longer than the timeout", `upgrade: {machine: {expected: 1h, timeout: 45m}}`, "spec.upgrade.machine.expected",
+	Entry("an expected duration longer than the timeout", `upgrade: {machine: {expected: 1h, timeout: 45m}}`, "spec.upgrade.machine.expected",
 		"must not be longer than timeout, which is 30m by default, for example expected: 10m with timeout: 30m"),
-	Entry("an expectation longer than the timeout that was left out", `upgrade: {machine: {expected: 31m}}`,
+	Entry("an expected duration longer than the default timeout", `upgrade: {machine: {expected: 31m}}`,
 		"spec.upgrade.machine.expected", "must not be longer than timeout, which is 30m by default"),
-	Entry("progress at once", `upgrade: {progressDeadline: 0s}`, "spec.upgrade.progressDeadline",
+	Entry("a progressDeadline of zero", `upgrade: {progressDeadline: 0s}`, "spec.upgrade.progressDeadline",
 		"must be a duration from 1s to 8760h, for example 4h"),
 	Entry("a refresh after a date", `target: {refreshedAfter: "2026-12-01"}`, "spec.target.refreshedAfter",
 		"must be an RFC 3339 time, for example 2026-12-01T00:00:00Z or 2026-12-01T02:00:00+01:00"),
-	Entry("a refresh after an instant that only some programs read", `target: {refreshedAfter: "2026-12-01t00:00:00z"}`,
+	Entry("a refreshedAfter that only some parsers accept", `target: {refreshedAfter: "2026-12-01t00:00:00z"}`,
 		"spec.target.refreshedAfter", "must be an RFC 3339 time"),
 )
 
 var _ = DescribeTable("the pace of a RolloutPolicy is accepted", func(ctx SpecContext, change string) {
-	Expect(try(ctx, strict, object("RolloutPolicy", leastPolicy, change))).To(Succeed())
+	Expect(dryRunCreate(ctx, strict, object("RolloutPolicy", minimalPolicy, change))).To(Succeed())
 },
-	Entry("C029: of a calendar", `{calendars: [eu-nights], anyTime: null}`),
+	Entry("of a calendar", `{calendars: [eu-nights], anyTime: null}`),
 	Entry("of calendars that must all be open", `{calendars: [eu-nights, no-quarter-ends.eu], anyTime: null}`),
 	Entry("with every gate of a wave",
 		`{waves: [{name: a, rest: true, soakDuration: 1h, deadline: 8h, onDeadline: Continue, approval: {count: 2}}], change: {requestedBy: `+admin+`}}`),
@@ -104,24 +104,24 @@ var _ = DescribeTable("the pace of a RolloutPolicy is accepted", func(ctx SpecCo
 	Entry("with a limit per management cluster and one per label",
 		`limits: [{per: ManagementCluster, max: 3}, {perLabel: example.com/site, max: 1}, {perLabel: rack, max: 2}]`),
 	Entry("with a reserved budget", `failureBudget: Reserved`),
-	Entry("with an answer to silence", `unreachable: {grace: 10m, beforeStart: Wait, maxUnknown: 0}`),
-	Entry("with no wish to wait honoured", `deferral: {max: 0s}`),
+	Entry("with settings for unreachable clusters", `unreachable: {grace: 10m, beforeStart: Wait, maxUnknown: 0}`),
+	Entry("with deferrals disabled", `deferral: {max: 0s}`),
 	Entry("with catch-up", `catchUp: {behind: Report, until: 720h}`),
 	Entry("with a priority below the default", `priority: -10`),
 	Entry("with a change", `change: {reference: CHG0042, requestedBy: jane@example.com}`),
-	Entry("with an expectation and a deadline for progress",
+	Entry("with an expected duration and a progressDeadline",
 		`upgrade: {progressDeadline: 4h, machine: {expected: 10m}}`),
-	Entry("with an expectation as long as the timeout", `upgrade: {machine: {expected: 45m, timeout: 45m}}`),
+	Entry("with an expected duration as long as the timeout", `upgrade: {machine: {expected: 45m, timeout: 45m}}`),
 	Entry("with marked single control planes", `upgrade: {singleControlPlane: AllowMarked}`),
 	Entry("with a refresh after an instant", `target: {refreshedAfter: "2026-12-01T00:00:00+01:00"}`),
 )
 
-// Whole numbers and percentages of a wave. What they come to is tested beside the decisions.
-var _ = Describe("C055: an amount", func() {
+// An amount is an integer or a percentage of a wave. Its resolution is tested with the decisions.
+var _ = Describe("an amount", func() {
 	const percentages = "must be a number from 1 or a percentage from 1% to 100%, for example 2, 25%"
 	for _, amount := range []string{`10%`, `25%`, `100%`, `1%`, `1`, `2`, `10000`} {
 		It(amount+" is a concurrency", func(ctx SpecContext) {
-			Expect(try(ctx, strict, wave("maxConcurrency", amount))).To(Succeed())
+			Expect(dryRunCreate(ctx, strict, wave("maxConcurrency", amount))).To(Succeed())
 		})
 	}
 	for amount, words := range map[string]string{
@@ -129,37 +129,37 @@ var _ = Describe("C055: an amount", func() {
 		`0`: percentages, `-1`: percentages, `1000%`: percentages, `"10 %"`: percentages, `10.5%`: percentages, `05%`: percentages, `""`: percentages,
 		`ten`: percentages, `10001`: percentages,
 	} {
-		It(amount+" is no concurrency", func(ctx SpecContext) {
-			err := try(ctx, strict, wave("maxConcurrency", amount))
+		It(amount+" is not a concurrency", func(ctx SpecContext) {
+			err := dryRunCreate(ctx, strict, wave("maxConcurrency", amount))
 			Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 			Expect(err).To(MatchError(And(ContainSubstring("spec.waves[0].maxConcurrency: "), ContainSubstring(words))))
 		})
 	}
 	It("may be every percentage, since the rules list them one by one", func(ctx SpecContext) {
 		for percent := 1; percent <= 100; percent++ {
-			Expect(try(ctx, strict, wave("maxConcurrency", strconv.Itoa(percent)+"%"))).To(Succeed())
-			Expect(try(ctx, strict, wave("maxFailures", strconv.Itoa(percent)+"%"))).To(Succeed())
+			Expect(dryRunCreate(ctx, strict, wave("maxConcurrency", strconv.Itoa(percent)+"%"))).To(Succeed())
+			Expect(dryRunCreate(ctx, strict, wave("maxFailures", strconv.Itoa(percent)+"%"))).To(Succeed())
 		}
 	})
 	for _, amount := range []string{`0`, `0%`, `10%`, `100%`, `2`} {
 		It(amount+" is a number of failures", func(ctx SpecContext) {
-			Expect(try(ctx, strict, wave("maxFailures", amount))).To(Succeed())
+			Expect(dryRunCreate(ctx, strict, wave("maxFailures", amount))).To(Succeed())
 		})
 	}
 	for amount, words := range map[string]string{
 		`150%`: "must be a number from 0 or a percentage from 0% to 100%, for example 0, 2, 10%", `-5%`: "for example 0, 2, 10%",
 		`"10"`: "for example 0, 2, 10%", `10.5`: "must be of type integer", `-1`: "for example 0, 2, 10%",
 	} {
-		It(amount+" is no number of failures", func(ctx SpecContext) {
-			err := try(ctx, strict, wave("maxFailures", amount))
+		It(amount+" is not a number of failures", func(ctx SpecContext) {
+			err := dryRunCreate(ctx, strict, wave("maxFailures", amount))
 			Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 			Expect(err).To(MatchError(And(ContainSubstring("spec.waves[0].maxFailures: "), ContainSubstring(words))))
 		})
 	}
 })
 
-// No selector takes every cluster, wherever it stands: that is said with all, rest or none.
-var _ = Describe("C076: a selector", func() {
+// No selector may match every cluster. That must be stated explicitly with all, rest or none.
+var _ = Describe("a selector", func() {
 	places := map[string]struct{ kind, change, field, path string }{
 		"of the clusters":            {"RolloutPolicy", `clusters: {%s}`, "selector", "spec.clusters"},
 		"of the management clusters": {"RolloutPolicy", `clusters: {%s}`, "managementClusterSelector", "spec.clusters"},
@@ -173,14 +173,14 @@ var _ = Describe("C076: a selector", func() {
 	}
 	for where, place := range places {
 		for text, takes := range accepted {
-			It(where+", "+cmp.Or(text, "skipped")+", takes what it says", func(ctx SpecContext) {
+			It(where+", "+cmp.Or(text, "skipped")+", never matches all clusters implicitly", func(ctx SpecContext) {
 				written := place.field + text
 				if text == "" {
 					written = ""
 				}
-				spec := parsed(least(place.kind))
+				spec := parsed(minimal(place.kind))
 				maps.Copy(spec, parsed(fmt.Sprintf(place.change, written)))
-				err := try(ctx, strict, made(place.kind, spec))
+				err := dryRunCreate(ctx, strict, made(place.kind, spec))
 				if takes {
 					Expect(err).NotTo(HaveOccurred())
 					return
@@ -191,12 +191,12 @@ var _ = Describe("C076: a selector", func() {
 		}
 	}
 
-	It("of a calendar binds no more than it says", func(ctx SpecContext) {
+	It("of a calendar never matches all clusters implicitly", func(ctx SpecContext) {
 		for text, accepted := range map[string]bool{
 			``: true, `clusterSelector: null`: true, `clusterSelector: {}`: false, `clusterSelector: {matchLabels: {}}`: false,
 			`clusterSelector: {matchExpressions: []}`: false, `clusterSelector: {matchLabels: {tier: ""}}`: true,
 		} {
-			err := try(ctx, strict, object("MaintenanceCalendar", leastCalendar, text))
+			err := dryRunCreate(ctx, strict, object("MaintenanceCalendar", minimalCalendar, text))
 			Expect(err == nil).To(Equal(accepted), "%s: %v", text, err)
 			if !accepted {
 				Expect(err).To(MatchError(ContainSubstring("spec.clusterSelector: must not be empty, "+
@@ -206,7 +206,7 @@ var _ = Describe("C076: a selector", func() {
 	})
 })
 
-// wave is a policy whose only wave has an amount.
+// wave returns a policy whose only wave has an amount.
 func wave(field, amount string) *unstructured.Unstructured {
-	return object("RolloutPolicy", leastPolicy, "waves: [{name: rest, rest: true, "+field+": "+amount+"}]")
+	return object("RolloutPolicy", minimalPolicy, "waves: [{name: rest, rest: true, "+field+": "+amount+"}]")
 }

@@ -18,18 +18,18 @@ import (
 // element is the step from a list to its elements.
 const element = "[]"
 
-// place is where an object stands in the spec of a kind: the steps to it from there, and the fields that it accepts.
+// place is the location of a nested object in the spec of a kind, with its path and the fields that it accepts.
 type place struct {
 	kind          string
 	steps, fields []string
 }
 
-// path of the place as a message writes it.
+// path returns the location as it appears in error messages.
 func (p place) path() string {
 	return strings.ReplaceAll(strings.Join(append([]string{"spec"}, p.steps...), "."), "."+element, element)
 }
 
-// name of the field that leads to the place.
+// name returns the name of the field that holds the object.
 func (p place) name() string {
 	for _, step := range slices.Backward(p.steps) {
 		if step != element {
@@ -39,7 +39,7 @@ func (p place) name() string {
 	return "spec"
 }
 
-// places are all of them in the specs that people write, as the CRDs have it.
+// places returns all nested objects in the CRD schemas of the specs that users write.
 func places() []place {
 	var all []place
 	for kind, plural := range map[string]string{
@@ -75,7 +75,7 @@ func placesIn(kind string, schema apiextensionsv1.JSONSchemaProps, steps []strin
 	return all
 }
 
-// misspelling is a name close to a field's that the place does not accept.
+// misspelling returns a name close to a field's that the place does not accept.
 func (p place) misspelling(field string) string {
 	for _, wrong := range []string{field[:len(field)-1], field + field[len(field)-1:], field + "_"} {
 		if wrong != "" && !slices.Contains(p.fields, wrong) {
@@ -85,7 +85,8 @@ func (p place) misspelling(field string) string {
 	panic("every name close to " + field + " is accepted in " + p.path())
 }
 
-// in is the object at the place in a spec, made where it is not there yet; of a list the first element.
+// in returns the object at the location in a spec, and creates it if it is missing. In a list, it uses the first
+// element.
 func (p place) in(spec map[string]any) (at map[string]any, made bool) {
 	at = spec
 	for i := 0; i < len(p.steps); i++ {
@@ -107,8 +108,8 @@ func (p place) in(spec map[string]any) (at map[string]any, made bool) {
 	return at, made
 }
 
-// spoilt is a deep copy of a spec, with the object at the place in it changed.
-func (p place) spoilt(spec map[string]any, change func(map[string]any)) (changed map[string]any, made bool) {
+// mutated returns a deep copy of a spec, with the object at the place in it changed.
+func (p place) mutated(spec map[string]any, change func(map[string]any)) (changed map[string]any, made bool) {
 	changed = runtime.DeepCopyJSON(spec)
 	at, made := p.in(changed)
 	change(at)

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package api_test claims that a real API server accepts what the hub understands, and refuses the rest with words that
-// help: the CRDs and the admission policies that go with them are the only guard, there is no webhook.
+// Package api_test checks that a real API server accepts the objects that the hub supports, and rejects others with
+// helpful messages. There is no webhook, so the CRDs and their admission policies are the only validation.
 package api_test
 
 import (
@@ -22,8 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Clients of the one API server that this suite needs. The lenient one does not want to hear of fields that the server
-// does not know.
+// The suite uses one API server. The lenient client disables field validation.
 var (
 	world   *env.World
 	server  *env.Server
@@ -37,12 +36,12 @@ var (
 
 func TestAPI(t *testing.T) {
 	RegisterFailHandler(Fail)
-	SetDefaultEventuallyTimeout(time.Minute) // until the API server's authorizer has seen a role
+	SetDefaultEventuallyTimeout(time.Minute) // The authorizer needs time to observe a new role.
 	RunSpecs(t, "API")
 }
 
 var _ = BeforeSuite(func() {
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // The binaries may have to be built.
 	defer cancel()
 	var err error
 	world, err = env.Start(ctx, env.Options{Log: GinkgoWriter})

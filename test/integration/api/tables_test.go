@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// tableOf asks for a list as kubectl does: as a table.
+// tableOf lists a resource as a Table, as kubectl does.
 func tableOf(ctx context.Context, resource string) (*metav1.Table, error) {
 	table := &metav1.Table{}
 	c, err := discovery.NewDiscoveryClientForConfig(rest.CopyConfig(config))
@@ -28,7 +28,7 @@ func tableOf(ctx context.Context, resource string) (*metav1.Table, error) {
 	return table, err
 }
 
-// discovered is what the API server says of our group.
+// discovered returns the discovery information for the fleet API group.
 func discovered() (*metav1.APIResourceList, error) {
 	c, err := discovery.NewDiscoveryClientForConfig(rest.CopyConfig(config))
 	if err != nil {

@@ -22,9 +22,9 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// ask asks something of the last rollout of a policy, and returns what the hub has answered. While another story has the
-// admission policies away the hub verifies no author, and says to create another action.
-func ask(ctx context.Context, g Gomega, of string, verb fleetv1.Verb, clusters ...string) fleetv1.RolloutActionStatus {
+// runAction creates an action for the newest rollout of a policy, and returns its result. It retries, because the hub refuses
+// all actions while another scenario has removed the admission policies.
+func runAction(ctx context.Context, g Gomega, of string, verb fleetv1.Verb, clusters ...string) fleetv1.RolloutActionStatus {
 	GinkgoHelper()
 	var answer fleetv1.RolloutActionStatus
 	g.Eventually(func(g Gomega) {
@@ -39,7 +39,7 @@ func ask(ctx context.Context, g Gomega, of string, verb fleetv1.Verb, clusters .
 	return answer
 }
 
-// createAction asks something of the last rollout of a policy.
+// createAction creates an action for the newest rollout of a policy.
 func createAction(ctx context.Context, g Gomega, of string, verb fleetv1.Verb, clusters ...string) *fleetv1.RolloutAction {
 	GinkgoHelper()
 	caller := &authenticationv1.SelfSubjectReview{}
@@ -55,7 +55,7 @@ func createAction(ctx context.Context, g Gomega, of string, verb fleetv1.Verb, c
 	return a
 }
 
-func haltedFor(ctx context.Context, g Gomega, of, reason string) {
+func expectHalted(ctx context.Context, g Gomega, of, reason string) {
 	GinkgoHelper()
 	ro := phase(ctx, g, of, fleetv1.RolloutHalted)
 	g.Expect(ro.Status.Waiting).To(HaveValue(HaveField("Reason", reason)))
@@ -66,8 +66,8 @@ func haltedFor(ctx context.Context, g Gomega, of, reason string) {
 	g.Expect(status.Required).To(ContainElement(And(HaveField("Name", HavePrefix(of)), HaveField("Steps", ContainElement(HaveField("Verb", "cancel"))))))
 }
 
-// triedAgain is a canary that has failed for good, until somebody has mended its machine.
-func triedAgain(ctx context.Context, g Gomega) {
+// retriedCanary retries a failed canary after its machine was repaired.
+func retriedCanary(ctx context.Context, g Gomega) {
 	const name, canary, other, bad = "again", "north/again/eu-1", "south/again/us-1", "eu-1-cp-1"
 	clusters(ctx, g, name, canary)
 	smallClusters(ctx, g, name, other)
@@ -76,18 +76,19 @@ func triedAgain(ctx context.Context, g Gomega) {
 	p := policyFor(name)
 	p.Spec.Canaries = fleetv1.Canaries{Names: []string{canary}}
 	apply(ctx, g, p)
-	haltedFor(ctx, g, name, policy.ReasonCanaryFailed)
+	expectHalted(ctx, g, name, policy.ReasonCanaryFailed)
 
-	g.Expect(ask(ctx, g, name, fleetv1.VerbRetry, other).Result).To(Equal(fleetv1.ActionRefused), "it has not failed")
-	g.Expect(ask(ctx, g, name, fleetv1.VerbRetry, canary)).To(HaveField("Result", fleetv1.ActionDone))
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbRetry, other).Result).To(Equal(fleetv1.ActionRefused), "it has not failed")
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbRetry, canary)).To(HaveField("Result", fleetv1.ActionDone))
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	g.Expect(refreshes(ctx, g, canary)).To(Equal(map[string]int{"eu-1-cp-0": 1, bad: 3, "eu-1-cp-2": 1, "eu-1-a-0": 1}))
-	atTarget(ctx, g, nextTarget, nextVersion, canary)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, other)
+	expectAtTarget(ctx, g, nextTarget, nextVersion, canary)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, other)
 }
 
-// inSpiteOfFailures is a wave of three: one fails and is left out, the next one fails and the rollout continues.
-func inSpiteOfFailures(ctx context.Context, g Gomega) {
+// skipAndResume runs a wave of three clusters. The first fails and is skipped. The second fails, and the rollout is
+// resumed.
+func skipAndResume(ctx context.Context, g Gomega) {
 	const name, first, second, third = "resumed", "north/resumed/ap-1", "north/resumed/eu-1", "south/resumed/us-1"
 	clusters(ctx, g, name, first, second)
 	smallClusters(ctx, g, name, third)
@@ -95,32 +96,32 @@ func inSpiteOfFailures(ctx context.Context, g Gomega) {
 	script(g, first, []string{"ap-1-cp-0", "ap-1-cp-1", "ap-1-cp-2"}, failure, failure)
 	script(g, second, []string{"eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2"}, failure, failure)
 	apply(ctx, g, policyFor(name))
-	haltedFor(ctx, g, name, policy.ReasonFailureBudgetExceeded)
-	g.Expect(ask(ctx, g, name, fleetv1.VerbSkip, first)).To(HaveField("Result", fleetv1.ActionDone))
+	expectHalted(ctx, g, name, policy.ReasonFailureBudgetExceeded)
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbSkip, first)).To(HaveField("Result", fleetv1.ActionDone))
 	g.Eventually(func(g Gomega) {
 		g.Expect(upgrade(ctx, g, name, first).Status.Phase).To(Equal(fleetv1.UpgradeSkipped))
 		g.Expect(upgrade(ctx, g, name, second).Status.Phase).To(Equal(fleetv1.UpgradeFailed))
 	}).WithContext(ctx).Should(Succeed())
-	haltedFor(ctx, g, name, policy.ReasonFailureBudgetExceeded)
-	g.Expect(ask(ctx, g, name, fleetv1.VerbResume)).To(HaveField("Result", fleetv1.ActionDone))
+	expectHalted(ctx, g, name, policy.ReasonFailureBudgetExceeded)
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbResume)).To(HaveField("Result", fleetv1.ActionDone))
 	ro := phase(ctx, g, name, fleetv1.RolloutCompletedWithFailures)
 	g.Expect(ro.Status.Progress).To(Equal("1/3"))
-	upgradedOnce(ctx, g, nextTarget, nextVersion, third)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, third)
 }
 
-// cancelled is a rollout that a person ends in mid-machine, and starts again later.
+// cancelled cancels a rollout while a machine is being upgraded, and restarts it later.
 func cancelled(ctx context.Context, g Gomega) {
 	const name, path = "cancelled", "north/cancelled/eu-1"
 	clusters(ctx, g, name, path)
-	open := gate(ctx, g, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
+	open := blockRefreshes(ctx, g, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
 	defer open()
 	apply(ctx, g, policyFor(name))
-	begun, err := world.AwaitMachine(ctx, path, inFlight)
+	startedMachine, err := world.AwaitMachine(ctx, path, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(ask(ctx, g, name, fleetv1.VerbRestart).Result).To(Equal(fleetv1.ActionRefused), "it has not ended")
-	g.Expect(ask(ctx, g, name, fleetv1.VerbCancel)).To(HaveField("Result", fleetv1.ActionDone))
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbRestart).Result).To(Equal(fleetv1.ActionRefused), "it has not ended")
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbCancel)).To(HaveField("Result", fleetv1.ActionDone))
 	g.Expect(phase(ctx, g, name, fleetv1.RolloutCancelled).Status.EndedAt).To(BeNil(), "a machine is in flight")
-	g.Eventually(func(g Gomega) { // until then the engine may begin the next machine
+	g.Eventually(func(g Gomega) { // Until then, the engine may start the next machine.
 		of, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, o := range of.Owners {
@@ -130,24 +131,24 @@ func cancelled(ctx context.Context, g Gomega) {
 	open()
 	ended := awaitEnd(ctx, g, name)
 	counts := refreshes(ctx, g, path)
-	g.Expect(counts).To(HaveKeyWithValue(begun.Name, 1))
-	delete(counts, begun.Name)
+	g.Expect(counts).To(HaveKeyWithValue(startedMachine.Name, 1))
+	delete(counts, startedMachine.Name)
 	g.Expect(counts).To(HaveEach(0), "no further machine starts")
 
 	p := &fleetv1.RolloutPolicy{}
 	g.Expect(world.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: name}, p)).To(Succeed())
-	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Target.MinorUpgrade = fleetv1.MinorUpgradeRefuse }) // the default
+	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Target.MinorUpgrade = fleetv1.MinorUpgradeRefuse }) // This is the default.
 	g.Consistently(func(g Gomega) { g.Expect(rollouts(ctx, g, name)).To(HaveLen(1)) }).WithContext(ctx).Should(Succeed())
-	g.Expect(ask(ctx, g, name, fleetv1.VerbRestart)).To(HaveField("Result", fleetv1.ActionDone))
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbRestart)).To(HaveField("Result", fleetv1.ActionDone))
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	all := rollouts(ctx, g, name)
 	g.Expect(all).To(HaveLen(2))
 	g.Expect(all[0].ResourceVersion).To(Equal(ended.ResourceVersion), "what has ended is not written again")
-	upgradedOnce(ctx, g, nextTarget, nextVersion, path)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, path)
 }
 
-// outOfTurn is a soak of a month: one cluster is upgraded in spite of it, and then a person ends it.
-func outOfTurn(ctx context.Context, g Gomega) {
+// upgradeNowAndPromote upgrades one cluster during a month-long soak, and then ends the soak with an action.
+func upgradeNowAndPromote(ctx context.Context, g Gomega) {
 	const name, canary, waits, urgent = "urgent", "north/urgent/eu-1", "north/urgent/ap-1", "south/urgent/us-1"
 	smallClusters(ctx, g, name, canary, waits, urgent)
 	p := policyFor(name)
@@ -156,13 +157,13 @@ func outOfTurn(ctx context.Context, g Gomega) {
 	g.Eventually(func(g Gomega) {
 		g.Expect(newest(ctx, g, name).Status.Waiting).To(HaveValue(HaveField("Reason", policy.ReasonSoaking)))
 	}).WithContext(ctx).Should(Succeed())
-	g.Expect(ask(ctx, g, name, fleetv1.VerbUpgradeNow, urgent)).To(HaveField("Result", fleetv1.ActionDone))
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbUpgradeNow, urgent)).To(HaveField("Result", fleetv1.ActionDone))
 	g.Eventually(func(g Gomega) {
 		g.Expect(upgrade(ctx, g, name, urgent).Status.Phase).To(Equal(fleetv1.UpgradeSucceeded))
 	}).WithContext(ctx).Should(Succeed())
 	g.Expect(refreshes(ctx, g, waits)).To(HaveEach(0))
 	g.Expect(newest(ctx, g, name).Status.Waiting).To(HaveValue(HaveField("Reason", policy.ReasonSoaking)))
-	g.Expect(ask(ctx, g, name, fleetv1.VerbPromote)).To(HaveField("Result", fleetv1.ActionDone))
+	g.Expect(runAction(ctx, g, name, fleetv1.VerbPromote)).To(HaveField("Result", fleetv1.ActionDone))
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, canary, waits, urgent)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, canary, waits, urgent)
 }

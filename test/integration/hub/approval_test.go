@@ -25,72 +25,73 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// People, and who one of them may act as.
+// These are the users that the specs impersonate.
 const (
-	jane = "jane@example.com" // asks for the change
+	jane = "jane@example.com" // Jane requests the change.
 	john = "john@example.com"
 )
 
-// It stands alone: while the admission policies are away, as another story has it, no Approval counts.
+// These specs cannot run with the concurrent scenarios. One of those removes the admission policies, and no Approval
+// counts without them.
 var _ = Describe("a wave that needs an approval", func() {
-	It("begins by the word of another person on this very plan, and by nothing else", func(ctx SpecContext) {
+	It("starts only after another user has approved this exact plan", func(ctx SpecContext) {
 		const name, first, second = "approval", "north/approval/eu-1", "south/approval/us-1"
 		smallClusters(ctx, Default, name, first, second)
 		before, err := world.Objects(ctx, first)
 		Expect(err).NotTo(HaveOccurred())
 		later, err := world.Objects(ctx, second)
 		Expect(err).NotTo(HaveOccurred())
-		people := map[string]client.Client{jane: person(ctx, jane), john: person(ctx, john)}
+		people := map[string]client.Client{jane: editorClient(ctx, jane), john: editorClient(ctx, john)}
 		p := policyFor(name)
 		p.Spec.Change = &fleetv1.Change{RequestedBy: jane, Reference: "CHG0042"}
 		last := rest(1)
 		last.Approval = &fleetv1.ApprovalGate{Count: 1}
 		p.Spec.Waves = []fleetv1.Wave{{Name: "early", Names: []string{first}, Approval: last.Approval}, last}
 		apply(ctx, Default, p)
-		ro := awaiting(ctx, name, "early")
-		settled(ctx)
+		ro := awaitApprovalGate(ctx, name, "early")
+		awaitAdmissionDelay(ctx)
 
-		By("the one who asked, another plan, another wave, another's name")
-		own := say(ctx, people[jane], "own", jane, ro, "early")
-		wrong := word("wrong", john, ro, "early")
+		By("approving as the requester, for another plan, for another wave, and in another user's name")
+		own := createApproval(ctx, people[jane], "own", jane, ro, "early")
+		wrong := newApproval("wrong", john, ro, "early")
 		wrong.Spec.PlanDigest = strings.Repeat("0123456789abcdef", 4)
 		Expect(people[john].Create(ctx, wrong)).To(Succeed())
-		none := say(ctx, people[john], "none", john, ro, "late")
-		forged := people[jane].Create(ctx, word("forged", john, ro, "early"))
+		none := createApproval(ctx, people[john], "none", john, ro, "late")
+		forged := people[jane].Create(ctx, newApproval("forged", john, ro, "early"))
 		Expect(apierrors.IsForbidden(forged)).To(BeTrue(), "%v", forged)
 		Expect(forged).To(MatchError(ContainSubstring(`"john@example.com" is not the caller`)))
-		verdict(ctx, own, metav1.ConditionFalse, fleetv1.RequestedBySelfReason, ContainSubstring("jane@example.com has requested this change"))
-		verdict(ctx, wrong, metav1.ConditionFalse, fleetv1.DigestChangedReason, ContainSubstring(policy.ShortDigest(ro.Status.Digest)))
-		verdict(ctx, none, metav1.ConditionFalse, fleetv1.UnknownRolloutReason, ContainSubstring("has no wave late"))
-		shut(ctx, name, "early")
-		untouched(ctx, Default, before, first)
+		awaitValidCondition(ctx, own, metav1.ConditionFalse, fleetv1.RequestedBySelfReason, ContainSubstring("jane@example.com has requested this change"))
+		awaitValidCondition(ctx, wrong, metav1.ConditionFalse, fleetv1.DigestChangedReason, ContainSubstring(policy.ShortDigest(ro.Status.Digest)))
+		awaitValidCondition(ctx, none, metav1.ConditionFalse, fleetv1.UnknownRolloutReason, ContainSubstring("has no wave late"))
+		expectStillAwaitingApproval(ctx, name, "early")
+		expectUntouched(ctx, Default, before, first)
 
-		By("another person")
-		right := say(ctx, people[john], "right", john, ro, "early")
-		verdict(ctx, right, metav1.ConditionTrue, fleetv1.CountedReason, BeEmpty())
-		ro = awaiting(ctx, name, "rest")
-		upgradedOnce(ctx, Default, nextTarget, nextVersion, first)
+		By("approving as another user")
+		right := createApproval(ctx, people[john], "right", john, ro, "early")
+		awaitValidCondition(ctx, right, metav1.ConditionTrue, fleetv1.CountedReason, BeEmpty())
+		ro = awaitApprovalGate(ctx, name, "rest")
+		expectUpgradedOnce(ctx, Default, nextTarget, nextVersion, first)
 
-		By("nobody who would have refused a forged one")
+		By("removing the admission policies that would have rejected a forged Approval")
 		var unseen *fleetv1.Approval
-		unguarded(ctx, Default, func() {
-			unseen = say(ctx, people[john], "unseen", john, ro, "rest")
-			verdict(ctx, unseen, metav1.ConditionUnknown, fleetv1.AuthorUnverifiedReason,
+		withoutAdmissionPolicies(ctx, Default, func() {
+			unseen = createApproval(ctx, people[john], "unseen", john, ro, "rest")
+			awaitValidCondition(ctx, unseen, metav1.ConditionUnknown, fleetv1.AuthorUnverifiedReason,
 				ContainSubstring("windlass-acts or its binding does not exist; run windlass init"))
-			shut(ctx, name, "rest")
+			expectStillAwaitingApproval(ctx, name, "rest")
 		})
-		verdict(ctx, unseen, metav1.ConditionUnknown, fleetv1.AuthorUnverifiedReason, HaveSuffix("; create a new Approval"))
-		shut(ctx, name, "rest")
-		untouched(ctx, Default, later, second)
+		awaitValidCondition(ctx, unseen, metav1.ConditionUnknown, fleetv1.AuthorUnverifiedReason, HaveSuffix("; create a new Approval"))
+		expectStillAwaitingApproval(ctx, name, "rest")
+		expectUntouched(ctx, Default, later, second)
 
-		By("the same person again, now that the author is sure")
-		settled(ctx)
-		verdict(ctx, say(ctx, people[john], "seen", john, ro, "rest"), metav1.ConditionTrue, fleetv1.CountedReason, BeEmpty())
+		By("approving again, now that the author can be verified")
+		awaitAdmissionDelay(ctx)
+		awaitValidCondition(ctx, createApproval(ctx, people[john], "seen", john, ro, "rest"), metav1.ConditionTrue, fleetv1.CountedReason, BeEmpty())
 		phase(ctx, Default, name, fleetv1.RolloutSucceeded)
-		upgradedOnce(ctx, Default, nextTarget, nextVersion, first, second)
+		expectUpgradedOnce(ctx, Default, nextTarget, nextVersion, first, second)
 	})
 
-	It("C072: is no reason not to let a deleted rollout go, and nothing was done to its clusters", func(ctx SpecContext) {
+	It("does not block the deletion of its rollout, and leaves its clusters unchanged", func(ctx SpecContext) {
 		const name, path = "unapproved", "south/unapproved/us-1"
 		smallClusters(ctx, Default, name, path)
 		before, err := world.Objects(ctx, path)
@@ -99,17 +100,17 @@ var _ = Describe("a wave that needs an approval", func() {
 		p.Spec.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1}
 		p.Spec.Change = &fleetv1.Change{RequestedBy: jane, Reference: "CHG0043"}
 		apply(ctx, Default, p)
-		ro := awaiting(ctx, name, "rest")
+		ro := awaitApprovalGate(ctx, name, "rest")
 		Expect(world.Hub.Delete(ctx, &ro)).To(Succeed())
 		Eventually(func() bool {
 			return apierrors.IsNotFound(world.Hub.Get(ctx, key(&ro), &fleetv1.Rollout{}))
 		}).WithContext(ctx).WithTimeout(30 * time.Second).Should(BeTrue())
-		untouched(ctx, Default, before, path)
+		expectUntouched(ctx, Default, before, path)
 	})
 })
 
-// person is a client of one who may edit the fleet.
-func person(ctx context.Context, name string) client.Client {
+// editorClient returns a client for a user with the editor role.
+func editorClient(ctx context.Context, name string) client.Client {
 	GinkgoHelper()
 	Expect(world.Hub.Create(ctx, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{GenerateName: "editor-"},
@@ -123,18 +124,18 @@ func person(ctx context.Context, name string) client.Client {
 	return c
 }
 
-// settled waits until the admission policies have been as they are for so long that an Approval counts under them.
-func settled(ctx context.Context) {
+// awaitAdmissionDelay waits until the admission policies are old enough for a new Approval to be verified.
+func awaitAdmissionDelay(ctx context.Context) {
 	GinkgoHelper()
 	b := &admissionv1.ValidatingAdmissionPolicyBinding{}
 	Expect(world.Hub.Get(ctx, client.ObjectKey{Name: approval.AdmissionPolicy}, b)).To(Succeed())
-	// The API server tells time in whole seconds.
+	// API server timestamps are truncated to seconds.
 	enough := b.CreationTimestamp.Add(approval.AdmissionDelay + time.Second)
 	Eventually(time.Now).WithContext(ctx).Should(BeTemporally(">=", enough))
 }
 
-// word is an Approval of a wave of a rollout as it is.
-func word(name, by string, ro fleetv1.Rollout, wave string) *fleetv1.Approval {
+// newApproval returns an Approval for a wave of the rollout's current plan.
+func newApproval(name, by string, ro fleetv1.Rollout, wave string) *fleetv1.Approval {
 	return &fleetv1.Approval{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
 		Spec: fleetv1.ApprovalSpec{
@@ -144,16 +145,16 @@ func word(name, by string, ro fleetv1.Rollout, wave string) *fleetv1.Approval {
 	}
 }
 
-// say makes an Approval as a person.
-func say(ctx context.Context, c client.Client, name, by string, ro fleetv1.Rollout, wave string) *fleetv1.Approval {
+// createApproval creates an Approval with a user's client.
+func createApproval(ctx context.Context, c client.Client, name, by string, ro fleetv1.Rollout, wave string) *fleetv1.Approval {
 	GinkgoHelper()
-	a := word(name, by, ro, wave)
+	a := newApproval(name, by, ro, wave)
 	Expect(c.Create(ctx, a)).To(Succeed())
 	return a
 }
 
-// verdict waits until it is said of an Approval whether it counts, and why.
-func verdict(
+// awaitValidCondition waits until the Valid condition of an Approval has the given status, reason and message.
+func awaitValidCondition(
 	ctx context.Context, a *fleetv1.Approval, status metav1.ConditionStatus, reason string, message gomegatypes.GomegaMatcher,
 ) {
 	GinkgoHelper()
@@ -164,16 +165,16 @@ func verdict(
 	}).WithContext(ctx).Should(Succeed())
 }
 
-// awaiting waits until a rollout waits for the approval of a wave, and returns it.
-func awaiting(ctx context.Context, policyName, wave string) fleetv1.Rollout {
+// awaitApprovalGate waits until a rollout waits for the approval of a wave, and returns it.
+func awaitApprovalGate(ctx context.Context, policyName, wave string) fleetv1.Rollout {
 	GinkgoHelper()
 	var ro fleetv1.Rollout
-	Eventually(func(g Gomega) { ro = gated(ctx, g, policyName, wave) }).WithContext(ctx).Should(Succeed())
+	Eventually(func(g Gomega) { ro = expectAwaitingApproval(ctx, g, policyName, wave) }).WithContext(ctx).Should(Succeed())
 	return ro
 }
 
-// gated claims that a rollout waits for the approval of a wave, of which it has none.
-func gated(ctx context.Context, g Gomega, policyName, wave string) fleetv1.Rollout {
+// expectAwaitingApproval asserts that a rollout is awaiting approval for a wave that has no valid Approval.
+func expectAwaitingApproval(ctx context.Context, g Gomega, policyName, wave string) fleetv1.Rollout {
 	GinkgoHelper()
 	ro := newest(ctx, g, policyName)
 	g.Expect(ro.Status.Phase).To(Equal(fleetv1.RolloutAwaitingApproval), "waiting: %+v", ro.Status.Waiting)
@@ -184,8 +185,8 @@ func gated(ctx context.Context, g Gomega, policyName, wave string) fleetv1.Rollo
 	return ro
 }
 
-// shut claims that a gate stays shut.
-func shut(ctx context.Context, policyName, wave string) {
+// expectStillAwaitingApproval asserts that a wave keeps awaiting approval.
+func expectStillAwaitingApproval(ctx context.Context, policyName, wave string) {
 	GinkgoHelper()
-	Consistently(func(g Gomega) { gated(ctx, g, policyName, wave) }).WithContext(ctx).Should(Succeed())
+	Consistently(func(g Gomega) { expectAwaitingApproval(ctx, g, policyName, wave) }).WithContext(ctx).Should(Succeed())
 }

@@ -15,10 +15,10 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// stopsAfter claims law 10 of a cluster that must go no further: the machine that has begun, which open lets go on,
-// finishes; no other begins, and the cluster holds. Nothing is opened before the permission to begin
-// machines is known to have been taken back.
-func stopsAfter(ctx context.Context, g Gomega, policy, path, begun string, open func()) {
+// expectStopAfter asserts that the machine in progress finishes, no other machine starts, and the cluster holds
+// (invariant "Stop between machines"). It calls open, which lets that machine finish, only after the permission to
+// start machines has been revoked.
+func expectStopAfter(ctx context.Context, g Gomega, policy, path, startedMachine string, open func()) {
 	GinkgoHelper()
 	g.Eventually(func(g Gomega) {
 		of, err := world.Objects(ctx, path)
@@ -34,16 +34,16 @@ func stopsAfter(ctx context.Context, g Gomega, policy, path, begun string, open 
 		machines := map[string]int{}
 		for _, m := range of.Machines {
 			machines[m.GetName()] = 0
-			if m.GetName() == begun {
+			if m.GetName() == startedMachine {
 				g.Expect(m.GetAnnotations()).To(HaveKeyWithValue(build.Release, nextTarget))
 			}
 		}
-		machines[begun] = 1
+		machines[startedMachine] = 1
 		g.Expect(refreshes(ctx, g, path)).To(Equal(machines))
 		cu := upgrade(ctx, g, policy, path)
 		g.Expect(cu.Spec.Intent).To(Equal(fleetv1.IntentHold))
 		g.Expect(cu.Status.Phase).To(Equal(fleetv1.UpgradeHolding))
-		g.Expect(cu.Status.Reason).To(And(Equal(cu.Spec.Hold.Reason), Not(Equal("OnHold")))) // law 17: kubectl get cu says why
+		g.Expect(cu.Status.Reason).To(And(Equal(cu.Spec.Hold.Reason), Not(Equal("OnHold")))) // kubectl get cu shows the specific reason.
 	}
 	g.Eventually(alone).WithContext(ctx).Should(Succeed())
 	g.Consistently(alone).WithContext(ctx).Should(Succeed())

@@ -19,17 +19,17 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// window is a time of maintenance as a calendar says it, in UTC.
+// window is a maintenance window in UTC.
 type window struct {
 	schedule string
 	duration time.Duration
 }
 
-// always is every day, all day: one opening without an end.
+// always is a window that never closes.
 var always = window{"0 0 * * *", 24 * time.Hour}
 
-// farOff is an hour in half a year: whatever the day, it is not today.
-func farOff() (w window, opens time.Time) {
+// distantWindow returns a one-hour window in half a year, which is closed whenever the test runs.
+func distantWindow() (w window, opens time.Time) {
 	now := time.Now().UTC()
 	const halfAYear = 6
 	opens = time.Date(now.Year(), now.Month()+halfAYear, 1, 2, 0, 0, 0, time.UTC)
@@ -42,7 +42,7 @@ func (w window) spec() []fleetv1.CalendarWindow {
 	}}
 }
 
-// calendar makes a MaintenanceCalendar.
+// calendar creates a MaintenanceCalendar.
 func calendar(ctx context.Context, g Gomega, name string, w window) *fleetv1.MaintenanceCalendar {
 	GinkgoHelper()
 	cal := &fleetv1.MaintenanceCalendar{
@@ -53,22 +53,22 @@ func calendar(ctx context.Context, g Gomega, name string, w window) *fleetv1.Mai
 	return cal
 }
 
-// move gives a calendar another window, which is an edit that a person makes.
-func move(ctx context.Context, g Gomega, cal *fleetv1.MaintenanceCalendar, w window) {
+// setWindow replaces the window of a calendar.
+func setWindow(ctx context.Context, g Gomega, cal *fleetv1.MaintenanceCalendar, w window) {
 	GinkgoHelper()
 	base := cal.DeepCopy()
 	cal.Spec.Windows = w.spec()
 	g.Expect(world.Hub.Patch(ctx, cal, client.MergeFrom(base))).To(Succeed())
 }
 
-// within is policyFor a spec, in calendars.
-func within(spec string, calendars ...string) *fleetv1.RolloutPolicy {
+// policyWithCalendars returns the result of policyFor, restricted to the given calendars.
+func policyWithCalendars(spec string, calendars ...string) *fleetv1.RolloutPolicy {
 	p := policyFor(spec)
 	p.Spec.AnyTime, p.Spec.Calendars = nil, calendars
 	return p
 }
 
-// waits is over when the last rollout of a policy waits for a reason; it returns it.
+// waits waits until the newest rollout of a policy reports a wait reason, and returns the rollout.
 func waits(ctx context.Context, g Gomega, policy, reason string) fleetv1.Rollout {
 	GinkgoHelper()
 	var ro fleetv1.Rollout
@@ -79,21 +79,22 @@ func waits(ctx context.Context, g Gomega, policy, reason string) fleetv1.Rollout
 	return ro
 }
 
-// closed is a policy whose calendar is closed: it plans, starts nothing and says until when. An edit that opens the
-// calendar starts it, with no other event; one that closes it again stops it at the next machine.
+// closed checks that a policy with a closed calendar is planned, starts nothing and reports the next window. An edit
+// that opens the calendar starts the rollout without another event, and one that closes it stops the rollout before the
+// next machine.
 func closed(ctx context.Context, g Gomega) {
 	const name, path = "closed", "south/closed/us-1"
 	clusters(ctx, g, name, path)
-	open := gate(ctx, g, path, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
+	open := blockRefreshes(ctx, g, path, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
 	defer open()
 	before, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
-	later, opens := farOff()
+	later, opens := distantWindow()
 	cal := calendar(ctx, g, name, later)
-	apply(ctx, g, within(name, name))
+	apply(ctx, g, policyWithCalendars(name, name))
 
 	until := opens.Format(time.RFC3339)
-	shut := func(g Gomega) {
+	stillClosed := func(g Gomega) {
 		ro := newest(ctx, g, name)
 		g.Expect(ro.Status.Plan).To(HaveValue(HaveField("Total", BeEquivalentTo(1))))
 		g.Expect(ro.Status.Waiting).To(HaveValue(HaveField("Reason", policy.ReasonWindowClosed)))
@@ -105,21 +106,21 @@ func closed(ctx context.Context, g Gomega) {
 		g.Expect(cal.Status.Until).To(Equal(until))
 		g.Expect(cal.Status.Zones).To(HaveLen(1))
 		g.Expect(cal.Status.Zones[0].Next[0].Local).To(Equal(opens.Format("Mon 2006-01-02") + " 02:00 UTC – 03:00 UTC"))
-		untouched(ctx, g, before, path)
+		expectUntouched(ctx, g, before, path)
 	}
-	g.Eventually(shut).WithContext(ctx).Should(Succeed())
-	g.Consistently(shut).WithContext(ctx).Should(Succeed())
+	g.Eventually(stillClosed).WithContext(ctx).Should(Succeed())
+	g.Consistently(stillClosed).WithContext(ctx).Should(Succeed())
 
-	move(ctx, g, cal, always)
-	begun, err := world.AwaitMachine(ctx, path, inFlight)
+	setWindow(ctx, g, cal, always)
+	startedMachine, err := world.AwaitMachine(ctx, path, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
-	move(ctx, g, cal, later)
+	setWindow(ctx, g, cal, later)
 	waits(ctx, g, name, policy.ReasonWindowClosed)
-	stopsAfter(ctx, g, name, path, begun.Name, open)
+	expectStopAfter(ctx, g, name, path, startedMachine.Name, open)
 
-	move(ctx, g, cal, always)
+	setWindow(ctx, g, cal, always)
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, path)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, path)
 	g.Eventually(func(g Gomega) {
 		g.Expect(world.Hub.Get(ctx, key(cal), cal)).To(Succeed())
 		g.Expect(cal.Status.Open).To(Equal(fleetv1.CalendarIsOpen))

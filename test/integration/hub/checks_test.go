@@ -42,7 +42,7 @@ type checkedCluster struct {
 }
 
 func checks(ctx context.Context, g Gomega) {
-	_, err := world.AddCluster(ctx, north, build.Cluster(checked, "checked-1").Own().Label(forSpec, checked).ControlPlane(3).At(oldVersion).Release(oldTarget))
+	_, err := world.AddCluster(ctx, north, build.Cluster(checked, "checked-1").Own().Label(specLabel, checked).ControlPlane(3).At(oldVersion).Release(oldTarget))
 	g.Expect(err).NotTo(HaveOccurred())
 	server, err := world.Workload(checkedPath)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -135,7 +135,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 	}).URL)
 	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "checks.md"))
 	c.Expect(err).NotTo(HaveOccurred())
-	page = []byte(strings.NewReplacer("tier: prod", forSpec+": "+checked, `canary: "true"`, forSpec+": "+checked, "soakDuration: 30m", "soakDuration: 5s").Replace(string(page)))
+	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s").Replace(string(page)))
 	c.deploy(ctx, "guide", 2, 2)
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
 		for document := range strings.SplitSeq(block[1], "---\n") {

@@ -11,12 +11,13 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// oneHolder is law 2: two policies match one cluster, and are carried out one after the other.
+// oneHolder checks that two policies that select the same cluster upgrade it one after the other
+// (invariant "One claim").
 func oneHolder(ctx context.Context, g Gomega) {
 	const path = "north/claim/eu-1"
 	names := []string{"claim-a", "claim-b"}
 	clusters(ctx, g, "claim", path)
-	open := gate(ctx, g, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
+	open := blockRefreshes(ctx, g, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
 	defer open()
 	policies := make([]*fleetv1.RolloutPolicy, len(names))
 	for i, name := range names {
@@ -24,7 +25,7 @@ func oneHolder(ctx context.Context, g Gomega) {
 		policies[i].Name, policies[i].Spec.Paused = name, true
 		apply(ctx, g, policies[i])
 	}
-	for _, name := range names { // both have the cluster in their plan before either begins
+	for _, name := range names { // Both have planned the cluster before either starts.
 		phase(ctx, g, name, fleetv1.RolloutPaused)
 	}
 	for _, p := range policies {
@@ -50,7 +51,7 @@ func oneHolder(ctx context.Context, g Gomega) {
 	for _, name := range names {
 		phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	}
-	upgradedOnce(ctx, g, nextTarget, nextVersion, path)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, path)
 	g.Eventually(func(g Gomega) {
 		g.Expect(recorded(ctx, g, path).Status.ClaimedBy).To(BeEmpty())
 	}).WithContext(ctx).Should(Succeed())

@@ -24,7 +24,7 @@ import (
 )
 
 var _ = Describe("a hub that is killed in mid-rollout, and its hosted engine with it", func() {
-	It("goes on where it was, within the same limits, and refreshes no machine twice", func(ctx SpecContext) {
+	It("continues where it stopped, within the same limits, and refreshes no machine twice", func(ctx SpecContext) {
 		const name, replaced = "crash", "north/crash/eu-9"
 		paths := []string{"north/crash/eu-1", "north/crash/eu-2", "north/crash/eu-3"}
 		clusters(ctx, Default, name, append(paths, replaced)...)
@@ -34,9 +34,9 @@ var _ = Describe("a hub that is killed in mid-rollout, and its hosted engine wit
 		p := policyFor(name)
 		p.Spec.Waves = []fleetv1.Wave{rest(2)}
 		// Both clusters of the wave are in the middle of a refresh whenever the hub is killed.
-		first := gate(ctx, Default, paths[0], "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
-		worker := gate(ctx, Default, paths[0], "eu-1-a-0")
-		beside := gate(ctx, Default, paths[1], "eu-2-cp-0", "eu-2-cp-1", "eu-2-cp-2")
+		first := blockRefreshes(ctx, Default, paths[0], "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
+		worker := blockRefreshes(ctx, Default, paths[0], "eu-1-a-0")
+		beside := blockRefreshes(ctx, Default, paths[1], "eu-2-cp-0", "eu-2-cp-1", "eu-2-cp-2")
 		apply(ctx, Default, p)
 		await := func(path string, when func(*clusterv1.Machine) bool) {
 			GinkgoHelper()
@@ -60,14 +60,14 @@ var _ = Describe("a hub that is killed in mid-rollout, and its hosted engine wit
 
 		Expect(witness.Broken()).To(BeEmpty())
 		Expect(witness.Most("rest")).To(Equal(2), "clusters at once")
-		upgradedOnce(ctx, Default, nextTarget, nextVersion, paths...)
+		expectUpgradedOnce(ctx, Default, nextTarget, nextVersion, paths...)
 		Expect(upgrade(ctx, Default, name, replaced).Status.Phase).To(Equal(fleetv1.UpgradeRemoved))
-		untouched(ctx, Default, newcomer, replaced)
+		expectUntouched(ctx, Default, newcomer, replaced)
 	})
 })
 
-// replace puts another cluster of the same name in the place of one that waits for its turn, while the hub is away: all
-// that the hub can tell them apart by is the UID (law 1).
+// replace recreates a pending cluster while the hub is down, so that only the UID distinguishes it from the planned one
+// (invariant "Identity").
 func replace(ctx context.Context, spec, path string) fleet.Objects {
 	GinkgoHelper()
 	Expect(world.Remove(ctx, path)).To(Succeed())
@@ -77,8 +77,8 @@ func replace(ctx context.Context, spec, path string) fleet.Objects {
 	return of
 }
 
-// endAfter lets a hub look at a Rollout once. It ends before its next write after some of them.
-func endAfter(ctx context.Context, ro client.ObjectKey, writes int) {
+// crashAfter reconciles a Rollout once, and simulates a crash after the given number of writes.
+func crashAfter(ctx context.Context, ro client.ObjectKey, writes int) {
 	GinkgoHelper()
 	ended := errors.New("the hub has ended")
 	write := func(do func() error) error {

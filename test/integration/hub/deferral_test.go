@@ -18,8 +18,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// deferral is the word of a cluster's owner, on their own Cluster: the wave goes on without it and is complete, and the
-// cluster has its turn when they take it back.
+// deferral checks that a wave completes without a cluster that its owner has deferred, and that the cluster is upgraded
+// once the deferral is removed.
 func deferral(ctx context.Context, g Gomega) {
 	const name, willing, busy = "deferral", "north/deferral/eu-1", "south/deferral/us-1"
 	smallClusters(ctx, g, name, willing, busy)
@@ -43,19 +43,19 @@ func deferral(ctx context.Context, g Gomega) {
 		g.Expect(cu.Reason).To(Equal(policy.ReasonDeferredByOwner))
 		g.Expect(cu.Message).To(And(ContainSubstring(until), ContainSubstring("a sale is on")))
 		g.Expect(cu.Claimed).To(BeFalse())
-		untouched(ctx, g, before, busy)
+		expectUntouched(ctx, g, before, busy)
 	}
 	g.Eventually(deferred).WithContext(ctx).Should(Succeed())
-	upgradedOnce(ctx, g, nextTarget, nextVersion, willing)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, willing)
 	g.Consistently(deferred).WithContext(ctx).Should(Succeed())
 
 	annotate(ctx, g, busy, fleetv1.DeferUntilAnnotation, nil)
 	ro := phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	g.Expect(ro.Status.Progress).To(Equal("2/2"))
-	upgradedOnce(ctx, g, nextTarget, nextVersion, willing, busy)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, willing, busy)
 }
 
-// annotate sets an annotation of the Cluster in its member, as its owner does; nil: takes it away.
+// annotate sets an annotation on a Cluster in its management cluster, or removes it if text is nil.
 func annotate(ctx context.Context, g Gomega, path, annotation string, text *string) {
 	GinkgoHelper()
 	of, err := world.Objects(ctx, path)

@@ -38,7 +38,7 @@ func (c checkedCluster) failureOutlivesItsRollout(ctx context.Context) {
 	c.Eventually(ctx, annotations).Should(HaveKeyWithValue(fleetv1.UncheckedAnnotation, Not(BeEmpty())))
 	setReady("False")
 	awaitFailure(2)
-	ask(ctx, c, checked, fleetv1.VerbCancel)
+	runAction(ctx, c, checked, fleetv1.VerbCancel)
 	awaitEnd(ctx, c, checked)
 
 	edit(ctx, c, p, func(s *fleetv1.RolloutPolicySpec) { s.Target.RefreshedAfter = nil })

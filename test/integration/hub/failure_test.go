@@ -16,11 +16,11 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// refused is what snapd says on a node that cannot reach the store.
+// refused is the error from snapd on a node that cannot reach the store.
 const refused = `cannot refresh "k8s": store is unreachable`
 
 var _ = Describe("a canary one of whose machines always fails", func() {
-	It("halts the rollout for good with the words of k8sd, and no other cluster is touched", func(ctx SpecContext) {
+	It("halts the rollout permanently with the error from k8sd, and no other cluster is touched", func(ctx SpecContext) {
 		const (
 			name          = "halt"
 			canary, other = "north/halt/eu-1", "south/halt/us-1"
@@ -52,7 +52,7 @@ var _ = Describe("a canary one of whose machines always fails", func() {
 			g.Expect(cu.Attempts).To(BeEquivalentTo(2))
 			g.Expect(cu.Settled).To(BeTrue())
 			g.Expect(refreshes(ctx, g, canary)[bad]).To(Equal(tried))
-			untouched(ctx, g, before, other)
+			expectUntouched(ctx, g, before, other)
 		}
 		Eventually(halted).WithContext(ctx).Should(Succeed())
 
@@ -63,19 +63,19 @@ var _ = Describe("a canary one of whose machines always fails", func() {
 			s.Waves[0].MaxConcurrency, s.Waves[0].MaxFailures = new(intstr.FromInt(5)), new(intstr.FromInt(5))
 			s.Upgrade.Machine.MaxAttempts = new(int32(9))
 		})
-		Eventually(func(g Gomega) { // the hub that was started has seen the edit
+		Eventually(func(g Gomega) { // The restarted hub has observed the edit.
 			g.Expect(world.Hub.Get(ctx, key(p), p)).To(Succeed())
 			g.Expect(p.Status.ObservedGeneration).To(Equal(p.Generation))
 		}).WithContext(ctx).Should(Succeed())
 		Consistently(halted).WithContext(ctx).WithTimeout(3 * time.Second).Should(Succeed())
 
-		By("trying the canary again, with a hub that ends after each of its writes")
+		By("retrying the canary, with a hub that crashes after each of its writes")
 		world.KillHub()
 		script(Default, canary, []string{bad}, failure, failure)
 		again := createAction(ctx, Default, name, fleetv1.VerbRetry, canary)
-		endAfter(ctx, key(&first), 0)
-		endAfter(ctx, key(&first), 1) // the cluster is written
-		endAfter(ctx, key(&first), 1) // the Rollout remembers the action
+		crashAfter(ctx, key(&first), 0)
+		crashAfter(ctx, key(&first), 1) // This writes the ClusterUpgrade.
+		crashAfter(ctx, key(&first), 1) // This records the action in the Rollout.
 		Expect(newest(ctx, Default, name).Status.Actions).To(ConsistOf(HaveField("Name", again.Name)))
 		Expect(world.StartHub()).To(Succeed())
 		tried = 4
@@ -84,18 +84,18 @@ var _ = Describe("a canary one of whose machines always fails", func() {
 		Expect(again.Status.Result).To(Equal(fleetv1.ActionDone))
 		Expect(upgrade(ctx, Default, name, canary).Spec.Retries).To(BeEquivalentTo(1))
 
-		By("naming a new target")
+		By("setting a new target")
 		edit(ctx, Default, p, func(s *fleetv1.RolloutPolicySpec) { s.Target = to(laterTarget, laterVersion) })
 		Eventually(func(g Gomega) { g.Expect(rollouts(ctx, g, name)).To(HaveLen(2)) }).WithContext(ctx).Should(Succeed())
 		phase(ctx, Default, name, fleetv1.RolloutSucceeded)
 		Expect(rollouts(ctx, Default, name)[0].Status.Phase).To(Equal(fleetv1.RolloutSuperseded))
-		atTarget(ctx, Default, laterTarget, laterVersion, canary)
-		upgradedOnce(ctx, Default, laterTarget, laterVersion, other)
+		expectAtTarget(ctx, Default, laterTarget, laterVersion, canary)
+		expectUpgradedOnce(ctx, Default, laterTarget, laterVersion, other)
 	})
 })
 
-// retry is a machine that fails once and succeeds when it is tried again. The second attempt goes on until it has been
-// counted: of attempts, nothing is left on a machine that succeeded.
+// retry checks that a machine that fails once succeeds on its second attempt. That attempt is blocked until it has been
+// counted, because success removes the attempt count from the machine.
 func retry(ctx context.Context, g Gomega) {
 	const name, path, once = "retry", "south/retry/us-1", "us-1-cp-1"
 	clusters(ctx, g, name, path)
@@ -113,5 +113,5 @@ func retry(ctx context.Context, g Gomega) {
 	g.Expect(cu.Phase).To(Equal(fleetv1.UpgradeSucceeded))
 	g.Expect(cu.Attempts).To(BeEquivalentTo(2))
 	g.Expect(refreshes(ctx, g, path)).To(Equal(map[string]int{"us-1-cp-0": 1, once: 2, "us-1-cp-2": 1, "us-1-a-0": 1}))
-	atTarget(ctx, g, nextTarget, nextVersion, path)
+	expectAtTarget(ctx, g, nextTarget, nextVersion, path)
 }

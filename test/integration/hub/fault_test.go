@@ -21,14 +21,14 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// patch writes to an object of a management cluster, as somebody.
+// patch patches an object in a management cluster as the given field manager.
 func patch(ctx context.Context, g Gomega, path string, o client.Object, by, body string) {
 	GinkgoHelper()
 	member := world.Members[strings.Split(path, "/")[0]].Client
 	g.Expect(member.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(body)), client.FieldOwner(by))).To(Succeed())
 }
 
-// joinsLater is a cluster that is created after the rollout of its policy has ended: seen, and left alone.
+// joinsLater checks that a cluster created after the rollout has ended is counted as behind, and is not upgraded.
 func joinsLater(ctx context.Context, g Gomega) {
 	const name, first, late = "late", "north/late/eu-1", "north/late/eu-2"
 	smallClusters(ctx, g, name, first)
@@ -39,16 +39,17 @@ func joinsLater(ctx context.Context, g Gomega) {
 	smallClusters(ctx, g, name, late)
 	before, err := world.Objects(ctx, late)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Eventually(func(g Gomega) { // counted once a minute
+	g.Eventually(func(g Gomega) { // Clusters that are behind are counted once a minute.
 		g.Expect(world.Hub.Get(ctx, key(p), p)).To(Succeed())
 		g.Expect(p.Status.Behind).To(HaveValue(Equal(fleetv1.ClustersBehind{Count: 1, Clusters: []string{late}})))
 	}).WithContext(ctx).Should(Succeed())
 	g.Expect(newest(ctx, g, name).ResourceVersion).To(Equal(ended.ResourceVersion), "what has ended is not written again")
-	untouched(ctx, g, before, late)
+	expectUntouched(ctx, g, before, late)
 }
 
-// suitsNone is a target that suits no cluster: no success, and the policy says what to set.
-func suitsNone(ctx context.Context, g Gomega) {
+// noEligibleCluster checks that a rollout without an eligible cluster does not succeed, and that the policy names the field to
+// set.
+func noEligibleCluster(ctx context.Context, g Gomega) {
 	const name, path = "unsuited", "north/unsuited/eu-1"
 	smallClusters(ctx, g, name, path)
 	p := policyFor(name)
@@ -72,14 +73,14 @@ func suitsNone(ctx context.Context, g Gomega) {
 	g.Expect(refreshes(ctx, g, path)).To(HaveEach(0))
 }
 
-// deletedHalfWay is a cluster that somebody deletes in mid-upgrade, and that a finalizer keeps.
+// deletedHalfWay deletes a cluster during its upgrade, while a finalizer keeps the object.
 func deletedHalfWay(ctx context.Context, g Gomega) {
 	const name, path = "deleted", "north/deleted/eu-1"
 	clusters(ctx, g, name, path)
-	open := gate(ctx, g, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
+	open := blockRefreshes(ctx, g, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
 	defer open()
 	apply(ctx, g, policyFor(name))
-	begun, err := world.AwaitMachine(ctx, path, inFlight)
+	startedMachine, err := world.AwaitMachine(ctx, path, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
 	of, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -93,36 +94,36 @@ func deletedHalfWay(ctx context.Context, g Gomega) {
 		of, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, m := range of.Machines {
-			if m.GetName() == begun.Name {
+			if m.GetName() == startedMachine.Name {
 				g.Expect(protocol.OnMachine.Read(m.GetAnnotations()).Release).To(Equal(nextTarget))
 			}
 		}
 	}).WithContext(ctx).Should(Succeed())
 	g.Consistently(func(g Gomega) {
 		for machine, asked := range refreshes(ctx, g, path) {
-			g.Expect(asked == 1).To(Equal(machine == begun.Name), "%s was refreshed %d times", machine, asked)
+			g.Expect(asked == 1).To(Equal(machine == startedMachine.Name), "%s was refreshed %d times", machine, asked)
 		}
 	}).WithContext(ctx).Should(Succeed())
 	patch(ctx, g, path, of.Cluster, "test", `{"metadata":{"finalizers":null}}`)
 }
 
-// notSent is a k8sd that is not ready for a while: what was never sent is no attempt.
-func notSent(ctx context.Context, g Gomega) {
+// undeliveredRequest makes k8sd temporarily unavailable, and checks that an undelivered request does not count as an attempt.
+func undeliveredRequest(ctx context.Context, g Gomega) {
 	const name, path, busy = "busy", "north/busy/eu-1", "eu-1-cp-0"
 	smallClusters(ctx, g, name, path)
 	g.Expect(world.World.Sim().Fail(node(g, path, busy), k8sd.Unavailable(), 4)).To(Succeed())
-	apply(ctx, g, policyFor(name)) // a machine is tried twice at most
+	apply(ctx, g, policyFor(name)) // The policy allows two attempts per machine.
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, path)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, path)
 }
 
-// changedByOther is a script that keeps writing an annotation of ours.
+// changedByOther simulates a script that keeps overwriting a Windlass annotation.
 func changedByOther(ctx context.Context, g Gomega) {
 	const name, path, script = "changed", "south/changed/us-1", "janitor"
 	clusters(ctx, g, name, path)
 	of, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
-	for _, m := range []string{"us-1-cp-0", "us-1-cp-1", "us-1-cp-2"} { // no machine is done meanwhile
+	for _, m := range []string{"us-1-cp-0", "us-1-cp-1", "us-1-cp-2"} { // No machine finishes in the meantime.
 		g.Expect(world.World.Sim().FailFor(node(g, path, m), k8sd.Unavailable(), 10*time.Minute)).To(Succeed())
 	}
 	apply(ctx, g, policyFor(name))

@@ -14,18 +14,18 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// freeze is the brake of a person on call: it stops what it covers at the next machine, nothing else, and what goes on
-// when it is gone is what was stopped.
+// freeze checks that a Freeze stops only the clusters in its scope, before their next machine, and that they continue
+// when it is deleted.
 func freeze(ctx context.Context, g Gomega) {
 	const name, frozen, free = "freeze", "south/freeze/us-1", "north/freeze/eu-1"
 	clusters(ctx, g, name, frozen)
 	smallClusters(ctx, g, name, free)
-	open := gate(ctx, g, frozen, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
+	open := blockRefreshes(ctx, g, frozen, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
 	defer open()
 	p := policyFor(name)
 	p.Spec.Waves = []fleetv1.Wave{rest(2)}
 	apply(ctx, g, p)
-	begun, err := world.AwaitMachine(ctx, frozen, inFlight)
+	startedMachine, err := world.AwaitMachine(ctx, frozen, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
 
 	fz := &fleetv1.Freeze{
@@ -35,8 +35,8 @@ func freeze(ctx context.Context, g Gomega) {
 		},
 	}
 	g.Expect(world.Hub.Create(ctx, fz)).To(Succeed())
-	stopsAfter(ctx, g, name, frozen, begun.Name, open)
-	g.Eventually(func(g Gomega) { // the other cluster of the wave was not in its scope
+	expectStopAfter(ctx, g, name, frozen, startedMachine.Name, open)
+	g.Eventually(func(g Gomega) { // The other cluster of the wave is not in its scope.
 		g.Expect(upgrade(ctx, g, name, free).Status.Phase).To(Equal(fleetv1.UpgradeSucceeded))
 	}).WithContext(ctx).Should(Succeed())
 	g.Eventually(func(g Gomega) {
@@ -51,6 +51,6 @@ func freeze(ctx context.Context, g Gomega) {
 
 	g.Expect(world.Hub.Delete(ctx, fz)).To(Succeed())
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, frozen, free)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, frozen, free)
 	g.Expect(upgrade(ctx, g, name, frozen).ManagedFields).To(BeEmpty(), "field tracking slows down stops")
 }

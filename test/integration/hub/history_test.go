@@ -16,7 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// history is law 23: two rollouts end one after the other, and of the first only its record is left.
+// history runs two rollouts in sequence, and checks that only the record of the first remains
+// (invariant "Immutable records").
 func history(ctx context.Context, g Gomega) {
 	const name, path = "history", "north/history/eu-1"
 	smallClusters(ctx, g, name, path)
@@ -34,7 +35,7 @@ func history(ctx context.Context, g Gomega) {
 		g.Expect(apierrors.IsNotFound(err)).To(BeTrue(), "%v", err)
 	}).WithContext(ctx).Should(Succeed())
 	var left fleetv1.ClusterUpgradeList
-	g.Eventually(func(g Gomega) { // they are deleted after their Rollout
+	g.Eventually(func(g Gomega) { // They are deleted after their Rollout.
 		g.Expect(world.Hub.List(ctx, &left, client.MatchingLabels{observe.PolicyLabel: name})).To(Succeed())
 		g.Expect(left.Items).To(HaveLen(1))
 	}).WithContext(ctx).Should(Succeed())

@@ -16,13 +16,14 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// measured is law 10 with durations that were measured: the control plane of a cluster, three machines of which were seen to
-// take seconds, begins in an opening that is too short for what is expected of a machine; its only worker does not.
+// measured checks that measured durations override the expected one (invariant "Stop between machines"). In a window
+// that is too short for the expected duration, the control plane starts, because three of its machines were measured to
+// take seconds. The only worker does not start.
 func measured(ctx context.Context, g Gomega) {
 	const name, path, worker = "measured", "south/measured/us-1", "us-1-a-0"
 	machines := []string{"us-1-cp-0", "us-1-cp-1", "us-1-cp-2"}
 	clusters(ctx, g, name, path)
-	script(g, path, machines, k8sd.Done(2*time.Second)) // what took less than a second is not measured
+	script(g, path, machines, k8sd.Done(2*time.Second)) // Durations below a second are not measured.
 	p := policyFor(name)
 	apply(ctx, g, p)
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
@@ -43,13 +44,13 @@ func measured(ctx context.Context, g Gomega) {
 		s.Upgrade.Machine.Timeout = &metav1.Duration{Duration: time.Hour}
 	})
 	g.Eventually(func(g Gomega) { g.Expect(rollouts(ctx, g, name)).To(HaveLen(2)) }).WithContext(ctx).Should(Succeed())
-	open := gate(ctx, g, path, machines[0], machines[1], machines[2])
+	open := blockRefreshes(ctx, g, path, machines[0], machines[1], machines[2])
 	defer open()
 	_, err := world.AwaitMachine(ctx, path, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
-	begun := upgrade(ctx, g, name, path).Spec
-	g.Expect(begun.NotAfter).To(HaveValue(HaveField("Time", BeTemporally("==", closes.Add(-took)))))
-	g.Expect(begun.NotAfterFor).To(Equal(fleetv1.RoleControlPlane))
+	startedMachine := upgrade(ctx, g, name, path).Spec
+	g.Expect(startedMachine.NotAfter).To(HaveValue(HaveField("Time", BeTemporally("==", closes.Add(-took)))))
+	g.Expect(startedMachine.NotAfterFor).To(Equal(fleetv1.RoleControlPlane))
 	open()
 
 	held := func(g Gomega) {
@@ -62,13 +63,14 @@ func measured(ctx context.Context, g Gomega) {
 	g.Eventually(held).WithContext(ctx).Should(Succeed())
 	g.Consistently(held).WithContext(ctx).Should(Succeed())
 
-	move(ctx, g, cal, always)
+	setWindow(ctx, g, cal, always)
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	g.Expect(refreshes(ctx, g, path)).To(HaveEach(2))
-	atTarget(ctx, g, laterTarget, laterVersion, path)
+	expectAtTarget(ctx, g, laterTarget, laterVersion, path)
 }
 
-// closing is a time of maintenance that is open and ends after a while, on a minute; it opened more than an hour ago.
+// closing returns a window that opened more than an hour ago, and closes after the given duration, truncated to a
+// minute.
 func closing(after time.Duration) (w window, closes time.Time) {
 	now := time.Now().UTC()
 	opened := now.Truncate(time.Hour).Add(-time.Hour)

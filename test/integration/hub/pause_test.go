@@ -14,12 +14,12 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// pause is Git's own brake: a policy that is paused from the start plans, one that is paused later stops at the next
-// machine boundary.
+// pause checks that a policy that is created paused is still planned, and that pausing it later stops the rollout
+// before the next machine.
 func pause(ctx context.Context, g Gomega) {
 	const name, path = "pause", "south/pause/us-1"
 	clusters(ctx, g, name, path)
-	open := gate(ctx, g, path, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
+	open := blockRefreshes(ctx, g, path, "us-1-cp-0", "us-1-cp-1", "us-1-cp-2")
 	defer open()
 	before, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -32,15 +32,15 @@ func pause(ctx context.Context, g Gomega) {
 	g.Consistently(func(g Gomega) {
 		cu := upgrade(ctx, g, name, path)
 		g.Expect(cu.Spec.Intent).To(Equal(fleetv1.IntentWait))
-		untouched(ctx, g, before, path)
+		expectUntouched(ctx, g, before, path)
 	}).WithContext(ctx).Should(Succeed())
 
 	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
-	begun, err := world.AwaitMachine(ctx, path, inFlight)
+	startedMachine, err := world.AwaitMachine(ctx, path, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
 	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
 	phase(ctx, g, name, fleetv1.RolloutPaused)
-	g.Eventually(func(g Gomega) { // the permission to begin machines has been taken back
+	g.Eventually(func(g Gomega) { // The permission to start machines has been revoked.
 		of, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
 		until, err := protocol.ParseStartBefore(of.Cluster.GetAnnotations()[protocol.StartBeforeKey])
@@ -49,12 +49,12 @@ func pause(ctx context.Context, g Gomega) {
 	}).WithContext(ctx).Should(Succeed())
 	open()
 	machines := map[string]int{"us-1-cp-0": 0, "us-1-cp-1": 0, "us-1-cp-2": 0, "us-1-a-0": 0}
-	machines[begun.Name] = 1
+	machines[startedMachine.Name] = 1
 	alone := func(g Gomega) {
 		of, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, m := range of.Machines {
-			if m.GetName() == begun.Name {
+			if m.GetName() == startedMachine.Name {
 				g.Expect(m.GetAnnotations()).To(HaveKeyWithValue(build.Release, nextTarget))
 			}
 		}
@@ -66,5 +66,5 @@ func pause(ctx context.Context, g Gomega) {
 
 	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, path)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, path)
 }

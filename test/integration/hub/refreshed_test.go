@@ -14,11 +14,11 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// refreshedAgain is a cluster that is at the target, each machine of which is to be refreshed once more (refreshedAfter). With an
-// agent this is the only thing for which the hub always writes to machines itself.
+// refreshedAgain uses refreshedAfter to refresh each machine of a cluster that is already at the target. With an agent,
+// this is the only case in which the hub always writes to Machines itself.
 func refreshedAgain(ctx context.Context, g Gomega) {
 	const name, path = "refreshed", "south/refreshed/us-1"
-	_, err := world.AddCluster(ctx, south, build.Cluster(name, "us-1").Label(forSpec, name).ControlPlane(3).Pool("a", 1).
+	_, err := world.AddCluster(ctx, south, build.Cluster(name, "us-1").Label(specLabel, name).ControlPlane(3).Pool("a", 1).
 		At(nextVersion).Release(nextTarget))
 	g.Expect(err).NotTo(HaveOccurred())
 	before, err := world.Objects(ctx, path)
@@ -30,7 +30,7 @@ func refreshedAgain(ctx context.Context, g Gomega) {
 	apply(ctx, g, p)
 	first := phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	g.Expect(first.Status.Plan).To(HaveValue(HaveField("AtTarget", BeEquivalentTo(1))))
-	untouched(ctx, g, before, path)
+	expectUntouched(ctx, g, before, path)
 
 	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) {
 		s.Target.RefreshedAfter = new(metav1.NewTime(time.Now().Add(-time.Second).Truncate(time.Second)))
@@ -38,5 +38,5 @@ func refreshedAgain(ctx context.Context, g Gomega) {
 	g.Eventually(func(g Gomega) { g.Expect(rollouts(ctx, g, name)).To(HaveLen(2)) }).WithContext(ctx).Should(Succeed())
 	ro := phase(ctx, g, name, fleetv1.RolloutSucceeded)
 	g.Expect(ro.Status.Progress).To(Equal("1/1"))
-	upgradedOnce(ctx, g, nextTarget, nextVersion, path)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, path)
 }

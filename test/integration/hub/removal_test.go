@@ -11,12 +11,13 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// removal is law 1: a cluster goes in the middle of its upgrade, and another takes its name at once.
+// removal deletes a cluster during its upgrade, and immediately creates another with the same name
+// (invariant "Identity").
 func removal(ctx context.Context, g Gomega) {
 	const name, gone, stays = "removal", "north/removal/eu-1", "north/removal/eu-2"
 	clusters(ctx, g, name, gone)
 	smallClusters(ctx, g, name, stays)
-	open := gate(ctx, g, gone, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
+	open := blockRefreshes(ctx, g, gone, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
 	defer open()
 	first := recorded(ctx, g, gone)
 	p := policyFor(name)
@@ -38,7 +39,7 @@ func removal(ctx context.Context, g Gomega) {
 	cu := upgrade(ctx, g, name, gone)
 	g.Expect(cu.Spec.WorkloadCluster.UID).To(Equal(first.UID))
 	g.Expect(cu.Status.Phase).To(Equal(fleetv1.UpgradeRemoved))
-	upgradedOnce(ctx, g, nextTarget, nextVersion, stays)
-	unwritten(ctx, g, newcomer, gone)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, stays)
+	expectUnchanged(ctx, g, newcomer, gone)
 	g.Expect(refreshes(ctx, g, gone)).To(Equal(asked))
 }

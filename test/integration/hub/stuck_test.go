@@ -52,7 +52,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 	It("starts no machine after a Freeze while its writes hang, and recovers without a restart", func(ctx SpecContext) {
 		const name, path = "hanging", "north/hanging/eu-1"
 		clusters(ctx, Default, name, path)
-		open := gate(ctx, Default, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
+		open := blockRefreshes(ctx, Default, path, "eu-1-cp-0", "eu-1-cp-1", "eu-1-cp-2")
 		apply(ctx, Default, policyFor(name))
 		Expect(world.AwaitMachine(ctx, path, inFlight)).Error().NotTo(HaveOccurred())
 		hang.Store(true)
@@ -73,7 +73,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 			return n
 		}
 		Consistently(ctx, started).WithTimeout(6 * time.Second).WithPolling(time.Second).Should(Equal(1))
-		hang.Store(false) // requests that hang are never answered
+		hang.Store(false) // Requests that already hang never get a response.
 		Eventually(ctx, holding).Should(ContainElement(HaveField("Reason", fleetv1.StoppedReason)))
 		Expect(started()).To(Equal(1))
 		Expect(world.Hub.Delete(ctx, freeze)).To(Succeed())
@@ -143,7 +143,7 @@ func createJSON(ctx context.Context, c client.Client, text string) *unstructured
 	GinkgoHelper()
 	o := &unstructured.Unstructured{}
 	Expect(o.UnmarshalJSON([]byte(text))).To(Succeed())
-	Eventually(ctx, func() error { return c.Create(ctx, o) }).WithTimeout(time.Minute).Should(Succeed()) // its kind may be new
+	Eventually(ctx, func() error { return c.Create(ctx, o) }).WithTimeout(time.Minute).Should(Succeed()) // Its CRD may not be served yet.
 	return o
 }
 
@@ -170,7 +170,7 @@ func addControlPlaneProvider(ctx context.Context) {
 		"metadata":{"namespace":"default","name":"late","labels":{"cluster.x-k8s.io/cluster-name":"late"}},"spec":{"version":"v1.33.4","replicas":1}}`)
 }
 
-// lateCluster returns what the hub knows about the cluster of addControlPlaneProvider.
+// lateCluster returns the WorkloadCluster status for the cluster of addControlPlaneProvider.
 func lateCluster(ctx context.Context) (fleetv1.WorkloadClusterStatus, error) {
 	var list fleetv1.WorkloadClusterList
 	err := world.Hub.List(ctx, &list)

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package hub_test claims that the hub and its engines, run as the programs that they are, upgrade a fleet of real API
-// servers in the order, at the pace and within the limits that a policy says, and that no crash, outage or failure on
-// the way widens or repeats anything.
+// Package hub_test runs the hub and engine binaries against real API servers. It checks that a fleet is upgraded in the
+// order, at the pace and within the limits of its policy, and that no crash, outage or failure widens a rollout or
+// repeats work.
 package hub_test
 
 import (
@@ -25,15 +25,15 @@ import (
 	"github.com/windlass-dev/windlass/test/rights"
 )
 
-// The members. The hub hosts the engine of north and east; south has one of its own. The story silence freezes east,
-// so no other story may have a cluster there.
+// These are the management clusters. The hub hosts the engine for north and east, and south runs an agent. The outage
+// scenario freezes east, so no other scenario may have a cluster there.
 const (
 	north = "north"
 	south = "south"
 	east  = "east"
 )
 
-// What the clusters of this suite run at first, and what the world has released since.
+// These are the initial release of the clusters, and the newer releases.
 const (
 	oldTarget, oldVersion   = "channel=1.33-classic/old", "v1.33.4"
 	nextTarget, nextVersion = "channel=1.33-classic/stable", "v1.33.9"
@@ -51,8 +51,8 @@ func TestHub(t *testing.T) {
 
 var _ = BeforeSuite(func() {
 	ctrl.SetLogger(GinkgoLogr)
-	patient(Default)
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // the binaries may have to be built
+	setTimeouts(Default)
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute) // The binaries may have to be built.
 	defer cancel()
 	var err error
 	world, err = fleet.Start(ctx, GinkgoWriter,
@@ -69,12 +69,13 @@ var _ = BeforeSuite(func() {
 	world.World.Sim().Default(k8sd.Done(300 * time.Millisecond))
 	world.World.Sim().Release(nextTarget, nextVersion)
 	world.World.Sim().Release(laterTarget, laterVersion)
-	// Decisions read the hub's caches without copies. client-go ends a program that changes what is in them.
+	// Decisions read the hub's caches without copying. The mutation detector makes the hub panic if it modifies a
+	// cached object.
 	Expect(os.Setenv("KUBE_CACHE_MUTATION_DETECTOR", "true")).To(Succeed())
 	Expect(world.StartHub()).To(Succeed())
 })
 
-// What the programs said is what a failure is understood from.
+// Print the logs of the binaries after a failure.
 var _ = JustAfterEach(func() {
 	if !CurrentSpecReport().Failed() {
 		return
@@ -91,7 +92,7 @@ var _ = JustAfterEach(func() {
 	}
 })
 
-// Why a spec failed is said once more at the end, where one looks first.
+// Repeat the failure messages at the end of the output, where they are easy to find.
 var _ = ReportAfterSuite("what failed", func(r Report) {
 	for _, spec := range r.SpecReports {
 		if spec.Failed() {

@@ -14,7 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
-// waves is the main job: a canary and two waves over two members, one with the engine hosted by the hub.
+// waves runs the basic rollout: a canary and two waves across two management clusters, one of which uses the hub's
+// engine.
 func waves(ctx context.Context, g Gomega) {
 	const name, canary = "waves", "north/waves/eu-1"
 	early := []string{"north/waves/eu-2", "south/waves/us-1"}
@@ -23,7 +24,7 @@ func waves(ctx context.Context, g Gomega) {
 	clusters(ctx, g, name, all...)
 	witness, err := world.Watch(ctx, fleet.Rules{
 		Limits: map[string]int{"canaries": 1, "early": 2, "rest": 2}, Policies: []string{name},
-		Members: []string{north, south}, // another story freezes east
+		Members: []string{north, south}, // Another scenario freezes east.
 	})
 	g.Expect(err).NotTo(HaveOccurred())
 
@@ -41,5 +42,5 @@ func waves(ctx context.Context, g Gomega) {
 	g.Expect(witness.Began()[3:]).To(ConsistOf(late))
 	g.Expect(witness.Most("early")).To(Equal(2), "clusters of the wave early at once")
 	g.Expect(witness.Most("rest")).To(Equal(2), "clusters of the wave rest at once")
-	upgradedOnce(ctx, g, nextTarget, nextVersion, all...)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, all...)
 }

@@ -18,14 +18,14 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// mended is a cluster that failed for good, until somebody upgrades it by hand.
-func mended(ctx context.Context, g Gomega) {
+// manualRecovery checks that a failed cluster counts as succeeded after it was upgraded manually.
+func manualRecovery(ctx context.Context, g Gomega) {
 	const name, path, bad = "mended", "north/mended/eu-1", "eu-1-cp-1"
 	clusters(ctx, g, name, path)
 	failure := k8sd.Error(100*time.Millisecond, refused)
 	script(g, path, []string{bad}, failure, failure)
 	apply(ctx, g, policyFor(name))
-	haltedFor(ctx, g, name, policy.ReasonFailureBudgetExceeded)
+	expectHalted(ctx, g, name, policy.ReasonFailureBudgetExceeded)
 	g.Eventually(func(g Gomega) {
 		cu := upgrade(ctx, g, name, path).Status
 		g.Expect(cu.Phase).To(Equal(fleetv1.UpgradeFailed))

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-var _ = It("takes an action from windlass, which waits for the hub's answer", func(ctx SpecContext) {
+var _ = It("accepts an action from windlass, which waits for the hub's result", func(ctx SpecContext) {
 	ro := rollout("acted-on")
 	create(ctx, ro)
 	cu := upgrade("acted-on-eu-1", ro.Name, "early")
@@ -29,7 +29,7 @@ var _ = It("takes an action from windlass, which waits for the hub's answer", fu
 	action := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "retry-acted-on-x7k2p"}}
 	DeferCleanup(func(ctx SpecContext) error { return hub.Delete(ctx, action) })
 	answered := make(chan struct{})
-	go func() { // plays the hub
+	go func() { // This goroutine acts as the hub.
 		defer GinkgoRecover()
 		defer close(answered)
 		Eventually(func(g Gomega) {

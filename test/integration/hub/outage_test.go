@@ -15,31 +15,32 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// silence is law 14: a member stops answering while one of its machines is in flight. It is frozen, not stopped: every
-// connection to it stays open and is answered by nothing. It is law 22, too: a pause of that time holds from the
-// moment at which the member answers again, though its cluster still carries the permission to begin machines.
-func silence(ctx context.Context, g Gomega) {
-	const name, silent, well = "silence", "east/silence/ea-1", "north/silence/eu-1"
-	clusters(ctx, g, name, silent)
+// outage makes a management cluster unreachable while one of its machines is in progress
+// (invariant "Isolated outages"). Its API server is frozen rather than stopped, so connections stay open without a
+// response. A pause during the outage must take effect as soon as it is reachable again, although the cluster still has
+// the permission to start machines (invariant "Every stop counts").
+func outage(ctx context.Context, g Gomega) {
+	const name, unreachable, well = "silence", "east/silence/ea-1", "north/silence/eu-1"
+	clusters(ctx, g, name, unreachable)
 	smallClusters(ctx, g, name, well)
-	open := gate(ctx, g, silent, "ea-1-cp-0", "ea-1-cp-1", "ea-1-cp-2")
+	open := blockRefreshes(ctx, g, unreachable, "ea-1-cp-0", "ea-1-cp-1", "ea-1-cp-2")
 	defer open()
 	p := policyFor(name)
 	p.Spec.Waves = []fleetv1.Wave{rest(2)}
 	apply(ctx, g, p)
-	begun, err := world.AwaitMachine(ctx, silent, inFlight)
+	startedMachine, err := world.AwaitMachine(ctx, unreachable, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
-	left := owe(ctx, g)
+	left := startUpgradeToOrphan(ctx, g)
 	defer left.open()
 	g.Expect(world.Members[east].Freeze()).To(Succeed())
-	open() // the node goes on; only nobody can see it
+	open() // The node continues unobserved.
 
 	g.Eventually(func(g Gomega) {
 		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: east}}
 		g.Expect(world.Hub.Get(ctx, key(mc), mc)).To(Succeed())
 		g.Expect(meta.IsStatusConditionFalse(mc.Status.Conditions, fleetv1.ReachableCondition)).To(BeTrue())
 		g.Expect(upgrade(ctx, g, name, well).Status.Phase).To(Equal(fleetv1.UpgradeSucceeded))
-		unseen := upgrade(ctx, g, name, silent).Status
+		unseen := upgrade(ctx, g, name, unreachable).Status
 		g.Expect(unseen.Phase).To(Equal(fleetv1.UpgradeHolding))
 		g.Expect(unseen.EndedAt).To(BeNil())
 		g.Expect(unseen.Message).To(ContainSubstring(east))
@@ -48,18 +49,18 @@ func silence(ctx context.Context, g Gomega) {
 	g.Expect(ro.Status.Phase).To(Equal(fleetv1.RolloutProgressing))
 	g.Expect(ro.Status.Failed).To(BeZero())
 
-	left.disown(ctx, g)
+	left.deleteRollout(ctx, g)
 	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
-	g.Eventually(func(g Gomega) { // the hub knows what it has to write there
-		cu := upgrade(ctx, g, name, silent)
+	g.Eventually(func(g Gomega) { // The hub has recorded the pending write.
+		cu := upgrade(ctx, g, name, unreachable)
 		g.Expect(cu.Spec.Hold).To(HaveField("Reason", Equal(policy.ReasonPaused)))
 		g.Expect(cu.Status.ObservedGeneration).To(Equal(cu.Generation))
 	}).WithContext(ctx).Should(Succeed())
 
 	g.Expect(world.Members[east].Thaw()).To(Succeed())
-	left.settled(ctx, g)
-	stopsAfter(ctx, g, name, silent, begun.Name, open)
+	left.expectCleanup(ctx, g)
+	expectStopAfter(ctx, g, name, unreachable, startedMachine.Name, open)
 	edit(ctx, g, p, func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
 	phase(ctx, g, name, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, silent, well)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, unreachable, well)
 }

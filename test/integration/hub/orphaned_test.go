@@ -17,32 +17,32 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// debt is law 20: a rollout that is deleted while the member of its only cluster, one machine of which is in flight, cannot
-// be reached. What it has left there is owed to the cluster.
-type debt struct {
+// orphanedUpgrade is a rollout that is deleted while a machine is in progress and its management cluster is unreachable
+// (invariant "Bounded deletion"). Its annotations must be removed later.
+type orphanedUpgrade struct {
 	name, path string
-	// begun is the machine in flight, which open lets go on.
-	begun string
-	open  func()
+	// startedMachine is the machine in progress, and open lets it finish.
+	startedMachine string
+	open           func()
 }
 
-// owe begins a rollout in a member, and returns when a machine is in flight.
-func owe(ctx context.Context, g Gomega) debt {
+// startUpgradeToOrphan starts a rollout, and returns when a machine is in progress.
+func startUpgradeToOrphan(ctx context.Context, g Gomega) orphanedUpgrade {
 	GinkgoHelper()
-	d := debt{name: "owed", path: "east/owed/ea-2"}
+	d := orphanedUpgrade{name: "owed", path: "east/owed/ea-2"}
 	clusters(ctx, g, d.name, d.path)
-	d.open = gate(ctx, g, d.path, "ea-2-cp-0", "ea-2-cp-1", "ea-2-cp-2")
+	d.open = blockRefreshes(ctx, g, d.path, "ea-2-cp-0", "ea-2-cp-1", "ea-2-cp-2")
 	p := policyFor(d.name)
-	p.Spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: time.Hour} // it is in flight all the while that nobody sees it
+	p.Spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: time.Hour} // The machine stays in progress throughout the outage.
 	apply(ctx, g, p)
-	begun, err := world.AwaitMachine(ctx, d.path, inFlight)
+	startedMachine, err := world.AwaitMachine(ctx, d.path, inFlight)
 	g.Expect(err).NotTo(HaveOccurred())
-	d.begun = begun.Name
+	d.startedMachine = startedMachine.Name
 	return d
 }
 
-// disown deletes the policy and its rollout. The member is away, and the deletion does not wait for it for ever.
-func (d debt) disown(ctx context.Context, g Gomega) {
+// deleteRollout deletes the policy and its rollout. The deletion must finish although the management cluster is unreachable.
+func (d orphanedUpgrade) deleteRollout(ctx context.Context, g Gomega) {
 	GinkgoHelper()
 	ro := newest(ctx, g, d.name)
 	cu := upgrade(ctx, g, d.name, d.path)
@@ -54,9 +54,10 @@ func (d debt) disown(ctx context.Context, g Gomega) {
 	}).WithContext(ctx).Should(Succeed())
 }
 
-// settled claims that the member, once it is back, is rid of what was left: its owner is not asked for anything while the
-// machine in flight goes on, no other machine begins, and at the end nothing but the release of that machine stays.
-func (d debt) settled(ctx context.Context, g Gomega) {
+// expectCleanup asserts that the annotations are removed once the management cluster is reachable. The request on the node
+// group is revoked while the machine in progress continues, no other machine starts, and finally only the release
+// annotation of that machine remains.
+func (d orphanedUpgrade) expectCleanup(ctx context.Context, g Gomega) {
 	GinkgoHelper()
 	keys := protocol.OnMachine
 	g.Eventually(func(g Gomega) {
@@ -69,13 +70,13 @@ func (d debt) settled(ctx context.Context, g Gomega) {
 	}).WithContext(ctx).Should(Succeed())
 	d.open()
 	asked := map[string]int{"ea-2-cp-0": 0, "ea-2-cp-1": 0, "ea-2-cp-2": 0, "ea-2-a-0": 0}
-	asked[d.begun] = 1
+	asked[d.startedMachine] = 1
 	gone := func(g Gomega) {
 		of, err := world.Objects(ctx, d.path)
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, o := range of.All() {
-			clean(g, o)
-			if o.GetName() == d.begun {
+			expectClean(g, o)
+			if o.GetName() == d.startedMachine {
 				g.Expect(o.GetAnnotations()).To(HaveKeyWithValue(build.Release, nextTarget))
 			}
 		}

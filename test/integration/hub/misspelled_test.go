@@ -21,19 +21,19 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// misspelt is law 21: whatever client sends it, a misspelt field is refused; and where nothing refuses it, because the
-// admission policies are not installed, the hub does nothing about the object that has it.
-func misspelt(ctx context.Context, g Gomega) {
+// misspelledFields checks that a misspelled field is rejected for any client. Without the admission policies the object is
+// stored, but the hub does not act on it (invariant "No implicit widening").
+func misspelledFields(ctx context.Context, g Gomega) {
 	smallClusters(ctx, g, "misspelt", "south/misspelt/us-1", "south/misspelt/us-2")
 	lenient := client.WithFieldValidation(world.Hub, metav1.FieldValidationIgnore)
-	objects := spoilt(g)
+	objects := misspelledObjects(g)
 	for field, o := range objects {
 		err := lenient.Create(ctx, o.DeepCopy(), client.DryRunAll)
 		g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%s: %v", field, err)
 		g.Expect(err).To(MatchError(ContainSubstring(`unknown field "` + last(field) + `"`)))
 	}
 
-	unguarded(ctx, g, func() {
+	withoutAdmissionPolicies(ctx, g, func() {
 		for field, o := range objects {
 			g.Expect(lenient.Create(ctx, o)).To(Succeed(), field)
 		}
@@ -43,9 +43,9 @@ func misspelt(ctx context.Context, g Gomega) {
 			HaveField("Status", metav1.ConditionFalse), HaveField("Reason", fleetv1.UnknownFieldReason),
 			HaveField("Message", ContainSubstring("unknown field "+field+";"))), field)
 	}
-	g.Consistently(ctx, func() []string { return begun(ctx, g, "misspelt-") }).Should(BeEmpty())
+	g.Consistently(ctx, func() []string { return createdWithPrefix(ctx, g, "misspelt-") }).Should(BeEmpty())
 
-	// Put right, a policy is planned.
+	// The policy is planned once it is corrected.
 	right := objects["spec.puased"]
 	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"puased":null,"paused":true}}`))
 	g.Expect(lenient.Patch(ctx, right, patch)).To(Succeed())
@@ -55,8 +55,8 @@ func misspelt(ctx context.Context, g Gomega) {
 	}
 }
 
-// spoilt are objects with one misspelt field each, by its path.
-func spoilt(g Gomega) map[string]*unstructured.Unstructured {
+// misspelledObjects returns objects with one misspelled field each, keyed by the path of that field.
+func misspelledObjects(g Gomega) map[string]*unstructured.Unstructured {
 	policy := func(name string) *unstructured.Unstructured {
 		return unstructuredOf(g, "RolloutPolicy", name, policyFor("misspelt").Spec)
 	}
@@ -90,11 +90,12 @@ func unstructuredOf(g Gomega, kind, name string, spec any) *unstructured.Unstruc
 	return o
 }
 
-// last is the last step of a path.
+// last returns the last step of a path.
 func last(path string) string { return path[strings.LastIndex(path, ".")+1:] }
 
-// unguarded does something while the admission policies are not in force. Other stories write nothing misspelt.
-func unguarded(ctx context.Context, g Gomega, do func()) {
+// withoutAdmissionPolicies calls do while the admission policies are not enforced. That is safe because no other scenario writes a
+// misspelled field.
+func withoutAdmissionPolicies(ctx context.Context, g Gomega, do func()) {
 	var bindings admissionv1.ValidatingAdmissionPolicyBindingList
 	g.Expect(world.Hub.List(ctx, &bindings)).To(Succeed())
 	for i := range bindings.Items {
@@ -109,7 +110,7 @@ func unguarded(ctx context.Context, g Gomega, do func()) {
 	g.Expect(world.Server.Guarded(ctx)).To(Succeed())
 }
 
-// readiness is the Ready condition of an object, empty where it has none yet.
+// readiness returns the Ready condition of an object, which is empty if there is none yet.
 func readiness(ctx context.Context, g Gomega, o *unstructured.Unstructured) *metav1.Condition {
 	key := client.ObjectKeyFromObject(o)
 	var conditions []metav1.Condition
@@ -128,8 +129,9 @@ func readiness(ctx context.Context, g Gomega, o *unstructured.Unstructured) *met
 	return &metav1.Condition{}
 }
 
-// begun are the names of Rollouts and of recorded clusters that begin with a text: what the hub did about an object.
-func begun(ctx context.Context, g Gomega, prefix string) []string {
+// createdWithPrefix returns the names of the Rollouts and WorkloadClusters with a prefix, which show whether the hub acted on an
+// object.
+func createdWithPrefix(ctx context.Context, g Gomega, prefix string) []string {
 	var names []string
 	var rollouts fleetv1.RolloutList
 	g.Expect(world.Hub.List(ctx, &rollouts, client.InNamespace(env.HubNamespace))).To(Succeed())

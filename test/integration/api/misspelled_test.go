@@ -25,8 +25,8 @@ import (
 
 const selector = `{matchLabels: {tier: prod}, matchExpressions: [{key: region, operator: In, values: [eu]}]}`
 
-// full are objects that are accepted and say, together, everything that they can.
-func full() map[string][]string {
+// completeSpecs returns valid specs, by kind, that together set every supported field.
+func completeSpecs() map[string][]string {
 	return map[string][]string{
 		"ManagementCluster": {`
 kubeconfigSecretRef: {name: mgmt-a}
@@ -118,70 +118,71 @@ reference: INC4711`},
 	}
 }
 
-// made is an object of a spec.
+// made returns an object with the given spec.
 func made(kind string, spec map[string]any) *unstructured.Unstructured {
 	o := object(kind, "", "")
 	o.Object["spec"] = runtime.DeepCopyJSON(spec)
 	return o
 }
 
-// refuse claims that neither a strict client nor a lenient one may write an object, and that both are told one of the
-// names.
-func refuse(ctx SpecContext, o *unstructured.Unstructured, names ...string) {
+// expectRejected asserts that an object is rejected for both a strict and a lenient client, with an error that contains one of
+// the names.
+func expectRejected(ctx SpecContext, o *unstructured.Unstructured, names ...string) {
 	GinkgoHelper()
 	for how, c := range map[string]client.Client{"strict": strict, "lenient": lenient} {
-		err := try(ctx, c, o.DeepCopy())
+		err := dryRunCreate(ctx, c, o.DeepCopy())
 		Expect(apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)).To(BeTrue(), "%s, %v: %v", how, names, err)
 		Expect(names).To(ContainElement(Satisfy(func(name string) bool { return strings.Contains(err.Error(), name) })),
 			"%s: %v", how, err)
 	}
 }
 
-var _ = Describe("law 21: a misspelt field", func() {
+var _ = Describe("a misspelled field", func() {
 	for _, p := range places() {
 		It("is refused by its name whatever the client, in "+p.path()+" of a "+p.kind, func(ctx SpecContext) {
 			tried := 0
-			for _, text := range full()[p.kind] {
+			for _, text := range completeSpecs()[p.kind] {
 				spec := parsed(text)
 				for _, field := range p.fields {
 					wrong := p.misspelling(field)
-					beside, absent := p.spoilt(spec, func(at map[string]any) { at[wrong] = "x" })
+					beside, absent := p.mutated(spec, func(at map[string]any) { at[wrong] = "x" })
 					if absent {
 						continue
 					}
 					tried++
-					refuse(ctx, made(p.kind, beside), p.path()+`: unknown field "`+wrong+`"; known fields: `)
+					expectRejected(ctx, made(p.kind, beside), p.path()+`: unknown field "`+wrong+`"; known fields: `)
 
-					renamed, _ := p.spoilt(spec, func(at map[string]any) {
+					renamed, _ := p.mutated(spec, func(at map[string]any) {
 						if value, found := at[field]; found {
 							at[wrong] = value
 							delete(at, field)
 						}
 					})
 					if !equality.Semantic.DeepEqual(renamed, spec) {
-						refuse(ctx, made(p.kind, renamed), `unknown field "`+wrong+`"`, field)
+						expectRejected(ctx, made(p.kind, renamed), `unknown field "`+wrong+`"`, field)
 					}
 				}
 			}
 			if tried > 0 {
 				return
 			}
-			// No accepted object has it: what would lead there is not supported yet, and refused by its own name.
-			nowhere, _ := p.spoilt(parsed(full()[p.kind][0]), func(at map[string]any) { at["misspelt"] = "x" })
-			refuse(ctx, made(p.kind, nowhere), `unknown field "misspelt"`, p.name())
+			// No valid object has this location, because its parent field is not supported yet and is itself rejected
+			// by name.
+			nowhere, _ := p.mutated(parsed(completeSpecs()[p.kind][0]), func(at map[string]any) { at["misspelt"] = "x" })
+			expectRejected(ctx, made(p.kind, nowhere), `unknown field "misspelt"`, p.name())
 		})
 	}
 
-	It("is what the full objects have none of", func(ctx SpecContext) {
-		for kind, specs := range full() {
+	It("does not occur in the complete objects", func(ctx SpecContext) {
+		for kind, specs := range completeSpecs() {
 			for _, text := range specs {
-				Expect(try(ctx, strict, made(kind, parsed(text)))).To(Succeed())
+				Expect(dryRunCreate(ctx, strict, made(kind, parsed(text)))).To(Succeed())
 			}
 		}
 	})
 
-	DescribeTable("is refused in words that help", func(ctx SpecContext, change, words string) {
-		refuse(ctx, object("RolloutPolicy", leastPolicy, change), words)
+	DescribeTable("is refused with a helpful message", func(ctx SpecContext, change, words string) {
+		expectRejected(ctx, object("RolloutPolicy", minimalPolicy, change), words)
 	},
 		Entry(nil, `clusters: {managmentClusterSelector: {matchLabels: {region: eu}}}`,
 			`spec.clusters: unknown field "managmentClusterSelector"; known fields: all, managementClusterSelector, names, selector`),
@@ -190,37 +191,37 @@ var _ = Describe("law 21: a misspelt field", func() {
 		Entry(nil, `waves: [{name: a, percent: 10}, {name: b, percent: 20, maxConcurency: 1}]`,
 			`spec.waves[]: unknown field "maxConcurency"; known fields: approval, deadline, maxConcurrency, maxFailures, `),
 		Entry(nil, `upgrade: {oder: WorkersOnly}`, `spec.upgrade: unknown field "oder"; known fields: drain, hostedTimeout, machine, `),
-		Entry("every wave's", `waves: [{name: a, percent: 10, max: 1}, {name: b, rest: true, soak: 1h}]`,
+		Entry("in every wave", `waves: [{name: a, percent: 10, max: 1}, {name: b, rest: true, soak: 1h}]`,
 			`spec.waves[]: unknown field "max", "soak"; known fields: `),
 		Entry("a name of another case", `Paused: true`, `spec: unknown field "Paused"; known fields: `),
 		Entry("a name that CEL would read", `{"a' + \"b": true}`, `spec: unknown field "a' + "b"; known fields: `),
 	)
 
-	It("is no label, whose names are free", func(ctx SpecContext) {
-		Expect(try(ctx, strict, object("RolloutPolicy", leastPolicy,
+	It("is not detected in labels, whose keys are arbitrary", func(ctx SpecContext) {
+		Expect(dryRunCreate(ctx, strict, object("RolloutPolicy", minimalPolicy,
 			`clusters: {selector: {matchLabels: {selectr: prod}}}`))).To(Succeed())
 	})
 })
 
-var _ = Describe("law 21: an object that is there already", Ordered, func() {
+var _ = Describe("an existing object", Ordered, func() {
 	var policy *unstructured.Unstructured
 	lenientPatch := func(ctx SpecContext, patch client.Patch, options ...client.PatchOption) error {
 		return lenient.Patch(ctx, policy.DeepCopy(), patch, options...)
 	}
 
 	BeforeAll(func(ctx SpecContext) {
-		policy = object("RolloutPolicy", leastPolicy, `paused: true`)
+		policy = object("RolloutPolicy", minimalPolicy, `paused: true`)
 		Expect(strict.Create(ctx, policy)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(hub.Delete(ctx, policy)).To(Succeed()) })
 	})
 
-	It("gets no misspelt field by a patch", func(ctx SpecContext) {
+	It("gets no misspelled field by a patch", func(ctx SpecContext) {
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"puased":true}}`))
 		Expect(lenientPatch(ctx, patch)).To(MatchError(ContainSubstring(`spec: unknown field "puased"`)))
 	})
 
 	It("gets none by server-side apply", func(ctx SpecContext) {
-		applied := object("RolloutPolicy", leastPolicy, `waves: [{name: rest, rest: true, maxFailure: 1}]`)
+		applied := object("RolloutPolicy", minimalPolicy, `waves: [{name: rest, rest: true, maxFailure: 1}]`)
 		err := lenient.Apply(ctx, client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner("git"))
 		Expect(err).To(MatchError(ContainSubstring(`spec.waves[]: unknown field "maxFailure"`)))
 	})
@@ -235,8 +236,8 @@ var _ = Describe("law 21: an object that is there already", Ordered, func() {
 	})
 })
 
-// Should the policies be missing, what they would have refused is stored as it was written, and the hub says so.
-var _ = Describe("law 21: an object with a misspelt field from before the policies", Ordered, Serial, func() {
+// Without the admission policies, an unknown field is stored as written, and the hub reports it.
+var _ = Describe("an object with a misspelled field that predates the admission policies", Ordered, Serial, func() {
 	var policy *unstructured.Unstructured
 
 	BeforeAll(func(ctx SpecContext) {
@@ -247,7 +248,7 @@ var _ = Describe("law 21: an object with a misspelt field from before the polici
 			Expect(hub.Delete(ctx, &bindings.Items[i])).To(Succeed())
 		}
 		Expect(server.Unguarded(ctx)).To(Succeed())
-		policy = object("RolloutPolicy", leastPolicy,
+		policy = object("RolloutPolicy", minimalPolicy,
 			`{puased: true, clusters: {selector: {matchExpresions: [{key: a}]}}}`)
 		Expect(lenient.Create(ctx, policy)).To(Succeed())
 		for i := range bindings.Items {
@@ -272,7 +273,7 @@ var _ = Describe("law 21: an object with a misspelt field from before the polici
 		Expect(list.Items).To(ContainElement(HaveField("Spec.Unknown", HaveLen(2))))
 	})
 
-	It("keeps the field through what the hub writes", func(ctx SpecContext) {
+	It("keeps the field when the hub writes it", func(ctx SpecContext) {
 		before := maps.Clone(stored(ctx))
 		var p fleetv1.RolloutPolicy
 		Expect(hub.Get(ctx, client.ObjectKeyFromObject(policy), &p)).To(Succeed())
@@ -285,7 +286,7 @@ var _ = Describe("law 21: an object with a misspelt field from before the polici
 		Expect(p.Spec.Unknown).To(HaveLen(2))
 	})
 
-	It("can be labelled, let go by a finalizer, and put right, but not spoilt further", func(ctx SpecContext) {
+	It("can be labeled, finalized and corrected, but not given another misspelled field", func(ctx SpecContext) {
 		patch := func(text string) error {
 			return lenient.Patch(ctx, policy.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(text)))
 		}

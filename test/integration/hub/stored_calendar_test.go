@@ -25,24 +25,24 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// storedBad is a calendar that is stored though nobody could write it today: it is closed and says why, as does the policy
-// that names it, and no other policy minds.
-func storedBad(ctx context.Context, g Gomega) {
+// storedInvalidCalendar stores a calendar that validation would reject. The calendar is closed, both it and the policy that
+// references it report why, and other policies are unaffected.
+func storedInvalidCalendar(ctx context.Context, g Gomega) {
 	const bad, good, unlucky, lucky = "stored-bad", "stored-good", "south/stored/us-1", "north/stored/eu-1"
 	smallClusters(ctx, g, bad, unlucky)
 	smallClusters(ctx, g, good, lucky)
 	before, err := world.Objects(ctx, unlucky)
 	g.Expect(err).NotTo(HaveOccurred())
-	cal := unchecked(ctx, g, bad, window{"* 7-24 * * 0-6", always.duration})
+	cal := createUnvalidated(ctx, g, bad, window{"* 7-24 * * 0-6", always.duration})
 	calendar(ctx, g, good, always)
-	apply(ctx, g, within(bad, bad))
-	apply(ctx, g, within(good, good))
+	apply(ctx, g, policyWithCalendars(bad, bad))
+	apply(ctx, g, policyWithCalendars(good, good))
 
 	says := func(reason string) OmegaMatcher {
 		return HaveValue(SatisfyAll(HaveField("Status", metav1.ConditionFalse), HaveField("Reason", reason), HaveField("Message",
 			And(ContainSubstring("spec.windows[0].schedule"), ContainSubstring("* 7-24 * * 0-6"), ContainSubstring("write ")))))
 	}
-	shut := func(g Gomega) {
+	stillClosed := func(g Gomega) {
 		g.Expect(world.Hub.Get(ctx, key(cal), cal)).To(Succeed())
 		g.Expect(meta.FindStatusCondition(cal.Status.Conditions, fleetv1.ReadyCondition)).To(says(fleetv1.InvalidReason))
 		g.Expect(cal.Status.Open).To(Equal(fleetv1.CalendarIsClosed))
@@ -54,23 +54,23 @@ func storedBad(ctx context.Context, g Gomega) {
 		g.Expect(ro.Status.Plan).NotTo(BeNil())
 		g.Expect(ro.Status.Waiting).To(HaveValue(HaveField("Reason", policy.ReasonCalendarInvalid)))
 		g.Expect(ro.Status.Until).To(Equal(fleetv1.UntilAct))
-		untouched(ctx, g, before, unlucky)
+		expectUntouched(ctx, g, before, unlucky)
 	}
-	g.Eventually(shut).WithContext(ctx).Should(Succeed())
+	g.Eventually(stillClosed).WithContext(ctx).Should(Succeed())
 	phase(ctx, g, good, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, lucky)
-	shut(g)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, lucky)
+	stillClosed(g)
 	said, err := os.ReadFile(filepath.Join(world.World.Dir(), "windlass-hub.log"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(string(said)).NotTo(ContainSubstring("Observed a panic"))
 
-	move(ctx, g, cal, always)
+	setWindow(ctx, g, cal, always)
 	phase(ctx, g, bad, fleetv1.RolloutSucceeded)
-	upgradedOnce(ctx, g, nextTarget, nextVersion, unlucky)
+	expectUpgradedOnce(ctx, g, nextTarget, nextVersion, unlucky)
 }
 
-// unchecked stores a calendar while the API server checks none, as before it had checks. They are back when it returns.
-func unchecked(ctx context.Context, g Gomega, name string, w window) *fleetv1.MaintenanceCalendar {
+// createUnvalidated creates a calendar while the CEL rules of its CRD are removed. It restores them before returning.
+func createUnvalidated(ctx context.Context, g Gomega, name string, w window) *fleetv1.MaintenanceCalendar {
 	GinkgoHelper()
 	crd := &unstructured.Unstructured{}
 	crd.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
@@ -94,7 +94,7 @@ func unchecked(ctx context.Context, g Gomega, name string, w window) *fleetv1.Ma
 	checked, _, err := unstructured.NestedSlice(crd.Object, "spec", "versions")
 	g.Expect(err).NotTo(HaveOccurred())
 	loose := runtime.DeepCopyJSONValue(checked)
-	unlimit(loose)
+	removeCELRules(loose)
 	set(loose)
 	g.Eventually(ctx, try).Should(Succeed())
 	g.Expect(world.Hub.Create(ctx, cal)).To(Succeed())
@@ -103,17 +103,17 @@ func unchecked(ctx context.Context, g Gomega, name string, w window) *fleetv1.Ma
 	return cal
 }
 
-// unlimit takes every CEL rule out of a part of a CustomResourceDefinition.
-func unlimit(part any) {
+// removeCELRules removes every CEL rule from a part of a CustomResourceDefinition.
+func removeCELRules(part any) {
 	switch part := part.(type) {
 	case map[string]any:
 		delete(part, "x-kubernetes-validations")
 		for _, p := range part {
-			unlimit(p)
+			removeCELRules(p)
 		}
 	case []any:
 		for _, p := range part {
-			unlimit(p)
+			removeCELRules(p)
 		}
 	}
 }

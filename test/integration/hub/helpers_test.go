@@ -31,17 +31,17 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// forSpec is the label by which the policy of a spec finds its clusters.
-const forSpec = "spec"
+// specLabel is the label by which the policy of a spec finds its clusters.
+const specLabel = "spec"
 
-// clusters makes workload clusters for a spec, named by their paths, and returns when the hub knows them: three
-// control plane machines and a worker each.
+// clusters creates workload clusters with three control plane machines and one worker each, and waits until the hub has
+// observed them.
 func clusters(ctx context.Context, g Gomega, spec string, paths ...string) {
 	GinkgoHelper()
 	clustersOfSize(ctx, g, spec, 3, paths)
 }
 
-// smallClusters have one control plane machine, which halves the work of the API servers.
+// smallClusters creates clusters with one control plane machine, which halves the work of the API servers.
 func smallClusters(ctx context.Context, g Gomega, spec string, paths ...string) {
 	GinkgoHelper()
 	clustersOfSize(ctx, g, spec, 1, paths)
@@ -55,7 +55,7 @@ func clustersOfSize(ctx context.Context, g Gomega, spec string, controlPlane int
 	}
 	g.Expect(making.Wait()).To(Succeed())
 	uids := make([]types.UID, len(paths))
-	for i, path := range paths { // another cluster may have had the path before
+	for i, path := range paths { // Another cluster may have had this path before.
 		of, err := world.Objects(ctx, path)
 		g.Expect(err).NotTo(HaveOccurred())
 		uids[i] = of.Cluster.GetUID()
@@ -65,15 +65,15 @@ func clustersOfSize(ctx context.Context, g Gomega, spec string, controlPlane int
 	}).WithContext(ctx).Should(Succeed())
 }
 
-// create makes one of the clusters of a spec.
+// create adds one of the clusters of a spec.
 func create(ctx context.Context, spec, path string, controlPlane int32) error {
 	part := strings.Split(path, "/")
-	_, err := world.AddCluster(ctx, part[0], build.Cluster(part[1], part[2]).Label(forSpec, spec).
+	_, err := world.AddCluster(ctx, part[0], build.Cluster(part[1], part[2]).Label(specLabel, spec).
 		ControlPlane(controlPlane).Pool("a", 1).At(oldVersion).Release(oldTarget))
 	return err
 }
 
-// healthy are the UIDs of the Clusters that the hub has seen to be healthy.
+// healthy returns the UIDs of the Clusters that the hub has seen to be healthy.
 func healthy(ctx context.Context, g Gomega) []types.UID {
 	GinkgoHelper()
 	var list fleetv1.WorkloadClusterList
@@ -87,7 +87,7 @@ func healthy(ctx context.Context, g Gomega) []types.UID {
 	return uids
 }
 
-// recorded is the WorkloadCluster of a cluster as it is now.
+// recorded returns the WorkloadCluster of a cluster as it is now.
 func recorded(ctx context.Context, g Gomega, path string) fleetv1.WorkloadCluster {
 	GinkgoHelper()
 	of, err := world.Objects(ctx, path)
@@ -101,14 +101,14 @@ func recorded(ctx context.Context, g Gomega, path string) fleetv1.WorkloadCluste
 	return list.Items[i]
 }
 
-// policyFor takes the clusters of a spec to the next target in one wave, one at a time, without a canary. A machine has
-// more time than anything here waits: one that a gate holds on a slow machine must not have failed meanwhile.
+// policyFor returns a policy that upgrades the clusters of a spec in one wave, one at a time, without canaries. Its
+// machine timeout exceeds every wait in the suite, so that a blocked refresh does not fail on a slow host.
 func policyFor(spec string) *fleetv1.RolloutPolicy {
 	return &fleetv1.RolloutPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: spec},
 		Spec: fleetv1.RolloutPolicySpec{
 			Target:   to(nextTarget, nextVersion),
-			Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{forSpec: spec}}},
+			Clusters: fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{specLabel: spec}}},
 			Canaries: fleetv1.Canaries{None: new(true)},
 			Waves:    []fleetv1.Wave{rest(1)},
 			AnyTime:  new(true),
@@ -128,13 +128,12 @@ func rest(maxConcurrency int) fleetv1.Wave {
 	return fleetv1.Wave{Name: "rest", Rest: new(true), MaxConcurrency: new(intstr.FromInt(maxConcurrency))}
 }
 
-// apply creates a policy.
 func apply(ctx context.Context, g Gomega, p *fleetv1.RolloutPolicy) {
 	GinkgoHelper()
 	g.Expect(world.Hub.Create(ctx, p)).To(Succeed())
 }
 
-// edit changes a policy as a person does.
+// edit patches the spec of a policy.
 func edit(ctx context.Context, g Gomega, p *fleetv1.RolloutPolicy, change func(*fleetv1.RolloutPolicySpec)) {
 	GinkgoHelper()
 	base := p.DeepCopy()
@@ -142,7 +141,7 @@ func edit(ctx context.Context, g Gomega, p *fleetv1.RolloutPolicy, change func(*
 	g.Expect(world.Hub.Patch(ctx, p, client.MergeFrom(base))).To(Succeed())
 }
 
-// rollouts of a policy, oldest first.
+// rollouts returns the Rollouts of a policy, oldest first.
 func rollouts(ctx context.Context, g Gomega, policy string) []fleetv1.Rollout {
 	GinkgoHelper()
 	var list fleetv1.RolloutList
@@ -151,7 +150,7 @@ func rollouts(ctx context.Context, g Gomega, policy string) []fleetv1.Rollout {
 	return list.Items
 }
 
-// newest is the last rollout of a policy.
+// newest returns the last rollout of a policy.
 func newest(ctx context.Context, g Gomega, policy string) fleetv1.Rollout {
 	GinkgoHelper()
 	all := rollouts(ctx, g, policy)
@@ -170,7 +169,7 @@ func phase(ctx context.Context, g Gomega, policy string, want fleetv1.RolloutPha
 	return ro
 }
 
-// upgrade is the ClusterUpgrade of a cluster in the last rollout of a policy.
+// upgrade returns the ClusterUpgrade of a cluster in the last rollout of a policy.
 func upgrade(ctx context.Context, g Gomega, policy, path string) fleetv1.ClusterUpgrade {
 	GinkgoHelper()
 	ro := newest(ctx, g, policy)
@@ -181,7 +180,7 @@ func upgrade(ctx context.Context, g Gomega, policy, path string) fleetv1.Cluster
 	return list.Items[i]
 }
 
-// refreshes counts, by machine, the refreshes that the nodes of a cluster were asked for.
+// refreshes counts the refresh requests that the nodes of a cluster received, by machine.
 func refreshes(ctx context.Context, g Gomega, path string) map[string]int {
 	GinkgoHelper()
 	of, err := world.Objects(ctx, path)
@@ -194,7 +193,7 @@ func refreshes(ctx context.Context, g Gomega, path string) map[string]int {
 	return counts
 }
 
-// script sets what the next refreshes of each machine of a cluster do, or of the named ones.
+// script sets the outcomes of the next refreshes of the named machines.
 func script(g Gomega, path string, machines []string, steps ...k8sd.Step) {
 	GinkgoHelper()
 	for _, m := range machines {
@@ -202,8 +201,8 @@ func script(g Gomega, path string, machines []string, steps ...k8sd.Step) {
 	}
 }
 
-// gate keeps every machine of a cluster in its refresh until it is opened. It is opened when ctx ends, too.
-func gate(ctx context.Context, g Gomega, path string, machines ...string) (open func()) {
+// blockRefreshes blocks the refreshes of the named machines until open is called or ctx is done.
+func blockRefreshes(ctx context.Context, g Gomega, path string, machines ...string) (open func()) {
 	GinkgoHelper()
 	held, open := context.WithCancel(ctx)
 	script(g, path, machines, k8sd.Done(0).Until(held.Done()))
@@ -217,44 +216,45 @@ func node(g Gomega, path, machine string) string {
 	return name
 }
 
-// inFlight: a refresh of the machine is running, as the annotations say.
+// inFlight reports whether the annotations of a machine show a refresh in progress.
 func inFlight(m *clusterv1.Machine) bool {
 	return protocol.OnMachine.Read(m.Annotations).State() == protocol.InProgress
 }
 
-// upgradedOnce claims that clusters are at a target, each machine after exactly one refresh, and that nothing but the
+// expectUpgradedOnce asserts that clusters are at a target, each machine after exactly one refresh, and that nothing but the
 // release is left behind on any of their objects.
-func upgradedOnce(ctx context.Context, g Gomega, target, version string, paths ...string) {
+func expectUpgradedOnce(ctx context.Context, g Gomega, target, version string, paths ...string) {
 	GinkgoHelper()
 	for _, path := range paths {
 		g.Expect(refreshes(ctx, g, path)).To(HaveEach(1), path)
-		atTarget(ctx, g, target, version, path)
+		expectAtTarget(ctx, g, target, version, path)
 	}
 }
 
-// atTarget claims that a cluster is at a target and that nothing but the release is left behind on its objects.
-func atTarget(ctx context.Context, g Gomega, target, version, path string) {
+// expectAtTarget asserts that a cluster is at a target and that nothing but the release is left behind on its objects.
+func expectAtTarget(ctx context.Context, g Gomega, target, version, path string) {
 	GinkgoHelper()
 	of, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())
-	clean(g, of.Cluster)
+	expectClean(g, of.Cluster)
 	lock := &corev1.ConfigMap{}
 	at := client.ObjectKey{Namespace: of.Cluster.GetNamespace(), Name: protocol.LockName(of.Cluster.GetName())}
 	err = world.Members[strings.Split(path, "/")[0]].Client.Get(ctx, at, lock)
 	g.Expect(apierrors.IsNotFound(err)).To(BeTrue(), "the lock of %s is left: %v %v", path, lock.Data, err)
 	for _, o := range of.Owners {
-		clean(g, o)
+		expectClean(g, o)
 		g.Expect(o.GetAnnotations()).To(HaveKeyWithValue(protocol.Own.Release, target), o.GetName())
 	}
 	for _, m := range of.Machines {
-		clean(g, m)
+		expectClean(g, m)
 		g.Expect(m.GetAnnotations()).To(HaveKeyWithValue(build.Release, target), m.GetName())
 		g.Expect(world.World.Sim().Version(node(g, path, m.GetName()))).To(Equal(version), m.GetName())
 	}
 }
 
-// clean claims that an object carries nothing that an upgrade in progress needs: what is left says how the last one ended.
-func clean(g Gomega, o client.Object) {
+// expectClean asserts that an object has no annotations of an upgrade in progress. Only the result of the last upgrade may
+// remain.
+func expectClean(g Gomega, o client.Object) {
 	GinkgoHelper()
 	for key := range o.GetAnnotations() {
 		if key != protocol.Own.Status && key != protocol.Own.Release {
@@ -263,15 +263,15 @@ func clean(g Gomega, o client.Object) {
 	}
 }
 
-// untouched claims that nothing was written to a cluster and that nothing was asked of its nodes.
-func untouched(ctx context.Context, g Gomega, before fleet.Objects, path string) {
+// expectUntouched asserts that nothing was written to a cluster, and that its nodes received no refresh request.
+func expectUntouched(ctx context.Context, g Gomega, before fleet.Objects, path string) {
 	GinkgoHelper()
 	g.Expect(refreshes(ctx, g, path)).To(HaveEach(0), path)
-	unwritten(ctx, g, before, path)
+	expectUnchanged(ctx, g, before, path)
 }
 
-// unwritten claims that the annotations of a cluster's objects are as they were.
-func unwritten(ctx context.Context, g Gomega, before fleet.Objects, path string) {
+// expectUnchanged asserts that the annotations of a cluster's objects are unchanged.
+func expectUnchanged(ctx context.Context, g Gomega, before fleet.Objects, path string) {
 	GinkgoHelper()
 	now, err := world.Objects(ctx, path)
 	g.Expect(err).NotTo(HaveOccurred())

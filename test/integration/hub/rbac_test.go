@@ -10,8 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/test/rights"
 )
 
-// They look back at all other specs, so they are the last.
-var _ = DescribeTable("has needed each right in a management cluster that it was given there, and no other", SpecPriority(-1),
+// These specs evaluate the requests of all other specs, so they must run last.
+var _ = DescribeTable("has used every RBAC permission that it was granted in a management cluster, and no other", SpecPriority(-1),
 	func(ctx SpecContext, member, account string) {
 		user := "system:serviceaccount:windlass-system:" + account
 		Expect(rights.Check(ctx, world.Members[member].Server, user, "kube-system")).To(BeZero())

@@ -16,23 +16,23 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Each entry changes the least act of its kind.
-var _ = DescribeTable("an act is refused with the field and a form that works",
+// Each entry changes the minimal object of its kind.
+var _ = DescribeTable("a Freeze, Approval or RolloutAction is refused with the field and an accepted form",
 	func(ctx SpecContext, kind, change, field, words string) {
-		err := try(ctx, strict, object(kind, least(kind), change))
+		err := dryRunCreate(ctx, strict, object(kind, minimal(kind), change))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(And(ContainSubstring(field+": "), ContainSubstring(asWorded(words)))))
 	},
 
-	Entry("a Freeze of nothing", "Freeze", `scope: null`, "spec.scope",
+	Entry("a Freeze without a scope", "Freeze", `scope: null`, "spec.scope",
 		"is required, for example {all: true}, {policies: [k8s-1-33]} or {clusters: [mgmt-a/shop/eu-1]}"),
 	Entry("a Freeze of an empty scope", "Freeze", `scope: {all: null}`, "spec.scope",
 		"exactly one of all, policies, clusters, selector and managementClusters is required, for example {all: true} or {policies: [k8s-1-33]}"),
-	Entry("a Freeze of two things", "Freeze", `scope: {policies: [k8s-1-33]}`, "spec.scope", "exactly one of all, policies, clusters"),
-	Entry("a Freeze of not all", "Freeze", `scope: {all: false}`, "spec.scope.all", "can only be true; otherwise omit it"),
+	Entry("a Freeze with two scopes", "Freeze", `scope: {policies: [k8s-1-33]}`, "spec.scope", "exactly one of all, policies, clusters"),
+	Entry("a Freeze with all: false", "Freeze", `scope: {all: false}`, "spec.scope.all", "can only be true; otherwise omit it"),
 	Entry("a Freeze of no policies", "Freeze", `scope: {all: null, policies: []}`, "spec.scope.policies",
 		"must not be empty, for example [k8s-1-33]"),
-	Entry("a Freeze of what is no policy's name", "Freeze", `scope: {all: null, policies: [K8s!]}`, "spec.scope.policies[0]",
+	Entry("a Freeze with an invalid policy name", "Freeze", `scope: {all: null, policies: [K8s!]}`, "spec.scope.policies[0]",
 		"each must be the name of a RolloutPolicy, for example k8s-1-33"),
 	Entry("a Freeze of no clusters", "Freeze", `scope: {all: null, clusters: []}`, "spec.scope.clusters",
 		"must not be empty, for example [mgmt-a/shop/eu-1]"),
@@ -48,30 +48,30 @@ var _ = DescribeTable("an act is refused with the field and a form that works",
 	Entry("a Freeze with an empty author", "Freeze", `by: ""`, "spec.by",
 		"must be your own user name, as kubectl auth whoami prints it"),
 	Entry("an empty reference", "Freeze", `reference: ""`, "spec.reference", "must not be empty, for example CHG0042; or omit it"),
-	Entry("a beginning that is a date", "Freeze", `from: "2026-12-24"`, "spec.from",
+	Entry("a start that is a date", "Freeze", `from: "2026-12-24"`, "spec.from",
 		"must be an RFC 3339 time, for example 2026-12-18T16:00:00Z or 2026-12-01T02:00:00+01:00"),
-	Entry("a beginning that only some programs read", "Freeze", `from: "2026-12-24t00:00:00z"`, "spec.from", "must be an RFC 3339 time"),
-	Entry("an end that there is not", "Freeze", `until: "2027-02-30T00:00:00Z"`, "spec.until",
+	Entry("a start that only some parsers accept", "Freeze", `from: "2026-12-24t00:00:00z"`, "spec.from", "must be an RFC 3339 time"),
+	Entry("an end on a date that does not exist", "Freeze", `until: "2027-02-30T00:00:00Z"`, "spec.until",
 		`Invalid value: "2027-02-30T00:00:00Z": spec.until: must be an RFC 3339 time`),
-	Entry("an end in no leap year", "Freeze", `until: "2100-02-29T00:00:00Z"`, "spec.until",
+	Entry("an end on February 29 of a common year", "Freeze", `until: "2100-02-29T00:00:00Z"`, "spec.until",
 		`Invalid value: "2100-02-29T00:00:00Z": spec.until: must be an RFC 3339 time`),
-	Entry("an end in the year 1, which would be none", "Freeze", `until: "0001-01-01T00:00:00Z"`, "spec.until", "must be an RFC 3339 time"),
-	Entry("an end before its beginning", "Freeze", `{from: "2026-12-24T00:00:00+02:00", until: "2026-12-23T22:00:00Z"}`, "spec.until",
+	Entry("an end in the year 1, which would read as unset", "Freeze", `until: "0001-01-01T00:00:00Z"`, "spec.until", "must be an RFC 3339 time"),
+	Entry("an end before its start", "Freeze", `{from: "2026-12-24T00:00:00+02:00", until: "2026-12-23T22:00:00Z"}`, "spec.until",
 		"must be later than from"),
 
 	Entry("an Approval of no Rollout", "Approval", `rollout: null`, "spec.rollout", "is required, for example k8s-1-33-7c2f1"),
-	Entry("an Approval of what is no Rollout's name", "Approval", `rollout: K8S`, "spec.rollout",
+	Entry("an Approval with an invalid Rollout name", "Approval", `rollout: K8S`, "spec.rollout",
 		"must be the name of a Rollout, for example k8s-1-33-7c2f1"),
 	Entry("an Approval of no wave", "Approval", `wave: null`, "spec.wave", "is required, for example canaries or early"),
-	Entry("an Approval of what is no wave's name", "Approval", `wave: Early`, "spec.wave",
+	Entry("an Approval with an invalid wave name", "Approval", `wave: Early`, "spec.wave",
 		"must be the name of a wave, for example canaries or early"),
 	Entry("an Approval of no plan", "Approval", `planDigest: null`, "spec.planDigest",
 		"is required: the value of status.digest of the Rollout"),
-	Entry("an Approval of what is no digest", "Approval", `planDigest: "any plan"`, "spec.planDigest",
+	Entry("an Approval with an invalid digest", "Approval", `planDigest: "any plan"`, "spec.planDigest",
 		"must be the value of status.digest of the Rollout"),
-	Entry("an Approval that decides nothing", "Approval", `decision: null`, "spec.decision",
+	Entry("an Approval without a decision", "Approval", `decision: null`, "spec.decision",
 		"is required: Approved or Rejected"),
-	Entry("an Approval that is unsure", "Approval", `decision: Maybe`, "spec.decision", `supported values: "Approved", "Rejected"`),
+	Entry("an Approval with an unknown decision", "Approval", `decision: Maybe`, "spec.decision", `supported values: "Approved", "Rejected"`),
 	Entry("an Approval without a reason", "Approval", `reason: null`, "spec.reason",
 		"is required, for example canaries checked, no alerts"),
 	Entry("an Approval without an author", "Approval", `by: null`, "spec.by", "is required: your own user name, as kubectl auth whoami prints it"),
@@ -79,7 +79,7 @@ var _ = DescribeTable("an act is refused with the field and a form that works",
 		"must be an RFC 3339 time, for example 2026-12-01T00:00:00Z"),
 
 	Entry("an action on no Rollout", "RolloutAction", `rollout: null`, "spec.rollout", "is required, for example k8s-1-33-7c2f1"),
-	Entry("an action on what is no Rollout's name", "RolloutAction", `rollout: K8S`, "spec.rollout",
+	Entry("an action with an invalid Rollout name", "RolloutAction", `rollout: K8S`, "spec.rollout",
 		"must be the name of a Rollout, for example k8s-1-33-7c2f1"),
 	Entry("an action without a verb", "RolloutAction", `verb: null`, "spec.verb",
 		"is required: Retry, Skip, Resume, Cancel, Promote, Restart or UpgradeNow"),
@@ -94,8 +94,8 @@ var _ = DescribeTable("an act is refused with the field and a form that works",
 		"can only be set with Retry, Skip and UpgradeNow: other verbs apply to the whole rollout"),
 	Entry("a Retry with an end", "RolloutAction", `until: "2026-12-01T06:00:00Z"`, "spec.until", "can only be set with UpgradeNow"),
 	Entry("an end that is a date", "RolloutAction", `{verb: UpgradeNow, until: "2026-12-01"}`, "spec.until", "must be an RFC 3339 time"),
-	Entry("a Retry in spite of a Freeze", "RolloutAction", `bypass: [Freeze]`, "spec.bypass", "can only be set with UpgradeNow"),
-	Entry("a bypass of nothing", "RolloutAction", `{verb: UpgradeNow, bypass: []}`, "spec.bypass",
+	Entry("a Retry that bypasses a Freeze", "RolloutAction", `bypass: [Freeze]`, "spec.bypass", "can only be set with UpgradeNow"),
+	Entry("an empty bypass", "RolloutAction", `{verb: UpgradeNow, bypass: []}`, "spec.bypass",
 		"must not be empty, for example [Calendar]; omit it to bypass nothing"),
 	Entry("a bypass of health", "RolloutAction", `{verb: UpgradeNow, bypass: [Health]}`, "spec.bypass[0]",
 		`supported values: "Calendar", "Freeze", "Deferral"`),
@@ -107,32 +107,32 @@ var _ = DescribeTable("an act is refused with the field and a form that works",
 		"must not be empty, for example INC4711; or omit it"),
 )
 
-var _ = DescribeTable("an act is accepted", func(ctx SpecContext, kind, change string) {
-	Expect(try(ctx, strict, object(kind, least(kind), change))).To(Succeed())
+var _ = DescribeTable("a Freeze, Approval or RolloutAction is accepted", func(ctx SpecContext, kind, change string) {
+	Expect(dryRunCreate(ctx, strict, object(kind, minimal(kind), change))).To(Succeed())
 },
-	Entry("the least Freeze", "Freeze", ``),
+	Entry("the minimal Freeze", "Freeze", ``),
 	Entry("a Freeze of policies", "Freeze", `scope: {all: null, policies: [k8s-1-33, k8s-1-34]}`),
 	Entry("a Freeze of clusters", "Freeze", `scope: {all: null, clusters: [mgmt-a/shop/eu-1]}`),
 	Entry("a Freeze of a label's clusters", "Freeze", `scope: {all: null, selector: {matchLabels: {tier: prod}}}`),
 	Entry("a Freeze of management clusters", "Freeze", `scope: {all: null, managementClusters: [mgmt-a]}`),
-	Entry("a Freeze of machines, said", "Freeze", `effect: NoNewMachines`),
+	Entry("a Freeze with the explicit effect NoNewMachines", "Freeze", `effect: NoNewMachines`),
 	Entry("a Freeze with an end alone", "Freeze", `until: "2027-01-07T06:00:00Z"`),
 	Entry("a Freeze in local time", "Freeze", `{from: "2026-12-18T17:00:00+01:00", until: "2026-12-18T17:00:01.5+01:00"}`),
-	Entry("the least Approval", "Approval", ``),
-	Entry("a refusal", "Approval", `decision: Rejected`),
+	Entry("the minimal Approval", "Approval", ``),
+	Entry("a rejection", "Approval", `decision: Rejected`),
 	Entry("an Approval of the canaries that expires", "Approval", `{wave: canaries, expiresAt: "2026-12-12T00:00:00Z"}`),
-	Entry("the least Retry", "RolloutAction", ``),
+	Entry("the minimal Retry", "RolloutAction", ``),
 	Entry("a Skip", "RolloutAction", `verb: Skip`),
 	Entry("a Resume", "RolloutAction", `{verb: Resume, clusters: null}`),
 	Entry("a Cancel", "RolloutAction", `{verb: Cancel, clusters: null}`),
 	Entry("a Promote", "RolloutAction", `{verb: Promote, clusters: null}`),
 	Entry("a Restart", "RolloutAction", `{verb: Restart, clusters: null}`),
-	Entry("the least UpgradeNow", "RolloutAction", `verb: UpgradeNow`),
+	Entry("the minimal UpgradeNow", "RolloutAction", `verb: UpgradeNow`),
 )
 
-var _ = Describe("what was done stays as it was", func() {
+var _ = Describe("fields are immutable", func() {
 	patched := func(ctx SpecContext, kind, change string) error {
-		o := object(kind, full()[kind][0], ``)
+		o := object(kind, completeSpecs()[kind][0], ``)
 		o.SetName("unchanging")
 		create(ctx, o)
 		return strict.Patch(ctx, o.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":`+change+`}`)))
@@ -147,19 +147,19 @@ var _ = Describe("what was done stays as it was", func() {
 		Entry("its scope", `{"scope":{"selector":{"matchLabels":{"tier":"test"}}}}`),
 		Entry("its scope, to another kind of scope", `{"scope":{"selector":null,"policies":["k8s-1-33"]}}`),
 		Entry("its effect", `{"effect":"NoNewMachines"}`),
-		Entry("its effect, left out", `{"effect":null}`),
+		Entry("its effect, omitted", `{"effect":null}`),
 		Entry("its author", `{"by":"jane@example.com"}`),
 		Entry("its reference", `{"reference":"CHG0043"}`),
-		Entry("its reference, left out", `{"reference":null}`),
+		Entry("its reference, omitted", `{"reference":null}`),
 	)
 
-	DescribeTable("but for a Freeze's", func(ctx SpecContext, change string) {
+	DescribeTable("except for a Freeze's", func(ctx SpecContext, change string) {
 		Expect(patched(ctx, "Freeze", change)).To(Succeed())
 	},
-		Entry("beginning", `{"from":"2026-12-19T16:00:00Z"}`),
-		Entry("beginning, left out", `{"from":null}`),
+		Entry("start", `{"from":"2026-12-19T16:00:00Z"}`),
+		Entry("start, omitted", `{"from":null}`),
 		Entry("end", `{"until":"2027-01-08T06:00:00Z"}`),
-		Entry("end, left out", `{"until":null}`),
+		Entry("end, omitted", `{"until":null}`),
 		Entry("reason", `{"reason":"Christmas holidays, longer"}`),
 	)
 
@@ -173,10 +173,10 @@ var _ = Describe("what was done stays as it was", func() {
 		Entry("its digest", `{"planDigest":"other"}`),
 		Entry("its decision", `{"decision":"Rejected"}`),
 		Entry("its expiry", `{"expiresAt":"2027-12-12T00:00:00Z"}`),
-		Entry("its expiry, left out", `{"expiresAt":null}`),
+		Entry("its expiry, omitted", `{"expiresAt":null}`),
 		Entry("its author", `{"by":"jane@example.com"}`),
 		Entry("its reason", `{"reason":"another"}`),
-		Entry("its reference, left out", `{"reference":null}`),
+		Entry("its reference, omitted", `{"reference":null}`),
 	)
 
 	DescribeTable("in a RolloutAction", func(ctx SpecContext, change string) {
@@ -188,15 +188,15 @@ var _ = Describe("what was done stays as it was", func() {
 		Entry("its verb", `{"verb":"Skip","until":null,"bypass":null}`),
 		Entry("its clusters", `{"clusters":["mgmt-a/shop/eu-2"]}`),
 		Entry("its end", `{"until":"2026-12-01T07:00:00Z"}`),
-		Entry("its end, left out", `{"until":null}`),
-		Entry("what it bypasses", `{"bypass":["Freeze"]}`),
+		Entry("its end, omitted", `{"until":null}`),
+		Entry("its bypass", `{"bypass":["Freeze"]}`),
 		Entry("its author", `{"by":"jane@example.com"}`),
 		Entry("its reason", `{"reason":"another"}`),
-		Entry("its reference, left out", `{"reference":null}`),
+		Entry("its reference, omitted", `{"reference":null}`),
 	)
 })
 
-// as is a client of another user.
+// as returns a client that impersonates a user.
 func as(user string) client.WithWatch {
 	GinkgoHelper()
 	impersonating := rest.CopyConfig(config)
@@ -206,7 +206,7 @@ func as(user string) client.WithWatch {
 	return c
 }
 
-var _ = Describe("the author of an act", Ordered, func() {
+var _ = Describe("the author", Ordered, func() {
 	// Jane and John may act; the Git controller may also act for others.
 	BeforeAll(func(ctx SpecContext) {
 		rules := map[string][]string{"acts-act": {"create", "patch", "retry"}, "acts-attest": {"create", "attest", "retry"}}
@@ -227,41 +227,41 @@ var _ = Describe("the author of an act", Ordered, func() {
 				RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
 				Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
 			})
-			freeze := object("Freeze", leastFreeze, `by: `+user)
-			Eventually(func() error { return try(ctx, as(user), freeze.DeepCopy()) }).Should(Succeed(), user)
+			freeze := object("Freeze", minimalFreeze, `by: `+user)
+			Eventually(func() error { return dryRunCreate(ctx, as(user), freeze.DeepCopy()) }).Should(Succeed(), user)
 		}
 	})
 
 	for kind, resource := range map[string]string{"Freeze": "freezes", "Approval": "approvals", "RolloutAction": "rolloutactions"} {
 		It("is the caller, in a "+kind, func(ctx SpecContext) {
-			Expect(try(ctx, as("jane@example.com"), object(kind, least(kind), `by: jane@example.com`))).To(Succeed())
-			Expect(try(ctx, as("john@example.com"), object(kind, least(kind), `by: john@example.com`))).To(Succeed())
+			Expect(dryRunCreate(ctx, as("jane@example.com"), object(kind, minimal(kind), `by: jane@example.com`))).To(Succeed())
+			Expect(dryRunCreate(ctx, as("john@example.com"), object(kind, minimal(kind), `by: john@example.com`))).To(Succeed())
 		})
 
-		It("is nobody else, in a "+kind, func(ctx SpecContext) {
-			err := try(ctx, as("john@example.com"), object(kind, least(kind), `by: jane@example.com`))
+		It("cannot be another user, in a "+kind, func(ctx SpecContext) {
+			err := dryRunCreate(ctx, as("john@example.com"), object(kind, minimal(kind), `by: jane@example.com`))
 			Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
 			Expect(err).To(MatchError(ContainSubstring(`spec.by: "jane@example.com" is not the caller; write "john@example.com" ` +
 				`(users with the verb attest on ` + resource + ` may name another user, with a spec.reference)`)))
 		})
 
-		It("is nobody else with a reference alone, in a "+kind, func(ctx SpecContext) {
-			err := try(ctx, as("john@example.com"), object(kind, least(kind), `{by: jane@example.com, reference: CHG0042}`))
+		It("cannot be another user with only a reference, in a "+kind, func(ctx SpecContext) {
+			err := dryRunCreate(ctx, as("john@example.com"), object(kind, minimal(kind), `{by: jane@example.com, reference: CHG0042}`))
 			Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
 			Expect(err).To(MatchError(ContainSubstring(`spec.by: "jane@example.com" is not the caller`)))
 		})
 
-		It("is whom a Git controller names that attests, with a reference, in a "+kind, func(ctx SpecContext) {
-			Expect(try(ctx, as("git"), object(kind, least(kind), `{by: jane@example.com, reference: 9e0f2c1}`))).To(Succeed())
-			err := try(ctx, as("git"), object(kind, least(kind), `by: jane@example.com`))
+		It("can be attested by a Git controller with a reference, in a "+kind, func(ctx SpecContext) {
+			Expect(dryRunCreate(ctx, as("git"), object(kind, minimal(kind), `{by: jane@example.com, reference: 9e0f2c1}`))).To(Succeed())
+			err := dryRunCreate(ctx, as("git"), object(kind, minimal(kind), `by: jane@example.com`))
 			Expect(apierrors.IsForbidden(err)).To(BeTrue(), "%v", err)
 			Expect(err).To(MatchError(ContainSubstring(`spec.reference: is required when spec.by is not the caller: a reference to the ` +
 				`action of "jane@example.com", for example a commit`)))
 		})
 	}
 
-	It("stays the author of a Freeze that somebody else prolongs", func(ctx SpecContext) {
-		freeze := object("Freeze", leastFreeze, `{by: jane@example.com, until: "2027-01-02T06:00:00Z"}`)
+	It("stays the author of a Freeze that another user extends", func(ctx SpecContext) {
+		freeze := object("Freeze", minimalFreeze, `{by: jane@example.com, until: "2027-01-02T06:00:00Z"}`)
 		freeze.SetName("of-jane")
 		Expect(as("jane@example.com").Create(ctx, freeze)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) error { return client.IgnoreNotFound(hub.Delete(ctx, freeze)) })
@@ -273,9 +273,9 @@ var _ = Describe("the author of an act", Ordered, func() {
 	})
 })
 
-// What the API server stores must be readable: one object that Go cannot decode would hide every other of its kind.
-var _ = DescribeTable("an instant that is accepted can be read", func(ctx SpecContext, instant string) {
-	freeze := object("Freeze", leastFreeze, `from: "`+instant+`"`)
+// Every stored value must be decodable, because one object that Go cannot decode would hide all others of its kind.
+var _ = DescribeTable("an accepted timestamp can be decoded", func(ctx SpecContext, instant string) {
+	freeze := object("Freeze", minimalFreeze, `from: "`+instant+`"`)
 	freeze.SetName("read")
 	create(ctx, freeze)
 	var read fleetv1.Freeze
