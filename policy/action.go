@@ -12,51 +12,51 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Verb is what a person asks for.
+// Verb is the operation that an Action requests.
 type Verb string
 
-// The verbs.
+// These are the supported verbs.
 const (
-	// VerbRetry tries clusters again that failed.
+	// VerbRetry retries failed clusters.
 	VerbRetry Verb = "Retry"
-	// VerbSkip leaves clusters out.
+	// VerbSkip skips clusters.
 	VerbSkip Verb = "Skip"
 	// VerbResume continues a halted rollout.
 	VerbResume Verb = "Resume"
 	// VerbCancel ends a rollout.
 	VerbCancel Verb = "Cancel"
-	// VerbPromote ends the soak that runs now.
+	// VerbPromote ends the current soak.
 	VerbPromote Verb = "Promote"
-	// VerbRestart makes a new rollout of the same target.
+	// VerbRestart creates a new rollout with the same target.
 	VerbRestart Verb = "Restart"
-	// VerbUpgradeNow upgrades clusters next, whatever their wave.
+	// VerbUpgradeNow upgrades clusters next, regardless of their wave.
 	VerbUpgradeNow Verb = "UpgradeNow"
 )
 
-// Action is what a person asks of a rollout.
+// Action is a user's request to change a rollout.
 type Action struct {
 	// Name is unique in the rollout.
 	Name string
 	Verb Verb
-	// Clusters that it is about, by path.
+	// Clusters are the paths of the clusters that the action applies to.
 	Clusters []string
 }
 
-// Outcome is what comes of an action.
+// Outcome is the result of an action.
 type Outcome struct {
-	// Refused: nothing is changed, and Message says why and what to do instead.
+	// Refused means that nothing changes. Message then gives the reason and an alternative.
 	Refused bool
 	Message string
-	// Clusters that are changed, by ID.
+	// Clusters are the IDs of the clusters to update.
 	Clusters []string
-	// Waves whose soak ends, by name.
+	// Waves are the names of the waves whose soak ends.
 	Waves []string
-	// Retrying: the rollout is halted, and continues by itself when the clusters that are tried again have ended.
+	// Retrying means that the rollout is halted, and continues automatically once the retried clusters have finished.
 	Retrying bool
 }
 
-// Act says what comes of an action now. Nothing is changed by that: the caller stores the outcome, and the next decision
-// follows from what is stored.
+// Act computes the outcome of an action without side effects. The caller stores the outcome, and the next decision is based
+// on the stored state.
 func Act(f Fleet, a Action, now time.Time) Outcome {
 	s := newSnapshot(f, now)
 	act := action{Action: a, snapshot: s, is: s.state()}
@@ -84,7 +84,7 @@ type action struct {
 	Action
 	*snapshot
 	is state
-	// affected are the paths of the clusters that it changes, or has changed.
+	// affected are the paths of the clusters that the action changes or has already changed.
 	affected []string
 }
 
@@ -92,7 +92,7 @@ func refuse(format string, args ...any) Outcome {
 	return Outcome{Refused: true, Message: fmt.Sprintf(format, args...)}
 }
 
-// ended refuses what needs a rollout that has not ended.
+// ended returns the refusal of an action on a rollout that has ended.
 func (a *action) ended() Outcome {
 	if a.is.phase == PhaseSuperseded || a.Superseded || a.Blocked != "" {
 		return refuse("the rollout has ended (%s), and its target is superseded or blocked", a.is.phase)
@@ -100,7 +100,7 @@ func (a *action) ended() Outcome {
 	return refuse("the rollout has ended (%s); a restart creates a new one with the same target", a.is.phase)
 }
 
-// next says when clusters of the rollout begin, if that is not in their turn.
+// next returns a message suffix that explains how a paused or halted rollout continues.
 func (a *action) next() string {
 	switch {
 	case paused(a.snapshot) != nil:
@@ -111,9 +111,9 @@ func (a *action) next() string {
 	return ""
 }
 
-// each finds the clusters that the action names. why says what is against it for one cluster, and is empty if nothing
-// is. All must qualify; but if the action was carried out for some of them before (the hub stopped half-way), the others
-// are left as they are.
+// each returns the IDs of the clusters that the action names. why returns the reason to refuse a cluster, or "" to accept
+// it. One refused cluster refuses the whole action, unless the action was partly applied before the hub restarted. In that
+// case, refused clusters are left unchanged.
 func (a *action) each(why func(*Cluster) string) (ids []string, refused *Outcome) {
 	byPath := make(map[string]*Cluster, len(a.Fleet.Clusters))
 	begun := false
@@ -284,7 +284,8 @@ func (a *action) upgradeNow() Outcome {
 		switch {
 		case c.final():
 			return "has ended: it is " + string(c.Phase)
-		case c.InFlight() && c.intent() != Hold && !slices.Contains([]string{ReasonChecking, ReasonCheckBlocked, ReasonCheckUnknown}, c.Reason): // a held or checking one may continue
+		// A cluster that is held or waits for a check is accepted, because the action may let it continue.
+		case c.InFlight() && c.intent() != Hold && !slices.Contains([]string{ReasonChecking, ReasonCheckBlocked, ReasonCheckUnknown}, c.Reason):
 			return "is already being upgraded"
 		}
 		return ""
@@ -297,7 +298,7 @@ func (a *action) upgradeNow() Outcome {
 
 func (c *Cluster) retriable() bool { return c.Phase == Failed && !c.Skip }
 
-// lost: it has ended, and its upgrade was not a success.
+// lost reports whether the cluster has failed, was removed or became ineligible.
 func (c *Cluster) lost() bool {
 	return c.Phase == Failed || c.Phase == Removed || c.Phase == Ineligible
 }

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// approvals are the people who approve of a wave, by name, and why it must wait for more; nil: it need not. They are
-// checked before each start, so an approval that expires, or a plan that changes, stops the next one.
+// approvals returns the users who approved a wave, and a wait if it is rejected or needs more approvals. Approvals are
+// checked before each start, so an expired approval or a changed plan blocks the next cluster.
 func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
 	needed := w.ApprovalsNeeded()
 	if needed <= 0 {
@@ -52,13 +52,14 @@ func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
 	return given, why
 }
 
-// ApprovalsNeeded is how many different people must approve before a cluster of the wave begins.
+// ApprovalsNeeded returns how many distinct users must approve before a cluster of the wave starts.
 func (w *Wave) ApprovalsNeeded() int { return max(w.Approvals, w.MinApprovals) }
 
-// ShortDigest is the beginning of a digest, for messages. Only the whole one identifies a plan.
+// ShortDigest abbreviates a digest for messages. Only the full digest identifies a plan.
 func ShortDigest(digest string) string { return digest[:min(len(digest), 12)] }
 
-// unapproved is why a cluster waits for approvals of the wave that it was planned for, wherever it begins; nil: it does not.
+// unapproved returns a wait if the wave that the cluster was planned for is not approved, even if the cluster starts outside
+// that wave.
 func (s *snapshot) unapproved(c *Cluster) *Waiting {
 	if c.Wave < 0 || c.Wave >= len(s.waves) {
 		return nil
@@ -67,16 +68,16 @@ func (s *snapshot) unapproved(c *Cluster) *Waiting {
 	return why
 }
 
-// Requested reports whether a person has requested the change, so that their approval does not count.
+// Requested reports whether a user requested the change, in which case their approval does not count.
 func (f *Fleet) Requested(by string) bool {
 	return by == f.RequestedBy || slices.Contains(f.RequestedBefore, by)
 }
 
 func (f *Fleet) requesterMissing() bool { return f.RequestedBy == "" && !f.RequesterOptional }
 
-// latestApprovals are the newest Approval or rejection of each author, by author, without those that have expired. Only
-// those for this wave and digest count. An approval must also be verified, and not of a person who requested the change; doubt never
-// lifts a rejection. If the newest has expired an older one does not count again.
+// latestApprovals returns each author's newest approval or rejection for this wave and digest, sorted by author. An approval
+// must be verified and must not come from a requester. A rejection counts regardless, so that the check fails closed. If the
+// newest entry has expired, it is dropped and no older one takes its place.
 func (f *Fleet) latestApprovals(wave string, m *moment) []Approval {
 	var all []Approval
 	for _, a := range f.Approvals {
@@ -94,7 +95,7 @@ func (f *Fleet) latestApprovals(wave string, m *moment) []Approval {
 	})
 }
 
-// compareRejected puts a rejection before an approval of the same instant.
+// compareRejected sorts a rejection before an approval with the same timestamp.
 func compareRejected(x, y Approval) int {
 	switch {
 	case x.Rejected == y.Rejected:

@@ -10,12 +10,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// leftBehind: its wave had closed before it ended, so it belongs to catch-up, also after it has ended.
+// leftBehind reports whether the cluster's wave closed before the cluster finished. It then belongs to the catch-up wave
+// permanently.
 func (c *Cluster) leftBehind(closed time.Time) bool {
 	return !closed.IsZero() && (!c.final() || c.EndedAt.After(closed))
 }
 
-// leaveBehind moves the clusters of the current wave that have not ended to catch-up, since the wave is complete.
+// leaveBehind moves the unfinished clusters of the current wave, which must be complete, to the catch-up wave.
 func (s *snapshot) leaveBehind() {
 	w := &s.waves[s.current]
 	if s.catchUp < 0 || w.isCatchUp || w.final() == w.clusters {
@@ -31,7 +32,7 @@ func (s *snapshot) leaveBehind() {
 	}
 }
 
-// caughtUp: no cluster is left in catch-up, or its time is over and nothing is in flight.
+// caughtUp reports whether the catch-up wave has no unfinished cluster, or has expired with no cluster in progress.
 func (s *snapshot) caughtUp() bool {
 	w := &s.waves[s.catchUp]
 	if s.soaking() != nil || s.incomplete != nil {
@@ -40,7 +41,8 @@ func (s *snapshot) caughtUp() bool {
 	return w.settled == w.clusters && w.deferred == 0 || s.catchUpOver(s.moment) != nil && s.slots.taken == 0
 }
 
-// catchUpEnds is when catch-up stops starting clusters; zero: never, or the last wave is not closed yet.
+// catchUpEnds returns when the catch-up wave stops starting clusters. It is zero if there is no limit or the preceding wave
+// is still open.
 func (f *Fleet) catchUpEnds() time.Time {
 	last := len(f.Waves) - 2
 	if f.CatchUpFor <= 0 || last < 0 || f.Waves[last].ClosedAt.IsZero() {
@@ -49,7 +51,7 @@ func (f *Fleet) catchUpEnds() time.Time {
 	return f.Waves[last].ClosedAt.Add(f.CatchUpFor)
 }
 
-// catchUpOver is why no cluster of catch-up begins any more; nil: they may.
+// catchUpOver returns a wait if the catch-up period has expired, and nil otherwise.
 func (f *Fleet) catchUpOver(m *moment) *Waiting {
 	ends := f.catchUpEnds()
 	m.recheckAt(ends)

@@ -13,7 +13,7 @@ import (
 // CheckPoint is when a check runs.
 type CheckPoint string
 
-// The points.
+// These are the points at which checks run.
 const (
 	BeforeWave    CheckPoint = "BeforeWave"
 	BeforeCluster CheckPoint = "BeforeCluster"
@@ -25,7 +25,7 @@ const (
 // CheckResult is the result of a check. The zero value means that it was not evaluated yet.
 type CheckResult string
 
-// The results.
+// These are the possible results of a check.
 const (
 	CheckPassed  CheckResult = "Passed"
 	CheckFailed  CheckResult = "Failed"
@@ -36,21 +36,21 @@ const (
 type CheckRule struct {
 	Name string
 	At   CheckPoint
-	// Waves in which it runs; none means all.
+	// Waves names the waves in which the check runs. If empty, it runs in all waves.
 	Waves   []string
 	Timeout time.Duration
 }
 
-// Check is the state of the run that counts for a check now.
+// Check is the state of the current run of a check.
 type Check struct {
-	// Name of the Check, and of its Run, which need not exist yet.
+	// Name is the name of the Check. Run is the name of its CheckRun, which may not exist yet.
 	Name, Run string
 	At        CheckPoint
-	// Cluster is the path of its cluster; empty if it is for a whole wave.
+	// Cluster is the path of the checked cluster. It is empty if the check applies to a whole wave.
 	Cluster string
 	Result  CheckResult
 	Message string
-	// Since is since when it has had its result, and ObservedAt when it was last evaluated.
+	// Since is when the result last changed, and ObservedAt is when the check was last evaluated.
 	Since, ObservedAt time.Time
 	// Running means that an Unknown result is expected to change, Overdue that its timeout has passed, and Done that it is final.
 	Running, Overdue, Done bool
@@ -62,7 +62,7 @@ func (c Check) Pending() bool { return c.Result == "" || c.Running && !c.Overdue
 // Stuck reports whether the check has not passed, and waiting is not expected to change that.
 func (c Check) Stuck() bool { return c.Result != CheckPassed && (c.Done || c.Overdue) }
 
-// String says what the check reports.
+// String describes the result of the check.
 func (c Check) String() string {
 	state := "has no result"
 	switch {
@@ -81,7 +81,7 @@ func (c Check) String() string {
 	return "check " + c.Name + " " + state + ": " + c.Message
 }
 
-// Explain is String with the next step for a check that something waits for.
+// Explain describes the result of a blocking check, followed by the next step.
 func (c Check) Explain() string {
 	switch {
 	case c.Done:
@@ -92,7 +92,7 @@ func (c Check) Explain() string {
 	return c.String() + ". It is repeated until it passes"
 }
 
-// Unpassed returns the check of a point that has not passed and matters most.
+// Unpassed returns the most severe of the checks at the given point that have not passed.
 func Unpassed(checks []Check, at CheckPoint) (worst Check, found bool) {
 	rank := func(c Check) int {
 		return slices.Index([]bool{c.Result == CheckFailed && c.Done, c.Stuck(), c.Result == CheckFailed, !c.Pending(), true}, true)
@@ -113,8 +113,8 @@ func (s *snapshot) request(checks []Check, at CheckPoint) {
 	}
 }
 
-// uncheckedWave is the wait of a cluster for the checks before its wave. It is the last condition of a start, so they run only when
-// the wave could begin.
+// uncheckedWave returns a wait until the BeforeWave checks of the cluster's wave have passed. It is the last start
+// condition, so the checks run only when the wave could otherwise start.
 func (s *snapshot) uncheckedWave(c *Cluster) *Waiting {
 	if len(s.WaveChecks) == 0 || c.Wave < 0 || c.Wave >= len(s.waves) || c.urgent(s.now) && c.Urgent.Unchecked {
 		return nil
@@ -141,7 +141,7 @@ func (c Check) withCluster(text string) string {
 	return c.Cluster + ": " + text
 }
 
-// soakHealth is the health of a cluster together with its soak checks, and since when that has held.
+// soakHealth combines the health of a cluster with its soak checks, and returns the result and its transition time.
 func (c *Cluster) soakHealth() (Health, time.Time) {
 	check, unpassed := Unpassed(c.Checks, DuringSoak)
 	failing := slices.IndexFunc(c.Checks, func(k Check) bool { return k.At == DuringSoak && k.Result == CheckFailed })
@@ -163,7 +163,7 @@ func (c *Cluster) soakHealth() (Health, time.Time) {
 	return c.Health, c.HealthSince
 }
 
-// addChecks notes how current the soak checks of a cluster are, and the one that matters most.
+// addChecks records the oldest evaluation time and the most severe result among the soak checks of a cluster.
 func (h *health) addChecks(c *Cluster) {
 	for _, k := range c.Checks {
 		if k.At != DuringSoak {
@@ -188,7 +188,7 @@ func soakCheckFailed(s *snapshot) *state {
 	return nil
 }
 
-// requestChecks asks for the runs during soaks and after clusters. It reports whether one of the latter has not finished.
+// requestChecks requests the Soak and Finally runs that are due. It reports whether a Finally run is unfinished.
 func (s *snapshot) requestChecks(phase Phase) (unfinished bool) {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
@@ -206,9 +206,10 @@ func (s *snapshot) requestChecks(phase Phase) (unfinished bool) {
 	return unfinished
 }
 
-// finalChecksText is the end of a message that reports the checks after clusters that did not pass; empty if there are none.
+// finalChecksText returns a message suffix about the Finally checks that did not pass, if any.
 func (s *snapshot) finalChecksText(phase Phase) string {
-	if len(s.CheckRules) == 0 || phase == PhaseHalted || s.Stopped != "" { // whose messages are stored
+	// The message of a halted or stopped rollout is stored, so the suffix would be repeated.
+	if len(s.CheckRules) == 0 || phase == PhaseHalted || s.Stopped != "" {
 		return ""
 	}
 	var paths []string

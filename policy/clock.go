@@ -5,14 +5,14 @@ package policy
 
 import "time"
 
-// moment is the instant of a decision, and the next one at which time alone changes it.
+// moment holds the time of a decision and tracks when the decision must be recomputed.
 type moment struct {
 	now time.Time
-	// recheck is the earliest such instant found so far; zero: none.
+	// recheck is the earliest known time at which the decision may change without an event, or zero.
 	recheck time.Time
 }
 
-// recheckAt notes instants at which time alone changes what was just found. Those in the past do not.
+// recheckAt records times at which the decision may change without an event. It ignores times that are not in the future.
 func (m *moment) recheckAt(instants ...time.Time) {
 	for _, at := range instants {
 		if at.After(m.now) && (m.recheck.IsZero() || at.Before(m.recheck)) {
@@ -21,15 +21,15 @@ func (m *moment) recheckAt(instants ...time.Time) {
 	}
 }
 
-// Clock counts time while it runs.
+// Clock is a stopwatch that can be stored in a status.
 type Clock struct {
-	// Elapsed is what had counted at Since.
+	// Elapsed is the time accumulated before Since.
 	Elapsed time.Duration
-	// Since is when it was started; zero: it is stopped.
+	// Since is when the clock was last started. It is zero while the clock is stopped.
 	Since time.Time
 }
 
-// At is how much has counted at an instant.
+// At returns the time accumulated until now.
 func (c Clock) At(now time.Time) time.Duration {
 	if c.Since.IsZero() {
 		return c.Elapsed
@@ -37,7 +37,7 @@ func (c Clock) At(now time.Time) time.Duration {
 	return c.Elapsed + max(0, now.Sub(c.Since))
 }
 
-// Run starts or stops the clock at an instant, if it is not so already.
+// Run returns the clock started or stopped at the given time. A clock that is already in that state is unchanged.
 func (c Clock) Run(runs bool, at time.Time) Clock {
 	switch {
 	case runs && c.Since.IsZero():
@@ -48,7 +48,7 @@ func (c Clock) Run(runs bool, at time.Time) Clock {
 	return c
 }
 
-// Earlier of two instants; a zero one means never.
+// Earlier returns the earlier of two times, treating the zero time as never.
 func Earlier(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b
@@ -56,7 +56,7 @@ func Earlier(a, b time.Time) time.Time {
 	return a
 }
 
-// Later of two instants.
+// Later returns the later of two times.
 func Later(a, b time.Time) time.Time {
 	if b.After(a) {
 		return b
@@ -64,5 +64,5 @@ func Later(a, b time.Time) time.Time {
 	return a
 }
 
-// stamp formats an instant for messages.
+// stamp formats a time for messages.
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }

@@ -11,15 +11,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// deadlineClock says whether time counts for the deadline of a wave (law 13).
+// deadlineClock indicates whether time counts toward the deadline of a wave (invariant "Every level has a deadline").
 type deadlineClock struct {
 	runs bool
-	// stopped is when time stopped counting, if that was while nobody decided and the stored clock went on; zero: it was
-	// not.
+	// stopped is set if time stopped counting between two decisions, while the stored clock kept running.
 	stopped time.Time
 }
 
-// deadlineClock of the wave, which must be the current one.
+// deadlineClock caches the result of measureDeadline. The wave must be the current one.
 func (w *wave) deadlineClock(hc *hoursCache) deadlineClock {
 	if w.deadline == nil {
 		clock := w.measureDeadline(hc)
@@ -28,8 +27,8 @@ func (w *wave) deadlineClock(hc *hoursCache) deadlineClock {
 	return *w.deadline
 }
 
-// measureDeadline: time counts from the first start in the wave on, while work on at least one unfinished cluster is
-// allowed and nothing stops the rollout as a whole.
+// measureDeadline determines whether time counts toward the deadline. It counts from the first start in the wave, while work
+// is allowed on at least one unfinished cluster. waveState also stops the clock if the whole rollout is stopped.
 func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
 	if w.Deadline <= 0 || w.isCatchUp || !w.begun() {
 		return deadlineClock{}
@@ -39,7 +38,7 @@ func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
 	var times []workTime
 	for _, c := range w.all() {
 		if c.Phase.Ended() && (since.IsZero() || !c.EndedAt.After(since)) {
-			continue // it ended before the clock was started
+			continue // The cluster finished before the clock started.
 		}
 		t, now := hc.workTime(c)
 		runs = runs || now
@@ -58,16 +57,16 @@ func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
 	return deadlineClock{runs: runs}
 }
 
-// workTime is when work on a cluster is allowed: while its calendars are open and it is not frozen, until end if that
-// is set. isNew: it has not begun, so that more Freezes count.
+// workTime describes when work on a cluster is allowed: while its calendars are open and it is not frozen, until end if that
+// is set. isNew means that the cluster has not started, so NoNewClusters Freezes also apply.
 type workTime struct {
 	hours *hours
 	isNew bool
 	end   time.Time
 }
 
-// workTime also says whether work is allowed now: the member answers and may be written to, no calendar and no Freeze
-// forbids it, and the cluster is not paused.
+// workTime returns when work on a cluster is allowed, and whether it is allowed now. That requires a reachable and writable
+// management cluster, open calendars, no Freeze and no pause.
 func (hc *hoursCache) workTime(c *Cluster) (t workTime, now bool) {
 	h, m := hc.of(c), hc.fleet.Members[c.Member]
 	h.recheckFreezes()
@@ -89,7 +88,7 @@ func (hc *hoursCache) workTime(c *Cluster) (t workTime, now bool) {
 	return t, now
 }
 
-// allowed is when work was and will be allowed, by calendars and Freezes.
+// allowed returns the past and future periods in which calendars and Freezes allow work.
 func (t workTime) allowed() window.Set {
 	set := t.hours.calendar.Except(t.hours.noMachines...)
 	if t.isNew {
@@ -98,8 +97,8 @@ func (t workTime) allowed() window.Set {
 	return set
 }
 
-// firstIdle is the first instant after from at which work on no cluster was allowed. If there was none until now it is
-// a later instant before which there is none either; zero: there never will be.
+// firstIdle returns the first time, starting at from, at which work was allowed on no cluster. If that has not happened by
+// now, it returns a lower bound in the future, or zero if it will never happen.
 func firstIdle(times []workTime, from, now time.Time) time.Time {
 	sets := make([]window.Set, len(times))
 	for i, t := range times {
@@ -125,7 +124,7 @@ func firstIdle(times []workTime, from, now time.Time) time.Time {
 	}
 }
 
-// overdue: the deadline of the wave, which must be the current one, has passed.
+// overdue reports whether the deadline of the wave has passed. The wave must be the current one.
 func (w *wave) overdue(hc *hoursCache) bool {
 	if w.Deadline <= 0 || w.isCatchUp || w.final()+w.deferred == w.clusters {
 		return false
@@ -137,7 +136,7 @@ func (w *wave) overdue(hc *hoursCache) bool {
 	return w.DeadlineClock.At(hc.now) >= w.Deadline
 }
 
-// deadlinePasses is when the deadline passes if its clock goes on running; zero: it does not run.
+// deadlinePasses returns when the deadline expires if its clock keeps running, or zero if the clock is stopped.
 func (w *wave) deadlinePasses() time.Time {
 	if w.DeadlineClock.Since.IsZero() {
 		return time.Time{}
@@ -145,7 +144,7 @@ func (w *wave) deadlinePasses() time.Time {
 	return w.DeadlineClock.Since.Add(w.Deadline - w.DeadlineClock.Elapsed)
 }
 
-// canaryTimedOut halts when the canaries have not finished before their deadline (law 7).
+// canaryTimedOut halts the rollout if the canaries have missed their deadline (invariant "Canaries go first").
 func canaryTimedOut(s *snapshot) *state {
 	w := s.wave()
 	if w == nil || !w.overdue(s.hours) || !w.Canary {
@@ -155,7 +154,7 @@ func canaryTimedOut(s *snapshot) *state {
 		w.paths((*Cluster).unfinished), text.Duration(w.Deadline))
 }
 
-// deadlineExceeded halts when a wave has not finished before its deadline, unless the policy says Continue.
+// deadlineExceeded halts the rollout if a wave has missed its deadline, unless DeadlineContinue is set.
 func deadlineExceeded(s *snapshot) *state {
 	w := s.wave()
 	if w == nil || !w.overdue(s.hours) || w.DeadlineContinue {
@@ -167,8 +166,8 @@ func deadlineExceeded(s *snapshot) *state {
 
 func (c *Cluster) unfinished() bool { return !c.Phase.Ended() }
 
-// unproven is why no later wave begins although the deadline has passed and the policy says Continue: no cluster of the
-// current wave has succeeded (law 15). nil: it is not so.
+// unproven returns a wait if an overdue wave with DeadlineContinue still blocks later waves because none of its clusters has
+// succeeded (invariant "Fixed membership").
 func (w *wave) unproven(hc *hoursCache) *Waiting {
 	if !w.DeadlineContinue || w.Canary || w.proven > 0 || !w.overdue(hc) {
 		return nil

@@ -5,9 +5,8 @@ package policy
 
 import "time"
 
-// Decide says what a rollout does next: its phase, which intents to write, and why the rest waits. It gives the same
-// answer for the same Fleet at every instant before Recheck. Deciding again after the intents are written starts
-// nothing twice.
+// Decide computes the phase of a rollout, the intents to write and the reasons why other clusters wait. For the same Fleet,
+// the result is the same at any time before Recheck. Calling it again after the intents are written starts no cluster twice.
 func Decide(f Fleet, now time.Time) Decision {
 	s := newSnapshot(f, now)
 	is := s.state()
@@ -61,8 +60,8 @@ func (s *snapshot) stoppedWait(is state) *Waiting {
 	return w
 }
 
-// intents are the intents that change, and the clusters that are held. If a cluster that has begun is held because of
-// its hours, waits gets the reason, by index.
+// intents returns the changed intents and the held clusters. If a calendar or Freeze holds a started cluster, the reason is
+// added to waits under the cluster's index.
 func (s *snapshot) intents(is state, starts map[int]bool, waits map[int]*Waiting) (changes []IntentChange,
 	held []ClusterWait,
 ) {
@@ -74,7 +73,8 @@ func (s *snapshot) intents(is state, starts map[int]bool, waits map[int]*Waiting
 	return changes, held
 }
 
-// intentOf appends the intent of a cluster if it changes, and the cluster if it is held. It returns why its hours hold it.
+// intentOf appends the cluster's intent to changes if it differs, and the cluster to held if it is held. It returns a wait
+// if a calendar or Freeze causes the hold.
 func (s *snapshot) intentOf(is state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
 	c := &s.Clusters[i]
 	if !starts && !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw) {
@@ -90,7 +90,8 @@ func (s *snapshot) intentOf(is state, i int, starts bool, changes *[]IntentChang
 	return why
 }
 
-// heldBecause is why a cluster is held: its hours, or the state of the whole rollout.
+// heldBecause returns why a cluster is held: the wait for its schedule if there is one, and otherwise the state of the
+// rollout.
 func (is state) heldBecause(hours *Waiting) Waiting {
 	if hours != nil {
 		return *hours
@@ -98,7 +99,8 @@ func (is state) heldBecause(hours *Waiting) Waiting {
 	return *wait(is.reason, "the rollout is %s, so no further machine starts", is.phase)
 }
 
-// next is the intent of a cluster that begins now or has begun, until when its machines may begin, and why it is held.
+// next returns the intent of a starting or started cluster, the start deadline for its machines, and the reason if it is
+// held.
 func (hc *hoursCache) next(is state, c *Cluster, begins bool) (want Intent, until time.Time, why *Waiting) {
 	stopped := is.phase == PhaseCancelled || is.phase == PhaseSuperseded
 	continues := is.phase.continues() || is.reason == ReasonRetrying && c.Retries > 0
@@ -107,7 +109,7 @@ func (hc *hoursCache) next(is state, c *Cluster, begins bool) (want Intent, unti
 		return hc.run(c)
 	case c.toSkip(), c.Phase == Failed, stopped && !c.Phase.Ended():
 		return Withdraw, time.Time{}, nil
-	case c.Phase == Deferred, c.blocked(): // nothing was granted
+	case c.Phase == Deferred, c.blocked(): // No upgrade was requested.
 		return Wait, time.Time{}, nil
 	case c.Phase.Ended():
 		return c.intent(), c.NotAfter, nil
@@ -118,8 +120,9 @@ func (hc *hoursCache) next(is state, c *Cluster, begins bool) (want Intent, unti
 	}
 }
 
-// run lets a cluster go on while its hours allow it (law 10). Otherwise it holds and keeps its slot; if nothing was
-// granted to it yet it waits and releases the slot; and if all its machines are done it stays as it is, to be verified.
+// run lets a cluster continue while its schedule allows it (invariant "Stop between machines"). Otherwise the cluster is
+// held and keeps its slot, with two exceptions: a pending cluster returns to Wait and releases its slot, and a cluster that
+// is being verified keeps its intent.
 func (hc *hoursCache) run(c *Cluster) (want Intent, until time.Time, why *Waiting) {
 	if c.Phase == Verifying && c.intent() == Run {
 		return Run, c.NotAfter, nil

@@ -11,110 +11,110 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// MaxClusterWaits is how many Decision.ClusterWaits there are at most (law 18).
+// MaxClusterWaits limits the length of Decision.ClusterWaits (invariant "Bounded objects and writes").
 const MaxClusterWaits = 20
 
-// Decision is what a rollout does next, and why.
+// Decision describes the next step of a rollout and the reasons for it.
 type Decision struct {
-	// Phase, Reason and Message of the rollout.
+	// Phase, Reason and Message describe the state of the rollout.
 	Phase           Phase
 	Reason, Message string
-	// Intents to write: only those that change, in plan order.
+	// Intents are the changed intents to write, in plan order.
 	Intents []IntentChange
-	// Waves in order.
+	// Waves holds the state of each wave, in order.
 	Waves []WaveState
-	// Current is the name of the first wave that is not complete; empty when all are.
+	// Current is the name of the first incomplete wave. It is empty if all waves are complete.
 	Current string
 	// AwaitsHealthOf are the management clusters whose Fleet.HealthAsOf keeps a soak from ending.
 	AwaitsHealthOf []string
 	// CheckRuns names the runs whose results are needed now.
 	CheckRuns []string
-	// Begins: that wave begins now.
+	// Begins means that the current wave starts with this decision.
 	Begins bool
-	// Waiting says why no further cluster starts; nil: nothing waits.
+	// Waiting explains why no further cluster starts. It is nil if nothing is waiting.
 	Waiting *Waiting
-	// ClusterWaits say why single clusters wait, in plan order. MoreClusterWaits counts those that are left out.
+	// ClusterWaits explain why individual clusters wait, in plan order. MoreClusterWaits counts the omitted entries.
 	ClusterWaits     []ClusterWait
 	MoreClusterWaits int
-	// Held are the clusters that have begun and whose intent is, or becomes, Hold, with why. After them come clusters that
-	// would begin now but for a reason of their own, at most MaxClusterWaits. They are for the ClusterUpgrades.
+	// Held lists the reasons to write to ClusterUpgrades. Started clusters whose intent is or becomes Hold come first, followed
+	// by at most MaxClusterWaits pending clusters that wait for a cluster-specific reason.
 	Held []ClusterWait
-	// Proven is the version per architecture that the canaries proved.
+	// Proven is the version that the canaries verified, by architecture.
 	Proven map[string]string
-	// Missed is the last opening that passed without a start although clusters waited for one; nil: none. It stays the
-	// same until the next opening begins or the wait changes, so whoever reports it does so once for each Span.
+	// Missed is the last maintenance window in which no waiting cluster started, if any. It stays the same until the next window
+	// opens or the wait changes, so callers should report each Span only once.
 	Missed *Missed
-	// Ended: the rollout has ended, and nothing of it is left on any member that answers. Nothing is decided after that.
+	// Ended means that the rollout has ended and was cleaned up in all reachable management clusters. No further decision is
+	// needed.
 	Ended bool
-	// Recheck is when the decision changes by time alone; zero: never.
+	// Recheck is when the decision may change without an event. Zero means never.
 	Recheck time.Time
 }
 
 // IntentChange is one intent to write.
 type IntentChange struct {
-	// ID as in Cluster.
-	ID string
-	// Intent to write.
+	// ID is the Cluster.ID of the affected cluster.
+	ID     string
 	Intent Intent
-	// NotAfter is the last instant at which machines may begin, because of a window's end or a Freeze. Zero: no limit.
-	// Where an intent stays Run and only NotAfter changes, it is written, too.
+	// NotAfter is the latest time at which a machine may start, given maintenance windows and Freezes. Zero means no limit. A
+	// change of NotAfter is written even if the intent stays Run.
 	NotAfter time.Time
 }
 
 // WaveState is the state of a wave.
 type WaveState struct {
-	// Name and Phase of the wave.
 	Name  string
 	Phase WavePhase
-	// Planned as in Wave. The other counts are of its clusters before the intents of this decision are written: Active
-	// ones hold a slot, Pending ones have the intent Wait; Deferred, Skipped (with Removed and Ineligible) and Failed
-	// ended so. An ended cluster that is not settled is Active, too.
+	// Planned is Wave.Planned. The other fields count clusters before the intents of this decision are written. Active clusters
+	// occupy a slot, including those that have ended and await cleanup. Pending clusters have the intent Wait. The rest are
+	// counted by phase, and Skipped includes Removed and Ineligible.
 	Planned, Succeeded, Failed, Active, Pending, Skipped, Deferred int
-	// Waiting says why its next cluster does not start. Reasons that clusters share are given here once (law 18).
+	// Waiting explains why the wave's next cluster does not start. A reason that clusters share is reported only here
+	// (invariant "Bounded objects and writes").
 	Waiting *Waiting
-	// Approvals that it needs and has, and who approved.
+	// Approvals and Approved count the required and the valid approvals. ApprovedBy lists the approvers.
 	Approvals, Approved int
 	ApprovedBy          []string
-	// SoakClock is to be stored. SoakUntil is when the soak ends if all stay healthy; zero: it has ended, does not run, or
-	// there is none.
+	// SoakClock must be stored by the caller. SoakUntil is when the soak ends if all clusters stay healthy. It is zero unless a
+	// soak is running.
 	SoakClock Clock
 	SoakUntil time.Time
-	// DeadlineRuns: time counts for the deadline now. The caller keeps the clock (see Clock.Run). DeadlineAt is when the
-	// deadline passes if time goes on counting; zero: it does not count, or there is none.
+	// DeadlineRuns means that time currently counts toward the deadline. The caller maintains the clock (see Clock.Run).
+	// DeadlineAt is when the deadline expires if the clock keeps running, and is zero if it is not running.
 	DeadlineRuns bool
 	DeadlineAt   time.Time
-	// DeadlineStoppedAt is when time stopped counting, if that was before now because nobody decided meanwhile. The caller
-	// stops the clock at that instant. Zero: now.
+	// DeadlineStoppedAt is set if time stopped counting between two decisions. The caller then stops the clock at that time
+	// instead of now.
 	DeadlineStoppedAt time.Time
-	// Closed: it is complete. The caller stores when that was first so.
+	// Closed means that the wave is complete. The caller stores the time at which this first became true.
 	Closed bool
-	// Soaking means that it is closed, and that its soak is not over.
+	// Soaking means that the wave is closed and its soak has not finished.
 	Soaking bool
 }
 
-// Missed is an opening that has passed without a start in a wave whose clusters wait.
+// Missed describes a maintenance window in which none of a wave's waiting clusters started.
 type Missed struct {
-	// Span of the opening.
+	// Span is the start and end of the window.
 	Span window.Span
 	// Reason is one of the reasons of this package.
 	Reason, Message string
 }
 
-// Waiting is a wait: why, since when and until when (law 17).
+// Waiting describes the reason and duration of a wait (invariant "Every wait has a reason").
 type Waiting struct {
 	// Reason is one of the reasons of this package.
 	Reason, Message string
-	// Since is when it began. Zero: the caller knows (see Carry).
+	// Since is when the wait started. If it is zero, the caller sets it with Carry.
 	Since time.Time
-	// Until is when it ends by itself; zero: it ends by an event, or NeedsPerson.
+	// Until is when the wait expires. It is zero if only an event or a user can end the wait.
 	Until time.Time
-	// NeedsPerson: it lasts until a person does something.
+	// NeedsPerson means that user action is required.
 	NeedsPerson bool
-	// Freeze is the name of the Freeze that causes it.
+	// Freeze is the name of the Freeze that causes the wait, if any.
 	Freeze string
 }
 
-// Carry fills in Since where it is missing: from the wait reported before if the reason is the same, else with now.
+// Carry defaults Since to that of the previous wait if the reason is unchanged, and otherwise to now.
 func (w Waiting) Carry(before *Waiting, now time.Time) Waiting {
 	switch {
 	case !w.Since.IsZero():
@@ -128,13 +128,12 @@ func (w Waiting) Carry(before *Waiting, now time.Time) Waiting {
 
 // ClusterWait is the wait of one cluster.
 type ClusterWait struct {
-	// ID and Path as in Cluster.
+	// ID and Path identify the Cluster.
 	ID, Path string
-	// Waiting is why.
-	Waiting Waiting
+	Waiting  Waiting
 }
 
-// String is one line for logs: phase, reason, the current wave and the intents.
+// String summarizes the phase, reason, current wave and intents in one log line.
 func (d Decision) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s(%s)", d.Phase, d.Reason)

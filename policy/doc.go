@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package policy decides what a rollout does next, and says why, from plain values alone: no client, no clock, no
-// memory. Decide says which clusters may begin, hold or withdraw. Package plan put them into waves before.
+// Package policy decides the next step of a rollout. Its functions are pure: they use no client, read no clock and keep no
+// state between decisions. Package plan assigns clusters to waves, and Decide determines which of them start, are held or
+// are withdrawn.
 //
-// A decision is a value: the same Fleet gives the same Decision, and nothing is written here. The caller writes the
-// intents of a Decision before anything touches a member (law 4 of docs/laws.md) and shows the rest as status.
+// The same Fleet and time always produce the same Decision. The caller stores its intents before any write to a management
+// cluster (invariant "Intent before effect"), and reports the rest as status. The invariants are listed in docs/laws.md.
 //
-// The rule behind a wait is in the file of its subject: approval, catchup, deadline, freeze, limits, soak, unreachable,
-// windows. start.go lists what a start needs, and phase.go what puts a rollout into a phase, both in order.
+// start.go lists the conditions for starting a cluster, and phase.go the rules that determine the phase of a rollout, both
+// in order of precedence. Each rule is implemented in the file named after its subject, such as approval.go, freeze.go or
+// soak.go.
 package policy

@@ -8,14 +8,14 @@ import (
 	"time"
 )
 
-// urgent: it is to be upgraded next, or was begun for that.
+// urgent reports whether an UpgradeNow action applies to the cluster. It does not expire while the cluster is in progress.
 func (c *Cluster) urgent(now time.Time) bool {
 	return c.Urgent != nil && (now.Before(c.Urgent.Until) || c.InFlight())
 }
 
-// startEarly picks the clusters that begin whatever their wave: those that people want to be next, and in a halted rollout
-// those that are tried again. Limits, approvals, health and everything else about the cluster count as for all others. For
-// those that cannot begin it says why in waits, by index.
+// startEarly selects the clusters that start regardless of their wave: those named by an UpgradeNow action, and retried
+// clusters of a halted rollout. Limits, approvals, health and all other per-cluster conditions still apply. If a cluster
+// cannot start, the reason is added to waits under its index.
 func (s *snapshot) startEarly(is state, starts map[int]bool, waits map[int]*Waiting) {
 	if s.wave() == nil {
 		return
@@ -45,7 +45,7 @@ func (s *snapshot) isEarly(is state, c *Cluster) bool {
 	return c.urgent(s.now)
 }
 
-// earlyWaits is why a cluster cannot begin out of turn; nil: it can.
+// earlyWaits returns why a cluster cannot start outside its wave, or nil if it can.
 func (s *snapshot) earlyWaits(c *Cluster) *Waiting {
 	for _, condition := range s.earlyConditions(c) {
 		if condition.Waiting != nil {
@@ -56,7 +56,7 @@ func (s *snapshot) earlyWaits(c *Cluster) *Waiting {
 	return why
 }
 
-// earlyConditions are those for a start out of turn, before those that each cluster has (see startChecks).
+// earlyConditions returns the conditions for starting outside a wave. They are evaluated before startChecks.
 func (s *snapshot) earlyConditions(c *Cluster) []Condition {
 	var canaries *Waiting
 	if w := s.wave(); w.Canary && !s.canary(c) {
@@ -70,8 +70,8 @@ func (s *snapshot) earlyConditions(c *Cluster) []Condition {
 	}
 }
 
-// retrying is the state of a halted rollout in which clusters are tried again. When all of them have ended the other rules
-// decide whether it is still halted.
+// retrying returns the state of a halted rollout while clusters are retried. Once they have finished it returns nil, and the
+// other rules decide whether the rollout is still halted.
 func (s *snapshot) retrying() *state {
 	var again []string
 	for i := range s.Clusters {
@@ -86,11 +86,11 @@ func (s *snapshot) retrying() *state {
 		"failures exceed maxFailures", JoinNames(again))}
 }
 
-// retryPatience is how long a cluster that is retried may be blocked before that requires action.
+// retryPatience is how long a retried cluster may be blocked before action is required.
 const retryPatience = 10 * time.Minute
 
-// retryBlocked reports whether a cluster that is retried cannot start or continue, with no end in sight. The halted rollout would wait for
-// it forever.
+// retryBlocked reports whether a retried cluster is blocked indefinitely, in which case the halted rollout would wait
+// forever.
 func (s *snapshot) retryBlocked() bool {
 	blocked := false
 	for i := range s.Clusters {
@@ -103,8 +103,8 @@ func (s *snapshot) retryBlocked() bool {
 	return blocked
 }
 
-// forClusters is the state that says what clusters may do. A pause also stops those that are tried again (law 22); their rollout stays
-// halted meanwhile, so that only they run after it.
+// forClusters returns the state from which intents are derived. A pause also stops retried clusters
+// (invariant "Every stop counts"). The rollout stays halted meanwhile, so that only those clusters run after the pause.
 func (s *snapshot) forClusters(is state) state {
 	if pause := paused(s); pause != nil && is.reason == ReasonRetrying {
 		return *pause
@@ -112,7 +112,7 @@ func (s *snapshot) forClusters(is state) state {
 	return is
 }
 
-// forgiven: it ended before a person continued the rollout, so it no longer halts it.
+// forgiven reports whether the cluster ended before the rollout was resumed. Its result then no longer halts the rollout.
 func (f *Fleet) forgiven(c *Cluster) bool {
 	return !f.ResumedAt.IsZero() && !c.EndedAt.IsZero() && !c.EndedAt.After(f.ResumedAt)
 }

@@ -3,49 +3,49 @@
 
 package policy
 
-// Intent is what the hub wants of one workload cluster.
+// Intent is the rollout's instruction to the upgrade of one workload cluster.
 type Intent string
 
-// The intents of a cluster.
+// These are the valid intents.
 const (
-	// Wait: nothing is written to the cluster.
+	// Wait means that nothing is written to the cluster.
 	Wait Intent = "Wait"
-	// Run: machines may begin, until NotAfter if that is set.
+	// Run allows machines to start, until NotAfter if that is set.
 	Run Intent = "Run"
-	// Hold: no further machine begins; the one in flight finishes, and the hub's annotations stay.
+	// Hold prevents further machines from starting. Machines in progress finish, and the hub's annotations stay.
 	Hold Intent = "Hold"
-	// Withdraw: the hub's annotations are removed, then the claim is released (law 11).
+	// Withdraw removes the hub's annotations and then releases the claim (invariant "Nothing is left behind").
 	Withdraw Intent = "Withdraw"
 )
 
 // ClusterPhase is the phase of one workload cluster in its rollout.
 type ClusterPhase string
 
-// The phases of a cluster.
+// These are the phases of a cluster.
 const (
-	// Pending: nothing has been granted.
+	// Pending means that no upgrade has been requested yet.
 	Pending ClusterPhase = "Pending"
-	// Progressing: machines are being upgraded.
+	// Progressing means that machines are being upgraded.
 	Progressing ClusterPhase = "Progressing"
-	// Verifying: every machine is proven; this is checked once more, then the hub's annotations are removed.
+	// Verifying means that every machine is verified. The hub confirms this and then removes its annotations.
 	Verifying ClusterPhase = "Verifying"
-	// Holding: it has begun, and no further machine begins, for the reason given.
+	// Holding means that the upgrade has started, but no further machine may start.
 	Holding ClusterPhase = "Holding"
-	// Succeeded: every machine was proven at the target twice.
+	// Succeeded means that every machine was verified at the target in two reads.
 	Succeeded ClusterPhase = "Succeeded"
-	// Failed: a machine used up its attempts.
+	// Failed means that the upgrade has failed, for example because a machine exhausted its attempts.
 	Failed ClusterPhase = "Failed"
-	// Deferred: it could not begin in its turn, and is upgraded later.
+	// Deferred means that the cluster was blocked in its wave and will be upgraded later.
 	Deferred ClusterPhase = "Deferred"
-	// Ineligible: the target does not suit this cluster; never a failure.
+	// Ineligible means that the target cannot be applied to the cluster. It does not count as a failure.
 	Ineligible ClusterPhase = "Ineligible"
-	// Skipped: withdrawn, or skipped by a person.
+	// Skipped means that the upgrade was withdrawn, or skipped by a user.
 	Skipped ClusterPhase = "Skipped"
-	// Removed: the cluster no longer exists.
+	// Removed means that the cluster no longer exists.
 	Removed ClusterPhase = "Removed"
 )
 
-// Ended reports whether nothing more happens in a phase.
+// Ended reports whether the phase is terminal or Deferred.
 func (p ClusterPhase) Ended() bool {
 	switch p {
 	case Succeeded, Failed, Deferred, Ineligible, Skipped, Removed:
@@ -59,36 +59,36 @@ func (p ClusterPhase) Ended() bool {
 // Phase is the phase of a rollout.
 type Phase string
 
-// The phases of a rollout.
+// These are the phases of a rollout.
 const (
-	// PhasePlanning: the plan is not committed, and nothing starts.
+	// PhasePlanning means that the plan is not committed, so no cluster starts.
 	PhasePlanning Phase = "Planning"
-	// PhaseAwaitingApproval: the next wave needs approvals.
+	// PhaseAwaitingApproval means that the next wave needs approvals.
 	PhaseAwaitingApproval Phase = "AwaitingApproval"
-	// PhaseProgressing: clusters are being upgraded, or wait for their turn.
+	// PhaseProgressing means that clusters are being upgraded or are waiting to start.
 	PhaseProgressing Phase = "Progressing"
-	// PhasePaused: the policy says paused, or has an unknown field.
+	// PhasePaused means that the policy is paused or has an unknown field, or that its catalog does not offer the version.
 	PhasePaused Phase = "Paused"
-	// PhaseHalted: stopped by a failure, and it stays so (law 6).
+	// PhaseHalted means that a failure has stopped the rollout until a user intervenes (invariant "Failure budget").
 	PhaseHalted Phase = "Halted"
-	// PhaseCatchingUp: every wave is complete, and deferred clusters are being upgraded.
+	// PhaseCatchingUp means that every wave is complete and deferred clusters are being upgraded.
 	PhaseCatchingUp Phase = "CatchingUp"
-	// PhaseSucceeded: every wave is complete and nothing failed.
+	// PhaseSucceeded means that every wave is complete and no cluster failed.
 	PhaseSucceeded Phase = "Succeeded"
-	// PhaseCompletedWithFailures: every wave is complete, with failures within budget.
+	// PhaseCompletedWithFailures means that every wave is complete, but some clusters failed or were never upgraded.
 	PhaseCompletedWithFailures Phase = "CompletedWithFailures"
-	// PhaseCancelled: ended by a person, and it stays so.
+	// PhaseCancelled means that a user canceled the rollout. It is terminal.
 	PhaseCancelled Phase = "Cancelled"
-	// PhaseSuperseded: the policy has a newer target. It stays so.
+	// PhaseSuperseded means that the policy has a newer target. It is terminal.
 	PhaseSuperseded Phase = "Superseded"
 )
 
-// continues: clusters that have begun may begin their next machine.
+// continues reports whether clusters in progress may start their next machine.
 func (p Phase) continues() bool {
 	return p == PhaseProgressing || p == PhaseCatchingUp || p == PhaseAwaitingApproval
 }
 
-// final: nothing begins any more.
+// final reports whether the phase is terminal.
 func (p Phase) final() bool {
 	return p == PhaseSucceeded || p == PhaseCompletedWithFailures || p == PhaseCancelled || p == PhaseSuperseded
 }
@@ -96,24 +96,24 @@ func (p Phase) final() bool {
 // WavePhase is the phase of one wave.
 type WavePhase string
 
-// The phases of a wave.
+// These are the phases of a wave.
 const (
-	// WaveWaiting: none of its clusters has begun.
+	// WaveWaiting means that no cluster of the wave has started.
 	WaveWaiting WavePhase = "Waiting"
-	// WaveProgressing: it has begun and is not complete.
+	// WaveProgressing means that the wave has started and is not complete.
 	WaveProgressing WavePhase = "Progressing"
-	// WaveSucceeded: complete, with at least one success and failures within budget.
+	// WaveSucceeded means that the wave is complete, with any failures within its budget.
 	WaveSucceeded WavePhase = "Succeeded"
-	// WaveEmpty: no cluster of it needs an upgrade, so it counts as complete.
+	// WaveEmpty means that no cluster of the wave needs an upgrade, so it counts as complete.
 	WaveEmpty WavePhase = "Empty"
-	// WaveHalted: the rollout was halted in this wave.
+	// WaveHalted means that the rollout halted in this wave.
 	WaveHalted WavePhase = "Halted"
 )
 
-// Order is which owners of a cluster are upgraded, and in what order.
+// Order selects which node groups of a cluster are upgraded, and in which order.
 type Order string
 
-// The orders of owners. The zero value is ControlPlaneFirst.
+// These are the valid orders. The zero value means ControlPlaneFirst.
 const (
 	// ControlPlaneFirst upgrades the control plane, then the workers.
 	ControlPlaneFirst Order = "ControlPlaneFirst"

@@ -10,14 +10,14 @@ import (
 
 // Condition is one condition for the start of a cluster.
 type Condition struct {
-	// Name says what must be so, such as "its wave is approved".
+	// Name states the requirement, such as "its wave is approved".
 	Name string
-	// Waiting is why it is not so; nil: it is.
+	// Waiting explains why the condition is not met. It is nil if the condition is met.
 	Waiting *Waiting
 }
 
-// Explain returns all conditions for the start of a cluster, in the order in which Decide checks them. The first that
-// is not met is why the cluster waits. There are none for a cluster that has begun or ended.
+// Explain returns the start conditions of a cluster in the order in which Decide evaluates them. The first unmet condition
+// is the reason why the cluster waits. It returns nil for a cluster that has started or finished.
 func Explain(f Fleet, id string, now time.Time) []Condition {
 	i := slices.IndexFunc(f.Clusters, func(c Cluster) bool { return c.ID == id })
 	if i < 0 {
@@ -43,7 +43,7 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 		all = append(all, s.laterTurn(i)...)
 	}
 	for _, check := range s.startChecks() {
-		if hasTurn || early || check.keeps != wholeWave { // those would be about the current wave
+		if hasTurn || early || check.keeps != wholeWave { // Wave-wide checks apply only to the current wave.
 			all = append(all, Condition{check.name, check.wait(c)})
 		}
 	}
@@ -53,18 +53,17 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 	return all
 }
 
-// sort puts missing approvals first, since Decide says them before anything else.
+// sort moves missing approvals to the front, because Decide reports them before any other reason.
 func (is state) sort(conditions []Condition) {
 	if is.phase == PhaseAwaitingApproval {
 		slices.SortStableFunc(conditions, func(a, b Condition) int { return a.order(is.reason) - b.order(is.reason) })
 	}
 }
 
-// turnOfWave is the name of a condition.
 const turnOfWave = "earlier waves are complete"
 
-// turn has the conditions that a cluster shares with all of the current wave. If they are met, the clusters before it
-// that begin now take their slots first.
+// turn returns the conditions that all clusters of the current wave share. If they are met, it also assigns slots to the
+// clusters that would start before cluster i.
 func (s *snapshot) turn(i int, is state) []Condition {
 	all := []Condition{{Name: turnOfWave}}
 	for _, check := range s.waveChecks() {
@@ -88,7 +87,7 @@ func (s *snapshot) turn(i int, is state) []Condition {
 	return all
 }
 
-// order puts what is not met for a reason before all others.
+// order returns a sort key that puts conditions with the given reason first.
 func (c Condition) order(reason string) int {
 	if c.Waiting != nil && c.Waiting.Reason == reason {
 		return 0
@@ -96,7 +95,7 @@ func (c Condition) order(reason string) int {
 	return 1
 }
 
-// laterTurn has the conditions that a cluster shares with its wave, which is not the current one.
+// laterTurn returns the wave conditions of a cluster that is not in the current wave.
 func (s *snapshot) laterTurn(i int) []Condition {
 	wave := s.places.wave[i]
 	if wave < 0 {
@@ -105,7 +104,7 @@ func (s *snapshot) laterTurn(i int) []Condition {
 	return []Condition{{turnOfWave, s.wave().waitForWave()}}
 }
 
-// stops is why nothing begins in this phase; nil: clusters may begin.
+// stops returns why no cluster starts in this phase, or nil if clusters may start.
 func (is state) stops() *Waiting {
 	if is.phase.continues() {
 		return nil

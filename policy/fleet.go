@@ -10,268 +10,275 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// Fleet is everything that a decision about one rollout depends on, as the hub's objects have it.
+// Fleet holds all inputs for a decision about one rollout, as read from the hub's objects.
 type Fleet struct {
-	// Name of the rollout, for messages. May be empty.
+	// Name is the optional name of the rollout, for use in messages.
 	Name string
 	// HealthAsOf is, by management cluster, the latest time at which the health of its clusters is known to have been current. If it is
 	// nil, health is always current.
 	HealthAsOf map[string]time.Time
-	// Method with which its clusters are upgraded.
+	// Method is the upgrade method.
 	Method method.Name
-	// Committed: the plan is stored (law 15). Before that nothing starts.
+	// Committed means that the plan is stored. No cluster starts before that (invariant "Fixed membership").
 	Committed bool
-	// PlanReason and PlanMessage say why planning waits (see plan.Error). Empty: nothing is wrong.
+	// PlanReason and PlanMessage are set if planning is blocked (see plan.Error).
 	PlanReason, PlanMessage string
-	// Paused: the policy says paused.
+	// Paused is spec.paused of the policy.
 	Paused bool
-	// UnknownField names fields of the policy that are not known. Until they are corrected nothing starts.
+	// UnknownField describes the unknown fields of the policy, if any. They pause the rollout.
 	UnknownField string
-	// Stopped is Halted, Cancelled or Superseded as stored on the Rollout, with its reason and message. Empty: it is none.
+	// Stopped is the stored phase of the Rollout if that is Halted, Cancelled or Superseded, and is otherwise empty.
 	Stopped                       Phase
 	StoppedReason, StoppedMessage string
-	// Ended means that the end is stored. The phase cannot be decided again then, since its inputs may have changed or been deleted.
+	// Ended means that the Rollout is stored as ended. Its phase cannot be recomputed, because the inputs may have changed or
+	// been deleted.
 	Ended bool
-	// ResumedAt is when a person continued the rollout after a halt: what had failed, vanished or moved until then no longer
-	// halts it. Zero: nobody has.
+	// ResumedAt is when a user last resumed the rollout, if ever. Earlier failures, cluster removals and target moves no longer
+	// halt it.
 	ResumedAt time.Time
-	// Cancelled and Superseded are requested now.
+	// Cancelled and Superseded request a transition to the phase of the same name.
 	Cancelled, Superseded bool
-	// Waves in order, canaries first.
+	// Waves are in rollout order, with the canaries first.
 	Waves []Wave
-	// Clusters in plan order.
+	// Clusters are in plan order.
 	Clusters []Cluster
-	// Members are the management clusters by name. A cluster whose member is missing here does not start.
+	// Members are the management clusters by name. A cluster does not start if its management cluster is missing.
 	Members map[string]Member
-	// OtherActive counts clusters in flight in older Rollouts of the same policy.
+	// OtherActive counts the clusters in progress in older Rollouts of the same policy.
 	OtherActive int
-	// BesideActive counts those in its Rollouts for other minor versions. They use the slots of waves, but not those of canaries.
+	// BesideActive counts the clusters in progress in the policy's Rollouts for other minor versions. They occupy slots in every
+	// wave except the canary wave.
 	BesideActive int
-	// Proven is the version per architecture that the canaries proved, as stored.
+	// Proven is the stored version that the canaries verified, by architecture.
 	Proven map[string]string
-	// HasCanaries: the policy has canaries, some of which may have needed no upgrade.
+	// HasCanaries means that the policy has canaries, even if they needed no upgrade.
 	HasCanaries bool
-	// OnMovedHalt: a cluster that ends on a version that no canary proved halts the rollout.
+	// OnMovedHalt halts the rollout if a cluster reaches a version that no canary verified.
 	OnMovedHalt bool
 
-	// Calendars by key; Cluster.Calendars has the keys of those that apply to a cluster. One that is missing here is
-	// closed (law 9).
+	// Calendars holds the calendars that Cluster.Calendars refers to. A missing calendar is closed
+	// (invariant "Windows before each start").
 	Calendars map[string]Calendar
-	// Freezes that cover a cluster of the rollout, now or later (law 22).
+	// Freezes are the Freezes that cover any cluster of the rollout, now or later (invariant "Every stop counts").
 	Freezes []Freeze
-	// Approvals that name the rollout, in any order.
+	// Approvals are the Approvals that refer to the rollout, in any order.
 	Approvals []Approval
-	// Digest of the plan and of the current settings. An approval is for one digest.
+	// Digest identifies the plan and the current settings. An approval is valid for one digest.
 	Digest string
-	// RequestedBy is who requested the change, whose own approval does not count. Empty: the policy does not say, so no approval
-	// counts, since it could be theirs.
+	// RequestedBy is the user who requested the change and therefore cannot approve it. If it is empty no approval counts,
+	// because any approver could be the requester.
 	RequestedBy string
-	// RequesterOptional: approvals count without RequestedBy, as they did when a rollout of storage format 1 was planned.
+	// RequesterOptional lets approvals count without RequestedBy, for rollouts that were planned with storage format 1.
 	RequesterOptional bool
-	// Caveat is what approvers must know about how an earlier policy has verified the version; usually empty.
+	// Caveat is an optional warning for approvers about how an earlier policy verified the version.
 	Caveat string
-	// RequestedBefore are those who requested an earlier version of it. Their approvals do not count either.
+	// RequestedBefore lists the requesters of earlier versions of the change. Their approvals do not count either.
 	RequestedBefore []string
-	// Blocked says why its version must not be installed; empty if it may.
+	// Blocked explains why the version must not be installed. It is empty if the version is allowed.
 	Blocked string
-	// CatalogHold pauses the rollout while its catalog does not offer its version; nil if it does.
+	// CatalogHold is set while the catalog does not offer the version, and pauses the rollout.
 	CatalogHold *Waiting
-	// CheckRules are the checks of the policy. WaveChecks are the runs before each wave, by its name.
+	// CheckRules are the checks of the policy. WaveChecks are the BeforeWave runs, by wave name.
 	CheckRules []CheckRule
 	WaveChecks map[string][]Check
-	// Limits over all waves, besides those of waves and members.
+	// Limits apply across waves, in addition to the limits of waves and management clusters.
 	Limits []Limit
-	// ReserveBudget: clusters in flight count against the failure budget as if they would fail (law 6).
+	// ReserveBudget counts clusters in progress against the failure budget, as if they had failed (invariant "Failure budget").
 	ReserveBudget bool
-	// Unreachable says how clusters are treated whose member does not answer (law 14).
+	// Unreachable configures the handling of unreachable management clusters.
 	Unreachable Unreachable
-	// CatchUpFor is how long catch-up may start clusters after the last wave. Zero: without limit.
+	// CatchUpFor is how long deferred clusters may start after the last regular wave. Zero means no limit.
 	CatchUpFor time.Duration
-	// LastWaiting is what was last reported as Decision.Waiting; nil: nothing.
+	// LastWaiting is the most recently reported Decision.Waiting, if any.
 	LastWaiting *Waiting
 }
 
 // Calendar is one maintenance calendar.
 type Calendar struct {
-	// Name of the MaintenanceCalendar.
+	// Name is the name of the MaintenanceCalendar.
 	Name string
-	// Hours it is open; nil: it cannot be used, so it is closed, and Message says why.
+	// Hours defines when the calendar is open. If it is nil, the calendar is unusable and therefore closed, and Message gives
+	// the cause.
 	Hours   *window.Calendar
 	Message string
 }
 
-// Freeze stops starts for a time (law 22).
+// Freeze prevents upgrades from starting during a period (invariant "Every stop counts").
 type Freeze struct {
-	// Name, Reason and author, for messages.
+	// Name, Reason and By, the author, appear in messages.
 	Name, Reason, By string
-	// From is included, Until is not. Zero From: it has always been in force; zero Until: until it is deleted.
+	// From is inclusive and Until is exclusive. A zero value leaves that end of the period open.
 	From, Until time.Time
-	// Created is when it was created: before that it stopped nothing. Zero: not known.
+	// Created is the creation time, if known. The Freeze had no effect before it.
 	Created time.Time
-	// NewClustersOnly: clusters that have begun may go on to their next machine (effect NoNewClusters).
+	// NewClustersOnly lets clusters in progress continue with their next machine (effect NoNewClusters).
 	NewClustersOnly bool
-	// All: it covers every cluster of the rollout; else those whose IDs are in Clusters.
+	// All means that the Freeze covers every cluster of the rollout. Otherwise it covers the IDs in Clusters.
 	All      bool
 	Clusters map[string]bool
 }
 
-// Approval is the decision of one person about one wave.
+// Approval is one user's approval or rejection of a wave.
 type Approval struct {
-	// Name of the Approval; By is its author.
+	// Name is the name of the Approval, and By is its author.
 	Name, By string
-	// Wave and Digest that it is for.
+	// Wave and Digest identify the wave and the plan that it applies to.
 	Wave, Digest string
-	// Rejected: the author rejects the wave, for this Reason.
+	// Rejected means that the author rejects the wave for the given Reason.
 	Rejected bool
 	Reason   string
-	// At is when it was created; ExpiresAt ends it, zero: never.
+	// At is the creation time. ExpiresAt is zero if the Approval does not expire.
 	At, ExpiresAt time.Time
-	// Verified: the API server has checked that By created it.
+	// Verified means that the API server has checked that By created the Approval.
 	Verified bool
 }
 
-// Limit limits the clusters in flight per group: per management cluster, or per value of a label. All rollouts count.
+// Limit caps the clusters in progress per management cluster or per label value, across all rollouts.
 type Limit struct {
-	// Label whose values are the groups; empty: management clusters are.
+	// Label is the label by which clusters are grouped. If empty, they are grouped by management cluster.
 	Label string
-	// Max clusters in flight in one group. Less than 1 counts as 1.
+	// Max is the maximum number of clusters in progress per group. Values below 1 count as 1.
 	Max int
-	// Elsewhere counts, by group, clusters in flight of other rollouts.
+	// Elsewhere counts the clusters in progress in other rollouts, by group.
 	Elsewhere map[string]int
 }
 
-// Unreachable says how clusters are treated whose member does not answer (law 14). Those that have not begun are
-// treated by their own controller, which reports them as Deferred, Pending or Failed.
+// Unreachable configures the handling of clusters in progress whose management cluster is unreachable
+// (invariant "Isolated outages"). The upgrade controller handles clusters that have not started, and reports them as
+// Deferred, Pending or Failed.
 type Unreachable struct {
-	// Grace is the time after which a cluster in flight gives the slot of its wave back.
+	// Grace is how long an unreachable cluster keeps its slot in the wave.
 	Grace time.Duration
-	// MaxUnknown is how many clusters in flight may be out of sight before nothing starts any more. Negative: as many as
-	// MaxConcurrency of the current wave.
+	// MaxUnknown is how many clusters in progress may be unreachable before further starts are blocked. A negative value means
+	// the MaxConcurrency of the current wave.
 	MaxUnknown int
 }
 
-// Wave is one wave as committed.
+// Wave is one wave of the committed plan.
 type Wave struct {
-	// Name, unique in the rollout.
+	// Name is unique in the rollout.
 	Name string
-	// Canary: this is the wave of canaries.
+	// Canary is true for the canary wave.
 	Canary bool
-	// Planned is how many clusters it has to upgrade.
+	// Planned is the number of clusters to upgrade.
 	Planned int
 	// MaxConcurrency and MaxFailures are counts. A MaxConcurrency of less than 1 counts as 1.
 	MaxConcurrency, MaxFailures int
-	// StartedAt is when its first cluster began; zero: none has.
+	// StartedAt is when the first cluster started, or zero if none has.
 	StartedAt time.Time
-	// CatchUp: this is the last wave, which the hub adds. Clusters that had not ended when their wave closed belong to it.
+	// CatchUp is true for the final wave that the hub appends. It receives the clusters that were unfinished when their wave
+	// closed.
 	CatchUp bool
-	// Approvals of different people that each start needs, as the policy says. 0: none.
+	// Approvals is the number of distinct approvers that the policy requires for each start.
 	Approvals int
-	// MinApprovals is how many the management cluster MinApprovalsOf asks for, whatever the policy says. Of those with
-	// clusters in the wave it is the one that asks for most.
+	// MinApprovals is the highest minApprovals among the wave's management clusters, and applies regardless of the policy.
+	// MinApprovalsOf names the management cluster that requires it.
 	MinApprovals   int
 	MinApprovalsOf string
-	// Soak is how long the clusters must stay healthy after the last success before the next wave begins (law 8).
-	// SoakClock is how long they have been, as stored.
+	// Soak is how long the clusters must stay healthy after the last success before the next wave starts
+	// (invariant "Continuous soak"). SoakClock is the stored progress of the soak.
 	Soak      time.Duration
 	SoakClock Clock
-	// Promoted: a person has ended the soak.
+	// Promoted means that a user ended the soak early.
 	Promoted bool
-	// Deadline limits the time in which work was allowed in the wave (law 13), 0: no limit. DeadlineClock is that time, as
-	// stored.
+	// Deadline limits the time during which work is allowed in the wave (invariant "Every level has a deadline"). Zero means no
+	// limit. DeadlineClock is the stored time used so far.
 	Deadline      time.Duration
 	DeadlineClock Clock
-	// DeadlineContinue: after the deadline the next wave may begin, and clusters that have not begun go to catch-up; else
-	// the rollout halts.
+	// DeadlineContinue lets the next wave start after the deadline, and moves unfinished clusters to the catch-up wave.
+	// Otherwise a missed deadline halts the rollout.
 	DeadlineContinue bool
-	// FirstAlone: until one of its clusters has succeeded, only one begins.
+	// FirstAlone limits the wave to one cluster at a time until one has succeeded.
 	FirstAlone bool
-	// ClosedAt is when it was complete, as stored. Clusters that join or come back later go to catch-up. Zero: it is open.
+	// ClosedAt is the stored completion time, or zero while the wave is open. Clusters that join or recover later move to the
+	// catch-up wave.
 	ClosedAt time.Time
 }
 
 // Cluster is one planned cluster of the rollout.
 type Cluster struct {
-	// ID is the name of its ClusterUpgrade; Path is what people write, "mgmt-a/shop/eu-1"; Member is its management
-	// cluster.
+	// ID is the name of the ClusterUpgrade. Path is the user-facing name, such as "mgmt-a/shop/eu-1". Member is the name of the
+	// management cluster.
 	ID, Path, Member string
 	// Wave is an index into Fleet.Waves.
 	Wave int
-	// Intent as last written by the hub. Empty counts as Wait.
+	// Intent is the intent that the hub last wrote. An empty value means Wait.
 	Intent Intent
-	// ReleasingSlot: Intent went back to Wait and the cluster's controller has not confirmed it yet, so the slot is still
-	// taken (law 4).
+	// ReleasingSlot means that the upgrade controller has not yet confirmed a return to Wait, so the slot is still occupied
+	// (invariant "Intent before effect").
 	ReleasingSlot bool
-	// Phase, Reason and Message as reported. An empty phase counts as Pending.
+	// Phase, Reason and Message are reported by the upgrade controller. An empty phase means Pending.
 	Phase           ClusterPhase
 	Reason, Message string
-	// Since is when Reason began. Until is when it ends by itself; zero: not known. NeedsPerson: it lasts until a person
-	// does something.
+	// Since is when Reason was first reported, and Until is when it expires, if known. NeedsPerson means that user action is
+	// required.
 	Since, Until time.Time
 	NeedsPerson  bool
 	// LastError is the last error that k8sd or the engine reported.
 	LastError string
-	// Retries counts how often a person had it tried again.
+	// Retries counts how often a user has retried the cluster.
 	Retries int
-	// Skip: a person left it out.
+	// Skip means that a user skipped the cluster.
 	Skip bool
-	// Urgent: a person had it upgraded next, whatever its wave; nil: nobody has.
+	// Urgent is set if an UpgradeNow action named the cluster.
 	Urgent *Urgent
-	// Action is the name of the last action about it.
+	// Action is the name of the last action that was applied to the cluster.
 	Action string
 	// Versions is the kubelet version reached per architecture, when Succeeded.
 	Versions map[string]string
 	// EndedAt is when it reached its last phase.
 	EndedAt time.Time
-	// Settled: everything that the hub wrote for it on the member is removed. Until then an ended cluster keeps its slot.
+	// Settled means that the hub has cleaned up in the management cluster. Until then, an ended cluster keeps its slot.
 	Settled bool
-	// NotAfter of its intent, as last written; zero: none.
+	// NotAfter is the start deadline that was last written with the intent, if any.
 	NotAfter time.Time
-	// Calendars that apply to it, as keys of Fleet.Calendars; none: any time.
+	// Calendars are keys of Fleet.Calendars. If empty, the cluster may be upgraded at any time.
 	Calendars []string
-	// Groups in which it counts, one for each of Fleet.Limits.
+	// Groups holds the cluster's group for each of Fleet.Limits.
 	Groups []string
-	// Work that is left, in the order in which it is done.
+	// Work is the remaining work, in upgrade order.
 	Work []Work
-	// Health of the cluster now, and since when.
+	// Health is the current health, and HealthSince is when it last changed.
 	Health      Health
 	HealthSince time.Time
 	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.
 	Checks []Check
-	// Rival is a rollout of higher priority that will upgrade this cluster first; nil: none.
+	// Rival is set if a rollout of higher priority will upgrade this cluster first.
 	Rival *Rival
-	// LastProgressAt is when a machine of it last ended; zero: none has.
+	// LastProgressAt is when a machine last finished, or zero if none has.
 	LastProgressAt time.Time
 }
 
-// Urgent is a cluster that is upgraded next.
+// Urgent holds the settings of an UpgradeNow action for one cluster.
 type Urgent struct {
-	// Until is when that ends, unless the cluster has begun.
+	// Until is when the action expires, unless the cluster has started.
 	Until time.Time
-	// AnyTime: it waits for no calendar. Unfrozen: it waits for no Freeze.
+	// AnyTime bypasses calendars, and Unfrozen bypasses Freezes.
 	AnyTime, Unfrozen bool
-	// Unchecked means that it does not wait for checks.
+	// Unchecked bypasses checks.
 	Unchecked bool
 }
 
-// Work is machines of one role.
+// Work describes the remaining machines of one role.
 type Work struct {
-	// Machines left to upgrade, and how many at once. AtOnce of less than 1 counts as 1.
+	// Machines is the number left to upgrade, and AtOnce is their concurrency. An AtOnce below 1 counts as 1.
 	Machines, AtOnce int
-	// Each is how long one takes: the p90 of this cluster and role from 3 samples, else of the rollout from 5, else what
-	// is expected, else the machine's timeout (law 10).
+	// Each is the estimated duration per machine (invariant "Stop between machines"). It is the first available of: the p90 for
+	// this cluster and role (at least 3 samples), the p90 for the rollout (at least 5 samples), the expected duration, and the
+	// machine timeout.
 	Each time.Duration
-	// Whole: it is no machine but a whole control plane, which Cluster API replaces without a pause. WorkersWithin is how long after its
-	// end the first worker may have to wait for an opening; 0: for ever.
+	// Whole means that the unit of work is an entire control plane, which Cluster API replaces without pausing. WorkersWithin
+	// limits how long the first worker may then wait for a maintenance window. Zero means no limit.
 	Whole         bool
 	WorkersWithin time.Duration
-	// Pool means that the whole is a MachinePool instead.
+	// Pool means that the unit described by Whole is a MachinePool.
 	Pool bool
 }
 
-// Health of a cluster. The zero value is HealthUnknown.
+// Health is the health status of a cluster. The zero value is HealthUnknown.
 type Health string
 
-// The healths of a cluster.
+// These are the health statuses.
 const (
 	Healthy       Health = "True"
 	Unhealthy     Health = "False"
@@ -287,16 +294,17 @@ type Rival struct {
 
 // Member is one management cluster.
 type Member struct {
-	// Ready: it answers, and has what the hub needs. Reason, Message and Since say why it is not.
+	// Ready means that the management cluster is reachable and meets the hub's prerequisites. Otherwise Reason, Message and
+	// Since describe the problem.
 	Ready           bool
 	Reason, Message string
 	Since           time.Time
-	// NeverAnswered: so its silence says nothing about the hub.
+	// NeverAnswered means that it has never been reachable, so its outage is no sign that the hub is isolated.
 	NeverAnswered bool
-	// Upgrade: the hub may write to it. If it is Ready, Message says why not.
+	// Upgrade means that the hub has write access. If it is false while Ready is true, Message gives the cause.
 	Upgrade bool
-	// MaxConcurrentClusters limits its clusters in flight, over all policies. 0: no limit.
+	// MaxConcurrentClusters limits its clusters in progress across all policies. Zero means no limit.
 	MaxConcurrentClusters int
-	// Active counts its clusters in flight over all policies and rollouts, this one included.
+	// Active counts its clusters in progress across all rollouts, including this one.
 	Active int
 }

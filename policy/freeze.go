@@ -13,34 +13,33 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// frozen is what all Freezes together do to a cluster (law 22).
+// frozen is the combined effect of all Freezes on a cluster (invariant "Every stop counts").
 type frozen struct {
-	// freezes are in force now or later; stops are those of them that also stop clusters that have begun, by begin.
+	// freezes are the active and future Freezes. stops is the subset that also stops clusters in progress, sorted by start time.
 	freezes, stops []Freeze
-	// noStart is why clusters that have not begun may not begin now; noMachine is why those that have may not go on.
+	// noStart is set while a cluster may not start, and noMachine while a cluster in progress may not continue.
 	noStart, noMachine *Waiting
-	// noMachines is when clusters that have begun were or will be stopped; noStarts is when only new ones are.
+	// noMachines are the past and future periods in which clusters in progress are stopped. noStarts are those that block only
+	// new clusters.
 	noMachines, noStarts []window.Span
 }
 
-// covers says whether a Freeze covers a cluster.
 func (f *Freeze) covers(id string) bool { return f.All || f.Clusters[id] }
 
-// inForce says whether it stops anything at an instant.
 func (f *Freeze) inForce(at time.Time) bool {
 	return !at.Before(f.From) && (f.Until.IsZero() || at.Before(f.Until))
 }
 
-// frozenBy combines the Freezes that cover a cluster. taken are the times in which its calendars do not count as open.
+// frozenBy combines the Freezes that cover a cluster. It also returns the periods to exclude from the cluster's calendars.
 func frozenBy(freezes []Freeze, id string, now time.Time) (fr frozen, taken []window.Span) {
 	for _, f := range freezes {
-		// The hub stores instants in whole seconds: round so that the Freeze does not become shorter.
+		// The hub stores times in whole seconds. Round down so that the Freeze does not become shorter.
 		f.From = f.From.Truncate(time.Second)
 		if !f.covers(id) || !f.Until.IsZero() && !f.Until.After(f.From) {
 			continue
 		}
 		if !f.NewClustersOnly {
-			// One that is over counts, too: an opening that fell into it was not missed.
+			// Include expired Freezes, so that a window during one is not reported as missed.
 			taken = append(taken, window.Span{Start: f.From, End: f.Until})
 		}
 		fr.addSpan(f)
@@ -57,7 +56,7 @@ func frozenBy(freezes []Freeze, id string, now time.Time) (fr frozen, taken []wi
 	return fr, taken
 }
 
-// addSpan notes when a Freeze is in force: not before it was created.
+// addSpan records the period of a Freeze, excluding any time before its creation.
 func (fr *frozen) addSpan(f Freeze) {
 	span := window.Span{Start: Later(f.From, f.Created), End: f.Until}
 	switch {
@@ -69,8 +68,8 @@ func (fr *frozen) addSpan(f Freeze) {
 	}
 }
 
-// frozenWaiting is the wait until no Freeze is in force, with the name of the one that ends last; nil: none is in
-// force.
+// frozenWaiting returns a wait that lasts until no Freeze is active, and names the active Freeze that ends last. It returns
+// nil if none is active.
 func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 	last := endsLast(freezes, now)
 	if last == nil {
@@ -90,7 +89,7 @@ func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 	return why
 }
 
-// endsLast is the Freeze in force at an instant that ends last; nil: none is in force.
+// endsLast returns the Freeze that ends last among those active at the given time, or nil.
 func endsLast(freezes []Freeze, at time.Time) *Freeze {
 	var last *Freeze
 	for i := range freezes {
@@ -113,7 +112,7 @@ func (f *Freeze) name() string {
 	return fmt.Sprintf("Freeze %q", f.Name)
 }
 
-// allFrozen is the wait for Freezes that cover all clusters; nil: none is in force.
+// allFrozen returns a wait if an active Freeze covers all clusters.
 func (hc *hoursCache) allFrozen() *Waiting {
 	var all []Freeze
 	for _, f := range hc.fleet.Freezes {
@@ -125,7 +124,7 @@ func (hc *hoursCache) allFrozen() *Waiting {
 	return frozenWaiting(all, hc.now)
 }
 
-// frozen is the wait of a cluster that has not begun for the Freezes that cover it; nil: none is in force.
+// frozen returns a wait if an active Freeze prevents the cluster from starting.
 func (hc *hoursCache) frozen(c *Cluster) *Waiting {
 	if len(hc.fleet.Freezes) == 0 {
 		return nil
@@ -135,7 +134,7 @@ func (hc *hoursCache) frozen(c *Cluster) *Waiting {
 	return h.noStart
 }
 
-// frozenAlone: a Freeze is in force that covers this cluster and not all of them.
+// frozenAlone reports whether an active Freeze covers this cluster without covering the whole rollout.
 func (hc *hoursCache) frozenAlone(id string) bool {
 	found := false
 	for i := range hc.fleet.Freezes {
@@ -153,9 +152,9 @@ func (h *hours) recheckFreezes() {
 	}
 }
 
-// unfinishedBeforeFreeze is the wait of a cluster that would not be done before the next Freeze begins: it does not
-// start, since it would stay half upgraded for as long (law 10). It says so as soon as that is known, even while no
-// machine may begin for another reason.
+// unfinishedBeforeFreeze returns a wait if the cluster would not finish before the next Freeze, and would stay partially
+// upgraded during it (invariant "Stop between machines"). This is reported as early as possible, even while machines cannot
+// start for another reason.
 func (hc *hoursCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 	h := hc.of(c)
 	freeze := h.stopAfter(h.now)
@@ -165,7 +164,7 @@ func (hc *hoursCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 	next := nextPiece(c.Work)
 	if why, _ := h.mayBegin(next); why != nil && why.NeedsPerson {
 		if _, _, fits := h.calendar.Fits(freeze.From, roomFor(next.takes)); !fits {
-			return nil // no machine could begin without the Freeze either
+			return nil // No machine could start even without the Freeze.
 		}
 	}
 	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(machines(c.Work), "machine"), freeze.name(), stamp(freeze.From))
@@ -174,7 +173,7 @@ func (hc *hoursCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 	return why
 }
 
-// stopAfter is the first Freeze after an instant that also stops clusters that have begun; nil: there is none.
+// stopAfter returns the first Freeze after the given time that also stops clusters in progress, or nil.
 func (fr *frozen) stopAfter(at time.Time) *Freeze {
 	for i := range fr.stops {
 		if fr.stops[i].From.After(at) {
@@ -184,7 +183,7 @@ func (fr *frozen) stopAfter(at time.Time) *Freeze {
 	return nil
 }
 
-// endlessFreeze names the first Freeze that has no end, if there is one.
+// endlessFreeze returns a message suffix that names the first Freeze without an end, if any.
 func (fr *frozen) endlessFreeze() string {
 	for i := range fr.stops {
 		if f := &fr.stops[i]; f.Until.IsZero() {
@@ -194,18 +193,18 @@ func (fr *frozen) endlessFreeze() string {
 	return ""
 }
 
-// maxTries is how many instants are tried at most: each is after an opening or a Freeze.
+// maxTries bounds the search for a start time. Each iteration advances past a window or a Freeze.
 const maxTries = 200
 
-// beginsAfter is the first instant from another on, zero for never, at which a cluster may begin, would be done before the next
-// Freeze, and has workers that can follow; zero: there is none.
+// beginsAfter returns the first time at or after from at which a cluster may start, would finish before the next Freeze, and
+// satisfies WorkersWithin. It returns zero if there is no such time or from is zero.
 func (h *hours) beginsAfter(work []Work, from time.Time) time.Time {
 	for range maxTries {
 		at, fits := h.firstFit(from, nextPiece(work).takes)
 		if from.IsZero() || !fits {
 			break
 		}
-		freeze := endsLast(h.freezes, at) // one that only keeps clusters from beginning
+		freeze := endsLast(h.freezes, at) // Only a NoNewClusters Freeze can be active here.
 		if freeze == nil {
 			if freeze = h.stopAfter(at); freeze != nil && h.finishes(work, at, freeze.From) {
 				freeze = nil
@@ -222,7 +221,7 @@ func (h *hours) beginsAfter(work []Work, from time.Time) time.Time {
 	return time.Time{}
 }
 
-// untilBegins moves the end of a wait past Freezes that keep the cluster from beginning then, and to where its workers can follow.
+// untilBegins extends a wait if a Freeze or WorkersWithin would prevent the cluster from starting when the wait expires.
 func (h *hours) untilBegins(why Waiting, work []Work) *Waiting {
 	freeze, from := endsLast(h.freezes, why.Until), h.workersFollow(work, why.Until)
 	switch {
@@ -239,7 +238,7 @@ func (h *hours) untilBegins(why Waiting, work []Work) *Waiting {
 	return &why
 }
 
-// finishes says whether all machines of a cluster that starts at an instant are done by another.
+// finishes reports whether all machines would finish within the given period.
 func (h *hours) finishes(work []Work, start, by time.Time) bool {
 	at := start
 	for _, w := range work {
@@ -252,8 +251,8 @@ func (h *hours) finishes(work []Work, start, by time.Time) bool {
 	return !at.After(by)
 }
 
-// recheckBeforeFreeze notes the first instant at which a cluster that may begin now would no longer be done before the
-// next Freeze. An earlier instant at which it still would is good enough.
+// recheckBeforeFreeze schedules a recheck for the time at which a cluster that may start now would no longer finish before
+// the next Freeze. It skips the search if an earlier recheck is already scheduled.
 func (h *hours) recheckBeforeFreeze(work []Work) {
 	freeze := h.stopAfter(h.now)
 	if freeze == nil || machines(work) == 0 {
@@ -265,7 +264,6 @@ func (h *hours) recheckBeforeFreeze(work []Work) {
 	}
 }
 
-// machines is how many are left.
 func machines(work []Work) int {
 	sum := 0
 	for _, w := range work {
@@ -274,7 +272,7 @@ func machines(work []Work) int {
 	return sum
 }
 
-// rounds in which the machines of one role are upgraded.
+// rounds returns the number of batches in which the machines are upgraded.
 func (w Work) rounds() int {
 	atOnce := max(1, w.AtOnce)
 	return (max(0, w.Machines) + atOnce - 1) / atOnce

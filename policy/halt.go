@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// halt is the state of a rollout that stops now, with why and how much was not started.
+// halt returns a Halted state, and appends the number of clusters that have not started to its message.
 func (s *snapshot) halt(reason, format string, args ...any) *state {
 	message := fmt.Sprintf(format, args...)
 	switch {
@@ -24,10 +24,10 @@ func (s *snapshot) halt(reason, format string, args ...any) *state {
 	return &state{PhaseHalted, reason, message}
 }
 
-// maxError is how much of a foreign error a halt repeats, in characters.
+// maxError limits how many characters of an external error a halt message quotes.
 const maxError = 400
 
-// howItFailed says which machine of a failed cluster failed, and why.
+// howItFailed returns the truncated message of a failed cluster.
 func (c *Cluster) howItFailed() string {
 	text := []rune(cmp.Or(c.Message, c.lastError()))
 	if len(text) > maxError {
@@ -36,12 +36,13 @@ func (c *Cluster) howItFailed() string {
 	return string(text)
 }
 
-// canary: the cluster was planned as a canary.
+// canary reports whether the cluster was planned as a canary.
 func (f *Fleet) canary(c *Cluster) bool {
 	return c.Wave >= 0 && c.Wave < len(f.Waves) && f.Waves[c.Wave].Canary
 }
 
-// canaryLost halts when a canary has failed, turned out ineligible or no longer exists (law 7).
+// canaryLost halts the rollout if a canary has failed, became ineligible or no longer exists
+// (invariant "Canaries go first").
 func canaryLost(s *snapshot) *state {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
@@ -59,7 +60,7 @@ func canaryLost(s *snapshot) *state {
 	return nil
 }
 
-// overBudget halts when more clusters of a wave have failed than maxFailures allows (law 6).
+// overBudget halts the rollout if the failures of a wave exceed maxFailures (invariant "Failure budget").
 func overBudget(s *snapshot) *state {
 	for i := range s.waves {
 		w := &s.waves[i]
@@ -79,8 +80,8 @@ func overBudget(s *snapshot) *state {
 	return nil
 }
 
-// nothingProven halts when the current wave has ended without a success (law 15). Deferred clusters are waited for (see
-// allDeferred).
+// nothingProven halts the rollout if the current wave has ended without a success (invariant "Fixed membership"). A wave
+// with deferred clusters waits instead (see allDeferred).
 func nothingProven(s *snapshot) *state {
 	w := s.wave()
 	if w == nil || w.isCatchUp || !w.ended(s.hours) {
@@ -98,15 +99,16 @@ func nothingProven(s *snapshot) *state {
 		w.failed, w.skipped+w.gone)
 }
 
-// targetMoved halts when a cluster ended on a version that no canary proved for its architecture: the channel holds
-// another version than before (law 7).
+// targetMoved halts the rollout if a cluster reached a version that no canary verified for its architecture, which means
+// that the channel has moved (invariant "Canaries go first").
 func targetMoved(s *snapshot) *state {
 	if !s.HasCanaries || !s.OnMovedHalt {
 		return nil
 	}
 	// Canaries without Machines report no architecture. The version of a replacement is exact without them.
 	compare := len(s.proven) > 0 || !s.Method.Traits().WritesVersion
-	first := map[string]*Cluster{} // canary that has succeeded, by architecture
+	// first holds the first successful canary of each architecture.
+	first := map[string]*Cluster{}
 	var architectures []string
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
@@ -133,7 +135,7 @@ func targetMoved(s *snapshot) *state {
 	return nil
 }
 
-// unlikeCanary says that two canaries reached different versions; empty: the same.
+// unlikeCanary returns a message if two canaries reached different versions.
 func unlikeCanary(c *Cluster, architecture string, other *Cluster) string {
 	if version.Same(other.Versions[architecture], c.Versions[architecture]) {
 		return ""
@@ -142,7 +144,7 @@ func unlikeCanary(c *Cluster, architecture string, other *Cluster) string {
 		other.Versions[architecture], c.Path, c.Versions[architecture])
 }
 
-// unlikeProven says that a cluster reached another version than the canaries proved; empty: the same.
+// unlikeProven returns a message if a cluster reached a version that the canaries did not verify.
 func unlikeProven(c *Cluster, architecture, proven string) string {
 	reached := c.Versions[architecture]
 	switch {
@@ -154,9 +156,9 @@ func unlikeProven(c *Cluster, architecture, proven string) string {
 	return ""
 }
 
-// provenVersions are the newest versions that the canaries reached, per architecture, once all canaries have succeeded
-// and the current wave is a later one. After a person continued the rollout that includes what any cluster had reached
-// until then. What is stored stays for architectures that no upgraded canary has.
+// provenVersions returns the newest version that the canaries reached for each architecture, once their wave is complete.
+// After a resume, it includes the versions that any cluster had reached by then. Stored versions are kept for architectures
+// without an upgraded canary.
 func (f *Fleet) provenVersions(current int) map[string]string {
 	proven, reached := maps.Clone(f.Proven), map[string]string{}
 	for i := range f.Clusters {

@@ -15,10 +15,10 @@ import (
 // same checks as Decide. Anything else ends it, and the caller then uses Decide.
 type Incremental struct {
 	s *snapshot
-	// inFlight is what the slots count for each cluster, and changed lists those that must be counted again.
+	// inFlight records which clusters are counted in the slots, and changed lists those that must be recounted.
 	inFlight []bool
 	changed  []int
-	// earlier counts the clusters in flight that belong to other waves.
+	// earlier counts the clusters in progress that belong to other waves.
 	earlier int
 	// candidates has a bit for each pending cluster that may be able to start. Those that wait for a slot are in parked until one
 	// is freed. Those that wait for anything else are dropped: only Recheck or a change of the cluster ends such a wait.
@@ -56,7 +56,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 		n.consider(i)
 	}
 	s.Members = maps.Clone(s.Members)
-	for name, m := range s.Members { // from here on only byMember is updated
+	for name, m := range s.Members { // From here on, only byMember is updated.
 		s.slots.byMember[name], m.Active = s.slots.inMember(name), 0
 		s.Members[name] = m
 	}
@@ -95,7 +95,7 @@ func (n *Incremental) Next(now time.Time) (Increment, bool) {
 		}
 	}
 	starts, ok := n.start(&step)
-	if !ok || s.slots.taken == n.earlier { // the wave may be complete
+	if !ok || s.slots.taken == n.earlier { // The wave may be complete.
 		return Increment{}, false
 	}
 	slices.Sort(step.Clusters)
@@ -148,7 +148,7 @@ func (n *Incremental) unpark(key slotKey) {
 	delete(n.parked, key)
 }
 
-// start is snapshot.start for the candidates.
+// start is the equivalent of rolloutSnapshot.start, restricted to the candidates.
 func (n *Incremental) start(step *Increment) (starts map[int]bool, ok bool) {
 	s, checks := n.s, n.s.startChecks()
 	starts = map[int]bool{}
@@ -165,7 +165,7 @@ func (n *Incremental) start(step *Increment) (starts map[int]bool, ok bool) {
 				s.slots.begin(c)
 			case keeps == wholeWave:
 				return starts, true
-			case why.Reason == ReasonWorkersTooLate: // which may end before its Until
+			case why.Reason == ReasonWorkersTooLate: // This wait may end before its Until.
 				return nil, false
 			case why.Reason == ReasonMaxConcurrency:
 				n.park(i)
@@ -177,7 +177,7 @@ func (n *Incremental) start(step *Increment) (starts map[int]bool, ok bool) {
 	return starts, true
 }
 
-// park keeps a cluster until the first of its limits that is reached has a free slot.
+// park sets a cluster aside until the first limit that blocks it has a free slot.
 func (n *Incremental) park(i int) {
 	c := &n.s.Clusters[i]
 	key := slotKey{-1, c.Member}

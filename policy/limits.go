@@ -10,23 +10,25 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// slots counts the clusters in flight, once for each kind of limit.
+// slots counts the clusters in progress for each kind of limit.
 type slots struct {
 	fleet *Fleet
-	// wave is the current one; nil: all are complete.
+	// wave is the current wave, or nil if all are complete.
 	wave *wave
-	// untried: every canary was at the target before, or the first wave was skipped, so the first cluster of this rollout goes alone in their place.
+	// untried means that no upgrade has succeeded yet, because the canaries were already at the target or earlier clusters were
+	// skipped. The first cluster then runs alone in their place.
 	untried bool
-	// taken by clusters of this rollout; silent are those of them whose member has not answered for longer than the grace.
+	// taken counts this rollout's clusters in progress. unreachable counts those whose management cluster has been unreachable
+	// for longer than the grace period.
 	taken, silent int
 	byMember      map[string]int
 	// byGroup has the counts for each of Fleet.Limits.
 	byGroup []map[string]int
-	// begun counts the clusters that begin with this decision.
+	// begun counts the clusters that start with this decision.
 	begun int
 }
 
-// take counts a cluster in flight.
+// take counts a cluster that is already in progress.
 func (s *slots) take(c *Cluster, m *moment) {
 	s.taken++
 	s.byMember[c.Member]++
@@ -36,7 +38,7 @@ func (s *slots) take(c *Cluster, m *moment) {
 	}
 }
 
-// begin counts a cluster that begins now.
+// begin counts a cluster that starts with this decision.
 func (s *slots) begin(c *Cluster) {
 	s.begun++
 	s.taken++
@@ -53,14 +55,14 @@ func (s *slots) takeGroups(c *Cluster) {
 	}
 }
 
-// inMember is how many clusters of a member are in flight over all policies. The caller's count may be behind that of
-// this rollout.
+// inMember returns the number of clusters in progress in a management cluster, across all policies. Member.Active may lag
+// behind this rollout's own count.
 func (s *slots) inMember(member string) int {
 	return max(s.fleet.Members[member].Active, s.byMember[member])
 }
 
-// group in which a cluster counts for a limit. Clusters without the label are one group together, so that a missing
-// label never means more at once (law 21).
+// group returns the cluster's group for a limit. Clusters without the label share one group, so that a missing label never
+// raises concurrency (invariant "No implicit widening").
 func (s *slots) group(c *Cluster, limit int) string {
 	switch {
 	case limit < len(c.Groups):
@@ -72,8 +74,9 @@ func (s *slots) group(c *Cluster, limit int) string {
 	}
 }
 
-// waveFull is the wait for maxConcurrency of the wave. Clusters in flight of other waves and of older rollouts of the
-// policy take a slot, too; those that have been out of sight for longer than the grace do not (law 14).
+// waveFull returns a wait if the wave has reached maxConcurrency. Clusters in progress in other waves and in older rollouts
+// of the policy also occupy slots. Clusters that are unreachable beyond the grace period do not
+// (invariant "Isolated outages").
 func (s *slots) waveFull(*Cluster) *Waiting {
 	w := s.wave
 	most, taken := max(1, w.MaxConcurrency), s.taken-s.silent+s.fleet.OtherActive
@@ -96,8 +99,8 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 	return why
 }
 
-// budgetReserved is the wait while the failure budget is reserved and would be exceeded if all clusters of the wave in
-// flight failed, and one more. If nothing is in flight one cluster may always begin (law 6).
+// budgetReserved returns a wait if the failure budget is reserved and could not cover the wave's clusters in progress plus
+// one more. One cluster may always start if none is in progress (invariant "Failure budget").
 func (s *slots) budgetReserved(*Cluster) *Waiting {
 	w, atRisk := s.wave, s.wave.atRisk+s.begun
 	if !s.fleet.ReserveBudget || atRisk == 0 || w.failed-w.failedBefore+atRisk+1 <= w.MaxFailures {
@@ -107,7 +110,7 @@ func (s *slots) budgetReserved(*Cluster) *Waiting {
 		text.Count(w.MaxFailures, "failure"), w.failed, atRisk)
 }
 
-// memberFull is the wait for maxConcurrentClusters of the member, over all policies.
+// memberFull returns a wait if the management cluster has reached maxConcurrentClusters, across all policies.
 func (s *slots) memberFull(c *Cluster) *Waiting {
 	most, active := s.fleet.Members[c.Member].MaxConcurrentClusters, s.inMember(c.Member)
 	if most <= 0 || active < most {
@@ -126,7 +129,7 @@ func (s *slots) fullLimit(c *Cluster) int {
 	return -1
 }
 
-// groupFull is the wait for one of Fleet.Limits.
+// groupFull returns a wait if one of Fleet.Limits is reached.
 func (s *slots) groupFull(c *Cluster) *Waiting {
 	k := s.fullLimit(c)
 	if k < 0 {
@@ -141,7 +144,8 @@ func (s *slots) groupFull(c *Cluster) *Waiting {
 		where = "without label " + limit.Label
 	}
 	active := s.byGroup[k][group] + limit.Elsewhere[group]
-	return &Waiting{ // without fmt, since most waiting clusters get here in each decision
+	// Avoid fmt, because most waiting clusters reach this line in every decision.
+	return &Waiting{
 		Reason:  ReasonMaxConcurrency,
 		Message: strconv.Itoa(active) + " of at most " + text.Count(max(1, limit.Max), "cluster") + " " + where + " in progress",
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// missed is the last opening that has passed although clusters of a wave were waiting, and in which no cluster of that
-// wave could begin machines. The reason is what was shown as the wait meanwhile. If that is still the wait for this
-// very opening, the hub did not run. If several waves missed the same opening the first one is reported.
+// missed returns the last maintenance window in which a wave had waiting clusters but could start no machine. The reason is
+// taken from the last reported wait. If that wait was for this same window, the hub was not running. If several waves missed
+// the window, the first is reported.
 func (s *snapshot) missed() *Missed {
 	var last *Missed
 	for i, waiting := range s.waitingHours() {
@@ -31,7 +31,7 @@ func (s *snapshot) missed() *Missed {
 	return last
 }
 
-// waitingHours are the hours of the clusters that have not begun, by wave.
+// waitingHours returns the schedules of the clusters that have not started, by wave.
 func (s *snapshot) waitingHours() [][]*hours {
 	waiting := make([][]*hours, len(s.waves))
 	for i := range s.Clusters {
@@ -46,8 +46,8 @@ func (s *snapshot) waitingHours() [][]*hours {
 	return waiting
 }
 
-// lastWaiting is what was last reported as the wait of a wave: that of the rollout for the current one; later ones have
-// waited for their turn since the first wave began.
+// lastWaiting returns the last reported wait of a wave. For the current wave, that is the rollout's wait. Later waves have
+// been waiting since the first wave started.
 func (s *snapshot) lastWaiting(wave int) *Waiting {
 	if wave == s.current {
 		return s.LastWaiting
@@ -65,7 +65,7 @@ func (s *snapshot) lastWaiting(wave int) *Waiting {
 	return why
 }
 
-// used: a cluster of the wave that has begun was allowed to begin machines within an opening.
+// used reports whether a started cluster of the wave was allowed to start machines during a window.
 func (w *wave) used(span window.Span) bool {
 	for _, c := range w.all() {
 		if !c.pending() && !c.NotAfter.IsZero() && !c.NotAfter.Before(span.Start) && !c.NotAfter.After(span.End) {
@@ -75,8 +75,8 @@ func (w *wave) used(span window.Span) bool {
 	return false
 }
 
-// lastPassed is the last opening that has passed since a wait was shown, with the hours that have it; nil: there is
-// none.
+// lastPassed returns the last window that has closed since a wait was reported, and the schedule that it belongs to. The
+// schedule is nil if there is no such window.
 func lastPassed(waiting []*hours, shown *Waiting) (*hours, window.Span) {
 	for _, h := range waiting {
 		h.recheckAt(h.closes, h.next.Start, h.next.End)
@@ -87,11 +87,13 @@ func lastPassed(waiting []*hours, shown *Waiting) (*hours, window.Span) {
 	}
 	for _, h := range waiting {
 		if h.open && !exact {
-			continue // NotAfter of a cluster that used the last opening may lie in this one already
+			// A cluster that used the previous window may already have its NotAfter in this one.
+			continue
 		}
 		_, opening, ok := h.set.Fits(from, 0)
 		if from.IsZero() || !ok || exact && !opening.Start.Equal(from) {
-			continue // of another cluster, or the calendar was edited since
+			// The wait was for another cluster, or the calendar has been edited.
+			continue
 		}
 		var last window.Span
 		for ok && !opening.End.IsZero() && !opening.End.After(h.now) {
@@ -106,7 +108,7 @@ func lastPassed(waiting []*hours, shown *Waiting) (*hours, window.Span) {
 	return nil, window.Span{}
 }
 
-// awaitsOpening: it waits for an opening that begins at a known time.
+// awaitsOpening reports whether the wait is for a maintenance window with a known start.
 func (w *Waiting) awaitsOpening() bool {
 	return (w.Reason == ReasonWindowClosed || w.Reason == ReasonNotEnoughTimeLeft) && !w.Until.IsZero()
 }

@@ -11,7 +11,7 @@ import (
 // maxNamed is how many clusters a message names.
 const maxNamed = 10
 
-// JoinNames names the first ten, and says how many there are.
+// JoinNames joins up to ten names, and adds the total if there are more.
 func JoinNames(names []string) string {
 	if len(names) <= maxNamed {
 		return strings.Join(names, ", ")

@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// Notice is how long before a wave begins people are told.
+// Notice is how long in advance users are notified that a wave will start.
 const Notice = 15 * time.Minute
 
-// NextWave is the wave that begins within Notice if nothing but time passes after decision d, and when. If none does, again is
-// when to look again; zero: after the next event.
+// NextWave returns the name and start time of the wave that will start within Notice, assuming no event after decision d. If
+// there is none, again is when to call NextWave again, or zero to wait for the next event.
 func NextWave(f Fleet, d Decision, now time.Time) (name string, at, again time.Time) {
 	begun := func(w Wave) bool { return w.Name == d.Current && !w.StartedAt.IsZero() }
 	if d.Begins || slices.ContainsFunc(f.Waves, begun) {
@@ -29,7 +29,8 @@ func NextWave(f Fleet, d Decision, now time.Time) (name string, at, again time.T
 	return "", at, again
 }
 
-// waveBegins: the current wave has not begun, and one of the clusters that begin now does so in its turn.
+// waveBegins reports whether starts contains the first cluster of the current wave. Clusters that UpgradeNow starts do not
+// count.
 func (s *snapshot) waveBegins(starts map[int]bool) bool {
 	for i := range starts {
 		if s.places.wave[i] == s.current && s.Clusters[i].Urgent == nil {

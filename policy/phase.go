@@ -15,20 +15,20 @@ type state struct {
 	reason, message string
 }
 
-// state finds the phase of the rollout: the first rule that applies decides.
+// state determines the phase of the rollout. The first rule that applies wins.
 func (s *snapshot) state() state {
 	for _, rule := range []func(*snapshot) *state{
-		stopped,          // not planned yet, or cancelled, superseded or halted before
+		stopped,          // not planned yet, canceled, superseded or already halted
 		versionBlocked,   // by the catalog
-		canaryLost,       // law 7
-		canaryTimedOut,   // law 7
-		overBudget,       // law 6
-		soakCheckFailed,  // law 8
-		targetMoved,      // law 7
-		deadlineExceeded, // law 13
-		nothingProven,    // law 15
+		canaryLost,       // invariant "Canaries go first"
+		canaryTimedOut,   // invariant "Canaries go first"
+		overBudget,       // invariant "Failure budget"
+		soakCheckFailed,  // invariant "Continuous soak"
+		targetMoved,      // invariant "Canaries go first"
+		deadlineExceeded, // invariant "Every level has a deadline"
+		nothingProven,    // invariant "Fixed membership"
 		finished,         // every wave is complete
-		paused,           // by the policy or its catalog, or because of an unknown field (law 21)
+		paused,           // by the policy, its catalog or an unknown field (invariant "No implicit widening")
 	} {
 		if found := rule(s); found != nil {
 			return *found
@@ -115,7 +115,7 @@ func finished(s *snapshot) *state {
 	return &state{PhaseSucceeded, ReasonSucceeded, message}
 }
 
-// skippedText is the end of a message that names the skipped clusters and those that are past the target; empty if there are none.
+// skippedText returns a message suffix that lists the clusters that were skipped or are newer than the target, if any.
 func (s *snapshot) skippedText() string {
 	return s.listed(Skipped, "skipped") + s.listed(Ineligible, "already newer than the target")
 }
@@ -149,13 +149,13 @@ func paused(s *snapshot) *state {
 	return nil
 }
 
-// progress is the state of a rollout that nothing stops.
+// progress returns the state of a rollout to which no other phase rule applies.
 func (s *snapshot) progress() state {
 	w := s.wave()
 	if why := s.soaking(); why != nil {
 		return state{PhaseProgressing, why.Reason, why.Message}
 	}
-	// Only approvals are missing for clusters of the wave to begin. Clusters that have begun go on.
+	// Missing approvals block only pending clusters. Clusters in progress continue.
 	if _, why := s.approvals(w.Wave, s.moment); why != nil && w.pending > 0 {
 		return state{PhaseAwaitingApproval, why.Reason, why.Message}
 	}

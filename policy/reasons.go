@@ -9,25 +9,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Reason is why something waits, or is in its phase, with all that depends on that. Each is declared once, in this
-// file; the tables of docs/status.md are generated from it.
+// Reason describes a status reason and the behavior that depends on it. All reasons are declared in this file, from which
+// the tables in docs/status.md are generated.
 type Reason struct {
-	// Name as statuses show it.
+	// Name is the value that appears in a status.
 	Name string
-	// Of is whose reason it is.
+	// Of is the subject that the reason applies to.
 	Of Subject
-	// Ends says how a wait for it ends. Empty: it is no wait.
+	// Ends is how a wait with this reason ends. It is empty if the reason is not a wait.
 	Ends End
-	// Means is its line in the docs: what it means, and what to do.
-	Means string
-	// Traits that it has.
+	// Means documents the meaning of the reason and the next step.
+	Means  string
 	Traits []Trait
 }
 
-// Subject is whose reasons stand in one table of docs/status.md.
+// Subject groups the reasons that share a table in docs/status.md.
 type Subject string
 
-// The subjects.
+// These are the subjects of reasons.
 const (
 	OfPlanning   Subject = "planning"
 	OfRollout    Subject = "rollout"
@@ -37,34 +36,34 @@ const (
 	OfUpgrade    Subject = "upgrade"
 )
 
-// End is how a wait ends, as UNTIL shows it.
+// End is how a wait ends, as shown in the UNTIL column.
 type End string
 
-// The ends of a wait.
+// These are the ways in which a wait ends.
 const (
-	// NoWait: nothing is waited for.
+	// NoWait means that the reason is not a wait.
 	NoWait End = ""
-	// AtInstant: by itself, at an instant that is known.
+	// AtInstant means that the wait expires at a known time.
 	AtInstant End = "instant"
-	// ByEvent: by another event that the hub watches for.
+	// ByEvent means that an event that the hub watches ends the wait.
 	ByEvent End = "event"
-	// ByPerson: only when a person does something.
+	// ByPerson means that user action is required.
 	ByPerson End = "act"
 )
 
-// Trait is what decisions and reports make of a reason.
+// Trait is a property of a reason that affects decisions and reports.
 type Trait int
 
-// The traits.
+// These are the traits of reasons.
 const (
-	// ReleasesSlot: a cluster that waits for it gives its slot back, so that others of its wave go on: at once if nothing was
-	// granted to it, else after ten minutes.
+	// ReleasesSlot means that a waiting cluster frees its slot for the rest of its wave. It does so immediately if no upgrade
+	// was requested, and otherwise after ten minutes.
 	ReleasesSlot Trait = iota
-	// ShowsAtWork: whether it still holds is only seen when the cluster is tried again.
+	// ShowsAtWork means that only another upgrade attempt can show whether the reason still applies.
 	ShowsAtWork
-	// Idle: the rollout begins nothing for as long, so that one of lower priority need not wait for it.
+	// Idle means that the rollout starts no cluster meanwhile, so a rollout of lower priority need not wait for it.
 	Idle
-	// Routine: every rollout waits for it now and then, so that it is no news.
+	// Routine means that the wait is a normal part of every rollout and needs no attention.
 	Routine
 )
 
@@ -80,7 +79,7 @@ func declare(of Subject, name string, ends End, means string, traits ...Trait) s
 	return name
 }
 
-// Reasons are all that are declared, in the order of the docs.
+// Reasons returns all declared reasons, in the order in which they are documented.
 func Reasons() []Reason { return slices.Clone(declared.all) }
 
 // ReasonIs reports whether a reason has a trait.
@@ -89,13 +88,13 @@ func ReasonIs(reason string, t Trait) bool {
 	return found && slices.Contains(declared.all[i].Traits, t)
 }
 
-// NeedsPerson reports whether a wait for this reason lasts until a person does something.
+// NeedsPerson reports whether a wait with this reason requires user action.
 func NeedsPerson(reason string) bool {
 	i, found := declared.index[reason]
 	return found && declared.all[i].Ends == ByPerson
 }
 
-// Why planning waits. Nothing has started, and nothing will before that is put right.
+// These reasons explain why planning is blocked. No cluster starts until they are resolved.
 var (
 	ReasonPlanning            = declare(OfPlanning, "Planning", ByEvent, "the plan is not committed yet")
 	ReasonInventoryIncomplete = declare(OfPlanning, "InventoryIncomplete", ByEvent, "the hub has not read all clusters yet")
@@ -111,7 +110,7 @@ var (
 		"selected clusters are in no wave: add a wave with `rest: true`, or select fewer clusters")
 )
 
-// Why a rollout is in its phase.
+// These reasons explain the phase of a rollout.
 var (
 	ReasonProgressing = declare(OfRollout, "Progressing", ByEvent, "clusters are being upgraded, or wait for their turn")
 	ReasonCatchingUp  = declare(OfRollout, "CatchingUp", ByEvent,
@@ -130,7 +129,7 @@ var (
 	ReasonSuperseded = declare(OfRollout, "Superseded", NoWait, "the policy has a newer target")
 )
 
-// Why a rollout is Halted.
+// These reasons explain why a rollout is halted.
 var (
 	ReasonCanaryFailed = declare(OfRollout, "CanaryFailed", ByPerson,
 		"Halted: a canary failed or is ineligible. No other cluster was changed")
@@ -149,7 +148,7 @@ var (
 		"Halted: only retried clusters run; the rollout continues when they succeed")
 )
 
-// Why a wave's next cluster does not start.
+// These reasons explain why the next cluster of a wave does not start.
 var (
 	ReasonWaitingForWave = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", Routine)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
@@ -193,7 +192,7 @@ var (
 		"a user rejected the wave; the message has the author and reason")
 )
 
-// Why no machine may begin now: calendars and Freezes.
+// These reasons explain why a calendar or Freeze prevents machines from starting.
 var (
 	ReasonWindowClosed = declare(OfRollout, "WindowClosed", AtInstant,
 		"a calendar is closed; UNTIL is the next window that is long enough", Idle, Routine)
@@ -214,7 +213,7 @@ var (
 		"of a missed window: the hub did not run while it was open")
 )
 
-// Why one cluster waits.
+// These reasons explain why an individual cluster waits.
 var (
 	ReasonMemberUnreachable = declare(OfCluster, "MemberUnreachable", ByEvent,
 		"its management cluster is unreachable or not ready", ReleasesSlot)
@@ -250,7 +249,7 @@ var (
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot)
 )
 
-// Why the next version of a policy with several versions has not started.
+// These reasons explain why a policy with several versions has not started the next one.
 var (
 	ReasonVersionTooNew       = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
 	ReasonVersionNotVerified  = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it")
@@ -262,7 +261,7 @@ var (
 		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used")
 )
 
-// Why a cluster is ineligible. Decided at planning; never a failure.
+// These reasons explain why planning found a cluster ineligible. They do not count as failures.
 var (
 	ReasonUnsupported = declare(OfIneligible, "Unsupported", NoWait,
 		"the policy's upgrade method does not support some of its machines")
@@ -297,7 +296,7 @@ var (
 		"control plane and workers would be too far apart, or a minor version would be skipped", ReleasesSlot)
 )
 
-// Why the upgrade of a cluster is in its phase, beside the reasons above.
+// These reasons, in addition to those above, explain the phase of a ClusterUpgrade.
 var (
 	ReasonWaiting = declare(OfUpgrade, "Waiting", ByEvent,
 		"it is waiting for its turn; its wave has the reason")

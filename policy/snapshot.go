@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// snapshot is a fleet at one instant, with its clusters counted. Each decision makes one.
+// snapshot is a Fleet at one point in time, with the counts derived from it. Each decision builds its own.
 type snapshot struct {
 	Fleet
 	*moment
@@ -18,26 +18,26 @@ type snapshot struct {
 	slots  slots
 	waves  []wave
 	places places
-	// catchUp is the index of the last wave, which takes the deferred clusters; -1: there is none.
+	// catchUp is the index of the catch-up wave, or -1 if there is none.
 	catchUp int
-	// current is the first wave that is not complete; len(waves) when all are.
+	// current is the index of the first incomplete wave, or len(waves) if all are complete.
 	current int
-	// notStarted counts the clusters of this rollout for which nothing was done yet.
+	// notStarted counts the pending clusters that occupy no slot.
 	notStarted int
-	// incomplete and isolated are why nothing may start: clusters are missing or belong to no wave; the hub seems to be
-	// cut off. nil: it is not so.
+	// incomplete is set if planned clusters are missing or belong to no wave, and isolated if the hub appears to have lost
+	// connectivity. Either one blocks all starts.
 	incomplete, isolated *Waiting
-	// proven is the version per architecture that the canaries proved.
+	// proven is the version that the canaries verified, by architecture.
 	proven map[string]string
-	// runs are the names of the check runs that were asked for.
+	// runs are the names of the requested CheckRuns.
 	runs []string
 }
 
-// places say in which wave each cluster counts.
+// places records the wave in which each cluster is counted.
 type places struct {
 	clusters []Cluster
-	// wave is the index of a wave for each cluster: its own, or catch-up if its own closed before the cluster had ended.
-	// -1: there is no such wave.
+	// wave holds a wave index for each cluster: its planned wave, the catch-up wave if the planned one closed before the cluster
+	// finished, or -1 if the wave does not exist.
 	wave []int
 }
 
@@ -77,7 +77,7 @@ func newSnapshot(f Fleet, now time.Time) *snapshot {
 	return s
 }
 
-// wave is the current one; nil: all are complete.
+// wave returns the current wave, or nil if all are complete.
 func (s *snapshot) wave() *wave {
 	if s.current == len(s.waves) {
 		return nil
@@ -111,7 +111,7 @@ func (s *snapshot) count(i int) {
 	s.addTo(&s.waves[in], c)
 }
 
-// all are the clusters of the wave in plan order, with their index.
+// all iterates over the clusters of the wave and their indexes, in plan order.
 func (w *wave) all() iter.Seq2[int, *Cluster] {
 	return func(yield func(int, *Cluster) bool) {
 		for i, wave := range w.places.wave {
@@ -122,7 +122,7 @@ func (w *wave) all() iter.Seq2[int, *Cluster] {
 	}
 }
 
-// paths lists some clusters of the wave for a message.
+// paths formats the paths of the wave's matching clusters for a message.
 func (w *wave) paths(which func(*Cluster) bool) string {
 	var paths []string
 	for _, c := range w.all() {
@@ -135,39 +135,41 @@ func (w *wave) paths(which func(*Cluster) bool) string {
 
 func (c *Cluster) intent() Intent { return cmp.Or(c.Intent, Wait) }
 
-// toSkip: a person left it out, and it has not ended.
+// toSkip reports whether a user skipped the cluster and it has not finished yet.
 func (c *Cluster) toSkip() bool { return c.Skip && !c.final() }
 
 func (c *Cluster) pending() bool { return c.Phase == Pending || c.Phase == "" }
 
 func (c *Cluster) awaitsStart() bool { return c.pending() && c.intent() == Wait && !c.Skip }
 
-// proves: this rollout has upgraded it, so that others may follow. Of one that was found at the target only annotations may
-// say so, which whoever may write to its management cluster can forge. A person who continues the rollout accepts it.
+// proves reports whether this rollout upgraded the cluster successfully, so that others may follow. A cluster that was found
+// at the target does not count: the only evidence may be annotations, which anyone with write access to the management
+// cluster can forge. Resuming the rollout accepts such a cluster.
 func (f *Fleet) proves(c *Cluster) bool {
 	return c.Phase == Succeeded && (c.Reason != ReasonUpgradedElsewhere || f.forgiven(c))
 }
 
-// settled: it has ended, and everything that the hub wrote for it is removed. A deferred cluster may begin again as soon as
-// its reason is gone, so it has to know first that it waits for its turn (law 4).
+// settled reports whether the cluster has ended and was cleaned up. A deferred cluster could restart as soon as it is
+// unblocked, so its controller must first confirm the intent Wait (invariant "Intent before effect").
 func (c *Cluster) settled() bool {
 	waits := c.intent() == Wait && !c.ReleasingSlot
 	return c.Phase.Ended() && (waits || c.Phase != Deferred && c.Settled || c.Phase == Removed)
 }
 
-// InFlight reports whether a cluster takes a slot. What the hub wrote counts, not only what was reported (law 4).
+// InFlight reports whether a cluster occupies a slot. It considers the written intent as well as the reported phase
+// (invariant "Intent before effect").
 func (c *Cluster) InFlight() bool {
 	began := c.intent() != Wait || c.ReleasingSlot || !c.pending() && !c.Phase.Ended()
 	return began && !c.settled()
 }
 
-// notStarted: the hub has written nothing for it, or that was taken back.
+// notStarted reports whether the cluster is pending and was never started, or its start was revoked.
 func (c *Cluster) notStarted() bool { return c.pending() && !c.InFlight() }
 
-// final: it has ended for good. A deferred cluster has not: it comes back by itself.
+// final reports whether the cluster is in a terminal phase. Deferred is not terminal, because it clears automatically.
 func (c *Cluster) final() bool { return c.Phase.Ended() && c.Phase != Deferred }
 
-// lastError is the most helpful text about how a cluster ended.
+// lastError returns the most specific available description of the cluster's problem.
 func (c *Cluster) lastError() string {
 	return cmp.Or(c.LastError, c.Message, c.Reason, "no error was reported")
 }

@@ -11,39 +11,40 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// soak is how far the soak of a wave is: the time after its last success in which all its clusters must stay healthy
-// (law 8). It depends on the stored clock and on when the health of clusters changed, not on when somebody looks.
+// soak is the progress of the period after a wave's last success in which its clusters must stay healthy
+// (invariant "Continuous soak"). It depends on the stored clock and on health transition times, not on when the rollout is
+// reconciled.
 type soak struct {
-	// clock to store.
+	// clock is the value to store.
 	clock Clock
-	// until is when it is over if all stay healthy; zero: the clock does not run.
+	// until is when the soak ends if all clusters stay healthy. It is zero while the clock is stopped.
 	until time.Time
-	// over: the next wave may begin.
+	// over means that the next wave may start.
 	over bool
-	// stoppedBy is a cluster that is not healthy, or whose health is not known, since then; nil: none.
+	// stoppedBy is a cluster whose bad or unknown health interrupts the soak, if any. since is when the interruption started.
 	stoppedBy *Cluster
 	since     time.Time
-	// awaited are the management clusters whose health is older than until, which has passed.
+	// awaited are the management clusters that have yet to confirm their clusters' health after until has passed.
 	awaited []string
-	// awaitsChecks means the same for the results of checks.
+	// awaitsChecks means that until has passed, but a check has not been evaluated since.
 	awaitsChecks bool
 }
 
-// health of the clusters of a wave that succeeded.
+// health aggregates the health of the clusters of a wave that have succeeded.
 type health struct {
-	// last is when the last one succeeded; undated is a cluster of which that is not known.
+	// last is the time of the latest success. undated is a cluster whose time of success is unknown.
 	last    time.Time
 	undated *Cluster
-	// allSince is since when all are healthy, if they are.
+	// allSince is the latest time at which a cluster became healthy.
 	allSince time.Time
-	// unhealthy and unknown are the first clusters that are not healthy, and whose health is not known; brokenSince is
-	// when that began.
+	// unhealthy and unknown are the first clusters with that health. brokenSince is the earliest time at which a cluster entered
+	// either state.
 	unhealthy, unknown *Cluster
 	brokenSince        time.Time
 	// asOf is Fleet.HealthAsOf for the management clusters of these clusters.
 	asOf map[string]time.Time
-	// checked means that they have soak checks. checkedAt is when the least recent one was evaluated, and check the worst that has not
-	// passed.
+	// checked means that the clusters have soak checks. checkedAt is the oldest evaluation time, and check is the most severe
+	// one that has not passed.
 	checked   bool
 	checkedAt time.Time
 	check     Check
@@ -96,8 +97,8 @@ func (h *health) add(c *Cluster) {
 	}
 }
 
-// measureSoaks finds how far the soak of each wave is, as if the wave were complete. A soak that was over when a later
-// wave began stays over.
+// measureSoaks computes the soak progress of each wave as if the wave were complete. A soak stays finished once a later wave
+// has started.
 func (s *snapshot) measureSoaks() {
 	laterBegun := false
 	for i := range slices.Backward(s.waves) {
@@ -108,9 +109,9 @@ func (s *snapshot) measureSoaks() {
 		case i == s.catchUp || w.Promoted || laterBegun || w.seen == 0:
 			w.soak = soak{clock: w.SoakClock, over: true}
 		default:
-			w.soak = w.health.soak(s.moment, w.SoakClock, max(w.Soak, time.Second)) // checks run at least once
+			w.soak = w.health.soak(s.moment, w.SoakClock, max(w.Soak, time.Second)) // Checks run at least once.
 		}
-		if i == s.catchUp { // its clusters in flight may have begun in other waves
+		if i == s.catchUp { // Its clusters in progress may have started in other waves.
 			laterBegun = !w.StartedAt.IsZero() || !w.ClosedAt.IsZero()
 		} else {
 			laterBegun = laterBegun || w.seen > 0 && w.begun()
@@ -128,7 +129,7 @@ func nextCheckPoll(soakEnd, now time.Time) time.Time {
 	return now.Truncate(interval).Add(interval)
 }
 
-// soak is how far a soak of this length is, from the clock that was stored.
+// soak computes the progress of a soak of the given length from the stored clock.
 func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
 	if h.last.IsZero() || h.undated != nil {
 		return soak{clock: Clock{Elapsed: clock.Elapsed}, stoppedBy: h.undated}
@@ -162,8 +163,8 @@ func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
 	return soak{clock: clock, until: until}
 }
 
-// beginsAgain: a cluster has succeeded since, or health was not seen all the time. The same is true if a stopped clock
-// has counted more than the time since the last success.
+// beginsAgain reports whether the soak must restart because a cluster succeeded or became healthy after the clock started.
+// It also restarts if a stopped clock shows more than the time since the last success.
 func (h *health) beginsAgain(m *moment, clock Clock, begins time.Time) bool {
 	switch {
 	case !clock.Since.IsZero():
@@ -176,14 +177,15 @@ func (h *health) beginsAgain(m *moment, clock Clock, begins time.Time) bool {
 	return counted.After(m.now)
 }
 
-// interrupted is a soak while not all clusters are known to be healthy: it stops, and begins again from zero if one is
-// unhealthy. If it was over before that, it stays over.
+// interrupted returns the soak while some cluster is not known to be healthy. Unknown health suspends the soak, and an
+// unhealthy cluster resets it. A soak that had already finished stays finished.
 func (h *health) interrupted(clock Clock, length time.Duration, now time.Time) soak {
 	counted := clock.Elapsed
-	if !h.brokenSince.After(now) { // else clocks differ
+	if !h.brokenSince.After(now) { // A time in the future indicates clock skew.
 		counted = clock.At(h.brokenSince)
 	}
-	if (h.asOf != nil || h.checked) && clock.Elapsed < length { // its end was not confirmed, and the change may be older than its report
+	// The end of the soak was not confirmed, and the health may have changed before it was reported.
+	if (h.asOf != nil || h.checked) && clock.Elapsed < length {
 		counted = min(counted, length-time.Second)
 	}
 	switch {
@@ -195,7 +197,7 @@ func (h *health) interrupted(clock Clock, length time.Duration, now time.Time) s
 	return soak{clock: Clock{Elapsed: counted}, stoppedBy: h.unknown, since: h.brokenSince}
 }
 
-// soaking is the wait of the current wave for the soak of an earlier one (law 8); nil: there is none.
+// soaking returns a wait if the soak of an earlier wave blocks the current wave (invariant "Continuous soak").
 func (s *snapshot) soaking() *Waiting {
 	for i := range s.waves[:s.current] {
 		if w := &s.waves[i]; !w.soak.over {

@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// unreachable is the wait for a management cluster that does not answer or is not ready.
+// unreachable returns a wait if the management cluster is missing, unreachable or not ready.
 func (f *Fleet) unreachable(c *Cluster) *Waiting {
 	m, known := f.Members[c.Member]
 	switch {
@@ -25,7 +25,7 @@ func (f *Fleet) unreachable(c *Cluster) *Waiting {
 	return why
 }
 
-// readOnly is the wait until the hub may write to a management cluster.
+// readOnly returns a wait if the hub has no write access to the management cluster.
 func (f *Fleet) readOnly(c *Cluster) *Waiting {
 	m := f.Members[c.Member]
 	if m.Upgrade {
@@ -34,8 +34,8 @@ func (f *Fleet) readOnly(c *Cluster) *Waiting {
 	return wait(ReasonAccessReadOnly, "management cluster %s is read-only: %s", c.Member, m.Message)
 }
 
-// silentForLong: it has not answered for longer than the grace. Then its clusters in flight release the slots of their
-// wave, but not those of the member (law 14).
+// silentForLong reports whether the management cluster has been unreachable for the grace period. Its clusters in progress
+// then release their slots in the wave, but still count toward its own limit (invariant "Isolated outages").
 func (m Member) silentForLong(grace time.Duration, at *moment) bool {
 	if m.Ready {
 		return false
@@ -45,8 +45,8 @@ func (m Member) silentForLong(grace time.Duration, at *moment) bool {
 	return !at.now.Before(ends)
 }
 
-// tooManyUnknown is why nothing may start while more clusters in flight are out of sight than unreachable.maxUnknown
-// allows (law 14).
+// tooManyUnknown returns a wait if more clusters in progress are unreachable than unreachable.maxUnknown allows
+// (invariant "Isolated outages").
 func (s *slots) tooManyUnknown() *Waiting {
 	most := s.fleet.Unreachable.MaxUnknown
 	if most < 0 {
@@ -58,9 +58,9 @@ func (s *slots) tooManyUnknown() *Waiting {
 	return wait(ReasonMaxUnknown, "%s in progress unreachable for longer than %s, and maxUnknown is %d", text.Count(s.silent, "cluster"), text.Duration(s.fleet.Unreachable.Grace), most)
 }
 
-// hubIsolated is why nothing may start when more than half of the members, and at least two, stopped answering within
-// one grace of each other (law 14): then the hub itself is probably cut off. Members that have never answered do not
-// count.
+// hubIsolated returns a wait if more than half of the management clusters, and at least two, became unreachable within one
+// grace period. The hub itself has then probably lost connectivity (invariant "Isolated outages"). Management clusters that
+// were never reachable do not count.
 func hubIsolated(members map[string]Member, grace time.Duration) *Waiting {
 	var fell []time.Time
 	known := 0
@@ -68,7 +68,7 @@ func hubIsolated(members map[string]Member, grace time.Duration) *Waiting {
 		switch {
 		case m.Ready:
 			known++
-		case m.NeverAnswered, m.Since.IsZero(): // it was never seen
+		case m.NeverAnswered, m.Since.IsZero(): // It was never reachable.
 		default:
 			known++
 			fell = append(fell, m.Since)

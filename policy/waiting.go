@@ -15,14 +15,14 @@ func wait(reason, format string, args ...any) *Waiting {
 	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), NeedsPerson: NeedsPerson(reason)}
 }
 
-// of adds the name of the cluster, where its wait is the reason of the whole wave.
+// of prefixes the message with a cluster's path, so that the wait can be reported for the whole wave.
 func (w Waiting) of(path string) *Waiting {
 	w.Message = path + ": " + w.Message
 	return &w
 }
 
-// reported is why a cluster waits as it was reported. An end that has passed is left out: its controller will report
-// again.
+// reported returns the wait that the upgrade controller reported. An expiry in the past is omitted, because the controller
+// will update it.
 func (m *moment) reported(c *Cluster) *Waiting {
 	why := &Waiting{
 		Reason: c.Reason, Message: c.Message, Since: c.Since, NeedsPerson: c.NeedsPerson || NeedsPerson(c.Reason),
@@ -34,8 +34,8 @@ func (m *moment) reported(c *Cluster) *Waiting {
 	return why
 }
 
-// clusterWaits are why single clusters wait, in plan order: those that this decision found, those of clusters that hold
-// and, if pending ones are included, those of clusters of the current wave that cannot begin.
+// clusterWaits returns the waits of individual clusters in plan order: those in found, those of holding clusters and, if
+// pending is true, those of the blocked and deferred clusters of the current wave.
 func (s *snapshot) clusterWaits(found map[int]*Waiting, pending bool) []ClusterWait {
 	var waits []ClusterWait
 	for i := range s.Clusters {
@@ -52,8 +52,7 @@ func (s *snapshot) clusterWaits(found map[int]*Waiting, pending bool) []ClusterW
 	return waits
 }
 
-// ownWaits are why clusters do not begin that no other one has to wait for. Those that their own controllers report are not
-// among them.
+// ownWaits returns the cluster-specific waits of pending clusters, except those that the upgrade controller reports itself.
 func (s *snapshot) ownWaits(found map[int]*Waiting) []ClusterWait {
 	var waits []ClusterWait
 	for i := range s.Clusters {
@@ -68,12 +67,12 @@ func (s *snapshot) ownWaits(found map[int]*Waiting) []ClusterWait {
 	return waits
 }
 
-// blocked: its own controller reports why it cannot begin.
+// blocked reports whether the upgrade controller has found that a pending cluster cannot start.
 func (c *Cluster) blocked() bool {
 	return c.Reason != "" && c.pending() && ReasonIs(c.Reason, ReleasesSlot)
 }
 
-// delayed is why the current wave as a whole does not begin or go on; nil: it may.
+// delayed returns a wait if a soak, a deferred canary or the end of the catch-up period blocks the current wave.
 func (s *snapshot) delayed() *Waiting {
 	if why := s.soaking(); why != nil {
 		return why
@@ -87,7 +86,8 @@ func (s *snapshot) delayed() *Waiting {
 	return nil
 }
 
-// canaryDeferred names the first canary that is deferred: nothing starts before it (law 7).
+// canaryDeferred returns the wait for the first deferred canary, which blocks all other starts
+// (invariant "Canaries go first").
 func (w *wave) canaryDeferred(m *moment) *Waiting {
 	for _, c := range w.all() {
 		if c.Phase != Deferred {
@@ -101,8 +101,7 @@ func (w *wave) canaryDeferred(m *moment) *Waiting {
 	return nil
 }
 
-// stuck is why nothing happens in the current wave although none of its clusters is prevented from starting; nil:
-// something does.
+// stuck returns why the current wave makes no progress although no start check has failed, or nil if it is progressing.
 func (s *snapshot) stuck(waits []ClusterWait) *Waiting {
 	if s.incomplete != nil {
 		return s.incomplete
@@ -113,7 +112,7 @@ func (s *snapshot) stuck(waits []ClusterWait) *Waiting {
 	w := s.wave()
 	switch {
 	case s.isolated != nil && w.deferred > 0:
-		return s.isolated // which is the only reason why they are deferred
+		return s.isolated // The clusters are deferred only because the hub is isolated.
 	case w.active == 0 && w.proven == 0 && w.deferred > 0 && !w.isCatchUp && len(waits) > 0:
 		return w.allDeferred(waits[0], s.moment)
 	}
@@ -126,8 +125,8 @@ func (s *snapshot) stuck(waits []ClusterWait) *Waiting {
 	return waits[0].Waiting.of(waits[0].Path)
 }
 
-// allDeferred is the wait of a wave in which no cluster has succeeded and all others are deferred. If none of them
-// comes back by itself it lasts until a person does something.
+// allDeferred returns the wait of a wave that has no success and whose remaining clusters are all deferred. It requires
+// action if none of them will recover automatically.
 func (w *wave) allDeferred(first ClusterWait, m *moment) *Waiting {
 	why := wait(ReasonNoSuccessYet, "no cluster of wave %s has succeeded, %d deferred: the next wave waits for the "+
 		"first success: %s: %s", w.Name, w.deferred, first.Path, first.Waiting.Message)
@@ -146,11 +145,11 @@ func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
 	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && c.Reason != ReasonClaimedByOther
 }
 
-// summary sums up why the clusters of a wave wait.
+// summary aggregates the waits of a wave's clusters.
 type summary struct {
-	// first wait in plan order, and the one that ends soonest by itself.
+	// first is the first wait in plan order, and soonest is the one that expires first.
 	first, soonest *Waiting
-	// counts by reason, reasons in order of appearance.
+	// counts is keyed by reason. reasons lists its keys in order of appearance.
 	counts  map[string]int
 	reasons []string
 	total   int
@@ -170,8 +169,8 @@ func (s *summary) add(why *Waiting) {
 	s.total++
 }
 
-// waiting is the reason to show for the wave: the one that ends soonest, else the first in plan order. If there are
-// several, it says how many clusters wait for which.
+// waiting returns the wait to report for the wave: the one that expires first, or else the first in plan order. If the
+// reasons differ, the message includes the number of clusters for each.
 func (s *summary) waiting() *Waiting {
 	shown := cmp.Or(s.soonest, s.first)
 	if shown == nil || len(s.reasons) == 1 {

@@ -5,39 +5,39 @@ package policy
 
 import "slices"
 
-// wave is one wave with its clusters counted.
+// wave is a Wave with the state derived from its clusters.
 type wave struct {
 	*Wave
 	counts
 	index  int
 	places *places
-	// isCatchUp: it is the last wave, which takes the deferred clusters.
+	// isCatchUp is true for the final wave, which receives the deferred clusters.
 	isCatchUp bool
-	// seen counts the clusters that were planned for it, moved those of them that now belong to catch-up.
+	// seen counts the existing clusters that were planned for the wave, and moved counts those that now belong to the catch-up
+	// wave.
 	seen, moved int
-	// health of the clusters that succeeded, and how far the soak is.
-	health health
-	soak   soak
-	// deadline is nil until somebody asks for it.
+	health      health
+	soak        soak
+	// deadline is computed on first use.
 	deadline *deadlineClock
 }
 
-// counts are the clusters of one wave by their state.
+// counts holds the number of a wave's clusters in each state.
 type counts struct {
 	clusters, succeeded, failed, active, pending, deferred, settled int
-	// atRisk are in flight and have not ended, so they may still fail.
+	// atRisk counts the clusters in progress that can still fail.
 	atRisk int
-	// held are in flight, and no machine of them begins.
+	// held counts the clusters that occupy a slot but start no machine.
 	held int
-	// skipped were skipped by a person or withdrawn; gone no longer exist or turned out ineligible.
+	// skipped counts skipped and withdrawn clusters. gone counts removed and ineligible ones.
 	skipped, gone int
-	// overtaken are those of gone that had a newer version than the target when their turn came.
+	// overtaken is the part of gone that was already newer than the target.
 	overtaken int
-	// failedBefore and goneBefore are those of failed and gone that no longer halt the rollout, since a person continued it.
+	// failedBefore and goneBefore are the parts of failed and gone that precede a resume, and no longer halt the rollout.
 	failedBefore, goneBefore int
-	// proven are those of succeeded that show that the upgrade works (see Fleet.proves).
+	// proven is the part of succeeded that shows that the upgrade works (see Fleet.countsAsEvidence).
 	proven int
-	// inTurn have begun, and not because a person had them upgraded whatever their wave.
+	// inTurn counts the clusters that started without an UpgradeNow action.
 	inTurn int
 }
 
@@ -83,7 +83,7 @@ func (n *counts) add(c *Cluster, inFlight, forgiven bool) {
 	}
 }
 
-// hasBegun: machines of it were upgraded, or may be now.
+// hasBegun reports whether any machine of the cluster may have been upgraded.
 func (c *Cluster) hasBegun(inFlight bool) bool {
 	return inFlight || c.Phase == Succeeded || c.Phase == Failed
 }
@@ -107,16 +107,17 @@ func (n *counts) addForgiven(c *Cluster) {
 	}
 }
 
-// final counts the clusters that have ended for good.
+// final counts the clusters in a terminal phase.
 func (n *counts) final() int { return n.succeeded + n.failed + n.skipped + n.gone }
 
-// begun: at least one cluster has, in its turn.
+// begun reports whether a cluster of the wave has started without an UpgradeNow action.
 func (w *wave) begun() bool { return w.inTurn > 0 || !w.StartedAt.IsZero() }
 
-// overBudget: more have failed than maxFailures allows.
+// overBudget reports whether the failures since the last resume exceed maxFailures.
 func (w *wave) overBudget() bool { return w.failed-w.failedBefore > w.MaxFailures }
 
-// completionRules decide whether the current wave is complete, so that the next one may start (law 15). The first that applies decides.
+// completionRules decide whether the current wave is complete, so that the next one may start
+// (invariant "Fixed membership"). The first rule that applies wins.
 var completionRules = [...]func(s *snapshot, w *wave) (complete, applies bool){
 	func(s *snapshot, w *wave) (bool, bool) { return w.isCatchUp && s.caughtUp(), w.isCatchUp },
 	func(_ *snapshot, w *wave) (bool, bool) { return true, !w.ClosedAt.IsZero() },
@@ -127,7 +128,7 @@ var completionRules = [...]func(s *snapshot, w *wave) (complete, applies bool){
 	func(s *snapshot, w *wave) (bool, bool) { return false, s.isolated != nil && w.deferred > 0 },
 }
 
-// awaitsSoak keeps a wave open whose finished clusters were all upgraded out of turn.
+// awaitsSoak keeps a wave open during an earlier wave's soak, even if UpgradeNow has already upgraded its clusters.
 func awaitsSoak(s *snapshot, w *wave) (complete, applies bool) {
 	return false, !w.begun() && s.soaking() != nil
 }
@@ -182,8 +183,8 @@ func (w *wave) each(is func(*Cluster) bool) bool {
 	return true
 }
 
-// ended: every planned cluster has ended or is deferred, and everything that the hub wrote for them is removed. The
-// wave does not wait for single clusters that are frozen; a Freeze of all clusters stops the wave itself.
+// ended reports whether every planned cluster has finished or is deferred, and was cleaned up. The wave does not wait for
+// individually frozen clusters, whereas a Freeze of all clusters stops the wave itself.
 func (w *wave) ended(hc *hoursCache) bool {
 	if w.seen < w.Planned {
 		return false
@@ -200,7 +201,6 @@ func (w *wave) ended(hc *hoursCache) bool {
 	return left == 0
 }
 
-// waveStates are the states of all waves while the rollout is in a phase.
 func (s *snapshot) waveStates(phase Phase) []WaveState {
 	states := make([]WaveState, len(s.waves))
 	var turn *Waiting
@@ -216,7 +216,7 @@ func (s *snapshot) waveStates(phase Phase) []WaveState {
 	return states
 }
 
-// waitForWave is why later waves wait for this one.
+// waitForWave returns the wait that later waves report until this one is complete.
 func (w *wave) waitForWave() *Waiting {
 	return wait(ReasonWaitingForWave, "wave %s is not complete", w.Name)
 }

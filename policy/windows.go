@@ -14,42 +14,44 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// hoursCache finds when machines may begin. Clusters with the same calendars and Freezes share the result (law 18).
+// hoursCache computes schedules. Clusters with the same calendars and Freezes share one
+// (invariant "Bounded objects and writes").
 type hoursCache struct {
 	*moment
 	fleet *Fleet
-	// found has the results by calendars and Freezes; key is reused to look them up.
+	// found is keyed by calendars and Freezes. key is a reusable buffer for lookups.
 	found map[string]*hours
 	key   []byte
 }
 
-// hours are when machines of a cluster may begin: while all its calendars are open and no Freeze stops machines.
+// hours describes when the machines of a cluster may start: while all its calendars are open and no Freeze stops machines.
 type hours struct {
 	*moment
 	calendars []Calendar
-	// problem of a calendar that cannot be used, and so is closed (law 9).
+	// problem is set if a calendar is unusable and therefore closed (invariant "Windows before each start").
 	problem *Waiting
-	// calendar is when all calendars are open; set is that without the Freezes.
+	// calendar is the intersection of all calendars. set also excludes the Freezes.
 	calendar, set window.Set
-	// open now, until closes (zero: forever); else closed until next begins, if it reopens.
+	// If open is true, closes is the end of the current window, or zero if it never ends. Otherwise next is the next window,
+	// provided that reopens is true.
 	open    bool
 	closes  time.Time
 	next    window.Span
 	reopens bool
 	frozen
-	// asked has the answers so far.
+	// asked caches the results of mayStart.
 	asked map[piece]answer
-	// longest opening within a year; zero: not looked for yet.
+	// longest is the length of the longest window within a year. It is computed on first use.
 	longest time.Duration
 }
 
-// piece is what is not interrupted once it has begun: a machine, or a control plane or MachinePool that Cluster API replaces.
+// piece is work that cannot be interrupted: a machine, or a control plane or MachinePool that Cluster API replaces.
 type piece struct {
 	takes       time.Duration
 	whole, pool bool
 }
 
-// String is for messages.
+// String describes the unit in messages.
 func (p piece) String() string {
 	if p.pool {
 		return fmt.Sprintf("a MachinePool that takes %s", text.Duration(p.takes))
@@ -60,18 +62,18 @@ func (p piece) String() string {
 	return fmt.Sprintf("a machine that takes %s", text.Duration(p.takes))
 }
 
-// answer says whether a machine may begin now.
+// answer records whether a unit of work may start now.
 type answer struct {
-	// why not; nil: it may.
+	// why is nil if it may start.
 	why *Waiting
-	// last is the last instant at which it may; zero: there is none.
+	// last is the latest time at which it may start. Zero means no limit.
 	last time.Time
 }
 
-// margin is how much longer than a machine an opening must be, since nothing begins at its very first instant.
+// margin is the extra time that a window must offer, because no machine starts exactly when the window opens.
 const margin = time.Minute
 
-// of finds the hours of a cluster.
+// of returns the schedule of a cluster.
 func (hc *hoursCache) of(c *Cluster) *hours {
 	key, calendars, freezes := hc.key[:0], c.Calendars, hc.fleet.Freezes
 	if c.urgent(hc.now) && c.Urgent.AnyTime {
@@ -121,7 +123,7 @@ func (hc *hoursCache) make(id string, calendars []string, freezes []Freeze) *hou
 	return h
 }
 
-// calendar finds one by its key, and says why it cannot be used: a calendar that is lost is closed (law 9).
+// calendar looks up a calendar, and returns a wait if it is missing or unusable (invariant "Windows before each start").
 func (hc *hoursCache) calendar(key string) (Calendar, *Waiting) {
 	calendar, found := hc.fleet.Calendars[key]
 	switch {
@@ -134,7 +136,7 @@ func (hc *hoursCache) calendar(key string) (Calendar, *Waiting) {
 		cmp.Or(calendar.Message, "it cannot be read"))
 }
 
-// closed is why no machine of a cluster may begin now; nil: one may.
+// closed returns a wait if the cluster's schedule does not allow it to start now.
 func (hc *hoursCache) closed(c *Cluster) *Waiting {
 	h := hc.of(c)
 	why, _ := h.mayBegin(nextPiece(c.Work))
@@ -148,8 +150,8 @@ func (hc *hoursCache) closed(c *Cluster) *Waiting {
 	return h.untilBegins(*why, c.Work)
 }
 
-// mayBegin says why a piece of work may not begin now, nil if it may, and the last instant at which it may, zero if there is
-// none. Clusters that have not begun must also wait for noStart.
+// mayBegin returns a wait if a unit of work may not start now. Otherwise it returns the latest start time, or zero if there
+// is no limit. For a cluster that has not started, the caller must also check noStart.
 func (h *hours) mayBegin(next piece) (*Waiting, time.Time) {
 	found, asked := h.asked[next]
 	if !asked {
@@ -188,7 +190,7 @@ func (h *hours) answer(next piece) answer {
 	return answer{why: why}
 }
 
-// longEnough: the current opening is long enough for a machine that takes this long.
+// longEnough reports whether the total length of the current window is sufficient for a machine of the given duration.
 func (h *hours) longEnough(each time.Duration) bool {
 	if each <= 0 || !h.now.Add(roomFor(each)).After(h.closes) {
 		return true
@@ -197,13 +199,13 @@ func (h *hours) longEnough(each time.Duration) bool {
 	return opening.Start.IsZero() || opening.End.Sub(opening.Start) >= roomFor(each)
 }
 
-// firstFit is the first instant after another at which a machine that takes this long may begin.
+// firstFit returns the first time at or after edge at which a machine of the given duration may start.
 func (h *hours) firstFit(edge time.Time, each time.Duration) (time.Time, bool) {
 	at, _, ok := h.set.Fits(edge, roomFor(each))
 	return at, ok
 }
 
-// nextFit is firstFit, from the next opening or closing on.
+// nextFit is like firstFit, but skips the search if no window is long enough. edge must be the next window boundary.
 func (h *hours) nextFit(edge time.Time, each time.Duration) (time.Time, bool) {
 	if h.longest > 0 && roomFor(each) > h.longest {
 		return time.Time{}, false
@@ -211,7 +213,7 @@ func (h *hours) nextFit(edge time.Time, each time.Duration) (time.Time, bool) {
 	return h.firstFit(edge, each)
 }
 
-// roomFor is how long an opening must be for a machine.
+// roomFor returns the window length that a machine of the given duration requires.
 func roomFor(each time.Duration) time.Duration {
 	if each <= 0 {
 		return 0
@@ -219,7 +221,7 @@ func roomFor(each time.Duration) time.Duration {
 	return each + margin
 }
 
-// untilOpen is the wait for the next opening that is long enough for a piece of work.
+// untilOpen returns the wait for the next window that is long enough for a unit of work.
 func (h *hours) untilOpen(next piece) *Waiting {
 	if !h.reopens {
 		why := wait(ReasonWindowClosed, "closed, and it does not open again%s, %s", h.endlessFreeze(), h.names())
@@ -239,11 +241,11 @@ func (h *hours) untilOpen(next piece) *Waiting {
 	return why
 }
 
-// tooShort looks a year ahead of the next opening or closing, not of now, so that the message stays the same until
-// then.
+// tooShort returns the wait for work that fits into no window. It searches one year from the next window boundary rather
+// than from now, so that the message is stable until then.
 func (h *hours) tooShort(edge time.Time, next piece) *Waiting {
 	if h.longest == 0 {
-		// The opening that begins at this very instant counts, too.
+		// Include a window that opens exactly at edge.
 		h.longest = h.set.Longest(edge.Add(-1))
 	}
 	why := wait(ReasonWindowTooShort, "no window within a year is long enough for %s, plus %s to start", next, text.Duration(margin))
@@ -262,7 +264,7 @@ func (h *hours) withNames(text string) string {
 	return text
 }
 
-// format writes an instant in UTC and in the local time of the first calendar that is closed right before it.
+// format formats a window boundary in UTC and in the time zone of the first calendar that is closed on either side of it.
 func (h *hours) format(at time.Time) string {
 	for _, c := range h.calendars {
 		if c.Hours != nil && (len(h.calendars) == 1 || !c.Hours.Open(at) || !c.Hours.Open(at.Add(-1))) {
@@ -273,7 +275,7 @@ func (h *hours) format(at time.Time) string {
 	return stamp(at)
 }
 
-// names of the calendars.
+// names lists the calendars for a message.
 func (h *hours) names() string {
 	names := make([]string, 0, len(h.calendars))
 	for _, c := range h.calendars {
@@ -291,7 +293,7 @@ func (h *hours) names() string {
 	}
 }
 
-// upToSecond rounds up, since the hub stores instants in whole seconds.
+// upToSecond rounds up, because the hub stores times in whole seconds.
 func upToSecond(d time.Duration) time.Duration {
 	if part := d % time.Second; part > 0 {
 		return d - part + time.Second
@@ -299,7 +301,7 @@ func upToSecond(d time.Duration) time.Duration {
 	return max(0, d)
 }
 
-// nextPiece is what begins next; zero: nothing is left, or it is not known how long it takes.
+// nextPiece returns the next unit of work. Its duration is zero if no work is left or there is no estimate.
 func nextPiece(work []Work) piece {
 	for _, w := range work {
 		if w.Machines > 0 {

@@ -10,8 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// workersFollow is the first instant from another on at which a control plane may begin so that its workers need not wait for longer
-// than WorkersWithin after it; zero: there is none. Until they have its version Cluster API replaces no broken machine of theirs.
+// workersFollow returns the first time, from the given one, at which a control plane may start so that its workers wait no
+// longer than WorkersWithin. It returns zero if there is none. Cluster API remediates no worker until its pool has the
+// version of the control plane.
 func (h *hours) workersFollow(work []Work, begin time.Time) time.Time {
 	if len(work) < 2 || work[0].WorkersWithin <= 0 {
 		return begin
@@ -27,8 +28,8 @@ func (h *hours) workersFollow(work []Work, begin time.Time) time.Time {
 	return Later(begin, follow.Add(-work[0].WorkersWithin-controlPlane))
 }
 
-// withoutLongPause returns begin if no pause between the machines would be longer than WorkersWithin, and otherwise the end of the first
-// such pause. It is zero if a machine never fits.
+// withoutLongPause returns the given time if no pause between machines would exceed WorkersWithin, and otherwise the end of
+// the first such pause. It returns zero if a machine never fits.
 func (h *hours) withoutLongPause(work []Work, begin time.Time) time.Time {
 	at := begin
 	for _, w := range work {
@@ -46,7 +47,7 @@ func (h *hours) withoutLongPause(work []Work, begin time.Time) time.Time {
 	return begin
 }
 
-// waitForWorkers is the wait of a cluster whose control plane may begin now, but for workersFollow; nil: it need not wait.
+// waitForWorkers returns a wait if the control plane could start now, but its workers could not follow within WorkersWithin.
 func (h *hours) waitForWorkers(work []Work) *Waiting {
 	from := h.workersFollow(work, h.now)
 	if from.Equal(h.now) {
@@ -60,7 +61,8 @@ func (h *hours) waitForWorkers(work []Work) *Waiting {
 	return why
 }
 
-// recheckWorkers notes when workers that could follow at once no longer can. Where they wait for another opening that only comes nearer.
+// recheckWorkers schedules a recheck for the time at which the workers could no longer follow in the same window. None is
+// needed if they already wait for a later window, because that wait only gets shorter.
 func (h *hours) recheckWorkers(work []Work) {
 	if len(work) < 2 || work[0].WorkersWithin <= 0 || h.set.Always() {
 		return
@@ -82,5 +84,5 @@ func workersTooLate(work []Work) string {
 	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", text.Duration(work[0].WorkersWithin), nextPiece(work))
 }
 
-// PartialUpgradeWarning says what a cluster cannot do in the middle of an in-place upgrade.
+// PartialUpgradeWarning describes the limitations of a cluster during an in-place upgrade.
 const PartialUpgradeWarning = "until all nodes are upgraded, k8sd refuses control plane joins and applies no network, DNS or ingress changes"

@@ -10,8 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// obstacle is the first thing that keeps a cluster from being begun. Nothing is written to find out, so that a cluster
-// which cannot begin takes no slot.
+// obstacle returns the first reason why the cluster cannot start. It needs no write, so a blocked cluster occupies no slot.
 func (s snapshot) obstacle() policy.Waiting {
 	return cmp.Or(
 		s.deletedOrPaused(),
@@ -28,8 +27,8 @@ func (s snapshot) obstacle() policy.Waiting {
 	)
 }
 
-// deferredAt is when a cluster that is kept from beginning is deferred; zero: not, or not before the wait is stored. It
-// stays deferred until nothing keeps it.
+// deferredAt returns when a blocked cluster becomes Deferred. It is zero if the wait does not defer the cluster or is not
+// stored yet. The cluster stays deferred until nothing blocks it.
 func (s snapshot) deferredAt(w policy.Waiting) time.Time {
 	switch {
 	case !policy.ReasonIs(w.Reason, policy.ReleasesSlot), !s.Reachable, s.Since.IsZero():
@@ -42,15 +41,15 @@ func (s snapshot) deferredAt(w policy.Waiting) time.Time {
 	return s.Since.Add(deferBlockedAfter)
 }
 
-// waitForTurn is a cluster that is not to begin yet. What would keep it from that is said early.
+// waitForTurn returns the step for the intent Wait. It reports in advance anything that would block the start.
 func (s snapshot) waitForTurn() Step {
-	s.begun = false // its slot was given back
+	s.begun = false // The slot was released.
 	turn := waiting(policy.ReasonWaiting, "waiting for its turn in the wave%s", s.Deferral.ignored(s.now))
 	return s.wait(cmp.Or(s.obstacle(), s.nothingToRefresh(), s.Hold, turn))
 }
 
-// nothingToRefresh is the next owner where it is not done, although there is nothing to refresh in it: a machine is missing,
-// or not proven.
+// nothingToRefresh returns a wait if the next node group is unfinished but needs no refresh, because a machine is missing or
+// not verified.
 func (s snapshot) nothingToRefresh() policy.Waiting {
 	o, found := s.turn.next()
 	if !found || o.open() || o.needsRefresh() {
@@ -62,7 +61,7 @@ func (s snapshot) nothingToRefresh() policy.Waiting {
 // notStarted is the wait of a cluster that has not started because of a node group in which there is nothing to upgrade.
 func (o Owner) notStarted() policy.Waiting {
 	step := o.notProven()
-	if !policy.ReasonIs(step.Reason, policy.ReleasesSlot) { // before the start, no deadline would end that
+	if !policy.ReasonIs(step.Reason, policy.ReleasesSlot) { // No deadline would end this wait before the start.
 		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, NeedsPerson: step.Reason == policy.ReasonNotVerified}
 	}
 	return policy.Waiting{Reason: step.Reason, Message: step.Message}
@@ -78,7 +77,7 @@ func (s snapshot) deletedOrPaused() policy.Waiting {
 	return policy.Waiting{}
 }
 
-// tooEarly: a machine that is refreshed before refreshedAfter would have to be refreshed again.
+// tooEarly returns a wait until refreshedAfter, because a machine that is refreshed earlier would need another refresh.
 func (s snapshot) tooEarly() policy.Waiting {
 	if s.begun || !s.now.Before(s.NotBefore) {
 		return policy.Waiting{}
@@ -88,7 +87,8 @@ func (s snapshot) tooEarly() policy.Waiting {
 	return w
 }
 
-// managedTopology: the cluster was given a ClusterClass that its policy refuses after it was planned.
+// managedTopology returns a wait if the cluster was moved to a ClusterClass after planning, and the policy refuses such
+// clusters.
 func managedTopology(refusedClass string) policy.Waiting {
 	if refusedClass == "" {
 		return policy.Waiting{}
@@ -97,7 +97,7 @@ func managedTopology(refusedClass string) policy.Waiting {
 		"through spec.topology.version of its Cluster", refusedClass)
 }
 
-// notReady is what keeps one of some owners from being granted.
+// notReady returns the first reason why one of the node groups cannot be upgraded.
 func (all owners) notReady(allowSingleControlPlane bool) policy.Waiting {
 	for _, o := range all {
 		w := o.notReady()
@@ -112,7 +112,7 @@ func (all owners) notReady(allowSingleControlPlane bool) policy.Waiting {
 	return policy.Waiting{}
 }
 
-// notReady: the object of an owner cannot be granted.
+// notReady returns a wait if the node group is missing, being deleted or paused.
 func (o Owner) notReady() policy.Waiting {
 	switch {
 	case !o.Present:
@@ -125,7 +125,7 @@ func (o Owner) notReady() policy.Waiting {
 	return policy.Waiting{}
 }
 
-// upgradedByOthers is the wait for a machine that somebody else upgrades; empty: there is none.
+// upgradedByOthers returns the wait for a machine that another client is upgrading, or no wait if the name is empty.
 func upgradedByOthers(machine string) policy.Waiting {
 	if machine == "" {
 		return policy.Waiting{}
@@ -133,7 +133,7 @@ func upgradedByOthers(machine string) policy.Waiting {
 	return waiting(policy.ReasonForeignUpgrade, "machine %s is being upgraded by another client", machine)
 }
 
-// notHealthy: nothing begins in a cluster that is not known to be healthy.
+// notHealthy returns a wait unless the cluster is known to be healthy.
 func (s snapshot) notHealthy() policy.Waiting {
 	health := s.rules().health(s)
 	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))

@@ -12,15 +12,14 @@ import (
 )
 
 const (
-	// deferBlockedAfter is how long a cluster may be kept from beginning, or from going on, before the others go on without
-	// it.
+	// deferBlockedAfter is how long a cluster may be blocked before its wave continues without it.
 	deferBlockedAfter = 10 * time.Minute
-	// tryAgainAfter is how long a cluster stays deferred for a reason that only shows while its machines are upgraded.
+	// tryAgainAfter is how long a cluster stays deferred if only another attempt can show whether it is still blocked.
 	tryAgainAfter = time.Hour
 )
 
-// deferBlocked defers a cluster that is half-way and cannot go on, whatever the reason: first all that was written is taken
-// back, between two machines (law 15).
+// deferBlocked defers a partially upgraded cluster that stays blocked. The hub first cleans up, between two machines
+// (invariant "Fixed membership").
 func (s snapshot) deferBlocked(step Step) Step {
 	driven := s.begun && s.Reachable && (s.Intent == policy.Run || s.Intent == policy.Hold)
 	switch {
@@ -38,12 +37,12 @@ func (s snapshot) deferBlocked(step Step) Step {
 		return step
 	}
 	if w := cmp.Or(s.obstacle(), s.nothingToRefresh()); policy.ReasonIs(step.Reason, policy.ShowsAtWork) && w.Reason != "" {
-		return s.putOff(w.Reason, w.Message) // whose end is seen without trying again
+		return s.putOff(w.Reason, w.Message) // Prefer a reason that clears without another attempt.
 	}
 	return s.putOff(step.Reason, step.Message)
 }
 
-// putOff takes back what was written, then defers the cluster. Where nothing may be written that follows when it may.
+// putOff cleans up and then defers the cluster. If the hub may not write to it, the cleanup is postponed.
 func (s snapshot) putOff(reason, message string) Step {
 	end := Step{Phase: policy.Deferred, Reason: reason, Message: message}
 	if !s.Access || s.Claim.State == ClaimOther {
@@ -52,32 +51,32 @@ func (s snapshot) putOff(reason, message string) Step {
 	return s.cleanUp(Step{Phase: policy.Holding, Reason: reason, Message: message}, end)
 }
 
-// blocks reports whether a step shows that no machine can begin for a reason that is the cluster's own, although the rollout
-// allows work.
+// blocks reports whether a cluster-specific reason prevents machines from starting although the rollout allows work.
 func (s snapshot) blocks(step Step) bool {
 	switch {
 	case s.Intent != policy.Run, s.windowEnded(), !defers(step.Reason):
 		return false
 	case s.Claim.State == ClaimOther:
 		return true
-	case !s.Access && s.StartBefore.After(s.now): // an engine in the management cluster may go on until then
+	case !s.Access && s.StartBefore.After(s.now): // An engine in the management cluster may continue until then.
 		return false
 	}
 	return s.all.inFlight() == ""
 }
 
-// deferring: the time was over at an earlier look, and what was written is being taken back. The clock has stopped since.
+// deferring reports whether deferBlockedAfter expired in an earlier reconcile, so that the clock is stopped and cleanup is
+// in progress.
 func (s snapshot) deferring() bool {
 	return s.Phase == policy.Holding && defers(s.Reason) && s.Blocked.Since.IsZero() && s.Blocked.Elapsed >= deferBlockedAfter
 }
 
-// defers reports whether a cluster that waits for this reason is deferred after a while. One that cannot be seen is not
-// judged (law 14).
+// defers reports whether a wait with this reason eventually defers the cluster. An unreachable cluster keeps its state
+// (invariant "Isolated outages").
 func defers(reason string) bool {
 	return policy.ReasonIs(reason, policy.ReleasesSlot) && reason != policy.ReasonMemberUnreachable
 }
 
-// triedLately is a cluster that was deferred for a reason that only shows at work: it is tried again after a while.
+// triedLately returns the wait before the next attempt on a cluster that was deferred for a policy.ShowsAtWork reason.
 func (s snapshot) triedLately() policy.Waiting {
 	again := s.Since.Add(tryAgainAfter)
 	if s.Phase != policy.Deferred || !policy.ReasonIs(s.Reason, policy.ShowsAtWork) || !s.now.Before(again) {
@@ -86,8 +85,8 @@ func (s snapshot) triedLately() policy.Waiting {
 	return policy.Waiting{Reason: s.Reason, Message: s.Message, Until: again}
 }
 
-// endOverdue ends refreshes that nobody has followed to their end, as the engine does after the timeout of an attempt. In a
-// paused cluster, or without an engine, they would be in flight for ever.
+// endOverdue treats timed-out refreshes as finished, as the engine would. In a paused cluster or without an engine, they
+// would otherwise stay in progress forever.
 func (all owners) endOverdue(now time.Time) owners {
 	overdue := func(m Machine) bool { return m.InFlight && !m.overdueAt().IsZero() && !now.Before(m.overdueAt()) }
 	if !slices.ContainsFunc(all, func(o Owner) bool { return o.has(overdue) }) {
@@ -103,7 +102,7 @@ func (all owners) endOverdue(now time.Time) owners {
 	return all
 }
 
-// overdueAt is the first instant at which a refresh in flight is overdue; zero: none is in flight, or it is not known.
+// overdueAt returns the earliest time at which a refresh in progress becomes overdue, or zero if none is known.
 func (all owners) overdueAt() time.Time {
 	var first time.Time
 	for _, o := range all {
@@ -116,7 +115,7 @@ func (all owners) overdueAt() time.Time {
 	return first
 }
 
-// overdueAt leaves the engine time to record the end itself.
+// overdueAt adds a grace period to the timeout, so that the engine can record the result first.
 func (m Machine) overdueAt() time.Time {
 	if m.EndsBy.IsZero() {
 		return time.Time{}

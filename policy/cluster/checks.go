@@ -10,7 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// checksValidFor is how long the checks before a cluster count if it does not start, for example because its window has closed.
+// checksValidFor is how long BeforeCluster results stay valid if the cluster does not start, for example because its window
+// has closed.
 const checksValidFor = time.Hour
 
 // checkBefore returns the step of a cluster that must pass its checks before a node group starts. They run under the claim.
@@ -72,8 +73,8 @@ func awaitChecks(s snapshot) (Step, bool) {
 	return step, unpassed
 }
 
-// failedCheck returns the end of a cluster whose check has failed for good. After a read in which a machine was not verified, the stored
-// status still names the runs from before that machine.
+// failedCheck returns the Failed step if an AfterCluster check has failed permanently. It requires ProvenSince: after a read
+// in which a machine was not verified, the stored status still names the runs from before that machine.
 func (s snapshot) failedCheck() (Step, bool) {
 	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
 	failed := check.Result == policy.CheckFailed && check.Done && !s.ProvenSince.IsZero()
@@ -85,7 +86,7 @@ func (s snapshot) isChecked(at policy.CheckPoint) bool {
 	return slices.ContainsFunc(s.Checks, func(c policy.Check) bool { return c.At == at })
 }
 
-// checksToRun keeps the checks running that block a cluster, also while it is deferred, so that it comes back.
+// checksToRun keeps blocking checks running even while the cluster is deferred, so that it can recover.
 func (s Step) checksToRun() policy.CheckPoint {
 	if s.Reason == policy.ReasonCheckBlocked {
 		return policy.BeforeCluster

@@ -9,7 +9,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// cleanUp removes what the method has written, and then the claim (law 11). It returns during until that is done, then end.
+// cleanUp removes the method's annotations and then the claim (invariant "Nothing is left behind"). It returns the step
+// during until cleanup is complete, and the step end afterward.
 func (s snapshot) cleanUp(during, end Step) Step {
 	if !s.marked {
 		if step, found := s.rules().awaitUnstoppable(s, during); found && s.Intent == policy.Withdraw && !Final(during.Phase) {
@@ -41,7 +42,7 @@ func (s Step) finishing(machine string) Step {
 	return s
 }
 
-// withdrawn is the end of a cluster that was taken back.
+// withdrawn returns the final step of a withdrawn upgrade.
 func withdrawn() Step {
 	return Step{Phase: policy.Skipped, Reason: policy.ReasonWithdrawn, Message: "stopped before all of its machines were upgraded"}
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// ConfirmAfter is how long everything must be proven before a cluster has succeeded: an owner whose numbers are late
-// looks done for a moment.
+// ConfirmAfter is how long all machines must stay verified before a cluster succeeds. A node group with a stale status can
+// briefly appear done.
 const ConfirmAfter = 10 * time.Second
 
 // confirmRules apply, in this order, to a cluster whose node groups are all done. It has succeeded when none returns a step.

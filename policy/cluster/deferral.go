@@ -13,19 +13,19 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// OwnerRequest is what the owner of a cluster asks for on its Cluster: to wait until an instant, or to be left alone.
+// OwnerRequest is a cluster owner's request, in annotations on the Cluster, to defer or hold its upgrade.
 type OwnerRequest struct {
-	// DeferUntil is the instant until which the upgrade is to wait; zero: none. DeferReason is why, in the owner's words.
+	// DeferUntil is the time until which the upgrade is deferred, if any. DeferReason is the owner's explanation.
 	DeferUntil  time.Time
 	DeferReason string
-	// Hold: it is to be left alone. HoldReason is why, in the owner's words.
+	// Hold defers the upgrade without an end time. HoldReason is the owner's explanation.
 	Hold       bool
 	HoldReason string
-	// Problem says what cannot be read; empty: nothing. Such a request counts as a hold.
+	// Problem is set if the request cannot be parsed. Such a request counts as a hold.
 	Problem string
 }
 
-// ReadOwnerRequest reads the annotations of a Cluster: "<time>; <reason>" under one key and "<reason>" under another.
+// ReadOwnerRequest parses the annotations of a Cluster: "<time>; <reason>" under deferKey and "<reason>" under holdKey.
 func ReadOwnerRequest(annotations map[string]string, deferKey, holdKey string) OwnerRequest {
 	var r OwnerRequest
 	r.HoldReason, r.Hold = annotations[holdKey]
@@ -46,22 +46,22 @@ func ReadOwnerRequest(annotations map[string]string, deferKey, holdKey string) O
 	return r
 }
 
-// Deferral is the request of a cluster's owner, and for how long it is honoured.
+// Deferral is a cluster owner's request together with its time limit.
 type Deferral struct {
 	OwnerRequest
 
-	// Since is since when it is honoured, as stored (see Step.DeferralCounts); zero: it is not yet.
+	// Since is the stored time from which Max is measured (see Step.DeferralCounts). It is zero until then.
 	Since time.Time
-	// Max is for how long it is honoured; 0: it is not.
+	// Max limits how long the request is honored. Zero means that it is ignored.
 	Max time.Duration
 }
 
-// asked: there is a request, and it is not over.
+// asked reports whether there is an unexpired request.
 func (d Deferral) asked(now time.Time) bool {
 	return d.Hold || d.Problem != "" || now.Before(d.DeferUntil)
 }
 
-// end is when the request is honoured no longer; zero: its time does not count yet.
+// end returns when Max is exhausted, or zero if time does not count yet.
 func (d Deferral) end() time.Time {
 	if d.Since.IsZero() {
 		return time.Time{}
@@ -69,17 +69,17 @@ func (d Deferral) end() time.Time {
 	return d.Since.Add(d.Max)
 }
 
-// honoured: nothing begins, because the owner asks for that.
+// honoured reports whether the request currently blocks the upgrade.
 func (d Deferral) honoured(now time.Time) bool {
 	return d.asked(now) && d.Max > 0 && (d.Since.IsZero() || now.Before(d.end()))
 }
 
-// counts: the time for which the request is honoured runs. It does from the first look at which the wave was open.
+// counts reports whether time counts toward Max, which it does from the first reconcile in which the wave is open.
 func (d Deferral) counts(now time.Time, waveOpen bool) bool {
 	return d.asked(now) && d.Max > 0 && (waveOpen || !d.Since.IsZero())
 }
 
-// wait is why nothing begins while the request is honoured.
+// wait returns a wait while the request is honored.
 func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 	if !d.honoured(now) {
 		return policy.Waiting{}
@@ -102,7 +102,7 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 	}
 }
 
-// ignored says that there is a request which is not honoured, or no longer; empty: there is none.
+// ignored returns a message suffix if a request exists but is not honored.
 func (d Deferral) ignored(now time.Time) string {
 	switch {
 	case !d.asked(now) || d.honoured(now):

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// P90 is the least of some durations that nine of ten stayed within (law 10): of fewer than ten the longest. Of none it
-// is 0.
+// P90 returns the 90th percentile by the nearest-rank method. That is the maximum for fewer than ten durations, and 0 for
+// none.
 func P90(of []time.Duration) time.Duration {
 	if len(of) == 0 {
 		return 0

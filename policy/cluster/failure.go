@@ -15,7 +15,7 @@ func (s snapshot) failure() (Step, bool) {
 	if step, failed := s.failedCheck(); failed {
 		return step, true
 	}
-	next, unfinished := s.turn.next() // otherwise it is being confirmed
+	next, unfinished := s.turn.next() // A finished cluster is being confirmed.
 	timedOut := s.ProgressDeadline > 0 && s.Worked.At(s.now) >= s.ProgressDeadline && s.workAllowed()
 	if timedOut && unfinished && next.Upgraded() {
 		return Step{
@@ -26,19 +26,19 @@ func (s snapshot) failure() (Step, bool) {
 	return s.rules().failure(s, timedOut && (unfinished || s.Replacement.TopologyPending))
 }
 
-// workAllowed: work on the cluster is allowed, so that its time counts (law 13). Time in which it waits for anything
-// else counts too: that is what a deadline is for.
+// workAllowed reports whether work on the cluster is allowed, so that time counts toward the progress deadline
+// (invariant "Every level has a deadline"). All other waits count too, because the deadline exists to bound them.
 func (s snapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honoured(s.now)
 	if _, checking := policy.Unpassed(s.Checks, policy.BeforeCluster); checking && !slices.ContainsFunc(s.all, Owner.InProgress) {
-		return false // checks have their own timeouts
+		return false // Checks have their own timeouts.
 	}
 	return s.Intent == policy.Run && s.begun && !Final(s.Phase) && seen && !stopped
 }
 
-// recovered is a cluster that failed and is at the target now, whoever brought it there: it has succeeded. As always that is
-// proven in two reads (law 3). One with checks needs a retry, which runs them.
+// recovered moves a failed cluster to Succeeded once it is at the target, regardless of who upgraded it. This also takes two
+// reads (invariant "Unknown is never success"). A cluster with AfterCluster checks needs a retry, which runs them.
 func (s snapshot) recovered() Step {
 	step := s.stored(true)
 	unfinished := slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.done() })

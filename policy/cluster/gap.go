@@ -10,8 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Gap describes a pool with maxSurge 0, in which Cluster API creates a machine only after the old one is gone. A hold between the two
-// would leave the pool short, so it is lifted until the new machine exists (invariant 10). The zero value has no gap.
+// Gap describes a pool with maxSurge 0, in which Cluster API creates a machine only after the old one is gone. A hold
+// between the two would leave the pool short, so it is lifted until the new machine exists
+// (invariant "Stop between machines"). The zero value has no gap.
 type Gap struct {
 	// MaxUnavailable is the limit of the pool's rollout.
 	MaxUnavailable int
@@ -27,10 +28,10 @@ func (g Gap) safeToFill() bool {
 // rollsOutForUs reports whether Cluster API is replacing the machines of a pool for this upgrade, or would without its hold.
 func (o Owner) rollsOutForUs() bool { return o.Ours && o.hasTarget() && o.HasVersion && o.Paused == "" }
 
-// needsRefill reports whether a pool must be without a hold for now.
+// needsRefill reports whether a pool must run without a hold until its missing machines are created.
 func (o Owner) needsRefill() bool { return o.rollsOutForUs() && o.Replacement.Gap.safeToFill() }
 
-// refill returns the step that removes the hold of such a pool.
+// refill returns the step that removes the hold of a pool that needs a refill.
 func (s snapshot) refill(during Step) (Step, bool) {
 	o, found := find(s.turn, func(o Owner) bool { return o.Held && o.needsRefill() })
 	during.Action, during.Owner = RefillPool, o.ID()
@@ -38,7 +39,7 @@ func (s snapshot) refill(during Step) (Step, bool) {
 	return during, found
 }
 
-// awaitRefill keeps the claim of an upgrade that is stopped for good until its deleted machines are replaced.
+// awaitRefill keeps the claim of a permanently stopped upgrade until its deleted machines are replaced.
 func (s snapshot) awaitRefill(during Step) (Step, bool) {
 	o, found := find(s.turn, func(o Owner) bool { return o.needsRefill() || o.rollsOutForUs() && o.Replacement.Gap.Draining > 0 })
 	during.Message += "; " + o.ID() + " has maxSurge 0, and its machine in progress is replaced first"
@@ -46,7 +47,8 @@ func (s snapshot) awaitRefill(during Step) (Step, bool) {
 	return during, found
 }
 
-// mayRefill reports whether a cleanup still waits for deleted machines. One that has failed does not, since they may be the cause.
+// mayRefill reports whether cleanup still waits for deleted machines to be replaced. A failed upgrade does not, because they
+// may be the cause.
 func (s snapshot) mayRefill(during Step) bool {
 	deadline := s.stopDeadline()
 	return !Final(during.Phase) && (deadline.IsZero() || s.now.Before(deadline))

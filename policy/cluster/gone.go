@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// nothingPlanned reports whether the order leaves out every node group. It is false if all pools were deleted since the plan.
+// nothingPlanned reports whether the order excludes every node group. It is false if all pools were deleted after planning.
 func (s snapshot) nothingPlanned() bool {
 	return len(s.turn) == 0 && !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Gone })
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// upgradeOwner is the next step for the first owner that is not done.
+// upgradeOwner returns the next step for the first unfinished node group.
 func (s snapshot) upgradeOwner(o Owner) Step {
 	w := o.notReady()
 	if !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours }) {
@@ -43,7 +43,8 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 	return step
 }
 
-// deadlineCovers reports whether NotAfter leaves enough time for what a node group starts next.
+// deadlineCovers reports whether NotAfter was computed for the node group's next unit of work, and so leaves enough time for
+// it.
 func (s snapshot) deadlineCovers(o Owner) bool {
 	starts := o.needsRefresh() || o.Summary != nil && o.open() && o.Verified() < o.Replicas
 	if !starts || s.NotAfter.IsZero() || s.NotAfterFor == "" {
@@ -69,7 +70,7 @@ func (o Owner) waitFor(other Owner, machine string) Step {
 // atWork reports whether a node group has the target of this upgrade, or a machine in progress.
 func (o Owner) atWork() bool { return o.Ours && o.HasTo || o.has(Machine.inFlight) }
 
-// prepare returns what must precede a step: the claim, then the writes that the method needs.
+// prepare returns the prerequisites of a step before the step itself: the claim, then the writes that the method needs.
 func (s snapshot) prepare(step Step) Step {
 	claimed := s.Claim.State == ClaimOurs
 	switch {

@@ -13,11 +13,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// The guard applies the invariant Versions to a cluster as it is now, for both methods. Other policies and the cluster owner may have
-// changed it since it was planned. Time cannot fix a downgrade, so that ends the upgrade; for version skew it waits.
+// The guard checks the current versions of a cluster for both methods (invariant "Version safety"). Other policies and the
+// cluster owner may have changed them since planning. A downgrade ends the upgrade, because waiting cannot resolve it.
+// Version skew causes a wait.
 
-// Guard returns why a node group must not get its target now; empty if it may. Next applies the same rules. A caller that has decided on
-// cached objects calls Guard with current ones, directly before the write.
+// Guard returns why a node group must not get its target now, or "" if it may. Next applies the same rules. A caller that
+// has decided on cached objects calls Guard with live ones immediately before the write.
 func (o Observation) Guard(id string, now time.Time) string {
 	s := newSnapshot(o, now)
 	next, found := find(s.turn, func(o Owner) bool { return o.ID() == id })
@@ -28,7 +29,7 @@ func (o Observation) Guard(id string, now time.Time) string {
 	return cmp.Or(s.deletedOrPaused().Message, end.Message, s.skewOf(next).Message)
 }
 
-// overtaken returns the end of an upgrade that would have to downgrade a node group.
+// overtaken returns the final step of an upgrade that would downgrade a node group.
 func (s snapshot) overtaken() (Step, bool) {
 	for _, o := range s.turn {
 		if newer := s.newerThanTarget(o); newer != "" && s.awaitsWrite(o) {
@@ -76,7 +77,7 @@ func (s snapshot) skewOf(next Owner) policy.Waiting {
 	target, err := version.Parse(next.Version)
 	switch {
 	case err != nil:
-		return policy.Waiting{} // no machine is verified for a version that cannot be read
+		return policy.Waiting{} // No machine can be verified against an invalid version.
 	case next.Role == ControlPlane:
 		return cmp.Or(skipsMinor(next, target, s.OtherKubelets[ControlPlane]), leavesWorkersBehind(target, s.versionsOf(Workers)))
 	}
@@ -126,7 +127,7 @@ func (s snapshot) versionsOf(role Role) []string {
 	return versions
 }
 
-// versions returns those that a node group runs, and those that its new machines would get.
+// versions returns the versions that a node group runs and that its new machines would get.
 func (o Owner) versions() []string {
 	var versions []string
 	for _, m := range o.Machines {

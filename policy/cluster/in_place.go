@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Permission is how far ahead machines may start without the hub. It is renewed at half time.
+// Permission is how long machines may keep starting without the hub. It is renewed when half of it has elapsed.
 const Permission = time.Hour
 
 // inPlace has the rules of in-place upgrades. The engine upgrades a node group that has a target, while the cluster has a permission.
@@ -68,13 +68,14 @@ func (inPlace) start(s snapshot, o Owner) Step {
 	}
 	step := o.grant(o.Target)
 	if o.RefreshAgain && o.has(func(m Machine) bool { return m.Release == o.Target }) {
-		step.Action = ClearReleases // a machine that carries it afterwards was refreshed
+		step.Action = ClearReleases // A machine that has the annotation afterward was refreshed.
 		step.Message = "the machines of " + o.ID() + " must be refreshed again: removing their release annotation"
 	}
 	return step
 }
 
-// inTheWay is the wait for a refresh that must finish before its node group gets another target (law 11).
+// inTheWay returns the wait for a refresh that must finish before its node group gets another target
+// (invariant "Nothing is left behind").
 func (o Owner) inTheWay() policy.Waiting {
 	machine, busy := o.inFlight()
 	switch {
@@ -86,8 +87,8 @@ func (o Owner) inTheWay() policy.Waiting {
 	return upgradedByOthers(machine.Name)
 }
 
-// prepare removes instructions for the provider's orchestrators, and renews the permission. That reaches an hour ahead, or to the end
-// of the window.
+// prepare removes the annotations that the provider's orchestrators act on, and renews the permission for an hour or until
+// NotAfter.
 func (inPlace) prepare(s snapshot, step Step) Step {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.present); found {
 		return orders.retire(step)
@@ -143,7 +144,8 @@ func (inPlace) suspend(s snapshot, during Step) (Step, bool) {
 	return during, s.StartBefore.After(s.now)
 }
 
-// withdraw returns the next write that removes a reason for machines to start: from the node groups first, the last one started first.
+// withdraw returns the next write that prevents machines from starting. It revokes the requests on node groups, in reverse
+// order, before it ends the permission.
 func (r inPlace) withdraw(s snapshot, during Step) (Step, bool) {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.stale); found {
 		return orders.retire(during), true
@@ -181,7 +183,8 @@ func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
 	return during, true
 }
 
-// remarks says what Canonical Kubernetes does not do between its first refreshed control plane node and its last node.
+// remarks warns about the limitations of Canonical Kubernetes between the refresh of the first control plane node and that
+// of the last node.
 func (inPlace) remarks(s snapshot) string {
 	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.Verified() > 0 }
 	behind := func(o Owner) bool { return o.Present && o.Verified() < len(o.Machines) }

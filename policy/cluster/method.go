@@ -12,11 +12,11 @@ import (
 type methodRules interface {
 	// prioritize reorders the node groups.
 	prioritize(turn owners)
-	// conflict is another upgrade that must finish before this one starts.
+	// conflict returns a wait if another upgrade must finish before this one starts.
 	conflict(s snapshot) policy.Waiting
-	// unable is why the method cannot upgrade the next node group.
+	// unable returns a wait if the method cannot upgrade the next node group.
 	unable(s snapshot) policy.Waiting
-	// health is the health that the start of a node group requires.
+	// health returns the health verdict that must be True before a node group starts.
 	health(s snapshot) Verdict
 	// awaitsWrite reports whether an unfinished node group cannot reach the target without a further write or refresh.
 	awaitsWrite(s snapshot, o Owner) bool
@@ -31,10 +31,10 @@ type methodRules interface {
 	progress(s snapshot, o Owner) Step
 	// failure returns the step for a cluster that has failed. timedOut means that the progress deadline has passed.
 	failure(s snapshot, timedOut bool) (Step, bool)
-	// maxRewrites is how often the hub restores what another client has changed.
+	// maxRewrites returns how often the hub repeats a write that another client has reverted.
 	maxRewrites() int
 
-	// explainStop completes the reason why no further machine may start. It may return one where there is none.
+	// explainStop adds details to the reason why no further machine may start. It may return a reason even if stop is empty.
 	explainStop(s snapshot, stop policy.Waiting) policy.Waiting
 	// suspend returns the write that keeps further machines from starting, if one is needed.
 	suspend(s snapshot, during Step) (Step, bool)
@@ -42,15 +42,15 @@ type methodRules interface {
 	stopped(s snapshot) bool
 	// cleanUp returns the next write or wait before the claim can be released.
 	cleanUp(s snapshot, during, end Step) (Step, bool)
-	// awaitUnstoppable returns the wait of a withdrawn cluster after that. Without the claim, the next upgrade can take over at any time.
+	// awaitUnstoppable returns the step of a withdrawn cluster that waits, after cleanup, for work that cannot be stopped. The
+	// claim is already released, so the next upgrade can take over at any time.
 	awaitUnstoppable(s snapshot, during Step) (Step, bool)
 	// nextMachine is the value of Step.NextMachine.
 	nextMachine(snapshot) string
-	// remarks describes what an upgrade leaves unfinished, as the end of its last message.
+	// remarks returns a message suffix that describes the work that an upgrade leaves unfinished.
 	remarks(s snapshot) string
 }
 
-// rules returns those of the observation's method.
 func (o *Observation) rules() methodRules {
 	if o.Method == method.Replace || o.Replaced {
 		return replacement{}

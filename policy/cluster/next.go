@@ -2,29 +2,29 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package cluster decides the next step for one workload cluster: which node group gets its target, the start deadline for
-// machines, which requests are withdrawn, and when to clean up. It takes plain values and returns one step: the caller
-// applies it, reads the cluster again and calls it again.
+// machines, which requests are withdrawn, and when to clean up. It takes plain values and returns one step. The caller
+// applies the step, reads the cluster and calls Next again.
 //
-// Each file holds one answer to the question why a cluster waits:
+// Each file handles one reason why a cluster waits:
 //
-//	unreachable.go  its management cluster does not answer, may not be written to, or another rollout drives the cluster
-//	deferral.go     its owner asks to wait
-//	begin.go        it is not begun: paused, not healthy, upgraded by somebody else, …
-//	guard.go        its versions do not allow the next upgrade
-//	stop.go         it is begun, and no further machine begins: held, or its window is over
-//	blocked.go      it is begun, and was kept from going on for ten minutes: it is deferred
-//	gap.go          it is stopped, and a pool still replaces a machine that is already deleted
-//	gone.go         a node group is being deleted
-//	grant.go        another owner goes first
-//	progress.go     its machines are at work, or not proven yet
-//	rewrite.go      somebody else keeps taking off what was written
-//	provider.go     the existing controllers would take machines back to an old release
-//	checks.go       a check has not passed
-//	confirm.go      all is done, and is read once more
-//	failure.go      a machine used up its attempts, or none ended in time
-//	cleanup.go      what we have written is being removed
+//   - unreachable.go: The management cluster is unreachable or read-only, or another rollout has the claim.
+//   - deferral.go: The cluster owner has deferred the upgrade.
+//   - preconditions.go: The cluster cannot start, for example because it is paused or unhealthy.
+//   - guard.go: The current versions do not allow the upgrade.
+//   - stop.go: The rollout holds the cluster, or its maintenance window has closed.
+//   - blocked.go: The upgrade has been blocked for ten minutes and is deferred.
+//   - refill.go: A stopped pool still has to replace a deleted machine.
+//   - deletion.go: A node group is being deleted.
+//   - request.go: Another node group is upgraded first.
+//   - progress.go: Machines are in progress or not verified yet.
+//   - rewrite.go: Another client keeps reverting the hub's writes.
+//   - provider.go: The Canonical Kubernetes providers would revert machines to an old release.
+//   - checks.go: A check has not passed.
+//   - confirm.go: All machines are verified, and a second read must confirm that.
+//   - failure.go: A machine has exhausted its attempts, or the progress deadline has passed.
+//   - cleanup.go: The hub is removing its annotations.
 //
-// What depends on the upgrade method is behind methodRules, in in_place.go and replacement.go.
+// Decisions that depend on the upgrade method implement methodRules, in in_place.go and replacement.go.
 package cluster
 
 import (
@@ -35,8 +35,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Next is the one thing to do now for a cluster, with what to show. The caller carries the action out, looks again
-// and asks again.
+// Next returns the next action for a cluster and the status to report. The caller applies the action, reads the cluster and
+// calls Next again.
 func Next(o Observation, now time.Time) Step {
 	s := newSnapshot(o, now)
 	step := s.disownPools(s.deferBlocked(s.respectOthers(s.next())))
@@ -64,14 +64,15 @@ func Next(o Observation, now time.Time) Step {
 	return step
 }
 
-// snapshot is one observation at one instant, with what follows from it for all rules.
+// snapshot is an Observation at one point in time, with the derived values that all rules share.
 type snapshot struct {
 	Observation
 
 	now time.Time
-	// all owners; turn are those to upgrade, in their order.
+	// all holds every node group. planned holds those to upgrade, in order.
 	all, turn owners
-	// marked: something that this upgrade has written was seen on the management cluster. begun: it is there, or may be.
+	// marked means that a write of this upgrade was observed in the management cluster. started means that such a write exists
+	// or may exist.
 	marked, begun bool
 }
 
@@ -79,11 +80,12 @@ func newSnapshot(o Observation, now time.Time) snapshot {
 	o.Owners = owners(o.Owners).endOverdue(now)
 	s := snapshot{Observation: o, now: now, all: o.Owners, turn: owners(o.Owners).inOrder(o.Order)}
 	s.rules().prioritize(s.turn)
-	// Where another upgrade took the claim before we granted anything, nothing of ours is there.
+	// If another upgrade took the claim before any node group was requested, this upgrade has left nothing there.
 	s.begun = !o.StartedAt.IsZero() && (o.Claim.State != ClaimOther || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || !o.GrantedAt.IsZero()
 	}))
-	// Marks on machines count only for an upgrade that we have begun: before that they are somebody else's (law 16).
+	// Annotations on machines count only once this upgrade has started. Before that, they belong to another client
+	// (invariant "Other clients are respected").
 	s.marked = o.Claim.State == ClaimOurs || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || o.Replacement.Marked || s.begun && o.has(func(m Machine) bool { return m.Leftovers })
 	})
@@ -129,7 +131,7 @@ func (s snapshot) followIntent() Step {
 	return s.cleanUp(during, s.waitForTurn())
 }
 
-// upgrade moves a cluster on. Where no further machine may begin, only what has begun ends.
+// upgrade returns the step for the intents Run and Hold. In a stopped cluster, only the machines in progress finish.
 func (s snapshot) upgrade() Step {
 	stop := s.stop()
 	if s.marked && s.Claim.State == ClaimNone {
@@ -160,7 +162,7 @@ func (s snapshot) stopped() bool {
 	return s.Intent != policy.Run && s.Intent != policy.Wait && (!s.begun || s.Reachable && s.rules().stopped(s))
 }
 
-// stored is the end that the cluster has reached before.
+// stored returns a step that repeats the stored result.
 func (s snapshot) stored(settled bool) Step {
 	step := Step{Phase: s.Phase, Reason: s.Reason, Message: s.Message, LastError: s.LastError, Settled: settled}
 	if s.Phase == policy.Succeeded {
@@ -169,8 +171,8 @@ func (s snapshot) stored(settled bool) Step {
 	return step
 }
 
-// wait shows a cluster in which nothing begins for now: Pending or Deferred when nothing was begun, else Holding. One that
-// was deferred half-way, where nothing could be taken back, stays so.
+// wait returns the step of a waiting cluster: Pending or Deferred before the start, and Holding after it. A partially
+// upgraded cluster that was deferred without cleanup stays Deferred.
 func (s snapshot) wait(w policy.Waiting) Step {
 	step := Step{Phase: policy.Pending, Reason: w.Reason, Message: w.Message, WaitUntil: w.Until, NeedsPerson: w.NeedsPerson}
 	deferred := s.deferredAt(w)
@@ -191,7 +193,7 @@ func (s snapshot) wait(w policy.Waiting) Step {
 	return step
 }
 
-// recheck is the first instant at which time alone may change the step, or the one that is given.
+// recheck returns the earlier of first and the next time at which the step may change without an event.
 func (s snapshot) recheck(first time.Time) time.Time {
 	times := []time.Time{s.Deferral.end(), s.Deferral.DeferUntil}
 	if s.Intent == policy.Run {
@@ -201,7 +203,7 @@ func (s snapshot) recheck(first time.Time) time.Time {
 		times = append(times, s.Since.Add(tryAgainAfter))
 	}
 	if !s.Access {
-		times = append(times, s.StartBefore) // see blocks
+		times = append(times, s.StartBefore) // See isBlocked.
 	}
 	if s.ProgressDeadline > 0 && !s.Worked.Since.IsZero() && s.workAllowed() {
 		times = append(times, s.Worked.Since.Add(s.ProgressDeadline-s.Worked.Elapsed))

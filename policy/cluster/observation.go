@@ -10,74 +10,73 @@ import (
 	"github.com/windlass-dev/windlass/policy/method"
 )
 
-// Observation is one workload cluster as its ClusterUpgrade and its management cluster show it.
+// Observation is the state of a workload cluster, as read from its ClusterUpgrade and its management cluster.
 type Observation struct {
-	// Intent of the hub for it. Empty counts as Wait.
+	// Intent is set by the rollout. An empty value means Wait.
 	Intent policy.Intent
-	// Hold says why no machine begins, in the words of the rollout, while the intent is Hold or Wait; the zero value: it does
-	// not say.
+	// Hold is the rollout's reason for the intent Hold or Wait, if it gave one.
 	Hold policy.Waiting
-	// NotAfter ends the intent Run: no machine begins later. Zero: no end.
+	// NotAfter is the start deadline for machines under the intent Run. Zero means no limit.
 	NotAfter time.Time
-	// NotAfterFor is the role of the machines that NotAfter was worked out for: none of another role begins. Zero: any.
+	// NotAfterFor is the role for which NotAfter was computed. If it is set, machines of other roles do not start.
 	NotAfterFor Role
-	// NotAfterPool is the MachinePool that it was computed for, if any.
+	// NotAfterPool is the MachinePool for which NotAfter was computed, if any.
 	NotAfterPool string
-	// Order of owners. Zero: ControlPlaneFirst.
+	// Order selects and orders the node groups. It defaults to ControlPlaneFirst.
 	Order policy.Order
-	// AllowSingleControlPlane as in plan.Input.
+	// AllowSingleControlPlane has the same meaning as in plan.Input.
 	AllowSingleControlPlane bool
-	// Recheck as in plan.Cluster.
+	// Recheck has the same meaning as in plan.Cluster.
 	Recheck bool
-	// NotBefore is when the first machine may begin; zero: at any time.
+	// NotBefore is the earliest time at which the first machine may start, if set.
 	NotBefore time.Time
-	// ProgressDeadline is how long work may be allowed without a machine that ends; 0: no deadline.
+	// ProgressDeadline is how long work may be allowed without any machine finishing. Zero means no deadline.
 	ProgressDeadline time.Duration
-	// BeforeStart is what becomes of it while nothing was granted and its management cluster does not answer.
+	// BeforeStart applies if the management cluster is unreachable before the upgrade has started.
 	BeforeStart BeforeStart
-	// WaveOpen: the wave of the cluster is open, so that its turn may come any moment.
+	// WaveOpen means that the cluster's wave is open, so the cluster may be started at any time.
 	WaveOpen bool
 
-	// Phase, Reason, Message and LastError as stored: an end that was reached once is kept.
+	// Phase, Reason, Message and LastError are the stored status, which preserves a final result.
 	Phase                      policy.ClusterPhase
 	Reason, Message, LastError string
 	// Since is when Phase or Reason last changed.
 	Since time.Time
-	// Settled as stored: an end after which nothing of ours is left needs no further look.
+	// Settled is the stored Step.Settled. A finished upgrade that is settled needs no further cleanup.
 	Settled bool
-	// StartedAt is when the first write was decided; zero: never (see Step.Starts).
+	// StartedAt is when the first write was decided, or zero before that (see Step.Starts).
 	StartedAt time.Time
-	// ProvenSince is since when every look said AllProven. The caller stores the time of the first Step with
-	// AllProven and forgets it at the first without.
+	// ProvenSince is the time since which every Step has had AllProven. The caller sets it at the first such Step, and clears it
+	// at the first Step without AllProven.
 	ProvenSince time.Time
-	// Worked is how long work was allowed since a machine ended, as stored (law 13). The caller keeps it by
-	// Step.WorkAllowed.
+	// Worked is how long work has been allowed since a machine last finished (invariant "Every level has a deadline"). The
+	// caller updates it from Step.WorkAllowed and stores it.
 	Worked policy.Clock
 
-	// Blocked is for how long no machine could begin for a reason that is the cluster's own, while the rollout allowed work,
-	// as stored. The caller keeps it by Step.CountBlocked.
+	// Blocked is how long a cluster-specific reason has blocked machines while the rollout allowed work. The caller updates it
+	// with Step.CountBlocked and stores it.
 	Blocked policy.Clock
 
-	// Claimed: the claim was ours at the last look, as stored.
+	// Claimed means that this upgrade held the claim in the previous reconcile.
 	Claimed bool
-	// Rewrites counts how often something was written again that somebody else had taken off or changed, as stored. The
-	// caller adds one for each Step.Rewrites, and begins anew with Step.Starts.
+	// Rewrites counts the writes that were repeated because another client reverted them. The caller increments it for
+	// Step.Rewrites, resets it for Step.Starts, and stores it.
 	Rewrites int
-	// ChangedBy says who wrote there last, for people. It is needed from MaxRewrites on; empty: that is not known.
+	// ChangedBy describes the client that wrote last, if known. It is needed for the message once no rewrite is left.
 	ChangedBy string
 
-	// Reachable: the management cluster answers; ReachMessage says why not. Everything from Present on was read from it.
-	// A cluster that cannot be seen is not judged (law 14).
+	// Reachable means that the management cluster responds. Otherwise ReachMessage gives the cause, and the fields from Present
+	// onward, which are read from it, are not evaluated (invariant "Isolated outages").
 	Reachable    bool
 	ReachMessage string
-	// SilentSince is when the hub found that the management cluster does not answer, or is not ready. Zero: it has not
-	// found that, and a failed read alone does not say it.
+	// SilentSince is when the hub found the management cluster unreachable or not ready, or zero. A failed read alone does not
+	// set it.
 	SilentSince time.Time
-	// Access: the hub may write there. If it answers, ReachMessage says why not.
+	// Access means that the hub has write access. If it is false while Reachable is true, ReachMessage gives the cause.
 	Access bool
-	// Method of the upgrade.
+	// Method is the upgrade method.
 	Method method.Name
-	// Brief leaves policy.PartialUpgradeWarning out of messages.
+	// Brief omits policy.PartialUpgradeWarning from messages.
 	Brief bool
 	// Replaced selects method.Replace.
 	//
@@ -85,86 +84,84 @@ type Observation struct {
 	Replaced bool
 	// Replacement is set where Cluster API replaces the machines.
 	Replacement Replacement
-	// Together: Cluster API goes on with the pools by itself once it was asked for the control plane.
+	// Together means that Cluster API upgrades the pools automatically after the control plane.
 	Together bool
-	// Refused is why Cluster API would not accept what comes next, or could not do it; empty: it would, or was not asked.
+	// Refused explains why Cluster API would reject or fail to apply the next write. It is empty if the write is acceptable or
+	// was not checked.
 	Refused string
-	// ProviderAbsent: the existing controllers are to refresh machines there (refresh: Provider), and none is alive.
+	// ProviderAbsent means that refresh is Provider and the Canonical Kubernetes providers are not running.
 	ProviderAbsent bool
-	// EngineAbsent: the engine is to run there (engine: Agent), and none is alive.
+	// EngineAbsent means that engine is Agent and no engine is running in the management cluster.
 	EngineAbsent bool
 
-	// Present: the Cluster with this UID exists.
+	// Present means that the Cluster with this UID exists.
 	Present bool
-	// Deleting: it is being deleted. Paused: it, or its controllers, are told to stand still.
+	// Deleting means that the Cluster is being deleted, and Paused that its reconciliation is paused.
 	Deleting, Paused bool
-	// RefusedClass is its ClusterClass, where its policy refuses clusters with one. Empty: nothing is refused.
+	// RefusedClass is the name of the cluster's ClusterClass if the policy refuses clusters that have one.
 	RefusedClass string
-	// Claim on it.
-	Claim Claim
-	// Checks are the runs before and after this attempt to upgrade it.
-	Checks []policy.Check
-	// Deferral is what the cluster's owner asks for.
+	Claim        Claim
+	// Checks are the runs before and after this upgrade attempt.
+	Checks   []policy.Check
 	Deferral Deferral
-	// Health of the cluster as a whole.
+	// Health is the health of the cluster as a whole.
 	Health Verdict
 	// HealthNeedsAction means that it is unlikely to become healthy by itself: no machine of a pool has a Node, or a part of it is not
 	// supported.
 	HealthNeedsAction bool
-	// Evidence names the sources that have verified it, and what they do not cover.
+	// Evidence describes the sources that verified the cluster, and the gaps in their coverage.
 	Evidence string
-	// StartBefore is the permission on it now: no machine begins at or after it. Zero: none.
+	// StartBefore is the expiry of the current permission, or zero if there is none. No machine starts at or after it.
 	StartBefore time.Time
-	// Owners to upgrade, in any order.
+	// Owners are the node groups to upgrade, in any order.
 	Owners []Owner
-	// OtherKubelets are the kubelet versions of machines of no owner above, by role.
+	// OtherKubelets are the kubelet versions of the machines outside Owners, by role.
 	OtherKubelets map[Role][]string
-	// ForeignMachine is a machine that somebody else upgrades through the existing controllers; empty: none.
+	// ForeignMachine names a machine that another client is upgrading through the Canonical Kubernetes providers, if any.
 	ForeignMachine string
-	// ProviderOrders are what the owners of the cluster, also those above, tell the existing controllers.
+	// ProviderOrders are the provider annotations of all node groups, including those in Owners.
 	ProviderOrders []ProviderOrders
 }
 
-// ClaimState is whose claim stands on a Cluster.
+// ClaimState identifies who holds the claim on a Cluster.
 type ClaimState string
 
-// The states of a claim. The zero value is no claim.
+// These are the states of a claim.
 const (
-	// ClaimNone: nobody's, or void.
+	// ClaimNone means that there is no valid claim.
 	ClaimNone ClaimState = ""
-	// ClaimOurs: of this ClusterUpgrade.
+	// ClaimOurs means that this ClusterUpgrade holds the claim.
 	ClaimOurs ClaimState = "Ours"
-	// ClaimOther: of another one.
+	// ClaimOther means that another ClusterUpgrade holds the claim.
 	ClaimOther ClaimState = "Other"
 )
 
-// Claim is the claim on a Cluster (law 2).
+// Claim is a ClusterUpgrade's exclusive lock on a Cluster (invariant "One claim").
 type Claim struct {
-	// State tells whose it is.
 	State ClaimState
-	// By names the holder for people.
+	// By names the holder in messages.
 	By string
-	// Since is when it was taken.
+	// Since is when the claim was acquired.
 	Since time.Time
 }
 
 // Status is True, False or Unknown. The zero value is Unknown.
 type Status string
 
-// The statuses of a verdict.
+// These are the statuses of a Verdict.
 const (
 	True    Status = "True"
 	False   Status = "False"
 	Unknown Status = ""
 )
 
-// Verdict is a judgement with its reason. The zero value is Unknown.
+// Verdict is a status with an explanation. The zero value is Unknown.
 type Verdict struct {
-	// Status of the judgement. Any text but True and False counts as Unknown.
+	// Status counts as Unknown unless it is True or False.
 	Status Status
-	// Message says why it is not True.
+	// Message explains why the status is not True.
 	Message string
 }
 
-// Good reports whether the judgement is True.
+// Good reports whether the status is True.
 func (v Verdict) Good() bool { return v.Status == True }

@@ -12,81 +12,81 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Role of an owner.
+// Role is the role of a node group's machines.
 type Role string
 
-// The roles.
+// These are the roles of node groups.
 const (
-	// ControlPlane owns control plane machines.
+	// ControlPlane is the role of control plane machines.
 	ControlPlane Role = "ControlPlane"
-	// Workers owns worker machines.
+	// Workers is the role of worker machines.
 	Workers Role = "Workers"
-	// NoRole is that of no machine.
+	// NoRole matches no machine.
 	NoRole Role = "None"
 )
 
-// Owner is a node group with what it should become.
+// Owner is a node group (a control plane, MachineDeployment or MachinePool) with its upgrade target.
 type Owner struct {
-	// Kind and Name of the object; Role in its cluster.
+	// Kind and Name identify the object.
 	Kind, Name string
 	Role       Role
-	// Target text and Version that its machines should reach.
+	// Target is the target in text form, and Version is the Kubernetes version that the machines should reach.
 	Target, Version string
 	// SpecVersions are the versions in its spec and in the topology of its cluster, where new machines get them.
 	SpecVersions []string
 	// AnyPatch means that its provider chooses the patch version, whatever the target has.
 	AnyPatch bool
-	// Present, Deleting of the object.
+	// Present means that the object exists, and Deleting that it is being deleted.
 	Present, Deleting bool
 	// Gone means that it is a pool that was deleted or is being deleted, and needs no upgrade.
 	Gone bool
-	// Paused names the field or annotation with which somebody keeps it from being upgraded; empty: nobody does.
+	// Paused names the field or annotation that pauses the node group, if any.
 	Paused string
-	// Held: Cluster API is to replace no further machine of it, because an upgrade of ours said so. Released: it said so, and
-	// somebody else has taken that back.
+	// Held means that the hub has stopped Cluster API from replacing further machines. Released means that another client has
+	// removed that hold.
 	Held, Released bool
-	// HasVersion: the version for which Cluster API replaces its machines is in its own spec.
+	// HasVersion means that the target version of a replacement is in the node group's own spec.
 	HasVersion bool
 	// Replacement is set where Cluster API replaces its machines.
 	Replacement GroupReplacement
-	// To is what it is asked to upgrade to; HasTo tells present from absent.
+	// To is the target of the current upgrade request. HasTo distinguishes an empty request from none.
 	To    string
 	HasTo bool
-	// Ours: the holder on it is this ClusterUpgrade.
+	// Ours means that the holder annotation names this ClusterUpgrade.
 	Ours bool
-	// Finished: the engine says that it has reached its target.
+	// Finished means that the engine reports that the target is reached.
 	Finished bool
-	// PlanMatches: the plan on it is the one that would be written.
+	// PlanMatches means that the plan annotation has the desired value.
 	PlanMatches bool
-	// Replicas that it should have.
+	// Replicas is the desired number of machines.
 	Replicas int
-	// Machines that it has.
 	Machines []Machine
-	// Summary is set instead for a group that is verified as a whole.
+	// Summary is set instead of Machines for a group that is verified as a whole.
 	Summary *Summary
-	// Unverified says which source contradicts the target, or that none confirms it; empty if the evidence is sufficient.
+	// Unverified explains which source contradicts the target, or that none confirms it. It is empty if the evidence is
+	// sufficient.
 	Unverified string
-	// Health of the owner itself.
+	// Health is the health of the node group object itself.
 	Health Verdict
-	// RefreshAgain: each of its machines must be refreshed by this upgrade (refreshedAfter), and may still carry a release
-	// from before. The first GrantOwner for it ends that: the caller stores so before it carries that out.
+	// RefreshAgain means that this upgrade must refresh every machine (refreshedAfter), although some may have an earlier
+	// release annotation. The caller stores it as false before it applies the first GrantOwner.
 	RefreshAgain bool
-	// EngineError is what the engine says is wrong with it; empty: nothing.
+	// EngineError is the error that the engine reports for the node group, if any.
 	EngineError string
-	// EngineWaits is what the engine says that the owner waits for; empty: nothing.
+	// EngineWaits is the engine's reason for waiting, if any.
 	EngineWaits string
-	// GrantedAt is when it was last granted; zero: never.
+	// GrantedAt is when the upgrade of the node group was last requested, or zero if it never was.
 	GrantedAt time.Time
 	// Unconfirmed means that this write is not known to have taken effect: it was neither acknowledged nor observed. GrantedAt is
 	// stored before the write, which may then time out or be lost in a crash.
 	Unconfirmed bool
-	// MovedAt is when a machine of it last began or ended; zero: not known.
+	// MovedAt is when a machine last started or finished, if known.
 	MovedAt time.Time
 }
 
 // Summary is the state of a MachinePool or of a control plane without Nodes. Neither can be stopped once it has its version.
 type Summary struct {
-	// Versions are those that it runs.
+	// Versions are the running versions.
 	Versions []string
 	// Verified counts its replicas that have the target. It is less than all of them until Verdict is True.
 	Verified int
@@ -110,34 +110,34 @@ func (o Owner) Verified() int {
 // machinePool reports whether it is a pool that cannot be stopped.
 func (o Owner) machinePool() bool { return o.Role == Workers && o.Summary != nil }
 
-// ID is "Kind/Name", as Step.Owner names it.
+// ID returns "Kind/Name", as used in Step.Owner.
 func (o Owner) ID() string { return o.Kind + "/" + o.Name }
 
-// Machine is one machine of an owner.
+// Machine is one machine of a node group.
 type Machine struct {
-	// Name of the Machine.
 	Name string
-	// Proven is the judgement of the proof for this target (law 3).
+	// Proven is the result of verifying the machine against this target (invariant "Unknown is never success").
 	Proven Verdict
-	// InFlight: a refresh was sent for it and has not ended. Requested: it is asked to upgrade.
+	// InFlight means that a refresh was sent and has not finished. Requested means that the machine has an upgrade request.
 	InFlight, Requested bool
-	// EndsBy is when the attempt in flight is over at the latest; zero: not known.
+	// EndsBy is when the current attempt times out, if known.
 	EndsBy time.Time
-	// Preparing: it is requested, and its node is being drained, or its next attempt follows after a pause.
+	// Preparing means that the machine has a request, and is being drained or is backing off before its next attempt.
 	Preparing bool
-	// Quarantined: its attempts are used up. Attempts counts them, LastError is what the last one said.
+	// Quarantined means that the machine has exhausted its attempts. Attempts counts them, and LastError is the error of the
+	// last one.
 	Quarantined bool
 	Attempts    int
 	LastError   string
-	// Leftovers: marks that Settle would remove are on it.
+	// Leftovers means that the machine has annotations that Settle would remove.
 	Leftovers bool
-	// Created is when Cluster API made it to replace another one; zero: it did not.
+	// Created is when Cluster API created the machine as a replacement. It is zero for other machines.
 	Created time.Time
-	// Kubelet version, Architecture and Release that it shows.
+	// Kubelet, Architecture and Release are the observed kubelet version, architecture and release.
 	Kubelet, Architecture, Release string
 }
 
-// next is the owner whose turn it is. A pool that only lacks machines lets the others go first.
+// next returns the node group to upgrade next. A pool that only lacks machines yields to the others.
 func (all owners) next() (Owner, bool) {
 	unfinished := func(o Owner) bool { return !o.done() }
 	first, found := find(all, unfinished)
@@ -149,8 +149,8 @@ func (all owners) next() (Owner, bool) {
 	return first, found
 }
 
-// nextMachine is the machine to look at while none is in flight: one that failed, or the first that is not proven. Without
-// one it is the owner that is next.
+// nextMachine returns the machine to report while none is in progress: one that failed, or else the first unverified one. It
+// falls back to the ID of the next node group.
 func (all owners) nextMachine() string {
 	o, found := all.next()
 	if !found {
@@ -165,7 +165,7 @@ func (all owners) nextMachine() string {
 	return o.ID()
 }
 
-// lacksMachines: it is a pool that would be done if no machine was missing.
+// lacksMachines reports whether a pool is unfinished only because machines are missing.
 func (o Owner) lacksMachines() bool {
 	if o.Role != Workers || o.Summary != nil || len(o.Machines) >= o.Replicas {
 		return false
@@ -174,7 +174,7 @@ func (o Owner) lacksMachines() bool {
 	return o.done()
 }
 
-// done: all its machines are there and proven, and the engine has taken its target off.
+// done reports whether the node group is upgraded and the evidence confirms it.
 func (o Owner) done() bool { return o.Upgraded() && o.Unverified == "" }
 
 // Upgraded reports whether the method has nothing more to do for a node group. Only then is other evidence considered.
@@ -188,7 +188,7 @@ func (o Owner) Upgraded() bool {
 	return len(o.Machines) == o.Replicas && !o.has(func(m Machine) bool { return !m.Proven.Good() || m.InFlight || m.Requested })
 }
 
-// granted: what GrantOwner would write is there.
+// granted reports whether the node group already has everything that GrantOwner writes.
 func (o Owner) granted() bool {
 	return o.Ours && o.hasTarget() && (o.PlanMatches || !o.HasTo) && !o.Held
 }
@@ -206,8 +206,8 @@ func (o Owner) open() bool {
 // InProgress reports whether this upgrade has started a node group that is not done yet.
 func (o Owner) InProgress() bool { return o.Ours && o.open() }
 
-// needsRefresh: a machine of it must be refreshed once more, does not carry the target, or carries it with an older
-// kubelet (law 3).
+// needsRefresh reports whether a machine must be refreshed again, lacks the target release, or has it with a kubelet version
+// that does not match (invariant "Unknown is never success").
 func (o Owner) needsRefresh() bool {
 	want := o.Version
 	if o.AnyPatch {
@@ -216,20 +216,20 @@ func (o Owner) needsRefresh() bool {
 	return o.RefreshAgain || o.has(func(m Machine) bool { return m.Release != o.Target || !version.KubeletFits(m.Kubelet, want) })
 }
 
-// has reports whether a machine of it is so.
+// has reports whether any machine matches the predicate.
 func (o Owner) has(is func(Machine) bool) bool { return slices.ContainsFunc(o.Machines, is) }
 
 func (o Owner) inFlight() (Machine, bool) { return find(o.Machines, Machine.inFlight) }
 
 func (m Machine) inFlight() bool { return m.InFlight }
 
-// asked: it is asked to upgrade and has not begun.
+// asked reports whether the machine has an upgrade request and has not started.
 func (m Machine) asked() bool { return m.Requested && !m.InFlight }
 
-// owners are some owners of one cluster.
 type owners []Owner
 
-// inOrder are those to upgrade, in the order of their turn: the control plane, MachineDeployments and MachinePools, each by name.
+// inOrder returns the node groups to upgrade: the control plane, then MachineDeployments, then MachinePools, each sorted by
+// name.
 func (all owners) inOrder(order policy.Order) owners {
 	turn := make(owners, 0, len(all))
 	for _, o := range all {
@@ -250,7 +250,7 @@ func (all owners) inOrder(order policy.Order) owners {
 	return turn
 }
 
-// inFlight is the name of the first machine in flight; empty: none is.
+// inFlight returns the name of the first machine in progress, if any.
 func (all owners) inFlight() string {
 	for _, o := range all {
 		if m, found := o.inFlight(); found {
@@ -260,12 +260,12 @@ func (all owners) inFlight() string {
 	return ""
 }
 
-// quarantined is the first machine that used up its attempts, of an owner that we have granted.
+// quarantined returns the first machine that has exhausted its attempts in a node group that this upgrade has requested.
 func (all owners) quarantined() (Machine, bool) {
 	return all.ofOurs(func(m Machine) bool { return m.Quarantined })
 }
 
-// lastError is what the first machine that failed reports, of an owner that we have granted.
+// lastError returns the first machine error in a node group that this upgrade has requested.
 func (all owners) lastError() string {
 	if m, found := all.ofOurs(func(m Machine) bool { return m.LastError != "" }); found {
 		return m.Name + ": " + m.LastError
@@ -282,7 +282,7 @@ func (all owners) ofOurs(is func(Machine) bool) (Machine, bool) {
 	return Machine{}, false
 }
 
-// clearable are the machines that Settle clears.
+// clearable returns the machines whose annotations Settle removes.
 func (all owners) clearable() []string {
 	var names []string
 	for _, o := range all {
@@ -295,7 +295,7 @@ func (all owners) clearable() []string {
 	return names
 }
 
-// versions are the highest kubelet versions, by architecture.
+// versions returns the highest kubelet version of each architecture.
 func (all owners) versions() map[string]string {
 	versions := map[string]string{}
 	for _, o := range all {

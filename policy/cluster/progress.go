@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// Quiet is how long a granted owner may stand still before that is said.
+// Quiet is how long a requested node group may make no progress before that is reported.
 const Quiet = time.Minute
 
 func (inPlace) progress(s snapshot, o Owner) Step {
@@ -49,7 +49,7 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 		moved.UTC().Format(time.RFC3339))
 }
 
-// failedBefore says that a machine is tried again; empty: it is tried for the first time.
+// failedBefore returns a message suffix with the last error if the machine is being retried.
 func (m Machine) failedBefore() string {
 	if m.LastError == "" {
 		return ""
@@ -57,7 +57,7 @@ func (m Machine) failedBefore() string {
 	return " for its next attempt (" + m.LastError + ")"
 }
 
-// notProven is an owner whose machines all carry the target, and which is not done yet.
+// notProven returns the step of a node group that is not done although all its machines have the target release.
 func (o Owner) notProven() Step {
 	machine, busy := o.inFlight()
 	unproven, found := find(o.Machines, func(m Machine) bool { return !m.Proven.Good() })

@@ -5,17 +5,18 @@ package cluster
 
 import "github.com/windlass-dev/windlass/policy"
 
-// ProviderOrders are the annotations of an owner that the existing controllers obey: its `to` and, without one, its
-// release. They take every machine that lacks it back to it.
+// ProviderOrders are the annotations of a node group that the Canonical Kubernetes providers act on. The providers refresh
+// every machine to the requested target or, if there is none, to the group's release, even if that reverts the machine.
 type ProviderOrders struct {
-	// Owner that has them, as Owner.ID.
+	// Owner is the Owner.ID of the node group.
 	Owner string
-	// HasTo, Status and Release are what it has.
+	// HasTo, Status and Release reflect the request, status and release annotations.
 	HasTo           bool
 	Status, Release string
-	// Stale: one of its machines lacks the release, and would be taken back to it.
+	// Stale means that a machine lacks the release and would be reverted to it.
 	Stale bool
-	// Previous is the release that RetireOwner took off. CanReturn: each machine of the owner is proven at that release.
+	// Previous is the release that RetireOwner removed. CanReturn means that every machine of the node group is verified at that
+	// release.
 	Previous  string
 	CanReturn bool
 }
@@ -26,7 +27,7 @@ func (p ProviderOrders) stale() bool { return p.Stale }
 
 func (p ProviderOrders) returnable() bool { return p.CanReturn && p.Previous != "" && !p.present() }
 
-// retire takes these orders off their owner, instead of what step would do.
+// retire replaces the action of a step with the removal of these annotations.
 func (p ProviderOrders) retire(step Step) Step {
 	step.Action, step.Owner = RetireOwner, p.Owner
 	if p.Stale && !Final(step.Phase) {

@@ -45,7 +45,7 @@ func (m Machine) unhealthy() bool { return m.LastError != "" }
 // since the new target may be its fix.
 func (replacement) conflict(s snapshot) policy.Waiting {
 	if slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
-		return policy.Waiting{} // pools may depend on getting the version of the control plane
+		return policy.Waiting{} // Pools may depend on getting the version of the control plane.
 	}
 	for _, o := range s.all {
 		r := o.Replacement
@@ -71,7 +71,8 @@ func (replacement) unable(s snapshot) policy.Waiting {
 
 func (replacement) health(s snapshot) Verdict {
 	if next, found := s.turn.next(); found && next.Role == Workers {
-		return Verdict{Status: True} // Cluster API remediates no worker until its pool has the version of the control plane
+		// Cluster API remediates no worker until its pool has the version of the control plane.
+		return Verdict{Status: True}
 	}
 	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.RollsOut }) {
 		return s.Replacement.StableHealth
@@ -86,7 +87,7 @@ func (r replacement) start(s snapshot, o Owner) Step {
 	other, found := find(s.turn, func(other Owner) bool { return other.ID() != o.ID() && other.running() })
 	switch unhealthy := s.notHealthy(); {
 	case o.Role == Workers && s.Replacement.TopologyPending && o.Ours:
-		return s.Replacement.awaitTopology() // the control plane may be about to change
+		return s.Replacement.awaitTopology() // The control plane may be about to change.
 	case o.Role == Workers && found && !o.cannotWait():
 		return o.waitFor(other, s.all.inFlight())
 	case !o.Ours && unhealthy.Reason != "":
@@ -169,7 +170,8 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	}, true
 }
 
-// maxRewrites covers a cache that does not show the write yet. Its repetition then ends in a conflict, and is not counted.
+// maxRewrites allows for a stale cache that does not show the write yet. The repeated write then fails with a conflict and
+// is not counted.
 func (replacement) maxRewrites() int { return 1 }
 
 // explainStop names an unhealthy machine that Cluster API does not remediate while its pool waits.
@@ -191,7 +193,8 @@ func (replacement) suspend(s snapshot, during Step) (Step, bool) {
 	return s.refill(during)
 }
 
-// holdPool returns the step that holds the next pool. One that another client has released is left alone (invariant 16).
+// holdPool returns the step that holds the next pool. It skips a pool whose hold another client has removed
+// (invariant "Other clients are respected").
 func (s snapshot) holdPool(during Step, refills bool) (Step, bool) {
 	for _, o := range slices.Backward(s.turn) {
 		if s.holdable(o) && o.running() && !o.Replacement.Idle && !(refills && o.needsRefill()) {
@@ -223,10 +226,10 @@ func (o Owner) HasObsoleteHold() bool {
 	return o.Present && (o.Held || o.Released) && !r.HoldMustStay && !o.hasTarget() && (r.Idle || r.Spec == 0)
 }
 
-// awaitUnstoppable keeps the slot while Cluster API finishes what cannot be stopped, as long as it makes progress.
+// awaitUnstoppable keeps the slot while Cluster API finishes work that cannot be stopped, as long as it makes progress.
 func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
 	if b := s.Replacement.Blocker; b.Cause != "" && !b.Routine && b.Machine == "" {
-		return Step{}, false // no machine is being replaced
+		return Step{}, false // No machine is being replaced.
 	}
 	started := slices.DeleteFunc(slices.Clone(s.all), func(o Owner) bool { return o.GrantedAt.IsZero() })
 	if deadline := s.stopDeadline(); !deadline.IsZero() {
@@ -246,7 +249,7 @@ func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
 	return Step{}, false
 }
 
-// stopDeadline is how long a stopped upgrade waits for machines in progress; zero means without a limit.
+// stopDeadline returns when a stopped upgrade gives up waiting for machines in progress. Zero means never.
 func (s snapshot) stopDeadline() time.Time {
 	if s.ProgressDeadline <= 0 {
 		return time.Time{}

@@ -12,7 +12,8 @@ type Replacement struct {
 	TopologyPending bool
 	// PoolsCoOwned means that DisownPools is due.
 	PoolsCoOwned bool
-	// Reminder is added to messages once the version is written. It asks to undo what was needed only for that write.
+	// Reminder is added to messages once the version is written. It reminds the user to undo changes that only this write
+	// needed.
 	Reminder string
 	// StableHealth is the health of the cluster without machines that are being added or removed.
 	StableHealth Verdict
@@ -20,7 +21,7 @@ type Replacement struct {
 	Reverted string
 	// Obstruction is a control plane machine that must be deleted before Cluster API continues; empty if there is none.
 	Obstruction string
-	// Blocker is what Cluster API is waiting for.
+	// Blocker is the reason why Cluster API is waiting.
 	Blocker Blocker
 	// Hosted means that ProgressDeadline is that of a control plane without Nodes.
 	Hosted bool
@@ -32,7 +33,7 @@ type Replacement struct {
 
 // Blocker is a cause for which Cluster API makes no progress. The zero value means that none is known.
 type Blocker struct {
-	// Cause describes it, and Advice says how to remove it.
+	// Cause describes the problem, and Advice explains how to fix it.
 	Cause, Advice string
 	// Machine is the machine concerned, if there is one.
 	Machine string
@@ -65,10 +66,10 @@ type GroupReplacement struct {
 	StuckSince time.Time
 }
 
-// SpecState says how far a node group is on its way to the target.
+// SpecState is the progress of a node group toward the target.
 type SpecState uint8
 
-// The states. The zero value is that of in-place upgrades, which leave the spec alone.
+// These are the states of a spec. In-place upgrades do not change the spec and use the zero value.
 const (
 	// SpecOutdated means that the target is not written yet.
 	SpecOutdated SpecState = iota + 1

@@ -11,13 +11,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// MaxRewrites is how often in one upgrade something is written again that somebody else has taken off or changed.
+// MaxRewrites is how often an in-place upgrade repeats writes that another client has reverted.
 const MaxRewrites = 3
 
-// MayRewrite reports whether that may happen once more.
+// MayRewrite reports whether another reverted write may be repeated.
 func (o Observation) MayRewrite() bool { return o.Rewrites < o.rules().maxRewrites() }
 
-// respectOthers stops writing what somebody else takes off or changes each time, and says who that is (law 16).
+// respectOthers stops repeating a write that another client keeps reverting, and reports that client
+// (invariant "Other clients are respected").
 func (s snapshot) respectOthers(step Step) Step {
 	if s.Intent != policy.Run && s.Intent != policy.Hold || Final(step.Phase) || !s.rewrites(step) {
 		return step
@@ -31,13 +32,13 @@ func (s snapshot) respectOthers(step Step) Step {
 		text.Times(s.Rewrites+1), cmp.Or(s.ChangedBy, "its managed fields do not identify the client")))
 }
 
-// rewrites reports whether the action of a step writes something again that was there.
+// rewrites reports whether the action of a step repeats a write that was reverted.
 func (s snapshot) rewrites(step Step) bool {
 	granted := func(o Owner) bool { return !o.GrantedAt.IsZero() && !o.GrantedAt.Before(s.StartedAt) }
 	switch step.Action {
 	case TakeClaim:
 		return s.Claimed || s.Reason == policy.ReasonChangedByOther
-	case SetPermission: // which is written before the first grant, and again after the claim
+	case SetPermission: // The permission is written before the first request, and again after the claim.
 		return s.StartBefore.IsZero() && s.Claim.Since.Add(Quiet).Before(s.now) && slices.ContainsFunc(s.all, granted)
 	case GrantOwner:
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })

@@ -10,31 +10,32 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Action is what to write to the management cluster.
+// Action is a write to the management cluster.
 type Action string
 
-// The actions. Each is safe to repeat.
+// These are the actions of a Step. All are idempotent.
 const (
-	// None: nothing.
+	// None writes nothing.
 	None Action = "None"
-	// TakeClaim writes our claim on the Cluster, if no valid one is there.
+	// TakeClaim claims the Cluster, unless it has a valid claim.
 	TakeClaim Action = "TakeClaim"
-	// ReleaseClaim gives the cluster back.
+	// ReleaseClaim removes the claim.
 	ReleaseClaim Action = "ReleaseClaim"
-	// SetPermission writes until when machines may begin.
+	// SetPermission writes the start deadline for machines.
 	SetPermission Action = "SetPermission"
-	// GrantOwner writes target, plan and holder on an owner.
+	// GrantOwner requests the upgrade of a node group by writing its target, plan and holder.
 	GrantOwner Action = "GrantOwner"
-	// WithdrawOwner removes what GrantOwner wrote.
+	// WithdrawOwner revokes the request of GrantOwner. In a replacement, it holds the pool.
 	WithdrawOwner Action = "WithdrawOwner"
-	// ClearReleases takes the target's release off an owner and its machines, so that each is refreshed once more.
+	// ClearReleases removes the target's release annotation from a node group and its machines, so that each machine is
+	// refreshed again.
 	ClearReleases Action = "ClearReleases"
-	// RetireOwner takes off an owner what the existing controllers would obey. Store its release before.
+	// RetireOwner removes the ProviderOrders from a node group. The caller must store the release first.
 	RetireOwner Action = "RetireOwner"
-	// ReturnRelease gives an owner the release back that RetireOwner took off.
+	// ReturnRelease restores the release annotation that RetireOwner removed.
 	ReturnRelease Action = "ReturnRelease"
-	// Settle removes what is left of ours: plan and holder on owners, marks on machines that are not in flight, and the
-	// permission.
+	// Settle removes the hub's remaining annotations: the plan and holder of node groups, those on machines that are not in
+	// progress, and the permission.
 	Settle Action = "Settle"
 	// RefillPool removes the hold of a stopped pool, so that Cluster API replaces a machine that it has already deleted.
 	RefillPool Action = "RefillPool"
@@ -44,62 +45,62 @@ const (
 	DeleteMachine Action = "DeleteMachine"
 )
 
-// Step is the next thing to do for one cluster, and what to show meanwhile.
+// Step is the next action for a cluster and the status to report.
 type Step struct {
-	// Action to carry out now.
 	Action Action
-	// Owner that the action is about, as Owner.ID.
+	// Owner is the Owner.ID of the node group that the action applies to.
 	Owner string
-	// Machines that Settle clears, or that DeleteMachine deletes.
+	// Machines names the machines that Settle clears or DeleteMachine deletes.
 	Machines []string
-	// Until is the instant that SetPermission writes, in whole seconds.
+	// Until is the time that SetPermission writes, in whole seconds.
 	Until time.Time
 
 	// Checks is the point whose checks are to be evaluated now, if any.
 	Checks policy.CheckPoint
 
-	// Phase, Reason and Message of the cluster.
+	// Phase, Reason and Message are the status to report.
 	Phase           policy.ClusterPhase
 	Reason, Message string
-	// WaitUntil is when the wait ends by time alone; zero: by an event, or see NeedsPerson.
+	// WaitUntil is when the wait expires. It is zero if only an event or a user can end the wait.
 	WaitUntil time.Time
-	// NeedsPerson: it lasts until a person acts.
+	// NeedsPerson means that user action is required.
 	NeedsPerson bool
-	// CurrentMachine is the machine in flight, or the one that failed.
+	// CurrentMachine is the machine that is in progress or has failed.
 	CurrentMachine string
-	// NextMachine is the one to look at while there is none: it failed, is next or is not proven. Where only a machine is
-	// missing it is the owner that lacks it.
+	// NextMachine is the failed, next or unverified machine to report if CurrentMachine is empty. If a machine is only missing,
+	// it names the node group.
 	NextMachine string
 	// LastError is the last error that was reported.
 	LastError string
-	// Versions is the kubelet version reached per architecture, when Succeeded: the highest.
+	// Versions is the highest kubelet version of each architecture. It is set in the phase Succeeded.
 	Versions map[string]string
 
-	// WorkAllowed: the time of progressDeadline counts (see Observation.Worked).
+	// WorkAllowed means that time counts toward progressDeadline (see Observation.Worked).
 	WorkAllowed bool
-	// Blocked: no machine can begin for a reason that is the cluster's own (see Observation.Blocked).
+	// Blocked means that a cluster-specific reason prevents machines from starting (see Observation.Blocked).
 	Blocked bool
-	// DeferralCounts: the time counts for which a request of the cluster's owner is honoured. The caller stores the
-	// time of the first Step with it as Deferral.Since, and forgets it at the first without.
+	// DeferralCounts means that time counts toward Deferral.Max. The caller sets Deferral.Since at the first such Step, and
+	// clears it at the first Step without DeferralCounts.
 	DeferralCounts bool
-	// AllProven: every machine is proven, in this look.
+	// AllProven means that every machine is verified in this observation.
 	AllProven bool
-	// Starts: the action is the first write to this cluster. Store StartedAt before it is carried out (law 4).
+	// Starts means that the action is the first write to this cluster. The caller must store StartedAt before applying it
+	// (invariant "Intent before effect").
 	Starts bool
-	// Rewrites: the action writes again what somebody else has taken off or changed.
+	// Rewrites means that the action repeats a write that another client has reverted.
 	Rewrites bool
 	// Stopped means that the intent is not Run, and that no further machine can start.
 	Stopped bool
-	// Settled: nothing of ours is on the management cluster. A cluster that is Pending or Deferred has then not begun: the
-	// caller forgets StartedAt.
+	// Settled means that nothing of this upgrade is left in the management cluster. A Pending or Deferred cluster then counts as
+	// not started, and the caller clears StartedAt.
 	Settled bool
-	// Recheck is when to look again without an event; zero: never. Not after now: at once, when the action is carried
-	// out and the status written. For every instant before Recheck the step is the same.
+	// Recheck is when to reconcile again without an event, or zero for never. The step does not change before then. If it is not
+	// in the future, the caller reconciles as soon as it has applied the action and written the status.
 	Recheck time.Time
 }
 
-// CountBlocked keeps Observation.Blocked: it counts while the cluster is blocked, stands still while it is held or cannot be
-// seen, and begins anew once machines can begin.
+// CountBlocked returns the updated Observation.Blocked. The clock runs while the cluster is blocked, pauses while it is held
+// or unreachable, and resets once machines can start.
 func (s Step) CountBlocked(c policy.Clock, now time.Time) policy.Clock {
 	if !s.Blocked && s.Phase != policy.Holding {
 		return policy.Clock{}
@@ -107,7 +108,7 @@ func (s Step) CountBlocked(c policy.Clock, now time.Time) policy.Clock {
 	return c.Run(s.Blocked, now)
 }
 
-// Wait is how long to wait until Recheck: 0 without one, else at least a millisecond.
+// Wait returns the time until Recheck, which is at least a millisecond, or 0 if Recheck is not set.
 func (s Step) Wait(now time.Time) time.Duration {
 	if s.Recheck.IsZero() {
 		return 0
@@ -115,7 +116,7 @@ func (s Step) Wait(now time.Time) time.Duration {
 	return max(s.Recheck.Sub(now), time.Millisecond)
 }
 
-// String is one line for logs.
+// String summarizes the step in one log line.
 func (s Step) String() string {
 	text := fmt.Sprintf("%s(%s)", s.Phase, s.Reason)
 	if s.Action != None {
@@ -130,16 +131,15 @@ func (s Step) String() string {
 	return text
 }
 
-// progressing is a cluster on whose machines work goes on.
 func progressing(reason, format string, args ...any) Step {
 	return Step{Phase: policy.Progressing, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
-// waiting is a wait without an end of its own.
+// waiting returns a wait without an expiry.
 func waiting(reason, format string, args ...any) policy.Waiting {
 	return policy.Waiting{Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
-// Final reports whether a phase is never left again. Deferred is: the cluster goes back to Pending when the cause is
-// gone.
+// Final reports whether a phase is terminal. Deferred is not, because the cluster returns to Pending when the cause is
+// resolved.
 func Final(p policy.ClusterPhase) bool { return p.Ended() && p != policy.Deferred }

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// stop is why no further machine may begin in a cluster; zero: they may.
+// stop returns why no further machine may start, or the zero value if machines may start.
 func (s snapshot) stop() policy.Waiting {
 	var w policy.Waiting
 	switch {
@@ -21,13 +21,14 @@ func (s snapshot) stop() policy.Waiting {
 		w = waiting(policy.ReasonOnHold, "the rollout has stopped it: no further machine starts")
 	case s.windowEnded():
 		w = waiting(policy.ReasonWindowEnded, "no machine starts after %s", s.NotAfter.UTC().Format(time.RFC3339))
-	case s.begun: // before that, see obstacle
+	case s.begun: // Before the start, startBlocker handles the deferral.
 		w = s.Deferral.wait(s.now, s.WaveOpen)
 	}
 	return s.rules().explainStop(s, w)
 }
 
-// firstWrite returns a write that precedes every wait: one that stops machines, or that lets go of a node group that is being deleted.
+// firstWrite returns a write that precedes every wait: one that stops machines, or that releases a node group that is being
+// deleted.
 func (s snapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 	if s.Claim.State != ClaimOurs {
 		return Step{}, false
@@ -44,5 +45,5 @@ func (s snapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 	return s.letGo(during)
 }
 
-// windowEnded: the time in which machines may begin is over.
+// windowEnded reports whether the start deadline for machines has passed.
 func (s snapshot) windowEnded() bool { return !s.NotAfter.IsZero() && !s.now.Before(s.NotAfter) }

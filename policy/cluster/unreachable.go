@@ -10,28 +10,28 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// BeforeStart is what becomes of a cluster to which nothing was granted, when its management cluster does not answer.
+// BeforeStart selects how a cluster that has not started is handled while its management cluster is unreachable.
 type BeforeStart string
 
-// The answers. The zero value is BeforeStartCatchUp.
+// These are the valid values. The zero value means BeforeStartCatchUp.
 const (
-	// BeforeStartCatchUp defers it.
+	// BeforeStartCatchUp defers the cluster.
 	BeforeStartCatchUp BeforeStart = "CatchUp"
-	// BeforeStartWait lets its wave wait for it.
+	// BeforeStartWait makes the wave wait for the cluster.
 	BeforeStartWait BeforeStart = "Wait"
-	// BeforeStartFail fails it after FailAfter in an open wave.
+	// BeforeStartFail fails the cluster after FailAfter, if its wave is open.
 	BeforeStartFail BeforeStart = "Fail"
 )
 
 const (
-	// DeferAfter is how long a management cluster must be silent before a cluster is deferred for that: a hub that starts
-	// has not connected to it yet.
+	// DeferAfter is how long a management cluster must be unreachable before its clusters are deferred. It gives a restarted hub
+	// time to connect.
 	DeferAfter = 30 * time.Second
-	// FailAfter is how long it must be silent before a cluster fails for that.
+	// FailAfter is how long a management cluster must be unreachable before BeforeStartFail applies.
 	FailAfter = 10 * time.Minute
 )
 
-// unavailable is a cluster that cannot be seen, is gone, or may not be written to now.
+// unavailable returns the step of a cluster that is unreachable, read-only, deleted or claimed by another upgrade.
 func (s snapshot) unavailable() (Step, bool) {
 	ended := Final(s.Phase)
 	var w policy.Waiting
@@ -57,14 +57,15 @@ func (s snapshot) unavailable() (Step, bool) {
 	return s.wait(w), true
 }
 
-// unreachable is a cluster whose management cluster does not answer. One that is half-way is not judged (law 14).
+// unreachable returns the step of a cluster whose management cluster is unreachable. An upgrade in progress neither fails
+// nor is deferred (invariant "Isolated outages").
 func (s snapshot) unreachable() Step {
 	w := waiting(policy.ReasonMemberUnreachable, "%s", cmp.Or(s.ReachMessage, "the management cluster is unreachable"))
 	fails, limit := s.BeforeStart == BeforeStartFail, s.SilentSince.Add(DeferAfter)
 	if fails {
 		limit = s.SilentSince.Add(FailAfter)
 	}
-	deferred := !fails && s.Phase == policy.Deferred && s.Reason == policy.ReasonMemberUnreachable // and stays so
+	deferred := !fails && s.Phase == policy.Deferred && s.Reason == policy.ReasonMemberUnreachable // It stays deferred.
 	switch {
 	case Final(s.Phase):
 		return s.stored(false)

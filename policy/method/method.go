@@ -8,7 +8,7 @@ package method
 // Name identifies a method. The zero value is InPlace.
 type Name uint8
 
-// The methods.
+// These are the upgrade methods.
 const (
 	// InPlace refreshes the Kubernetes snap on each machine.
 	InPlace Name = iota
@@ -18,7 +18,7 @@ const (
 
 // Traits are the properties of a method that other packages depend on.
 type Traits struct {
-	// Deprecated: these only tell the methods apart. Use the trait that the code depends on.
+	// Deprecated: these fields only distinguish the methods. Use the trait that the code depends on.
 	UsesEngine, CreatesMachines bool
 	// NeedsPermission means that machines start only within a permission that the hub renews. Otherwise the upgrade continues until
 	// the hub stops it, even while the hub is down.
@@ -47,7 +47,7 @@ func (n Name) Traits() Traits {
 	}[n]
 }
 
-// Of returns the method that a flag of a released type stands for.
+// Of converts the boolean with which released types select a method.
 func Of(replacesMachines bool) Name {
 	if replacesMachines {
 		return Replace

@@ -27,10 +27,10 @@ const (
 	SkewTooWide Refusal = "SkewTooWide"
 )
 
-// Carried says how many of the machines to upgrade were last refreshed to this same target.
+// Carried indicates how many of the machines to upgrade were last refreshed to the same target.
 type Carried string
 
-// The zero value means that it is not known.
+// These are the values of Carried. The zero value means unknown.
 const (
 	CarriedUnknown Carried = ""
 	CarriedByNone  Carried = "None"
@@ -47,7 +47,7 @@ type Move struct {
 	Exact bool
 	// Carried is needed for a channel. If no machine was refreshed to it before, newer patches did not come from it.
 	Carried Carried
-	// ControlPlane and Workers are the different versions that they run.
+	// ControlPlane and Workers are the distinct versions that each role runs.
 	ControlPlane, Workers []string
 	// KeepControlPlane and KeepWorkers are true for machines that are not upgraded.
 	KeepControlPlane, KeepWorkers bool
@@ -55,18 +55,18 @@ type Move struct {
 	AllowMinor bool
 }
 
-// Result says whether a move is allowed.
+// Result is the outcome of Move.Check.
 type Result struct {
-	// Refusal is why it is not allowed; Message explains it and says what to do.
+	// Refusal is set if the move is not allowed. Message then gives the cause and the next step.
 	Refusal Refusal
 	Message string
 	// Minor is true if a machine gets another minor version.
 	Minor bool
-	// Skew is a message if workers are newer than their control plane already. That forbids no move.
+	// Skew is a warning that workers are already newer than their control plane. It does not prevent the move.
 	Skew string
 }
 
-// Check decides whether a move is allowed (law 19). It returns an error if one of the versions cannot be read.
+// Check decides whether a move is allowed (invariant "Version safety"). It returns an error if a version cannot be parsed.
 func (m Move) Check() (Result, error) {
 	target, err := Parse(m.Target)
 	if err != nil {
@@ -102,7 +102,7 @@ func (m Move) Check() (Result, error) {
 	return Result{Minor: minor, Skew: currentSkew(controlPlane, workers)}, nil
 }
 
-// currentSkew says that workers are newer than the control plane already, or nothing. The slices are sorted.
+// currentSkew returns a warning if workers are already newer than the control plane. The slices must be sorted.
 func currentSkew(controlPlane, workers []Version) string {
 	if len(controlPlane) == 0 || len(workers) == 0 {
 		return ""
@@ -154,10 +154,10 @@ func (m Move) checkSkew(controlPlane, workers []Version, target Version) Result 
 	return Result{}
 }
 
-// stepsOfControlPlane lists the rollouts that bring a control plane to the target, minor by minor. If its workers
-// are too old for the first of them, they come up to the control plane before it.
+// stepsOfControlPlane lists the rollouts that upgrade a control plane to the target, one minor version at a time. Workers
+// that are too old for the first step are first upgraded to the control plane's version.
 func stepsOfControlPlane(controlPlane Version, workers []Version, target Version) string {
-	const most = 50 // a control plane that is further behind was probably misread
+	const most = 50 // A larger gap probably indicates a wrong version.
 	count := target.Minors(controlPlane)
 	if count > most || controlPlane.number.Major() != target.number.Major() {
 		return ""

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package version compares Kubernetes versions and decides which upgrades between them are allowed (law 19 of
-// docs/laws.md). Only SpecFits compares build metadata and vendor suffixes ("v1.33.9-gke.1"). A Kubernetes pre-release (alpha,
-// beta, rc) is older than its release. Plans and proofs use the same functions, so that what a plan calls upgraded is
-// also proven.
+// Package version compares Kubernetes versions and decides which upgrades between them are allowed
+// (invariant "Version safety"). Build metadata and vendor suffixes ("v1.33.9-gke.1") are ignored unless a function documents
+// otherwise. A Kubernetes pre-release (alpha, beta, rc) is older than its release. Planning and verification use the same
+// functions, so they agree on which machines are upgraded.
 package version
 
 import (
@@ -22,12 +22,11 @@ type Version struct {
 	number *semver.Version
 	// minorOnly is true for a version without a patch, such as "v1.33".
 	minorOnly bool
-	// build is what a vendor has appended, such as "+rke2r1".
+	// build is the vendor suffix, such as "+rke2r1".
 	text, build string
 }
 
-// numbers matches major, minor and, if there is one, patch; then the suffix of a Kubernetes pre-release. Vendors write
-// anything after them.
+// numbers captures the major, minor and optional patch version, the Kubernetes pre-release, and an arbitrary vendor suffix.
 var numbers = regexp.MustCompile(`^v?((?:0|[1-9][0-9]*)\.[0-9]+(\.[0-9]+)?)(-(?:alpha|beta|rc)[0-9A-Za-z.-]*)?(.*)$`)
 
 // oldestPreRelease is the suffix that is older than all others.
@@ -35,7 +34,7 @@ const oldestPreRelease = "-0"
 
 // Parse reads a version such as "v1.33.9", "1.33.9-rc.0", "v1.33.9+k8s1" or "v1.33".
 func Parse(text string) (Version, error) {
-	if !strings.ContainsAny(text, "-+") { // the usual form needs no regular expression, which is slow
+	if !strings.ContainsAny(text, "-+") { // Avoid the slow regular expression for the common form.
 		if number, err := semver.StrictNewVersion(strings.TrimPrefix(text, "v")); err == nil {
 			return Version{number: number, text: text}, nil
 		}
@@ -45,7 +44,7 @@ func Parse(text string) (Version, error) {
 		return Version{}, fmt.Errorf("%q is not a Kubernetes version; write for example v1.33.9 or v1.33", text)
 	}
 	number, err := semver.NewVersion(found[1] + found[3])
-	if err != nil && found[3] != "" { // such as "-rc.01": it must not count as the release
+	if err != nil && found[3] != "" { // An invalid pre-release such as "-rc.01" must not count as the release.
 		number, err = semver.NewVersion(found[1] + oldestPreRelease)
 	}
 	if err != nil {
@@ -57,7 +56,7 @@ func Parse(text string) (Version, error) {
 // String returns the text that was parsed.
 func (v Version) String() string { return v.text }
 
-// Build returns what a vendor has appended, such as "+rke2r1".
+// Build returns the vendor suffix, such as "+rke2r1".
 func (v Version) Build() string { return v.build }
 
 // Compare returns -1, 0 or 1 if v is older than, the same as or newer than other. If one of them has no patch, only
@@ -83,15 +82,15 @@ func parseBoth(a, b string) (left, right Version, ok bool) {
 	return left, right, errLeft == nil && errRight == nil
 }
 
-// Fits reports whether a kubelet has the minor version of want and is not older than want. If want has no patch, any
-// patch fits. If want is empty, any readable version fits. A version that cannot be read never fits (law 3).
+// Fits reports whether a kubelet has the minor version of want and is not older than want. If want has no patch, any patch
+// fits. If want is empty, any valid version fits. An invalid version never fits (invariant "Unknown is never success").
 func Fits(kubelet, want string) bool {
 	if want == "" {
 		_, err := Parse(kubelet)
 		return err == nil
 	}
 	got, least, ok := parseBoth(kubelet, want)
-	if !ok || got.minorOnly && !least.minorOnly { // without a patch it could be older
+	if !ok || got.minorOnly && !least.minorOnly { // A version without a patch could be older.
 		return false
 	}
 	return got.Minors(least) == 0 && got.Compare(least) >= 0
@@ -104,7 +103,7 @@ func SpecFits(spec, want string) bool {
 	if fits := Fits(spec, want); !fits || least.build == "" || got.Compare(least) > 0 {
 		return fits
 	}
-	if got.build == "" { // k0s then installs its first build
+	if got.build == "" { // Without a build, k0s installs its first one.
 		return strings.TrimLeft(least.build, "+-") == "k0s.0"
 	}
 	name, numbers := splitBuild(got.build)
@@ -128,7 +127,7 @@ func SameDistribution(a, b string) bool {
 	return ok && leftName == rightName
 }
 
-// MinorOf returns a version without its patch, or the text if it is no version.
+// MinorOf returns a version without its patch. Text that is not a version is returned unchanged.
 func MinorOf(text string) string {
 	if v, err := Parse(text); err == nil {
 		return v.Minor(0)
