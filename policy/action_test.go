@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// inPhases are fleets of one canary c0, and a wave of c1, c2 and c3, by the phase of their rollout.
+// inPhases returns a fleet for each rollout phase. Each has the canary c0 and a wave of c1, c2 and c3.
 func inPhases() map[policy.Phase]policy.Fleet {
 	began := sets(done, "Run Progressing")
 	all := sets(done, done, done, done)
@@ -31,8 +31,8 @@ func inPhases() map[policy.Phase]policy.Fleet {
 	}
 }
 
-// TestWhichActionsAreRefused holds the table of verbs and phases of docs/spec/rolloutactions.md.
-func TestWhichActionsAreRefused(t *testing.T) {
+// This test mirrors the table of verbs and phases in docs/spec/rolloutactions.md.
+func TestActionsAreAcceptedOnlyInTheirPhases(t *testing.T) {
 	const planning, awaiting, progressing, paused, halted, succeeded, cancelled = policy.PhasePlanning,
 		policy.PhaseAwaitingApproval, policy.PhaseProgressing, policy.PhasePaused, policy.PhaseHalted, policy.PhaseSucceeded,
 		policy.PhaseCancelled
@@ -40,11 +40,11 @@ func TestWhichActionsAreRefused(t *testing.T) {
 		clusters string
 		done     []policy.Phase
 	}{
-		policy.VerbRetry:      {"c1", []policy.Phase{halted}}, // in the others it has not failed
+		policy.VerbRetry:      {"c1", []policy.Phase{halted}}, // In the other phases, c1 has not failed.
 		policy.VerbSkip:       {"c3", []policy.Phase{awaiting, progressing, paused, halted}},
 		policy.VerbResume:     {"", []policy.Phase{halted}},
 		policy.VerbCancel:     {"", []policy.Phase{planning, awaiting, progressing, paused, halted, succeeded, cancelled}},
-		policy.VerbPromote:    {"", nil}, // nothing soaks
+		policy.VerbPromote:    {"", nil}, // No wave is soaking.
 		policy.VerbRestart:    {"", []policy.Phase{succeeded, cancelled}},
 		policy.VerbUpgradeNow: {"c3", []policy.Phase{awaiting, progressing, paused}},
 	} {
@@ -69,7 +69,7 @@ func TestWhichActionsAreRefused(t *testing.T) {
 	}
 }
 
-func TestAnActionNamesClustersThatItCanBeAbout(t *testing.T) {
+func TestActionValidatesItsClusters(t *testing.T) {
 	f := build(fleet(2, 3), sets(done, "Run Progressing"))
 	for name, c := range map[string]struct {
 		verb     policy.Verb
@@ -101,8 +101,8 @@ func TestAnActionNamesClustersThatItCanBeAbout(t *testing.T) {
 	}
 }
 
-// TestAnActionThatWasHalfDoneDoesTheRest: the hub has stopped after the first of two clusters.
-func TestAnActionThatWasHalfDoneDoesTheRest(t *testing.T) {
+// The hub restarted after it applied the action to the first cluster.
+func TestPartlyAppliedActionIsCompleted(t *testing.T) {
 	failed := "Withdraw Failed settled"
 	f := build(fleet(1, 3), sets(done, "Wait Pending", failed, "Run Succeeded settled"), func(f *policy.Fleet) {
 		f.Clusters[1].Action, f.Clusters[1].Retries = "again", 1
@@ -117,7 +117,7 @@ func TestAnActionThatWasHalfDoneDoesTheRest(t *testing.T) {
 	}
 }
 
-// intents are those that a decision writes.
+// intents returns the changed intents of a decision by cluster ID.
 func intents(d policy.Decision) map[string]policy.Intent {
 	all := map[string]policy.Intent{}
 	for _, change := range d.Intents {
@@ -126,8 +126,8 @@ func intents(d policy.Decision) map[string]policy.Intent {
 	return all
 }
 
-// TestOnlyWhatIsTriedAgainRunsInAHaltedRollout, and it continues by itself when that has succeeded.
-func TestOnlyWhatIsTriedAgainRunsInAHaltedRollout(t *testing.T) {
+// The rollout continues automatically once the retry has succeeded.
+func TestHaltedRolloutRunsOnlyRetriedClusters(t *testing.T) {
 	failed := "Withdraw Failed settled"
 	halted := func(f *policy.Fleet) { f.Stopped, f.StoppedReason = policy.PhaseHalted, policy.ReasonRetrying }
 	again := func(f *policy.Fleet) { f.Clusters[1].Retries = 1 }
@@ -137,12 +137,12 @@ func TestOnlyWhatIsTriedAgainRunsInAHaltedRollout(t *testing.T) {
 		reason string
 		writes map[string]policy.Intent
 	}{
-		"it begins":               {sets(done, "Wait Pending"), policy.PhaseHalted, policy.ReasonRetrying, map[string]policy.Intent{"c1": policy.Run}},
-		"it goes on":              {sets(done, "Run Progressing"), policy.PhaseHalted, policy.ReasonRetrying, nil},
-		"another one in flight":   {sets(done, "Wait Pending", "Run Progressing"), policy.PhaseHalted, policy.ReasonRetrying, map[string]policy.Intent{"c2": policy.Hold}},
-		"it has succeeded":        {sets(done, done), policy.PhaseProgressing, policy.ReasonProgressing, map[string]policy.Intent{"c2": policy.Run}},
-		"it has failed once more": {sets(done, failed), policy.PhaseHalted, policy.ReasonFailureBudgetExceeded, nil},
-		"another one has failed":  {sets(done, done, failed), policy.PhaseHalted, policy.ReasonFailureBudgetExceeded, nil},
+		"the retry starts":               {sets(done, "Wait Pending"), policy.PhaseHalted, policy.ReasonRetrying, map[string]policy.Intent{"c1": policy.Run}},
+		"the retry continues":            {sets(done, "Run Progressing"), policy.PhaseHalted, policy.ReasonRetrying, nil},
+		"another cluster is in progress": {sets(done, "Wait Pending", "Run Progressing"), policy.PhaseHalted, policy.ReasonRetrying, map[string]policy.Intent{"c2": policy.Hold}},
+		"it has succeeded":               {sets(done, done), policy.PhaseProgressing, policy.ReasonProgressing, map[string]policy.Intent{"c2": policy.Run}},
+		"it has failed once more":        {sets(done, failed), policy.PhaseHalted, policy.ReasonFailureBudgetExceeded, nil},
+		"another one has failed":         {sets(done, done, failed), policy.PhaseHalted, policy.ReasonFailureBudgetExceeded, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := policy.Decide(build(fleet(1, 3), c.state, halted, again), noon)
@@ -156,7 +156,7 @@ func TestOnlyWhatIsTriedAgainRunsInAHaltedRollout(t *testing.T) {
 	}
 }
 
-func TestLaw22_APauseStopsWhatIsTriedAgainInAHaltedRollout(t *testing.T) {
+func TestPauseStopsRetriedClustersInHaltedRollout(t *testing.T) {
 	retrying := func(f *policy.Fleet) {
 		f.Stopped, f.StoppedReason, f.Clusters[1].Retries = policy.PhaseHalted, policy.ReasonRetrying, 1
 	}
@@ -176,8 +176,7 @@ func TestLaw22_APauseStopsWhatIsTriedAgainInAHaltedRollout(t *testing.T) {
 	}
 }
 
-// TestWhatHappenedBeforeAPersonContinuedNoLongerHalts, and what happens later does.
-func TestWhatHappenedBeforeAPersonContinuedNoLongerHalts(t *testing.T) {
+func TestOnlyFailuresAfterResumeHaltTheRollout(t *testing.T) {
 	failed, gone := "Withdraw Failed settled", "Withdraw Removed settled"
 	for name, c := range map[string]struct {
 		state func(*policy.Fleet)
@@ -204,8 +203,8 @@ func TestWhatHappenedBeforeAPersonContinuedNoLongerHalts(t *testing.T) {
 	}
 }
 
-// TestTheVersionThatAPersonAcceptedIsProven: after a channel has moved, the other clusters end on the new version.
-func TestTheVersionThatAPersonAcceptedIsProven(t *testing.T) {
+// After a channel has moved, the remaining clusters reach the new version.
+func TestResumeAcceptsTheMovedVersionAsVerified(t *testing.T) {
 	f := build(fleet(1, 3), sets(done, "Run Succeeded settled v1.33.10", "Run Succeeded settled v1.33.10"), func(f *policy.Fleet) {
 		f.Clusters[0].EndedAt, f.Clusters[1].EndedAt = noon.Add(-time.Hour), noon.Add(-time.Minute)
 		f.Clusters[2].EndedAt, f.ResumedAt = noon.Add(time.Minute), noon
@@ -216,11 +215,11 @@ func TestTheVersionThatAPersonAcceptedIsProven(t *testing.T) {
 	}
 }
 
-func TestAClusterThatAPersonLeavesOutIsTakenBackAndNotWaitedFor(t *testing.T) {
+func TestSkippedClusterIsWithdrawnAndDoesNotBlockItsWave(t *testing.T) {
 	skip := func(f *policy.Fleet) { f.Clusters[1].Skip = true }
 	for name, c := range map[string]struct{ is, want string }{
-		"not begun": {"Wait Pending", "Withdraw"}, "deferred": {"Wait Deferred", "Withdraw"},
-		"in flight": {"Run Progressing", "Withdraw"}, "done": {done, ""},
+		"not started": {"Wait Pending", "Withdraw"}, "deferred": {"Wait Deferred", "Withdraw"},
+		"in progress": {"Run Progressing", "Withdraw"}, "done": {done, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := policy.Decide(build(fleet(1, 3), sets(done, c.is), skip), noon)
@@ -239,8 +238,8 @@ func TestAClusterThatAPersonLeavesOutIsTakenBackAndNotWaitedFor(t *testing.T) {
 	}
 }
 
-// TestAnUrgentClusterIsNextWhateverItsWave: c3 is of the second wave, and the first has begun nothing yet.
-func TestAnUrgentClusterIsNextWhateverItsWave(t *testing.T) {
+// Cluster c3 belongs to the second wave, and the first wave has not started.
+func TestUpgradeNowStartsClusterRegardlessOfItsWave(t *testing.T) {
 	urgent := func(until time.Duration) func(*policy.Fleet) {
 		return func(f *policy.Fleet) { f.Clusters[3].Urgent = &policy.Urgent{Until: noon.Add(until)} }
 	}
@@ -251,7 +250,7 @@ func TestAnUrgentClusterIsNextWhateverItsWave(t *testing.T) {
 		f    policy.Fleet
 		want policy.Intent
 	}{
-		"before the wave of its turn":     {build(fleet(1, 2, 1), sets(done), urgent(time.Hour)), policy.Run},
+		"before its wave":                 {build(fleet(1, 2, 1), sets(done), urgent(time.Hour)), policy.Run},
 		"its time is over":                {build(fleet(1, 2, 1), sets(done), urgent(0)), ""},
 		"the canaries are upgraded first": {build(fleet(1, 2, 1), urgent(time.Hour)), ""},
 		"no slot is free":                 {build(fleet(1, 2, 1), sets(done, "Run Progressing"), urgent(time.Hour)), ""},
@@ -279,8 +278,7 @@ func TestAnUrgentClusterIsNextWhateverItsWave(t *testing.T) {
 	}
 }
 
-// TestAClusterThatAFreezeStoppedHalfWayGoesOn when a person wants that, and no other does.
-func TestAClusterThatAFreezeStoppedHalfWayGoesOn(t *testing.T) {
+func TestUpgradeNowContinuesOnlyTheNamedFrozenCluster(t *testing.T) {
 	f := build(fleet(1, 2), sets(done, "Hold Holding", "Hold Holding"), func(f *policy.Fleet) {
 		f.Freezes = []policy.Freeze{{Name: "stop", All: true}}
 	})
@@ -294,8 +292,8 @@ func TestAClusterThatAFreezeStoppedHalfWayGoesOn(t *testing.T) {
 	}
 }
 
-// TestC154_OneClusterIsUpgradedOutsideItsWindow: not the others, not for longer than was asked, and only if it is healthy.
-func TestC154_OneClusterIsUpgradedOutsideItsWindow(t *testing.T) {
+// The bypass applies only to the named cluster, only until it expires, and only if the cluster is healthy.
+func TestUpgradeNowCanBypassMaintenanceWindows(t *testing.T) {
 	outside := func(f *policy.Fleet) {
 		for i := range f.Clusters {
 			f.Clusters[i].Calendars = []string{"a calendar that does not exist"}
@@ -308,9 +306,9 @@ func TestC154_OneClusterIsUpgradedOutsideItsWindow(t *testing.T) {
 		now  time.Time
 		want map[string]policy.Intent
 	}{
-		"it begins, and it alone":   {build(fleet(1, 3), sets(done), outside), noon, map[string]policy.Intent{"c2": policy.Run}},
-		"its time is over":          {build(fleet(1, 3), sets(done), outside), noon.Add(2 * time.Hour), nil},
-		"a machine of it is broken": {build(fleet(1, 3), sets(done), outside, unhealthy), noon, nil},
+		"only the named cluster starts": {build(fleet(1, 3), sets(done), outside), noon, map[string]policy.Intent{"c2": policy.Run}},
+		"its time is over":              {build(fleet(1, 3), sets(done), outside), noon.Add(2 * time.Hour), nil},
+		"a machine of it is broken":     {build(fleet(1, 3), sets(done), outside, unhealthy), noon, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := policy.Decide(c.f, c.now)
@@ -321,8 +319,7 @@ func TestC154_OneClusterIsUpgradedOutsideItsWindow(t *testing.T) {
 	}
 }
 
-// TestTheSoakGoesOnWhenAnUrgentClusterOfALaterWaveHasBegun: only a wave that begins in its turn ends the soak before it.
-func TestTheSoakGoesOnWhenAnUrgentClusterOfALaterWaveHasBegun(t *testing.T) {
+func TestUpgradeNowInLaterWaveDoesNotEndTheSoak(t *testing.T) {
 	f := build(fleet(1, 2), sets(done, "", "Run Progressing"), inWave(0, func(w *policy.Wave) { w.Soak = time.Hour }),
 		func(f *policy.Fleet) {
 			f.Clusters[0].EndedAt, f.Clusters[0].Health = noon.Add(-time.Minute), policy.Healthy
@@ -333,8 +330,8 @@ func TestTheSoakGoesOnWhenAnUrgentClusterOfALaterWaveHasBegun(t *testing.T) {
 	}
 }
 
-// TestAWaveIsNotCompleteBeforeItsTurn: the only cluster that is not deferred was upgraded while the wave before soaks.
-func TestAWaveIsNotCompleteBeforeItsTurn(t *testing.T) {
+// UpgradeNow has already upgraded the only cluster of the wave that is not deferred.
+func TestWaveDoesNotCompleteWhileEarlierWaveSoaks(t *testing.T) {
 	soak := inWave(0, func(w *policy.Wave) { w.Soak = time.Hour })
 	f := build(fleet(1, 2), sets(done, "Wait Deferred", done), soak, func(f *policy.Fleet) {
 		f.Clusters[0].EndedAt, f.Clusters[0].Health = noon, policy.Healthy
@@ -348,8 +345,7 @@ func TestAWaveIsNotCompleteBeforeItsTurn(t *testing.T) {
 	}
 }
 
-// TestPromoteEndsTheSoakThatRuns, and names a cluster that is not healthy.
-func TestPromoteEndsTheSoakThatRuns(t *testing.T) {
+func TestPromoteEndsTheSoakAndNamesUnhealthyCluster(t *testing.T) {
 	f := build(fleet(1, 2), sets(done), inWave(0, func(w *policy.Wave) { w.Soak = time.Hour }), func(f *policy.Fleet) {
 		f.Clusters[0].EndedAt, f.Clusters[0].Health = noon, policy.Unhealthy
 	})
@@ -363,8 +359,8 @@ func TestPromoteEndsTheSoakThatRuns(t *testing.T) {
 	}
 }
 
-// TestAnEndedRolloutHasNothingLeftOnMembersThatAnswer. A silent member delays the end for the grace at most.
-func TestAnEndedRolloutHasNothingLeftOnMembersThatAnswer(t *testing.T) {
+// An unreachable management cluster delays the end by at most the grace period.
+func TestRolloutEndsOnceReachableClustersAreCleanedUp(t *testing.T) {
 	cancelled := func(f *policy.Fleet) { f.Stopped, f.Unreachable.Grace = policy.PhaseCancelled, 10*time.Minute }
 	silent := func(since time.Time) func(*policy.Fleet) {
 		return func(f *policy.Fleet) { f.Members["a"] = policy.Member{Since: since, Upgrade: true} }
@@ -373,11 +369,11 @@ func TestAnEndedRolloutHasNothingLeftOnMembersThatAnswer(t *testing.T) {
 		state func(*policy.Fleet)
 		want  bool
 	}{
-		"nothing has begun":             {with(), true},
-		"a machine finishes":            {sets(done, "Withdraw Holding"), false},
-		"all is taken back":             {sets(done, "Withdraw Skipped settled"), true},
-		"a member is silent":            {with(sets(done, "Withdraw Holding"), silent(noon.Add(-time.Minute))), false},
-		"a member is silent for longer": {with(sets(done, "Withdraw Holding"), silent(noon.Add(-time.Hour))), true},
+		"nothing has started":                 {with(), true},
+		"a machine finishes":                  {sets(done, "Withdraw Holding"), false},
+		"cleanup is complete":                 {sets(done, "Withdraw Skipped settled"), true},
+		"unreachable within the grace period": {with(sets(done, "Withdraw Holding"), silent(noon.Add(-time.Minute))), false},
+		"unreachable beyond the grace period": {with(sets(done, "Withdraw Holding"), silent(noon.Add(-time.Hour))), true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if d := policy.Decide(build(fleet(1, 2), c.state, cancelled), noon); d.Ended != c.want || d.Phase != policy.PhaseCancelled {
@@ -387,7 +383,7 @@ func TestAnEndedRolloutHasNothingLeftOnMembersThatAnswer(t *testing.T) {
 	}
 }
 
-// TestResumeNeedsASuccess: of a canary if there are canaries, and of the wave that has ended.
+// If there are canaries, one must have succeeded. So must one cluster of a wave that has ended.
 func TestResumeNeedsASuccess(t *testing.T) {
 	failed := "Withdraw Failed settled"
 	for name, c := range map[string]struct {

@@ -13,14 +13,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// approvals makes wave w1 need the approvals of two people for plan d1, requested by carol, and adds these.
+// approvals requires two approvals of wave w1 for plan d1, which carol requested, and adds the given Approvals.
 func approvals(words ...policy.Approval) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		f.Waves[1].Approvals, f.Digest, f.RequestedBy, f.Approvals = 2, "d1", "carol", words
 	}
 }
 
-// approval is that of wave w1 and plan d1 by a person, a number of hours before noon.
+// approval returns a user's approval of wave w1 and plan d1, created the given number of hours before noon.
 func approval(by string, hoursAgo int, edits ...func(*policy.Approval)) policy.Approval {
 	a := policy.Approval{
 		Name: by, By: by, Wave: "w1", Digest: "d1", Verified: true, At: noon.Add(-time.Duration(hoursAgo) * time.Hour),
@@ -60,25 +60,25 @@ func TestApprovalsAreCountedBeforeEveryStart(t *testing.T) {
 		words []policy.Approval
 		want  consented
 	}{
-		"nobody has said anything":         {nil, waits(0, nil, "")},
-		"one of two":                       {[]policy.Approval{approval("alice", 1)}, waits(1, []string{"alice"}, "")},
-		"two people":                       {[]policy.Approval{approval("alice", 1), approval("bob", 2)}, begins("")},
-		"one person twice is one":          {[]policy.Approval{approval("alice", 1), approval("alice", 2)}, waits(1, []string{"alice"}, "")},
-		"who asked for it does not count":  {[]policy.Approval{approval("alice", 1), approval("carol", 2)}, waits(1, []string{"alice"}, "")},
-		"a word nobody vouched for":        {[]policy.Approval{approval("alice", 1), approval("bob", 2, unverified)}, waits(1, []string{"alice"}, "")},
-		"for the plan as it was":           {[]policy.Approval{approval("alice", 1), approval("bob", 2, ofOtherPlan)}, waits(1, []string{"alice"}, "")},
-		"for another wave":                 {[]policy.Approval{approval("alice", 1), approval("bob", 2, ofOtherWave)}, waits(1, []string{"alice"}, "")},
-		"expired at this very instant":     {[]policy.Approval{approval("alice", 1), approval("bob", 2, expires(0))}, waits(1, []string{"alice"}, "")},
-		"one that expires in an hour":      {[]policy.Approval{approval("alice", 1), approval("bob", 2, expires(1))}, begins("2026-12-01T13:00:00Z")},
-		"somebody says no":                 {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects)}, rejected},
-		"no is no though two said yes":     {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("dave", 1)}, consented{"AwaitingApproval", "ApprovalRejected", "", 2, []string{"alice", "dave"}, "", rejected.Message}},
-		"who said no and then yes":         {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("bob", 1)}, begins("")},
-		"who said yes and then no":         {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects)}, rejected},
-		"yes and no at once is no":         {[]policy.Approval{approval("alice", 1), approval("bob", 1), approval("bob", 1, rejects)}, rejected},
-		"a no that nobody vouched for":     {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects, unverified)}, rejected},
-		"doubt does not lift a rejection":  {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("bob", 1, unverified)}, rejected},
-		"a no that has expired":            {[]policy.Approval{approval("alice", 1), approval("bob", 1, rejects, expires(-1))}, waits(1, []string{"alice"}, "")},
-		"a newer one that expired is none": {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, expires(0))}, waits(1, []string{"alice"}, "")},
+		"no approvals":                                     {nil, waits(0, nil, "")},
+		"one of two":                                       {[]policy.Approval{approval("alice", 1)}, waits(1, []string{"alice"}, "")},
+		"two approvers":                                    {[]policy.Approval{approval("alice", 1), approval("bob", 2)}, begins("")},
+		"the same user counts once":                        {[]policy.Approval{approval("alice", 1), approval("alice", 2)}, waits(1, []string{"alice"}, "")},
+		"the requester does not count":                     {[]policy.Approval{approval("alice", 1), approval("carol", 2)}, waits(1, []string{"alice"}, "")},
+		"an unverified approval":                           {[]policy.Approval{approval("alice", 1), approval("bob", 2, unverified)}, waits(1, []string{"alice"}, "")},
+		"for the plan as it was":                           {[]policy.Approval{approval("alice", 1), approval("bob", 2, ofOtherPlan)}, waits(1, []string{"alice"}, "")},
+		"for another wave":                                 {[]policy.Approval{approval("alice", 1), approval("bob", 2, ofOtherWave)}, waits(1, []string{"alice"}, "")},
+		"expires exactly now":                              {[]policy.Approval{approval("alice", 1), approval("bob", 2, expires(0))}, waits(1, []string{"alice"}, "")},
+		"one that expires in an hour":                      {[]policy.Approval{approval("alice", 1), approval("bob", 2, expires(1))}, begins("2026-12-01T13:00:00Z")},
+		"a rejection":                                      {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects)}, rejected},
+		"a rejection overrides two approvals":              {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("dave", 1)}, consented{"AwaitingApproval", "ApprovalRejected", "", 2, []string{"alice", "dave"}, "", rejected.Message}},
+		"rejected and then approved":                       {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("bob", 1)}, begins("")},
+		"approved and then rejected":                       {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects)}, rejected},
+		"a simultaneous rejection wins":                    {[]policy.Approval{approval("alice", 1), approval("bob", 1), approval("bob", 1, rejects)}, rejected},
+		"an unverified rejection counts":                   {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, rejects, unverified)}, rejected},
+		"an unverified approval does not lift a rejection": {[]policy.Approval{approval("alice", 1), approval("bob", 2, rejects), approval("bob", 1, unverified)}, rejected},
+		"an expired rejection":                             {[]policy.Approval{approval("alice", 1), approval("bob", 1, rejects, expires(-1))}, waits(1, []string{"alice"}, "")},
+		"an expired approval hides an older one":           {[]policy.Approval{approval("alice", 1), approval("bob", 2), approval("bob", 1, expires(0))}, waits(1, []string{"alice"}, "")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := build(fleet(1, 1), sets(done), approvals(tc.words...))
@@ -100,22 +100,22 @@ func TestApprovalsAreCountedBeforeEveryStart(t *testing.T) {
 	}
 }
 
-// TestWhoRequestedTheChangeCannotApproveIt, also not where another person has edited the policy since, or nobody is named.
-func TestWhoRequestedTheChangeCannotApproveIt(t *testing.T) {
+// This also holds if another user has edited the policy since, or if the policy names no requester.
+func TestRequesterCannotApproveTheChange(t *testing.T) {
 	for name, tc := range map[string]struct {
 		requestedBy string
 		before      []string
 		approvals   []policy.Approval
 		want        string
 	}{
-		"another person approves":               {"carol", nil, []policy.Approval{approval("alice", 1)}, ""},
-		"who requested it before the last edit": {"carol", []string{"alice"}, []policy.Approval{approval("alice", 1)}, "wave w1 has 0 of 1 approvals for plan d1"},
-		"nobody is named": {
+		"another user approves":         {"carol", nil, []policy.Approval{approval("alice", 1)}, ""},
+		"an earlier requester approves": {"carol", []string{"alice"}, []policy.Approval{approval("alice", 1)}, "wave w1 has 0 of 1 approvals for plan d1"},
+		"no requester": {
 			"", nil,
 			[]policy.Approval{approval("alice", 1), approval("bob", 1)},
 			"wave w1 has 0 of 1 approvals for plan d1; no approval is valid until the policy sets spec.change.requestedBy",
 		},
-		"nobody is named, and somebody rejects it": {
+		"a rejection without a requester": {
 			"", nil, []policy.Approval{approval("alice", 1), approval("bob", 1, rejects)}, "bob rejected wave w1: the database is being moved",
 		},
 	} {
@@ -130,7 +130,7 @@ func TestWhoRequestedTheChangeCannotApproveIt(t *testing.T) {
 	}
 }
 
-func TestAnApprovalThatEndsStopsTheNextStartAndNotWhatHasBegun(t *testing.T) {
+func TestExpiredApprovalBlocksOnlyNewStarts(t *testing.T) {
 	f := build(fleet(1, 3),
 		sets(done, "Run Progressing"), concurrency(2), approvals(approval("alice", 1), approval("bob", 1, expires(1))),
 	)
@@ -143,7 +143,7 @@ func TestAnApprovalThatEndsStopsTheNextStartAndNotWhatHasBegun(t *testing.T) {
 	}
 }
 
-func TestCanariesMayNeedAnApprovalToo(t *testing.T) {
+func TestCanariesCanRequireApproval(t *testing.T) {
 	f := fleet(1, 1)
 	f.Waves[0].Approvals, f.Digest, f.RequestedBy = 1, "d1", "carol"
 	if d := policy.Decide(f, noon); d.Phase != policy.PhaseAwaitingApproval || len(d.Intents) > 0 {
@@ -155,13 +155,12 @@ func TestCanariesMayNeedAnApprovalToo(t *testing.T) {
 	}
 }
 
-// minApprovals is what management cluster bank asks for in wave w1.
+// minApprovals makes the management cluster "bank" require n approvals of wave w1.
 func minApprovals(n int) func(*policy.Fleet) {
 	return func(f *policy.Fleet) { f.Waves[1].MinApprovals, f.Waves[1].MinApprovalsOf = n, "bank" }
 }
 
-// TestAManagementClusterAsksForApprovalsWhateverThePolicySays, wherever a cluster begins.
-func TestAManagementClusterAsksForApprovalsWhateverThePolicySays(t *testing.T) {
+func TestMinApprovalsApplyToEveryStartRegardlessOfPolicy(t *testing.T) {
 	alone := func(f *policy.Fleet) { f.Waves[1].Approvals = 0 }
 	first := func(f *policy.Fleet) { f.Clusters[2].Urgent = &policy.Urgent{Until: noon.Add(time.Hour)} }
 	closed := func(f *policy.Fleet) { f.Waves[1].ClosedAt, f.Waves[2].ClosedAt = noon, noon }
@@ -170,20 +169,20 @@ func TestAManagementClusterAsksForApprovalsWhateverThePolicySays(t *testing.T) {
 		fleet   policy.Fleet
 		message string
 	}{
-		"the policy asks for none": {
+		"the policy requires none": {
 			build(fleet(1, 1), sets(done), approvals(), alone, minApprovals(1)),
 			"wave w1 has 0 of 1 approvals for plan d1; ManagementCluster bank requires 1 (minApprovals)",
 		},
-		"the policy asks for fewer, and has them": {
+		"the policy requires fewer, and has them": {
 			build(fleet(1, 1), sets(done), approvals(approval("alice", 1), approval("bob", 1)), minApprovals(3)),
 			"wave w1 has 2 of 3 approvals for plan d1: from alice, bob; ManagementCluster bank requires 3 (minApprovals)",
 		},
-		"the policy asks for more than there are, too": {
+		"the policy also requires more": {
 			build(fleet(1, 1), sets(done), approvals(approval("alice", 1)), minApprovals(1)),
 			"wave w1 has 1 of 2 approvals for plan d1: from alice",
 		},
 		"there are enough": {build(fleet(1, 1), sets(done), approvals(approval("alice", 1)), alone, minApprovals(1)), ""},
-		"a cluster is upgraded out of turn": {
+		"a cluster is upgraded outside its wave": {
 			build(fleet(0, 1, 2), catchUp, sets("Run Progressing"), first, func(f *policy.Fleet) {
 				f.Waves[2].MinApprovals, f.Waves[2].MinApprovalsOf, f.RequestedBy = 1, "bank", "carol"
 			}),
@@ -196,7 +195,7 @@ func TestAManagementClusterAsksForApprovalsWhateverThePolicySays(t *testing.T) {
 		"a cluster of catch-up, in a wave that was approved": {
 			build(left(), approvals(approval("alice", 1)), alone, minApprovals(1)), "",
 		},
-		"a cluster of catch-up, in a wave that somebody has rejected since": {
+		"a catch-up cluster whose wave was rejected later": {
 			build(left(), approvals(approval("alice", 1), approval("bob", 1), approval("dave", 0, rejects))),
 			"dave rejected wave w1: the database is being moved",
 		},
@@ -218,10 +217,10 @@ func TestAManagementClusterAsksForApprovalsWhateverThePolicySays(t *testing.T) {
 	}
 }
 
-func TestC080_OfTwoPoliciesOneGoesFirstAndTheOtherSaysWhom(t *testing.T) {
+func TestClusterWaitsForCompetingRolloutAndNamesIt(t *testing.T) {
 	rival := func(f *policy.Fleet) { f.Clusters[1].Rival = &policy.Rival{Rollout: "shop/a-7xk2p", Priority: 10} }
 	for name, tc := range map[string]timeCase{
-		"C080: the other wants it now and goes first": {
+		"the other wants it now and goes first": {
 			build(fleet(1, 1), sets(done), rival), "2026-12-01T12:00:00Z",
 			outcome{Waiting: "HigherPriorityRollout", Holds: "c1:HigherPriorityRollout"},
 		},
@@ -229,18 +228,18 @@ func TestC080_OfTwoPoliciesOneGoesFirstAndTheOtherSaysWhom(t *testing.T) {
 			build(fleet(1, 2), sets(done), rival), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c2=Run", Waiting: "HigherPriorityRollout", Holds: "c1:HigherPriorityRollout"},
 		},
-		"C080: the other has claimed it": {
+		"the other has claimed it": {
 			build(fleet(1, 1), sets(done, "Wait Pending ClaimedByOther")), "2026-12-01T12:00:00Z",
 			outcome{Waiting: "ClaimedByOther", Holds: "c1:ClaimedByOther"},
 		},
-		"C080: the other was deleted and is not idle yet": {
+		"the other was deleted and is not idle yet": {
 			build(fleet(1, 1), sets(done, "Run Pending ClaimedByOther")), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Wait", Holds: "c1:ClaimedByOther", Waiting: "ClaimedByOther"},
 		},
-		"C080: it is idle": {
+		"it is idle": {
 			build(fleet(1, 1), sets(done, "Wait Pending")), "2026-12-01T12:00:00Z", outcome{Intents: "c1=Run"},
 		},
-		"what has begun is not taken away": {
+		"a cluster in progress is not preempted": {
 			build(fleet(1, 1), sets(done, "Run Progressing"), rival), "2026-12-01T12:00:00Z", outcome{},
 		},
 	} {

@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// large is a fleet of 10,000 clusters in 20 waves and 50 members, half-way through.
+// large returns a half-upgraded fleet of 10,000 clusters in 20 waves and 50 management clusters.
 func large() policy.Fleet {
 	f := policy.Fleet{Committed: true, HasCanaries: true, OnMovedHalt: true, Members: map[string]policy.Member{}}
 	for m := range 50 {
@@ -48,7 +48,7 @@ func BenchmarkDecide10k(b *testing.B) {
 	}
 }
 
-// largeWithTimes adds what depends on time: calendars, freezes, limits, approvals, and work of different length.
+// largeWithTimes adds calendars, a Freeze, limits, approvals and work of varying duration to the large fleet.
 func largeWithTimes() policy.Fleet {
 	f := large()
 	f.Calendars = map[string]policy.Calendar{}
@@ -73,7 +73,7 @@ func largeWithTimes() policy.Fleet {
 	return f
 }
 
-// BenchmarkDecide10kWithCalendars decides for as many with 40 calendars, a freeze, approvals and limits.
+// BenchmarkDecide10kWithCalendars decides for 10,000 clusters with 40 calendars, a Freeze, approvals and limits.
 func BenchmarkDecide10kWithCalendars(b *testing.B) {
 	f := largeWithTimes()
 	b.ReportAllocs()

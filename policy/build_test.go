@@ -16,8 +16,8 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// fleet is a committed rollout of waves of the given sizes, one member "a", one cluster in flight at a time. A first
-// size makes canaries; clusters are c0, c1, … in plan order.
+// fleet returns a committed rollout with waves of the given sizes, a concurrency of 1 and the management cluster "a". The
+// first wave holds the canaries. Clusters are named c0, c1, … in plan order.
 func fleet(sizes ...int) policy.Fleet {
 	f := policy.Fleet{
 		Committed: true, HasCanaries: true, OnMovedHalt: true,
@@ -39,7 +39,8 @@ func fleet(sizes ...int) policy.Fleet {
 	return f
 }
 
-// set makes a cluster what "Run Progressing" or "Withdraw Failed settled" or "Run Pending ClaimedByOther" says.
+// set sets the state of a cluster from a description such as "Run Progressing", "Withdraw Failed settled" or "Run Pending
+// ClaimedByOther".
 func set(f *policy.Fleet, i int, words string) {
 	c := &f.Clusters[i]
 	for k, word := range strings.Fields(words) {
@@ -117,7 +118,7 @@ func catchUp(f *policy.Fleet) {
 // is gives a cluster the state that the text describes (see set).
 func is(i int, words string) func(*policy.Fleet) { return func(f *policy.Fleet) { set(f, i, words) } }
 
-// succeeds ends a cluster well, so many minutes after noon.
+// succeeds marks a cluster as succeeded and healthy at the given minute after noon.
 func succeeds(i int, minute int) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		set(f, i, done)
@@ -126,14 +127,14 @@ func succeeds(i int, minute int) func(*policy.Fleet) {
 	}
 }
 
-// fares gives a cluster a health since a minute after noon.
+// health changes the health of a cluster at the given minute after noon.
 func health(i int, health policy.Health, minute int) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		f.Clusters[i].Health, f.Clusters[i].HealthSince = health, noon.Add(time.Duration(minute)*time.Minute)
 	}
 }
 
-// utc reads an instant, such as 2026-12-05T02:00:00Z.
+// utc parses a time such as 2026-12-05T02:00:00Z.
 func utc(text string) time.Time {
 	instant, err := time.Parse(time.RFC3339, text)
 	if err != nil {
@@ -142,7 +143,7 @@ func utc(text string) time.Time {
 	return instant
 }
 
-// opens is a calendar in UTC that opens by a schedule for a time.
+// opens returns a UTC calendar with one recurring window.
 func opens(name, schedule string, duration time.Duration) policy.Calendar {
 	return calendarOf(name, window.Spec{Windows: []window.Recurrence{{Schedule: schedule, Duration: duration}}})
 }
@@ -155,7 +156,7 @@ func calendarOf(name string, spec window.Spec) policy.Calendar {
 	return policy.Calendar{Name: name, Hours: hours}
 }
 
-// calendars gives calendars to the fleet, and to each of its clusters those that are named.
+// calendars applies the given calendars to every cluster of the fleet.
 func calendars(given ...policy.Calendar) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		f.Calendars = map[string]policy.Calendar{}

@@ -13,46 +13,45 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// started are two waves of two after a canary that has succeeded, nothing yet begun in them.
+// started returns a fleet with a successful canary, followed by pending waves of two clusters and one cluster.
 func started(edits ...func(*policy.Fleet)) policy.Fleet {
 	return build(build(fleet(1, 2, 1), catchUp, succeeds(0, 0)), edits...)
 }
 
-// unproven are a wave of three, whose first cluster no longer exists, and one of one: nothing has succeeded yet.
+// unproven returns a fleet without any success: a wave of three whose first cluster was removed, and a wave of one.
 func unproven(edits ...func(*policy.Fleet)) policy.Fleet {
 	return build(build(fleet(0, 3, 1), catchUp, is(0, "Wait Removed")), edits...)
 }
 
-// until bounds catch-up.
+// until limits the catch-up period.
 func until(d time.Duration) func(*policy.Fleet) { return func(f *policy.Fleet) { f.CatchUpFor = d } }
 
-// counts of a wave, as people read them.
 func counts(w policy.WaveState) [4]int { return [4]int{w.Planned, w.Succeeded, w.Deferred, w.Pending} }
 
-func TestC155_AClusterThatItsOwnerPutOffIsNotWaitedForAndNotForgotten(t *testing.T) {
+func TestClusterDeferredByItsOwnerMovesToCatchUp(t *testing.T) {
 	s := newHub(t, started(is(1, "Wait Deferred DeferredByOwner")))
 	s.writes("c2=Run")
 	s.at(time.Minute, succeeds(2, 1)).writes("c3=Run")
 	if diff := cmp.Diff([4]int{2, 1, 1, 0}, counts(s.last.Waves[1])); diff != "" || !s.last.Waves[1].Closed {
-		t.Errorf("C155: the wave is complete without it: planned, succeeded, deferred, pending (-want +got):\n%s", diff)
+		t.Errorf("the wave is complete without it: planned, succeeded, deferred, pending (-want +got):\n%s", diff)
 	}
 	s.at(2*time.Minute, is(1, "Wait Pending"), func(f *policy.Fleet) { f.Clusters[1].Reason = "" }).writes("")
 	if diff := cmp.Diff([4]int{1, 0, 0, 1}, counts(s.last.Waves[3])); diff != "" {
-		t.Errorf("C155: it belongs to catch-up (-want +got):\n%s", diff)
+		t.Errorf("it belongs to catch-up (-want +got):\n%s", diff)
 	}
 	s.at(3*time.Minute, succeeds(3, 3))
 	s.wants("CatchingUp", "CatchingUp", "")
 	s.writes("c1=Run")
 	s.at(4*time.Minute, succeeds(1, 4)).wants("Succeeded", "Succeeded", "")
 	if diff := cmp.Diff([4]int{2, 1, 1, 0}, counts(s.last.Waves[1])); diff != "" {
-		t.Errorf("C155: what the wave was stays true (-want +got):\n%s", diff)
+		t.Errorf("what the wave was stays true (-want +got):\n%s", diff)
 	}
 	if s.last.Message != "4 of 4 clusters succeeded" {
-		t.Errorf("C155: %q", s.last.Message)
+		t.Errorf("%q", s.last.Message)
 	}
 }
 
-func TestLaw15WhatComesBackBeforeItsWaveClosesIsStartedThere(t *testing.T) {
+func TestClusterThatRecoversBeforeItsWaveClosesStartsInThatWave(t *testing.T) {
 	s := newHub(t, started(is(1, "Wait Deferred DeferredByOwner")))
 	s.at(time.Minute, is(2, "Run Progressing"), is(1, "Wait Pending")).wants("Progressing", "Progressing", "MaxConcurrency")
 	s.at(2*time.Minute, succeeds(2, 2), func(f *policy.Fleet) { f.Clusters[1].Reason = "" }).writes("c1=Run")
@@ -61,7 +60,7 @@ func TestLaw15WhatComesBackBeforeItsWaveClosesIsStartedThere(t *testing.T) {
 	}
 }
 
-func TestLaw15AWaveThatIsClosedStaysSo(t *testing.T) {
+func TestClosedWaveStaysClosed(t *testing.T) {
 	s := newHub(t, started(succeeds(1, 0), succeeds(2, 0)))
 	s.writes("c3=Run")
 	s.at(time.Minute, func(f *policy.Fleet) { f.Clusters = append(f.Clusters[:1:1], f.Clusters[2:]...) })
@@ -71,8 +70,8 @@ func TestLaw15AWaveThatIsClosedStaysSo(t *testing.T) {
 	s.wants("Progressing", "Progressing", "PlanIncomplete")
 }
 
-func TestLaw15ADeferredClusterIsNoSuccess(t *testing.T) {
-	t.Run("a wave of which all are deferred is passed once the upgrade has worked elsewhere", func(t *testing.T) {
+func TestDeferredClusterDoesNotCountAsSuccess(t *testing.T) {
+	t.Run("a fully deferred wave completes after an earlier success", func(t *testing.T) {
 		s := newHub(t, started(is(1, "Wait Deferred DeferredByOwner"), is(2, "Wait Deferred MemberUnreachable")))
 		s.writes("c3=Run")
 		s.at(time.Minute, succeeds(3, 1))
@@ -85,7 +84,7 @@ func TestLaw15ADeferredClusterIsNoSuccess(t *testing.T) {
 		s.wants("Progressing", "Progressing", "NoSuccessYet")
 		s.at(time.Minute, is(2, "Wait Pending"), func(f *policy.Fleet) { f.Clusters[2].Reason = "" }).writes("c2=Run")
 	})
-	t.Run("nor is what is left when catch-up ends", func(t *testing.T) {
+	t.Run("clusters left after catch-up are not upgraded", func(t *testing.T) {
 		s := newHub(t, started(succeeds(2, 1), succeeds(3, 1), is(1, "Wait Deferred MemberUnreachable"), until(time.Hour)))
 		s.at(time.Minute).wants("CatchingUp", "CatchingUp", "MemberUnreachable")
 		if !s.last.Recheck.Equal(noon.Add(time.Hour)) {
@@ -100,7 +99,7 @@ func TestLaw15ADeferredClusterIsNoSuccess(t *testing.T) {
 	})
 }
 
-func TestLaw7ADeferredCanaryIsWaitedFor(t *testing.T) {
+func TestDeferredCanaryBlocksTheRollout(t *testing.T) {
 	s := newHub(t, build(fleet(2, 1), catchUp, is(0, "Wait Deferred DeferredByOwner"), func(f *policy.Fleet) {
 		f.Clusters[0].Message = "hold: month's end"
 	}))
@@ -116,23 +115,23 @@ func TestLaw7ADeferredCanaryIsWaitedFor(t *testing.T) {
 	s.at(time.Hour, is(0, "Wait Pending"), func(f *policy.Fleet) { f.Clusters[0].Reason = "" }).writes("c0=Run")
 }
 
-func TestC062_WhoJoinsOrLeavesDuringTheRunDoesNotAbortIt(t *testing.T) {
+func TestAddedAndRemovedClustersDoNotAbortTheRollout(t *testing.T) {
 	s := newHub(t, build(fleet(0, 3), catchUp, func(f *policy.Fleet) { f.HasCanaries = false }, is(0, done)))
 	s.at(0, is(1, "Run Progressing"))
 	s.at(time.Minute, is(2, "Wait Removed"), func(f *policy.Fleet) {
 		f.Clusters = append(f.Clusters, policy.Cluster{ID: "d", Path: "a/ns/d", Member: "a", Wave: 2})
 	}).wants("Progressing", "Progressing", "")
 	if got := s.last.Waves[1]; got.Planned != 3 || got.Succeeded != 1 || got.Skipped != 1 || got.Active != 1 {
-		t.Errorf("C062: %+v", got)
+		t.Errorf("%+v", got)
 	}
 	s.at(2*time.Minute, succeeds(1, 2)).wants("CatchingUp", "CatchingUp", "")
 	s.writes("d=Run")
 	if !s.last.Waves[1].Closed {
-		t.Error("C062: the wave is not complete with a and b")
+		t.Error("the wave is not complete with a and b")
 	}
 }
 
-func TestC158_CompletionLooksAtEveryWaveAndTheHistoryStaysTrue(t *testing.T) {
+func TestCompletionConsidersEveryWaveAndPreservesItsCounts(t *testing.T) {
 	timedOut := func() policy.Fleet {
 		return build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), succeeds(0, 0), is(1, "Run Progressing"),
 			until(24*time.Hour), concurrency(2), func(f *policy.Fleet) { f.HasCanaries = false })
@@ -141,12 +140,12 @@ func TestC158_CompletionLooksAtEveryWaveAndTheHistoryStaysTrue(t *testing.T) {
 	s.at(time.Hour).writes("c2=Run")
 	s.at(2*time.Hour, succeeds(2, 120)).wants("CatchingUp", "CatchingUp", "")
 	if got := s.last.Waves[3]; got.Active != 1 || got.Planned != 1 {
-		t.Errorf("C158: what timed out is in flight still: %+v", got)
+		t.Errorf("what timed out is in flight still: %+v", got)
 	}
 	s.at(3*time.Hour, is(1, "Run Failed"), func(f *policy.Fleet) { f.Clusters[1].EndedAt = noon.Add(3 * time.Hour) })
 	s.wants("Halted", "FailureBudgetExceeded", "FailureBudgetExceeded")
 	if want := "wave catch-up: 1 failed, and maxFailures is 0: a/ns/c1"; !strings.HasPrefix(s.last.Message, want) {
-		t.Errorf("C158: says %q, want %q", s.last.Message, want)
+		t.Errorf("says %q, want %q", s.last.Message, want)
 	}
 
 	for name, tc := range map[string]struct {
@@ -154,8 +153,8 @@ func TestC158_CompletionLooksAtEveryWaveAndTheHistoryStaysTrue(t *testing.T) {
 		phase  policy.Phase
 		reason string
 	}{
-		"C158: it recovers": {succeeds(1, 180), "Succeeded", "Succeeded"},
-		"C158: it fails within the budget of the last wave": {
+		"it recovers": {succeeds(1, 180), "Succeeded", "Succeeded"},
+		"it fails within the budget of the last wave": {
 			with(is(1, "Withdraw Failed settled"), func(f *policy.Fleet) { f.Clusters[1].EndedAt = noon.Add(3 * time.Hour) }),
 			"CompletedWithFailures", "FailuresWithinBudget",
 		},
@@ -170,14 +169,14 @@ func TestC158_CompletionLooksAtEveryWaveAndTheHistoryStaysTrue(t *testing.T) {
 			}
 		})
 	}
-	t.Run("C158: the last wave is done, an earlier one is not: not complete", func(t *testing.T) {
+	t.Run("the last wave is done, an earlier one is not: not complete", func(t *testing.T) {
 		s := newHub(t, build(fleet(0, 2, 1), catchUp, succeeds(0, 0), is(1, "Run Progressing"), succeeds(2, 0),
 			func(f *policy.Fleet) { f.HasCanaries = false }))
 		s.wants("Progressing", "Progressing", "")
 	})
 }
 
-func TestCatchUpEndsAndTakesNothingAwayFromWhatHasBegun(t *testing.T) {
+func TestExpiredCatchUpLetsClustersInProgressFinish(t *testing.T) {
 	s := newHub(t, started(succeeds(2, 0), succeeds(3, 0), is(1, "Wait Deferred MemberUnreachable"), until(time.Hour), func(f *policy.Fleet) {
 		f.Clusters = append(f.Clusters, policy.Cluster{ID: "d", Path: "a/ns/d", Member: "a", Wave: 3})
 	}))
@@ -189,7 +188,7 @@ func TestCatchUpEndsAndTakesNothingAwayFromWhatHasBegun(t *testing.T) {
 	s.at(2*time.Hour, succeeds(4, 120)).wants("CompletedWithFailures", "ClustersNotUpgraded", "")
 }
 
-func TestAFrozenClusterIsLeftToCatchUp(t *testing.T) {
+func TestFrozenClusterMovesToCatchUp(t *testing.T) {
 	frozen := func(f *policy.Fleet) {
 		f.Freezes = []policy.Freeze{{Name: "c1", Clusters: map[string]bool{"c1": true}, Until: noon.Add(time.Hour)}}
 	}
@@ -213,7 +212,7 @@ func TestAFrozenClusterIsLeftToCatchUp(t *testing.T) {
 	})
 }
 
-func TestAWaveAwaitsApprovalOnlyWhileSomethingOfItCouldBegin(t *testing.T) {
+func TestWaveAwaitsApprovalOnlyWhileAClusterCouldStart(t *testing.T) {
 	gated := inWave(1, func(w *policy.Wave) { w.Approvals = 1 })
 	s := newHub(t, started(gated))
 	s.wants("AwaitingApproval", "AwaitingApproval", "AwaitingApproval")
@@ -222,8 +221,8 @@ func TestAWaveAwaitsApprovalOnlyWhileSomethingOfItCouldBegin(t *testing.T) {
 	newHub(t, started(gated, soaks)).wants("Progressing", "Soaking", "Soaking")
 }
 
-// TestLaw17TheEndOfAWaitThatAClusterReportsIsShown: an owner puts it off until an instant, or until a person acts.
-func TestLaw17TheEndOfAWaitThatAClusterReportsIsShown(t *testing.T) {
+// A cluster owner can defer an upgrade until a given time or indefinitely.
+func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 	ends := func(i int, minutes int) func(*policy.Fleet) {
 		return func(f *policy.Fleet) { f.Clusters[i].Until = noon.Add(time.Duration(minutes) * time.Minute) }
 	}
@@ -241,16 +240,16 @@ func TestLaw17TheEndOfAWaitThatAClusterReportsIsShown(t *testing.T) {
 		fleet policy.Fleet
 		want  string
 	}{
-		"a canary":                              {canary(ends(0, 60)), "CanaryDeferred until 2026-12-01T13:00:00Z"},
-		"a canary of whose end nothing is said": {canary(), "CanaryDeferred act"},
-		"an end that has passed is none":        {canary(ends(0, 0)), "CanaryDeferred act"},
-		"all of a wave: the first to come back": {wave("Wait Deferred MemberUnreachable", ends(1, 60)), "NoSuccessYet until 2026-12-01T13:00:00Z"},
-		"of two the sooner":                     {wave("Wait Deferred DeferredByOwner", ends(1, 60), ends(2, 30)), "NoSuccessYet until 2026-12-01T12:30:00Z"},
-		"one comes back by an event":            {wave("Wait Deferred MemberUnreachable", acts(1)), "NoSuccessYet"},
-		"both need a person":                    {wave("Wait Deferred ClusterPaused", acts(1)), "NoSuccessYet act"},
-		"in catch-up":                           {last(ends(1, 60)), "DeferredByOwner until 2026-12-01T13:00:00Z"},
-		"in catch-up until a person acts":       {last(acts(1)), "DeferredByOwner act"},
-		"what keeps one from beginning": {
+		"a canary":                        {canary(ends(0, 60)), "CanaryDeferred until 2026-12-01T13:00:00Z"},
+		"a canary without an expiry":      {canary(), "CanaryDeferred act"},
+		"a past expiry is ignored":        {canary(ends(0, 0)), "CanaryDeferred act"},
+		"a fully deferred wave":           {wave("Wait Deferred MemberUnreachable", ends(1, 60)), "NoSuccessYet until 2026-12-01T13:00:00Z"},
+		"the earlier of two expiries":     {wave("Wait Deferred DeferredByOwner", ends(1, 60), ends(2, 30)), "NoSuccessYet until 2026-12-01T12:30:00Z"},
+		"an event ends one wait":          {wave("Wait Deferred MemberUnreachable", acts(1)), "NoSuccessYet"},
+		"both require action":             {wave("Wait Deferred ClusterPaused", acts(1)), "NoSuccessYet act"},
+		"in catch-up":                     {last(ends(1, 60)), "DeferredByOwner until 2026-12-01T13:00:00Z"},
+		"in catch-up, action is required": {last(acts(1)), "DeferredByOwner act"},
+		"a blocked pending cluster": {
 			build(started(succeeds(2, 0), is(1, "Wait Pending ForeignUpgrade")), ends(1, 5)), "ForeignUpgrade until 2026-12-01T12:05:00Z",
 		},
 	} {

@@ -20,12 +20,12 @@ func due(i int, after time.Duration) func(*policy.Fleet) {
 	return inWave(i, func(w *policy.Wave) { w.Deadline = after })
 }
 
-// goesOn lets a rollout go on after the deadline of a wave.
+// goesOn lets a rollout continue after the deadline of a wave.
 func goesOn(i int) func(*policy.Fleet) {
 	return inWave(i, func(w *policy.Wave) { w.DeadlineContinue = true })
 }
 
-// nights is a calendar that all clusters are bound to: open every night from 22:00 for the hours given, in UTC.
+// nights applies a calendar to all clusters that opens daily at 22:00 UTC for the given number of hours.
 func nights(t *testing.T, hours int) func(*policy.Fleet) {
 	t.Helper()
 	calendar, _, err := window.Compile(window.Spec{
@@ -48,8 +48,8 @@ func answers(yes bool) func(*policy.Fleet) {
 	}
 }
 
-func TestC066_ACanaryThatTimesOutStopsEverything(t *testing.T) {
-	t.Run("C066: a canary that stays at work past 30m of a wave that may take 4h", func(t *testing.T) {
+func TestCanaryTimeoutHaltsTheRollout(t *testing.T) {
+	t.Run("a canary exceeds 30m although the next wave may take 4h", func(t *testing.T) {
 		s := newHub(t, build(fleet(1, 6), catchUp, due(0, 30*time.Minute), due(1, 4*time.Hour)))
 		s.writes("c0=Run")
 		s.at(0, is(0, "Run Progressing"))
@@ -73,20 +73,20 @@ func TestC066_ACanaryThatTimesOutStopsEverything(t *testing.T) {
 		}
 		s.at(100*time.Hour, is(0, "Hold Succeeded settled v1.33.9")).wants("Halted", "CanaryTimedOut", "CanaryTimedOut")
 	})
-	t.Run("C066: to go on past the deadline is not for canaries", func(t *testing.T) {
+	t.Run("DeadlineContinue does not apply to canaries", func(t *testing.T) {
 		s := newHub(t, build(fleet(1, 1), catchUp, due(0, 30*time.Minute), goesOn(0)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(time.Hour).wants("Halted", "CanaryTimedOut", "CanaryTimedOut")
 	})
-	t.Run("a canary that failed is told as that", func(t *testing.T) {
+	t.Run("a canary failure takes precedence", func(t *testing.T) {
 		s := newHub(t, build(fleet(1, 1), catchUp, due(0, 30*time.Minute)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(time.Hour, is(0, "Run Failed")).wants("Halted", "CanaryFailed", "CanaryFailed")
 	})
 }
 
-func TestC068_EachWaveHasItsOwnDeadline(t *testing.T) {
-	t.Run("C068: after a wave that timed out the next has its full hour", func(t *testing.T) {
+func TestEachWaveHasItsOwnDeadline(t *testing.T) {
+	t.Run("after a wave that timed out the next has its full hour", func(t *testing.T) {
 		s := newHub(t, build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), due(2, time.Hour),
 			func(f *policy.Fleet) { f.HasCanaries = false }))
 		s.writes("c0=Run")
@@ -105,7 +105,7 @@ func TestC068_EachWaveHasItsOwnDeadline(t *testing.T) {
 		}
 		s.at(2*time.Hour).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
 	})
-	t.Run("C068: it begins with the first start of the wave, not of the rollout", func(t *testing.T) {
+	t.Run("the deadline counts from the first start in the wave", func(t *testing.T) {
 		s := newHub(t, build(fleet(1, 1), catchUp, due(1, time.Hour)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(5*time.Hour, succeeds(0, 300)).writes("c1=Run")
@@ -113,7 +113,7 @@ func TestC068_EachWaveHasItsOwnDeadline(t *testing.T) {
 		s.at(6*time.Hour-1).wants("Progressing", "Progressing", "")
 		s.at(6*time.Hour).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
 	})
-	t.Run("C068: 90m are ninety minutes", func(t *testing.T) {
+	t.Run("90m are ninety minutes", func(t *testing.T) {
 		s := newHub(t, build(fleet(0, 1), catchUp, due(1, 90*time.Minute)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(90*time.Minute-1).wants("Progressing", "Progressing", "")
@@ -121,14 +121,14 @@ func TestC068_EachWaveHasItsOwnDeadline(t *testing.T) {
 	})
 }
 
-func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
+func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 	atWork := func(edits ...func(*policy.Fleet)) policy.Fleet {
 		return build(build(fleet(0, 2), catchUp, due(1, time.Hour), is(0, "Run Progressing")), edits...)
 	}
 	for name, tc := range map[string]struct {
 		stop, goOn func(*policy.Fleet)
 	}{
-		"while its member is silent": {answers(false), answers(true)},
+		"while it is unreachable": {answers(false), answers(true)},
 		"while it may only be read": {
 			func(f *policy.Fleet) { f.Members["a"] = policy.Member{Ready: true} }, answers(true),
 		},
@@ -150,7 +150,7 @@ func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
 			func(f *policy.Fleet) { f.Freezes = nil },
 		},
 	} {
-		t.Run(name+" the clock stands", func(t *testing.T) {
+		t.Run(name+" the clock stops", func(t *testing.T) {
 			s := newHub(t, atWork())
 			s.at(40*time.Minute, tc.stop)
 			if s.last.Waves[1].DeadlineRuns || !s.last.Waves[1].DeadlineAt.IsZero() {
@@ -173,7 +173,7 @@ func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
 		}))
 		s.at(time.Hour).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
 	})
-	t.Run("while only clusters are left that a freeze of new clusters stops it stands", func(t *testing.T) {
+	t.Run("the clock stops if a NoNewClusters Freeze blocks all remaining clusters", func(t *testing.T) {
 		s := newHub(t, build(fleet(0, 2), catchUp, due(1, time.Hour), succeeds(0, 0), func(f *policy.Fleet) {
 			f.Freezes = []policy.Freeze{{Name: "quarter's end", All: true, NewClustersOnly: true, Until: noon.Add(time.Hour)}}
 			f.HasCanaries = false
@@ -198,13 +198,13 @@ func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
 			}
 		}
 	}
-	t.Run("it looks again when a window opens or closes, though that cluster waits for a slot", func(t *testing.T) {
+	t.Run("window boundaries cause a recheck even if the cluster waits for a slot", func(t *testing.T) {
 		f := build(fleet(0, 3), catchUp, nights(t, 4), due(1, 9*time.Hour), is(0, "Run Progressing"), lost(0, 1))
 		s := newHub(t, f)
 		looksAgain(t, s, false, 10*time.Hour)
 		looksAgain(t, s.at(11*time.Hour), true, 14*time.Hour)
 	})
-	t.Run("or when a freeze of it begins or ends", func(t *testing.T) {
+	t.Run("Freeze boundaries cause a recheck", func(t *testing.T) {
 		s := newHub(t, build(fleet(0, 3), catchUp, due(1, 9*time.Hour), is(0, "Run Progressing"), lost(0, 1), func(f *policy.Fleet) {
 			f.Freezes = []policy.Freeze{{
 				Name: "c2", NewClustersOnly: true, From: noon.Add(time.Hour), Until: noon.Add(2 * time.Hour),
@@ -217,7 +217,7 @@ func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
 			t.Error("does not count after the freeze")
 		}
 	})
-	t.Run("a hub that was away counts until the window closed", func(t *testing.T) {
+	t.Run("hub downtime counts until the window closed", func(t *testing.T) {
 		s := newHub(t, build(fleet(0, 1), catchUp, due(1, 5*time.Hour), nights(t, 4)))
 		s.at(10 * time.Hour)
 		s.at(10*time.Hour, is(0, "Run Progressing"))
@@ -226,7 +226,7 @@ func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
 			t.Errorf("counts %+v", got)
 		}
 	})
-	t.Run("or until the last of its members fell silent", func(t *testing.T) {
+	t.Run("hub downtime counts until the last management cluster became unreachable", func(t *testing.T) {
 		f := build(fleet(0, 3), catchUp, overMembers(3), maxUnknown(3), due(1, 3*time.Hour), is(0, "Run Progressing"),
 			is(1, "Run Progressing"), is(2, "Run Progressing"))
 		s := newHub(t, f)
@@ -262,7 +262,7 @@ func TestLaw13OnlyTimeInWhichWorkWasAllowedCounts(t *testing.T) {
 	})
 }
 
-func TestLaw15AWaveThatTimesOutClosesOnlyWithASuccess(t *testing.T) {
+func TestOverdueWaveClosesOnlyAfterASuccess(t *testing.T) {
 	s := newHub(t, build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), is(0, "Run Progressing"),
 		func(f *policy.Fleet) { f.HasCanaries = false }))
 	s.at(time.Hour)
@@ -281,9 +281,9 @@ func TestLaw15AWaveThatTimesOutClosesOnlyWithASuccess(t *testing.T) {
 	}
 }
 
-// TestLaw17AWaveThatIsLateAndProvesNothingSaysWhatToDo: with everything in flight there would be no wait, and with everything
-// deferred there is only one that ends when somebody comes back.
-func TestLaw17AWaveThatIsLateAndProvesNothingSaysWhatToDo(t *testing.T) {
+// Without NoSuccessYet, a wave whose clusters are all in progress would report no wait, and one whose clusters are all
+// deferred would report only a deferral.
+func TestOverdueWaveWithoutSuccessExplainsItsWait(t *testing.T) {
 	wave := func(first, second string) policy.Fleet {
 		return build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), concurrency(2), is(0, first), is(1, second),
 			func(f *policy.Fleet) {
@@ -295,11 +295,11 @@ func TestLaw17AWaveThatIsLateAndProvesNothingSaysWhatToDo(t *testing.T) {
 		reason, wait string
 		act          bool
 	}{
-		"all in flight":            {wave("Run Progressing", "Run Progressing"), "NoSuccessYet", "NoSuccessYet", false},
+		"all in progress":          {wave("Run Progressing", "Run Progressing"), "NoSuccessYet", "NoSuccessYet", false},
 		"one held":                 {wave("Run Progressing", "Hold Holding OnHold"), "NoSuccessYet", "NoSuccessYet", false},
 		"one deferred":             {wave("Run Progressing", "Wait Deferred MemberUnreachable"), "NoSuccessYet", "NoSuccessYet", false},
 		"all deferred":             {wave("Wait Deferred ClusterPaused", "Wait Deferred MemberUnreachable"), "Progressing", "NoSuccessYet", false},
-		"all deferred by people":   {wave("Wait Deferred ClusterPaused", "Wait Deferred ClusterPaused"), "Progressing", "NoSuccessYet", true},
+		"all deferred by users":    {wave("Wait Deferred ClusterPaused", "Wait Deferred ClusterPaused"), "Progressing", "NoSuccessYet", true},
 		"one failed, one deferred": {build(wave("Run Failed settled", "Wait Deferred ClusterPaused"), failures(1)), "Progressing", "NoSuccessYet", true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -320,23 +320,23 @@ func TestLaw17AWaveThatIsLateAndProvesNothingSaysWhatToDo(t *testing.T) {
 	}
 }
 
-// TestLaw13AHubThatWasAwayCountsNoTimeInWhichAFreezeStoppedWork: the clock of a deadline was left running meanwhile.
-func TestLaw13AHubThatWasAwayCountsNoTimeInWhichAFreezeStoppedWork(t *testing.T) {
+// The stored deadline clock keeps running while the hub is down.
+func TestDeadlineExcludesFreezesDuringHubDowntime(t *testing.T) {
 	after := func(minutes int) time.Time { return noon.Add(time.Duration(minutes) * time.Minute) }
 	for name, tc := range map[string]struct {
 		freeze policy.Freeze
 		counts int
 	}{
-		"one without a begin counts from when it was made": {policy.Freeze{Created: after(30)}, 30},
-		"one from then on":                                        {policy.Freeze{From: after(30), Created: after(-60)}, 30},
-		"one that was made after its begin":                       {policy.Freeze{From: after(-60), Created: after(30)}, 30},
-		"one that was made right before and was not seen yet":     {policy.Freeze{Created: after(-1)}, 0},
-		"one that is over by now":                                 {policy.Freeze{Created: after(30), Until: after(60)}, 30},
-		"one that was over before":                                {policy.Freeze{Created: after(-60), Until: after(-30)}, 300},
-		"one of which it is not known when it was made":           {policy.Freeze{}, 300},
-		"one of new clusters lets work go on":                     {policy.Freeze{Created: after(30), NewClustersOnly: true}, 300},
-		"one of other clusters too":                               {policy.Freeze{Created: after(30), Clusters: map[string]bool{"c1": true}}, 300},
-		"one that was made and ended in no time takes no instant": {policy.Freeze{Created: after(30), Until: after(30)}, 300},
+		"one without a start applies from its creation": {policy.Freeze{Created: after(30)}, 30},
+		"one from then on":                                    {policy.Freeze{From: after(30), Created: after(-60)}, 30},
+		"one that was created after its start":                {policy.Freeze{From: after(-60), Created: after(30)}, 30},
+		"one that was made right before and was not seen yet": {policy.Freeze{Created: after(-1)}, 0},
+		"one that is over by now":                             {policy.Freeze{Created: after(30), Until: after(60)}, 30},
+		"one that was over before":                            {policy.Freeze{Created: after(-60), Until: after(-30)}, 300},
+		"one with an unknown creation time":                   {policy.Freeze{}, 300},
+		"NoNewClusters lets work continue":                    {policy.Freeze{Created: after(30), NewClustersOnly: true}, 300},
+		"one of other clusters too":                           {policy.Freeze{Created: after(30), Clusters: map[string]bool{"c1": true}}, 300},
+		"one of zero length has no effect":                    {policy.Freeze{Created: after(30), Until: after(30)}, 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newHub(t, build(fleet(0, 1), catchUp, due(1, 9*time.Hour), is(0, "Run Progressing"),
@@ -351,8 +351,7 @@ func TestLaw13AHubThatWasAwayCountsNoTimeInWhichAFreezeStoppedWork(t *testing.T)
 	}
 }
 
-// TestLaw13AFreezeOfNewClustersStopsTheClockOfThoseThatWait: where nothing else is left in the wave.
-func TestLaw13AFreezeOfNewClustersStopsTheClockOfThoseThatWait(t *testing.T) {
+func TestNoNewClustersFreezeStopsDeadlineIfOnlyPendingClustersRemain(t *testing.T) {
 	s := newHub(t, build(fleet(0, 2), catchUp, due(1, 9*time.Hour), succeeds(0, 0), func(f *policy.Fleet) {
 		f.HasCanaries, f.OtherActive = false, 1
 	}))
@@ -366,16 +365,15 @@ func TestLaw13AFreezeOfNewClustersStopsTheClockOfThoseThatWait(t *testing.T) {
 
 // obstacles prevent work on a cluster, minute by minute.
 type obstacles struct {
-	hour     int // its window opens every night at this hour, for an hour
+	hour     int // The daily one-hour window opens at this minute of the day.
 	silent   bool
-	frozen   bool // by a freeze of its own
+	frozen   bool // A Freeze covers only this cluster.
 	finished bool
 }
 
-// TestLaw13ADeadlineCountsOnlyAllowedTime draws windows, freezes, silence and pauses minute by minute, adds up by itself
-// in which minutes one of the clusters could be worked on, and asks that the rollout halts in the very minute in which
-// that is as much as the deadline.
-func TestLaw13ADeadlineCountsOnlyAllowedTime(t *testing.T) {
+// This test generates windows, Freezes, outages and pauses, and independently counts the minutes in which work was allowed
+// on any cluster. The rollout must halt in exactly the minute in which that count reaches the deadline.
+func TestDeadlineMatchesIndependentCountOfAllowedTime(t *testing.T) {
 	calendars := map[string]policy.Calendar{}
 	for hour, schedule := range map[string]string{"12": "0 12 * * *", "13": "0 13 * * *", "14": "30 13 * * *"} {
 		calendar, _, err := window.Compile(window.Spec{
@@ -418,7 +416,7 @@ func TestLaw13ADeadlineCountsOnlyAllowedTime(t *testing.T) {
 	})
 }
 
-// spread gives each cluster a member of its own.
+// spread puts each cluster in its own management cluster.
 func spread(f *policy.Fleet) {
 	f.Unreachable.MaxUnknown = 9
 	for i := range f.Clusters {
@@ -429,7 +427,7 @@ func spread(f *policy.Fleet) {
 	f.Members["z"] = policy.Member{Ready: true, Upgrade: true}
 }
 
-// drawObstacles draws what prevents work on each cluster in this minute. At least one stays unfinished.
+// drawObstacles generates the obstacles of each cluster for this minute. At least one cluster stays unfinished.
 func (w *world) drawObstacles(t *rapid.T, yards []obstacles) (changed bool) {
 	flips := func(name string) bool {
 		flip := rapid.IntRange(0, 19).Draw(t, name) == 0

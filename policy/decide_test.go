@@ -14,21 +14,21 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-func TestLaw4And5LimitsGateStartsFromTheFirstCluster(t *testing.T) {
+func TestConcurrencyLimitsGateStarts(t *testing.T) {
 	w1 := func(phase policy.Phase, intents, waiting string) decided {
 		return decided{phase, string(phase), "w1", intents, waiting}
 	}
 	for name, tc := range map[string]stateCase{
-		"as many begin as the wave allows": {
+		"as many start as the wave allows": {
 			[]int{1, 5}, with(sets(done), concurrency(2)), w1("Progressing", "c1=Run c2=Run", "MaxConcurrency"),
 		},
-		"what we wrote counts, though nothing was reported": {
+		"a written intent counts before any status": {
 			[]int{1, 5}, with(sets(done, "Run Pending"), concurrency(2)), w1("Progressing", "c2=Run", "MaxConcurrency"),
 		},
 		"a failed cluster keeps its slot until it is settled": {
 			[]int{1, 3}, with(sets(done, "Withdraw Failed"), failures(1)), w1("Progressing", "", "MaxConcurrency"),
 		},
-		"and then gives it back": {
+		"a settled cluster releases its slot": {
 			[]int{1, 3},
 			with(sets(done, "Withdraw Failed settled"), failures(1)),
 			w1("Progressing", "c2=Run", "MaxConcurrency"),
@@ -36,7 +36,7 @@ func TestLaw4And5LimitsGateStartsFromTheFirstCluster(t *testing.T) {
 		"a cluster that still moves counts whatever its intent": {
 			[]int{1, 3}, sets(done, "Wait Progressing"), w1("Progressing", "", "MaxConcurrency"),
 		},
-		"a slot on its way back is not free": {
+		"a slot that is being released is not free": {
 			[]int{1, 3}, sets(done, "Wait Pending returning"), w1("Progressing", "", "MaxConcurrency"),
 		},
 		"older rollouts of the policy count": {
@@ -44,14 +44,14 @@ func TestLaw4And5LimitsGateStartsFromTheFirstCluster(t *testing.T) {
 			with(sets(done), concurrency(2), func(f *policy.Fleet) { f.OtherActive = 1 }),
 			w1("Progressing", "c1=Run", "MaxConcurrency"),
 		},
-		"the member's limit counts all policies": {
+		"the management cluster's limit counts all policies": {
 			[]int{1, 3},
 			with(sets(done), concurrency(3), func(f *policy.Fleet) {
 				f.Members["a"] = policy.Member{Ready: true, Upgrade: true, MaxConcurrentClusters: 3, Active: 2}
 			}),
 			w1("Progressing", "c1=Run", "MaxConcurrency"),
 		},
-		"a count of the member that is behind does not widen it": {
+		"a stale count does not raise the management cluster's limit": {
 			[]int{1, 3},
 			with(sets(done, "Run Progressing"), concurrency(3), func(f *policy.Fleet) {
 				f.Members["a"] = policy.Member{Ready: true, Upgrade: true, MaxConcurrentClusters: 1}
@@ -63,12 +63,12 @@ func TestLaw4And5LimitsGateStartsFromTheFirstCluster(t *testing.T) {
 			sets(done, "Run Progressing", "Run Progressing", "Run Progressing"),
 			w1("Progressing", "", "MaxConcurrency"),
 		},
-		"nothing begins while planned clusters are not seen": {
+		"nothing starts while planned clusters are missing": {
 			[]int{1, 3},
 			with(sets(done), func(f *policy.Fleet) { f.Waves[1].Planned = 4 }),
 			w1("Progressing", "", "PlanIncomplete"),
 		},
-		"nor while nothing can be counted at all": {
+		"a wave with missing clusters does not complete": {
 			[]int{1, 1},
 			with(sets(done, done), func(f *policy.Fleet) { f.Waves[1].Planned = 2 }),
 			w1("Progressing", "", "PlanIncomplete"),
@@ -78,9 +78,9 @@ func TestLaw4And5LimitsGateStartsFromTheFirstCluster(t *testing.T) {
 	}
 }
 
-func TestLaw6FailureBudget(t *testing.T) {
+func TestFailureBudgetDecidesWhetherRolloutHalts(t *testing.T) {
 	for name, tc := range map[string]stateCase{
-		"one failure too many halts; in flight finishes": {
+		"one failure too many halts and holds clusters in progress": {
 			[]int{1, 4},
 			sets(done, "Run Failed", "Run Progressing"),
 			decided{"Halted", "FailureBudgetExceeded", "w1", "c1=Withdraw c2=Hold", "FailureBudgetExceeded"},
@@ -102,12 +102,12 @@ func TestLaw6FailureBudget(t *testing.T) {
 			with(sets(done, "Withdraw Failed settled", done), failures(1)),
 			decided{"CompletedWithFailures", "FailuresWithinBudget", "", "", ""},
 		},
-		"but not after canaries that were already at the target": {
+		"that failure halts if the canaries were already at the target": {
 			[]int{0, 1, 1},
 			with(sets("Withdraw Failed settled"), failures(1), func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9"} }),
 			decided{"Halted", "NothingProven", "w1", "", "NothingProven"},
 		},
-		"a first wave that proves nothing halts though the budget allows it": {
+		"a first wave without a success halts even within the budget": {
 			[]int{0, 1, 1},
 			with(sets("Withdraw Failed settled"), failures(1)),
 			decided{"Halted", "NothingProven", "w1", "", "NothingProven"},
@@ -115,7 +115,7 @@ func TestLaw6FailureBudget(t *testing.T) {
 		"also when its clusters are gone": {
 			[]int{1, 1, 1}, sets(done, "Wait Removed"), decided{"Halted", "NothingProven", "w1", "", "NothingProven"},
 		},
-		"failures within budget are told at the end": {
+		"failures within budget are reported at the end": {
 			[]int{1, 2},
 			with(sets(done, done, "Withdraw Failed settled"), failures(1)),
 			decided{"CompletedWithFailures", "FailuresWithinBudget", "", "", ""},
@@ -125,12 +125,12 @@ func TestLaw6FailureBudget(t *testing.T) {
 	}
 }
 
-func TestLaw7CanariesFirst(t *testing.T) {
+func TestCanariesAreUpgradedFirst(t *testing.T) {
 	for name, tc := range map[string]stateCase{
-		"one canary at a time, nobody else": {
+		"only canaries start, one at a time": {
 			[]int{2, 3}, nil, decided{"Progressing", "Progressing", "canaries", "c0=Run", "MaxConcurrency"},
 		},
-		"a canary that is proven and not settled holds the others back": {
+		"a verified canary blocks others until it is cleaned up": {
 			[]int{1, 3}, sets("Run Succeeded v1.33.9"), decided{"Progressing", "Progressing", "canaries", "", ""},
 		},
 		"a failed canary halts": {
@@ -148,7 +148,7 @@ func TestLaw7CanariesFirst(t *testing.T) {
 		"a skipped canary needs another that succeeded": {
 			[]int{2, 1}, sets("Wait Skipped", done), decided{"Progressing", "Progressing", "w1", "c2=Run", ""},
 		},
-		"only skipped canaries prove nothing": {
+		"skipping all canaries halts": {
 			[]int{1, 1}, sets("Wait Skipped"), decided{"Halted", "NothingProven", "canaries", "", "NothingProven"},
 		},
 		"canaries that needed nothing are passed": {
@@ -159,7 +159,7 @@ func TestLaw7CanariesFirst(t *testing.T) {
 			sets(done, "Run Succeeded settled v1.33.10"),
 			decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
 		},
-		"unless the policy goes on": {
+		"another version does not halt without OnMovedHalt": {
 			[]int{1, 2},
 			with(sets(done, "Run Succeeded settled v1.33.10"), func(f *policy.Fleet) { f.OnMovedHalt = false }),
 			decided{"Progressing", "Progressing", "w1", "c2=Run", ""},
@@ -169,14 +169,14 @@ func TestLaw7CanariesFirst(t *testing.T) {
 			sets(done, "Run Succeeded settled v1.33.10"),
 			decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
 		},
-		"an architecture that no canary proved halts": {
+		"an architecture that no canary verified halts": {
 			[]int{1, 3},
 			with(sets(done, done), func(f *policy.Fleet) {
 				f.Clusters[1].Versions = map[string]string{"arm64": "v1.33.9"}
 			}),
 			decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
 		},
-		"what canaries proved that needed nothing counts": {
+		"the version of canaries that needed no upgrade counts": {
 			[]int{0, 2},
 			with(sets(done), func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9+k8s1"} }),
 			decided{"Progressing", "Progressing", "w1", "c1=Run", ""},
@@ -191,7 +191,7 @@ func TestLaw7CanariesFirst(t *testing.T) {
 	}
 }
 
-func TestLaw7TheProvenVersionsAreThoseOfTheCanaries(t *testing.T) {
+func TestVerifiedVersionsComeFromCanaries(t *testing.T) {
 	f := fleet(2, 1)
 	f.Proven = map[string]string{"arm64": "v1.33.8"}
 	f.OnMovedHalt = false
@@ -209,7 +209,7 @@ func TestLaw7TheProvenVersionsAreThoseOfTheCanaries(t *testing.T) {
 	}
 }
 
-func TestStopsAreStickyAndTakeBackWhatIsInFlight(t *testing.T) {
+func TestStopsPersistAndApplyToClustersInProgress(t *testing.T) {
 	cancelled := func(f *policy.Fleet) { f.Cancelled = true }
 	superseded := func(f *policy.Fleet) { f.Superseded = true }
 	isPaused := func(f *policy.Fleet) { f.Paused = true }
@@ -234,7 +234,7 @@ func TestStopsAreStickyAndTakeBackWhatIsInFlight(t *testing.T) {
 			with(sets(done, "Run Progressing"), sticky("Superseded")),
 			decided{Phase: "Superseded", Current: "w1", Intents: "c1=Withdraw"},
 		},
-		"what is through stays so": {
+		"a finished rollout is not superseded": {
 			[]int{1, 1}, with(sets(done, done), superseded), decided{"Succeeded", "Succeeded", "", "", ""},
 		},
 		"a halted rollout can be superseded": {
@@ -247,22 +247,22 @@ func TestStopsAreStickyAndTakeBackWhatIsInFlight(t *testing.T) {
 			with(cancelled, func(f *policy.Fleet) { f.Committed = false }),
 			decided{"Cancelled", "Cancelled", "canaries", "", ""},
 		},
-		"pause holds what runs": {
+		"a pause holds clusters in progress": {
 			[]int{1, 3},
 			with(sets(done, "Run Progressing", "Run Failed"), failures(1), isPaused),
 			decided{"Paused", "Paused", "w1", "c1=Hold c2=Withdraw", "Paused"},
 		},
-		"law 21: a policy with an unknown field holds what runs and starts nothing": {
+		"an unknown field holds clusters in progress and starts nothing": {
 			[]int{1, 3},
 			with(sets(done, "Run Progressing", "Run Failed"), failures(1), isMisspelt),
 			decided{"Paused", "UnknownField", "w1", "c1=Hold c2=Withdraw", "UnknownField"},
 		},
-		"law 21: an unknown field is the reason though the policy is paused too": {
+		"an unknown field is the reason though the policy is paused too": {
 			[]int{1, 3},
 			with(sets(done), isMisspelt, isPaused),
 			decided{"Paused", "UnknownField", "w1", "", "UnknownField"},
 		},
-		"going on lets it run": {
+		"held clusters continue after a pause": {
 			[]int{1, 3}, sets(done, "Hold Holding"), decided{"Progressing", "Progressing", "w1", "c1=Run", "MaxConcurrency"},
 		},
 		"a paused rollout still halts": {
@@ -288,7 +288,7 @@ func TestStopsAreStickyAndTakeBackWhatIsInFlight(t *testing.T) {
 	}
 }
 
-func TestLaw2And14AClusterThatCannotBeginGivesItsSlotBack(t *testing.T) {
+func TestBlockedClusterReleasesItsSlot(t *testing.T) {
 	w1 := func(intents, waiting string) decided {
 		return decided{"Progressing", "Progressing", "w1", intents, waiting}
 	}
@@ -297,43 +297,43 @@ func TestLaw2And14AClusterThatCannotBeginGivesItsSlotBack(t *testing.T) {
 		"claimed by another": {
 			[]int{1, 3}, sets(done, "Run Pending ClaimedByOther"), w1("c1=Wait", "MaxConcurrency"),
 		},
-		"others go on, in plan order": {
+		"others continue in plan order": {
 			[]int{1, 3}, sets(done, "Wait Pending ClaimedByOther"), w1("c2=Run", "MaxConcurrency"),
 		},
-		"not before its last start is fully taken back, though slots are free": {
+		"it does not restart before cleanup, even with free slots": {
 			[]int{1, 2}, with(sets(done, "Wait Pending returning"), concurrency(3)), w1("c2=Run", "ReleasingSlot"),
 		},
-		"it begins again when the reason is gone": {
+		"it restarts when the reason is resolved": {
 			[]int{1, 3}, sets(done, "Wait Pending"), w1("c1=Run", "MaxConcurrency"),
 		},
-		"unhealthy before anything was granted": {
+		"unhealthy before any request": {
 			[]int{1, 3},
 			with(sets(done, "Run Pending ClusterUnhealthy"), concurrency(2)),
 			w1("c1=Wait c2=Run", "MaxConcurrency"),
 		},
-		"one that was begun keeps it": {
+		"a started cluster keeps its slot": {
 			[]int{1, 3}, sets(done, "Run Holding ClaimedByOther"), w1("", "MaxConcurrency"),
 		},
 		"all that is left is claimed": {
 			[]int{1, 1}, sets(done, "Wait Pending ClaimedByOther"), w1("", "ClaimedByOther"),
 		},
-		"it is given back while the rollout is paused, too": {
+		"the slot is also released during a pause": {
 			[]int{1, 1},
 			with(sets(done, "Hold Pending ClusterPaused"), func(f *policy.Fleet) { f.Paused = true }),
 			decided{"Paused", "Paused", "w1", "c1=Wait", "Paused"},
 		},
-		"a silent member": {
+		"an unreachable management cluster": {
 			[]int{1, 2},
 			with(sets(done), member(policy.Member{Upgrade: true, Reason: "Unreachable"})),
 			w1("", "MemberUnreachable"),
 		},
-		"a member that may only be read": {
+		"a read-only management cluster": {
 			[]int{1, 2}, with(sets(done), member(policy.Member{Ready: true})), w1("", "AccessReadOnly"),
 		},
-		"a member that is not known": {
+		"an unknown management cluster": {
 			[]int{1, 2}, with(sets(done), func(f *policy.Fleet) { f.Members = nil }), w1("", "MemberUnreachable"),
 		},
-		"no other cluster waits for a silent one": {
+		"an unreachable cluster blocks no other": {
 			[]int{1, 2},
 			with(sets(done), func(f *policy.Fleet) {
 				f.Members["b"] = policy.Member{}
@@ -341,7 +341,7 @@ func TestLaw2And14AClusterThatCannotBeginGivesItsSlotBack(t *testing.T) {
 			}),
 			w1("c2=Run", "MemberUnreachable"),
 		},
-		"all in flight hold": {
+		"all clusters in progress are holding": {
 			[]int{1, 1}, sets(done, "Run Holding MemberUnreachable"), w1("", "MemberUnreachable"),
 		},
 	} {
@@ -349,7 +349,7 @@ func TestLaw2And14AClusterThatCannotBeginGivesItsSlotBack(t *testing.T) {
 	}
 }
 
-func TestLaw17And18SharedReasonsStandOnceAndSingleOnesAreBounded(t *testing.T) {
+func TestSharedWaitsAreReportedOnceAndClusterWaitsAreBounded(t *testing.T) {
 	f := fleet(1, 60, 2)
 	set(&f, 0, done)
 	for i := 1; i <= 50; i++ {
@@ -387,7 +387,7 @@ func TestLaw17And18SharedReasonsStandOnceAndSingleOnesAreBounded(t *testing.T) {
 	}
 }
 
-func TestLaw17AHaltSaysWhatFailedAndWhatWasNotTouched(t *testing.T) {
+func TestHaltReportsTheFailureAndTheClustersNotStarted(t *testing.T) {
 	f := fleet(1, 3)
 	set(&f, 0, "Run Failed")
 	f.Clusters[0].LastError = "Download snap k8s: connection refused"
@@ -405,7 +405,7 @@ func TestLaw17AHaltSaysWhatFailedAndWhatWasNotTouched(t *testing.T) {
 	}
 }
 
-func TestLaw17AWaitKeepsItsBeginning(t *testing.T) {
+func TestWaitKeepsItsStartTimeWhileTheReasonIsUnchanged(t *testing.T) {
 	earlier := noon.Add(-time.Hour)
 	for name, tc := range map[string]struct {
 		wait   policy.Waiting

@@ -11,11 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// found is a cluster that was at the target when its turn came, or whose marks say so.
+// found describes a cluster that was already at the target, at least according to its annotations.
 const found = done + " UpgradedElsewhere"
 
-// TestLaw15AClusterThatSomebodyElseUpgradedShowsNothingAboutOthers: whoever may annotate its machines could say so.
-func TestLaw15AClusterThatSomebodyElseUpgradedShowsNothingAboutOthers(t *testing.T) {
+// Anyone who can annotate the cluster's machines could fake the upgrade.
+func TestClusterUpgradedByAnotherClientIsNotEvidence(t *testing.T) {
 	noCanaries := func(f *policy.Fleet) { f.HasCanaries, f.Waves[0].Canary = false, false }
 	for name, tc := range map[string]stateCase{
 		"the only canary": {
@@ -24,7 +24,7 @@ func TestLaw15AClusterThatSomebodyElseUpgradedShowsNothingAboutOthers(t *testing
 		"one of two canaries": {
 			[]int{2, 3}, sets(found, done), decided{"Progressing", "Progressing", "w1", "c2=Run", "MaxConcurrency"},
 		},
-		"its version is not what canaries prove": {
+		"its version does not count as verified": {
 			[]int{2, 2},
 			sets("Run Succeeded settled v1.33.4 UpgradedElsewhere", done, done),
 			decided{"Progressing", "Progressing", "w1", "c3=Run", ""},
@@ -35,14 +35,14 @@ func TestLaw15AClusterThatSomebodyElseUpgradedShowsNothingAboutOthers(t *testing
 		"a later wave is passed": {
 			[]int{1, 1, 1}, sets(done, found), decided{"Progressing", "Progressing", "w2", "c2=Run", ""},
 		},
-		"nobody is left who has to know": {[]int{1, 1}, sets(found, found), decided{"Succeeded", "Succeeded", "", "", ""}},
+		"no remaining cluster needs evidence": {[]int{1, 1}, sets(found, found), decided{"Succeeded", "Succeeded", "", "", ""}},
 	} {
 		t.Run(name, tc.check)
 	}
 }
 
-// TestAPersonMayAcceptACanaryThatSomebodyElseUpgraded: the halt says so, and its version is proven then.
-func TestAPersonMayAcceptACanaryThatSomebodyElseUpgraded(t *testing.T) {
+// The halt message suggests a resume, after which the canary's version counts as verified.
+func TestResumeAcceptsCanaryUpgradedByAnotherClient(t *testing.T) {
 	f := build(fleet(1, 3), sets(found), func(f *policy.Fleet) { f.Clusters[0].EndedAt = noon })
 	d := policy.Decide(f, noon)
 	if !strings.Contains(d.Message, "another client upgraded a/ns/c0") || len(d.Proven) > 0 ||
@@ -59,13 +59,12 @@ func TestAPersonMayAcceptACanaryThatSomebodyElseUpgraded(t *testing.T) {
 	}
 }
 
-// TestWithoutACanaryToUpgradeTheFirstClusterGoesAlone: the canaries were at the target when the rollout was planned.
-func TestWithoutACanaryToUpgradeTheFirstClusterGoesAlone(t *testing.T) {
+func TestFirstClusterRunsAloneIfCanariesWereAlreadyAtTarget(t *testing.T) {
 	for name, c := range map[string]struct {
 		state func(*policy.Fleet)
 		want  int
 	}{
-		"at first": {sets(), 1}, "in flight": {sets("Run Progressing"), 0}, "after one that shows nothing": {sets(found), 1},
+		"at first": {sets(), 1}, "in progress": {sets("Run Progressing"), 0}, "after one that shows nothing": {sets(found), 1},
 		"afterwards": {sets(done), 3},
 	} {
 		if d := policy.Decide(build(fleet(0, 4), c.state, concurrency(3), func(f *policy.Fleet) {

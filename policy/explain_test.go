@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// firstNo is the reason of the first condition that is not met; empty: all are.
+// firstNo returns the reason of the first unmet condition, or "" if all are met.
 func firstNo(conditions []policy.Condition) string {
 	for _, c := range conditions {
 		if c.Waiting != nil {
@@ -30,13 +30,13 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 	for name, c := range map[string]struct {
 		fleet policy.Fleet
 		id    string
-		want  []string // of the conditions that are not met
+		want  []string // the unmet conditions
 	}{
 		"all are met": {fleet: fleet(1, 1), id: "c0"},
-		"it has begun": {
+		"it has started": {
 			fleet: build(fleet(1, 1), is(0, "Run Progressing")), id: "c0",
 		},
-		"its wave is full, and the cluster before it begins now": {
+		"an earlier cluster takes the last slot": {
 			fleet: build(fleet(2, 1)), id: "c1", want: []string{"its wave has a free slot: MaxConcurrency"},
 		},
 		"several at once, the most important first": {
@@ -53,7 +53,7 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 				"its management cluster allows upgrades: AccessReadOnly",
 			},
 		},
-		"another wave has its turn": {
+		"an earlier wave is in progress": {
 			fleet: build(fleet(1, 1), func(f *policy.Fleet) { f.Waves[1].Approvals = 2 }), id: "c1",
 			want: []string{"earlier waves are complete: WaitingForWave", "its wave is approved: AwaitingApproval"},
 		},
@@ -64,14 +64,14 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 				"the cluster is ready for an upgrade: DeferredByOwner",
 			},
 		},
-		"a person wants it next, and its wave is not approved": {
+		"UpgradeNow in a wave that is not approved": {
 			fleet: build(fleet(1, 1, 1), is(0, done), func(f *policy.Fleet) {
 				f.Waves[2].Approvals = 1
 				f.Clusters[2].Urgent = &policy.Urgent{Until: noon.Add(time.Hour)}
 			}),
 			id: "c2", want: []string{"its wave is approved: AwaitingApproval"},
 		},
-		"it is tried again in a halted rollout": {
+		"it is retried in a halted rollout": {
 			fleet: build(fleet(1, 2), is(0, done), func(f *policy.Fleet) {
 				f.Stopped, f.StoppedReason, f.Clusters[1].Retries = policy.PhaseHalted, policy.ReasonRetrying, 1
 			}),
@@ -101,9 +101,9 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 	}
 }
 
-// TestExplainSaysWhatDecideDoes plays random fleets. A cluster begins if and only if all its conditions are met, and
-// the first that is not met is the reason that the decision gives.
-func TestExplainSaysWhatDecideDoes(t *testing.T) {
+// In random fleets, a cluster starts if and only if all its conditions are met, and the decision reports the reason of the
+// first unmet condition.
+func TestExplainAgreesWithDecide(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawStarts(t)
 		for range rapid.IntRange(1, 30).Draw(t, "ticks") {
@@ -138,7 +138,7 @@ func checkExplained(t *rapid.T, w *world, d policy.Decision, c policy.Cluster) {
 	}) {
 		return
 	}
-	if c.Phase == policy.Deferred { // its own reason is one of them; Decide does not look at it again
+	if c.Phase == policy.Deferred { // Decide does not evaluate a deferred cluster, so check only its reported reason.
 		if !slices.ContainsFunc(conditions, func(own policy.Condition) bool {
 			return own.Waiting != nil && own.Waiting.Reason == c.Reason
 		}) {
@@ -146,7 +146,7 @@ func checkExplained(t *rapid.T, w *world, d policy.Decision, c policy.Cluster) {
 		}
 		return
 	}
-	// When no more clusters of a wave fit, Decide says only that. If they wait for several reasons it counts them.
+	// If a wave is full, Decide reports only that. If its clusters wait for several reasons, the message counts them.
 	full := []string{policy.ReasonMaxConcurrency, policy.ReasonBudgetReserved}
 	says := []*policy.Waiting{d.Waiting}
 	for _, wave := range d.Waves {

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-func TestLaw22StopsAddUp(t *testing.T) {
+func TestEveryFreezeAppliesIndependently(t *testing.T) {
 	xmas := policy.Freeze{
 		Name: "xmas", By: "alice", Reason: "holidays", All: true, From: utc("2026-11-20T00:00:00Z"),
 		Until: utc("2026-12-03T00:00:00Z"),
@@ -32,7 +32,7 @@ func TestLaw22StopsAddUp(t *testing.T) {
 				Recheck: "2026-12-03T00:00:00Z",
 			},
 		},
-		"a second that begins before the first ends": {
+		"two overlapping Freezes": {
 			build(fleet(1, 2), sets(done), freezes(later, xmas)), "2026-12-01T12:00:00Z",
 			outcome{Waiting: frozen("2026-12-09T00:00:00Z"), Recheck: "2026-12-02T00:00:00Z"},
 		},
@@ -40,10 +40,10 @@ func TestLaw22StopsAddUp(t *testing.T) {
 			build(fleet(1, 2), sets(done), freezes(xmas, brake)), "2026-12-01T12:00:00Z",
 			outcome{Waiting: "Frozen act", Recheck: "2026-12-03T00:00:00Z"},
 		},
-		"one that is over at this instant": {
+		"one that expires exactly now": {
 			build(fleet(1, 1), sets(done), freezes(over)), "2026-12-01T12:00:00Z", outcome{Intents: "c1=Run"},
 		},
-		"one of a single cluster keeps no other": {
+		"a Freeze of one cluster blocks no other": {
 			build(fleet(1, 2), sets(done), freezes(own)), "2026-12-01T12:00:00Z",
 			outcome{
 				Intents: "c2=Run", Waiting: frozen("2026-12-02T00:00:00Z"), Holds: "c1:" + frozen("2026-12-02T00:00:00Z"),
@@ -59,12 +59,12 @@ func TestLaw22StopsAddUp(t *testing.T) {
 				Recheck: "2026-12-02T00:00:00Z",
 			},
 		},
-		"one of new clusters stops none that has begun": {
+		"NoNewClusters does not stop a started cluster": {
 			build(fleet(1, 2), sets(done, "Run Progressing"), concurrency(3), freezes(starts)),
 			"2026-12-01T12:00:00Z",
 			outcome{Waiting: frozen("2026-12-03T00:00:00Z"), Recheck: "2026-12-03T00:00:00Z"},
 		},
-		"what was let begin and got nothing has not begun": {
+		"a pending cluster with the intent Run counts as new": {
 			build(fleet(1, 2), sets(done, "Run Pending"), concurrency(3), freezes(starts)), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Wait", Waiting: frozen("2026-12-03T00:00:00Z"), Recheck: "2026-12-03T00:00:00Z"},
 		},
@@ -78,7 +78,7 @@ func TestLaw22StopsAddUp(t *testing.T) {
 	}
 }
 
-func TestLaw22AFreezeIsNamedWithItsAuthorAndReason(t *testing.T) {
+func TestFreezeMessageIncludesAuthorAndReason(t *testing.T) {
 	f := build(fleet(1, 1), sets(done), freezes(policy.Freeze{
 		Name: "xmas", By: "alice", Reason: "holidays", All: true, Until: utc("2026-12-03T00:00:00Z"),
 	}))
@@ -93,8 +93,8 @@ func TestLaw22AFreezeIsNamedWithItsAuthorAndReason(t *testing.T) {
 	}
 }
 
-// TestLaw17EachClusterThatIsHeldIsToldWhy: by its hours first, else by what stops the rollout as a whole.
-func TestLaw17EachClusterThatIsHeldIsToldWhy(t *testing.T) {
+// The reason comes from the cluster's schedule, unless the whole rollout is stopped.
+func TestEachHeldClusterGetsAReason(t *testing.T) {
 	f := build(fleet(1, 3), sets(done, "Run Progressing", "Hold Holding"), concurrency(3), freezes(policy.Freeze{
 		Name: "own", Clusters: only("c1"), Until: utc("2026-12-02T00:00:00Z"),
 	}))
@@ -114,7 +114,7 @@ func TestLaw17EachClusterThatIsHeldIsToldWhy(t *testing.T) {
 	}
 }
 
-func TestLaw10AClusterThatWouldNotBeDoneBeforeAFreezeIsNotBegun(t *testing.T) {
+func TestClusterDoesNotStartIfItWouldNotFinishBeforeAFreeze(t *testing.T) {
 	nights := calendars(opens("nights", "0 2 * * *", 4*time.Hour))
 	freeze := func(from, until string) func(*policy.Fleet) {
 		return freezes(policy.Freeze{Name: "xmas", All: true, From: utc(from), Until: utc(until)})
@@ -147,7 +147,7 @@ func TestLaw10AClusterThatWouldNotBeDoneBeforeAFreezeIsNotBegun(t *testing.T) {
 			), "2026-12-01T02:00:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T05:00:00Z", Recheck: "2026-12-01T02:00:00.000000001Z"},
 		},
-		"and not a minute sooner": {
+		"a Freeze one minute earlier blocks the start": {
 			build(fleet(1, 1),
 				sets(done), nights, roles(policy.Work{Machines: 3, AtOnce: 1, Each: time.Hour}, policy.Work{
 					Machines: 21, AtOnce: 5, Each: 30 * time.Minute,
@@ -162,7 +162,7 @@ func TestLaw10AClusterThatWouldNotBeDoneBeforeAFreezeIsNotBegun(t *testing.T) {
 			build(fleet(1, 1), sets(done), work(8, time.Hour), xmas), "2026-12-02T16:00:00Z",
 			outcome{Intents: "c1=Run until 2026-12-02T23:00:00Z", Recheck: "2026-12-02T16:00:00.000000001Z"},
 		},
-		"a small one beside it begins": {
+		"a smaller cluster starts": {
 			build(fleet(1, 2), sets(done), nights, work(8, time.Hour), xmas, func(f *policy.Fleet) {
 				f.Clusters[2].Work[0].Machines = 1
 			}), "2026-12-02T02:00:00Z",
@@ -178,7 +178,7 @@ func TestLaw10AClusterThatWouldNotBeDoneBeforeAFreezeIsNotBegun(t *testing.T) {
 			})), "2026-12-01T02:00:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T05:00:00Z", Recheck: "2026-12-01T04:00:00Z"},
 		},
-		"one that has begun goes on": {
+		"a started cluster continues": {
 			build(fleet(1, 1), sets(done, "Hold Progressing"), nights, work(8, time.Hour), xmas),
 			"2026-12-02T02:00:00Z",
 			outcome{Intents: "c1=Run until 2026-12-02T05:00:00Z", Recheck: "2026-12-02T05:00:00.000000001Z"},
@@ -197,8 +197,8 @@ func TestLaw10AClusterThatWouldNotBeDoneBeforeAFreezeIsNotBegun(t *testing.T) {
 	}
 }
 
-// TestLaw17AWaitBeforeAFreezeEndsWhenTheClusterCanReallyBegin: not at an opening that is known to be of no use.
-func TestLaw17AWaitBeforeAFreezeEndsWhenTheClusterCanReallyBegin(t *testing.T) {
+// The wait must not expire at a window that the cluster cannot use.
+func TestWaitBeforeFreezeExpiresWhenTheClusterCanStart(t *testing.T) {
 	nights := calendars(opens("nights", "0 2 * * *", 4*time.Hour))
 	xmas := policy.Freeze{Name: "xmas", All: true, From: utc("2026-12-03T03:00:00Z"), Until: utc("2026-12-10T00:00:00Z")}
 	again := policy.Freeze{Name: "again", All: true, From: utc("2026-12-10T04:00:00Z"), Until: utc("2026-12-12T00:00:00Z")}
@@ -221,7 +221,7 @@ func TestLaw17AWaitBeforeAFreezeEndsWhenTheClusterCanReallyBegin(t *testing.T) {
 		"while it is closed": {
 			waits(5, xmas), "2026-12-02T12:00:00Z", would("until 2026-12-10T02:00:00Z", "2026-12-03T02:00:00Z"),
 		},
-		"in the last opening before it": {
+		"in the last window before the Freeze": {
 			waits(5, xmas), "2026-12-03T02:30:00Z", would("until 2026-12-10T02:00:00Z", "2026-12-03T03:00:00Z"),
 		},
 		"a second freeze before which it would not be done either": {
@@ -239,14 +239,14 @@ func TestLaw17AWaitBeforeAFreezeEndsWhenTheClusterCanReallyBegin(t *testing.T) {
 		"one that stays until it is removed": {
 			waits(9, endless), "2026-12-01T12:00:00Z", would("act", "2026-12-02T02:00:00Z"),
 		},
-		"and after its last opening": {
+		"after the last window before an indefinite Freeze": {
 			waits(9, endless), "2026-12-02T12:00:00Z", would("act", "2026-12-03T00:00:00Z"),
 		},
-		"one that will be done waits for its opening": {
+		"a cluster that would finish waits for its window": {
 			waits(3, xmas), "2026-12-01T12:00:00Z",
 			outcome{Waiting: "WindowClosed until 2026-12-02T02:00:00Z", Recheck: "2026-12-02T02:00:00Z"},
 		},
-		"but for a freeze of new clusters on that night": {
+		"a NoNewClusters Freeze covers the next window": {
 			waits(3, night), "2026-12-01T12:00:00Z",
 			outcome{Waiting: "WindowClosed until 2026-12-03T02:00:00Z", Recheck: "2026-12-02T00:00:00Z"},
 		},
@@ -255,8 +255,8 @@ func TestLaw17AWaitBeforeAFreezeEndsWhenTheClusterCanReallyBegin(t *testing.T) {
 	}
 }
 
-// TestLaw17AFreezeWithoutEndIsNamedWhereNoOpeningIsLeft: of what is half-way, too.
-func TestLaw17AFreezeWithoutEndIsNamedWhereNoOpeningIsLeft(t *testing.T) {
+// This also applies to a partially upgraded cluster.
+func TestIndefiniteFreezeIsNamedIfNoWindowRemains(t *testing.T) {
 	f := build(fleet(1, 1),
 		sets(done, "Hold Holding"), calendars(opens("nights", "0 2 * * *", 4*time.Hour)), work(2, time.Hour),
 		freezes(policy.Freeze{Name: "endless", By: "joe", All: true, From: utc("2026-12-03T00:00:00Z")}),

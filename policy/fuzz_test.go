@@ -13,8 +13,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// FuzzDecide reads a fleet from bytes, legal or not, and asks that deciding neither panics nor depends on anything
-// but its input, that it stays the same until Recheck, that no start exceeds a limit, and that what it writes settles.
+// FuzzDecide decodes a possibly invalid fleet. It checks that Decide does not panic, is deterministic, is stable until
+// Recheck, exceeds no limit, and converges.
 func FuzzDecide(f *testing.F) {
 	f.Add([]byte{1, 1, 0, 0, 2, 3, 4})
 	f.Add([]byte("committed, with two waves and a few clusters, one of them failed"))
@@ -44,7 +44,7 @@ func FuzzDecide(f *testing.F) {
 	})
 }
 
-// withinLimits: what one decision has started leaves no limit exceeded that was not before.
+// withinLimits checks that no start of a decision exceeds a limit.
 func withinLimits(t *testing.T, before, after policy.Fleet) {
 	t.Helper()
 	for i, c := range after.Clusters {
@@ -70,7 +70,7 @@ func withinLimits(t *testing.T, before, after policy.Fleet) {
 	}
 }
 
-// bytesRead draws small numbers from bytes: zero when they are used up.
+// bytesRead decodes small numbers from bytes, and returns zero once they are exhausted.
 type bytesRead []byte
 
 func (r *bytesRead) next(below int) int {
@@ -82,7 +82,7 @@ func (r *bytesRead) next(below int) int {
 	return value
 }
 
-// when is an instant within two days of noon, or none.
+// when returns a time within two days of noon, or the zero time.
 func (r *bytesRead) when() time.Time {
 	steps := r.next(192)
 	if steps == 0 {

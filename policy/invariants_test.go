@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// TestLaws4To8And13To15HoldInEveryWorld plays random fleets with failures, claims, removals, pauses, deferrals, sick
-// clusters and silent members, and checks after every decision what must never happen.
-func TestLaws4To8And13To15HoldInEveryWorld(t *testing.T) {
+// This test simulates random fleets with failures, claims, removals, pauses, deferrals, unhealthy clusters and unreachable
+// management clusters. It checks the invariants after every decision.
+func TestRolloutInvariantsHoldForRandomFleets(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWorld(t)
 		for range rapid.IntRange(1, 60).Draw(t, "ticks") {
@@ -30,7 +30,7 @@ func TestLaws4To8And13To15HoldInEveryWorld(t *testing.T) {
 	})
 }
 
-// check checks one decision against what was before it.
+// check validates a decision against the preceding state.
 func (w *world) check(t *rapid.T, before policy.Fleet, d policy.Decision) {
 	t.Helper()
 	starts := 0
@@ -56,7 +56,6 @@ func (w *world) check(t *rapid.T, before policy.Fleet, d policy.Decision) {
 	}
 }
 
-// checkStart checks one start.
 func (w *world) checkStart(t *rapid.T, before policy.Fleet, c policy.Cluster) {
 	t.Helper()
 	in := w.countsIn(c)
@@ -85,7 +84,7 @@ func (w *world) checkStart(t *rapid.T, before policy.Fleet, c policy.Cluster) {
 	}
 }
 
-// checkOutOfSight checks that nothing begins while too much is out of sight (law 14).
+// checkOutOfSight checks that no cluster starts while too many are unreachable (invariant "Isolated outages").
 func (w *world) checkOutOfSight(t *rapid.T, before policy.Fleet) {
 	t.Helper()
 	lost, silent := 0, []time.Time{}
@@ -103,14 +102,15 @@ func (w *world) checkOutOfSight(t *rapid.T, before policy.Fleet) {
 		}
 	}
 	slices.SortFunc(silent, time.Time.Compare)
-	for i := 1; i < len(silent); i++ { // two of three are more than half
+	for i := 1; i < len(silent); i++ { // Two of three are a majority.
 		if silent[i].Sub(silent[i-1]) <= before.Unreachable.Grace {
 			t.Fatalf("something begins though %d of 3 members fell silent at once", len(silent))
 		}
 	}
 }
 
-// checkWave checks the failures of a wave (law 6), and that it closes only when it is complete (law 15).
+// checkWave checks the failures of a wave (invariant "Failure budget"), and that it closes only when it is complete
+// (invariant "Fixed membership").
 func (w *world) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i int) {
 	t.Helper()
 	wave := before.Waves[i]
@@ -143,7 +143,7 @@ func (w *world) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i 
 		t.Fatalf("%d failures in %s and %s", failed, wave.Name, d)
 	}
 	overdue := wave.DeadlineContinue && wave.Deadline > 0 && wave.DeadlineClock.At(w.now) >= wave.Deadline
-	passed := proven && deferred > 0 && failed+unfinished == 0 // nothing succeeded here, but elsewhere it did
+	passed := proven && deferred > 0 && failed+unfinished == 0 // Only an earlier wave has a success.
 	passed = passed || upgraded && failed > 0 && deferred+unfinished == 0
 	switch closes := wave.ClosedAt.IsZero() && d.Waves[i].Closed && !wave.CatchUp && wave.Planned > 0; {
 	case !closes:
@@ -153,12 +153,11 @@ func (w *world) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i 
 	}
 }
 
-// TestRolloutsEndWhenNothingIsInTheWay plays worlds without trouble to their end.
-func TestRolloutsEndWhenNothingIsInTheWay(t *testing.T) {
+func TestUnobstructedRolloutsSucceed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWorld(t)
 		w.fleet.OtherActive = 0
-		w.fleet.Proven = map[string]string{"amd64": "v1.33.9"} // what canaries show that need nothing
+		w.fleet.Proven = map[string]string{"amd64": "v1.33.9"} // This is the version of canaries that need no upgrade.
 		for i := range w.fleet.Waves {
 			w.fleet.Waves[i].Deadline = 0
 		}

@@ -28,7 +28,7 @@ func groups(values ...string) func(*policy.Fleet) {
 	}
 }
 
-func TestLimitsBoundClustersInFlightPerGroupOverAllRollouts(t *testing.T) {
+func TestGroupLimitsApplyAcrossRollouts(t *testing.T) {
 	site := policy.Limit{Label: "example.com/site", Max: 1}
 	elsewhere := policy.Limit{Label: "example.com/site", Max: 2, Elsewhere: map[string]int{"ulm": 1}}
 	for name, tc := range map[string]timeCase{
@@ -37,12 +37,12 @@ func TestLimitsBoundClustersInFlightPerGroupOverAllRollouts(t *testing.T) {
 			"2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Run c3=Run", Waiting: "MaxConcurrency"},
 		},
-		"what other rollouts have there counts": {
+		"clusters of other rollouts count": {
 			build(fleet(1, 4), sets(done), concurrency(9), limits(elsewhere), groups("", "ulm", "ulm", "bonn", "bonn")),
 			"2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Run c3=Run c4=Run", Waiting: "MaxConcurrency"},
 		},
-		"what is in flight counts, of other waves and what is being given back, too": {
+		"a slot that is being released counts": {
 			build(fleet(1, 2),
 				sets(done, "Wait Pending returning", "Wait Pending"), concurrency(9), limits(site), groups("", "ulm", "ulm"),
 			), "2026-12-01T12:00:00Z", outcome{Waiting: "ReleasingSlot", Holds: "c1:ReleasingSlot"},
@@ -82,14 +82,14 @@ func TestLimitsBoundClustersInFlightPerGroupOverAllRollouts(t *testing.T) {
 	}
 }
 
-func TestLaw6AReservedBudgetCannotBeOverrun(t *testing.T) {
+func TestReservedFailureBudgetCannotBeExceeded(t *testing.T) {
 	reserved := func(f *policy.Fleet) { f.ReserveBudget = true }
 	for name, tc := range map[string]timeCase{
-		"with no failure allowed one begins at a time": {
+		"with no failure allowed, one starts at a time": {
 			build(fleet(1, 4), sets(done), concurrency(9), reserved), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Run", Waiting: "BudgetReserved"},
 		},
-		"three allowed: three begin": {
+		"with three failures allowed, three start": {
 			build(fleet(1, 5), sets(done), concurrency(9), failures(3), reserved), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Run c2=Run c3=Run", Waiting: "BudgetReserved"},
 		},
@@ -118,7 +118,7 @@ func TestLaw6AReservedBudgetCannotBeOverrun(t *testing.T) {
 	}
 }
 
-func TestC050_AsManyAsMayNeverMoreHoweverSlowTheWrites(t *testing.T) {
+func TestConcurrencyLimitHoldsWithDelayedStatus(t *testing.T) {
 	for seed := range uint64(200) {
 		dice := rand.New(rand.NewPCG(seed, 50))
 		f := build(fleet(1, 10), sets(done), concurrency(2))
@@ -132,7 +132,7 @@ func TestC050_AsManyAsMayNeverMoreHoweverSlowTheWrites(t *testing.T) {
 				if len(change.ID) > 2 {
 					i = 10
 				}
-				f.Clusters[i].Intent = change.Intent // written first: what the members show comes later
+				f.Clusters[i].Intent = change.Intent // The intent is written first, and the status follows later.
 			}
 			inFlight := 0
 			for i := 1; i < len(f.Clusters); i++ {
@@ -158,7 +158,7 @@ func TestC050_AsManyAsMayNeverMoreHoweverSlowTheWrites(t *testing.T) {
 	}
 }
 
-func TestC051_ALimitOfOneHoldsWhenEverySecondWriteIsRefused(t *testing.T) {
+func TestConcurrencyLimitHoldsWithWriteConflicts(t *testing.T) {
 	for seed := range uint64(500) {
 		dice := rand.New(rand.NewPCG(seed, 51))
 		f := build(fleet(1, 2), sets(done))
@@ -166,7 +166,7 @@ func TestC051_ALimitOfOneHoldsWhenEverySecondWriteIsRefused(t *testing.T) {
 		for turn := 0; policy.Decide(f, noon).Phase != policy.PhaseSucceeded; turn++ {
 			for _, change := range policy.Decide(f, noon).Intents {
 				if writes++; writes%2 == 0 {
-					continue // 409: decided again
+					continue // After a conflict, the rollout is decided again.
 				}
 				f.Clusters[change.ID[1]-'0'].Intent = change.Intent
 			}
@@ -186,7 +186,7 @@ func TestC051_ALimitOfOneHoldsWhenEverySecondWriteIsRefused(t *testing.T) {
 	}
 }
 
-func TestC056_LimitsHoldFromTheFirstCluster(t *testing.T) {
+func TestLimitsApplyFromTheFirstCluster(t *testing.T) {
 	f := build(fleet(1, 100), sets(done), concurrency(50), failures(2))
 	begun := 0
 	for round := range 3 {
@@ -216,7 +216,7 @@ func TestC056_LimitsHoldFromTheFirstCluster(t *testing.T) {
 	}
 }
 
-func TestC057_ThereIsNoHiddenThreshold(t *testing.T) {
+func TestPercentageLimitsApplyAtEveryFleetSize(t *testing.T) {
 	for _, size := range []int{5, 199, 200, 201} {
 		var in plan.Input
 		in.Target, in.NoCanaries = target, true
@@ -255,14 +255,14 @@ func TestC057_ThereIsNoHiddenThreshold(t *testing.T) {
 	}
 }
 
-func TestC064_ALimitThatIsReachedStopsStartsOnly(t *testing.T) {
+func TestReachedLimitBlocksOnlyNewStarts(t *testing.T) {
 	full := build(fleet(1, 3), sets(done, "Run Progressing", "Hold Holding"), concurrency(2))
 	full.Waves[1].MaxConcurrency = 1
 	for name, tc := range map[string]timeCase{
-		"C064: what is in flight goes on, though more than the limit": {
+		"clusters in progress continue above the limit": {
 			full, "2026-12-01T12:00:00Z", outcome{Intents: "c2=Run", Waiting: "MaxConcurrency", Holds: "c2:"},
 		},
-		"C064: one that ends frees its slot": {
+		"one that ends frees its slot": {
 			build(fleet(1, 3), sets(done, done, "Run Progressing"), concurrency(2)), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c3=Run"},
 		},
@@ -271,7 +271,7 @@ func TestC064_ALimitThatIsReachedStopsStartsOnly(t *testing.T) {
 	}
 }
 
-func TestC075_AnErrorOfOneClusterKeepsNoOther(t *testing.T) {
+func TestErrorInOneClusterDoesNotBlockOthers(t *testing.T) {
 	f := build(fleet(1, 20), sets(done), concurrency(20))
 	set(&f, 7, "Wait Pending ClusterUnhealthy")
 	d := policy.Decide(f, noon)
@@ -288,13 +288,13 @@ func TestC075_AnErrorOfOneClusterKeepsNoOther(t *testing.T) {
 	}
 }
 
-func TestC095_WhatCannotBeginTakesNoSlot(t *testing.T) {
+func TestClusterThatCannotStartTakesNoSlot(t *testing.T) {
 	for name, tc := range map[string]timeCase{
-		"C095: it is not healthy": {
+		"it is not healthy": {
 			build(fleet(1, 2), sets(done, "Wait Pending ClusterUnhealthy")), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c2=Run", Waiting: "ClusterUnhealthy", Holds: "c1:ClusterUnhealthy"},
 		},
-		"C095: it was let begin and turned out so": {
+		"it is found unhealthy after the intent Run": {
 			build(fleet(1, 2), sets(done, "Run Pending ClusterUnhealthy")), "2026-12-01T12:00:00Z",
 			outcome{Intents: "c1=Wait", Waiting: "MaxConcurrency", Holds: "c1:ClusterUnhealthy"},
 		},
@@ -308,13 +308,12 @@ func TestC095_WhatCannotBeginTakesNoSlot(t *testing.T) {
 	}
 }
 
-// TestTheFirstClusterOfAWaveMayGoAlone: the others begin when it has succeeded.
-func TestTheFirstClusterOfAWaveMayGoAlone(t *testing.T) {
+func TestFirstAloneBlocksOtherClustersUntilOneSucceeds(t *testing.T) {
 	alone := inWave(1, func(w *policy.Wave) { w.FirstAlone, w.MaxConcurrency = true, 3 })
 	for name, c := range map[string]struct {
 		state func(*policy.Fleet)
 		want  int
-	}{"at first": {sets(done), 1}, "in flight": {sets(done, "Run Progressing"), 0}, "afterwards": {sets(done, done), 3}} {
+	}{"at first": {sets(done), 1}, "in progress": {sets(done, "Run Progressing"), 0}, "afterwards": {sets(done, done), 3}} {
 		if d := policy.Decide(build(fleet(1, 4), c.state, alone), noon); len(d.Intents) != c.want {
 			t.Errorf("%s: %s", name, d)
 		}

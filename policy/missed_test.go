@@ -13,11 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// saturdays open from 02:00 to 06:00.
+// saturdays returns a calendar that is open on Saturdays from 02:00 to 06:00.
 func saturdays() policy.Calendar { return opens("sat", "0 2 * * 6", 4*time.Hour) }
 
-// missedIn decides at the instants when time alone changes something, reports, decides again, and tells each opening
-// that was missed once.
+// missedIn decides, stores the result and decides again at every Recheck. It returns each missed window once.
 func missedIn(f *policy.Fleet, from, until string) []string {
 	var told []string
 	var last time.Time
@@ -43,20 +42,20 @@ func missedIn(f *policy.Fleet, from, until string) []string {
 	return told
 }
 
-func TestC041_AWindowInWhichAnEarlierWaveKeptAWaveBackIsToldOnce(t *testing.T) {
+func TestEachMissedWindowIsReportedOnce(t *testing.T) {
 	anyTime := func(f *policy.Fleet) { f.Clusters[1].Calendars = nil }
 	for name, tc := range map[string]struct {
 		edits []func(*policy.Fleet)
 		want  []string
 	}{
-		"C041: the earlier wave is at work all the time": {
+		"the earlier wave is in progress throughout": {
 			[]func(*policy.Fleet){sets(done, "Run Progressing"), calendars(saturdays()), anyTime},
 			[]string{
 				"2026-09-26T06:00:00Z: WaitingForWave 2026-09-26T02:00:00Z to 2026-09-26T06:00:00Z",
 				"2026-10-03T06:00:00Z: WaitingForWave 2026-10-03T02:00:00Z to 2026-10-03T06:00:00Z",
 			},
 		},
-		"it waits for the approval of people": {
+		"it waits for approval": {
 			[]func(*policy.Fleet){sets(done, done), calendars(saturdays()), func(f *policy.Fleet) { f.Waves[2].Approvals = 1 }},
 			[]string{
 				"2026-09-26T06:00:00Z: AwaitingApproval 2026-09-26T02:00:00Z to 2026-09-26T06:00:00Z",
@@ -70,7 +69,7 @@ func TestC041_AWindowInWhichAnEarlierWaveKeptAWaveBackIsToldOnce(t *testing.T) {
 				"2026-10-03T06:00:00Z: MaxConcurrency 2026-10-03T02:00:00Z to 2026-10-03T06:00:00Z",
 			},
 		},
-		"its management cluster is silent": {
+		"its management cluster is unreachable": {
 			[]func(*policy.Fleet){sets(done, done), calendars(saturdays()), func(f *policy.Fleet) {
 				f.Members = map[string]policy.Member{"a": {Upgrade: true, Since: utc("2026-09-25T00:00:00Z")}}
 			}},
@@ -86,15 +85,15 @@ func TestC041_AWindowInWhichAnEarlierWaveKeptAWaveBackIsToldOnce(t *testing.T) {
 				"2026-10-03T06:00:00Z: Paused 2026-10-03T02:00:00Z to 2026-10-03T06:00:00Z",
 			},
 		},
-		"a window in which a cluster of the wave began is not missed": {
+		"a window in which a cluster started is not missed": {
 			[]func(*policy.Fleet){sets(done, done, "Hold Holding"), calendars(saturdays())}, nil,
 		},
-		"a frozen window is none": {
+		"a frozen window is not missed": {
 			[]func(*policy.Fleet){
 				sets(done, done), calendars(saturdays()), freezes(policy.Freeze{Name: "audit", All: true}),
 			}, nil,
 		},
-		"clusters that may begin any time miss none": {[]func(*policy.Fleet){sets(done, "Run Progressing")}, nil},
+		"clusters without calendars miss no window": {[]func(*policy.Fleet){sets(done, "Run Progressing")}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := build(fleet(1, 1, 3), tc.edits...)
@@ -105,7 +104,7 @@ func TestC041_AWindowInWhichAnEarlierWaveKeptAWaveBackIsToldOnce(t *testing.T) {
 	}
 }
 
-func TestC041_AMissedWindowSaysWhyAndWhenTheNextIs(t *testing.T) {
+func TestMissedWindowReportsTheCauseAndTheNextWindow(t *testing.T) {
 	f := build(fleet(1, 1, 3), sets(done, "Run Progressing"), calendars(saturdays()))
 	f.Clusters[1].Calendars = nil
 	f.Waves[0].StartedAt = utc("2026-09-25T12:00:00Z")
@@ -119,7 +118,7 @@ func TestC041_AMissedWindowSaysWhyAndWhenTheNextIs(t *testing.T) {
 	checkStable(t, f, utc("2026-09-26T06:00:00Z"))
 }
 
-func TestC042_ARestartInsideTheWindowRepeatsNothing(t *testing.T) {
+func TestRestartDuringWindowRepeatsNothing(t *testing.T) {
 	f := build(fleet(1, 1, 1), sets(done, done), calendars(saturdays()))
 	f.Clusters[1].EndedAt, f.Clusters[1].NotAfter = utc("2026-09-26T02:20:00Z"), utc("2026-09-26T05:50:00Z")
 	set(&f, 2, "Run Progressing")
@@ -130,18 +129,18 @@ func TestC042_ARestartInsideTheWindowRepeatsNothing(t *testing.T) {
 	}
 }
 
-func TestC042_AWindowInWhichTheHubDidNotRunIsToldWhenItStarts(t *testing.T) {
+func TestWindowMissedDuringHubDowntimeIsReportedOnStartup(t *testing.T) {
 	before := utc("2026-09-26T01:00:00Z")
 	for name, tc := range map[string]struct {
 		now, want string
 		edit      func(*policy.Fleet)
 	}{
-		"C042: it was down from 01:00 to 07:00": {
+		"it was down from 01:00 to 07:00": {
 			now: "2026-09-26T07:00:00Z", want: "HubDown 2026-09-26T02:00:00Z",
 		},
-		"for three weeks, the last one is told":       {now: "2026-10-15T07:00:00Z", want: "HubDown 2026-10-10T02:00:00Z"},
-		"it came back while the window was open":      {now: "2026-09-26T05:59:00Z"},
-		"it came back inside the next, of which some": {now: "2026-10-03T03:00:00Z", want: "HubDown 2026-09-26T02:00:00Z"},
+		"after three weeks, the last window is reported": {now: "2026-10-15T07:00:00Z", want: "HubDown 2026-10-10T02:00:00Z"},
+		"it restarted while the window was open":         {now: "2026-09-26T05:59:00Z"},
+		"it restarted during the next window":            {now: "2026-10-03T03:00:00Z", want: "HubDown 2026-09-26T02:00:00Z"},
 		"the calendar is another by now": {
 			now: "2026-09-26T07:00:00Z", edit: func(f *policy.Fleet) { f.Calendars["sat"] = opens("sat", "0 1 * * 6", 4*time.Hour) },
 		},
@@ -152,13 +151,13 @@ func TestC042_AWindowInWhichTheHubDidNotRunIsToldWhenItStarts(t *testing.T) {
 				}}
 			},
 		},
-		"a cluster had leave meanwhile: it was there": {
+		"a start deadline in the window shows that the hub ran": {
 			now: "2026-09-26T07:00:00Z", edit: func(f *policy.Fleet) {
 				set(f, 1, "Hold Holding")
 				f.Clusters[1].NotAfter = utc("2026-09-26T05:00:00Z")
 			},
 		},
-		"nothing is left to begin": {
+		"no cluster is left to start": {
 			now: "2026-09-26T07:00:00Z", edit: sets(done, done, done, "Hold Holding"),
 		},
 	} {

@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-func TestNextWaveIsWhatBeginsWithinNotice(t *testing.T) {
+func TestNextWaveReturnsTheWaveThatStartsWithinNotice(t *testing.T) {
 	nights := opens("nights", "0 2 * * *", 4*time.Hour)
 	waits := with(sets(done), calendars(nights))
 	frozen := func(until string) policy.Freeze {
@@ -22,14 +22,14 @@ func TestNextWaveIsWhatBeginsWithinNotice(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit  func(*policy.Fleet)
 		now   string
-		begin string // of wave w1; empty: it does not begin within Notice
+		begin string // the start of wave w1, if that is within Notice
 		again string
 	}{
 		"its window opens in 15 minutes": {edit: waits, now: "2026-12-05T01:45:00Z", begin: "2026-12-05T02:00:00Z"},
 		"in less":                        {edit: waits, now: "2026-12-05T01:57:00Z", begin: "2026-12-05T02:00:00Z"},
 		"in more":                        {edit: waits, now: "2026-12-05T01:00:00Z", again: "2026-12-05T01:45:00Z"},
-		"it begins now":                  {edit: waits, now: "2026-12-05T02:00:00Z"},
-		"it has begun":                   {edit: with(waits, is(1, "Run Progressing")), now: "2026-12-05T01:50:00Z"},
+		"it starts now":                  {edit: waits, now: "2026-12-05T02:00:00Z"},
+		"it has started":                 {edit: with(waits, is(1, "Run Progressing")), now: "2026-12-05T01:50:00Z"},
 		"the wave before soaks until then": {
 			edit: soaks, now: "2026-12-01T12:50:00Z", begin: "2026-12-01T13:00:00Z",
 		},
@@ -69,8 +69,8 @@ func text(at time.Time) string {
 	return at.Format(time.RFC3339)
 }
 
-// Who looks again when NextWave says so hears of each wave that time alone begins, at the right time.
-func TestNextWaveMissesNone(t *testing.T) {
+// A caller that calls NextWave again at the returned time gets timely notice of every wave that starts without an event.
+func TestNextWaveAnnouncesEveryScheduledWave(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawStarts(t)
 		begins, d := w.now, policy.Decide(w.fleet, w.now)

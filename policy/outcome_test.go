@@ -51,7 +51,7 @@ func (r stateCase) check(t *testing.T) {
 	}
 }
 
-// timeCase is a row of a table that checks waits and permissions at an instant.
+// timeCase is a test case that checks waits and start deadlines at a given time.
 type timeCase struct {
 	fleet policy.Fleet
 	now   string
@@ -67,13 +67,13 @@ func (r timeCase) check(t *testing.T) {
 	checkStable(t, r.fleet, utc(r.now))
 }
 
-// outcome is what a decision says about starts.
+// outcome summarizes the starts and waits of a decision.
 type outcome struct {
-	// Intents as "c1=Run until 2026-12-05T05:00:00Z".
+	// Intents has the form "c1=Run until 2026-12-05T05:00:00Z".
 	Intents string
-	// Waiting is the reason for the wave, with its end, or "act".
+	// Waiting is the wave's reason, followed by its expiry or by "act" if action is required.
 	Waiting string
-	// Holds of single clusters, likewise.
+	// Holds lists the waits of individual clusters in the same form.
 	Holds   string
 	Recheck string
 }
@@ -115,7 +115,7 @@ func spaced(text, more string) string {
 	return text + " " + more
 }
 
-// checkStable checks that the decision is the same at instants before Recheck.
+// checkStable checks that the decision does not change before Recheck.
 func checkStable(t interface {
 	Helper()
 	Fatalf(string, ...any)

@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// TestRecheckIsStableWhateverClocksSay draws instants and clocks that are stored, some of them ahead, as where a clock
-// stepped back: at every instant before Recheck the decision is the same, and a wait ends neither before now nor unseen.
-func TestRecheckIsStableWhateverClocksSay(t *testing.T) {
+// This test generates stored times and clocks, some of them in the future as after a backward clock step. The decision must
+// not change before Recheck, and no wait may expire in the past or without a recheck.
+func TestDecisionIsStableUntilRecheckDespiteClockSkew(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawStarts(t)
 		for range rapid.IntRange(0, 12).Draw(t, "ticks") {
@@ -36,7 +36,7 @@ func TestRecheckIsStableWhateverClocksSay(t *testing.T) {
 	})
 }
 
-// checkUntil: a wait that ends at an instant ends later than now, and Recheck is not after that.
+// checkUntil checks that every expiry is in the future, and not before Recheck.
 func (w *world) checkUntil(t *rapid.T, d policy.Decision) {
 	t.Helper()
 	if !d.Recheck.IsZero() && !d.Recheck.After(w.now) {
@@ -56,7 +56,7 @@ func (w *world) checkUntil(t *rapid.T, d policy.Decision) {
 	}
 }
 
-// drawClocks draws what is stored of waves, clusters, freezes and members, about this time.
+// drawClocks generates stored times near now for waves, clusters, Freezes and management clusters.
 func (w *world) drawClocks(t *rapid.T) {
 	about := func(label string) time.Time {
 		return w.now.Add(time.Duration(rapid.IntRange(-2*24*60, 2*24*60).Draw(t, label)) * time.Minute)
@@ -112,8 +112,8 @@ func (w *world) drawClockOf(t *rapid.T, c *policy.Cluster, about func(string) ti
 	}
 }
 
-// TestRecheckIsStable: the decision is the same at every instant before Recheck, at any when there is none.
-func TestRecheckIsStable(t *testing.T) {
+// Without a Recheck, the decision must never change.
+func TestDecisionIsStableUntilRecheck(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWorld(t)
 		for range rapid.IntRange(0, 20).Draw(t, "ticks") {
@@ -134,8 +134,7 @@ func TestRecheckIsStable(t *testing.T) {
 	})
 }
 
-// TestRecheckIsStableForStarts: at every instant before Recheck the decision is the same, to the letter.
-func TestRecheckIsStableForStarts(t *testing.T) {
+func TestDecisionWithStartConditionsIsStableUntilRecheck(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawStarts(t)
 		for range rapid.IntRange(0, 8).Draw(t, "ticks") {
@@ -154,9 +153,9 @@ func TestRecheckIsStableForStarts(t *testing.T) {
 	})
 }
 
-// TestLaw17AWaitForTheClockEndsWithTheStart: a cluster that nothing but calendars and freezes keeps from beginning, or going on, does so
-// at the instant that its wait gives, and not before. One that waits for a person never begins by time alone.
-func TestLaw17AWaitForTheClockEndsWithTheStart(t *testing.T) {
+// A cluster that only calendars and Freezes block starts or continues exactly when its wait expires. If the wait requires
+// action, time alone never starts the cluster.
+func TestClusterStartsExactlyWhenItsWaitExpires(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := &world{now: noon, fleet: build(fleet(1, 1), sets(done))}
 		w.fleet.Calendars = map[string]policy.Calendar{}
@@ -194,7 +193,7 @@ func TestLaw17AWaitForTheClockEndsWithTheStart(t *testing.T) {
 	})
 }
 
-// beginsAt decides at the end of a wait, right before, and at every Recheck between.
+// beginsAt checks that the cluster starts when the wait expires, but neither just before that nor at an earlier Recheck.
 func (w *world) beginsAt(t *rapid.T, wait policy.Waiting, recheck time.Time) {
 	t.Helper()
 	for now := recheck; now.Before(wait.Until); {
@@ -212,7 +211,7 @@ func (w *world) beginsAt(t *rapid.T, wait policy.Waiting, recheck time.Time) {
 	}
 }
 
-// neverBegins decides at every Recheck for some weeks.
+// neverBegins checks that the cluster does not start at any of the next 60 rechecks.
 func (w *world) neverBegins(t *rapid.T, wait policy.Waiting) {
 	t.Helper()
 	if !wait.NeedsPerson {

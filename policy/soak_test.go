@@ -13,13 +13,13 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// soaking is a fleet of a canary that has succeeded at noon and is watched for half an hour, and a wave of two.
+// soaking returns a fleet whose canary succeeded at noon and soaks for 30 minutes, followed by a wave of two.
 func soaking(edits ...func(*policy.Fleet)) policy.Fleet {
 	f := build(fleet(1, 2), catchUp, inWave(0, func(w *policy.Wave) { w.Soak = 30 * time.Minute }), succeeds(0, 0))
 	return build(f, edits...)
 }
 
-func TestLaw8TheNextWaveWaitsUntilTheLastHasSoaked(t *testing.T) {
+func TestNextWaveWaitsForTheSoak(t *testing.T) {
 	s := newHub(t, soaking())
 	s.wants("Progressing", "Soaking", "Soaking")
 	want := policy.Waiting{
@@ -37,21 +37,21 @@ func TestLaw8TheNextWaveWaitsUntilTheLastHasSoaked(t *testing.T) {
 	s.wants("Progressing", "Progressing", "MaxConcurrency")
 }
 
-func TestC060_ASoakNeedsContinuousHealth(t *testing.T) {
-	t.Run("C060: a node that is NotReady from +12m to +17m moves the next wave to +47m", func(t *testing.T) {
+func TestSoakRequiresContinuousHealth(t *testing.T) {
+	t.Run("a node that is NotReady from +12m to +17m moves the next wave to +47m", func(t *testing.T) {
 		s := newHub(t, soaking())
 		s.at(12*time.Minute, health(0, policy.Unhealthy, 12)).wants("Progressing", "SoakStopped", "SoakStopped")
 		s.at(17*time.Minute, health(0, policy.Healthy, 17)).wants("Progressing", "Soaking", "Soaking")
 		s.at(47*time.Minute - 1).writes("")
 		s.at(47 * time.Minute).writes("c1=Run")
 	})
-	t.Run("C060: also when the hub did not see it", func(t *testing.T) {
+	t.Run("also when the hub did not see it", func(t *testing.T) {
 		s := newHub(t, soaking())
 		s.at(20*time.Minute, health(0, policy.Healthy, 17)).wants("Progressing", "Soaking", "Soaking")
 		s.at(47*time.Minute - 1).writes("")
 		s.at(47 * time.Minute).writes("c1=Run")
 	})
-	t.Run("while health is not known the clock stands", func(t *testing.T) {
+	t.Run("unknown health suspends the soak", func(t *testing.T) {
 		s := newHub(t, soaking())
 		s.at(15*time.Minute, health(0, policy.HealthUnknown, 12)).wants("Progressing", "SoakStopped", "SoakStopped")
 		if diff := cmp.Diff(policy.Clock{Elapsed: 12 * time.Minute}, s.last.Waves[0].SoakClock); diff != "" {
@@ -62,7 +62,7 @@ func TestC060_ASoakNeedsContinuousHealth(t *testing.T) {
 		s.at(68*time.Minute - 1).writes("")
 		s.at(68 * time.Minute).writes("c1=Run")
 	})
-	t.Run("one sick cluster of many is enough, and all must be healthy again", func(t *testing.T) {
+	t.Run("one unhealthy cluster stops the soak until all are healthy", func(t *testing.T) {
 		f := build(fleet(2, 1), catchUp, inWave(0, func(w *policy.Wave) { w.Soak = 30 * time.Minute }), succeeds(0, 0),
 			succeeds(1, 0))
 		s := newHub(t, f)
@@ -74,18 +74,18 @@ func TestC060_ASoakNeedsContinuousHealth(t *testing.T) {
 	})
 }
 
-func TestLaw8WhatCountsForASoak(t *testing.T) {
-	t.Run("it begins at the last success, not at the first", func(t *testing.T) {
+func TestSoakRunsFromLastSuccessAndStaysFinished(t *testing.T) {
+	t.Run("it starts at the last success", func(t *testing.T) {
 		f := build(fleet(2, 1), catchUp, inWave(0, func(w *policy.Wave) { w.Soak = 30 * time.Minute }), succeeds(0, 0),
 			succeeds(1, 25))
 		s := newHub(t, f)
 		s.at(55*time.Minute - 1).writes("")
 		s.at(55 * time.Minute).writes("c2=Run")
 	})
-	t.Run("a person may end it", func(t *testing.T) {
+	t.Run("a promotion ends it", func(t *testing.T) {
 		newHub(t, soaking(inWave(0, func(w *policy.Wave) { w.Promoted = true }))).writes("c1=Run")
 	})
-	t.Run("a success of which no instant is known is not watched", func(t *testing.T) {
+	t.Run("a success without a timestamp stops it", func(t *testing.T) {
 		s := newHub(t, soaking(func(f *policy.Fleet) { f.Clusters[0].EndedAt = time.Time{} }))
 		s.at(100*time.Hour).wants("Progressing", "SoakStopped", "SoakStopped")
 	})
@@ -95,13 +95,13 @@ func TestLaw8WhatCountsForASoak(t *testing.T) {
 		s.at(30*time.Minute - 1).writes("")
 		s.at(30 * time.Minute).writes("c1=Run")
 	})
-	t.Run("what turns sick after the next wave has begun is drift", func(t *testing.T) {
+	t.Run("health no longer matters once the next wave has started", func(t *testing.T) {
 		s := newHub(t, soaking()).at(30 * time.Minute)
 		s.at(40*time.Minute, health(0, policy.Healthy, 39), succeeds(1, 40)).writes("c2=Run")
 		s = newHub(t, soaking()).at(30 * time.Minute)
 		s.at(40*time.Minute, health(0, policy.Unhealthy, 40), succeeds(1, 40)).writes("c2=Run")
 	})
-	t.Run("a success that comes late begins it anew, though it stood in between", func(t *testing.T) {
+	t.Run("a late success restarts a suspended soak", func(t *testing.T) {
 		late := func(w *policy.Wave) { w.Soak, w.Deadline, w.DeadlineContinue = 30*time.Minute, time.Minute, true }
 		s := newHub(t, build(fleet(0, 2, 1), catchUp, concurrency(2), inWave(1, late), succeeds(0, 0), is(1, "Run Progressing"),
 			func(f *policy.Fleet) { f.HasCanaries = false }))
@@ -121,7 +121,7 @@ func TestLaw8WhatCountsForASoak(t *testing.T) {
 		s.at(40*time.Minute, health(0, policy.Unhealthy, 40)).wants("Progressing", "Progressing", "MemberUnreachable")
 		s.at(50*time.Minute, silent(true)).writes("c1=Run")
 	})
-	t.Run("the last wave is watched before the rollout has succeeded", func(t *testing.T) {
+	t.Run("the last wave soaks before the rollout succeeds", func(t *testing.T) {
 		f := build(fleet(0, 1), catchUp, inWave(1, func(w *policy.Wave) { w.Soak = 30 * time.Minute }), succeeds(0, 0),
 			func(f *policy.Fleet) { f.Proven = map[string]string{"amd64": "v1.33.9"} })
 		s := newHub(t, f)
@@ -133,7 +133,7 @@ func TestLaw8WhatCountsForASoak(t *testing.T) {
 			t.Errorf("its clock is %+v", got)
 		}
 	})
-	t.Run("made longer when it was over, it goes on where it stood", func(t *testing.T) {
+	t.Run("a finished soak continues if it is extended", func(t *testing.T) {
 		silent := func(ready bool) func(*policy.Fleet) {
 			return func(f *policy.Fleet) { f.Members["a"] = policy.Member{Ready: ready, Upgrade: true} }
 		}
@@ -142,26 +142,26 @@ func TestLaw8WhatCountsForASoak(t *testing.T) {
 		s.at(time.Hour-1, silent(true)).writes("")
 		s.at(time.Hour).writes("c1=Run")
 	})
-	t.Run("a paused rollout is watched on, and starts nothing", func(t *testing.T) {
+	t.Run("a paused rollout soaks and starts nothing", func(t *testing.T) {
 		pause := func(on bool) func(*policy.Fleet) { return func(f *policy.Fleet) { f.Paused = on } }
 		s := newHub(t, soaking(pause(true)))
 		s.at(31*time.Minute).wants("Paused", "Paused", "Paused")
 		s.at(32*time.Minute, pause(false)).writes("c1=Run")
 	})
-	t.Run("C078: health that was never seen does not end it", func(t *testing.T) {
+	t.Run("health that was never seen does not end it", func(t *testing.T) {
 		s := newHub(t, soaking(func(f *policy.Fleet) { f.Clusters[0].Health, f.Clusters[0].HealthSince = "", time.Time{} }))
 		s.at(1000*time.Hour).wants("Progressing", "SoakStopped", "SoakStopped")
 	})
 }
 
-func TestC133_ClocksThatDifferEndNoSoakEarly(t *testing.T) {
-	t.Run("C133: the hub's clock steps back five minutes", func(t *testing.T) {
+func TestClockSkewDoesNotShortenSoak(t *testing.T) {
+	t.Run("the hub's clock steps back five minutes", func(t *testing.T) {
 		s := newHub(t, soaking()).at(20 * time.Minute)
 		s.at(15*time.Minute).wants("Progressing", "Soaking", "Soaking")
 		s.at(30*time.Minute - 1).writes("")
 		s.at(30 * time.Minute).writes("c1=Run")
 	})
-	t.Run("C133: to before the success", func(t *testing.T) {
+	t.Run("to before the success", func(t *testing.T) {
 		s := newHub(t, soaking()).at(-5 * time.Minute)
 		if got := s.last.Waves[0].SoakClock.At(s.now); got != 0 {
 			t.Errorf("soaked for %s", got)
@@ -169,7 +169,7 @@ func TestC133_ClocksThatDifferEndNoSoakEarly(t *testing.T) {
 		s.at(30*time.Minute - 1).writes("")
 		s.at(30 * time.Minute).writes("c1=Run")
 	})
-	t.Run("C133: health that is not known since an instant that lies ahead counts for nothing", func(t *testing.T) {
+	t.Run("unknown health with a future timestamp adds no time", func(t *testing.T) {
 		s := newHub(t, soaking())
 		d := policy.Decide(build(cloneFleet(s.fleet), health(0, policy.HealthUnknown, 40)), noon.Add(10*time.Minute))
 		if !d.Recheck.Equal(noon.Add(40 * time.Minute)) {
@@ -180,7 +180,7 @@ func TestC133_ClocksThatDifferEndNoSoakEarly(t *testing.T) {
 		s.at(42*time.Minute - 1).writes("")
 		s.at(42 * time.Minute).writes("c1=Run")
 	})
-	t.Run("C133: nor does health since one", func(t *testing.T) {
+	t.Run("good health with a future timestamp counts from then", func(t *testing.T) {
 		s := newHub(t, soaking())
 		s.at(10*time.Minute, health(0, policy.Healthy, 20))
 		s.at(50*time.Minute - 1).writes("")
@@ -188,9 +188,9 @@ func TestC133_ClocksThatDifferEndNoSoakEarly(t *testing.T) {
 	})
 }
 
-// TestLaw8ASoakEndsNeitherEarlyNorLate draws the health of the canaries minute by minute, adds up by itself how long all have
-// been healthy, and asks that the next wave begins in the very minute in which that is enough.
-func TestLaw8ASoakEndsNeitherEarlyNorLate(t *testing.T) {
+// This test generates the health of the canaries for each minute, and independently counts how long all have been healthy.
+// The next wave must start in exactly the minute in which that count reaches the soak duration.
+func TestSoakEndsNeitherEarlyNorLate(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		canaries := rapid.IntRange(1, 3).Draw(t, "canaries")
 		long := rapid.IntRange(1, 12).Draw(t, "soak")
@@ -218,7 +218,7 @@ func TestLaw8ASoakEndsNeitherEarlyNorLate(t *testing.T) {
 	})
 }
 
-// turn lets canaries end and change their health.
+// turn finishes the canaries that are due and randomly changes the health of finished ones.
 func (w *world) turn(t *rapid.T, ends []int, minute int) (changed bool) {
 	for i, end := range ends {
 		c := &w.fleet.Clusters[i]
@@ -238,7 +238,7 @@ func (w *world) turn(t *rapid.T, ends []int, minute int) (changed bool) {
 	return changed
 }
 
-// soaked is how many minutes count after one more.
+// soaked returns the soak progress in minutes after one more minute.
 func soaked(canaries []policy.Cluster, minutes int) int {
 	unknown := false
 	for _, c := range canaries {
@@ -255,7 +255,7 @@ func soaked(canaries []policy.Cluster, minutes int) int {
 	return minutes + 1
 }
 
-func TestASoakDoesNotEndOnHealthThatIsOlderThanItsEnd(t *testing.T) {
+func TestSoakDoesNotEndOnStaleHealth(t *testing.T) {
 	asOf := func(minute int) func(*policy.Fleet) {
 		return func(f *policy.Fleet) {
 			f.HealthAsOf = map[string]time.Time{f.Clusters[0].Member: noon.Add(time.Duration(minute) * time.Minute)}

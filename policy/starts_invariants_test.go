@@ -15,9 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// TestNothingBeginsThatMustNotInAnyWorld plays worlds by the clock of Recheck and by chance, and checks after every
-// decision, by other code, that nothing begins outside windows, in a freeze, without approvals or above a limit.
-func TestNothingBeginsThatMustNotInAnyWorld(t *testing.T) {
+// This test advances random fleets to Recheck or by random intervals. After every decision, independent code checks that no
+// cluster starts outside a window, during a Freeze, without approvals or above a limit.
+func TestStartConditionsHoldForRandomFleets(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawStarts(t)
 		for range rapid.IntRange(1, 25).Draw(t, "ticks") {
@@ -33,7 +33,7 @@ func TestNothingBeginsThatMustNotInAnyWorld(t *testing.T) {
 	})
 }
 
-// checkStarts checks each intent to run against its own reading of the fleet.
+// checkStarts validates each Run intent independently of the code under test.
 func (w *world) checkStarts(t *rapid.T, before policy.Fleet, d policy.Decision) {
 	t.Helper()
 	for _, change := range d.Intents {
@@ -60,8 +60,8 @@ func (w *world) checkStarts(t *rapid.T, before policy.Fleet, d policy.Decision) 
 	}
 }
 
-// mayWork: every calendar is open now and until a machine would be done, and no freeze stops machines meanwhile. A
-// permission that ends later than that is one too many.
+// mayWork returns a violation unless every calendar stays open, and no Freeze stops machines, until a machine that starts at
+// notAfter would finish.
 func mayWork(f policy.Fleet, c policy.Cluster, now, notAfter time.Time) string {
 	each := time.Duration(0)
 	if len(c.Work) > 0 {
@@ -95,7 +95,7 @@ func mayWork(f policy.Fleet, c policy.Cluster, now, notAfter time.Time) string {
 	return ""
 }
 
-// mayBegin counts again what a start needs. The cluster's own start is written by now.
+// mayBegin re-evaluates the start conditions and returns the first violation. The cluster's own intent is already stored.
 func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
 	for _, freeze := range f.Freezes {
 		if (freeze.All || freeze.Clusters[c.ID]) && !w.now.Before(freeze.From) && (freeze.Until.IsZero() || w.now.Before(freeze.Until)) {
@@ -110,7 +110,7 @@ func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
 	if c.Rival != nil {
 		return "outranked"
 	}
-	in, failed, stake := w.countsIn(c), 0, 0 // a deferred cluster counts in catch-up
+	in, failed, stake := w.countsIn(c), 0, 0 // A deferred cluster counts in the catch-up wave.
 	members, sites := f.Limits[0].Elsewhere[c.Member], f.Limits[1].Elsewhere[c.Groups[1]]
 	for _, other := range w.fleet.Clusters {
 		busy := (other.Intent != policy.Wait || other.ReleasingSlot) && !other.Settled
@@ -141,7 +141,7 @@ func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
 	return ""
 }
 
-// countApprovals counts the people whose newest decision on a wave is yes, and no.
+// countApprovals counts the users whose latest decision on a wave is an approval, and those for whom it is a rejection.
 func (w *world) countApprovals(f policy.Fleet, wave string) (yes, no int) {
 	for _, person := range []string{"alice", "bob", "dave"} {
 		var last *policy.Approval
@@ -162,8 +162,7 @@ func (w *world) countApprovals(f policy.Fleet, wave string) (yes, no int) {
 	return yes, no
 }
 
-// TestWorkThatMayBeginDoesBeginWhenTimeComes: rollouts whose calendars open end, by looking only when Recheck says so.
-func TestWorkThatMayBeginDoesBeginWhenTimeComes(t *testing.T) {
+func TestRolloutsWithCalendarsFinishByFollowingRecheck(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWorld(t)
 		f := &w.fleet

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-// TestTimelines runs whole rollouts, a minute at a time, and compares the log with a file that a person can read.
+// TestTimelines runs whole rollouts, one minute at a time, and compares their logs with golden files.
 func TestTimelines(t *testing.T) {
 	for name, s := range map[string]scenario{
 		"canary-and-two-waves":    {},
@@ -41,10 +41,10 @@ func TestTimelines(t *testing.T) {
 	}
 }
 
-// events tell by path and minute what happens to a cluster.
+// events holds the simulated events by cluster path and minute.
 type events map[string]map[int]string
 
-// during is one event for some minutes.
+// during repeats an event for a range of minutes.
 func during(from, to int, event string) map[int]string {
 	minutes := map[int]string{}
 	for minute := from; minute <= to; minute++ {
@@ -53,7 +53,7 @@ func during(from, to int, event string) map[int]string {
 	return minutes
 }
 
-// scenario is what differs from a rollout without problems.
+// scenario describes the deviations from a rollout without problems.
 type scenario struct {
 	events events
 	edit   func(*policy.Fleet)
@@ -105,7 +105,7 @@ func timeline(t *testing.T, s scenario) string {
 
 var target = plan.Target{Text: "channel=1.33-classic/stable", Version: "v1.33.9"}
 
-// candidate is a cluster that the target suits.
+// candidate returns a cluster that is eligible for the target.
 func candidate(path string) plan.Candidate {
 	member, _, _ := strings.Cut(path, "/")
 	return plan.Candidate{
@@ -114,7 +114,7 @@ func candidate(path string) plan.Candidate {
 	}
 }
 
-// play logs a line whenever the decision changes, until nothing moves for five minutes.
+// run logs every change of the decision, until nothing has changed for five minutes.
 func (w *world) run(events events) string {
 	var log strings.Builder
 	last, quiet := "", 0

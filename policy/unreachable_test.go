@@ -12,7 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// overMembers makes so many, "a", "b", …, with a grace of ten minutes, and spreads the clusters over them in turn.
+// overMembers distributes the clusters round-robin over n management clusters named "a", "b", …, and sets a grace period of
+// ten minutes.
 func overMembers(n int) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		f.Unreachable.Grace = 10 * time.Minute
@@ -25,7 +26,7 @@ func overMembers(n int) func(*policy.Fleet) {
 	}
 }
 
-// silent members since so many minutes after noon.
+// silent makes management clusters unreachable from the given minute after noon.
 func silent(minute int, names ...string) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		for _, name := range names {
@@ -38,7 +39,7 @@ func maxUnknown(n int) func(*policy.Fleet) {
 	return func(f *policy.Fleet) { f.Unreachable.MaxUnknown = n }
 }
 
-func TestLaw14ASilentClusterInFlightGivesItsSlotBackAfterTheGrace(t *testing.T) {
+func TestUnreachableClusterReleasesItsSlotAfterGracePeriod(t *testing.T) {
 	inFlight := func(edits ...func(*policy.Fleet)) policy.Fleet {
 		f := build(fleet(1, 6), catchUp, overMembers(3), maxUnknown(1), succeeds(0, 0), is(1, "Run Progressing"))
 		return build(f, edits...)
@@ -53,7 +54,7 @@ func TestLaw14ASilentClusterInFlightGivesItsSlotBackAfterTheGrace(t *testing.T) 
 		s.at(10 * time.Minute).writes("c2=Run")
 		s.wants("Progressing", "Progressing", "MaxConcurrency")
 	})
-	t.Run("it is never judged from silence, and goes on when it is back", func(t *testing.T) {
+	t.Run("it does not fail, and continues once reachable", func(t *testing.T) {
 		s := newHub(t, inFlight(silent(0, "b")))
 		s.at(10*time.Minute, is(1, "Run Holding MemberUnreachable"))
 		s.at(1000*time.Hour, is(2, "Run Progressing"))
@@ -64,7 +65,7 @@ func TestLaw14ASilentClusterInFlightGivesItsSlotBackAfterTheGrace(t *testing.T) 
 		s.wants("Progressing", "Progressing", "MaxConcurrency")
 		s.writes("")
 	})
-	t.Run("the slot of its member stays taken", func(t *testing.T) {
+	t.Run("its slot in the management cluster stays occupied", func(t *testing.T) {
 		f := inFlight(func(f *policy.Fleet) {
 			for i := range f.Clusters {
 				f.Clusters[i].Member = "b"
@@ -105,13 +106,13 @@ func TestLaw14ASilentClusterInFlightGivesItsSlotBackAfterTheGrace(t *testing.T) 
 			}
 		})
 	}
-	t.Run("a cluster to which nothing was granted gives everything back at once", func(t *testing.T) {
+	t.Run("a cluster without a request releases its slot immediately", func(t *testing.T) {
 		newHub(t, inFlight(is(1, "Run Deferred MemberUnreachable"), silent(0, "b"))).writes("c1=Wait")
 		newHub(t, inFlight(is(1, "Wait Deferred MemberUnreachable"), silent(0, "b"))).writes("c2=Run")
 	})
 }
 
-func TestLaw14AHubThatIsCutOffConcludesNothing(t *testing.T) {
+func TestIsolatedHubStartsNoClusterAndClosesNoWave(t *testing.T) {
 	cut := func(edits ...func(*policy.Fleet)) policy.Fleet {
 		return build(build(fleet(1, 4), catchUp, overMembers(5), maxUnknown(9), succeeds(0, 0)), edits...)
 	}
@@ -142,15 +143,15 @@ func TestLaw14AHubThatIsCutOffConcludesNothing(t *testing.T) {
 		"one of two": {with(overMembers(2), silent(0, "a"), func(f *policy.Fleet) {
 			f.Members = map[string]policy.Member{"a": f.Members["a"], "b": f.Members["b"]}
 		}), "MaxConcurrency"},
-		"three that have never answered": {
+		"three that were never reachable": {
 			with(silent(0, "a", "b", "c"), never("a", "b", "c")), "MaxConcurrency",
 		},
-		"three that were not looked at yet": {func(f *policy.Fleet) {
+		"three that were not probed yet": {func(f *policy.Fleet) {
 			for _, name := range []string{"a", "b", "c"} {
 				f.Members[name] = policy.Member{}
 			}
 		}, "MaxConcurrency"},
-		"both of two beside three that have never answered": {
+		"two of two, and three that were never reachable": {
 			with(silent(0, "a", "b", "c", "d", "e"), never("a", "b", "c")), "HubIsolated",
 		},
 	} {
@@ -172,7 +173,7 @@ func TestLaw14AHubThatIsCutOffConcludesNothing(t *testing.T) {
 		}
 		s.at(time.Minute, overMembers(5)).wants("CatchingUp", "CatchingUp", "MemberUnreachable")
 	})
-	t.Run("it says since when", func(t *testing.T) {
+	t.Run("the wait has a start time", func(t *testing.T) {
 		d := policy.Decide(cut(silent(0, "a"), silent(5, "b"), silent(8, "c"), silent(9, "d")), noon)
 		want := policy.Waiting{
 			Reason: "HubIsolated", Since: noon.Add(8 * time.Minute),
@@ -184,7 +185,7 @@ func TestLaw14AHubThatIsCutOffConcludesNothing(t *testing.T) {
 	})
 }
 
-// never makes members ones that have not answered once.
+// never marks management clusters as never having been reachable.
 func never(names ...string) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		for _, name := range names {

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-func TestC023_WorkThatWaitedBeginsAtTheEdgeWithoutAnyEvent(t *testing.T) {
+func TestClusterStartsWhenWindowOpensWithoutAnEvent(t *testing.T) {
 	f := build(fleet(1, 1), sets(done), calendars(opens("tea", "0 16 * * *", time.Hour)), work(1, 10*time.Minute))
 	d := policy.Decide(f, utc("2026-12-01T15:30:00Z"))
 	want := outcome{Waiting: "WindowClosed until 2026-12-01T16:00:00Z", Recheck: "2026-12-01T16:00:00Z"}
@@ -29,7 +29,7 @@ func TestC023_WorkThatWaitedBeginsAtTheEdgeWithoutAnyEvent(t *testing.T) {
 	}
 }
 
-func TestC029_NoCalendarIsAnyTimeAndALostOneIsClosed(t *testing.T) {
+func TestNoCalendarAllowsAnyTimeAndMissingCalendarIsClosed(t *testing.T) {
 	open := opens("open", "0 0 * * *", 24*time.Hour)
 	broken := policy.Calendar{Name: "broken", Message: "windows[0].schedule: …"}
 	zoneless := policy.Calendar{Name: "local", Message: "no time zone"}
@@ -38,7 +38,7 @@ func TestC029_NoCalendarIsAnyTimeAndALostOneIsClosed(t *testing.T) {
 		edit func(*policy.Fleet)
 		want outcome
 	}{
-		"C029: none that applies is any time":           {calendars(), outcome{Intents: "c1=Run"}},
+		"none that applies is any time":                 {calendars(), outcome{Intents: "c1=Run"}},
 		"open all day":                                  {calendars(open), outcome{Intents: "c1=Run"}},
 		"a calendar that is gone is closed":             {with(calendars(open), lost), outcome{Waiting: "CalendarInvalid act"}},
 		"one that cannot be read is closed":             {calendars(broken), outcome{Waiting: "CalendarInvalid act"}},
@@ -58,51 +58,51 @@ func tenMinutes() policy.Calendar {
 	})
 }
 
-func TestC036_AMachineThatCannotFinishInTheOpeningDoesNotBegin(t *testing.T) {
+func TestMachineStartsOnlyIfItCanFinishInTheWindow(t *testing.T) {
 	edits := []func(*policy.Fleet){sets(done), calendars(tenMinutes()), work(40, 8*time.Minute)}
 	one := func(words string) []func(*policy.Fleet) { return append(edits, sets(done, words)) }
 	until := func(text string) func(*policy.Fleet) {
 		return func(f *policy.Fleet) { f.Clusters[1].NotAfter = utc(text) }
 	}
 	for name, tc := range map[string]timeCase{
-		"C036: a minute after it opened a machine of 8 minutes begins": {
+		"an 8-minute machine starts a minute into the window": {
 			build(fleet(1, 1), edits...), "2026-12-01T02:01:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T02:02:00Z", Recheck: "2026-12-01T02:02:00.000000001Z"},
 		},
-		"at the last instant, too": {
+		"it starts exactly at the deadline": {
 			build(fleet(1, 1), edits...), "2026-12-01T02:02:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T02:02:00Z", Recheck: "2026-12-01T02:02:00.000000001Z"},
 		},
-		"C036: three minutes after it opened none does": {
+		"three minutes after it opened none does": {
 			build(fleet(1, 1), edits...), "2026-12-01T02:03:00Z",
 			outcome{Waiting: "NotEnoughTimeLeft until 2027-01-01T02:00:00Z", Recheck: "2026-12-01T02:10:00Z"},
 		},
-		"C036: of a cluster half-way neither": {
+		"a started cluster is held after the deadline": {
 			build(fleet(1, 1), append(one("Run Progressing"), until("2026-12-01T02:02:00Z"))...), "2026-12-01T02:03:00Z",
 			outcome{
 				Intents: "c1=Hold until 2026-12-01T02:02:00Z", Holds: "c1:NotEnoughTimeLeft until 2027-01-01T02:00:00Z",
 				Recheck: "2026-12-01T02:10:00Z",
 			},
 		},
-		"after it has closed the wait is for the opening": {
+		"after the window, it waits for the next one": {
 			build(fleet(1, 1), one("Hold Holding")...), "2026-12-01T02:10:00Z",
 			outcome{
 				Waiting: "WindowClosed until 2027-01-01T02:00:00Z", Holds: "c1:WindowClosed until 2027-01-01T02:00:00Z",
 				Recheck: "2027-01-01T02:00:00Z",
 			},
 		},
-		"in the next it goes on": {
+		"it continues in the next window": {
 			build(fleet(1, 1), one("Hold Progressing")...), "2027-01-01T02:00:00Z",
 			outcome{Intents: "c1=Run until 2027-01-01T02:02:00Z", Recheck: "2027-01-01T02:02:00.000000001Z"},
 		},
-		"what is verified needs no opening": {
+		"verification needs no window": {
 			build(fleet(1, 1), append(one("Run Verifying"), until("2026-12-01T02:02:00Z"))...), "2026-12-01T03:00:00Z", outcome{},
 		},
-		"no opening within a year is long enough": {
+		"no window within a year is long enough": {
 			build(fleet(1, 1), sets(done), calendars(tenMinutes()), work(1, 11*time.Minute)), "2026-12-01T02:01:00Z",
 			outcome{Waiting: "WindowTooShort act", Recheck: "2026-12-01T02:10:00Z"},
 		},
-		"which is said while it is closed, too": {
+		"a short window is also reported while closed": {
 			build(fleet(1, 1), sets(done), calendars(tenMinutes()), work(1, 11*time.Minute)), "2026-12-01T12:00:00Z",
 			outcome{Waiting: "WindowTooShort act", Recheck: "2027-01-01T02:00:00Z"},
 		},
@@ -116,7 +116,7 @@ func TestC036_AMachineThatCannotFinishInTheOpeningDoesNotBegin(t *testing.T) {
 	}
 }
 
-func TestLaw10APermissionIsWrittenAgainOnlyWhenItReallyChanges(t *testing.T) {
+func TestStartDeadlineIsWrittenOnlyWhenItChanges(t *testing.T) {
 	edits := []func(*policy.Fleet){
 		sets(done, "Run Progressing"), calendars(opens("nights", "0 2 * * *", 4*time.Hour)), work(3, 30*time.Minute),
 	}
@@ -139,7 +139,7 @@ func TestLaw10APermissionIsWrittenAgainOnlyWhenItReallyChanges(t *testing.T) {
 		"machines became slower": {
 			with(until(utc("2026-12-01T05:30:00Z")), work(3, time.Hour)), "c1=Run until 2026-12-01T05:00:00Z",
 		},
-		"a freeze begins in it": {
+		"a Freeze starts during the window": {
 			with(until(utc("2026-12-01T05:30:00Z")), freezes(policy.Freeze{Name: "x", All: true, From: utc("2026-12-01T05:00:00Z")})),
 			"c1=Run until 2026-12-01T04:30:00Z",
 		},
@@ -148,7 +148,7 @@ func TestLaw10APermissionIsWrittenAgainOnlyWhenItReallyChanges(t *testing.T) {
 				Name: "x", All: true, From: utc("2026-12-01T05:00:00Z"), NewClustersOnly: true,
 			})), "",
 		},
-		"the calendar was taken away": {
+		"the calendar was removed": {
 			with(until(utc("2026-12-01T05:30:00Z")), func(f *policy.Fleet) { f.Clusters[1].Calendars = nil }), "c1=Run",
 		},
 	} {
@@ -162,15 +162,15 @@ func TestLaw10APermissionIsWrittenAgainOnlyWhenItReallyChanges(t *testing.T) {
 	}
 }
 
-func TestC038_ASlotThatIsFreedAfterTheWindowStartsNothing(t *testing.T) {
+func TestSlotFreedAfterTheWindowStartsNoCluster(t *testing.T) {
 	nights := calendars(opens("nights", "0 2 * * *", 2*time.Hour))
 	closed := "WindowClosed until 2026-12-02T02:00:00Z"
 	for name, tc := range map[string]timeCase{
-		"C038: the slot is freed five seconds late": {
+		"the slot is freed five seconds late": {
 			build(fleet(1, 2), sets(done, done, "Wait Pending"), nights), "2026-12-01T04:00:05Z",
 			outcome{Waiting: closed, Recheck: "2026-12-02T02:00:00Z"},
 		},
-		"C038: what was let begin and got nothing gives its slot back": {
+		"a pending cluster releases its slot": {
 			build(fleet(1, 2), sets(done, "Run Pending"), nights), "2026-12-01T04:00:05Z",
 			outcome{Intents: "c1=Wait", Waiting: "MaxConcurrency", Recheck: "2026-12-02T02:00:00Z"},
 		},
@@ -178,7 +178,7 @@ func TestC038_ASlotThatIsFreedAfterTheWindowStartsNothing(t *testing.T) {
 			build(fleet(1, 2), sets(done), nights), "2026-12-01T04:00:05Z",
 			outcome{Waiting: closed, Recheck: "2026-12-02T02:00:00Z"},
 		},
-		"what is half-way keeps its slot": {
+		"a started cluster keeps its slot": {
 			build(fleet(1, 2), sets(done, "Run Progressing"), nights), "2026-12-01T04:00:05Z",
 			outcome{Intents: "c1=Hold", Waiting: "MaxConcurrency", Holds: "c1:" + closed, Recheck: "2026-12-02T02:00:00Z"},
 		},
@@ -191,7 +191,7 @@ func TestC038_ASlotThatIsFreedAfterTheWindowStartsNothing(t *testing.T) {
 	}
 }
 
-func TestLaw9AClusterIsOpenWhenEveryCalendarOfItIs(t *testing.T) {
+func TestClusterStartsOnlyWhileAllItsCalendarsAreOpen(t *testing.T) {
 	early, late := opens("early", "0 1 * * *", 3*time.Hour), opens("late", "0 3 * * *", 3*time.Hour)
 	for name, tc := range map[string]timeCase{
 		"one is closed": {
@@ -212,7 +212,7 @@ func TestLaw9AClusterIsOpenWhenEveryCalendarOfItIs(t *testing.T) {
 	}
 }
 
-func TestLaw17AWaitForAWindowSaysWhenInTheWordsOfThePlace(t *testing.T) {
+func TestWindowWaitIncludesLocalTime(t *testing.T) {
 	eu := calendarOf("eu-nights", window.Spec{
 		TimeZone: "Europe/Berlin", Windows: []window.Recurrence{{Schedule: "0 3 * * 6", Duration: 4 * time.Hour}},
 	})
@@ -228,7 +228,7 @@ func TestLaw17AWaitForAWindowSaysWhenInTheWordsOfThePlace(t *testing.T) {
 	}
 }
 
-func TestLaw18ReasonsThatDifferAreCountedAndTheSoonestToEndStands(t *testing.T) {
+func TestWaveReportsEarliestExpiringWaitAndCountsAllReasons(t *testing.T) {
 	weekly, daily := opens("weekly", "0 2 * * 6", 4*time.Hour), opens("daily", "0 2 * * *", 4*time.Hour)
 	f := build(fleet(1, 5), sets(done, "Wait Pending ClaimedByOther"), calendars(weekly, daily))
 	for i := range f.Clusters {
@@ -249,14 +249,14 @@ func TestLaw18ReasonsThatDifferAreCountedAndTheSoonestToEndStands(t *testing.T) 
 	checkStable(t, f, noon)
 }
 
-func TestC043_ManyClustersOfOneWindowAreBoundByConcurrencyAlsoAfterARestart(t *testing.T) {
+func TestConcurrencyLimitHoldsInSharedWindowAcrossRestarts(t *testing.T) {
 	f := build(fleet(1, 500),
 		sets(done), concurrency(20), calendars(opens("nights", "0 2 * * *", 4*time.Hour)), work(3, 20*time.Minute),
 	)
 	now := utc("2026-12-01T02:00:00Z")
 	begun := map[string]bool{}
 	for minute := range 60 {
-		d := policy.Decide(f, now) // a hub that has just been restarted knows no more than this
+		d := policy.Decide(f, now) // A restarted hub has no other state.
 		for _, change := range d.Intents {
 			begun[change.ID] = true
 		}
@@ -287,7 +287,7 @@ func TestC043_ManyClustersOfOneWindowAreBoundByConcurrencyAlsoAfterARestart(t *t
 	}
 }
 
-func TestC018_TwoClustersThatWereLeftGoOnInTheNextWeeksWindow(t *testing.T) {
+func TestRemainingClustersStartInTheNextWeeklyWindow(t *testing.T) {
 	f := build(fleet(1, 6),
 		sets(done), concurrency(2), calendars(opens("sat", "0 2 * * 6", time.Hour)), work(1, 10*time.Minute),
 	)
@@ -315,9 +315,9 @@ func TestC018_TwoClustersThatWereLeftGoOnInTheNextWeeksWindow(t *testing.T) {
 	}
 }
 
-// TestLaw10AnOpeningAsLongAsAMachineIsTooShort: nobody is there at its very first instant, so a wait for the next one
-// would never end. That is said, with the numbers, from planning on.
-func TestLaw10AnOpeningAsLongAsAMachineIsTooShort(t *testing.T) {
+// No machine starts exactly when a window opens, so waiting for the next window would never help. The message reports this
+// in advance, with the durations.
+func TestWindowAsLongAsOneMachineIsTooShort(t *testing.T) {
 	hours := func(minutes int) func(*policy.Fleet) {
 		return calendars(opens("nights", "0 2 * * *", time.Duration(minutes)*time.Minute))
 	}
@@ -329,16 +329,16 @@ func TestLaw10AnOpeningAsLongAsAMachineIsTooShort(t *testing.T) {
 	}
 	tooShort := func(recheck string) outcome { return outcome{Waiting: "WindowTooShort act", Recheck: recheck} }
 	for name, tc := range map[string]timeCase{
-		"it is said before":           {waits(60), "2026-12-01T00:00:00Z", tooShort("2026-12-01T02:00:00Z")},
-		"at the instant of opening":   {waits(60), "2026-12-01T02:00:00Z", tooShort("2026-12-01T03:00:00Z")},
-		"a moment later":              {waits(60), "2026-12-01T02:00:01Z", tooShort("2026-12-01T03:00:00Z")},
-		"also of some seconds more":   {waits(60), "2026-12-01T02:00:01Z", tooShort("2026-12-01T03:00:00Z")},
-		"an hour after it has closed": {waits(60), "2026-12-01T04:00:00Z", tooShort("2026-12-02T02:00:00Z")},
+		"before the window":             {waits(60), "2026-12-01T00:00:00Z", tooShort("2026-12-01T02:00:00Z")},
+		"exactly when the window opens": {waits(60), "2026-12-01T02:00:00Z", tooShort("2026-12-01T03:00:00Z")},
+		"a moment later":                {waits(60), "2026-12-01T02:00:01Z", tooShort("2026-12-01T03:00:00Z")},
+		"also of some seconds more":     {waits(60), "2026-12-01T02:00:01Z", tooShort("2026-12-01T03:00:00Z")},
+		"an hour after it has closed":   {waits(60), "2026-12-01T04:00:00Z", tooShort("2026-12-02T02:00:00Z")},
 		"a minute more is long enough": {
 			waits(61), "2026-12-01T02:00:59Z",
 			outcome{Intents: "c1=Run until 2026-12-01T02:01:00Z", Recheck: "2026-12-01T02:01:00.000000001Z"},
 		},
-		"to the last instant of that minute": {
+		"until the end of the extra minute": {
 			waits(61), "2026-12-01T02:01:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T02:01:00Z", Recheck: "2026-12-01T02:01:00.000000001Z"},
 		},
@@ -346,7 +346,7 @@ func TestLaw10AnOpeningAsLongAsAMachineIsTooShort(t *testing.T) {
 			waits(61), "2026-12-01T02:01:01Z",
 			outcome{Waiting: "NotEnoughTimeLeft until 2026-12-02T02:00:00Z", Recheck: "2026-12-01T03:01:00Z"},
 		},
-		"of what has begun it is said, too": {
+		"also for a started cluster": {
 			holds(60), "2026-12-01T02:00:01Z",
 			outcome{Waiting: "WindowTooShort act", Holds: "c1:WindowTooShort act", Recheck: "2026-12-01T03:00:00Z"},
 		},
@@ -360,8 +360,7 @@ func TestLaw10AnOpeningAsLongAsAMachineIsTooShort(t *testing.T) {
 	}
 }
 
-// TestLaw17TheEndOfAWaitForAnOpeningIsThatOfOneThatIsLongEnough: the shorter ones between change nothing.
-func TestLaw17TheEndOfAWaitForAnOpeningIsThatOfOneThatIsLongEnough(t *testing.T) {
+func TestWindowWaitSkipsWindowsThatAreTooShort(t *testing.T) {
 	hours := calendarOf("hours", window.Spec{Windows: []window.Recurrence{
 		{Schedule: "0 2 * * *", Duration: time.Hour}, {Schedule: "0 2 * * 6", Duration: 4 * time.Hour},
 	}})

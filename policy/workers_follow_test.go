@@ -10,9 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Until the workers have the version of their control plane, Cluster API replaces no broken machine of theirs. So the control plane
-// begins only where all of it fits, and where the first worker can follow soon.
-func TestAControlPlaneBeginsWhenItsWorkersCanFollow(t *testing.T) {
+// Cluster API remediates no worker until its pool has the version of the control plane. The control plane therefore starts
+// only if it fits into the window and the first worker can follow soon.
+func TestControlPlaneStartsOnlyIfWorkersCanFollow(t *testing.T) {
 	nights, weekly := opens("nights", "0 2 * * *", 2*time.Hour), opens("weekly", "0 2 * * 2", 2*time.Hour) // 2026-12-01 is a Tuesday
 	replaced := func(controlPlane, within time.Duration) func(*policy.Fleet) {
 		return func(f *policy.Fleet) {
@@ -27,7 +27,7 @@ func TestAControlPlaneBeginsWhenItsWorkersCanFollow(t *testing.T) {
 		return timeCase{build(fleet(1, 1), sets(done), calendars(c), replaced(controlPlane, within)), now, want}
 	}
 	for name, tc := range map[string]timeCase{
-		"both fit into the opening": at(weekly, time.Hour, day, "2026-12-01T02:00:00Z",
+		"both fit into the window": at(weekly, time.Hour, day, "2026-12-01T02:00:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T03:00:00Z", Recheck: "2026-12-01T02:49:00.000000001Z"}),
 		"the first worker follows in the next night": at(nights, 115*time.Minute, day, "2026-12-01T02:00:00Z",
 			outcome{Intents: "c1=Run until 2026-12-01T02:05:00Z", Recheck: "2026-12-01T02:05:00.000000001Z"}),

@@ -16,25 +16,25 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// world plays a rollout: it writes what Decide says and lets clusters take their course. It keeps its own books,
-// so that what it finds owes nothing to the code that it judges.
+// world stores the decisions of a rollout and advances its clusters. It keeps its own records, so that its checks are
+// independent of the code under test.
 type world struct {
 	fleet policy.Fleet
 	now   time.Time
-	// began are clusters that were ever set to Run, as IDs.
+	// began holds the IDs of the clusters that ever had the intent Run.
 	began map[string]bool
-	// left are the clusters that had not ended for good when their wave closed.
+	// left holds the IDs of the clusters that were unfinished when their wave closed.
 	left map[string]bool
 }
 
-// decide writes the decision of this instant.
+// decide computes and stores a decision for the current time.
 func (w *world) decide() policy.Decision {
 	d := policy.Decide(w.fleet, w.now)
 	w.write(d)
 	return d
 }
 
-// write stores a decision, and notes which clusters have begun and which a wave that closes leaves behind.
+// write stores a decision, and records which clusters start and which move to the catch-up wave.
 func (w *world) write(d policy.Decision) {
 	closed := func(i int) bool { return !w.fleet.Waves[i].ClosedAt.IsZero() }
 	for i, state := range d.Waves {
@@ -50,7 +50,7 @@ func (w *world) write(d policy.Decision) {
 	store(&w.fleet, d, w.now)
 }
 
-// store writes a decision as the hub does, instants in whole seconds.
+// store applies a decision as the hub does, with NotAfter truncated to seconds.
 func store(f *policy.Fleet, d policy.Decision, now time.Time) {
 	for _, change := range d.Intents {
 		c := &f.Clusters[slices.IndexFunc(f.Clusters, func(c policy.Cluster) bool { return c.ID == change.ID })]
@@ -82,7 +82,7 @@ func store(f *policy.Fleet, d policy.Decision, now time.Time) {
 	}
 }
 
-// leave notes which clusters a wave that closes leaves behind.
+// noteLeftBehind records the unfinished clusters of a wave that closes.
 func (w *world) noteLeftBehind(wave int) {
 	for _, c := range w.fleet.Clusters {
 		if c.Wave == wave && (!c.Phase.Ended() || c.Phase == policy.Deferred) {
@@ -107,7 +107,8 @@ func (w *world) cluster(id string) *policy.Cluster {
 	return &w.fleet.Clusters[i]
 }
 
-// busy are clusters that may have something of ours on them; of a member, or of all that are not lost from sight.
+// inFlight counts the clusters that may have hub annotations, in the given management cluster or, if the name is empty, in
+// all that are not unreachable beyond the grace period.
 func (w *world) inFlight(member string) int {
 	count := 0
 	for _, c := range w.fleet.Clusters {
@@ -121,14 +122,14 @@ func (w *world) inFlight(member string) int {
 	return count
 }
 
-// lost: a member has been silent for as long as the grace.
+// unreachableBeyondGrace reports whether a management cluster is unknown or has been unreachable for the grace period.
 func (w *world) outOfSight(member string) bool {
 	m, known := w.fleet.Members[member]
 	return !known || !m.Ready && w.now.Sub(m.Since) >= w.fleet.Unreachable.Grace
 }
 
-// advance moves one cluster on, as its controller would. The event is "ok", "fail", "claimed", "gone", "stuck", "put
-// off" or "other" (it ends on another version).
+// advance simulates one step of the upgrade controller. The event is "ok", "fail", "claimed", "gone", "stuck", "deferred" or
+// "other", which ends on another version.
 func advance(c *policy.Cluster, event string, now time.Time) {
 	before := c.Phase
 	c.ReleasingSlot = false
@@ -171,7 +172,7 @@ func advance(c *policy.Cluster, event string, now time.Time) {
 	}
 }
 
-// line is a decision as a timeline shows it.
+// line formats a decision for a timeline.
 func line(d policy.Decision) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s(%s)", d.Phase, d.Reason)
@@ -195,14 +196,14 @@ func line(d policy.Decision) string {
 
 func padded(id string) string { return fmt.Sprintf("%-12s", id) }
 
-// hub decides about a fleet now and then, and stores what it decided, as the real one does.
+// hub makes and stores decisions at the times that a test chooses.
 type hub struct {
 	*world
 	t    *testing.T
 	last policy.Decision
 }
 
-// newHub begins at noon with a decision.
+// newHub returns a hub that has made its first decision at noon.
 func newHub(t *testing.T, f policy.Fleet) *hub {
 	t.Helper()
 	s := &hub{t: t, world: &world{fleet: f, now: noon, began: map[string]bool{}}}
@@ -210,7 +211,7 @@ func newHub(t *testing.T, f policy.Fleet) *hub {
 	return s
 }
 
-// at decides some time after noon, after some events.
+// at applies the events and decides at the given offset from noon.
 func (s *hub) at(after time.Duration, events ...func(*policy.Fleet)) *hub {
 	s.now = noon.Add(after)
 	for _, happens := range events {
@@ -298,7 +299,7 @@ func drawWave(t *rapid.T, i int, canaries bool) policy.Wave {
 	return wave
 }
 
-// disturb lets the world take its course for a minute.
+// drawEvents advances the simulation by one minute with random events.
 func (w *world) drawEvents(t *rapid.T) {
 	w.now = w.now.Add(time.Minute)
 	events := rapid.SampledFrom([]string{
@@ -337,7 +338,7 @@ func (w *world) drawEvents(t *rapid.T) {
 	w.fleet.Members = members
 }
 
-// hoursDrawn are calendars of which worlds take some; "gone" is named and does not exist.
+// hoursDrawn are the calendars of random fleets. Clusters may also refer to "gone", which does not exist.
 var hoursDrawn = []policy.Calendar{
 	opens("nights", "0 2 * * *", 4*time.Hour), opens("weekly", "0 1 * * 3", 9*time.Hour), opens("always", "0 0 * * *", 24*time.Hour),
 	calendarOf("berlin", window.Spec{
@@ -348,7 +349,8 @@ var hoursDrawn = []policy.Calendar{
 	{Name: "broken", Message: "windows[0].schedule"},
 }
 
-// drawStarts adds to a world what starts wait for: calendars, freezes, approvals, limits, rivals, reserved budgets.
+// drawStarts generates a simulation with start conditions: calendars, Freezes, approvals, limits, competing rollouts and
+// reserved budgets.
 func drawStarts(t *rapid.T) *world {
 	w := drawWorld(t)
 	f := &w.fleet
@@ -374,7 +376,7 @@ func drawStarts(t *rapid.T) *world {
 	}
 	f.ReserveBudget = rapid.Bool().Draw(t, "reserved")
 	f.Digest, f.RequestedBy = "d1", "carol"
-	for i := range f.Waves[:len(f.Waves)-1] { // catch-up, the last one, needs no approvals but those of the clusters' own waves
+	for i := range f.Waves[:len(f.Waves)-1] { // The catch-up wave requires no approvals of its own.
 		f.Waves[i].Approvals = max(0, rapid.IntRange(-3, 2).Draw(t, "approvals"))
 	}
 	w.drawStops(t)
@@ -389,14 +391,14 @@ func drawWork(t *rapid.T) []policy.Work {
 			Each: time.Duration(rapid.IntRange(1, 5*60).Draw(t, "each")) * 47 * time.Second,
 		})
 	}
-	if len(work) == 2 && rapid.Bool().Draw(t, "replaced") { // by Cluster API
+	if len(work) == 2 && rapid.Bool().Draw(t, "replaced") { // Cluster API replaces the machines.
 		work[0].Machines, work[0].Whole = 1, true
 		work[0].WorkersWithin = time.Duration(rapid.IntRange(0, 30).Draw(t, "workersWithin")) * time.Hour
 	}
 	return work
 }
 
-// drawStops draws Freezes and Approvals about this time.
+// drawStops generates Freezes and Approvals near the current time.
 func (w *world) drawStops(t *rapid.T) {
 	about := func(label string) time.Time {
 		return w.now.Add(time.Duration(rapid.IntRange(-2*24*60, 4*24*60).Draw(t, label)) * time.Minute)
@@ -426,7 +428,7 @@ func (w *world) drawStops(t *rapid.T) {
 	}
 }
 
-// advance lets clusters and time go on: until Recheck, or some hours.
+// advance moves time to Recheck or forward by some hours, and advances random clusters.
 func (w *world) advance(t *rapid.T, recheck time.Time) {
 	hours := rapid.IntRange(0, 30).Draw(t, "hours")
 	w.now = w.now.Add(time.Duration(hours)*time.Hour + time.Minute)

@@ -11,7 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// halfWay is a cluster whose control plane is done, and whose pool a was granted. Its engine does nothing by itself.
+// halfWay returns a cluster whose control plane is upgraded and whose pool-a has an upgrade request. The engine runs only
+// when the test calls it.
 func halfWay(t *testing.T) *world {
 	t.Helper()
 	w := &world{o: idle(), now: noon}
@@ -32,7 +33,7 @@ func halfWay(t *testing.T) *world {
 	return w
 }
 
-// pass lets time pass, a minute at a time, and returns the last step.
+// pass advances time one minute at a time, and returns the last step.
 func (w *world) pass(t *testing.T, minutes int) cluster.Step {
 	t.Helper()
 	step := w.settle(t)
@@ -43,9 +44,8 @@ func (w *world) pass(t *testing.T, minutes int) cluster.Step {
 	return step
 }
 
-// A cluster that is half-way and cannot continue gives its slot back, whatever the reason, and is tried again when that is
-// gone.
-func TestLaw15AClusterThatCannotContinueIsDeferredAfterTenMinutes(t *testing.T) {
+// A partially upgraded cluster that is blocked for any reason releases its slot, and is retried once the reason is resolved.
+func TestBlockedUpgradeIsDeferredAfterTenMinutes(t *testing.T) {
 	for reason, c := range map[string]struct{ breaks, heals edit }{
 		policy.ReasonClusterUnhealthy: {health(cluster.False), health(cluster.True)},
 		policy.ReasonClusterDeleting: {
@@ -77,7 +77,7 @@ func TestLaw15AClusterThatCannotContinueIsDeferredAfterTenMinutes(t *testing.T) 
 			if step.Phase != policy.Deferred || step.Reason != reason || !step.Settled || w.o.Claim.State != cluster.ClaimNone {
 				t.Fatalf("after 11 minutes: %v, claim %q\n%s", step, w.o.Claim.State, w.log.String())
 			}
-			w.o.Intent = policy.Wait // as the rollout answers
+			w.o.Intent = policy.Wait // The rollout reacts with this intent.
 			if step := w.pass(t, 30); step.Phase != policy.Deferred || step.Reason != reason {
 				t.Errorf("while nothing has changed: %v: %s", step, step.Message)
 			}
@@ -94,8 +94,8 @@ func TestLaw15AClusterThatCannotContinueIsDeferredAfterTenMinutes(t *testing.T) 
 	}
 }
 
-// Whether an engine answers is only seen by asking it: so the cluster is tried again after an hour.
-func TestLaw15AClusterWhoseEngineIsSilentIsTriedAgainAfterAnHour(t *testing.T) {
+// Only a new request can show whether the engine responds.
+func TestClusterWithUnresponsiveEngineIsRetriedAfterAnHour(t *testing.T) {
 	w := halfWay(t)
 	step := w.pass(t, 12)
 	if step.Phase != policy.Deferred || step.Reason != policy.ReasonEngineSilent || w.o.Claim.State != cluster.ClaimNone {
@@ -111,14 +111,13 @@ func TestLaw15AClusterWhoseEngineIsSilentIsTriedAgainAfterAnHour(t *testing.T) {
 	}
 }
 
-// The waits of the rollout itself never count.
-func TestLaw15TimeInWhichWorkWasNotAllowedDefersNobody(t *testing.T) {
+func TestOnlyAllowedTimeCountsTowardDeferral(t *testing.T) {
 	for name, stop := range map[string]struct{ begins, ends edit }{
 		"it is held": {intent(policy.Hold), intent(policy.Run)},
 		"the window is over": {
 			func(o *cluster.Observation) { o.NotAfter = noon }, func(o *cluster.Observation) { o.NotAfter = time.Time{} },
 		},
-		"its management cluster is silent": {unreachable, func(o *cluster.Observation) { o.Reachable = true }},
+		"its management cluster is unreachable": {unreachable, func(o *cluster.Observation) { o.Reachable = true }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := halfWay(t)
@@ -139,11 +138,11 @@ func TestLaw15TimeInWhichWorkWasNotAllowedDefersNobody(t *testing.T) {
 	}
 }
 
-func TestLaw15TheMachineInFlightFinishesBeforeAClusterIsDeferred(t *testing.T) {
+func TestMachineInProgressFinishesBeforeDeferral(t *testing.T) {
 	w := halfWay(t)
 	machine("pool-a", 1, func(m *cluster.Machine) {
 		busy(m)
-		m.EndsBy = w.now.Add(20 * time.Minute) // nobody records the end of a refresh in a paused cluster
+		m.EndsBy = w.now.Add(20 * time.Minute) // In a paused cluster, the end of a refresh is not recorded.
 	})(&w.o)
 	paused(&w.o)
 	if step := w.pass(t, 20); step.Phase != policy.Holding || step.CurrentMachine != "pool-a-1" {
@@ -157,8 +156,8 @@ func TestLaw15TheMachineInFlightFinishesBeforeAClusterIsDeferred(t *testing.T) {
 	}
 }
 
-// Once the time is over the cluster is cleaned up and deferred, also if it is held or healthy meanwhile: what was begun ends.
-func TestLaw15ADeferralThatHasBegunEnds(t *testing.T) {
+// After the timeout, the cluster is cleaned up and deferred even if it is held or becomes healthy meanwhile.
+func TestDeferralCompletesOnceCleanupHasStarted(t *testing.T) {
 	for name, meanwhile := range map[string]edit{"held": intent(policy.Hold), "healthy": health(cluster.True)} {
 		t.Run(name, func(t *testing.T) {
 			w := halfWay(t)
@@ -186,16 +185,16 @@ func TestLaw15ADeferralThatHasBegunEnds(t *testing.T) {
 	}
 }
 
-// Where nothing may be written the marks stay, and the slot is free all the same. They go when that is allowed again.
-func TestLaw15AClusterThatMayNotBeWrittenToIsDeferredAsItIs(t *testing.T) {
+// The slot is released although the annotations stay. They are removed once the hub may write again.
+func TestUnwritableClusterIsDeferredWithoutCleanup(t *testing.T) {
 	for name, c := range map[string]struct {
 		breaks, heals edit
 		after         int
 	}{
-		"its member is read-only, once no engine there may begin a machine": {
+		"read-only access, after the permission expires": {
 			func(o *cluster.Observation) { o.Access = false }, func(o *cluster.Observation) { o.Access = true }, 70,
 		},
-		"somebody else has claimed it": {foreign, unclaimed, 10},
+		"another upgrade has claimed it": {foreign, unclaimed, 10},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := halfWay(t)
@@ -218,8 +217,7 @@ func TestLaw15AClusterThatMayNotBeWrittenToIsDeferredAsItIs(t *testing.T) {
 	}
 }
 
-// A pool that has a machine fewer than it wants keeps neither its cluster nor the other pools.
-func TestLaw15APoolThatLacksAMachineLetsTheOthersGoFirst(t *testing.T) {
+func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	w.o.WaveOpen = true
 	change("pool-a", func(o *cluster.Owner) { o.Replicas = 3 })(&w.o)
@@ -236,7 +234,7 @@ func TestLaw15APoolThatLacksAMachineLetsTheOthersGoFirst(t *testing.T) {
 		w.settle(t)
 		w.engine()
 		if o := find(&w.o, "pool-a"); done("pool-a") && o.Ours {
-			o.To, o.HasTo = text, true // an engine does not finish an owner that lacks a machine
+			o.To, o.HasTo = text, true // The engine does not finish a node group that lacks a machine.
 		}
 	}
 	if !done("pool-a") || !done("pool-b") || w.o.Phase == policy.Deferred {
@@ -263,16 +261,15 @@ func TestLaw15APoolThatLacksAMachineLetsTheOthersGoFirst(t *testing.T) {
 	}
 }
 
-// A control plane that lacks a machine goes first all the same (law 19).
-func TestLaw19WorkersWaitForAControlPlaneThatLacksAMachine(t *testing.T) {
+func TestWorkersWaitForControlPlaneWithMissingMachine(t *testing.T) {
 	row{
 		[]edit{claimed, granted("cp"), finished("cp"), change("cp", func(o *cluster.Owner) { o.Replicas = 5 })},
 		"Progressing OwnerScaling",
 	}.check(t)
 }
 
-// A node that is being drained, and a machine that waits for its next attempt, are at work.
-func TestLaw17AMachineThatIsBeingPreparedIsNamed(t *testing.T) {
+// A machine that is being drained or is backing off counts as in progress.
+func TestMachineBeingPreparedIsReported(t *testing.T) {
 	w := halfWay(t)
 	machine("pool-a", 1, func(m *cluster.Machine) { m.Requested, m.Preparing, m.LastError = true, true, "snap refused" })(&w.o)
 	step := w.pass(t, 60)

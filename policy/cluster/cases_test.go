@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// copied is a world of its own in the state of another.
+// copied returns an independent copy of the simulation.
 func (w *world) copied() *world {
 	c := &world{o: w.o, now: w.now, refreshes: w.refreshes}
 	c.o.Owners, c.o.ProviderOrders = slices.Clone(c.o.Owners), slices.Clone(c.o.ProviderOrders)
@@ -22,7 +22,7 @@ func (w *world) copied() *world {
 	return c
 }
 
-// through plays a world to its end.
+// through runs the simulation until the upgrade has ended and is cleaned up.
 func (w *world) through(t fataler) {
 	t.Helper()
 	for range 40 {
@@ -33,17 +33,17 @@ func (w *world) through(t fataler) {
 	}
 }
 
-// TestC131AHubThatStartsAnewGoesOnFromEveryState: killed after it stored what it was about to do, and after it did it, at
-// each step of a whole upgrade. No machine is refreshed twice for that.
-func TestC131AHubThatStartsAnewGoesOnFromEveryState(t *testing.T) {
+// At each step of an upgrade, the hub crashes once after storing the status and once after applying the action. No machine
+// may be refreshed twice.
+func TestRestartedHubContinuesFromEveryState(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	states, seen := 0, map[cluster.Action]bool{}
 	for range 200 {
 		step := cluster.Next(w.o, w.now)
 		w.keep(step)
-		killed := []*world{w.copied()} // stored, not done
+		killed := []*world{w.copied()} // The step is stored but not applied.
 		w.act(step)
-		killed = append(killed, w.copied()) // done, nobody knows
+		killed = append(killed, w.copied()) // The step is applied but not observed.
 		for _, k := range killed {
 			states++
 			k.through(t)
@@ -68,8 +68,7 @@ func TestC131AHubThatStartsAnewGoesOnFromEveryState(t *testing.T) {
 	}
 }
 
-// TestC131AHubThatStartsAnewTakesBackFromEveryState: the same when it is to withdraw on its return.
-func TestC131AHubThatStartsAnewTakesBackFromEveryState(t *testing.T) {
+func TestRestartedHubWithdrawsFromEveryState(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	for range 200 {
 		step := cluster.Next(w.o, w.now)
@@ -91,8 +90,8 @@ func TestC131AHubThatStartsAnewTakesBackFromEveryState(t *testing.T) {
 	t.Fatal("not through")
 }
 
-// TestC127OneGoodReadIsNoSuccess: an owner whose numbers lag looks done for two seconds.
-func TestC127OneGoodReadIsNoSuccess(t *testing.T) {
+// A node group with a stale status appears done for two seconds.
+func TestSuccessRequiresTwoConsistentReads(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	for _, edit := range []edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b")} {
 		edit(&w.o)
@@ -120,8 +119,8 @@ func TestC127OneGoodReadIsNoSuccess(t *testing.T) {
 	}
 }
 
-func TestCasesOfOneCluster(t *testing.T) {
-	half := func(o *cluster.Observation) { // pool-b of three, one of which is done
+func TestNextHandlesLeftoversScalingAndUnsupportedClusters(t *testing.T) {
+	half := func(o *cluster.Observation) { // One of the three machines of pool-b is upgraded.
 		*find(o, "pool-b") = owner(cluster.Workers, "MachineDeployment", "pool-b", 3)
 		m := &find(o, "pool-b").Machines[0]
 		m.Release, m.Kubelet, m.Proven = text, latest, cluster.Verdict{Status: cluster.True}
@@ -129,47 +128,47 @@ func TestCasesOfOneCluster(t *testing.T) {
 	through := finished("cp", "pool-a")
 	classed := func(o *cluster.Observation) { o.RefusedClass = "quick-start" }
 	for name, r := range map[string]row{
-		"C091: what another policy left in flight is waited for": {[]edit{machine("cp", 0, busy)}, "Pending ForeignUpgrade"},
-		"C091: what it left behind is no obstacle":               {[]edit{machine("cp", 0, marked)}, "Progressing Starting TakeClaim"},
-		"C091: what it has done counts by the kubelet": {
+		"waits for another policy's machine in progress": {[]edit{machine("cp", 0, busy)}, "Pending ForeignUpgrade"},
+		"leftover annotations do not block the start":    {[]edit{machine("cp", 0, marked)}, "Progressing Starting TakeClaim"},
+		"a release annotation requires a matching kubelet": {
 			[]edit{claimed, machine("cp", 0, func(m *cluster.Machine) { m.Release = text })},
 			"Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
-		"C091: the claim that it left is somebody's": {[]edit{foreign}, "Pending ClaimedByOther"},
-		"C092: no success while a pool is to have more machines": {
+		"a leftover claim blocks the start": {[]edit{foreign}, "Pending ClaimedByOther"},
+		"no success while a pool is to have more machines": {
 			[]edit{claimed, permitted(noon), through, finished("pool-b"), change("pool-a", func(o *cluster.Owner) { o.Replicas = 5 })},
 			"Progressing OwnerScaling SetPermission",
 		},
-		"C092: nor while a machine that came is old": {
+		"no success while a new machine is outdated": {
 			[]edit{claimed, through, finished("pool-b"), change("pool-a", func(o *cluster.Owner) {
 				o.Replicas, o.Machines = 3, append(o.Machines, owner(cluster.Workers, "", "late", 1).Machines...)
 			})}, "Progressing Starting GrantOwner MachineDeployment/pool-a",
 		},
-		"C092: nor while a new pool is": {
+		"no success while a new pool is outdated": {
 			[]edit{claimed, through, finished("pool-b"), func(o *cluster.Observation) {
 				o.Owners = append(o.Owners, owner(cluster.Workers, "MachineDeployment", "pool-new", 1))
 			}}, "Progressing Starting GrantOwner MachineDeployment/pool-new",
 		},
-		"C096: an owner gets no other target while a machine of it is in flight": {
+		"the target does not change while a machine is in progress": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), change("cp", func(o *cluster.Owner) { o.To = older })},
 			"Holding WaitingForOwner",
 		},
-		"C109: a control plane of one machine is left alone":  {[]edit{size("cp", 1)}, "Pending SingleControlPlane"},
-		"C109: so is one of two, which would lose its quorum": {[]edit{size("cp", 2)}, "Pending SingleControlPlane"},
-		"C109: unless that is allowed": {
+		"a control plane of one machine is left alone": {[]edit{size("cp", 1)}, "Pending SingleControlPlane"},
+		"a control plane of two would lose its quorum": {[]edit{size("cp", 2)}, "Pending SingleControlPlane"},
+		"unless that is allowed": {
 			[]edit{size("cp", 1), func(o *cluster.Observation) { o.AllowSingleControlPlane = true }}, "Progressing Starting TakeClaim",
 		},
-		"a cluster that was given a ClusterClass is not begun": {[]edit{classed}, "Pending ManagedTopology"},
-		"nor is its next owner":                                {[]edit{classed, claimed, finished("cp")}, "Holding ManagedTopology"},
-		"fault 2, 19: an owner without its machines is never done": {
+		"a cluster that got a ClusterClass does not start": {[]edit{classed}, "Pending ManagedTopology"},
+		"a new ClusterClass blocks the next node group":    {[]edit{classed, claimed, finished("cp")}, "Holding ManagedTopology"},
+		"a node group without its machines is never done": {
 			[]edit{claimed, through, finished("pool-b"), change("pool-a", func(o *cluster.Owner) { o.Machines = nil })},
 			"Progressing OwnerScaling",
 		},
-		"C152: one pool that failed fails the cluster": {
+		"one pool that failed fails the cluster": {
 			[]edit{claimed, through, half, granted("pool-b"), machine("pool-b", 1, lost)},
 			"Failed MachineQuarantined WithdrawOwner MachineDeployment/pool-b",
 		},
-		"C152: one that is not through keeps it from success": {
+		"an unfinished pool prevents success": {
 			[]edit{claimed, through, half, granted("pool-b"), machine("pool-b", 1, busy)}, "Progressing Upgrading",
 		},
 	} {
@@ -177,8 +176,7 @@ func TestCasesOfOneCluster(t *testing.T) {
 	}
 }
 
-// TestC133TheHubsClockStepsBack during the second read, the back-off and the renewal of the permission: nothing ends early.
-func TestC133TheHubsClockStepsBack(t *testing.T) {
+func TestBackwardClockStepEndsNoWaitEarly(t *testing.T) {
 	back := noon.Add(-5 * time.Minute)
 	for name, c := range map[string]struct {
 		edits []edit
@@ -188,10 +186,10 @@ func TestC133TheHubsClockStepsBack(t *testing.T) {
 			[]edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b"), proven(noon)}, "Verifying Confirming",
 		},
 		"the permission is not renewed early": {[]edit{claimed, granted("cp"), permitted(noon.Add(time.Hour - 5*time.Minute))}, "Progressing Upgrading"},
-		"a deferral is honoured no longer than before": {
+		"a deferral stays in effect": {
 			[]edit{asks(cluster.OwnerRequest{Hold: true}), honouredSince(noon)}, "Deferred DeferredByOwner",
 		},
-		"silence is not longer than it was": {[]edit{silent, func(o *cluster.Observation) { o.SilentSince = noon }}, "Pending MemberUnreachable"},
+		"an outage does not appear longer": {[]edit{silent, func(o *cluster.Observation) { o.SilentSince = noon }}, "Pending MemberUnreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := idle()

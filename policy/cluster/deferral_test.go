@@ -16,24 +16,24 @@ import (
 
 const week = 168 * time.Hour
 
-// asks is a request of the cluster's owner, which is honoured for a week.
+// asks sets a cluster owner's request, which is honored for a week.
 func asks(r cluster.OwnerRequest) edit {
 	return func(o *cluster.Observation) { o.Deferral.OwnerRequest, o.Deferral.Max = r, week }
 }
 func honouredSince(t time.Time) edit { return func(o *cluster.Observation) { o.Deferral.Since = t } }
 func open(o *cluster.Observation)    { o.WaveOpen = true }
 
-func TestC155RequestsOfOwnersAreRead(t *testing.T) {
+func TestReadOwnerRequestParsesAnnotations(t *testing.T) {
 	midnight := time.Date(2026, 9, 27, 0, 0, 0, 0, time.UTC)
 	for name, c := range map[string]struct {
 		marks map[string]string
 		want  cluster.OwnerRequest
 	}{
 		"none": {nil, cluster.OwnerRequest{}},
-		"C155: an instant without seconds": {
+		"a time without seconds": {
 			map[string]string{"defer": "2026-09-27T00:00Z"}, cluster.OwnerRequest{DeferUntil: midnight},
 		},
-		"an instant and a reason": {
+		"a time and a reason": {
 			map[string]string{"defer": "2026-09-27T02:00:00+02:00; sale; until Sunday"},
 			cluster.OwnerRequest{DeferUntil: midnight, DeferReason: "sale; until Sunday"},
 		},
@@ -43,10 +43,10 @@ func TestC155RequestsOfOwnersAreRead(t *testing.T) {
 			map[string]string{"hold": "audit", "defer": "2026-09-27T00:00:00Z;sale"},
 			cluster.OwnerRequest{DeferUntil: midnight, DeferReason: "sale", Hold: true, HoldReason: "audit"},
 		},
-		"what cannot be read": {map[string]string{"defer": "tomorrow; sale"}, cluster.OwnerRequest{
+		"an invalid time": {map[string]string{"defer": "tomorrow; sale"}, cluster.OwnerRequest{
 			DeferReason: "sale", Problem: `defer "tomorrow; sale" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
-		"a date is no instant": {map[string]string{"defer": "2026-09-27"}, cluster.OwnerRequest{
+		"a date without a time": {map[string]string{"defer": "2026-09-27"}, cluster.OwnerRequest{
 			Problem: `defer "2026-09-27" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
 	} {
@@ -58,35 +58,35 @@ func TestC155RequestsOfOwnersAreRead(t *testing.T) {
 	}
 }
 
-func TestC155OwnersDeferACluster(t *testing.T) {
+func TestClusterOwnerCanDeferTheUpgrade(t *testing.T) {
 	tomorrow := asks(cluster.OwnerRequest{DeferUntil: noon.Add(24 * time.Hour), DeferReason: "sale"})
 	held := asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})
 	unreadable := asks(cluster.OwnerRequest{Problem: "defer-until names no instant"})
 	deferred := "Deferred DeferredByOwner"
 	for name, r := range map[string]row{
-		"C155: until an instant":                     {[]edit{tomorrow}, deferred},
-		"C155: before its turn, too":                 {[]edit{tomorrow, intent(policy.Wait)}, deferred},
-		"C155: it is no end: it is left when over":   {[]edit{was(policy.Deferred), asks(cluster.OwnerRequest{DeferUntil: noon})}, "Progressing Starting TakeClaim"},
-		"C155: a hold, without an end of its own":    {[]edit{held}, deferred},
-		"C155: nothing is written meanwhile":         {[]edit{held, open, was(policy.Deferred)}, deferred},
-		"C155: what cannot be read holds":            {[]edit{unreadable}, deferred},
-		"C155: a hold is honoured for deferral.max":  {[]edit{held, open, honouredSince(noon.Add(time.Second - week))}, deferred},
-		"C155: and no longer":                        {[]edit{held, open, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
-		"C155: so is an instant that is farther off": {[]edit{tomorrow, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
-		"C155: and what cannot be read":              {[]edit{unreadable, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
-		"C155: deferral.max 0s honours none": {
+		"until a given time":                     {[]edit{tomorrow}, deferred},
+		"also with the intent Wait":              {[]edit{tomorrow, intent(policy.Wait)}, deferred},
+		"the cluster starts after the expiry":    {[]edit{was(policy.Deferred), asks(cluster.OwnerRequest{DeferUntil: noon})}, "Progressing Starting TakeClaim"},
+		"a hold, without an end of its own":      {[]edit{held}, deferred},
+		"nothing is written meanwhile":           {[]edit{held, open, was(policy.Deferred)}, deferred},
+		"an invalid request counts as a hold":    {[]edit{unreadable}, deferred},
+		"a hold is honored for deferral.max":     {[]edit{held, open, honouredSince(noon.Add(time.Second - week))}, deferred},
+		"a hold expires after deferral.max":      {[]edit{held, open, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
+		"deferral.max limits a later time":       {[]edit{tomorrow, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
+		"deferral.max limits an invalid request": {[]edit{unreadable, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
+		"deferral.max 0s ignores requests": {
 			[]edit{held, func(o *cluster.Observation) { o.Deferral.Max = 0 }}, "Progressing Starting TakeClaim",
 		},
-		"C155: a started cluster stops at the next machine": {
+		"a started cluster stops at the next machine": {
 			[]edit{claimed, granted("cp"), held}, "Holding DeferredByOwner SetPermission",
 		},
-		"C155: and keeps what it has": {
+		"a stopped cluster keeps its annotations": {
 			[]edit{claimed, permitted(noon), granted("cp"), machine("cp", 0, busy), held}, "Holding DeferredByOwner",
 		},
-		"C155: one that is done is verified all the same": {
+		"one that is done is verified all the same": {
 			[]edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b"), held}, "Verifying Confirming",
 		},
-		"C155: a withdrawal goes on": {
+		"a withdrawal continues": {
 			[]edit{claimed, granted("cp"), held, intent(policy.Withdraw)}, "Holding CleaningUp WithdrawOwner CK8sControlPlane/cp",
 		},
 	} {
@@ -94,8 +94,7 @@ func TestC155OwnersDeferACluster(t *testing.T) {
 	}
 }
 
-// TestC155ADeferralSaysHowLongItIsHonoured: message, end and whether a person must act.
-func TestC155ADeferralSaysHowLongItIsHonoured(t *testing.T) {
+func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 	friday := noon.Add(72 * time.Hour)
 	for name, c := range map[string]struct {
 		edits   []edit
@@ -103,15 +102,15 @@ func TestC155ADeferralSaysHowLongItIsHonoured(t *testing.T) {
 		until   time.Time
 		counts  bool
 	}{
-		"an instant": {
+		"a time": {
 			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), open},
 			"the cluster owner deferred it until 2026-12-04T12:00:00Z: sale", friday, true,
 		},
-		"an instant in a wave that is not open": {
+		"a time in a wave that is not open": {
 			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday}), intent(policy.Wait)},
 			"the cluster owner deferred it until 2026-12-04T12:00:00Z: no reason was given", friday, false,
 		},
-		"an instant beyond deferral.max": {
+		"a time beyond deferral.max": {
 			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), honouredSince(noon.Add(24*time.Hour - week))},
 			"the cluster owner deferred it until 2026-12-04T12:00:00Z: sale; the deferral applies until 2026-12-02T12:00:00Z (deferral.max: " +
 				"168h)", noon.Add(24 * time.Hour), true,
@@ -123,7 +122,7 @@ func TestC155ADeferralSaysHowLongItIsHonoured(t *testing.T) {
 		"a hold in a wave that is not open": {
 			[]edit{asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})}, "the cluster owner put it on hold: audit", time.Time{}, false,
 		},
-		"a mark that cannot be read": {
+		"an invalid annotation": {
 			[]edit{asks(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honouredSince(noon)},
 			"the cluster owner put it on hold: names no instant; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)",
 			noon.Add(week), true,

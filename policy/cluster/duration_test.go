@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-func TestLaw10NineOfTenStayWithinTheP90(t *testing.T) {
+func TestP90CoversNineOfTenDurations(t *testing.T) {
 	upTo := func(n int) []time.Duration {
 		var of []time.Duration
 		for i := range n {

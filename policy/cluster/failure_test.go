@@ -13,30 +13,30 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// worked gives the cluster a progressDeadline of four hours, of which some has passed and goes on since an instant.
+// worked sets a progressDeadline of four hours, and the state of its clock.
 func worked(elapsed time.Duration, since time.Time) edit {
 	return func(o *cluster.Observation) {
 		o.ProgressDeadline, o.Worked = 4*time.Hour, policy.Clock{Elapsed: elapsed, Since: since}
 	}
 }
 
-func TestLaw13TheProgressDeadline(t *testing.T) {
+func TestProgressDeadlineFailsClusterOnlyWhileWorkIsAllowed(t *testing.T) {
 	atWork := []edit{claimed, granted("cp"), machine("cp", 0, busy)}
 	with := func(edits []edit, more ...edit) []edit { return append(append([]edit{}, edits...), more...) }
 	late := with(atWork, worked(3*time.Hour, noon.Add(-time.Hour)))
 	for name, r := range map[string]row{
-		"fails the cluster and takes back what was granted": {
+		"fails the cluster and revokes its request": {
 			late, "Failed ProgressDeadlineExceeded WithdrawOwner CK8sControlPlane/cp",
 		},
 		"not a moment before": {with(atWork, worked(3*time.Hour, noon.Add(time.Second-time.Hour))), "Progressing Upgrading"},
-		"the machine at work finishes": {
+		"the machine in progress finishes": {
 			with(late, change("cp", func(o *cluster.Owner) { o.HasTo, o.Ours, o.To = false, false, "" })),
 			"Failed ProgressDeadlineExceeded",
 		},
 		"whatever the cluster waits for, when it might work": {
 			[]edit{claimed, health(cluster.False), worked(4*time.Hour, noon)}, "Failed ProgressDeadlineExceeded Settle",
 		},
-		"without one there is none": {
+		"zero disables the deadline": {
 			with(late, func(o *cluster.Observation) { o.ProgressDeadline = 0 }), "Progressing Upgrading",
 		},
 		"not while it is held": {
@@ -44,16 +44,16 @@ func TestLaw13TheProgressDeadline(t *testing.T) {
 		},
 		"not past the end of the intent": {with(late, notAfter(noon), permitted(noon)), "Holding WindowEnded"},
 		"not while it is paused":         {with(late, paused), "Holding ClusterPaused"},
-		"not while its member is silent": {with(late, unreachable), "Holding MemberUnreachable"},
-		"not while its owner puts it off": {
+		"not while it is unreachable":    {with(late, unreachable), "Holding MemberUnreachable"},
+		"not while its owner defers it": {
 			with(late, permitted(noon), asks(cluster.OwnerRequest{Hold: true})), "Holding DeferredByOwner",
 		},
-		"not one that waits for its turn": {[]edit{intent(policy.Wait), worked(5*time.Hour, noon)}, "Pending Waiting"},
-		"not one that has not begun":      {[]edit{worked(5*time.Hour, noon)}, "Progressing Starting TakeClaim"},
+		"not with the intent Wait": {[]edit{intent(policy.Wait), worked(5*time.Hour, noon)}, "Pending Waiting"},
+		"not before the start":     {[]edit{worked(5*time.Hour, noon)}, "Progressing Starting TakeClaim"},
 		"not one that is being verified": {
 			[]edit{claimed, finished("cp", "pool-a", "pool-b"), worked(5*time.Hour, noon)}, "Verifying Confirming",
 		},
-		"a failure of a machine is said instead": {
+		"a machine failure takes precedence": {
 			with(late, machine("cp", 0, lost)), "Failed MachineQuarantined WithdrawOwner CK8sControlPlane/cp",
 		},
 	} {
@@ -61,23 +61,23 @@ func TestLaw13TheProgressDeadline(t *testing.T) {
 	}
 }
 
-// Success is proof, whoever brought the cluster to the target.
-func TestLaw3AClusterThatFailedAndIsFoundAtTheTargetHasSucceeded(t *testing.T) {
+// Success depends on verification, regardless of who upgraded the cluster.
+func TestFailedClusterSucceedsOnceVerifiedAtTheTarget(t *testing.T) {
 	failed := func(o *cluster.Observation) {
 		o.Phase, o.Reason, o.Message, o.Settled = policy.Failed, "MachineQuarantined", "machine cp-1 failed 3 times", true
 		o.Intent = policy.Withdraw
 	}
 	all := finished("cp", "pool-a", "pool-b")
 	for name, tc := range map[string]row{
-		"it is as it was":                {[]edit{failed}, "Failed MachineQuarantined"},
-		"all but one machine are there":  {[]edit{failed, finished("cp", "pool-a")}, "Failed MachineQuarantined"},
-		"one read is no proof":           {[]edit{failed, all}, "Failed MachineQuarantined"},
-		"nor are two in a row":           {[]edit{failed, all, proven(noon.Add(-9 * time.Second))}, "Failed MachineQuarantined"},
-		"two reads are":                  {[]edit{failed, all, proven(noon.Add(-10 * time.Second))}, "Succeeded UpgradedElsewhere"},
-		"not of a cluster that is sick":  {[]edit{failed, all, proven(noon.Add(-time.Hour)), health(cluster.False)}, "Failed MachineQuarantined"},
-		"not of one that cannot be seen": {[]edit{failed, all, proven(noon.Add(-time.Hour)), unreachable}, "Failed MachineQuarantined"},
-		"not before it is cleaned up":    {[]edit{failed, all, claimed, func(o *cluster.Observation) { o.Settled = false }}, "Failed MachineQuarantined Settle"},
-		"a cluster that was left out is not looked at": {
+		"it is as it was":                  {[]edit{failed}, "Failed MachineQuarantined"},
+		"all but one machine are there":    {[]edit{failed, finished("cp", "pool-a")}, "Failed MachineQuarantined"},
+		"one read is not enough":           {[]edit{failed, all}, "Failed MachineQuarantined"},
+		"two reads are too close together": {[]edit{failed, all, proven(noon.Add(-9 * time.Second))}, "Failed MachineQuarantined"},
+		"two reads are enough":             {[]edit{failed, all, proven(noon.Add(-10 * time.Second))}, "Succeeded UpgradedElsewhere"},
+		"not while it is unhealthy":        {[]edit{failed, all, proven(noon.Add(-time.Hour)), health(cluster.False)}, "Failed MachineQuarantined"},
+		"not of one that cannot be seen":   {[]edit{failed, all, proven(noon.Add(-time.Hour)), unreachable}, "Failed MachineQuarantined"},
+		"not before it is cleaned up":      {[]edit{failed, all, claimed, func(o *cluster.Observation) { o.Settled = false }}, "Failed MachineQuarantined Settle"},
+		"a skipped cluster stays skipped": {
 			[]edit{failed, all, proven(noon.Add(-time.Hour)), func(o *cluster.Observation) { o.Phase = policy.Skipped }},
 			"Skipped MachineQuarantined",
 		},
@@ -95,8 +95,7 @@ func TestLaw3AClusterThatFailedAndIsFoundAtTheTargetHasSucceeded(t *testing.T) {
 	}
 }
 
-// TestC133AClockThatStepsBackNeitherHastensNorUndoesADeadline.
-func TestC133AClockThatStepsBackNeitherHastensNorUndoesADeadline(t *testing.T) {
+func TestBackwardClockStepNeitherShortensNorResetsDeadline(t *testing.T) {
 	o := idle()
 	for _, edit := range []edit{claimed, granted("cp"), worked(time.Hour, noon)} {
 		edit(&o)
@@ -114,9 +113,9 @@ func TestC133AClockThatStepsBackNeitherHastensNorUndoesADeadline(t *testing.T) {
 	}
 }
 
-// TestLaw13OnlyAllowedTimeCounts adds up, minute by minute and apart from the code, how long work was allowed since a machine
-// ended, in random worlds with a refresh that does not end: the cluster fails when that is the deadline, and only then.
-func TestLaw13OnlyAllowedTimeCounts(t *testing.T) {
+// This test simulates a refresh that never finishes, and independently counts the minutes in which work was allowed. The
+// cluster must fail exactly when that count reaches the deadline.
+func TestProgressDeadlineCountsOnlyAllowedTime(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := &world{o: idle(), now: noon}
 		w.o.ProgressDeadline = 30 * time.Minute

@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/method"
 )
 
-// FuzzNext reads an observation from bytes, legal or not: the step must have a phase and a reason, may write only
-// under our claim and where writing is allowed, and must not change before its Recheck.
+// FuzzNext decodes a possibly invalid observation. The step must have a phase and a reason, may write only with access and
+// under the claim, and must not change before Recheck.
 func FuzzNext(f *testing.F) {
 	f.Add([]byte{0})
 	f.Add([]byte("a cluster with a few owners and machines, some of them in flight"))

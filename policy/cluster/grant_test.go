@@ -10,9 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// TestLaw10NoMachineBeginsUntilAnInstantThatIsNotItsOwn: workers take longer than a control plane machine, and the end of the
-// intent is that of the role that was next when it was written.
-func TestLaw10NoMachineBeginsUntilAnInstantThatIsNotItsOwn(t *testing.T) {
+// Workers may take longer than control plane machines, and NotAfter is computed for the role that was next when the intent
+// was written.
+func TestMachineDoesNotStartUnderDeadlineOfAnotherRole(t *testing.T) {
 	until := func(role cluster.Role) edit {
 		return func(o *cluster.Observation) { o.NotAfter, o.NotAfterFor = noon.Add(time.Hour), role }
 	}
@@ -21,15 +21,15 @@ func TestLaw10NoMachineBeginsUntilAnInstantThatIsNotItsOwn(t *testing.T) {
 		"workers wait where it is of the control plane": {
 			[]edit{claimed, done, until(cluster.ControlPlane)}, "Progressing WindowUnknown",
 		},
-		"and begin where it is of theirs": {
+		"workers start under their own deadline": {
 			[]edit{claimed, done, until(cluster.Workers)}, "Progressing Starting GrantOwner MachineDeployment/pool-a",
 		},
-		"or of any": {[]edit{claimed, done, until("")}, "Progressing Starting GrantOwner MachineDeployment/pool-a"},
+		"a deadline without a role applies to all": {[]edit{claimed, done, until("")}, "Progressing Starting GrantOwner MachineDeployment/pool-a"},
 		"a control plane that is worked on once more waits, too": {
 			[]edit{claimed, until(cluster.Workers)}, "Progressing WindowUnknown",
 		},
-		"nothing is written to a cluster that has not begun": {[]edit{until(cluster.NoRole)}, "Pending WindowUnknown"},
-		"what was granted goes on": {
+		"nothing is written before the start": {[]edit{until(cluster.NoRole)}, "Pending WindowUnknown"},
+		"a requested node group continues": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), until(cluster.Workers)}, "Progressing Upgrading",
 		},
 		"without an end there is nothing to wait for": {

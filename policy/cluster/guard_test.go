@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// runs gives the machines of an owner a version.
+// runs sets the kubelet version of all machines of a node group.
 func runs(name, kubelet string) edit {
 	return change(name, func(o *cluster.Owner) {
 		for i := range o.Machines {
@@ -23,12 +23,12 @@ func runs(name, kubelet string) edit {
 	})
 }
 
-// wants gives an owner another target.
+// wants sets the target of a node group.
 func wants(name, version string) edit {
 	return change(name, func(o *cluster.Owner) { o.Target, o.Version = "channel="+version[1:]+"-classic/stable", version })
 }
 
-func TestLaw19VersionsInOneCluster(t *testing.T) {
+func TestUpgradeRespectsVersionSkew(t *testing.T) {
 	workers := order(policy.WorkersOnly)
 	every := func(version string) edit {
 		return func(o *cluster.Observation) {
@@ -42,43 +42,43 @@ func TestLaw19VersionsInOneCluster(t *testing.T) {
 		ahead = append(ahead, runs(name, "v1.34.1"))
 	}
 	for name, r := range map[string]row{
-		"C121: a new target waits for the machine that the old one has in flight": {
+		"a new target waits for the machine in progress": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), wants("cp", "v1.34")}, "Holding WaitingForOwner",
 		},
-		"C121: a control plane does not move on before workers would be too old for it": {
+		"a control plane does not move on before workers would be too old for it": {
 			[]edit{every("v1.34"), runs("cp", "v1.33.9"), runs("pool-a", "v1.30.4"), runs("pool-b", "v1.33.9")},
 			"Pending SkewTooWide",
 		},
-		"C121: three minors of difference are allowed": {
+		"three minors of difference are allowed": {
 			[]edit{every("v1.34"), runs("cp", "v1.33.9"), runs("pool-a", "v1.31.4"), runs("pool-b", "v1.33.9")},
 			"Progressing Starting TakeClaim",
 		},
-		"C121: workers of another upgrade finish first": {
+		"workers of another upgrade finish first": {
 			[]edit{machine("pool-a", 0, busy)}, "Pending ForeignUpgrade",
 		},
-		"C122: a control plane never jumps a minor": {
+		"a control plane never jumps a minor": {
 			[]edit{every("v1.33"), runs("cp", "v1.31.4")}, "Pending SkewTooWide",
 		},
-		"C122: nor half-way, when a machine has been left behind": {
+		"one outdated machine blocks a started control plane": {
 			[]edit{claimed, every("v1.33"), machine("cp", 1, func(m *cluster.Machine) { m.Kubelet = "v1.31.4" })},
 			"Holding SkewTooWide",
 		},
-		"C123: workers wait for the control plane": {
+		"workers wait for the control plane": {
 			[]edit{workers, every("v1.33"), runs("cp", "v1.32.8")}, "Pending ControlPlaneBehind",
 		},
-		"C123: for what it runs, not for what it should": {
+		"workers wait for every control plane kubelet": {
 			[]edit{workers, every("v1.33"), machine("cp", 2, func(m *cluster.Machine) { m.Kubelet = "v1.32.8" })},
 			"Pending ControlPlaneBehind",
 		},
-		"C123: and for what is not known of it": {
+		"workers wait for an unknown control plane version": {
 			[]edit{workers, every("v1.33"), machine("cp", 2, func(m *cluster.Machine) { m.Kubelet = "" })},
 			"Pending ControlPlaneBehind",
 		},
-		"C123: half-way too": {
+		"workers also wait between pools": {
 			[]edit{claimed, workers, every("v1.33"), finished("pool-a"), runs("cp", "v1.32.8")}, "Holding ControlPlaneBehind",
 		},
-		"C123: with the control plane there they begin": {[]edit{workers, every("v1.33")}, "Progressing Starting TakeClaim"},
-		"C123: workers that are ahead do not keep the control plane from its upgrade": {
+		"workers start once the control plane is upgraded": {[]edit{workers, every("v1.33")}, "Progressing Starting TakeClaim"},
+		"newer workers do not block the control plane": {
 			append([]edit{every("v1.34"), runs("cp", "v1.33.9"), claimed}, ahead...), "Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
 	} {
@@ -86,16 +86,15 @@ func TestLaw19VersionsInOneCluster(t *testing.T) {
 	}
 }
 
-// TestC122AClusterGoesOnAtAMachineOverItsWindows, each long enough for two machines, and the hub starts anew between them:
-// what it stored is all that it knows. A cluster several minors behind is refused by the plan (package policy).
-func TestC122AClusterGoesOnAtAMachineOverItsWindows(t *testing.T) {
+// Each window is long enough for two machines. The hub restarts between windows and keeps only its stored state.
+func TestUpgradeContinuesAcrossMaintenanceWindows(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	var done []int
 	for window := range 4 {
 		begins := noon.Add(time.Duration(window) * 24 * time.Hour)
 		w.now = begins
 		w.o.Intent, w.o.NotAfter = policy.Run, begins.Add(150*time.Second)
-		restarted := w.o // nothing else survives
+		restarted := w.o // No other state survives.
 		w.o = restarted
 		for range 6 {
 			if step := w.settle(t); step.Phase == policy.Succeeded {

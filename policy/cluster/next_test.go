@@ -23,7 +23,7 @@ const (
 	latest = "v1.33.9"
 )
 
-// owner has n machines at the old version.
+// owner returns a node group with n machines at the old version.
 func owner(role cluster.Role, kind, name string, n int) cluster.Owner {
 	o := cluster.Owner{
 		Kind: kind, Name: name, Role: role, Target: text, Version: latest, Present: true, Replicas: n,
@@ -38,7 +38,7 @@ func owner(role cluster.Role, kind, name string, n int) cluster.Owner {
 	return o
 }
 
-// idle is a healthy cluster with a control plane of three and pools a of two and b of one, nothing written.
+// idle returns a healthy, untouched cluster with three control plane machines, two machines in pool-a and one in pool-b.
 func idle() cluster.Observation {
 	return cluster.Observation{
 		Intent: policy.Run, Reachable: true, Access: true, Present: true, Health: cluster.Verdict{Status: cluster.True},
@@ -60,7 +60,7 @@ func find(o *cluster.Observation, name string) *cluster.Owner {
 	return nil
 }
 
-// The edits of the tables, each a sentence about the cluster.
+// edit modifies the observation of a test case.
 type edit = func(*cluster.Observation)
 
 func claimed(o *cluster.Observation) {
@@ -95,7 +95,7 @@ func granted(name string) edit {
 	}
 }
 
-// grantedBefore: what was granted is taken off again.
+// grantedBefore records an earlier upgrade request that has since been removed.
 func grantedBefore(name string) edit {
 	return change(name, func(o *cluster.Owner) { o.GrantedAt = noon.Add(-time.Hour) })
 }
@@ -117,7 +117,7 @@ func change(name string, do func(*cluster.Owner)) edit {
 	return func(o *cluster.Observation) { do(find(o, name)) }
 }
 
-// size leaves an owner that many machines.
+// size scales a node group down to n machines.
 func size(name string, n int) edit {
 	return change(name, func(o *cluster.Owner) { o.Replicas, o.Machines = n, o.Machines[:n] })
 }
@@ -159,17 +159,17 @@ func (r row) check(t *testing.T) {
 	}
 }
 
-func TestLaw2TheClaimStandsBeforeAnyOtherWrite(t *testing.T) {
+func TestClaimPrecedesEveryOtherWrite(t *testing.T) {
 	for name, tc := range map[string]row{
-		"it is taken right before the first write": {nil, "Progressing Starting TakeClaim"},
-		"never over another's":                     {[]edit{foreign}, "Pending ClaimedByOther"},
-		"a waiting cluster says whose it is":       {[]edit{foreign, intent(policy.Wait)}, "Pending ClaimedByOther"},
-		"another was quicker, nothing was granted": {[]edit{claimed, foreign}, "Pending ClaimedByOther"},
-		"one that was begun holds":                 {[]edit{claimed, granted("cp"), foreign}, "Holding ClaimedByOther"},
+		"it is taken right before the first write":      {nil, "Progressing Starting TakeClaim"},
+		"never over another's":                          {[]edit{foreign}, "Pending ClaimedByOther"},
+		"a waiting cluster reports another claim":       {[]edit{foreign, intent(policy.Wait)}, "Pending ClaimedByOther"},
+		"the claim is lost before any request":          {[]edit{claimed, foreign}, "Pending ClaimedByOther"},
+		"a started cluster holds if it loses the claim": {[]edit{claimed, granted("cp"), foreign}, "Holding ClaimedByOther"},
 		"if it vanished it is taken again": {
 			[]edit{claimed, granted("cp"), unclaimed}, "Holding Starting TakeClaim",
 		},
-		"also to take back what was granted": {
+		"it is taken again for cleanup": {
 			[]edit{claimed, granted("cp"), unclaimed, intent(policy.Withdraw)}, "Holding CleaningUp TakeClaim",
 		},
 		"permission comes next": {
@@ -178,33 +178,33 @@ func TestLaw2TheClaimStandsBeforeAnyOtherWrite(t *testing.T) {
 		"then the control plane": {
 			[]edit{claimed}, "Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
-		"a waiting cluster with our marks is undone": {
+		"a waiting cluster is cleaned up": {
 			[]edit{claimed, granted("cp"), intent(policy.Wait)}, "Holding CleaningUp WithdrawOwner CK8sControlPlane/cp",
 		},
-		"and with our claim alone gives it back": {
+		"a waiting cluster releases its claim": {
 			[]edit{claimed, permitted(time.Time{}), intent(policy.Wait)}, "Holding CleaningUp ReleaseClaim",
 		},
-		"withdrawn before it began, another's": {[]edit{foreign, intent(policy.Withdraw)}, "Skipped Withdrawn"},
+		"withdrawn before the start under another claim": {[]edit{foreign, intent(policy.Withdraw)}, "Skipped Withdrawn"},
 	} {
 		t.Run(name, tc.check)
 	}
 }
 
-func TestLaw3And14NothingIsJudgedFromSilence(t *testing.T) {
+func TestUnknownStateIsNeitherSuccessNorFailure(t *testing.T) {
 	for name, tc := range map[string]row{
-		"silent before it began": {[]edit{unreachable}, "Pending MemberUnreachable"},
-		"silent while it waits":  {[]edit{unreachable, intent(policy.Wait)}, "Pending MemberUnreachable"},
-		"silent on the way": {
+		"unreachable before the start": {[]edit{unreachable}, "Pending MemberUnreachable"},
+		"unreachable while waiting":    {[]edit{unreachable, intent(policy.Wait)}, "Pending MemberUnreachable"},
+		"unreachable in progress": {
 			[]edit{claimed, granted("cp"), unreachable}, "Holding MemberUnreachable",
 		},
-		"absent and silent is not removed": {
+		"absent and unreachable is not removed": {
 			[]edit{unreachable, func(o *cluster.Observation) { o.Present = false }}, "Pending MemberUnreachable",
 		},
-		"absent and answering is": {
+		"absent and reachable is removed": {
 			[]edit{func(o *cluster.Observation) { o.Present = false }}, "Removed ClusterRemoved",
 		},
-		"silent and withdrawn before it began": {[]edit{unreachable, intent(policy.Withdraw)}, "Skipped Withdrawn"},
-		"silent and withdrawn on the way": {
+		"unreachable and withdrawn before the start": {[]edit{unreachable, intent(policy.Withdraw)}, "Skipped Withdrawn"},
+		"unreachable and withdrawn in progress": {
 			[]edit{claimed, unreachable, intent(policy.Withdraw)}, "Holding MemberUnreachable",
 		},
 		"a failure stays one": {[]edit{claimed, was(policy.Failed), unreachable}, "Failed Before"},
@@ -212,21 +212,21 @@ func TestLaw3And14NothingIsJudgedFromSilence(t *testing.T) {
 			[]edit{was(policy.Succeeded), func(o *cluster.Observation) { o.Settled, o.Present = true, false }},
 			"Succeeded Before",
 		},
-		"a member that may only be read": {
+		"a read-only management cluster": {
 			[]edit{func(o *cluster.Observation) { o.Access = false }}, "Pending AccessReadOnly",
 		},
 		"unknown health is not health": {[]edit{health(cluster.Unknown)}, "Pending HealthUnknown"},
-		"bad health begins nothing":    {[]edit{health(cluster.False)}, "Pending ClusterUnhealthy"},
+		"bad health blocks the start":  {[]edit{health(cluster.False)}, "Pending ClusterUnhealthy"},
 		"while it waits, too": {
 			[]edit{health(cluster.False), intent(policy.Wait)}, "Pending ClusterUnhealthy",
 		},
-		"bad health between owners begins none": {
+		"bad health blocks the next node group": {
 			[]edit{claimed, granted("cp"), finished("cp"), health(cluster.False)}, "Holding ClusterUnhealthy",
 		},
-		"bad health in an owner at work does not stop it": {
+		"bad health does not stop a node group in progress": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), health(cluster.False)}, "Progressing Upgrading",
 		},
-		"C101: the right release with an older kubelet is not done": {
+		"the right release with an older kubelet is not done": {
 			[]edit{claimed, finished("cp"), machine("cp", 1, func(m *cluster.Machine) {
 				m.Kubelet, m.Proven = old, cluster.Verdict{Status: cluster.False}
 			})},
@@ -243,10 +243,10 @@ func TestLaw3And14NothingIsJudgedFromSilence(t *testing.T) {
 			[]edit{claimed, granted("cp"), finished("cp"), change("cp", func(o *cluster.Owner) { o.Replicas = 5 })},
 			"Progressing OwnerScaling",
 		},
-		"nothing to upgrade is no success": {
+		"no success without node groups": {
 			[]edit{func(o *cluster.Observation) { o.Owners = nil }}, "Pending OwnerMissing",
 		},
-		"an owner that is gone is no success": {
+		"no success with a missing node group": {
 			[]edit{
 				claimed, granted("cp"), finished("cp", "pool-a", "pool-b"),
 				change("pool-b", func(o *cluster.Owner) { o.Present = false }),
@@ -258,7 +258,7 @@ func TestLaw3And14NothingIsJudgedFromSilence(t *testing.T) {
 	}
 }
 
-func TestLaw19WorkersAfterTheControlPlaneOneOwnerAtATime(t *testing.T) {
+func TestNodeGroupsAreUpgradedOneAtATimeControlPlaneFirst(t *testing.T) {
 	for name, tc := range map[string]row{
 		"the control plane goes first": {[]edit{claimed}, "Progressing Starting GrantOwner CK8sControlPlane/cp"},
 		"workers wait for it": {
@@ -287,18 +287,18 @@ func TestLaw19WorkersAfterTheControlPlaneOneOwnerAtATime(t *testing.T) {
 		"only the control plane": {
 			[]edit{claimed, order(policy.ControlPlaneOnly), finished("cp")}, "Verifying Confirming",
 		},
-		"not beside another owner at work": {
+		"not while another node group is in progress": {
 			[]edit{claimed, granted("pool-a"), machine("pool-a", 0, busy)}, "Progressing WaitingForOwner",
 		},
-		"a paused owner is left alone": {
+		"a paused node group is not changed": {
 			[]edit{claimed, granted("cp"), finished("cp"), change("pool-a", func(o *cluster.Owner) { o.Paused = "an annotation" })},
 			"Holding OwnerPaused",
 		},
-		"an owner with another plan": {
+		"a node group with another plan": {
 			[]edit{claimed, granted("cp"), change("cp", func(o *cluster.Owner) { o.PlanMatches = false })},
 			"Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
-		"an owner that the engine has just let go of is not granted again at once": {
+		"a node group that the engine just finished is not requested again immediately": {
 			[]edit{claimed, granted("cp"), change("cp", func(o *cluster.Owner) { o.HasTo = false })},
 			"Progressing MachineNotProven",
 		},
@@ -307,49 +307,49 @@ func TestLaw19WorkersAfterTheControlPlaneOneOwnerAtATime(t *testing.T) {
 	}
 }
 
-func TestLaw11WithdrawOwnersBeforeMachinesAndLeaveNothing(t *testing.T) {
+func TestCleanupRevokesNodeGroupsBeforeMachinesAndLeavesNothing(t *testing.T) {
 	for name, tc := range map[string]row{
-		"the target of an owner in flight is not changed": {
+		"the target of a node group in progress is not changed": {
 			[]edit{
 				claimed, granted("cp"), machine("cp", 0, busy),
 				change("cp", func(o *cluster.Owner) { o.To = "channel=other" }),
 			},
 			"Holding WaitingForOwner",
 		},
-		"nor that of somebody else's": {[]edit{machine("cp", 0, busy)}, "Pending ForeignUpgrade"},
-		"a quarantined machine takes the owner back": {
+		"another client's target is not changed": {[]edit{machine("cp", 0, busy)}, "Pending ForeignUpgrade"},
+		"a quarantined machine revokes the node group's request": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, lost)},
 			"Failed MachineQuarantined WithdrawOwner CK8sControlPlane/cp",
 		},
-		"the last granted first": {
+		"the last request is revoked first": {
 			[]edit{claimed, granted("cp"), granted("pool-a"), intent(policy.Withdraw)},
 			"Holding CleaningUp WithdrawOwner MachineDeployment/pool-a",
 		},
-		"then no machine begins that was asked to": {
+		"then the permission ends": {
 			[]edit{claimed, was(policy.Failed), machine("cp", 0, lost)}, "Failed Before SetPermission",
 		},
-		"then what is in flight finishes": {
+		"then machines in progress finish": {
 			[]edit{claimed, was(policy.Failed), machine("cp", 1, busy)}, "Failed Before",
 		},
 		"then the rest goes": {[]edit{claimed, was(policy.Failed), machine("cp", 1, marked)}, "Failed Before Settle"},
 		"then the claim": {
 			[]edit{claimed, was(policy.Failed), permitted(time.Time{})}, "Failed Before ReleaseClaim",
 		},
-		"and that is it":      {[]edit{was(policy.Failed)}, "Failed Before"},
-		"withdrawn":           {[]edit{claimed, unclaimed, intent(policy.Withdraw)}, "Skipped Withdrawn"},
-		"withdrawn in flight": {[]edit{claimed, machine("cp", 1, busy), intent(policy.Withdraw)}, "Holding CleaningUp"},
+		"then cleanup is complete": {[]edit{was(policy.Failed)}, "Failed Before"},
+		"withdrawn":                {[]edit{claimed, unclaimed, intent(policy.Withdraw)}, "Skipped Withdrawn"},
+		"withdrawn in progress":    {[]edit{claimed, machine("cp", 1, busy), intent(policy.Withdraw)}, "Holding CleaningUp"},
 		"withdrawn and paused": {
 			[]edit{claimed, paused, granted("cp"), intent(policy.Withdraw)},
 			"Holding CleaningUp WithdrawOwner CK8sControlPlane/cp",
 		},
-		"a machine that failed for somebody else is no failure of ours": {
+		"another client's failed machine does not fail the upgrade": {
 			[]edit{machine("cp", 1, func(m *cluster.Machine) { m.Quarantined = true })}, "Progressing Starting TakeClaim",
 		},
-		"marks of somebody else do not make us claim a cluster that is done": {
+		"another client's annotations cause no claim on an upgraded cluster": {
 			[]edit{finished("cp", "pool-a", "pool-b"), machine("cp", 1, marked), proven(noon.Add(-time.Minute))},
 			"Succeeded UpgradedElsewhere",
 		},
-		"marks of somebody else are left alone": {
+		"another client's annotations are kept": {
 			[]edit{machine("cp", 1, marked), intent(policy.Wait)}, "Pending Waiting",
 		},
 	} {
@@ -357,7 +357,7 @@ func TestLaw11WithdrawOwnersBeforeMachinesAndLeaveNothing(t *testing.T) {
 	}
 }
 
-func TestHoldsAndPermissions(t *testing.T) {
+func TestPermissionFollowsTheIntent(t *testing.T) {
 	for name, tc := range map[string]row{
 		"a hold shortens the permission": {
 			[]edit{claimed, granted("cp"), intent(policy.Hold)}, "Holding OnHold SetPermission",
@@ -365,13 +365,13 @@ func TestHoldsAndPermissions(t *testing.T) {
 		"once": {
 			[]edit{claimed, granted("cp"), permitted(noon), intent(policy.Hold)}, "Holding OnHold",
 		},
-		"of a paused cluster, too": {
+		"a hold also applies to a paused cluster": {
 			[]edit{claimed, granted("cp"), paused, intent(policy.Hold)}, "Holding OnHold SetPermission",
 		},
-		"a hold says why": {
+		"a hold reports its reason": {
 			[]edit{claimed, granted("cp"), permitted(noon), intent(policy.Hold), heldFor("Frozen")}, "Holding Frozen",
 		},
-		"a hold before it began": {[]edit{intent(policy.Hold)}, "Pending OnHold"},
+		"a hold before the start": {[]edit{intent(policy.Hold)}, "Pending OnHold"},
 		"a hold after all is done ends": {
 			[]edit{claimed, permitted(noon), granted("cp"), finished("cp", "pool-a", "pool-b"), intent(policy.Hold)},
 			"Verifying Confirming",
@@ -379,8 +379,8 @@ func TestHoldsAndPermissions(t *testing.T) {
 		"the end of the intent is a hold": {
 			[]edit{claimed, granted("cp"), permitted(noon), notAfter(noon)}, "Holding WindowEnded",
 		},
-		"a paused cluster gets no write": {[]edit{claimed, paused}, "Holding ClusterPaused"},
-		"nor before it began":            {[]edit{paused}, "Deferred ClusterPaused"},
+		"a paused cluster gets no write":                {[]edit{claimed, paused}, "Holding ClusterPaused"},
+		"a cluster paused before the start is deferred": {[]edit{paused}, "Deferred ClusterPaused"},
 		"renewed at half time": {
 			[]edit{claimed, granted("cp"), permitted(noon.Add(30 * time.Minute))}, "Progressing Upgrading SetPermission",
 		},
@@ -407,22 +407,22 @@ func TestEverythingIsConfirmedThenCleanedUpBeforeSuccess(t *testing.T) {
 	all := finished("cp", "pool-a", "pool-b")
 	marks := []edit{claimed, granted("cp"), granted("pool-a"), granted("pool-b"), all}
 	for name, tc := range map[string]row{
-		"proven for the first time": {marks, "Verifying Confirming"},
-		"not long enough":           {append(marks, proven(noon.Add(-9*time.Second))), "Verifying Confirming"},
-		"long enough":               {append(marks, proven(noon.Add(-10*time.Second))), "Verifying CleaningUp Settle"},
+		"verified for the first time": {marks, "Verifying Confirming"},
+		"not long enough":             {append(marks, proven(noon.Add(-9*time.Second))), "Verifying Confirming"},
+		"long enough":                 {append(marks, proven(noon.Add(-10*time.Second))), "Verifying CleaningUp Settle"},
 		"then the claim": {
 			[]edit{claimed, permitted(time.Time{}), all, proven(noon.Add(-time.Minute))},
 			"Verifying CleaningUp ReleaseClaim",
 		},
 		"then it has succeeded": {[]edit{all, grantedBefore("cp"), proven(noon.Add(-time.Minute))}, "Succeeded Proven"},
-		"of one that was at the target already the hub has seen no upgrade": {
+		"a cluster that was already at the target was upgraded elsewhere": {
 			[]edit{all, proven(noon.Add(-time.Minute))}, "Succeeded UpgradedElsewhere",
 		},
 		"the engine is not done yet": {
 			append(marks, change("pool-b", func(o *cluster.Owner) { o.HasTo, o.To = true, text })),
 			"Progressing Upgrading",
 		},
-		"a machine is asked once more": {append(marks, machine("cp", 0, busy)), "Progressing Upgrading"},
+		"a machine has a new request": {append(marks, machine("cp", 0, busy)), "Progressing Upgrading"},
 	} {
 		t.Run(name, tc.check)
 	}
@@ -436,7 +436,7 @@ func TestEverythingIsConfirmedThenCleanedUpBeforeSuccess(t *testing.T) {
 	}
 }
 
-func TestLaw17AnEngineThatDoesNotMoveIsNamed(t *testing.T) {
+func TestStalledEngineIsReported(t *testing.T) {
 	o := idle()
 	claimed(&o)
 	granted("cp")(&o)
@@ -462,7 +462,7 @@ func TestLaw17AnEngineThatDoesNotMoveIsNamed(t *testing.T) {
 	}
 }
 
-func TestStepsTellWhatTheCallerNeeds(t *testing.T) {
+func TestStepCarriesTheFieldsThatTheCallerStores(t *testing.T) {
 	o := idle()
 	first := cluster.Next(o, noon)
 	if !first.Starts || first.Settled || !first.Recheck.Equal(noon) || first.Wait(noon) != time.Millisecond {
@@ -489,7 +489,7 @@ func TestStepsTellWhatTheCallerNeeds(t *testing.T) {
 	}
 }
 
-func TestLaw17TheMachineToLookAtIsNamedWhileNoneIsInFlight(t *testing.T) {
+func TestNextMachineIsReportedWhileNoneIsInProgress(t *testing.T) {
 	for name, c := range map[string]struct {
 		edits []edit
 		want  string
@@ -499,14 +499,14 @@ func TestLaw17TheMachineToLookAtIsNamedWhileNoneIsInFlight(t *testing.T) {
 		"one that failed": {
 			[]edit{claimed, granted("cp"), machine("cp", 1, func(m *cluster.Machine) { m.LastError = "refused" })}, "cp-1",
 		},
-		"one that is not proven": {
+		"an unverified machine": {
 			[]edit{finished("cp"), machine("cp", 2, func(m *cluster.Machine) { m.Proven = cluster.Verdict{} })}, "cp-2",
 		},
-		"the owner that lacks one": {
+		"the node group that lacks a machine": {
 			[]edit{finished("cp", "pool-a", "pool-b"), change("pool-b", func(o *cluster.Owner) { o.Replicas = 2 })},
 			"MachineDeployment/pool-b",
 		},
-		"none where all are proven": {[]edit{finished("cp", "pool-a", "pool-b")}, ""},
+		"none if all are verified": {[]edit{finished("cp", "pool-a", "pool-b")}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := idle()
@@ -520,8 +520,7 @@ func TestLaw17TheMachineToLookAtIsNamedWhileNoneIsInFlight(t *testing.T) {
 	}
 }
 
-// TestLaw17AHoldIsToldInTheWordsOfTheRollout: why, and until when, or that a person must act.
-func TestLaw17AHoldIsToldInTheWordsOfTheRollout(t *testing.T) {
+func TestHeldClusterReportsReasonAndExpiryFromTheRollout(t *testing.T) {
 	o := idle()
 	for _, edit := range []edit{claimed, granted("cp"), permitted(noon), intent(policy.Hold)} {
 		edit(&o)

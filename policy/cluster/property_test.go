@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-// TestFilms plays one cluster, a minute at a time, and compares the log with a file that a person can read.
-func TestFilms(t *testing.T) {
+// This test simulates one cluster, one minute at a time, and compares the log with a golden file.
+func TestScenariosMatchGoldenLogs(t *testing.T) {
 	for name, tc := range map[string]struct {
 		fate []string
 		at   map[int]edit
@@ -44,10 +44,9 @@ func TestFilms(t *testing.T) {
 	}
 }
 
-// TestLaws2And11HoldInEveryWorld plays random clusters whose members fall silent, are paused, lose their claim and
-// fail, under random intents; every step is checked (see judge). In the end all is withdrawn, and nothing may be
-// left.
-func TestLaws2And11HoldInEveryWorld(t *testing.T) {
+// This test simulates outages, pauses, lost claims and failures under random intents, and validates every step with
+// checkStep. Finally it withdraws the upgrade, which must leave nothing behind.
+func TestClaimAndCleanupInvariantsHoldForRandomClusters(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := &world{o: idle(), now: noon}
 		for range rapid.IntRange(1, 40).Draw(t, "minutes") {
@@ -82,7 +81,7 @@ func (w *world) disturb(t *rapid.T) {
 	rare := func(name string) bool { return rapid.IntRange(0, 19).Draw(t, name) == 0 }
 	w.o.Reachable, w.o.Paused, w.o.Access = !rare("silent"), rare("paused"), !rare("readOnly")
 	w.o.ProviderAbsent, w.o.EngineAbsent = rare("absent"), rare("no engine")
-	if rare("orders") { // somebody else's, and those of an orchestrator
+	if rare("orders") { // Another client or an orchestrator annotates a node group.
 		s := &w.o.ProviderOrders[rapid.IntRange(0, len(w.o.ProviderOrders)-1).Draw(t, "owner")]
 		s.Release, s.HasTo = rapid.SampledFrom([]string{older, text}).Draw(t, "release"), rapid.Bool().Draw(t, "to")
 	}
@@ -111,7 +110,7 @@ func (w *world) disturb(t *rapid.T) {
 	}
 }
 
-// ownerAsks lets the owner of the cluster ask to wait, or change its mind.
+// ownerAsks randomly sets or clears the cluster owner's deferral.
 func (w *world) ownerAsks(t *rapid.T) {
 	w.o.WaveOpen, w.o.Deferral.Max = rapid.Bool().Draw(t, "open"), 5*time.Minute
 	w.o.ProgressDeadline = 20 * time.Minute
@@ -127,7 +126,7 @@ func (w *world) ownerAsks(t *rapid.T) {
 	}
 }
 
-// stable: before Recheck, time changes nothing.
+// stable checks that the step does not change before Recheck.
 func stable(t *rapid.T, o cluster.Observation, now time.Time) {
 	step := cluster.Next(o, now)
 	ahead := 100 * time.Hour
@@ -143,8 +142,7 @@ func stable(t *rapid.T, o cluster.Observation, now time.Time) {
 	}
 }
 
-// TestClustersEndWhenNothingIsInTheWay plays clusters without trouble to their end.
-func TestClustersEndWhenNothingIsInTheWay(t *testing.T) {
+func TestUnobstructedUpgradeSucceeds(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	for range 40 {
 		if step := w.settle(t); step.Phase == policy.Succeeded && step.Settled {

@@ -12,7 +12,7 @@ import (
 
 const older = "channel=1.31-classic/stable"
 
-// orders gives an owner marks that the controllers of a provider would obey.
+// orders gives a node group annotations that the provider acts on.
 func orders(id string, marks cluster.ProviderOrders) edit {
 	return func(o *cluster.Observation) {
 		marks.Owner = id
@@ -22,35 +22,35 @@ func orders(id string, marks cluster.ProviderOrders) edit {
 
 func absent(o *cluster.Observation) { o.ProviderAbsent = true }
 
-// TestFault03_NothingBeginsBesideOrdersOfAProvider: its controllers would take finished machines back to an old release.
-func TestFault03_NothingBeginsBesideOrdersOfAProvider(t *testing.T) {
+// The provider would revert upgraded machines to the old release in their node group's annotation.
+func TestProviderAnnotationsAreRemovedBeforeMachinesStart(t *testing.T) {
 	armed := orders("MachineDeployment/pool-b", cluster.ProviderOrders{Release: older, Stale: true})
 	for name, r := range map[string]row{
-		"fault 3: an owner with a release that its machines lack is retired before any is granted": {
+		"a stale release is removed before any request": {
 			[]edit{claimed, armed}, "Progressing StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
 		},
-		"fault 3: under our claim only": {[]edit{armed}, "Progressing Starting TakeClaim"},
-		"fault 3: also while one is at work": {
+		"only under the claim": {[]edit{armed}, "Progressing Starting TakeClaim"},
+		"also while a machine is in progress": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), armed}, "Progressing StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
 		},
-		"fault 3: so it is on the way out": {
+		"also during cleanup": {
 			[]edit{claimed, granted("cp"), armed, intent(policy.Withdraw)}, "Holding StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
 		},
-		"fault 3: an owner that is asked is retired, whoever asks it": {
+		"another client's request is removed": {
 			[]edit{claimed, orders("CK8sControlPlane/cp", cluster.ProviderOrders{HasTo: true})}, "Progressing Starting RetireOwner CK8sControlPlane/cp",
 		},
-		"C107: an owner that says failed is no failure of the cluster": {
+		"a failed status on a node group does not fail the cluster": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), orders("CK8sControlPlane/cp", cluster.ProviderOrders{Status: "failed"})},
 			"Progressing Upgrading RetireOwner CK8sControlPlane/cp",
 		},
-		"nobody would answer": {[]edit{absent}, "Pending ProviderAbsent"},
-		"nobody answers any more: no further machine begins": {
+		"an absent provider blocks the start": {[]edit{absent}, "Pending ProviderAbsent"},
+		"an absent provider stops further machines": {
 			[]edit{claimed, granted("cp"), machine("cp", 0, busy), absent}, "Holding ProviderAbsent SetPermission",
 		},
-		"and what has begun is waited for": {
+		"an absent provider holds a cluster in progress": {
 			[]edit{claimed, permitted(noon), granted("cp"), machine("cp", 0, busy), absent}, "Holding ProviderAbsent",
 		},
-		"nobody needs to answer when all is done": {
+		"verification needs no provider": {
 			[]edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b"), absent}, "Verifying Confirming",
 		},
 	} {
@@ -58,15 +58,14 @@ func TestFault03_NothingBeginsBesideOrdersOfAProvider(t *testing.T) {
 	}
 }
 
-// TestLaw11AReleaseReturnsOnlyToAnOwnerAllOfWhoseMachinesAreProvenAtIt.
-func TestLaw11AReleaseReturnsOnlyToAnOwnerAllOfWhoseMachinesAreProvenAtIt(t *testing.T) {
+func TestReleaseIsRestoredOnlyIfAllMachinesAreVerifiedAtIt(t *testing.T) {
 	for name, c := range map[string]struct {
 		previous string
 		intent   policy.Intent
 		want     string
 	}{
-		"of the same value":          {text, policy.Run, text},
-		"of another value":           {older, policy.Run, ""},
+		"the same release":           {text, policy.Run, text},
+		"another release":            {older, policy.Run, ""},
 		"not when it was withdrawn":  {text, policy.Withdraw, ""},
 		"there was none at any time": {"", policy.Run, ""},
 	} {

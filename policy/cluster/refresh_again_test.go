@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// before is a cluster all of whose machines carry the target, from nobody knows when.
+// before gives all machines the target release from a refresh at an unknown time.
 func before(owners []cluster.Owner) {
 	for i := range owners {
 		owners[i].RefreshAgain = true
@@ -22,8 +22,7 @@ func before(owners []cluster.Owner) {
 	}
 }
 
-// TestLaw3EachMachineIsRefreshedOnceMoreAfterAnInstant, and no machine twice.
-func TestLaw3EachMachineIsRefreshedOnceMoreAfterAnInstant(t *testing.T) {
+func TestRefreshedAfterRefreshesEachMachineExactlyOnce(t *testing.T) {
 	w := &world{o: idle(), now: noon}
 	before(w.o.Owners)
 	w.through(t)
@@ -32,7 +31,7 @@ func TestLaw3EachMachineIsRefreshedOnceMoreAfterAnInstant(t *testing.T) {
 	}
 }
 
-func TestLaw3WhatIsOfBeforeIsNotDone(t *testing.T) {
+func TestEarlierRefreshDoesNotSatisfyRefreshedAfter(t *testing.T) {
 	stale := change("cp", func(o *cluster.Owner) { before([]cluster.Owner{*o}); o.RefreshAgain = true })
 	bare := func(o *cluster.Observation) {
 		for i := range find(o, "cp").Machines {
@@ -44,14 +43,14 @@ func TestLaw3WhatIsOfBeforeIsNotDone(t *testing.T) {
 		"the release comes off first": {
 			[]edit{claimed, workers, finished("cp"), stale}, "Progressing Starting ClearReleases CK8sControlPlane/cp",
 		},
-		"then it is granted, when none carries it": {[]edit{claimed, workers, finished("cp"), stale, bare}, "Progressing Starting GrantOwner CK8sControlPlane/cp"},
-		"not without a claim":                      {[]edit{workers, finished("cp"), stale}, "Progressing Starting TakeClaim"},
-		"not under a hold":                         {[]edit{claimed, permitted(noon), workers, finished("cp"), stale, intent(policy.Hold)}, "Holding OnHold"},
-		"a withdrawal takes nothing off":           {[]edit{claimed, permitted(noon), workers, finished("cp"), stale, intent(policy.Withdraw)}, "Holding CleaningUp Settle"},
-		"nothing begins before the instant": {
+		"the request follows once no machine has the release": {[]edit{claimed, workers, finished("cp"), stale, bare}, "Progressing Starting GrantOwner CK8sControlPlane/cp"},
+		"not without a claim":            {[]edit{workers, finished("cp"), stale}, "Progressing Starting TakeClaim"},
+		"not under a hold":               {[]edit{claimed, permitted(noon), workers, finished("cp"), stale, intent(policy.Hold)}, "Holding OnHold"},
+		"a withdrawal takes nothing off": {[]edit{claimed, permitted(noon), workers, finished("cp"), stale, intent(policy.Withdraw)}, "Holding CleaningUp Settle"},
+		"nothing starts before refreshedAfter": {
 			[]edit{stale, func(o *cluster.Observation) { o.NotBefore = noon.Add(time.Second) }}, "Pending Waiting",
 		},
-		"but at it": {[]edit{stale, func(o *cluster.Observation) { o.NotBefore = noon }}, "Progressing Starting TakeClaim"},
+		"the upgrade starts at refreshedAfter": {[]edit{stale, func(o *cluster.Observation) { o.NotBefore = noon }}, "Progressing Starting TakeClaim"},
 	} {
 		t.Run(name, r.check)
 	}

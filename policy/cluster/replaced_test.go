@@ -19,8 +19,8 @@ func refused(o *cluster.Observation) {
 	o.Refused = "version must match one of the versions defined in the ClusterClass"
 }
 
-// What Cluster API was asked for cannot be taken back: the machines that it replaces are waited for.
-func TestMachinesThatClusterAPIReplaces(t *testing.T) {
+// A replacement that Cluster API has started cannot be revoked, so the upgrade waits for its machines.
+func TestReplacementNeedsTheClaimAndKeepsItsSlotUntilDone(t *testing.T) {
 	withdraw := func(o *cluster.Observation) { o.Intent = policy.Withdraw }
 	none := func(o *cluster.Observation) {
 		for i := range o.Owners {
@@ -33,21 +33,21 @@ func TestMachinesThatClusterAPIReplaces(t *testing.T) {
 		find(o, "cp").Replacement.Spec = cluster.SpecRollingOut
 	}
 	for name, r := range map[string]row{
-		"need the claim": {[]edit{replaced}, "Progressing Starting TakeClaim"},
-		"and no permission": {
+		"needs the claim": {[]edit{replaced}, "Progressing Starting TakeClaim"},
+		"needs no permission": {
 			[]edit{claimed, replaced}, "Progressing Starting GrantOwner CK8sControlPlane/cp",
 		},
-		"release the claim after a cancel": {
+		"releases the claim after a cancel": {
 			[]edit{claimed, replaced, granted("cp"), machine("cp", 0, busy), withdraw}, "Holding CleaningUp ReleaseClaim",
 		},
-		"and keep the slot": {
+		"keeps the slot after a cancel": {
 			[]edit{claimed, replaced, granted("cp"), machine("cp", 0, busy), withdraw, released}, "Holding CleaningUp",
 		},
-		"and give the cluster back at their end": {
+		"releases the claim when the machines are done": {
 			[]edit{claimed, replaced, finished("cp"), none, withdraw}, "Holding CleaningUp ReleaseClaim",
 		},
-		"are not asked for where Cluster API refuses the version": {[]edit{replaced, refused}, "Pending VersionRefused"},
-		"nor is the next pool": {[]edit{claimed, replaced, finished("cp"), refused}, "Holding VersionRefused"},
+		"does not start if Cluster API refuses the version": {[]edit{replaced, refused}, "Pending VersionRefused"},
+		"a refused version blocks the next pool":            {[]edit{claimed, replaced, finished("cp"), refused}, "Holding VersionRefused"},
 	} {
 		t.Run(name, r.check)
 	}

@@ -12,17 +12,16 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// strip takes everything off the pool that the hub wrote to it.
+// strip removes all of the hub's annotations from pool-a.
 func strip(o *cluster.Observation) {
 	change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo, o.Ours, o.PlanMatches = "", false, false, false })(o)
 }
 
-// Somebody who takes off what the hub writes is named, and the hub stops writing it after a few times.
-func TestLaw16WhoKeepsChangingWhatWeWriteIsNamed(t *testing.T) {
+func TestRepeatedRevertsAreReportedAndStopFurtherWrites(t *testing.T) {
 	for name, changes := range map[string]edit{
-		"everything on an owner": strip,
-		"its target":             change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo = "", false }),
-		"its target, to another": change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo = older, true }),
+		"all annotations of a node group": strip,
+		"its target":                      change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo = "", false }),
+		"its target, to another":          change("pool-a", func(o *cluster.Owner) { o.To, o.HasTo = older, true }),
 		"the claim, with all else on the Cluster": func(o *cluster.Observation) {
 			o.Claim, o.StartBefore = cluster.Claim{}, time.Time{}
 		},
@@ -63,8 +62,8 @@ func TestLaw16WhoKeepsChangingWhatWeWriteIsNamed(t *testing.T) {
 	}
 }
 
-// What happens once is repaired in silence, and what the engine or the hub itself takes off is no change of others.
-func TestLaw16AChangeThatHappensOnceIsRepaired(t *testing.T) {
+// A single revert is repaired silently. Removals by the engine or the hub do not count as reverts.
+func TestSingleRevertIsRepaired(t *testing.T) {
 	w := halfWay(t)
 	strip(&w.o)
 	w.through(t)
@@ -72,7 +71,7 @@ func TestLaw16AChangeThatHappensOnceIsRepaired(t *testing.T) {
 		t.Errorf("%s(%s) after %d rewrites\n%s", w.o.Phase, w.o.Reason, w.o.Rewrites, w.log.String())
 	}
 	w = halfWay(t)
-	for late := 0; late < 5; w.engine() { // a pool that gets new machines of the old version is granted again
+	for late := 0; late < 5; w.engine() { // A pool that gets new machines of the old version is requested again.
 		if o := find(&w.o, "pool-a"); o.Finished {
 			o.Replicas++
 			o.Machines = append(o.Machines, owner(cluster.Workers, "", fmt.Sprintf("late-%d", late), 1).Machines...)

@@ -21,45 +21,45 @@ func beforeStart(b cluster.BeforeStart) edit {
 func because(reason string) edit   { return func(o *cluster.Observation) { o.Reason = reason } }
 func begun(o *cluster.Observation) { o.StartedAt = noon }
 
-func TestLaw14WhatIsSilentBeforeItsStart(t *testing.T) {
+func TestUnreachablePendingClusterFollowsBeforeStart(t *testing.T) {
 	since := func(ago time.Duration) edit {
 		return func(o *cluster.Observation) { o.SilentSince = noon.Add(-ago) }
 	}
 	fails := []edit{silent, beforeStart(cluster.BeforeStartFail), open}
 	for name, r := range map[string]row{
-		"goes to catch-up":  {[]edit{silent}, "Deferred MemberUnreachable"},
-		"C089: not at once": {[]edit{silent, since(cluster.DeferAfter - 1)}, "Pending MemberUnreachable"},
+		"goes to catch-up": {[]edit{silent}, "Deferred MemberUnreachable"},
+		"not at once":      {[]edit{silent, since(cluster.DeferAfter - 1)}, "Pending MemberUnreachable"},
 		"deferred once, it stays so": {
 			[]edit{silent, since(0), was(policy.Deferred), because(policy.ReasonMemberUnreachable)}, "Deferred MemberUnreachable",
 		},
-		"before its turn, too":                       {[]edit{silent, intent(policy.Wait)}, "Deferred MemberUnreachable"},
-		"C089: is left as it is, with Wait":          {[]edit{silent, beforeStart(cluster.BeforeStartWait)}, "Pending MemberUnreachable"},
-		"fails, with Fail":                           {fails, "Failed MemberUnreachable"},
-		"C044: not at once":                          {append(fails, since(cluster.FailAfter-1)), "Pending MemberUnreachable"},
-		"C044: but when it lasts":                    {append(fails, since(cluster.FailAfter)), "Failed MemberUnreachable"},
-		"not in a wave that is not open":             {[]edit{silent, beforeStart(cluster.BeforeStartFail)}, "Pending MemberUnreachable"},
-		"not when nobody knows since when":           {append(fails, func(o *cluster.Observation) { o.SilentSince = time.Time{} }), "Pending MemberUnreachable"},
-		"not when only this hub does not see it":     {[]edit{unreachable, open}, "Pending MemberUnreachable"},
-		"half-way it is never judged from silence":   {append(fails, begun), "Holding MemberUnreachable"},
-		"half-way it is not deferred":                {[]edit{silent, begun}, "Holding MemberUnreachable"},
-		"what has failed stays failed":               {[]edit{silent, was(policy.Failed)}, "Failed Before"},
-		"deferred, it is suspended until it is back": {[]edit{was(policy.Deferred)}, "Progressing Starting TakeClaim"},
-		"or waits for its turn":                      {[]edit{was(policy.Deferred), intent(policy.Wait)}, "Pending Waiting"},
-		"deferred, it can be withdrawn":              {[]edit{was(policy.Deferred), intent(policy.Withdraw)}, "Skipped Withdrawn"},
+		"also with the intent Wait":                 {[]edit{silent, intent(policy.Wait)}, "Deferred MemberUnreachable"},
+		"is left as it is, with Wait":               {[]edit{silent, beforeStart(cluster.BeforeStartWait)}, "Pending MemberUnreachable"},
+		"fails, with Fail":                          {fails, "Failed MemberUnreachable"},
+		"does not fail before FailAfter":            {append(fails, since(cluster.FailAfter-1)), "Pending MemberUnreachable"},
+		"fails after FailAfter":                     {append(fails, since(cluster.FailAfter)), "Failed MemberUnreachable"},
+		"not in a wave that is not open":            {[]edit{silent, beforeStart(cluster.BeforeStartFail)}, "Pending MemberUnreachable"},
+		"not if the start of the outage is unknown": {append(fails, func(o *cluster.Observation) { o.SilentSince = time.Time{} }), "Pending MemberUnreachable"},
+		"not when only this hub does not see it":    {[]edit{unreachable, open}, "Pending MemberUnreachable"},
+		"a started cluster does not fail":           {append(fails, begun), "Holding MemberUnreachable"},
+		"a started cluster is not deferred":         {[]edit{silent, begun}, "Holding MemberUnreachable"},
+		"a failed cluster stays failed":             {[]edit{silent, was(policy.Failed)}, "Failed Before"},
+		"a deferred cluster starts once reachable":  {[]edit{was(policy.Deferred)}, "Progressing Starting TakeClaim"},
+		"a deferred cluster returns to Pending":     {[]edit{was(policy.Deferred), intent(policy.Wait)}, "Pending Waiting"},
+		"deferred, it can be withdrawn":             {[]edit{was(policy.Deferred), intent(policy.Withdraw)}, "Skipped Withdrawn"},
 		"deferred, it can be removed": {
 			[]edit{was(policy.Deferred), func(o *cluster.Observation) { o.Present = false }}, "Removed ClusterRemoved",
 		},
 		"paused, it is deferred":                   {[]edit{paused, intent(policy.Wait)}, "Deferred ClusterPaused"},
-		"paused half-way, it holds":                {[]edit{claimed, paused, permitted(noon)}, "Holding ClusterPaused"},
-		"silence is said before anything else is":  {[]edit{silent, paused}, "Deferred MemberUnreachable"},
+		"paused after the start, it holds":         {[]edit{claimed, paused, permitted(noon)}, "Holding ClusterPaused"},
+		"an outage takes precedence over a pause":  {[]edit{silent, paused}, "Deferred MemberUnreachable"},
 		"a stored Deferred does not end the claim": {[]edit{was(policy.Deferred), foreign}, "Pending ClaimedByOther"},
 	} {
 		t.Run(name, r.check)
 	}
 }
 
-// A cluster that cannot begin does not keep its wave open, whatever the reason (law 15).
-func TestLaw15WhatCannotBeginIsDeferred(t *testing.T) {
+// A cluster that cannot start, for any reason, does not keep its wave open (invariant "Fixed membership").
+func TestClusterThatCannotStartIsDeferred(t *testing.T) {
 	sick := health(cluster.False)
 	since := func(ago time.Duration) edit {
 		return func(o *cluster.Observation) {
@@ -73,12 +73,12 @@ func TestLaw15WhatCannotBeginIsDeferred(t *testing.T) {
 		"not at once":                            {[]edit{sick, open}, "Pending ClusterUnhealthy"},
 		"not within ten minutes":                 {[]edit{sick, open, since(10*time.Minute - 1)}, "Pending ClusterUnhealthy"},
 		"after ten minutes":                      {[]edit{sick, open, since(10 * time.Minute)}, "Deferred ClusterUnhealthy"},
-		"also while it waits for its turn":       {[]edit{sick, open, since(time.Hour), intent(policy.Wait)}, "Deferred ClusterUnhealthy"},
+		"also with the intent Wait":              {[]edit{sick, open, since(time.Hour), intent(policy.Wait)}, "Deferred ClusterUnhealthy"},
 		"not before its wave":                    {[]edit{sick, since(time.Hour)}, "Pending ClusterUnhealthy"},
-		"not once it has begun":                  {[]edit{sick, open, since(time.Hour), claimed}, "Holding ClusterUnhealthy"},
+		"not after the start":                    {[]edit{sick, open, since(time.Hour), claimed}, "Holding ClusterUnhealthy"},
 		"it stays deferred":                      {[]edit{sick, deferred}, "Deferred ClusterUnhealthy"},
 		"also where another reason takes over":   {[]edit{deferred, foreign}, "Deferred ClaimedByOther"},
-		"until nothing keeps it from beginning":  {[]edit{deferred}, "Progressing Starting TakeClaim"},
+		"it starts once it is unblocked":         {[]edit{deferred}, "Progressing Starting TakeClaim"},
 		"where the hub may not write, likewise":  {[]edit{deferred, func(o *cluster.Observation) { o.Access = false }}, "Deferred AccessReadOnly"},
 		"where it is being deleted, likewise":    {[]edit{deferred, func(o *cluster.Observation) { o.Deleting = true }}, "Deferred ClusterDeleting"},
 		"not while it only waits for its window": {[]edit{open, since(time.Hour), intent(policy.Wait)}, "Pending Waiting"},

@@ -14,25 +14,26 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// world is one member with an engine: it carries out steps, upgrades machines, and keeps what a caller keeps.
+// world models a management cluster with an engine. It applies steps, upgrades machines and stores the same state as the
+// controller.
 type world struct {
 	o   cluster.Observation
 	now time.Time
-	// fate is what the next ends of refreshes are, "fail" or anything; the last stays.
+	// fate holds the results of the next refreshes. Any value but "fail" is a success, as is an empty list.
 	fate []string
 	log  strings.Builder
 	last string
-	// refreshes that the engine began.
+	// refreshes counts the refreshes that the engine has started.
 	refreshes int
 }
 
-// fataler is what a failed check calls.
+// fataler is implemented by testing.T and rapid.T.
 type fataler interface {
 	Helper()
 	Fatalf(format string, args ...any)
 }
 
-// settle asks and carries out until nothing is to be done now.
+// settle applies steps until there is nothing to do at the current time.
 func (w *world) settle(t fataler) cluster.Step {
 	t.Helper()
 	for range 40 {
@@ -50,7 +51,7 @@ func (w *world) settle(t fataler) cluster.Step {
 	return cluster.Step{}
 }
 
-// observe tells what the controllers of a provider make of the owners.
+// observe derives the Stale and CanReturn fields of ProviderOrders from the machines.
 func (w *world) observe() {
 	for i := range w.o.ProviderOrders {
 		s := &w.o.ProviderOrders[i]
@@ -62,7 +63,7 @@ func (w *world) observe() {
 	}
 }
 
-// keep stores what a caller stores.
+// keep updates the stored state as the controller does.
 func (w *world) keep(step cluster.Step) {
 	if w.o.Phase != step.Phase || w.o.Reason != step.Reason {
 		w.o.Since = w.now
@@ -158,7 +159,8 @@ func (w *world) act(step cluster.Step) {
 	}
 }
 
-// engine does a minute's work: ends what is in flight, then begins the next machine of a granted owner.
+// engine simulates one minute: it finishes the machines in progress, then starts the next machine of each requested node
+// group.
 func (w *world) engine() {
 	w.now = w.now.Add(time.Minute)
 	for i := range w.o.Owners {
@@ -207,14 +209,14 @@ func (w *world) end(o *cluster.Owner, m *cluster.Machine) {
 	m.Release, m.Kubelet, m.Proven = o.Target, latest, cluster.Verdict{Status: cluster.True}
 }
 
-// deferred: the owner asks to wait, and that is honoured.
+// deferred reports whether a deferral by the cluster owner is in effect.
 func (w *world) deferred() bool {
 	o := w.o
 	stands := o.Deferral.Hold || o.Deferral.Problem != "" || o.Deferral.DeferUntil.After(w.now)
 	return stands && o.Deferral.Max > 0 && (o.Deferral.Since.IsZero() || w.now.Before(o.Deferral.Since.Add(o.Deferral.Max)))
 }
 
-// judge checks one step against the world before it is carried out.
+// judge validates a step against the current state before it is applied.
 func (w *world) judge(t fataler, step cluster.Step) {
 	t.Helper()
 	wrong := func(what string) {

@@ -14,14 +14,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-func TestC122ARefusalListsTheRolloutsThatAreNeeded(t *testing.T) {
+func TestRefusalListsTheRequiredRollouts(t *testing.T) {
 	all := func(versions ...string) []string { return versions }
 	const cannotSkip = "the control plane at %s cannot skip a minor version to reach %s"
 	for name, tc := range map[string]struct {
 		move version.Move
 		want string
 	}{
-		"C122: three minor versions behind": {
+		"three minor versions behind": {
 			version.Move{Target: "v1.33", ControlPlane: all("v1.30.4"), Workers: all("v1.30.4")},
 			fmt.Sprintf(cannotSkip, "v1.30.4", "v1.33") + "; upgrade to v1.31, v1.32, then v1.33, with one rollout for each",
 		},
@@ -66,7 +66,7 @@ func TestC122ARefusalListsTheRolloutsThatAreNeeded(t *testing.T) {
 			version.Move{Target: "v1.33", Workers: all("v1.29.0")},
 			"workers at v1.29.0 would be more than 3 minor versions older than the control plane at v1.33",
 		},
-		"C123: workers before their control plane": {
+		"workers before their control plane": {
 			version.Move{
 				Target: "v1.33", ControlPlane: all("v1.33.1", "v1.32.9"), Workers: all("v1.32.9"), KeepControlPlane: true,
 			},
@@ -86,9 +86,8 @@ func TestC122ARefusalListsTheRolloutsThatAreNeeded(t *testing.T) {
 	}
 }
 
-// TestC122EachListedRolloutIsAllowed: who follows the message is never refused on the way, and who leaves a minor
-// version out is.
-func TestC122EachListedRolloutIsAllowed(t *testing.T) {
+// Every listed step is allowed, and skipping a step is refused.
+func TestEachListedRolloutIsAllowed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		minor, lag := rapid.IntRange(25, 35).Draw(t, "control plane"), rapid.IntRange(0, 3).Draw(t, "lag")
 		controlPlane, workers := fmt.Sprintf("v1.%d.3", minor), fmt.Sprintf("v1.%d.3", minor-lag)
@@ -123,7 +122,7 @@ func TestC122EachListedRolloutIsAllowed(t *testing.T) {
 	})
 }
 
-func TestC123NewerWorkersAreReportedAndBlockNothing(t *testing.T) {
+func TestNewerWorkersAreReportedAndBlockNothing(t *testing.T) {
 	move := version.Move{
 		Target: "v1.33", ControlPlane: []string{"v1.32.4"}, Workers: []string{"v1.32.4", "v1.33.1"}, AllowMinor: true,
 	}

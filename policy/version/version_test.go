@@ -12,12 +12,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-func TestC126VersionsAreOrderedAsNumbersNotAsText(t *testing.T) {
+func TestVersionsAreOrderedNumerically(t *testing.T) {
 	want := []string{"1.9", "1.10", "1.33.4-rc.0", "1.33.4"}
 	for i, older := range want {
 		for _, newer := range want[i+1:] {
 			if parse(t, older).Compare(parse(t, newer)) != -1 || parse(t, newer).Compare(parse(t, older)) != 1 {
-				t.Errorf("C126: %s is not older than %s", older, newer)
+				t.Errorf("%s is not older than %s", older, newer)
 			}
 		}
 	}
@@ -36,7 +36,7 @@ func TestC126VersionsAreOrderedAsNumbersNotAsText(t *testing.T) {
 	}
 }
 
-func TestLaw3WhatCannotBeReadFitsNothing(t *testing.T) {
+func TestFitsRequiresValidVersionOfSameMinorThatIsNotOlder(t *testing.T) {
 	for name, tc := range map[string]struct {
 		kubelet, want string
 		fits          bool
@@ -60,12 +60,12 @@ func TestLaw3WhatCannotBeReadFitsNothing(t *testing.T) {
 		"a suffix that is not semantic":          {"v1.33.9-gke.01", "v1.33.9", true},
 		"a suffix and build metadata":            {"v1.33.9-canonical+abc", "v1.33.9", true},
 		"an older patch with a suffix":           {"v1.33.8-eks-5e0fdde", "v1.33.9", false},
-		"a suffix of the version that is asked":  {"v1.33.9", "v1.33.9-gke.1", true},
+		"a suffix on the wanted version":         {"v1.33.9", "v1.33.9-gke.1", true},
 		"a pre-release of a version with suffix": {"v1.33.9-rc.1", "v1.33.9-gke.01", false},
 		"a pre-release of a vendor's build":      {"v1.33.9-rc.1", "v1.33.9+vendor_1", false},
 		"a vendor's build of a pre-release":      {"v1.33.9-rc.1+vendor_1", "v1.33.9", false},
 		"a pre-release that is not semantic":     {"v1.33.9-rc.01", "v1.33.9", false},
-		"a pre-release that is asked for":        {"v1.33.9-rc.2+vendor_1", "v1.33.9-rc.1", true},
+		"a wanted pre-release":                   {"v1.33.9-rc.2+vendor_1", "v1.33.9-rc.1", true},
 		"an older pre-release":                   {"v1.33.9-rc.1+vendor_1", "v1.33.9-rc.2", false},
 		"any version":                            {"v1.30.1", "", true},
 		"any version, and the kubelet has none":  {"", "", false},
@@ -82,7 +82,7 @@ func TestLaw3WhatCannotBeReadFitsNothing(t *testing.T) {
 	}
 }
 
-func TestComparisonsOfTexts(t *testing.T) {
+func TestVersionStringsAreComparedSemantically(t *testing.T) {
 	type answer struct{ Same, Newer, LaterMinor bool }
 	for name, tc := range map[string]struct {
 		a, b string
@@ -102,7 +102,7 @@ func TestComparisonsOfTexts(t *testing.T) {
 		"a minor version and its patch":          {"v1.33", "v1.33.4", answer{}},
 		"only the first can be read":             {"v1.33.8", "", answer{Newer: true}},
 		"only the second can be read":            {"", "v1.33.8", answer{}},
-		"the first is no version":                {"x", "v1.33", answer{}},
+		"the first is not a version":             {"x", "v1.33", answer{}},
 		"neither can be read, and they are equal": {
 			"edge", "edge", answer{Same: true},
 		},
@@ -127,7 +127,7 @@ func TestOnlyMinor(t *testing.T) {
 	}
 }
 
-func TestLaw19Moves(t *testing.T) {
+func TestMoveRefusesDowngradesSkewAndUnallowedMinorUpgrades(t *testing.T) {
 	all := func(versions ...string) []string { return versions }
 	for name, tc := range map[string]struct {
 		move  version.Move
@@ -157,44 +157,44 @@ func TestLaw19Moves(t *testing.T) {
 			move: version.Move{Target: "v2.0", ControlPlane: all("v1.99.4"), AllowMinor: true},
 			want: version.SkewTooWide,
 		},
-		"C120: an older minor version": {
+		"an older minor version for all machines": {
 			move: version.Move{Target: "v1.32", ControlPlane: all("v1.33.4"), Workers: all("v1.33.4")},
 			want: version.Downgrade,
 		},
-		"C120: an older patch of the channel": {
+		"an older patch of the channel": {
 			move: version.Move{Target: "v1.33.1", ControlPlane: all("v1.33.4"), Workers: all("v1.33.4")},
 			want: version.Downgrade,
 		},
-		"C120: an older revision": {
+		"an older revision": {
 			move: version.Move{Target: "v1.33.1", Exact: true, ControlPlane: all("v1.33.4"), Workers: all("v1.33.4")},
 			want: version.Downgrade,
 		},
-		"C120: a stable release beside a newer pre-release": {
+		"a stable release beside a newer pre-release": {
 			move: version.Move{Target: "v1.33.4", ControlPlane: all("v1.34.0-rc.1"), AllowMinor: true},
 			want: version.Downgrade,
 		},
-		"C120: a pre-release beside its own release": {
+		"a pre-release beside its own release": {
 			move: version.Move{Target: "v1.33.4-rc.1", ControlPlane: all("v1.33.4")},
 			want: version.Downgrade,
 		},
-		"C121: the next target while workers are a minor version behind": {
+		"the next target while workers are a minor version behind": {
 			move:  version.Move{Target: "v1.33", ControlPlane: all("v1.32.4"), Workers: all("v1.31.9"), AllowMinor: true},
 			minor: true,
 		},
-		"C121: the next target while the control plane is half upgraded": {
+		"the next target while the control plane is half upgraded": {
 			move: version.Move{
 				Target: "v1.33", ControlPlane: all("v1.31.9", "v1.32.4"), Workers: all("v1.31.9"), AllowMinor: true,
 			},
 			want: version.SkewTooWide,
 		},
-		"C123: workers to a version that one control plane machine does not have": {
+		"workers to a version that one control plane machine does not have": {
 			move: version.Move{
 				Target: "v1.33", ControlPlane: all("v1.33.1", "v1.32.4"), Workers: all("v1.32.4"), KeepControlPlane: true,
 				AllowMinor: true,
 			},
 			want: version.SkewTooWide,
 		},
-		"C123: workers that are newer do not block the control plane": {
+		"workers that are newer do not block the control plane": {
 			move:  version.Move{Target: "v1.33", ControlPlane: all("v1.32.4"), Workers: all("v1.33.1"), AllowMinor: true},
 			minor: true,
 		},
