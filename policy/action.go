@@ -58,8 +58,8 @@ type Outcome struct {
 // Act computes the outcome of an action without side effects. The caller stores the outcome, and the next decision is based
 // on the stored state.
 func Act(f Fleet, a Action, now time.Time) Outcome {
-	s := newSnapshot(f, now)
-	act := action{Action: a, snapshot: s, is: s.state()}
+	s := newRolloutSnapshot(f, now)
+	act := action{Action: a, rolloutSnapshot: s, status: s.state()}
 	switch a.Verb {
 	case VerbRetry:
 		return act.retry()
@@ -82,8 +82,8 @@ func Act(f Fleet, a Action, now time.Time) Outcome {
 // action is an action with the state of its rollout.
 type action struct {
 	Action
-	*snapshot
-	is state
+	*rolloutSnapshot
+	status state
 	// affected are the paths of the clusters that the action changes or has already changed.
 	affected []string
 }
@@ -92,35 +92,35 @@ func refuse(format string, args ...any) Outcome {
 	return Outcome{Refused: true, Message: fmt.Sprintf(format, args...)}
 }
 
-// ended returns the refusal of an action on a rollout that has ended.
-func (a *action) ended() Outcome {
-	if a.is.phase == PhaseSuperseded || a.Superseded || a.Blocked != "" {
-		return refuse("the rollout has ended (%s), and its target is superseded or blocked", a.is.phase)
+// refuseEnded returns the refusal of an action on a rollout that has ended.
+func (a *action) refuseEnded() Outcome {
+	if a.status.phase == PhaseSuperseded || a.Superseded || a.Blocked != "" {
+		return refuse("the rollout has ended (%s), and its target is superseded or blocked", a.status.phase)
 	}
-	return refuse("the rollout has ended (%s); a restart creates a new one with the same target", a.is.phase)
+	return refuse("the rollout has ended (%s); a restart creates a new one with the same target", a.status.phase)
 }
 
-// next returns a message suffix that explains how a paused or halted rollout continues.
-func (a *action) next() string {
+// continuationText returns a message suffix that explains how a paused or halted rollout continues.
+func (a *action) continuationText() string {
 	switch {
-	case paused(a.snapshot) != nil:
+	case paused(a.rolloutSnapshot) != nil:
 		return "; nothing starts before the pause ends"
-	case a.is.phase == PhaseHalted:
+	case a.status.phase == PhaseHalted:
 		return "; the rollout then continues automatically, unless the failures exceed maxFailures"
 	}
 	return ""
 }
 
-// each returns the IDs of the clusters that the action names. why returns the reason to refuse a cluster, or "" to accept
+// selectClusters returns the IDs of the clusters that the action names. why returns the reason to refuse a cluster, or "" to accept
 // it. One refused cluster refuses the whole action, unless the action was partly applied before the hub restarted. In that
 // case, refused clusters are left unchanged.
-func (a *action) each(why func(*Cluster) string) (ids []string, refused *Outcome) {
+func (a *action) selectClusters(why func(*Cluster) string) (ids []string, refused *Outcome) {
 	byPath := make(map[string]*Cluster, len(a.Fleet.Clusters))
-	begun := false
+	started := false
 	for i := range a.Fleet.Clusters {
 		c := &a.Fleet.Clusters[i]
 		byPath[c.Path] = c
-		begun = begun || c.Action == a.Name
+		started = started || c.Action == a.Name
 	}
 	for _, path := range a.Action.Clusters {
 		c := byPath[path]
@@ -138,7 +138,7 @@ func (a *action) each(why func(*Cluster) string) (ids []string, refused *Outcome
 		switch {
 		case problem == "":
 			ids, a.affected = append(ids, c.ID), append(a.affected, path)
-		case !begun:
+		case !started:
 			return nil, new(refuse("%s %s", path, problem))
 		}
 	}
@@ -147,12 +147,12 @@ func (a *action) each(why func(*Cluster) string) (ids []string, refused *Outcome
 
 func (a *action) retry() Outcome {
 	switch {
-	case a.is.phase == PhasePlanning:
+	case a.status.phase == PhasePlanning:
 		return refuse("nothing has failed: the rollout is being planned")
-	case a.is.phase.final():
-		return a.ended()
+	case a.status.phase.final():
+		return a.refuseEnded()
 	}
-	ids, refused := a.each(func(c *Cluster) string {
+	ids, refused := a.selectClusters(func(c *Cluster) string {
 		if c.Phase == Failed {
 			return ""
 		}
@@ -162,27 +162,27 @@ func (a *action) retry() Outcome {
 		return *refused
 	}
 	return Outcome{
-		Clusters: ids, Retrying: a.is.phase == PhaseHalted,
-		Message: "retrying with new attempts: " + JoinNames(a.affected) + a.next(),
+		Clusters: ids, Retrying: a.status.phase == PhaseHalted,
+		Message: "retrying with new attempts: " + JoinNames(a.affected) + a.continuationText(),
 	}
 }
 
 func (a *action) skip() Outcome {
 	switch {
-	case a.is.phase == PhasePlanning:
+	case a.status.phase == PhasePlanning:
 		return refuse("the rollout is being planned: exclude clusters in spec.clusters of its policy")
-	case a.is.phase.final():
-		return a.ended()
+	case a.status.phase.final():
+		return a.refuseEnded()
 	}
-	finishes := ""
-	ids, refused := a.each(func(c *Cluster) string {
+	suffix := ""
+	ids, refused := a.selectClusters(func(c *Cluster) string {
 		if c.InFlight() {
-			finishes = "; a machine that is being upgraded finishes first"
+			suffix = "; a machine that is being upgraded finishes first"
 		}
 		switch {
 		case c.final() && c.Phase != Failed:
 			return "has ended: it is " + string(c.Phase)
-		case !a.canary(c) || a.canaryLeft():
+		case !a.isCanary(c) || a.canaryLeft():
 			return ""
 		case c.retriable():
 			return "is the last canary that could still succeed: retry it, or cancel the rollout"
@@ -193,26 +193,26 @@ func (a *action) skip() Outcome {
 		return *refused
 	}
 	return Outcome{
-		Clusters: ids, Retrying: a.is.phase == PhaseHalted,
-		Message: "skipped: " + JoinNames(a.affected) + finishes,
+		Clusters: ids, Retrying: a.status.phase == PhaseHalted,
+		Message: "skipped: " + JoinNames(a.affected) + suffix,
 	}
 }
 
 // canaryLeft reports whether a canary that the action does not name has succeeded, or still can.
 func (a *action) canaryLeft() bool {
 	return slices.ContainsFunc(a.Fleet.Clusters, func(c Cluster) bool {
-		return a.canary(&c) && (a.proves(&c) || !c.final() && !c.Skip) && !slices.Contains(a.Action.Clusters, c.Path)
+		return a.isCanary(&c) && (a.countsAsEvidence(&c) || !c.final() && !c.Skip) && !slices.Contains(a.Action.Clusters, c.Path)
 	})
 }
 
 func (a *action) resume() Outcome {
 	switch {
-	case a.is.phase == PhasePaused:
-		return refuse("the rollout is paused, not halted: %s", a.is.message)
-	case a.is.phase.final():
-		return a.ended()
-	case a.is.phase != PhaseHalted:
-		return refuse("the rollout is not halted: it is %s", a.is.phase)
+	case a.status.phase == PhasePaused:
+		return refuse("the rollout is paused, not halted: %s", a.status.message)
+	case a.status.phase.final():
+		return a.refuseEnded()
+	case a.status.phase != PhaseHalted:
+		return refuse("the rollout is not halted: it is %s", a.status.phase)
 	case a.Blocked != "":
 		return refuse("%s: cancel the rollout, or unblock the version", a.Blocked)
 	}
@@ -221,8 +221,8 @@ func (a *action) resume() Outcome {
 	case w.Canary && w.paths((*Cluster).retriable) != "":
 		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).retriable))
 	case w.Canary && w.failed+w.gone > 0:
-		return refuse("no canary has succeeded: cancel the rollout, and choose another canary than %s", w.paths((*Cluster).lost))
-	case w.failed == 0 || nothingProven(a.snapshot) == nil:
+		return refuse("no canary has succeeded: cancel the rollout, and choose another canary than %s", w.paths((*Cluster).unsuccessful))
+	case w.failed == 0 || nothingProven(a.rolloutSnapshot) == nil:
 	case w.paths((*Cluster).retriable) == "":
 		return refuse("the failed clusters of wave %s are being skipped: wait for that, or cancel the rollout", w.Name)
 	default:
@@ -232,21 +232,21 @@ func (a *action) resume() Outcome {
 }
 
 func (a *action) cancel() Outcome {
-	if a.is.phase.final() {
-		return Outcome{Message: "it has already ended: " + string(a.is.phase)}
+	if a.status.phase.final() {
+		return Outcome{Message: "it has already ended: " + string(a.status.phase)}
 	}
 	return Outcome{Message: fmt.Sprintf("cancelled: %s stopping after the current machine, %d not started", text.Count(a.slots.taken, "cluster"), a.notStarted)}
 }
 
 func (a *action) promote() Outcome {
 	switch {
-	case a.is.phase == PhaseHalted:
+	case a.status.phase == PhaseHalted:
 		if resume := a.resume(); resume.Refused {
 			return refuse("the rollout is halted, and %s", resume.Message)
 		}
 		return refuse("the rollout is halted: resume it first")
-	case a.is.phase.final():
-		return a.ended()
+	case a.status.phase.final():
+		return a.refuseEnded()
 	}
 	o := Outcome{}
 	for i := range a.waves[:a.current] {
@@ -256,8 +256,8 @@ func (a *action) promote() Outcome {
 		}
 		o.Waves = append(o.Waves, w.Name)
 		o.Message = fmt.Sprintf("the soak of wave %s has ended; approvals, calendars and Freezes still apply", w.Name)
-		if sick := w.soak.stoppedBy; sick != nil {
-			o.Message += "; " + sick.Path + " is not known to be healthy"
+		if unhealthy := w.soak.stoppedBy; unhealthy != nil {
+			o.Message += "; " + unhealthy.Path + " is not known to be healthy"
 		}
 	}
 	if len(o.Waves) == 0 {
@@ -267,20 +267,20 @@ func (a *action) promote() Outcome {
 }
 
 func (a *action) restart() Outcome {
-	if !a.Fleet.Ended && !a.is.phase.final() {
-		return refuse("the rollout has not ended: it is %s; cancel it first", a.is.phase)
+	if !a.Fleet.Ended && !a.status.phase.final() {
+		return refuse("the rollout has not ended: it is %s; cancel it first", a.status.phase)
 	}
 	return Outcome{Message: "a new rollout of the same target is planned"}
 }
 
 func (a *action) upgradeNow() Outcome {
 	switch {
-	case a.is.phase == PhasePlanning:
+	case a.status.phase == PhasePlanning:
 		return refuse("the rollout is being planned: repeat the action when its plan is committed")
-	case a.is.phase == PhaseHalted, a.is.phase.final():
-		return refuse("the rollout is %s: upgrade the clusters with a separate policy (docs/on-call.md)", a.is.phase)
+	case a.status.phase == PhaseHalted, a.status.phase.final():
+		return refuse("the rollout is %s: upgrade the clusters with a separate policy (docs/on-call.md)", a.status.phase)
 	}
-	ids, refused := a.each(func(c *Cluster) string {
+	ids, refused := a.selectClusters(func(c *Cluster) string {
 		switch {
 		case c.final():
 			return "has ended: it is " + string(c.Phase)
@@ -293,12 +293,12 @@ func (a *action) upgradeNow() Outcome {
 	if refused != nil {
 		return *refused
 	}
-	return Outcome{Clusters: ids, Message: "next: " + JoinNames(a.affected) + a.next()}
+	return Outcome{Clusters: ids, Message: "next: " + JoinNames(a.affected) + a.continuationText()}
 }
 
 func (c *Cluster) retriable() bool { return c.Phase == Failed && !c.Skip }
 
-// lost reports whether the cluster has failed, was removed or became ineligible.
-func (c *Cluster) lost() bool {
+// unsuccessful reports whether the cluster has failed, was removed or became ineligible.
+func (c *Cluster) unsuccessful() bool {
 	return c.Phase == Failed || c.Phase == Removed || c.Phase == Ineligible
 }

@@ -12,7 +12,7 @@ import (
 
 // approvals returns the users who approved a wave, and a wait if it is rejected or needs more approvals. Approvals are
 // checked before each start, so an expired approval or a changed plan blocks the next cluster.
-func (f *Fleet) approvals(w *Wave, m *moment) (given []string, why *Waiting) {
+func (f *Fleet) approvals(w *Wave, m *decisionTime) (given []string, why *Waiting) {
 	needed := w.ApprovalsNeeded()
 	if needed <= 0 {
 		return nil, nil
@@ -60,11 +60,11 @@ func ShortDigest(digest string) string { return digest[:min(len(digest), 12)] }
 
 // unapproved returns a wait if the wave that the cluster was planned for is not approved, even if the cluster starts outside
 // that wave.
-func (s *snapshot) unapproved(c *Cluster) *Waiting {
+func (s *rolloutSnapshot) unapproved(c *Cluster) *Waiting {
 	if c.Wave < 0 || c.Wave >= len(s.waves) {
 		return nil
 	}
-	_, why := s.approvals(s.waves[c.Wave].Wave, s.moment)
+	_, why := s.approvals(s.waves[c.Wave].Wave, s.decisionTime)
 	return why
 }
 
@@ -78,7 +78,7 @@ func (f *Fleet) requesterMissing() bool { return f.RequestedBy == "" && !f.Reque
 // latestApprovals returns each author's newest approval or rejection for this wave and digest, sorted by author. An approval
 // must be verified and must not come from a requester. A rejection counts regardless, so that the check fails closed. If the
 // newest entry has expired, it is dropped and no older one takes its place.
-func (f *Fleet) latestApprovals(wave string, m *moment) []Approval {
+func (f *Fleet) latestApprovals(wave string, m *decisionTime) []Approval {
 	var all []Approval
 	for _, a := range f.Approvals {
 		if a.Wave == wave && a.Digest == f.Digest && (a.Rejected || a.Verified && a.By != "" && !f.Requested(a.By)) {

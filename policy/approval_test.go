@@ -164,7 +164,7 @@ func TestMinApprovalsApplyToEveryStartRegardlessOfPolicy(t *testing.T) {
 	alone := func(f *policy.Fleet) { f.Waves[1].Approvals = 0 }
 	first := func(f *policy.Fleet) { f.Clusters[2].Urgent = &policy.Urgent{Until: noon.Add(time.Hour)} }
 	closed := func(f *policy.Fleet) { f.Waves[1].ClosedAt, f.Waves[2].ClosedAt = noon, noon }
-	left := func() policy.Fleet { return started(succeeds(1, 0), succeeds(3, 0), closed) }
+	left := func() policy.Fleet { return afterCanary(succeeds(1, 0), succeeds(3, 0), closed) }
 	for name, tc := range map[string]struct {
 		fleet   policy.Fleet
 		message string

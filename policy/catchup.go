@@ -10,14 +10,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// leftBehind reports whether the cluster's wave closed before the cluster finished. It then belongs to the catch-up wave
+// belongsToCatchUp reports whether the cluster's wave closed before the cluster finished. It then belongs to the catch-up wave
 // permanently.
-func (c *Cluster) leftBehind(closed time.Time) bool {
+func (c *Cluster) belongsToCatchUp(closed time.Time) bool {
 	return !closed.IsZero() && (!c.final() || c.EndedAt.After(closed))
 }
 
-// leaveBehind moves the unfinished clusters of the current wave, which must be complete, to the catch-up wave.
-func (s *snapshot) leaveBehind() {
+// moveToCatchUp moves the unfinished clusters of the current wave, which must be complete, to the catch-up wave.
+func (s *rolloutSnapshot) moveToCatchUp() {
 	w := &s.waves[s.current]
 	if s.catchUp < 0 || w.isCatchUp || w.final() == w.clusters {
 		return
@@ -25,20 +25,20 @@ func (s *snapshot) leaveBehind() {
 	w.counts = counts{}
 	for i, c := range w.all() {
 		if !c.final() {
-			s.places.wave[i] = s.catchUp
+			s.assignment.wave[i] = s.catchUp
 			w.moved++
 		}
-		s.addTo(&s.waves[s.places.wave[i]], c)
+		s.addTo(&s.waves[s.assignment.wave[i]], c)
 	}
 }
 
 // caughtUp reports whether the catch-up wave has no unfinished cluster, or has expired with no cluster in progress.
-func (s *snapshot) caughtUp() bool {
+func (s *rolloutSnapshot) caughtUp() bool {
 	w := &s.waves[s.catchUp]
 	if s.soaking() != nil || s.incomplete != nil {
 		return false
 	}
-	return w.settled == w.clusters && w.deferred == 0 || s.catchUpOver(s.moment) != nil && s.slots.taken == 0
+	return w.settled == w.clusters && w.deferred == 0 || s.catchUpOver(s.decisionTime) != nil && s.slots.taken == 0
 }
 
 // catchUpEnds returns when the catch-up wave stops starting clusters. It is zero if there is no limit or the preceding wave
@@ -52,25 +52,25 @@ func (f *Fleet) catchUpEnds() time.Time {
 }
 
 // catchUpOver returns a wait if the catch-up period has expired, and nil otherwise.
-func (f *Fleet) catchUpOver(m *moment) *Waiting {
+func (f *Fleet) catchUpOver(m *decisionTime) *Waiting {
 	ends := f.catchUpEnds()
 	m.recheckAt(ends)
 	if ends.IsZero() || m.now.Before(ends) {
 		return nil
 	}
-	return wait(ReasonCatchingUp, "catch-up ended at %s: clusters in progress continue, no other starts", stamp(ends))
+	return wait(ReasonCatchingUp, "catch-up ended at %s: clusters in progress continue, no other starts", formatTime(ends))
 }
 
 // catchingUp is the state of a rollout whose waves are complete, while deferred clusters are upgraded.
-func (s *snapshot) catchingUp() state {
+func (s *rolloutSnapshot) catchingUp() state {
 	w := &s.waves[s.catchUp]
 	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %d in progress, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.active, w.pending+w.deferred)
 	switch ends := s.catchUpEnds(); {
 	case ends.IsZero():
-	case s.catchUpOver(s.moment) != nil:
-		message += "; no more may start since " + stamp(ends)
+	case s.catchUpOver(s.decisionTime) != nil:
+		message += "; no more may start since " + formatTime(ends)
 	default:
-		message += "; they may start until " + stamp(ends)
+		message += "; they may start until " + formatTime(ends)
 	}
 	return state{PhaseCatchingUp, ReasonCatchingUp, message}
 }

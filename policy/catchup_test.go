@@ -13,23 +13,25 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// started returns a fleet with a successful canary, followed by pending waves of two clusters and one cluster.
-func started(edits ...func(*policy.Fleet)) policy.Fleet {
+// afterCanary returns a fleet with a successful canary, followed by pending waves of two clusters and one cluster.
+func afterCanary(edits ...func(*policy.Fleet)) policy.Fleet {
 	return build(build(fleet(1, 2, 1), catchUp, succeeds(0, 0)), edits...)
 }
 
-// unproven returns a fleet without any success: a wave of three whose first cluster was removed, and a wave of one.
-func unproven(edits ...func(*policy.Fleet)) policy.Fleet {
+// withoutSuccess returns a fleet without any success: a wave of three whose first cluster was removed, and a wave of one.
+func withoutSuccess(edits ...func(*policy.Fleet)) policy.Fleet {
 	return build(build(fleet(0, 3, 1), catchUp, is(0, "Wait Removed")), edits...)
 }
 
-// until limits the catch-up period.
-func until(d time.Duration) func(*policy.Fleet) { return func(f *policy.Fleet) { f.CatchUpFor = d } }
+// catchUpFor limits the catch-up period.
+func catchUpFor(d time.Duration) func(*policy.Fleet) {
+	return func(f *policy.Fleet) { f.CatchUpFor = d }
+}
 
 func counts(w policy.WaveState) [4]int { return [4]int{w.Planned, w.Succeeded, w.Deferred, w.Pending} }
 
 func TestClusterDeferredByItsOwnerMovesToCatchUp(t *testing.T) {
-	s := newHub(t, started(is(1, "Wait Deferred DeferredByOwner")))
+	s := newHub(t, afterCanary(is(1, "Wait Deferred DeferredByOwner")))
 	s.writes("c2=Run")
 	s.at(time.Minute, succeeds(2, 1)).writes("c3=Run")
 	if diff := cmp.Diff([4]int{2, 1, 1, 0}, counts(s.last.Waves[1])); diff != "" || !s.last.Waves[1].Closed {
@@ -52,7 +54,7 @@ func TestClusterDeferredByItsOwnerMovesToCatchUp(t *testing.T) {
 }
 
 func TestClusterThatRecoversBeforeItsWaveClosesStartsInThatWave(t *testing.T) {
-	s := newHub(t, started(is(1, "Wait Deferred DeferredByOwner")))
+	s := newHub(t, afterCanary(is(1, "Wait Deferred DeferredByOwner")))
 	s.at(time.Minute, is(2, "Run Progressing"), is(1, "Wait Pending")).wants("Progressing", "Progressing", "MaxConcurrency")
 	s.at(2*time.Minute, succeeds(2, 2), func(f *policy.Fleet) { f.Clusters[1].Reason = "" }).writes("c1=Run")
 	if s.last.Current != "w1" {
@@ -61,7 +63,7 @@ func TestClusterThatRecoversBeforeItsWaveClosesStartsInThatWave(t *testing.T) {
 }
 
 func TestClosedWaveStaysClosed(t *testing.T) {
-	s := newHub(t, started(succeeds(1, 0), succeeds(2, 0)))
+	s := newHub(t, afterCanary(succeeds(1, 0), succeeds(2, 0)))
 	s.writes("c3=Run")
 	s.at(time.Minute, func(f *policy.Fleet) { f.Clusters = append(f.Clusters[:1:1], f.Clusters[2:]...) })
 	if s.last.Current != "w2" || !s.last.Waves[1].Closed {
@@ -72,7 +74,7 @@ func TestClosedWaveStaysClosed(t *testing.T) {
 
 func TestDeferredClusterDoesNotCountAsSuccess(t *testing.T) {
 	t.Run("a fully deferred wave completes after an earlier success", func(t *testing.T) {
-		s := newHub(t, started(is(1, "Wait Deferred DeferredByOwner"), is(2, "Wait Deferred MemberUnreachable")))
+		s := newHub(t, afterCanary(is(1, "Wait Deferred DeferredByOwner"), is(2, "Wait Deferred MemberUnreachable")))
 		s.writes("c3=Run")
 		s.at(time.Minute, succeeds(3, 1))
 		if got := s.last.Waves[3]; got.Deferred != 2 {
@@ -80,12 +82,12 @@ func TestDeferredClusterDoesNotCountAsSuccess(t *testing.T) {
 		}
 	})
 	t.Run("the first success is always waited for", func(t *testing.T) {
-		s := newHub(t, unproven(is(1, "Wait Deferred DeferredByOwner"), is(2, "Wait Deferred MemberUnreachable")))
+		s := newHub(t, withoutSuccess(is(1, "Wait Deferred DeferredByOwner"), is(2, "Wait Deferred MemberUnreachable")))
 		s.wants("Progressing", "Progressing", "NoSuccessYet")
 		s.at(time.Minute, is(2, "Wait Pending"), func(f *policy.Fleet) { f.Clusters[2].Reason = "" }).writes("c2=Run")
 	})
 	t.Run("clusters left after catch-up are not upgraded", func(t *testing.T) {
-		s := newHub(t, started(succeeds(2, 1), succeeds(3, 1), is(1, "Wait Deferred MemberUnreachable"), until(time.Hour)))
+		s := newHub(t, afterCanary(succeeds(2, 1), succeeds(3, 1), is(1, "Wait Deferred MemberUnreachable"), catchUpFor(time.Hour)))
 		s.at(time.Minute).wants("CatchingUp", "CatchingUp", "MemberUnreachable")
 		if !s.last.Recheck.Equal(noon.Add(time.Hour)) {
 			t.Errorf("looks again at %s", s.last.Recheck)
@@ -133,8 +135,8 @@ func TestAddedAndRemovedClustersDoNotAbortTheRollout(t *testing.T) {
 
 func TestCompletionConsidersEveryWaveAndPreservesItsCounts(t *testing.T) {
 	timedOut := func() policy.Fleet {
-		return build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), succeeds(0, 0), is(1, "Run Progressing"),
-			until(24*time.Hour), concurrency(2), func(f *policy.Fleet) { f.HasCanaries = false })
+		return build(fleet(0, 2, 1), catchUp, waveDeadline(1, time.Hour), continueAfterDeadline(1), succeeds(0, 0), is(1, "Run Progressing"),
+			catchUpFor(24*time.Hour), concurrency(2), func(f *policy.Fleet) { f.HasCanaries = false })
 	}
 	s := newHub(t, timedOut())
 	s.at(time.Hour).writes("c2=Run")
@@ -177,7 +179,7 @@ func TestCompletionConsidersEveryWaveAndPreservesItsCounts(t *testing.T) {
 }
 
 func TestExpiredCatchUpLetsClustersInProgressFinish(t *testing.T) {
-	s := newHub(t, started(succeeds(2, 0), succeeds(3, 0), is(1, "Wait Deferred MemberUnreachable"), until(time.Hour), func(f *policy.Fleet) {
+	s := newHub(t, afterCanary(succeeds(2, 0), succeeds(3, 0), is(1, "Wait Deferred MemberUnreachable"), catchUpFor(time.Hour), func(f *policy.Fleet) {
 		f.Clusters = append(f.Clusters, policy.Cluster{ID: "d", Path: "a/ns/d", Member: "a", Wave: 3})
 	}))
 	s.writes("d=Run")
@@ -192,7 +194,7 @@ func TestFrozenClusterMovesToCatchUp(t *testing.T) {
 	frozen := func(f *policy.Fleet) {
 		f.Freezes = []policy.Freeze{{Name: "c1", Clusters: map[string]bool{"c1": true}, Until: noon.Add(time.Hour)}}
 	}
-	s := newHub(t, started(frozen))
+	s := newHub(t, afterCanary(frozen))
 	s.writes("c2=Run")
 	s.at(time.Minute, succeeds(2, 1)).writes("c3=Run")
 	if !s.last.Recheck.Equal(noon.Add(time.Hour)) {
@@ -204,7 +206,7 @@ func TestFrozenClusterMovesToCatchUp(t *testing.T) {
 	s.at(2*time.Minute, succeeds(3, 2)).wants("CatchingUp", "CatchingUp", "Frozen")
 	s.at(time.Hour).writes("c1=Run")
 	t.Run("a freeze of all stops the wave itself", func(t *testing.T) {
-		s := newHub(t, started(succeeds(2, 1), func(f *policy.Fleet) { f.Freezes = []policy.Freeze{{Name: "all", All: true}} }))
+		s := newHub(t, afterCanary(succeeds(2, 1), func(f *policy.Fleet) { f.Freezes = []policy.Freeze{{Name: "all", All: true}} }))
 		s.wants("Progressing", "Progressing", "Frozen")
 		if s.last.Current != "w1" {
 			t.Errorf("in %s", s.last.Current)
@@ -214,11 +216,11 @@ func TestFrozenClusterMovesToCatchUp(t *testing.T) {
 
 func TestWaveAwaitsApprovalOnlyWhileAClusterCouldStart(t *testing.T) {
 	gated := inWave(1, func(w *policy.Wave) { w.Approvals = 1 })
-	s := newHub(t, started(gated))
+	s := newHub(t, afterCanary(gated))
 	s.wants("AwaitingApproval", "AwaitingApproval", "AwaitingApproval")
 	s.at(time.Minute, is(1, "Run Progressing"), is(2, "Run Progressing")).wants("Progressing", "Progressing", "")
 	soaks := inWave(0, func(w *policy.Wave) { w.Soak = time.Hour })
-	newHub(t, started(gated, soaks)).wants("Progressing", "Soaking", "Soaking")
+	newHub(t, afterCanary(gated, soaks)).wants("Progressing", "Soaking", "Soaking")
 }
 
 // A cluster owner can defer an upgrade until a given time or indefinitely.
@@ -231,10 +233,10 @@ func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 		return build(build(fleet(1, 1), catchUp, is(0, "Wait Deferred DeferredByOwner")), edits...)
 	}
 	wave := func(second string, edits ...func(*policy.Fleet)) policy.Fleet {
-		return build(unproven(is(1, "Wait Deferred DeferredByOwner"), is(2, second)), edits...)
+		return build(withoutSuccess(is(1, "Wait Deferred DeferredByOwner"), is(2, second)), edits...)
 	}
 	last := func(edits ...func(*policy.Fleet)) policy.Fleet {
-		return build(started(is(1, "Wait Deferred DeferredByOwner"), succeeds(2, 0), succeeds(3, 0)), edits...)
+		return build(afterCanary(is(1, "Wait Deferred DeferredByOwner"), succeeds(2, 0), succeeds(3, 0)), edits...)
 	}
 	for name, tc := range map[string]struct {
 		fleet policy.Fleet
@@ -250,7 +252,7 @@ func TestRolloutReportsWhenAClusterWaitExpires(t *testing.T) {
 		"in catch-up":                     {last(ends(1, 60)), "DeferredByOwner until 2026-12-01T13:00:00Z"},
 		"in catch-up, action is required": {last(acts(1)), "DeferredByOwner act"},
 		"a blocked pending cluster": {
-			build(started(succeeds(2, 0), is(1, "Wait Pending ForeignUpgrade")), ends(1, 5)), "ForeignUpgrade until 2026-12-01T12:05:00Z",
+			build(afterCanary(succeeds(2, 0), is(1, "Wait Pending ForeignUpgrade")), ends(1, 5)), "ForeignUpgrade until 2026-12-01T12:05:00Z",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -105,7 +105,7 @@ func Unpassed(checks []Check, at CheckPoint) (worst Check, found bool) {
 	return worst, found
 }
 
-func (s *snapshot) request(checks []Check, at CheckPoint) {
+func (s *rolloutSnapshot) request(checks []Check, at CheckPoint) {
 	for _, c := range checks {
 		if c.At == at {
 			s.runs = append(s.runs, c.Run)
@@ -115,13 +115,13 @@ func (s *snapshot) request(checks []Check, at CheckPoint) {
 
 // uncheckedWave returns a wait until the BeforeWave checks of the cluster's wave have passed. It is the last start
 // condition, so the checks run only when the wave could otherwise start.
-func (s *snapshot) uncheckedWave(c *Cluster) *Waiting {
+func (s *rolloutSnapshot) uncheckedWave(c *Cluster) *Waiting {
 	if len(s.WaveChecks) == 0 || c.Wave < 0 || c.Wave >= len(s.waves) || c.urgent(s.now) && c.Urgent.Unchecked {
 		return nil
 	}
 	w := &s.waves[c.Wave]
 	checks := s.WaveChecks[w.Name]
-	if w.inTurn > 0 || !w.ClosedAt.IsZero() {
+	if w.startedInWave > 0 || !w.ClosedAt.IsZero() {
 		return nil
 	}
 	s.request(checks, BeforeWave)
@@ -164,7 +164,7 @@ func (c *Cluster) soakHealth() (Health, time.Time) {
 }
 
 // addChecks records the oldest evaluation time and the most severe result among the soak checks of a cluster.
-func (h *health) addChecks(c *Cluster) {
+func (h *waveHealth) addChecks(c *Cluster) {
 	for _, k := range c.Checks {
 		if k.At != DuringSoak {
 			continue
@@ -179,7 +179,7 @@ func (h *health) addChecks(c *Cluster) {
 }
 
 // soakCheckFailed halts when a check has failed throughout its timeout during a soak.
-func soakCheckFailed(s *snapshot) *state {
+func soakCheckFailed(s *rolloutSnapshot) *state {
 	for i := range s.waves[:s.current] {
 		if w := &s.waves[i]; !w.soak.over && w.health.check.Result == CheckFailed && w.health.check.Done {
 			return s.halt(ReasonSoakCheckFailed, "during the soak of wave %s: %s", w.Name, w.health.check.withCluster(w.health.check.String()))
@@ -189,7 +189,7 @@ func soakCheckFailed(s *snapshot) *state {
 }
 
 // requestChecks requests the Soak and Finally runs that are due. It reports whether a Finally run is unfinished.
-func (s *snapshot) requestChecks(phase Phase) (unfinished bool) {
+func (s *rolloutSnapshot) requestChecks(phase Phase) (unfinished bool) {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		if len(c.Checks) == 0 {
@@ -207,7 +207,7 @@ func (s *snapshot) requestChecks(phase Phase) (unfinished bool) {
 }
 
 // finalChecksText returns a message suffix about the Finally checks that did not pass, if any.
-func (s *snapshot) finalChecksText(phase Phase) string {
+func (s *rolloutSnapshot) finalChecksText(phase Phase) string {
 	// The message of a halted or stopped rollout is stored, so the suffix would be repeated.
 	if len(s.CheckRules) == 0 || phase == PhaseHalted || s.Stopped != "" {
 		return ""

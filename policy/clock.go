@@ -5,15 +5,15 @@ package policy
 
 import "time"
 
-// moment holds the time of a decision and tracks when the decision must be recomputed.
-type moment struct {
+// decisionTime holds the time of a decision and tracks when the decision must be recomputed.
+type decisionTime struct {
 	now time.Time
 	// recheck is the earliest known time at which the decision may change without an event, or zero.
 	recheck time.Time
 }
 
 // recheckAt records times at which the decision may change without an event. It ignores times that are not in the future.
-func (m *moment) recheckAt(instants ...time.Time) {
+func (m *decisionTime) recheckAt(instants ...time.Time) {
 	for _, at := range instants {
 		if at.After(m.now) && (m.recheck.IsZero() || at.Before(m.recheck)) {
 			m.recheck = at
@@ -64,5 +64,5 @@ func Later(a, b time.Time) time.Time {
 	return a
 }
 
-// stamp formats a time for messages.
-func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+// formatTime formats a time for messages.
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }

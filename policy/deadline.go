@@ -19,9 +19,9 @@ type deadlineClock struct {
 }
 
 // deadlineClock caches the result of measureDeadline. The wave must be the current one.
-func (w *wave) deadlineClock(hc *hoursCache) deadlineClock {
+func (w *wave) deadlineClock(sc *scheduleCache) deadlineClock {
 	if w.deadline == nil {
-		clock := w.measureDeadline(hc)
+		clock := w.measureDeadline(sc)
 		w.deadline = &clock
 	}
 	return *w.deadline
@@ -29,8 +29,8 @@ func (w *wave) deadlineClock(hc *hoursCache) deadlineClock {
 
 // measureDeadline determines whether time counts toward the deadline. It counts from the first start in the wave, while work
 // is allowed on at least one unfinished cluster. waveState also stops the clock if the whole rollout is stopped.
-func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
-	if w.Deadline <= 0 || w.isCatchUp || !w.begun() {
+func (w *wave) measureDeadline(sc *scheduleCache) deadlineClock {
+	if w.Deadline <= 0 || w.isCatchUp || !w.started() {
 		return deadlineClock{}
 	}
 	since := w.DeadlineClock.Since
@@ -40,7 +40,7 @@ func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
 		if c.Phase.Ended() && (since.IsZero() || !c.EndedAt.After(since)) {
 			continue // The cluster finished before the clock started.
 		}
-		t, now := hc.workTime(c)
+		t, now := sc.workTime(c)
 		runs = runs || now
 		if !slices.Contains(times, t) {
 			times = append(times, t)
@@ -49,9 +49,9 @@ func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
 	if since.IsZero() || len(times) == 0 {
 		return deadlineClock{runs: runs}
 	}
-	stopped := firstIdle(times, since, hc.now)
-	hc.recheckAt(since, stopped)
-	if !stopped.IsZero() && !stopped.After(hc.now) {
+	stopped := firstIdle(times, since, sc.now)
+	sc.recheckAt(since, stopped)
+	if !stopped.IsZero() && !stopped.After(sc.now) {
 		return deadlineClock{stopped: stopped}
 	}
 	return deadlineClock{runs: runs}
@@ -60,18 +60,18 @@ func (w *wave) measureDeadline(hc *hoursCache) deadlineClock {
 // workTime describes when work on a cluster is allowed: while its calendars are open and it is not frozen, until end if that
 // is set. isNew means that the cluster has not started, so NoNewClusters Freezes also apply.
 type workTime struct {
-	hours *hours
-	isNew bool
-	end   time.Time
+	schedule *schedule
+	isNew    bool
+	end      time.Time
 }
 
 // workTime returns when work on a cluster is allowed, and whether it is allowed now. That requires a reachable and writable
 // management cluster, open calendars, no Freeze and no pause.
-func (hc *hoursCache) workTime(c *Cluster) (t workTime, now bool) {
-	h, m := hc.of(c), hc.fleet.Members[c.Member]
+func (sc *scheduleCache) workTime(c *Cluster) (t workTime, now bool) {
+	h, m := sc.of(c), sc.fleet.Members[c.Member]
 	h.recheckFreezes()
 	h.recheckAt(h.closes, h.next.Start)
-	t = workTime{hours: h, isNew: c.notStarted()}
+	t = workTime{schedule: h, isNew: c.notStarted()}
 	switch {
 	case c.Phase.Ended():
 		t.end = c.EndedAt
@@ -90,9 +90,9 @@ func (hc *hoursCache) workTime(c *Cluster) (t workTime, now bool) {
 
 // allowed returns the past and future periods in which calendars and Freezes allow work.
 func (t workTime) allowed() window.Set {
-	set := t.hours.calendar.Except(t.hours.noMachines...)
+	set := t.schedule.calendar.Except(t.schedule.noMachines...)
 	if t.isNew {
-		set = set.Except(t.hours.noStarts...)
+		set = set.Except(t.schedule.noStarts...)
 	}
 	return set
 }
@@ -125,19 +125,19 @@ func firstIdle(times []workTime, from, now time.Time) time.Time {
 }
 
 // overdue reports whether the deadline of the wave has passed. The wave must be the current one.
-func (w *wave) overdue(hc *hoursCache) bool {
+func (w *wave) overdue(sc *scheduleCache) bool {
 	if w.Deadline <= 0 || w.isCatchUp || w.final()+w.deferred == w.clusters {
 		return false
 	}
-	if clock := w.deadlineClock(hc); !clock.stopped.IsZero() {
+	if clock := w.deadlineClock(sc); !clock.stopped.IsZero() {
 		return w.DeadlineClock.At(clock.stopped) >= w.Deadline
 	}
-	hc.recheckAt(w.deadlinePasses())
-	return w.DeadlineClock.At(hc.now) >= w.Deadline
+	sc.recheckAt(w.deadlineExpiry())
+	return w.DeadlineClock.At(sc.now) >= w.Deadline
 }
 
-// deadlinePasses returns when the deadline expires if its clock keeps running, or zero if the clock is stopped.
-func (w *wave) deadlinePasses() time.Time {
+// deadlineExpiry returns when the deadline expires if its clock keeps running, or zero if the clock is stopped.
+func (w *wave) deadlineExpiry() time.Time {
 	if w.DeadlineClock.Since.IsZero() {
 		return time.Time{}
 	}
@@ -145,9 +145,9 @@ func (w *wave) deadlinePasses() time.Time {
 }
 
 // canaryTimedOut halts the rollout if the canaries have missed their deadline (invariant "Canaries go first").
-func canaryTimedOut(s *snapshot) *state {
+func canaryTimedOut(s *rolloutSnapshot) *state {
 	w := s.wave()
-	if w == nil || !w.overdue(s.hours) || !w.Canary {
+	if w == nil || !w.overdue(s.schedules) || !w.Canary {
 		return nil
 	}
 	return s.halt(ReasonCanaryTimedOut, "canaries %s did not finish within %s of allowed time",
@@ -155,9 +155,9 @@ func canaryTimedOut(s *snapshot) *state {
 }
 
 // deadlineExceeded halts the rollout if a wave has missed its deadline, unless DeadlineContinue is set.
-func deadlineExceeded(s *snapshot) *state {
+func deadlineExceeded(s *rolloutSnapshot) *state {
 	w := s.wave()
-	if w == nil || !w.overdue(s.hours) || w.DeadlineContinue {
+	if w == nil || !w.overdue(s.schedules) || w.DeadlineContinue {
 		return nil
 	}
 	return s.halt(ReasonDeadlineExceeded, "wave %s did not finish within %s of allowed time: %d of %d clusters "+
@@ -166,10 +166,10 @@ func deadlineExceeded(s *snapshot) *state {
 
 func (c *Cluster) unfinished() bool { return !c.Phase.Ended() }
 
-// unproven returns a wait if an overdue wave with DeadlineContinue still blocks later waves because none of its clusters has
+// waitForFirstSuccess returns a wait if an overdue wave with DeadlineContinue still blocks later waves because none of its clusters has
 // succeeded (invariant "Fixed membership").
-func (w *wave) unproven(hc *hoursCache) *Waiting {
-	if !w.DeadlineContinue || w.Canary || w.proven > 0 || !w.overdue(hc) {
+func (w *wave) waitForFirstSuccess(sc *scheduleCache) *Waiting {
+	if !w.DeadlineContinue || w.Canary || w.verified > 0 || !w.overdue(sc) {
 		return nil
 	}
 	return wait(ReasonNoSuccessYet, "wave %s did not finish within %s of allowed time, and none of its clusters has succeeded: the "+

@@ -15,13 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// due gives a wave a deadline.
-func due(i int, after time.Duration) func(*policy.Fleet) {
+// waveDeadline gives a wave a deadline.
+func waveDeadline(i int, after time.Duration) func(*policy.Fleet) {
 	return inWave(i, func(w *policy.Wave) { w.Deadline = after })
 }
 
-// goesOn lets a rollout continue after the deadline of a wave.
-func goesOn(i int) func(*policy.Fleet) {
+// continueAfterDeadline lets a rollout continue after the deadline of a wave.
+func continueAfterDeadline(i int) func(*policy.Fleet) {
 	return inWave(i, func(w *policy.Wave) { w.DeadlineContinue = true })
 }
 
@@ -42,7 +42,7 @@ func nights(t *testing.T, hours int) func(*policy.Fleet) {
 	}
 }
 
-func answers(yes bool) func(*policy.Fleet) {
+func reachable(yes bool) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		f.Members["a"] = policy.Member{Ready: yes, Upgrade: true, Since: noon.Add(40 * time.Minute)}
 	}
@@ -50,7 +50,7 @@ func answers(yes bool) func(*policy.Fleet) {
 
 func TestCanaryTimeoutHaltsTheRollout(t *testing.T) {
 	t.Run("a canary exceeds 30m although the next wave may take 4h", func(t *testing.T) {
-		s := newHub(t, build(fleet(1, 6), catchUp, due(0, 30*time.Minute), due(1, 4*time.Hour)))
+		s := newHub(t, build(fleet(1, 6), catchUp, waveDeadline(0, 30*time.Minute), waveDeadline(1, 4*time.Hour)))
 		s.writes("c0=Run")
 		s.at(0, is(0, "Run Progressing"))
 		if s.last.Waves[0].DeadlineRuns != true || !s.last.Waves[0].DeadlineAt.IsZero() {
@@ -68,18 +68,18 @@ func TestCanaryTimeoutHaltsTheRollout(t *testing.T) {
 				t.Errorf("%q does not say %q", s.last.Message, words)
 			}
 		}
-		if diff := cmp.Diff(map[string]bool{"c0": true}, s.began); diff != "" {
+		if diff := cmp.Diff(map[string]bool{"c0": true}, s.started); diff != "" {
 			t.Errorf("what began (-want +got):\n%s", diff)
 		}
 		s.at(100*time.Hour, is(0, "Hold Succeeded settled v1.33.9")).wants("Halted", "CanaryTimedOut", "CanaryTimedOut")
 	})
 	t.Run("DeadlineContinue does not apply to canaries", func(t *testing.T) {
-		s := newHub(t, build(fleet(1, 1), catchUp, due(0, 30*time.Minute), goesOn(0)))
+		s := newHub(t, build(fleet(1, 1), catchUp, waveDeadline(0, 30*time.Minute), continueAfterDeadline(0)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(time.Hour).wants("Halted", "CanaryTimedOut", "CanaryTimedOut")
 	})
 	t.Run("a canary failure takes precedence", func(t *testing.T) {
-		s := newHub(t, build(fleet(1, 1), catchUp, due(0, 30*time.Minute)))
+		s := newHub(t, build(fleet(1, 1), catchUp, waveDeadline(0, 30*time.Minute)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(time.Hour, is(0, "Run Failed")).wants("Halted", "CanaryFailed", "CanaryFailed")
 	})
@@ -87,7 +87,7 @@ func TestCanaryTimeoutHaltsTheRollout(t *testing.T) {
 
 func TestEachWaveHasItsOwnDeadline(t *testing.T) {
 	t.Run("after a wave that timed out the next has its full hour", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), due(2, time.Hour),
+		s := newHub(t, build(fleet(0, 2, 1), catchUp, waveDeadline(1, time.Hour), continueAfterDeadline(1), waveDeadline(2, time.Hour),
 			func(f *policy.Fleet) { f.HasCanaries = false }))
 		s.writes("c0=Run")
 		s.at(0, is(0, "Run Progressing"))
@@ -106,7 +106,7 @@ func TestEachWaveHasItsOwnDeadline(t *testing.T) {
 		s.at(2*time.Hour).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
 	})
 	t.Run("the deadline counts from the first start in the wave", func(t *testing.T) {
-		s := newHub(t, build(fleet(1, 1), catchUp, due(1, time.Hour)))
+		s := newHub(t, build(fleet(1, 1), catchUp, waveDeadline(1, time.Hour)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(5*time.Hour, succeeds(0, 300)).writes("c1=Run")
 		s.at(5*time.Hour, is(1, "Run Progressing"))
@@ -114,7 +114,7 @@ func TestEachWaveHasItsOwnDeadline(t *testing.T) {
 		s.at(6*time.Hour).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
 	})
 	t.Run("90m are ninety minutes", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 1), catchUp, due(1, 90*time.Minute)))
+		s := newHub(t, build(fleet(0, 1), catchUp, waveDeadline(1, 90*time.Minute)))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(90*time.Minute-1).wants("Progressing", "Progressing", "")
 		s.at(90*time.Minute).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
@@ -122,15 +122,15 @@ func TestEachWaveHasItsOwnDeadline(t *testing.T) {
 }
 
 func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
-	atWork := func(edits ...func(*policy.Fleet)) policy.Fleet {
-		return build(build(fleet(0, 2), catchUp, due(1, time.Hour), is(0, "Run Progressing")), edits...)
+	inProgress := func(edits ...func(*policy.Fleet)) policy.Fleet {
+		return build(build(fleet(0, 2), catchUp, waveDeadline(1, time.Hour), is(0, "Run Progressing")), edits...)
 	}
 	for name, tc := range map[string]struct {
-		stop, goOn func(*policy.Fleet)
+		stop, resume func(*policy.Fleet)
 	}{
-		"while it is unreachable": {answers(false), answers(true)},
+		"while it is unreachable": {reachable(false), reachable(true)},
 		"while it may only be read": {
-			func(f *policy.Fleet) { f.Members["a"] = policy.Member{Ready: true} }, answers(true),
+			func(f *policy.Fleet) { f.Members["a"] = policy.Member{Ready: true} }, reachable(true),
 		},
 		"while the policy is paused": {
 			func(f *policy.Fleet) { f.Paused = true }, func(f *policy.Fleet) { f.Paused = false },
@@ -151,7 +151,7 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 		},
 	} {
 		t.Run(name+" the clock stops", func(t *testing.T) {
-			s := newHub(t, atWork())
+			s := newHub(t, inProgress())
 			s.at(40*time.Minute, tc.stop)
 			if s.last.Waves[1].DeadlineRuns || !s.last.Waves[1].DeadlineAt.IsZero() {
 				t.Errorf("counts: %+v", s.last.Waves[1])
@@ -159,7 +159,7 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 			if s.at(20 * time.Hour); s.last.Phase == policy.PhaseHalted {
 				t.Errorf("halted: %s", s.last)
 			}
-			s.at(21*time.Hour, tc.goOn)
+			s.at(21*time.Hour, tc.resume)
 			if s.at(21*time.Hour + 20*time.Minute - 1); s.last.Phase != policy.PhaseProgressing {
 				t.Errorf("early: %s", s.last)
 			}
@@ -167,14 +167,14 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 		})
 	}
 	t.Run("while one of them may be worked on it runs", func(t *testing.T) {
-		s := newHub(t, atWork(func(f *policy.Fleet) {
+		s := newHub(t, inProgress(func(f *policy.Fleet) {
 			f.Members["b"] = policy.Member{Since: noon}
 			f.Clusters[0].Member = "b"
 		}))
 		s.at(time.Hour).wants("Halted", "DeadlineExceeded", "DeadlineExceeded")
 	})
 	t.Run("the clock stops if a NoNewClusters Freeze blocks all remaining clusters", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 2), catchUp, due(1, time.Hour), succeeds(0, 0), func(f *policy.Fleet) {
+		s := newHub(t, build(fleet(0, 2), catchUp, waveDeadline(1, time.Hour), succeeds(0, 0), func(f *policy.Fleet) {
 			f.Freezes = []policy.Freeze{{Name: "quarter's end", All: true, NewClustersOnly: true, Until: noon.Add(time.Hour)}}
 			f.HasCanaries = false
 		}))
@@ -185,7 +185,7 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 			t.Error("does not count")
 		}
 	})
-	looksAgain := func(t *testing.T, s *hub, works bool, after time.Duration) {
+	checkRecheck := func(t *testing.T, s *hub, works bool, after time.Duration) {
 		t.Helper()
 		if want := noon.Add(after); s.last.Waves[1].DeadlineRuns != works || !s.last.Recheck.Equal(want) {
 			t.Errorf("works: %v, looks again at %s, want %v and %s", s.last.Waves[1].DeadlineRuns, s.last.Recheck, works, want)
@@ -199,26 +199,26 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 		}
 	}
 	t.Run("window boundaries cause a recheck even if the cluster waits for a slot", func(t *testing.T) {
-		f := build(fleet(0, 3), catchUp, nights(t, 4), due(1, 9*time.Hour), is(0, "Run Progressing"), lost(0, 1))
+		f := build(fleet(0, 3), catchUp, nights(t, 4), waveDeadline(1, 9*time.Hour), is(0, "Run Progressing"), lost(0, 1))
 		s := newHub(t, f)
-		looksAgain(t, s, false, 10*time.Hour)
-		looksAgain(t, s.at(11*time.Hour), true, 14*time.Hour)
+		checkRecheck(t, s, false, 10*time.Hour)
+		checkRecheck(t, s.at(11*time.Hour), true, 14*time.Hour)
 	})
 	t.Run("Freeze boundaries cause a recheck", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 3), catchUp, due(1, 9*time.Hour), is(0, "Run Progressing"), lost(0, 1), func(f *policy.Fleet) {
+		s := newHub(t, build(fleet(0, 3), catchUp, waveDeadline(1, 9*time.Hour), is(0, "Run Progressing"), lost(0, 1), func(f *policy.Fleet) {
 			f.Freezes = []policy.Freeze{{
 				Name: "c2", NewClustersOnly: true, From: noon.Add(time.Hour), Until: noon.Add(2 * time.Hour),
 				Clusters: map[string]bool{"c2": true},
 			}}
 		}))
-		looksAgain(t, s, true, time.Hour)
-		looksAgain(t, s.at(time.Hour), false, 2*time.Hour)
+		checkRecheck(t, s, true, time.Hour)
+		checkRecheck(t, s.at(time.Hour), false, 2*time.Hour)
 		if s.at(2 * time.Hour); !s.last.Waves[1].DeadlineRuns {
 			t.Error("does not count after the freeze")
 		}
 	})
 	t.Run("hub downtime counts until the window closed", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 1), catchUp, due(1, 5*time.Hour), nights(t, 4)))
+		s := newHub(t, build(fleet(0, 1), catchUp, waveDeadline(1, 5*time.Hour), nights(t, 4)))
 		s.at(10 * time.Hour)
 		s.at(10*time.Hour, is(0, "Run Progressing"))
 		s.at(20*time.Hour).wants("Progressing", "Progressing", "")
@@ -227,22 +227,22 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 		}
 	})
 	t.Run("hub downtime counts until the last management cluster became unreachable", func(t *testing.T) {
-		f := build(fleet(0, 3), catchUp, overMembers(3), maxUnknown(3), due(1, 3*time.Hour), is(0, "Run Progressing"),
+		f := build(fleet(0, 3), catchUp, overMembers(3), maxUnknown(3), waveDeadline(1, 3*time.Hour), is(0, "Run Progressing"),
 			is(1, "Run Progressing"), is(2, "Run Progressing"))
 		s := newHub(t, f)
-		s.at(10*time.Hour, silent(60, "a"), silent(120, "b"), silent(90, "c"))
+		s.at(10*time.Hour, unreachableSince(60, "a"), unreachableSince(120, "b"), unreachableSince(90, "c"))
 		if got := s.fleet.Waves[1].DeadlineClock; got != (policy.Clock{Elapsed: 2 * time.Hour}) || s.last.Phase == policy.PhaseHalted {
 			t.Errorf("counts %+v: %s", got, s.last)
 		}
 	})
 	t.Run("a wave that has ended in time and is cleaned up later is not late", func(t *testing.T) {
-		s := newHub(t, build(fleet(0, 1), catchUp, due(1, time.Hour), is(0, "Run Succeeded v1.33.9"), func(f *policy.Fleet) {
+		s := newHub(t, build(fleet(0, 1), catchUp, waveDeadline(1, time.Hour), is(0, "Run Succeeded v1.33.9"), func(f *policy.Fleet) {
 			f.HasCanaries, f.Waves[1].DeadlineClock = false, policy.Clock{Elapsed: time.Hour}
 		}))
 		s.wants("Progressing", "Progressing", "")
 	})
 	t.Run("three hours of work take two nights of two hours", func(t *testing.T) {
-		f := build(fleet(0, 1), catchUp, due(1, 3*time.Hour), nights(t, 2))
+		f := build(fleet(0, 1), catchUp, waveDeadline(1, 3*time.Hour), nights(t, 2))
 		s := newHub(t, f)
 		if s.wants("Progressing", "Progressing", "WindowClosed"); s.last.Waves[1].DeadlineRuns {
 			t.Error("counts before the first start")
@@ -263,7 +263,7 @@ func TestWaveDeadlineCountsOnlyWhileWorkIsAllowed(t *testing.T) {
 }
 
 func TestOverdueWaveClosesOnlyAfterASuccess(t *testing.T) {
-	s := newHub(t, build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), is(0, "Run Progressing"),
+	s := newHub(t, build(fleet(0, 2, 1), catchUp, waveDeadline(1, time.Hour), continueAfterDeadline(1), is(0, "Run Progressing"),
 		func(f *policy.Fleet) { f.HasCanaries = false }))
 	s.at(time.Hour)
 	s.at(2*time.Hour).wants("Progressing", "NoSuccessYet", "MaxConcurrency")
@@ -285,7 +285,7 @@ func TestOverdueWaveClosesOnlyAfterASuccess(t *testing.T) {
 // deferred would report only a deferral.
 func TestOverdueWaveWithoutSuccessExplainsItsWait(t *testing.T) {
 	wave := func(first, second string) policy.Fleet {
-		return build(fleet(0, 2, 1), catchUp, due(1, time.Hour), goesOn(1), concurrency(2), is(0, first), is(1, second),
+		return build(fleet(0, 2, 1), catchUp, waveDeadline(1, time.Hour), continueAfterDeadline(1), concurrency(2), is(0, first), is(1, second),
 			func(f *policy.Fleet) {
 				f.HasCanaries, f.Waves[1].DeadlineClock = false, policy.Clock{Elapsed: time.Hour}
 			})
@@ -339,7 +339,7 @@ func TestDeadlineExcludesFreezesDuringHubDowntime(t *testing.T) {
 		"one of zero length has no effect":                    {policy.Freeze{Created: after(30), Until: after(30)}, 300},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newHub(t, build(fleet(0, 1), catchUp, due(1, 9*time.Hour), is(0, "Run Progressing"),
+			s := newHub(t, build(fleet(0, 1), catchUp, waveDeadline(1, 9*time.Hour), is(0, "Run Progressing"),
 				func(f *policy.Fleet) { f.HasCanaries = false }))
 			f := tc.freeze
 			f.Name, f.All = "brake", f.Clusters == nil
@@ -352,7 +352,7 @@ func TestDeadlineExcludesFreezesDuringHubDowntime(t *testing.T) {
 }
 
 func TestNoNewClustersFreezeStopsDeadlineIfOnlyPendingClustersRemain(t *testing.T) {
-	s := newHub(t, build(fleet(0, 2), catchUp, due(1, 9*time.Hour), succeeds(0, 0), func(f *policy.Fleet) {
+	s := newHub(t, build(fleet(0, 2), catchUp, waveDeadline(1, 9*time.Hour), succeeds(0, 0), func(f *policy.Fleet) {
 		f.HasCanaries, f.OtherActive = false, 1
 	}))
 	s.at(5*time.Hour, func(f *policy.Fleet) {
@@ -365,10 +365,10 @@ func TestNoNewClustersFreezeStopsDeadlineIfOnlyPendingClustersRemain(t *testing.
 
 // obstacles prevent work on a cluster, minute by minute.
 type obstacles struct {
-	hour     int // The daily one-hour window opens at this minute of the day.
-	silent   bool
-	frozen   bool // A Freeze covers only this cluster.
-	finished bool
+	opensAt     int // The daily one-hour window opens at this minute of the day.
+	unreachable bool
+	frozen      bool // A Freeze covers only this cluster.
+	finished    bool
 }
 
 // This test generates windows, Freezes, outages and pauses, and independently counts the minutes in which work was allowed
@@ -389,19 +389,19 @@ func TestDeadlineMatchesIndependentCountOfAllowedTime(t *testing.T) {
 		f := build(fleet(0, 3), catchUp, concurrency(3), spread)
 		f.HasCanaries, f.Calendars = false, calendars
 		f.Waves[1].Deadline = time.Duration(due) * time.Minute
-		yards := make([]obstacles, 3)
-		for i := range yards {
+		perCluster := make([]obstacles, 3)
+		for i := range perCluster {
 			key := rapid.SampledFrom([]string{"12", "13", "14"}).Draw(t, "calendar")
 			f.Clusters[i].Calendars = []string{key}
 			f.Clusters[i].Intent, f.Clusters[i].Phase = policy.Run, policy.Progressing
-			yards[i].hour = map[string]int{"12": 12 * 60, "13": 13 * 60, "14": 13*60 + 30}[key]
+			perCluster[i].opensAt = map[string]int{"12": 12 * 60, "13": 13 * 60, "14": 13*60 + 30}[key]
 		}
-		w := &world{fleet: f, now: noon, began: map[string]bool{}}
+		w := &simulation{fleet: f, now: noon, started: map[string]bool{}}
 		var last policy.Decision
 		worked := 0
 		for minute := range 180 {
 			w.now = noon.Add(time.Duration(minute) * time.Minute)
-			changed := w.drawObstacles(t, yards)
+			changed := w.drawObstacles(t, perCluster)
 			w.decideIfDue(changed || minute == 0, &last)
 			if halted := w.fleet.Stopped == policy.PhaseHalted; halted != (worked >= due) {
 				t.Fatalf("minute %d: worked %d of %d minutes, halted: %v", minute, worked, due, halted)
@@ -409,7 +409,7 @@ func TestDeadlineMatchesIndependentCountOfAllowedTime(t *testing.T) {
 			if worked >= due {
 				return
 			}
-			if !w.fleet.Paused && anyOpen(yards, 12*60+minute) {
+			if !w.fleet.Paused && anyOpen(perCluster, 12*60+minute) {
 				worked++
 			}
 		}
@@ -428,7 +428,7 @@ func spread(f *policy.Fleet) {
 }
 
 // drawObstacles generates the obstacles of each cluster for this minute. At least one cluster stays unfinished.
-func (w *world) drawObstacles(t *rapid.T, yards []obstacles) (changed bool) {
+func (w *simulation) drawObstacles(t *rapid.T, perCluster []obstacles) (changed bool) {
 	flips := func(name string) bool {
 		flip := rapid.IntRange(0, 19).Draw(t, name) == 0
 		changed = changed || flip
@@ -437,11 +437,11 @@ func (w *world) drawObstacles(t *rapid.T, yards []obstacles) (changed bool) {
 	if flips("paused") {
 		w.fleet.Paused = !w.fleet.Paused
 	}
-	for i := range yards {
-		y, c := &yards[i], &w.fleet.Clusters[i]
+	for i := range perCluster {
+		y, c := &perCluster[i], &w.fleet.Clusters[i]
 		if flips("silent") {
-			y.silent = !y.silent
-			w.fleet.Members[c.Member] = policy.Member{Ready: !y.silent, Upgrade: true, Since: w.now}
+			y.unreachable = !y.unreachable
+			w.fleet.Members[c.Member] = policy.Member{Ready: !y.unreachable, Upgrade: true, Since: w.now}
 		}
 		if flips("frozen") {
 			y.frozen = !y.frozen
@@ -453,15 +453,15 @@ func (w *world) drawObstacles(t *rapid.T, yards []obstacles) (changed bool) {
 		}
 	}
 	if changed {
-		w.freeze(yards)
+		w.freeze(perCluster)
 	}
 	return changed
 }
 
-func (w *world) freeze(yards []obstacles) {
+func (w *simulation) freeze(perCluster []obstacles) {
 	before := w.fleet.Freezes
 	w.fleet.Freezes = nil
-	for i, y := range yards {
+	for i, y := range perCluster {
 		if id := w.fleet.Clusters[i].ID; y.frozen {
 			from := w.now
 			for _, f := range before {
@@ -474,9 +474,9 @@ func (w *world) freeze(yards []obstacles) {
 	}
 }
 
-func anyOpen(yards []obstacles, minute int) bool {
-	for _, y := range yards {
-		if !y.silent && !y.frozen && !y.finished && minute >= y.hour && minute < y.hour+60 {
+func anyOpen(perCluster []obstacles, minute int) bool {
+	for _, y := range perCluster {
+		if !y.unreachable && !y.frozen && !y.finished && minute >= y.opensAt && minute < y.opensAt+60 {
 			return true
 		}
 	}

@@ -8,65 +8,65 @@ import "time"
 // Decide computes the phase of a rollout, the intents to write and the reasons why other clusters wait. For the same Fleet,
 // the result is the same at any time before Recheck. Calling it again after the intents are written starts no cluster twice.
 func Decide(f Fleet, now time.Time) Decision {
-	s := newSnapshot(f, now)
-	is := s.state()
-	d := Decision{Phase: is.phase, Reason: is.reason, Message: is.message, Proven: s.proven, Waves: s.waveStates(is.phase)}
+	s := newRolloutSnapshot(f, now)
+	status := s.state()
+	d := Decision{Phase: status.phase, Reason: status.reason, Message: status.message, Proven: s.verified, Waves: s.waveStates(status.phase)}
 	if s.current < len(f.Waves) {
 		d.Current = f.Waves[s.current].Name
 	}
-	d.Message += s.finalChecksText(is.phase)
+	d.Message += s.finalChecksText(status.phase)
 	d.AwaitsHealthOf = s.awaitedHealth()
-	is = s.forClusters(is)
+	status = s.effectiveState(status)
 	starts, waits := map[int]bool{}, map[int]*Waiting{}
-	s.startEarly(is, starts, waits)
-	begins := is.phase == PhaseProgressing || is.phase == PhaseCatchingUp
+	s.startOutsideWave(status, starts, waits)
+	begins := status.phase == PhaseProgressing || status.phase == PhaseCatchingUp
 	if begins {
 		d.Waiting = s.start(starts, waits)
-		d.Begins = s.waveBegins(starts)
+		d.Begins = s.waveStarts(starts)
 	}
-	d.Intents, d.Held = s.intents(is, starts, waits)
-	if !is.phase.final() {
+	d.Intents, d.Held = s.intents(status, starts, waits)
+	if !status.phase.final() {
 		clusters := s.clusterWaits(waits, begins)
 		switch {
 		case !begins:
-			d.Waiting = s.stoppedWait(is)
+			d.Waiting = s.stoppedWait(status)
 		case d.Waiting == nil && len(starts) == 0:
 			d.Waiting = s.stuck(clusters)
 		}
 		d.MoreClusterWaits = max(0, len(clusters)-MaxClusterWaits)
 		d.ClusterWaits = clusters[:len(clusters)-d.MoreClusterWaits]
-		d.Held = append(d.Held, s.ownWaits(waits)...)
+		d.Held = append(d.Held, s.pendingClusterWaits(waits)...)
 	}
-	if is.phase.continues() {
+	if status.phase.continues() {
 		d.Waves[s.current].Waiting = d.Waiting
 	}
 	if d.Current != "" && (d.Phase.continues() || d.Phase == PhasePaused) {
 		d.Missed = s.missed()
 	}
-	checking := s.requestChecks(is.phase)
-	d.Ended = is.phase.final() && s.slots.taken == s.slots.silent && !checking
+	checking := s.requestChecks(status.phase)
+	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking
 	d.CheckRuns = s.runs
 	d.Recheck = s.recheck
 	return d
 }
 
 // stoppedWait is the wait of a rollout that starts no cluster. A halt requires action, unless a retry may end it.
-func (s *snapshot) stoppedWait(is state) *Waiting {
-	if hold := s.CatalogHold; hold != nil && is.reason == ReasonRetrying {
+func (s *rolloutSnapshot) stoppedWait(status state) *Waiting {
+	if hold := s.CatalogHold; hold != nil && status.reason == ReasonRetrying {
 		return wait(hold.Reason, "%s", hold.Message)
 	}
-	w := wait(is.reason, "%s", is.message)
-	w.NeedsPerson = w.NeedsPerson || is.phase == PhaseHalted && (is.reason != ReasonRetrying || s.retryBlocked())
+	w := wait(status.reason, "%s", status.message)
+	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked())
 	return w
 }
 
 // intents returns the changed intents and the held clusters. If a calendar or Freeze holds a started cluster, the reason is
 // added to waits under the cluster's index.
-func (s *snapshot) intents(is state, starts map[int]bool, waits map[int]*Waiting) (changes []IntentChange,
+func (s *rolloutSnapshot) intents(status state, starts map[int]bool, waits map[int]*Waiting) (changes []IntentChange,
 	held []ClusterWait,
 ) {
 	for i := range s.Clusters {
-		if why := s.intentOf(is, i, starts[i], &changes, &held); why != nil {
+		if why := s.intentOf(status, i, starts[i], &changes, &held); why != nil {
 			waits[i] = why
 		}
 	}
@@ -75,38 +75,38 @@ func (s *snapshot) intents(is state, starts map[int]bool, waits map[int]*Waiting
 
 // intentOf appends the cluster's intent to changes if it differs, and the cluster to held if it is held. It returns a wait
 // if a calendar or Freeze causes the hold.
-func (s *snapshot) intentOf(is state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
+func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
 	c := &s.Clusters[i]
 	if !starts && !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw) {
 		return nil
 	}
-	want, until, why := s.hours.next(is, c, starts)
+	want, until, why := s.schedules.nextIntent(status, c, starts)
 	if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
 		*changes = append(*changes, IntentChange{c.ID, want, until})
 	}
 	if want == Hold && !c.Phase.Ended() {
-		*held = append(*held, ClusterWait{c.ID, c.Path, is.heldBecause(why)})
+		*held = append(*held, ClusterWait{c.ID, c.Path, status.holdReason(why)})
 	}
 	return why
 }
 
-// heldBecause returns why a cluster is held: the wait for its schedule if there is one, and otherwise the state of the
+// holdReason returns why a cluster is held: the wait for its schedule if there is one, and otherwise the state of the
 // rollout.
-func (is state) heldBecause(hours *Waiting) Waiting {
-	if hours != nil {
-		return *hours
+func (status state) holdReason(scheduleWait *Waiting) Waiting {
+	if scheduleWait != nil {
+		return *scheduleWait
 	}
-	return *wait(is.reason, "the rollout is %s, so no further machine starts", is.phase)
+	return *wait(status.reason, "the rollout is %s, so no further machine starts", status.phase)
 }
 
-// next returns the intent of a starting or started cluster, the start deadline for its machines, and the reason if it is
+// nextIntent returns the intent of a starting or started cluster, the start deadline for its machines, and the reason if it is
 // held.
-func (hc *hoursCache) next(is state, c *Cluster, begins bool) (want Intent, until time.Time, why *Waiting) {
-	stopped := is.phase == PhaseCancelled || is.phase == PhaseSuperseded
-	continues := is.phase.continues() || is.reason == ReasonRetrying && c.Retries > 0
+func (sc *scheduleCache) nextIntent(status state, c *Cluster, begins bool) (want Intent, until time.Time, why *Waiting) {
+	stopped := status.phase == PhaseCancelled || status.phase == PhaseSuperseded
+	continues := status.phase.continues() || status.reason == ReasonRetrying && c.Retries > 0
 	switch {
 	case begins:
-		return hc.run(c)
+		return sc.runOrHold(c)
 	case c.toSkip(), c.Phase == Failed, stopped && !c.Phase.Ended():
 		return Withdraw, time.Time{}, nil
 	case c.Phase == Deferred, c.blocked(): // No upgrade was requested.
@@ -114,21 +114,21 @@ func (hc *hoursCache) next(is state, c *Cluster, begins bool) (want Intent, unti
 	case c.Phase.Ended():
 		return c.intent(), c.NotAfter, nil
 	case continues:
-		return hc.run(c)
+		return sc.runOrHold(c)
 	default:
 		return Hold, c.NotAfter, nil
 	}
 }
 
-// run lets a cluster continue while its schedule allows it (invariant "Stop between machines"). Otherwise the cluster is
+// runOrHold lets a cluster continue while its schedule allows it (invariant "Stop between machines"). Otherwise the cluster is
 // held and keeps its slot, with two exceptions: a pending cluster returns to Wait and releases its slot, and a cluster that
 // is being verified keeps its intent.
-func (hc *hoursCache) run(c *Cluster) (want Intent, until time.Time, why *Waiting) {
+func (sc *scheduleCache) runOrHold(c *Cluster) (want Intent, until time.Time, why *Waiting) {
 	if c.Phase == Verifying && c.intent() == Run {
 		return Run, c.NotAfter, nil
 	}
-	h := hc.of(c)
-	why, until = h.mayBegin(nextPiece(c.Work))
+	h := sc.of(c)
+	why, until = h.mayStart(nextUnit(c.Work))
 	switch {
 	case c.pending() && (why != nil || h.noStart != nil):
 		return Wait, time.Time{}, nil

@@ -27,49 +27,49 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 	if c.Phase != Deferred && (!c.pending() || c.intent() != Wait) {
 		return nil
 	}
-	s := newSnapshot(f, now)
-	is := s.forClusters(s.state())
-	all := []Condition{{"its rollout is in progress", is.stops()}}
+	s := newRolloutSnapshot(f, now)
+	status := s.effectiveState(s.state())
+	all := []Condition{{"its rollout is in progress", status.phaseWait()}}
 	if s.wave() == nil {
 		return all
 	}
-	hasTurn, early := s.places.wave[i] == s.current, s.isEarly(is, c)
+	inCurrentWave, early := s.assignment.wave[i] == s.current, s.bypassesWave(status, c)
 	switch {
 	case early:
-		all = s.earlyConditions(c)
-	case hasTurn:
-		all = append(all, s.turn(i, is)...)
+		all = s.outsideWaveConditions(c)
+	case inCurrentWave:
+		all = append(all, s.currentWaveConditions(i, status)...)
 	default:
-		all = append(all, s.laterTurn(i)...)
+		all = append(all, s.laterWaveConditions(i)...)
 	}
 	for _, check := range s.startChecks() {
-		if hasTurn || early || check.keeps != wholeWave { // Wave-wide checks apply only to the current wave.
+		if inCurrentWave || early || check.scope != wholeWave { // Wave-wide checks apply only to the current wave.
 			all = append(all, Condition{check.name, check.wait(c)})
 		}
 	}
-	if hasTurn && !early {
-		is.sort(all[2:])
+	if inCurrentWave && !early {
+		status.sortApprovalsFirst(all[2:])
 	}
 	return all
 }
 
-// sort moves missing approvals to the front, because Decide reports them before any other reason.
-func (is state) sort(conditions []Condition) {
-	if is.phase == PhaseAwaitingApproval {
-		slices.SortStableFunc(conditions, func(a, b Condition) int { return a.order(is.reason) - b.order(is.reason) })
+// sortApprovalsFirst moves missing approvals to the front, because Decide reports them before any other reason.
+func (status state) sortApprovalsFirst(conditions []Condition) {
+	if status.phase == PhaseAwaitingApproval {
+		slices.SortStableFunc(conditions, func(a, b Condition) int { return a.order(status.reason) - b.order(status.reason) })
 	}
 }
 
-const turnOfWave = "earlier waves are complete"
+const earlierWavesCondition = "earlier waves are complete"
 
-// turn returns the conditions that all clusters of the current wave share. If they are met, it also assigns slots to the
+// currentWaveConditions returns the conditions that all clusters of the current wave share. If they are met, it also assigns slots to the
 // clusters that would start before cluster i.
-func (s *snapshot) turn(i int, is state) []Condition {
-	all := []Condition{{Name: turnOfWave}}
+func (s *rolloutSnapshot) currentWaveConditions(i int, status state) []Condition {
+	all := []Condition{{Name: earlierWavesCondition}}
 	for _, check := range s.waveChecks() {
 		all = append(all, Condition{check.name, check.wait()})
 	}
-	if is.stops() != nil || s.waveWaits() != nil {
+	if status.phaseWait() != nil || s.waveWaits() != nil {
 		return all
 	}
 	checks := s.startChecks()
@@ -81,7 +81,7 @@ func (s *snapshot) turn(i int, is state) []Condition {
 			continue
 		}
 		if why, _ := firstWait(checks, c); why == nil {
-			s.slots.begin(c)
+			s.slots.start(c)
 		}
 	}
 	return all
@@ -95,21 +95,21 @@ func (c Condition) order(reason string) int {
 	return 1
 }
 
-// laterTurn returns the wave conditions of a cluster that is not in the current wave.
-func (s *snapshot) laterTurn(i int) []Condition {
-	wave := s.places.wave[i]
+// laterWaveConditions returns the wave conditions of a cluster that is not in the current wave.
+func (s *rolloutSnapshot) laterWaveConditions(i int) []Condition {
+	wave := s.assignment.wave[i]
 	if wave < 0 {
-		return []Condition{{turnOfWave, s.incomplete}}
+		return []Condition{{earlierWavesCondition, s.incomplete}}
 	}
-	return []Condition{{turnOfWave, s.wave().waitForWave()}}
+	return []Condition{{earlierWavesCondition, s.wave().waitForWave()}}
 }
 
-// stops returns why no cluster starts in this phase, or nil if clusters may start.
-func (is state) stops() *Waiting {
-	if is.phase.continues() {
+// phaseWait returns why no cluster starts in this phase, or nil if clusters may start.
+func (status state) phaseWait() *Waiting {
+	if status.phase.continues() {
 		return nil
 	}
-	why := wait(is.reason, "%s", is.message)
-	why.NeedsPerson = why.NeedsPerson || is.phase == PhaseHalted
+	why := wait(status.reason, "%s", status.message)
+	why.NeedsPerson = why.NeedsPerson || status.phase == PhaseHalted
 	return why
 }

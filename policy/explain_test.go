@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// firstNo returns the reason of the first unmet condition, or "" if all are met.
-func firstNo(conditions []policy.Condition) string {
+// firstUnmetReason returns the reason of the first unmet condition, or "" if all are met.
+func firstUnmetReason(conditions []policy.Condition) string {
 	for _, c := range conditions {
 		if c.Waiting != nil {
 			return c.Waiting.Reason
@@ -118,7 +118,7 @@ func TestExplainAgreesWithDecide(t *testing.T) {
 	})
 }
 
-func checkExplained(t *rapid.T, w *world, d policy.Decision, c policy.Cluster) {
+func checkExplained(t *rapid.T, w *simulation, d policy.Decision, c policy.Cluster) {
 	conditions := policy.Explain(w.fleet, c.ID, w.now)
 	begins := slices.ContainsFunc(d.Intents, func(change policy.IntentChange) bool {
 		return change.ID == c.ID && change.Intent == policy.Run && cmp.Or(c.Intent, policy.Wait) == policy.Wait
@@ -129,7 +129,7 @@ func checkExplained(t *rapid.T, w *world, d policy.Decision, c policy.Cluster) {
 		}
 		return
 	}
-	no := firstNo(conditions)
+	no := firstUnmetReason(conditions)
 	if begins != (no == "") {
 		t.Fatalf("%s begins: %t, but the first condition that is not met is %q: %s", c.ID, begins, no, d)
 	}
@@ -148,11 +148,11 @@ func checkExplained(t *rapid.T, w *world, d policy.Decision, c policy.Cluster) {
 	}
 	// If a wave is full, Decide reports only that. If its clusters wait for several reasons, the message counts them.
 	full := []string{policy.ReasonMaxConcurrency, policy.ReasonBudgetReserved}
-	says := []*policy.Waiting{d.Waiting}
+	waits := []*policy.Waiting{d.Waiting}
 	for _, wave := range d.Waves {
-		says = append(says, wave.Waiting)
+		waits = append(waits, wave.Waiting)
 	}
-	if !slices.ContainsFunc(says, func(why *policy.Waiting) bool {
+	if !slices.ContainsFunc(waits, func(why *policy.Waiting) bool {
 		return why != nil && (why.Reason == no || slices.Contains(full, why.Reason) || strings.Contains(why.Message, no))
 	}) {
 		t.Fatalf("%s waits for %s, and the decision says something else: %s", c.ID, no, d)

@@ -13,8 +13,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// frozen is the combined effect of all Freezes on a cluster (invariant "Every stop counts").
-type frozen struct {
+// freezeEffects is the combined effect of all Freezes on a cluster (invariant "Every stop counts").
+type freezeEffects struct {
 	// freezes are the active and future Freezes. stops is the subset that also stops clusters in progress, sorted by start time.
 	freezes, stops []Freeze
 	// noStart is set while a cluster may not start, and noMachine while a cluster in progress may not continue.
@@ -26,12 +26,12 @@ type frozen struct {
 
 func (f *Freeze) covers(id string) bool { return f.All || f.Clusters[id] }
 
-func (f *Freeze) inForce(at time.Time) bool {
+func (f *Freeze) activeAt(at time.Time) bool {
 	return !at.Before(f.From) && (f.Until.IsZero() || at.Before(f.Until))
 }
 
-// frozenBy combines the Freezes that cover a cluster. It also returns the periods to exclude from the cluster's calendars.
-func frozenBy(freezes []Freeze, id string, now time.Time) (fr frozen, taken []window.Span) {
+// combineFreezes combines the Freezes that cover a cluster. It also returns the periods to exclude from the cluster's calendars.
+func combineFreezes(freezes []Freeze, id string, now time.Time) (fr freezeEffects, taken []window.Span) {
 	for _, f := range freezes {
 		// The hub stores times in whole seconds. Round down so that the Freeze does not become shorter.
 		f.From = f.From.Truncate(time.Second)
@@ -57,7 +57,7 @@ func frozenBy(freezes []Freeze, id string, now time.Time) (fr frozen, taken []wi
 }
 
 // addSpan records the period of a Freeze, excluding any time before its creation.
-func (fr *frozen) addSpan(f Freeze) {
+func (fr *freezeEffects) addSpan(f Freeze) {
 	span := window.Span{Start: Later(f.From, f.Created), End: f.Until}
 	switch {
 	case span.Start.IsZero(), !span.End.IsZero() && !span.Start.Before(span.End):
@@ -84,7 +84,7 @@ func frozenWaiting(freezes []Freeze, now time.Time) *Waiting {
 		why.NeedsPerson, why.Freeze = true, last.Name
 		return why
 	}
-	why := wait(ReasonFrozen, "frozen by %s until %s", last.name(), stamp(until))
+	why := wait(ReasonFrozen, "frozen by %s until %s", last.name(), formatTime(until))
 	why.Until, why.Freeze = until, last.Name
 	return why
 }
@@ -94,7 +94,7 @@ func endsLast(freezes []Freeze, at time.Time) *Freeze {
 	var last *Freeze
 	for i := range freezes {
 		f := &freezes[i]
-		if f.inForce(at) && (last == nil || !last.Until.IsZero() && (f.Until.IsZero() || f.Until.After(last.Until))) {
+		if f.activeAt(at) && (last == nil || !last.Until.IsZero() && (f.Until.IsZero() || f.Until.After(last.Until))) {
 			last = f
 		}
 	}
@@ -113,40 +113,40 @@ func (f *Freeze) name() string {
 }
 
 // allFrozen returns a wait if an active Freeze covers all clusters.
-func (hc *hoursCache) allFrozen() *Waiting {
+func (sc *scheduleCache) allFrozen() *Waiting {
 	var all []Freeze
-	for _, f := range hc.fleet.Freezes {
+	for _, f := range sc.fleet.Freezes {
 		if f.All {
 			all = append(all, f)
-			hc.recheckAt(f.From, f.Until)
+			sc.recheckAt(f.From, f.Until)
 		}
 	}
-	return frozenWaiting(all, hc.now)
+	return frozenWaiting(all, sc.now)
 }
 
 // frozen returns a wait if an active Freeze prevents the cluster from starting.
-func (hc *hoursCache) frozen(c *Cluster) *Waiting {
-	if len(hc.fleet.Freezes) == 0 {
+func (sc *scheduleCache) frozen(c *Cluster) *Waiting {
+	if len(sc.fleet.Freezes) == 0 {
 		return nil
 	}
-	h := hc.of(c)
+	h := sc.of(c)
 	h.recheckFreezes()
 	return h.noStart
 }
 
-// frozenAlone reports whether an active Freeze covers this cluster without covering the whole rollout.
-func (hc *hoursCache) frozenAlone(id string) bool {
+// frozenIndividually reports whether an active Freeze covers this cluster without covering the whole rollout.
+func (sc *scheduleCache) frozenIndividually(id string) bool {
 	found := false
-	for i := range hc.fleet.Freezes {
-		if f := &hc.fleet.Freezes[i]; !f.All && f.Clusters[id] {
-			hc.recheckAt(f.From, f.Until)
-			found = found || f.inForce(hc.now)
+	for i := range sc.fleet.Freezes {
+		if f := &sc.fleet.Freezes[i]; !f.All && f.Clusters[id] {
+			sc.recheckAt(f.From, f.Until)
+			found = found || f.activeAt(sc.now)
 		}
 	}
 	return found
 }
 
-func (h *hours) recheckFreezes() {
+func (h *schedule) recheckFreezes() {
 	for i := range h.freezes {
 		h.recheckAt(h.freezes[i].From, h.freezes[i].Until)
 	}
@@ -155,26 +155,26 @@ func (h *hours) recheckFreezes() {
 // unfinishedBeforeFreeze returns a wait if the cluster would not finish before the next Freeze, and would stay partially
 // upgraded during it (invariant "Stop between machines"). This is reported as early as possible, even while machines cannot
 // start for another reason.
-func (hc *hoursCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
-	h := hc.of(c)
+func (sc *scheduleCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
+	h := sc.of(c)
 	freeze := h.stopAfter(h.now)
-	if freeze == nil || h.problem != nil || machines(c.Work) == 0 || h.finishes(c.Work, h.now, freeze.From) {
+	if freeze == nil || h.problem != nil || remainingMachines(c.Work) == 0 || h.finishes(c.Work, h.now, freeze.From) {
 		return nil
 	}
-	next := nextPiece(c.Work)
-	if why, _ := h.mayBegin(next); why != nil && why.NeedsPerson {
-		if _, _, fits := h.calendar.Fits(freeze.From, roomFor(next.takes)); !fits {
+	next := nextUnit(c.Work)
+	if why, _ := h.mayStart(next); why != nil && why.NeedsPerson {
+		if _, _, fits := h.calendar.Fits(freeze.From, requiredWindow(next.takes)); !fits {
 			return nil // No machine could start even without the Freeze.
 		}
 	}
-	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(machines(c.Work), "machine"), freeze.name(), stamp(freeze.From))
-	why.Until = h.beginsAfter(c.Work, freeze.Until)
+	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(remainingMachines(c.Work), "machine"), freeze.name(), formatTime(freeze.From))
+	why.Until = h.earliestStart(c.Work, freeze.Until)
 	why.NeedsPerson = why.Until.IsZero()
 	return why
 }
 
 // stopAfter returns the first Freeze after the given time that also stops clusters in progress, or nil.
-func (fr *frozen) stopAfter(at time.Time) *Freeze {
+func (fr *freezeEffects) stopAfter(at time.Time) *Freeze {
 	for i := range fr.stops {
 		if fr.stops[i].From.After(at) {
 			return &fr.stops[i]
@@ -184,23 +184,23 @@ func (fr *frozen) stopAfter(at time.Time) *Freeze {
 }
 
 // endlessFreeze returns a message suffix that names the first Freeze without an end, if any.
-func (fr *frozen) endlessFreeze() string {
+func (fr *freezeEffects) endlessFreeze() string {
 	for i := range fr.stops {
 		if f := &fr.stops[i]; f.Until.IsZero() {
-			return fmt.Sprintf(", because %s applies from %s until further notice", f.name(), stamp(f.From))
+			return fmt.Sprintf(", because %s applies from %s until further notice", f.name(), formatTime(f.From))
 		}
 	}
 	return ""
 }
 
-// maxTries bounds the search for a start time. Each iteration advances past a window or a Freeze.
-const maxTries = 200
+// maxSearchSteps bounds the search for a start time. Each iteration advances past a window or a Freeze.
+const maxSearchSteps = 200
 
-// beginsAfter returns the first time at or after from at which a cluster may start, would finish before the next Freeze, and
+// earliestStart returns the first time at or after from at which a cluster may start, would finish before the next Freeze, and
 // satisfies WorkersWithin. It returns zero if there is no such time or from is zero.
-func (h *hours) beginsAfter(work []Work, from time.Time) time.Time {
-	for range maxTries {
-		at, fits := h.firstFit(from, nextPiece(work).takes)
+func (h *schedule) earliestStart(work []Work, from time.Time) time.Time {
+	for range maxSearchSteps {
+		at, fits := h.firstFit(from, nextUnit(work).takes)
 		if from.IsZero() || !fits {
 			break
 		}
@@ -221,8 +221,8 @@ func (h *hours) beginsAfter(work []Work, from time.Time) time.Time {
 	return time.Time{}
 }
 
-// untilBegins extends a wait if a Freeze or WorkersWithin would prevent the cluster from starting when the wait expires.
-func (h *hours) untilBegins(why Waiting, work []Work) *Waiting {
+// extendToEarliestStart extends a wait if a Freeze or WorkersWithin would prevent the cluster from starting when the wait expires.
+func (h *schedule) extendToEarliestStart(why Waiting, work []Work) *Waiting {
 	freeze, from := endsLast(h.freezes, why.Until), h.workersFollow(work, why.Until)
 	switch {
 	case freeze != nil:
@@ -233,16 +233,16 @@ func (h *hours) untilBegins(why Waiting, work []Work) *Waiting {
 	default:
 		why.Message += "; " + workersTooLate(work)
 	}
-	why.Until = h.beginsAfter(work, from)
+	why.Until = h.earliestStart(work, from)
 	why.NeedsPerson = why.Until.IsZero()
 	return &why
 }
 
 // finishes reports whether all machines would finish within the given period.
-func (h *hours) finishes(work []Work, start, by time.Time) bool {
+func (h *schedule) finishes(work []Work, start, by time.Time) bool {
 	at := start
 	for _, w := range work {
-		packing, ok := h.set.Pack(at, upToSecond(w.Each), w.rounds())
+		packing, ok := h.set.Pack(at, roundUpToSecond(w.Each), w.rounds())
 		if !ok {
 			return false
 		}
@@ -253,9 +253,9 @@ func (h *hours) finishes(work []Work, start, by time.Time) bool {
 
 // recheckBeforeFreeze schedules a recheck for the time at which a cluster that may start now would no longer finish before
 // the next Freeze. It skips the search if an earlier recheck is already scheduled.
-func (h *hours) recheckBeforeFreeze(work []Work) {
+func (h *schedule) recheckBeforeFreeze(work []Work) {
 	freeze := h.stopAfter(h.now)
-	if freeze == nil || machines(work) == 0 {
+	if freeze == nil || remainingMachines(work) == 0 {
 		return
 	}
 	if by := freeze.From; h.recheck.IsZero() || !h.recheck.Before(by) || !h.finishes(work, h.recheck, by) {
@@ -264,7 +264,7 @@ func (h *hours) recheckBeforeFreeze(work []Work) {
 	}
 }
 
-func machines(work []Work) int {
+func remainingMachines(work []Work) int {
 	sum := 0
 	for _, w := range work {
 		sum += max(0, w.Machines)

@@ -98,18 +98,18 @@ func TestEachHeldClusterGetsAReason(t *testing.T) {
 	f := build(fleet(1, 3), sets(done, "Run Progressing", "Hold Holding"), concurrency(3), freezes(policy.Freeze{
 		Name: "own", Clusters: only("c1"), Until: utc("2026-12-02T00:00:00Z"),
 	}))
-	told := func() map[string]string {
+	reported := func() map[string]string {
 		reasons := map[string]string{}
 		for _, hold := range policy.Decide(f, noon).Held {
 			reasons[hold.ID] = hold.Waiting.Reason
 		}
 		return reasons
 	}
-	if diff := cmp.Diff(map[string]string{"c1": "Frozen"}, told()); diff != "" {
+	if diff := cmp.Diff(map[string]string{"c1": "Frozen"}, reported()); diff != "" {
 		t.Errorf("one is frozen, the other goes on (-want +got):\n%s", diff)
 	}
 	f.Paused = true
-	if diff := cmp.Diff(map[string]string{"c1": "Paused", "c2": "Paused"}, told()); diff != "" {
+	if diff := cmp.Diff(map[string]string{"c1": "Paused", "c2": "Paused"}, reported()); diff != "" {
 		t.Errorf("paused (-want +got):\n%s", diff)
 	}
 }

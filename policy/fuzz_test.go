@@ -32,7 +32,7 @@ func FuzzDecide(f *testing.F) {
 			t.Fatalf("recheck %s is not ahead", first.Recheck)
 		}
 		checkStable(t, fleet, noon)
-		w := &world{fleet: fleet, now: noon, began: map[string]bool{}}
+		w := &simulation{fleet: fleet, now: noon, started: map[string]bool{}}
 		before := cloneFleet(fleet)
 		w.write(first)
 		withinLimits(t, before, w.fleet)
@@ -70,10 +70,10 @@ func withinLimits(t *testing.T, before, after policy.Fleet) {
 	}
 }
 
-// bytesRead decodes small numbers from bytes, and returns zero once they are exhausted.
-type bytesRead []byte
+// byteReader decodes small numbers from bytes, and returns zero once they are exhausted.
+type byteReader []byte
 
-func (r *bytesRead) next(below int) int {
+func (r *byteReader) next(below int) int {
 	if len(*r) == 0 {
 		return 0
 	}
@@ -83,7 +83,7 @@ func (r *bytesRead) next(below int) int {
 }
 
 // when returns a time within two days of noon, or the zero time.
-func (r *bytesRead) when() time.Time {
+func (r *byteReader) when() time.Time {
 	steps := r.next(192)
 	if steps == 0 {
 		return time.Time{}
@@ -92,7 +92,7 @@ func (r *bytesRead) when() time.Time {
 }
 
 func fromBytes(data []byte) policy.Fleet {
-	r := (*bytesRead)(&data)
+	r := (*byteReader)(&data)
 	flags := r.next(256)
 	fleet := policy.Fleet{
 		Committed: flags&1 == 0, Paused: flags&2 > 0, Cancelled: flags&4 > 0, Superseded: flags&8 > 0,
@@ -108,7 +108,7 @@ func fromBytes(data []byte) policy.Fleet {
 		Unreachable: policy.Unreachable{Grace: time.Duration(r.next(5)) * time.Hour, MaxUnknown: r.next(4) - 1},
 		CatchUpFor:  time.Duration(r.next(3)) * 20 * time.Hour,
 	}
-	for _, c := range hoursDrawn {
+	for _, c := range sampleCalendars {
 		fleet.Calendars[c.Name] = c
 	}
 	if r.next(2) == 1 {
@@ -125,7 +125,7 @@ func fromBytes(data []byte) policy.Fleet {
 	return fleet
 }
 
-func (r *bytesRead) stops(fleet *policy.Fleet) {
+func (r *byteReader) stops(fleet *policy.Fleet) {
 	for range r.next(3) {
 		fleet.Freezes = append(fleet.Freezes, policy.Freeze{
 			Name: "x", From: r.when(), Until: r.when(), All: r.next(2) == 0, NewClustersOnly: r.next(2) == 0, Clusters: only("0", "2"),
@@ -139,7 +139,7 @@ func (r *bytesRead) stops(fleet *policy.Fleet) {
 	}
 }
 
-func (r *bytesRead) wave(i int) policy.Wave {
+func (r *byteReader) wave(i int) policy.Wave {
 	w := policy.Wave{
 		Name: fmt.Sprint(i), Canary: r.next(3) == 0, Planned: r.next(4), MaxConcurrency: r.next(4) - 1, MaxFailures: r.next(3) - 1,
 	}
@@ -157,7 +157,7 @@ func (r *bytesRead) wave(i int) policy.Wave {
 	return w
 }
 
-func (r *bytesRead) cluster(i int) policy.Cluster {
+func (r *byteReader) cluster(i int) policy.Cluster {
 	intents := []policy.Intent{"", policy.Wait, policy.Run, policy.Hold, policy.Withdraw, "odd"}
 	phases := []policy.ClusterPhase{
 		"", policy.Pending, policy.Progressing, policy.Verifying, policy.Holding, policy.Succeeded, policy.Failed,
@@ -172,8 +172,8 @@ func (r *bytesRead) cluster(i int) policy.Cluster {
 	}
 	c.Groups = []string{c.Member, []string{"", "ulm"}[r.next(2)]}
 	for range max(0, r.next(5)-2) {
-		k := r.next(len(hoursDrawn) + 1)
-		c.Calendars = append(c.Calendars, append(hoursDrawn, policy.Calendar{Name: "gone"})[k].Name)
+		k := r.next(len(sampleCalendars) + 1)
+		c.Calendars = append(c.Calendars, append(sampleCalendars, policy.Calendar{Name: "gone"})[k].Name)
 	}
 	for range r.next(3) {
 		c.Work = append(c.Work, policy.Work{

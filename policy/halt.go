@@ -13,7 +13,7 @@ import (
 )
 
 // halt returns a Halted state, and appends the number of clusters that have not started to its message.
-func (s *snapshot) halt(reason, format string, args ...any) *state {
+func (s *rolloutSnapshot) halt(reason, format string, args ...any) *state {
 	message := fmt.Sprintf(format, args...)
 	switch {
 	case s.notStarted == 1:
@@ -24,44 +24,44 @@ func (s *snapshot) halt(reason, format string, args ...any) *state {
 	return &state{PhaseHalted, reason, message}
 }
 
-// maxError limits how many characters of an external error a halt message quotes.
-const maxError = 400
+// maxErrorLength limits how many characters of an external error a halt message quotes.
+const maxErrorLength = 400
 
-// howItFailed returns the truncated message of a failed cluster.
-func (c *Cluster) howItFailed() string {
+// failureMessage returns the truncated message of a failed cluster.
+func (c *Cluster) failureMessage() string {
 	text := []rune(cmp.Or(c.Message, c.lastError()))
-	if len(text) > maxError {
-		return string(text[:maxError-1]) + "…"
+	if len(text) > maxErrorLength {
+		return string(text[:maxErrorLength-1]) + "…"
 	}
 	return string(text)
 }
 
-// canary reports whether the cluster was planned as a canary.
-func (f *Fleet) canary(c *Cluster) bool {
+// isCanary reports whether the cluster was planned as a canary.
+func (f *Fleet) isCanary(c *Cluster) bool {
 	return c.Wave >= 0 && c.Wave < len(f.Waves) && f.Waves[c.Wave].Canary
 }
 
-// canaryLost halts the rollout if a canary has failed, became ineligible or no longer exists
+// canaryUnsuccessful halts the rollout if a canary has failed, became ineligible or no longer exists
 // (invariant "Canaries go first").
-func canaryLost(s *snapshot) *state {
+func canaryUnsuccessful(s *rolloutSnapshot) *state {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !c.lost() || !s.canary(c) || s.forgiven(c) {
+		if !c.unsuccessful() || !s.isCanary(c) || s.endedBeforeResume(c) {
 			continue
 		}
 		if c.Phase == Removed {
 			return s.halt(ReasonCanaryRemoved, "canary %s no longer exists", c.Path)
 		}
 		if c.Phase == Ineligible {
-			return s.halt(ReasonCanaryFailed, "canary %s is no longer eligible: %s", c.Path, c.howItFailed())
+			return s.halt(ReasonCanaryFailed, "canary %s is no longer eligible: %s", c.Path, c.failureMessage())
 		}
-		return s.halt(ReasonCanaryFailed, "canary %s failed: %s", c.Path, c.howItFailed())
+		return s.halt(ReasonCanaryFailed, "canary %s failed: %s", c.Path, c.failureMessage())
 	}
 	return nil
 }
 
 // overBudget halts the rollout if the failures of a wave exceed maxFailures (invariant "Failure budget").
-func overBudget(s *snapshot) *state {
+func overBudget(s *rolloutSnapshot) *state {
 	for i := range s.waves {
 		w := &s.waves[i]
 		if !w.overBudget() {
@@ -70,7 +70,7 @@ func overBudget(s *snapshot) *state {
 		last := ""
 		failed := w.paths(func(c *Cluster) bool {
 			if c.Phase == Failed {
-				last = c.howItFailed()
+				last = c.failureMessage()
 			}
 			return c.Phase == Failed
 		})
@@ -82,12 +82,12 @@ func overBudget(s *snapshot) *state {
 
 // nothingProven halts the rollout if the current wave has ended without a success (invariant "Fixed membership"). A wave
 // with deferred clusters waits instead (see allDeferred).
-func nothingProven(s *snapshot) *state {
+func nothingProven(s *rolloutSnapshot) *state {
 	w := s.wave()
-	if w == nil || w.isCatchUp || !w.ended(s.hours) {
+	if w == nil || w.isCatchUp || !w.ended(s.schedules) {
 		return nil
 	}
-	if w.clusters == 0 || w.proven+w.deferred+w.pending > 0 {
+	if w.clusters == 0 || w.verified+w.deferred+w.pending > 0 {
 		return nil
 	}
 	if w.succeeded > 0 {
@@ -101,18 +101,18 @@ func nothingProven(s *snapshot) *state {
 
 // targetMoved halts the rollout if a cluster reached a version that no canary verified for its architecture, which means
 // that the channel has moved (invariant "Canaries go first").
-func targetMoved(s *snapshot) *state {
+func targetMoved(s *rolloutSnapshot) *state {
 	if !s.HasCanaries || !s.OnMovedHalt {
 		return nil
 	}
 	// Canaries without Machines report no architecture. The version of a replacement is exact without them.
-	compare := len(s.proven) > 0 || !s.Method.Traits().WritesVersion
+	compare := len(s.verified) > 0 || !s.Method.Traits().WritesVersion
 	// first holds the first successful canary of each architecture.
 	first := map[string]*Cluster{}
 	var architectures []string
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !s.proves(c) || s.forgiven(c) {
+		if !s.countsAsEvidence(c) || s.endedBeforeResume(c) {
 			continue
 		}
 		architectures = slices.AppendSeq(architectures[:0], maps.Keys(c.Versions))
@@ -120,12 +120,12 @@ func targetMoved(s *snapshot) *state {
 		for _, architecture := range architectures {
 			moved := ""
 			switch other := first[architecture]; {
-			case s.canary(c) && other == nil:
+			case s.isCanary(c) && other == nil:
 				first[architecture] = c
-			case s.canary(c):
-				moved = unlikeCanary(c, architecture, other)
+			case s.isCanary(c):
+				moved = canaryVersionMismatch(c, architecture, other)
 			case compare:
-				moved = unlikeProven(c, architecture, s.proven[architecture])
+				moved = verifiedVersionMismatch(c, architecture, s.verified[architecture])
 			}
 			if moved != "" {
 				return s.halt(ReasonTargetMoved, "%s", moved)
@@ -135,8 +135,8 @@ func targetMoved(s *snapshot) *state {
 	return nil
 }
 
-// unlikeCanary returns a message if two canaries reached different versions.
-func unlikeCanary(c *Cluster, architecture string, other *Cluster) string {
+// canaryVersionMismatch returns a message if two canaries reached different versions.
+func canaryVersionMismatch(c *Cluster, architecture string, other *Cluster) string {
 	if version.Same(other.Versions[architecture], c.Versions[architecture]) {
 		return ""
 	}
@@ -144,8 +144,8 @@ func unlikeCanary(c *Cluster, architecture string, other *Cluster) string {
 		other.Versions[architecture], c.Path, c.Versions[architecture])
 }
 
-// unlikeProven returns a message if a cluster reached a version that the canaries did not verify.
-func unlikeProven(c *Cluster, architecture, proven string) string {
+// verifiedVersionMismatch returns a message if a cluster reached a version that the canaries did not verify.
+func verifiedVersionMismatch(c *Cluster, architecture, proven string) string {
 	reached := c.Versions[architecture]
 	switch {
 	case proven == "":
@@ -156,14 +156,14 @@ func unlikeProven(c *Cluster, architecture, proven string) string {
 	return ""
 }
 
-// provenVersions returns the newest version that the canaries reached for each architecture, once their wave is complete.
+// verifiedVersions returns the newest version that the canaries reached for each architecture, once their wave is complete.
 // After a resume, it includes the versions that any cluster had reached by then. Stored versions are kept for architectures
 // without an upgraded canary.
-func (f *Fleet) provenVersions(current int) map[string]string {
+func (f *Fleet) verifiedVersions(current int) map[string]string {
 	proven, reached := maps.Clone(f.Proven), map[string]string{}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if !f.proves(c) || !f.forgiven(c) && (!f.canary(c) || c.Wave >= current) {
+		if !f.countsAsEvidence(c) || !f.endedBeforeResume(c) && (!f.isCanary(c) || c.Wave >= current) {
 			continue
 		}
 		for architecture, kubelet := range c.Versions {

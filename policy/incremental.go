@@ -14,7 +14,7 @@ import (
 // the common case of a simulation, in which clusters of the current wave progress, finish and free their slots, and uses the
 // same checks as Decide. Anything else ends it, and the caller then uses Decide.
 type Incremental struct {
-	s *snapshot
+	s *rolloutSnapshot
 	// inFlight records which clusters are counted in the slots, and changed lists those that must be recounted.
 	inFlight []bool
 	changed  []int
@@ -38,9 +38,9 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	if d.Phase != PhaseProgressing || f.ReserveBudget || slices.ContainsFunc(f.Clusters, func(c Cluster) bool { return len(c.Checks) > 0 }) {
 		return nil
 	}
-	s := newSnapshot(f, now)
+	s := newRolloutSnapshot(f, now)
 	w := s.wave()
-	if w == nil || w.Name != d.Current || w.Canary || w.isCatchUp || w.Deadline > 0 || w.proven == 0 || s.slots.silent > 0 || s.waveWaits() != nil {
+	if w == nil || w.Name != d.Current || w.Canary || w.isCatchUp || w.Deadline > 0 || w.verified == 0 || s.slots.unreachable > 0 || s.waveWaits() != nil {
 		return nil
 	}
 	s.recheckAt(d.Recheck)
@@ -86,7 +86,7 @@ func (n *Incremental) Next(now time.Time) (Increment, bool) {
 	if !s.recheck.IsZero() && !now.Before(s.recheck) {
 		return Increment{}, false
 	}
-	s.now, s.hours.found = now, nil
+	s.now, s.schedules.found = now, nil
 	step := Increment{Clusters: n.changed}
 	n.changed = nil
 	for _, i := range step.Clusters {
@@ -112,8 +112,8 @@ func (n *Incremental) Next(now time.Time) (Increment, bool) {
 func (n *Incremental) recount(i int) bool {
 	s, c := n.s, &n.s.Clusters[i]
 	progresses := c.pending() && !c.blocked() || c.Phase == Progressing || c.Phase == Holding || c.Phase == Verifying
-	verified := c.Phase == Succeeded && (!s.HasCanaries || !s.OnMovedHalt || maps.Equal(c.Versions, s.proven))
-	if !progresses && !verified || s.places.wave[i] != s.current || !s.Members[c.Member].Ready {
+	verified := c.Phase == Succeeded && (!s.HasCanaries || !s.OnMovedHalt || maps.Equal(c.Versions, s.verified))
+	if !progresses && !verified || s.assignment.wave[i] != s.current || !s.Members[c.Member].Ready {
 		return false
 	}
 	n.consider(i)
@@ -121,7 +121,7 @@ func (n *Incremental) recount(i int) bool {
 		return true
 	}
 	if n.inFlight[i] = !n.inFlight[i]; n.inFlight[i] {
-		s.slots.take(c, s.moment)
+		s.slots.take(c, s.decisionTime)
 		return true
 	}
 	s.slots.taken--
@@ -136,7 +136,7 @@ func (n *Incremental) recount(i int) bool {
 
 // consider makes a cluster a candidate if it waits for its start.
 func (n *Incremental) consider(i int) {
-	if n.s.places.wave[i] == n.s.current && n.s.Clusters[i].awaitsStart() {
+	if n.s.assignment.wave[i] == n.s.current && n.s.Clusters[i].awaitsStart() {
 		n.candidates[i/64] |= 1 << (i % 64)
 	}
 }
@@ -159,11 +159,11 @@ func (n *Incremental) start(step *Increment) (starts map[int]bool, ok bool) {
 			if !c.awaitsStart() {
 				continue
 			}
-			switch why, keeps := firstWait(checks, c); {
+			switch why, blocks := firstWait(checks, c); {
 			case why == nil:
 				starts[i], n.inFlight[i], step.Clusters = true, true, append(step.Clusters, i)
-				s.slots.begin(c)
-			case keeps == wholeWave:
+				s.slots.start(c)
+			case blocks == wholeWave:
 				return starts, true
 			case why.Reason == ReasonWorkersTooLate: // This wait may end before its Until.
 				return nil, false

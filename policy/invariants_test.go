@@ -17,7 +17,7 @@ import (
 // management clusters. It checks the invariants after every decision.
 func TestRolloutInvariantsHoldForRandomFleets(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := drawWorld(t)
+		w := drawSimulation(t)
 		for range rapid.IntRange(1, 60).Draw(t, "ticks") {
 			before := cloneFleet(w.fleet)
 			d := w.decide()
@@ -31,7 +31,7 @@ func TestRolloutInvariantsHoldForRandomFleets(t *testing.T) {
 }
 
 // check validates a decision against the preceding state.
-func (w *world) check(t *rapid.T, before policy.Fleet, d policy.Decision) {
+func (w *simulation) check(t *rapid.T, before policy.Fleet, d policy.Decision) {
 	t.Helper()
 	starts := 0
 	for _, change := range d.Intents {
@@ -46,7 +46,7 @@ func (w *world) check(t *rapid.T, before policy.Fleet, d policy.Decision) {
 		t.Fatalf("%s was sticky, now %s", before.Stopped, d)
 	}
 	if starts > 0 {
-		w.checkOutOfSight(t, before)
+		w.checkUnreachable(t, before)
 	}
 	for i := range before.Waves {
 		w.checkWave(t, before, d, i)
@@ -56,7 +56,7 @@ func (w *world) check(t *rapid.T, before policy.Fleet, d policy.Decision) {
 	}
 }
 
-func (w *world) checkStart(t *rapid.T, before policy.Fleet, c policy.Cluster) {
+func (w *simulation) checkStart(t *rapid.T, before policy.Fleet, c policy.Cluster) {
 	t.Helper()
 	in := w.countsIn(c)
 	wave := before.Waves[in]
@@ -84,12 +84,12 @@ func (w *world) checkStart(t *rapid.T, before policy.Fleet, c policy.Cluster) {
 	}
 }
 
-// checkOutOfSight checks that no cluster starts while too many are unreachable (invariant "Isolated outages").
-func (w *world) checkOutOfSight(t *rapid.T, before policy.Fleet) {
+// checkUnreachable checks that no cluster starts while too many are unreachable (invariant "Isolated outages").
+func (w *simulation) checkUnreachable(t *rapid.T, before policy.Fleet) {
 	t.Helper()
 	lost, silent := 0, []time.Time{}
 	for _, c := range before.Clusters {
-		if (c.Intent != policy.Wait || c.ReleasingSlot) && !c.Settled && w.outOfSight(c.Member) {
+		if (c.Intent != policy.Wait || c.ReleasingSlot) && !c.Settled && w.unreachableBeyondGrace(c.Member) {
 			lost++
 		}
 	}
@@ -111,7 +111,7 @@ func (w *world) checkOutOfSight(t *rapid.T, before policy.Fleet) {
 
 // checkWave checks the failures of a wave (invariant "Failure budget"), and that it closes only when it is complete
 // (invariant "Fixed membership").
-func (w *world) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i int) {
+func (w *simulation) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i int) {
 	t.Helper()
 	wave := before.Waves[i]
 	failed, succeeded, unfinished, canaries, deferred := 0, 0, 0, 0, 0
@@ -155,7 +155,7 @@ func (w *world) checkWave(t *rapid.T, before policy.Fleet, d policy.Decision, i 
 
 func TestUnobstructedRolloutsSucceed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := drawWorld(t)
+		w := drawSimulation(t)
 		w.fleet.OtherActive = 0
 		w.fleet.Proven = map[string]string{"amd64": "v1.33.9"} // This is the version of canaries that need no upgrade.
 		for i := range w.fleet.Waves {

@@ -15,32 +15,32 @@ type slots struct {
 	fleet *Fleet
 	// wave is the current wave, or nil if all are complete.
 	wave *wave
-	// untried means that no upgrade has succeeded yet, because the canaries were already at the target or earlier clusters were
+	// firstRunsAlone means that no upgrade has succeeded yet, because the canaries were already at the target or earlier clusters were
 	// skipped. The first cluster then runs alone in their place.
-	untried bool
+	firstRunsAlone bool
 	// taken counts this rollout's clusters in progress. unreachable counts those whose management cluster has been unreachable
 	// for longer than the grace period.
-	taken, silent int
-	byMember      map[string]int
+	taken, unreachable int
+	byMember           map[string]int
 	// byGroup has the counts for each of Fleet.Limits.
 	byGroup []map[string]int
-	// begun counts the clusters that start with this decision.
-	begun int
+	// starting counts the clusters that start with this decision.
+	starting int
 }
 
 // take counts a cluster that is already in progress.
-func (s *slots) take(c *Cluster, m *moment) {
+func (s *slots) take(c *Cluster, m *decisionTime) {
 	s.taken++
 	s.byMember[c.Member]++
 	s.takeGroups(c)
-	if s.fleet.Members[c.Member].silentForLong(s.fleet.Unreachable.Grace, m) {
-		s.silent++
+	if s.fleet.Members[c.Member].unreachableBeyondGrace(s.fleet.Unreachable.Grace, m) {
+		s.unreachable++
 	}
 }
 
-// begin counts a cluster that starts with this decision.
-func (s *slots) begin(c *Cluster) {
-	s.begun++
+// start counts a cluster that starts with this decision.
+func (s *slots) start(c *Cluster) {
+	s.starting++
 	s.taken++
 	s.byMember[c.Member] = s.inMember(c.Member) + 1
 	s.takeGroups(c)
@@ -79,8 +79,8 @@ func (s *slots) group(c *Cluster, limit int) string {
 // (invariant "Isolated outages").
 func (s *slots) waveFull(*Cluster) *Waiting {
 	w := s.wave
-	most, taken := max(1, w.MaxConcurrency), s.taken-s.silent+s.fleet.OtherActive
-	if taken > 0 && (s.untried || w.FirstAlone && w.proven == 0) {
+	most, taken := max(1, w.MaxConcurrency), s.taken-s.unreachable+s.fleet.OtherActive
+	if taken > 0 && (s.firstRunsAlone || w.FirstAlone && w.verified == 0) {
 		return wait(ReasonMaxConcurrency, "wave %s continues when its first cluster has been upgraded", w.Name)
 	}
 	if !w.Canary {
@@ -102,7 +102,7 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 // budgetReserved returns a wait if the failure budget is reserved and could not cover the wave's clusters in progress plus
 // one more. One cluster may always start if none is in progress (invariant "Failure budget").
 func (s *slots) budgetReserved(*Cluster) *Waiting {
-	w, atRisk := s.wave, s.wave.atRisk+s.begun
+	w, atRisk := s.wave, s.wave.atRisk+s.starting
 	if !s.fleet.ReserveBudget || atRisk == 0 || w.failed-w.failedBefore+atRisk+1 <= w.MaxFailures {
 		return nil
 	}

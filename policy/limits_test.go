@@ -120,7 +120,7 @@ func TestReservedFailureBudgetCannotBeExceeded(t *testing.T) {
 
 func TestConcurrencyLimitHoldsWithDelayedStatus(t *testing.T) {
 	for seed := range uint64(200) {
-		dice := rand.New(rand.NewPCG(seed, 50))
+		random := rand.New(rand.NewPCG(seed, 50))
 		f := build(fleet(1, 10), sets(done), concurrency(2))
 		for turn := range 200 {
 			d := policy.Decide(f, noon)
@@ -141,7 +141,7 @@ func TestConcurrencyLimitHoldsWithDelayedStatus(t *testing.T) {
 					continue
 				}
 				inFlight++
-				switch dice.IntN(4) {
+				switch random.IntN(4) {
 				case 0:
 					c.Phase = policy.Progressing
 				case 1:
@@ -160,7 +160,7 @@ func TestConcurrencyLimitHoldsWithDelayedStatus(t *testing.T) {
 
 func TestConcurrencyLimitHoldsWithWriteConflicts(t *testing.T) {
 	for seed := range uint64(500) {
-		dice := rand.New(rand.NewPCG(seed, 51))
+		random := rand.New(rand.NewPCG(seed, 51))
 		f := build(fleet(1, 2), sets(done))
 		writes := 0
 		for turn := 0; policy.Decide(f, noon).Phase != policy.PhaseSucceeded; turn++ {
@@ -174,7 +174,7 @@ func TestConcurrencyLimitHoldsWithWriteConflicts(t *testing.T) {
 			for i := 1; i <= 2; i++ {
 				if c := &f.Clusters[i]; c.Intent == policy.Run && !c.Settled {
 					inFlight++
-					if dice.IntN(3) == 0 {
+					if random.IntN(3) == 0 {
 						set(&f, i, done)
 					}
 				}

@@ -14,8 +14,8 @@ const Notice = 15 * time.Minute
 // NextWave returns the name and start time of the wave that will start within Notice, assuming no event after decision d. If
 // there is none, again is when to call NextWave again, or zero to wait for the next event.
 func NextWave(f Fleet, d Decision, now time.Time) (name string, at, again time.Time) {
-	begun := func(w Wave) bool { return w.Name == d.Current && !w.StartedAt.IsZero() }
-	if d.Begins || slices.ContainsFunc(f.Waves, begun) {
+	started := func(w Wave) bool { return w.Name == d.Current && !w.StartedAt.IsZero() }
+	if d.Begins || slices.ContainsFunc(f.Waves, started) {
 		return "", at, again
 	}
 	for next := d.Recheck; !next.IsZero(); next = d.Recheck {
@@ -29,12 +29,12 @@ func NextWave(f Fleet, d Decision, now time.Time) (name string, at, again time.T
 	return "", at, again
 }
 
-// waveBegins reports whether starts contains the first cluster of the current wave. Clusters that UpgradeNow starts do not
+// waveStarts reports whether starts contains the first cluster of the current wave. Clusters that UpgradeNow starts do not
 // count.
-func (s *snapshot) waveBegins(starts map[int]bool) bool {
+func (s *rolloutSnapshot) waveStarts(starts map[int]bool) bool {
 	for i := range starts {
-		if s.places.wave[i] == s.current && s.Clusters[i].Urgent == nil {
-			return !s.wave().begun()
+		if s.assignment.wave[i] == s.current && s.Clusters[i].Urgent == nil {
+			return !s.wave().started()
 		}
 	}
 	return false

@@ -87,8 +87,8 @@ func TestNextWaveAnnouncesEveryScheduledWave(t *testing.T) {
 			now = again
 			wave, at, again = policy.NextWave(w.fleet, policy.Decide(w.fleet, now), now)
 		}
-		if told := policy.Later(w.now, begins.Add(-policy.Notice)); wave != d.Current || !at.Equal(begins) || !now.Equal(told) {
-			t.Fatalf("at %s it says that wave %q begins at %s; it is %s at %s, to be told at %s", now, wave, at, d.Current, begins, told)
+		if reported := policy.Later(w.now, begins.Add(-policy.Notice)); wave != d.Current || !at.Equal(begins) || !now.Equal(reported) {
+			t.Fatalf("at %s it says that wave %q begins at %s; it is %s at %s, to be told at %s", now, wave, at, d.Current, begins, reported)
 		}
 	})
 }

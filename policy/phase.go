@@ -16,19 +16,19 @@ type state struct {
 }
 
 // state determines the phase of the rollout. The first rule that applies wins.
-func (s *snapshot) state() state {
-	for _, rule := range []func(*snapshot) *state{
-		stopped,          // not planned yet, canceled, superseded or already halted
-		versionBlocked,   // by the catalog
-		canaryLost,       // invariant "Canaries go first"
-		canaryTimedOut,   // invariant "Canaries go first"
-		overBudget,       // invariant "Failure budget"
-		soakCheckFailed,  // invariant "Continuous soak"
-		targetMoved,      // invariant "Canaries go first"
-		deadlineExceeded, // invariant "Every level has a deadline"
-		nothingProven,    // invariant "Fixed membership"
-		finished,         // every wave is complete
-		paused,           // by the policy, its catalog or an unknown field (invariant "No implicit widening")
+func (s *rolloutSnapshot) state() state {
+	for _, rule := range []func(*rolloutSnapshot) *state{
+		stopped,            // not planned yet, canceled, superseded or already halted
+		versionBlocked,     // by the catalog
+		canaryUnsuccessful, // invariant "Canaries go first"
+		canaryTimedOut,     // invariant "Canaries go first"
+		overBudget,         // invariant "Failure budget"
+		soakCheckFailed,    // invariant "Continuous soak"
+		targetMoved,        // invariant "Canaries go first"
+		deadlineExceeded,   // invariant "Every level has a deadline"
+		nothingProven,      // invariant "Fixed membership"
+		finished,           // every wave is complete
+		paused,             // by the policy, its catalog or an unknown field (invariant "No implicit widening")
 	} {
 		if found := rule(s); found != nil {
 			return *found
@@ -37,19 +37,19 @@ func (s *snapshot) state() state {
 	return s.progress()
 }
 
-func stopped(s *snapshot) *state {
-	through := s.Committed && s.Stopped == "" && s.current == len(s.waves)
-	back := func(why string) string {
+func stopped(s *rolloutSnapshot) *state {
+	allWavesComplete := s.Committed && s.Stopped == "" && s.current == len(s.waves)
+	withdrawalMessage := func(why string) string {
 		return fmt.Sprintf("%s: withdrawing %s in progress, %d not started", why, text.Count(s.slots.taken, "cluster"),
 			s.notStarted)
 	}
 	switch {
 	case s.Stopped == PhaseCancelled, s.Stopped == PhaseSuperseded:
 		return &state{s.Stopped, s.StoppedReason, s.StoppedMessage}
-	case s.Cancelled && !through:
-		return &state{PhaseCancelled, ReasonCancelled, back("cancelled")}
-	case s.Superseded && !through:
-		return &state{PhaseSuperseded, ReasonSuperseded, back("the policy has a newer target")}
+	case s.Cancelled && !allWavesComplete:
+		return &state{PhaseCancelled, ReasonCancelled, withdrawalMessage("cancelled")}
+	case s.Superseded && !allWavesComplete:
+		return &state{PhaseSuperseded, ReasonSuperseded, withdrawalMessage("the policy has a newer target")}
 	case !s.Committed && s.PlanReason != "":
 		return &state{PhasePlanning, s.PlanReason, s.PlanMessage}
 	case !s.Committed:
@@ -60,7 +60,7 @@ func stopped(s *snapshot) *state {
 	return nil
 }
 
-func (s *snapshot) stillHalted() *state {
+func (s *rolloutSnapshot) stillHalted() *state {
 	switch {
 	case s.Blocked != "" && s.StoppedReason != ReasonVersionBlocked:
 		return versionBlocked(s)
@@ -70,14 +70,14 @@ func (s *snapshot) stillHalted() *state {
 	return &state{PhaseHalted, s.StoppedReason, s.StoppedMessage}
 }
 
-func versionBlocked(s *snapshot) *state {
+func versionBlocked(s *rolloutSnapshot) *state {
 	if s.Blocked == "" {
 		return nil
 	}
 	return s.halt(ReasonVersionBlocked, "%s", s.Blocked)
 }
 
-func finished(s *snapshot) *state {
+func finished(s *rolloutSnapshot) *state {
 	if s.current < len(s.waves) {
 		return nil
 	}
@@ -89,11 +89,11 @@ func finished(s *snapshot) *state {
 		sum.failed += w.failed
 		sum.skipped += w.skipped + w.gone
 		sum.failedBefore += w.failedBefore
-		sum.overtaken += w.overtaken
+		sum.newerThanTarget += w.newerThanTarget
 	}
 	message := fmt.Sprintf("%d of %d clusters succeeded", sum.succeeded, sum.clusters) + s.skippedText()
 	switch left := sum.clusters - sum.final(); {
-	case sum.clusters == sum.overtaken:
+	case sum.clusters == sum.newerThanTarget:
 		return &state{PhaseSucceeded, ReasonNothingToDo, "no cluster needed this target" + s.skippedText()}
 	case left > 0:
 		return &state{
@@ -116,11 +116,11 @@ func finished(s *snapshot) *state {
 }
 
 // skippedText returns a message suffix that lists the clusters that were skipped or are newer than the target, if any.
-func (s *snapshot) skippedText() string {
+func (s *rolloutSnapshot) skippedText() string {
 	return s.listed(Skipped, "skipped") + s.listed(Ineligible, "already newer than the target")
 }
 
-func (s *snapshot) listed(phase ClusterPhase, label string) string {
+func (s *rolloutSnapshot) listed(phase ClusterPhase, label string) string {
 	var paths []string
 	for i := range s.Clusters {
 		if s.Clusters[i].Phase == phase {
@@ -133,7 +133,7 @@ func (s *snapshot) listed(phase ClusterPhase, label string) string {
 	return fmt.Sprintf(", %d %s (%s)", len(paths), label, JoinNames(paths))
 }
 
-func paused(s *snapshot) *state {
+func paused(s *rolloutSnapshot) *state {
 	switch {
 	case s.UnknownField != "":
 		return &state{PhasePaused, ReasonUnknownField, s.UnknownField}
@@ -150,16 +150,16 @@ func paused(s *snapshot) *state {
 }
 
 // progress returns the state of a rollout to which no other phase rule applies.
-func (s *snapshot) progress() state {
+func (s *rolloutSnapshot) progress() state {
 	w := s.wave()
 	if why := s.soaking(); why != nil {
 		return state{PhaseProgressing, why.Reason, why.Message}
 	}
 	// Missing approvals block only pending clusters. Clusters in progress continue.
-	if _, why := s.approvals(w.Wave, s.moment); why != nil && w.pending > 0 {
+	if _, why := s.approvals(w.Wave, s.decisionTime); why != nil && w.pending > 0 {
 		return state{PhaseAwaitingApproval, why.Reason, why.Message}
 	}
-	if why := w.unproven(s.hours); why != nil {
+	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return state{PhaseProgressing, why.Reason, why.Message}
 	}
 	if w.isCatchUp {

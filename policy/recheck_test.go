@@ -37,7 +37,7 @@ func TestDecisionIsStableUntilRecheckDespiteClockSkew(t *testing.T) {
 }
 
 // checkUntil checks that every expiry is in the future, and not before Recheck.
-func (w *world) checkUntil(t *rapid.T, d policy.Decision) {
+func (w *simulation) checkUntil(t *rapid.T, d policy.Decision) {
 	t.Helper()
 	if !d.Recheck.IsZero() && !d.Recheck.After(w.now) {
 		t.Fatalf("looks again at %s, which is not after %s", d.Recheck, w.now)
@@ -57,7 +57,7 @@ func (w *world) checkUntil(t *rapid.T, d policy.Decision) {
 }
 
 // drawClocks generates stored times near now for waves, clusters, Freezes and management clusters.
-func (w *world) drawClocks(t *rapid.T) {
+func (w *simulation) drawClocks(t *rapid.T) {
 	about := func(label string) time.Time {
 		return w.now.Add(time.Duration(rapid.IntRange(-2*24*60, 2*24*60).Draw(t, label)) * time.Minute)
 	}
@@ -98,7 +98,7 @@ func (w *world) drawClocks(t *rapid.T) {
 	}
 }
 
-func (w *world) drawClockOf(t *rapid.T, c *policy.Cluster, about func(string) time.Time) {
+func (w *simulation) drawClockOf(t *rapid.T, c *policy.Cluster, about func(string) time.Time) {
 	if rapid.IntRange(0, 3).Draw(t, "health moves") == 0 {
 		c.Health = rapid.SampledFrom([]policy.Health{policy.Healthy, policy.Unhealthy, policy.HealthUnknown}).Draw(t, "health")
 		c.HealthSince = about("healthSince")
@@ -115,7 +115,7 @@ func (w *world) drawClockOf(t *rapid.T, c *policy.Cluster, about func(string) ti
 // Without a Recheck, the decision must never change.
 func TestDecisionIsStableUntilRecheck(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := drawWorld(t)
+		w := drawSimulation(t)
 		for range rapid.IntRange(0, 20).Draw(t, "ticks") {
 			w.decide()
 			w.drawEvents(t)
@@ -157,9 +157,9 @@ func TestDecisionWithStartConditionsIsStableUntilRecheck(t *testing.T) {
 // action, time alone never starts the cluster.
 func TestClusterStartsExactlyWhenItsWaitExpires(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := &world{now: noon, fleet: build(fleet(1, 1), sets(done))}
+		w := &simulation{now: noon, fleet: build(fleet(1, 1), sets(done))}
 		w.fleet.Calendars = map[string]policy.Calendar{}
-		for _, c := range hoursDrawn {
+		for _, c := range sampleCalendars {
 			w.fleet.Calendars[c.Name] = c
 		}
 		w.drawStops(t)
@@ -180,21 +180,21 @@ func TestClusterStartsExactlyWhenItsWaitExpires(t *testing.T) {
 			case wait == nil:
 				t.Fatalf("at %s it waits for nothing: %s", w.now, d)
 			case wait.Until.IsZero():
-				w.neverBegins(t, *wait)
+				w.checkNeverStarts(t, *wait)
 				return
 			case wait.Reason == policy.ReasonFrozen:
 				w.now = wait.Until
 				continue
 			}
-			w.beginsAt(t, *wait, d.Recheck)
+			w.checkStartsAt(t, *wait, d.Recheck)
 			return
 		}
 		t.Fatalf("at %s it is frozen still", w.now)
 	})
 }
 
-// beginsAt checks that the cluster starts when the wait expires, but neither just before that nor at an earlier Recheck.
-func (w *world) beginsAt(t *rapid.T, wait policy.Waiting, recheck time.Time) {
+// checkStartsAt checks that the cluster starts when the wait expires, but neither just before that nor at an earlier Recheck.
+func (w *simulation) checkStartsAt(t *rapid.T, wait policy.Waiting, recheck time.Time) {
 	t.Helper()
 	for now := recheck; now.Before(wait.Until); {
 		d := policy.Decide(w.fleet, now)
@@ -211,8 +211,8 @@ func (w *world) beginsAt(t *rapid.T, wait policy.Waiting, recheck time.Time) {
 	}
 }
 
-// neverBegins checks that the cluster does not start at any of the next 60 rechecks.
-func (w *world) neverBegins(t *rapid.T, wait policy.Waiting) {
+// checkNeverStarts checks that the cluster does not start at any of the next 60 rechecks.
+func (w *simulation) checkNeverStarts(t *rapid.T, wait policy.Waiting) {
 	t.Helper()
 	if !wait.NeedsPerson {
 		t.Fatalf("at %s it waits for an event: %+v", w.now, wait)

@@ -10,14 +10,14 @@ import (
 	"time"
 )
 
-// snapshot is a Fleet at one point in time, with the counts derived from it. Each decision builds its own.
-type snapshot struct {
+// rolloutSnapshot is a Fleet at one point in time, with the counts derived from it. Each decision builds its own.
+type rolloutSnapshot struct {
 	Fleet
-	*moment
-	hours  *hoursCache
-	slots  slots
-	waves  []wave
-	places places
+	*decisionTime
+	schedules  *scheduleCache
+	slots      slots
+	waves      []wave
+	assignment waveAssignment
 	// catchUp is the index of the catch-up wave, or -1 if there is none.
 	catchUp int
 	// current is the index of the first incomplete wave, or len(waves) if all are complete.
@@ -27,32 +27,32 @@ type snapshot struct {
 	// incomplete is set if planned clusters are missing or belong to no wave, and isolated if the hub appears to have lost
 	// connectivity. Either one blocks all starts.
 	incomplete, isolated *Waiting
-	// proven is the version that the canaries verified, by architecture.
-	proven map[string]string
+	// verified is the version that the canaries verified, by architecture.
+	verified map[string]string
 	// runs are the names of the requested CheckRuns.
 	runs []string
 }
 
-// places records the wave in which each cluster is counted.
-type places struct {
+// waveAssignment records the wave in which each cluster is counted.
+type waveAssignment struct {
 	clusters []Cluster
 	// wave holds a wave index for each cluster: its planned wave, the catch-up wave if the planned one closed before the cluster
 	// finished, or -1 if the wave does not exist.
 	wave []int
 }
 
-func newSnapshot(f Fleet, now time.Time) *snapshot {
-	m := &moment{now: now}
-	s := &snapshot{
-		Fleet: f, moment: m, waves: make([]wave, len(f.Waves)), places: places{f.Clusters, make([]int, len(f.Clusters))},
+func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
+	m := &decisionTime{now: now}
+	s := &rolloutSnapshot{
+		Fleet: f, decisionTime: m, waves: make([]wave, len(f.Waves)), assignment: waveAssignment{f.Clusters, make([]int, len(f.Clusters))},
 		catchUp: -1, isolated: hubIsolated(f.Members, f.Unreachable.Grace),
 	}
-	s.hours = &hoursCache{moment: m, fleet: &s.Fleet}
+	s.schedules = &scheduleCache{decisionTime: m, fleet: &s.Fleet}
 	s.slots = slots{
 		fleet: &s.Fleet, byMember: make(map[string]int, len(f.Members)), byGroup: make([]map[string]int, len(f.Limits)),
 	}
 	for i := range f.Waves {
-		s.waves[i] = wave{Wave: &f.Waves[i], index: i, places: &s.places}
+		s.waves[i] = wave{Wave: &f.Waves[i], index: i, assignment: &s.assignment}
 		if i == len(f.Waves)-1 && f.Waves[i].CatchUp {
 			s.catchUp, s.waves[i].isCatchUp = i, true
 		}
@@ -61,38 +61,38 @@ func newSnapshot(f Fleet, now time.Time) *snapshot {
 		s.count(i)
 	}
 	missing := func(w wave) bool { return w.seen < w.Planned }
-	if slices.Contains(s.places.wave, -1) || slices.ContainsFunc(s.waves, missing) {
+	if slices.Contains(s.assignment.wave, -1) || slices.ContainsFunc(s.waves, missing) {
 		s.incomplete = wait(ReasonPlanIncomplete, "a ClusterUpgrade of the plan is missing, so limits cannot be checked")
 	}
 	s.measureSoaks()
 	for s.current < len(s.waves) && s.complete() {
-		s.leaveBehind()
+		s.moveToCatchUp()
 		s.current++
 	}
 	s.slots.wave = s.wave()
 	skipped := slices.ContainsFunc(s.waves[:s.current], func(w wave) bool { return w.skipped+w.gone > 0 })
-	s.slots.untried = (s.HasCanaries || skipped) && s.slots.wave != nil && !s.slots.wave.Canary &&
-		!slices.ContainsFunc(s.waves, func(w wave) bool { return w.proven > 0 })
-	s.proven = s.provenVersions(s.current)
+	s.slots.firstRunsAlone = (s.HasCanaries || skipped) && s.slots.wave != nil && !s.slots.wave.Canary &&
+		!slices.ContainsFunc(s.waves, func(w wave) bool { return w.verified > 0 })
+	s.verified = s.verifiedVersions(s.current)
 	return s
 }
 
 // wave returns the current wave, or nil if all are complete.
-func (s *snapshot) wave() *wave {
+func (s *rolloutSnapshot) wave() *wave {
 	if s.current == len(s.waves) {
 		return nil
 	}
 	return &s.waves[s.current]
 }
 
-func (s *snapshot) count(i int) {
+func (s *rolloutSnapshot) count(i int) {
 	c := &s.Clusters[i]
 	if c.InFlight() {
-		s.slots.take(c, s.moment)
+		s.slots.take(c, s.decisionTime)
 	} else if c.pending() {
 		s.notStarted++
 	}
-	s.places.wave[i] = -1
+	s.assignment.wave[i] = -1
 	if c.Wave < 0 || c.Wave >= len(s.waves) {
 		return
 	}
@@ -103,19 +103,19 @@ func (s *snapshot) count(i int) {
 		own.health.add(c)
 		own.health.addSource(c, s.HealthAsOf)
 	}
-	if s.catchUp >= 0 && in != s.catchUp && c.leftBehind(own.ClosedAt) {
+	if s.catchUp >= 0 && in != s.catchUp && c.belongsToCatchUp(own.ClosedAt) {
 		in = s.catchUp
 		own.moved++
 	}
-	s.places.wave[i] = in
+	s.assignment.wave[i] = in
 	s.addTo(&s.waves[in], c)
 }
 
 // all iterates over the clusters of the wave and their indexes, in plan order.
 func (w *wave) all() iter.Seq2[int, *Cluster] {
 	return func(yield func(int, *Cluster) bool) {
-		for i, wave := range w.places.wave {
-			if wave == w.index && !yield(i, &w.places.clusters[i]) {
+		for i, wave := range w.assignment.wave {
+			if wave == w.index && !yield(i, &w.assignment.clusters[i]) {
 				return
 			}
 		}
@@ -142,11 +142,11 @@ func (c *Cluster) pending() bool { return c.Phase == Pending || c.Phase == "" }
 
 func (c *Cluster) awaitsStart() bool { return c.pending() && c.intent() == Wait && !c.Skip }
 
-// proves reports whether this rollout upgraded the cluster successfully, so that others may follow. A cluster that was found
+// countsAsEvidence reports whether this rollout upgraded the cluster successfully, so that others may follow. A cluster that was found
 // at the target does not count: the only evidence may be annotations, which anyone with write access to the management
 // cluster can forge. Resuming the rollout accepts such a cluster.
-func (f *Fleet) proves(c *Cluster) bool {
-	return c.Phase == Succeeded && (c.Reason != ReasonUpgradedElsewhere || f.forgiven(c))
+func (f *Fleet) countsAsEvidence(c *Cluster) bool {
+	return c.Phase == Succeeded && (c.Reason != ReasonUpgradedElsewhere || f.endedBeforeResume(c))
 }
 
 // settled reports whether the cluster has ended and was cleaned up. A deferred cluster could restart as soon as it is
@@ -159,8 +159,8 @@ func (c *Cluster) settled() bool {
 // InFlight reports whether a cluster occupies a slot. It considers the written intent as well as the reported phase
 // (invariant "Intent before effect").
 func (c *Cluster) InFlight() bool {
-	began := c.intent() != Wait || c.ReleasingSlot || !c.pending() && !c.Phase.Ended()
-	return began && !c.settled()
+	started := c.intent() != Wait || c.ReleasingSlot || !c.pending() && !c.Phase.Ended()
+	return started && !c.settled()
 }
 
 // notStarted reports whether the cluster is pending and was never started, or its start was revoked.

@@ -30,13 +30,13 @@ type soak struct {
 	awaitsChecks bool
 }
 
-// health aggregates the health of the clusters of a wave that have succeeded.
-type health struct {
+// waveHealth aggregates the health of the clusters of a wave that have succeeded.
+type waveHealth struct {
 	// last is the time of the latest success. undated is a cluster whose time of success is unknown.
 	last    time.Time
 	undated *Cluster
-	// allSince is the latest time at which a cluster became healthy.
-	allSince time.Time
+	// healthySince is the latest time at which a cluster became healthy.
+	healthySince time.Time
 	// unhealthy and unknown are the first clusters with that health. brokenSince is the earliest time at which a cluster entered
 	// either state.
 	unhealthy, unknown *Cluster
@@ -50,7 +50,7 @@ type health struct {
 	check     Check
 }
 
-func (h *health) addSource(c *Cluster, asOf map[string]time.Time) {
+func (h *waveHealth) addSource(c *Cluster, asOf map[string]time.Time) {
 	if c.Phase != Succeeded || asOf == nil {
 		return
 	}
@@ -61,18 +61,18 @@ func (h *health) addSource(c *Cluster, asOf map[string]time.Time) {
 }
 
 // olderThan returns the management clusters whose health is older than a time.
-func (h *health) olderThan(t time.Time) []string {
+func (h *waveHealth) olderThan(t time.Time) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(h.asOf)), func(name string) bool { return !h.asOf[name].Before(t) })
 }
 
-func (s *snapshot) awaitedHealth() (names []string) {
+func (s *rolloutSnapshot) awaitedHealth() (names []string) {
 	for i := range s.waves {
 		names = append(names, s.waves[i].soak.awaited...)
 	}
 	return names
 }
 
-func (h *health) add(c *Cluster) {
+func (h *waveHealth) add(c *Cluster) {
 	if c.Phase != Succeeded {
 		return
 	}
@@ -83,7 +83,7 @@ func (h *health) add(c *Cluster) {
 	h.addChecks(c)
 	is, since := c.soakHealth()
 	if is == Healthy {
-		h.allSince = Later(h.allSince, since)
+		h.healthySince = Later(h.healthySince, since)
 		return
 	}
 	if h.unhealthy == nil && h.unknown == nil || since.Before(h.brokenSince) {
@@ -99,22 +99,22 @@ func (h *health) add(c *Cluster) {
 
 // measureSoaks computes the soak progress of each wave as if the wave were complete. A soak stays finished once a later wave
 // has started.
-func (s *snapshot) measureSoaks() {
-	laterBegun := false
+func (s *rolloutSnapshot) measureSoaks() {
+	laterStarted := false
 	for i := range slices.Backward(s.waves) {
 		w := &s.waves[i]
 		switch {
 		case w.Soak <= 0 && !w.health.checked:
 			w.soak.over = true
-		case i == s.catchUp || w.Promoted || laterBegun || w.seen == 0:
+		case i == s.catchUp || w.Promoted || laterStarted || w.seen == 0:
 			w.soak = soak{clock: w.SoakClock, over: true}
 		default:
-			w.soak = w.health.soak(s.moment, w.SoakClock, max(w.Soak, time.Second)) // Checks run at least once.
+			w.soak = w.health.soak(s.decisionTime, w.SoakClock, max(w.Soak, time.Second)) // Checks run at least once.
 		}
 		if i == s.catchUp { // Its clusters in progress may have started in other waves.
-			laterBegun = !w.StartedAt.IsZero() || !w.ClosedAt.IsZero()
+			laterStarted = !w.StartedAt.IsZero() || !w.ClosedAt.IsZero()
 		} else {
-			laterBegun = laterBegun || w.seen > 0 && w.begun()
+			laterStarted = laterStarted || w.seen > 0 && w.started()
 		}
 	}
 }
@@ -130,12 +130,12 @@ func nextCheckPoll(soakEnd, now time.Time) time.Time {
 }
 
 // soak computes the progress of a soak of the given length from the stored clock.
-func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
+func (h *waveHealth) soak(m *decisionTime, clock Clock, length time.Duration) soak {
 	if h.last.IsZero() || h.undated != nil {
 		return soak{clock: Clock{Elapsed: clock.Elapsed}, stoppedBy: h.undated}
 	}
-	begins := Later(h.last, h.allSince)
-	if h.beginsAgain(m, clock, begins) {
+	begins := Later(h.last, h.healthySince)
+	if h.soakRestarts(m, clock, begins) {
 		clock = Clock{Since: begins}
 	}
 	if h.unhealthy != nil || h.unknown != nil {
@@ -163,9 +163,9 @@ func (h *health) soak(m *moment, clock Clock, length time.Duration) soak {
 	return soak{clock: clock, until: until}
 }
 
-// beginsAgain reports whether the soak must restart because a cluster succeeded or became healthy after the clock started.
+// soakRestarts reports whether the soak must restart because a cluster succeeded or became healthy after the clock started.
 // It also restarts if a stopped clock shows more than the time since the last success.
-func (h *health) beginsAgain(m *moment, clock Clock, begins time.Time) bool {
+func (h *waveHealth) soakRestarts(m *decisionTime, clock Clock, begins time.Time) bool {
 	switch {
 	case !clock.Since.IsZero():
 		return begins.After(clock.Since)
@@ -179,7 +179,7 @@ func (h *health) beginsAgain(m *moment, clock Clock, begins time.Time) bool {
 
 // interrupted returns the soak while some cluster is not known to be healthy. Unknown health suspends the soak, and an
 // unhealthy cluster resets it. A soak that had already finished stays finished.
-func (h *health) interrupted(clock Clock, length time.Duration, now time.Time) soak {
+func (h *waveHealth) interrupted(clock Clock, length time.Duration, now time.Time) soak {
 	counted := clock.Elapsed
 	if !h.brokenSince.After(now) { // A time in the future indicates clock skew.
 		counted = clock.At(h.brokenSince)
@@ -198,7 +198,7 @@ func (h *health) interrupted(clock Clock, length time.Duration, now time.Time) s
 }
 
 // soaking returns a wait if the soak of an earlier wave blocks the current wave (invariant "Continuous soak").
-func (s *snapshot) soaking() *Waiting {
+func (s *rolloutSnapshot) soaking() *Waiting {
 	for i := range s.waves[:s.current] {
 		if w := &s.waves[i]; !w.soak.over {
 			return w.soaking()
@@ -222,7 +222,7 @@ func (w *wave) soaking() *Waiting {
 		return why
 	case !s.until.IsZero():
 		why = wait(ReasonSoaking, "wave %s soaks until %s: its clusters must stay healthy for %s", w.Name,
-			stamp(s.until), text.Duration(w.Soak))
+			formatTime(s.until), text.Duration(w.Soak))
 		why.Since, why.Until = s.clock.Since, s.until
 		return why
 	case s.stoppedBy == nil:

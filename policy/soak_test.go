@@ -196,7 +196,7 @@ func TestSoakEndsNeitherEarlyNorLate(t *testing.T) {
 		long := rapid.IntRange(1, 12).Draw(t, "soak")
 		f := build(fleet(canaries, 1), catchUp, concurrency(canaries))
 		f.Waves[0].Soak = time.Duration(long) * time.Minute
-		w := &world{fleet: f, now: noon, began: map[string]bool{}}
+		w := &simulation{fleet: f, now: noon, started: map[string]bool{}}
 		ends := make([]int, canaries)
 		for i := range ends {
 			ends[i] = rapid.IntRange(0, 8).Draw(t, "ends")
@@ -205,9 +205,9 @@ func TestSoakEndsNeitherEarlyNorLate(t *testing.T) {
 		well, polls := 0, rapid.Bool().Draw(t, "polls")
 		for minute := range 60 {
 			w.now = noon.Add(time.Duration(minute) * time.Minute)
-			changed := w.turn(t, ends, minute)
+			changed := w.advanceCanaries(t, ends, minute)
 			w.decideIfDue(changed || polls || minute == 0, &last)
-			if begun := w.began["c"+string(rune('0'+canaries))]; begun != (well >= long) {
+			if begun := w.started["c"+string(rune('0'+canaries))]; begun != (well >= long) {
 				t.Fatalf("minute %d: healthy for %d of %d minutes, next wave begun: %v", minute, well, long, begun)
 			}
 			if well >= long {
@@ -218,8 +218,8 @@ func TestSoakEndsNeitherEarlyNorLate(t *testing.T) {
 	})
 }
 
-// turn finishes the canaries that are due and randomly changes the health of finished ones.
-func (w *world) turn(t *rapid.T, ends []int, minute int) (changed bool) {
+// advanceCanaries finishes the canaries that are due and randomly changes the health of finished ones.
+func (w *simulation) advanceCanaries(t *rapid.T, ends []int, minute int) (changed bool) {
 	for i, end := range ends {
 		c := &w.fleet.Clusters[i]
 		switch {

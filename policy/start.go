@@ -6,8 +6,8 @@ package policy
 // start selects the clusters of the current wave that start now, in plan order, until no slot is free. It adds
 // cluster-specific reasons to waits by index, and returns the wait of the wave as a whole. The caller must have checked that
 // the rollout is neither halted nor paused.
-func (s *snapshot) start(starts map[int]bool, waits map[int]*Waiting) *Waiting {
-	var sum summary
+func (s *rolloutSnapshot) start(starts map[int]bool, waits map[int]*Waiting) *Waiting {
+	var sum waitSummary
 	var checks []check
 	for i, c := range s.wave().all() {
 		if !c.awaitsStart() || starts[i] {
@@ -19,16 +19,16 @@ func (s *snapshot) start(starts map[int]bool, waits map[int]*Waiting) *Waiting {
 			}
 			checks = s.startChecks()
 		}
-		why, keeps := firstWait(checks, c)
+		why, blocks := firstWait(checks, c)
 		switch {
 		case why == nil:
 			starts[i] = true
-			s.slots.begin(c)
-		case keeps == wholeWave:
+			s.slots.start(c)
+		case blocks == wholeWave:
 			return why
-		case keeps == thisCluster:
+		case blocks == thisCluster:
 			waits[i] = why
-			sum.add(why.of(c.Path))
+			sum.add(why.withCluster(c.Path))
 		default:
 			sum.add(why)
 		}
@@ -37,7 +37,7 @@ func (s *snapshot) start(starts map[int]bool, waits map[int]*Waiting) *Waiting {
 }
 
 // waveWaits returns the wait of the first wave check that fails, or nil.
-func (s *snapshot) waveWaits() *Waiting {
+func (s *rolloutSnapshot) waveWaits() *Waiting {
 	for _, check := range s.waveChecks() {
 		if why := check.wait(); why != nil {
 			return why
@@ -55,13 +55,13 @@ type waveCheck struct {
 }
 
 // waveChecks are the conditions for the start of any cluster of the current wave, most important first.
-func (s *snapshot) waveChecks() []waveCheck {
+func (s *rolloutSnapshot) waveChecks() []waveCheck {
 	return []waveCheck{
 		{"all planned clusters are known", func() *Waiting { return s.incomplete }},        // required to enforce limits
 		{"the hub reaches its management clusters", func() *Waiting { return s.isolated }}, // invariant "Isolated outages"
 		{"clusters in progress are reachable", s.slots.tooManyUnknown},                     // invariant "Isolated outages"
 		{"no soak or deferred canary blocks its wave", s.delayed},                          // also fails once catch-up has expired
-		{"no Freeze stops all clusters", s.hours.allFrozen},
+		{"no Freeze stops all clusters", s.schedules.allFrozen},
 	}
 }
 
@@ -71,8 +71,8 @@ type check struct {
 	name string
 	// wait returns nil if the cluster meets the condition.
 	wait func(*Cluster) *Waiting
-	// keeps identifies the clusters that are blocked for the same reason.
-	keeps scope
+	// scope identifies the clusters that are blocked for the same reason.
+	scope scope
 }
 
 type scope int
@@ -84,10 +84,10 @@ const (
 )
 
 // startChecks are the conditions for the start of one cluster, most important reason first.
-func (s *snapshot) startChecks() []check {
+func (s *rolloutSnapshot) startChecks() []check {
 	all := []check{
 		{"its wave is approved", s.unapproved, sameLimit},                         // also for UpgradeNow, retries and catch-up
-		{"no Freeze stops the cluster", s.hours.frozen, thisCluster},              // invariant "Every stop counts"
+		{"no Freeze stops the cluster", s.schedules.frozen, thisCluster},          // invariant "Every stop counts"
 		{"its wave has a free slot", s.slots.waveFull, wholeWave},                 // maxConcurrency
 		{"the failure budget allows one more", s.slots.budgetReserved, wholeWave}, // invariant "Failure budget"
 		{"an earlier start is cleaned up", releasingSlot, thisCluster},
@@ -95,10 +95,10 @@ func (s *snapshot) startChecks() []check {
 		{"its management cluster allows upgrades", s.readOnly, thisCluster},
 		{"the cluster is ready for an upgrade", s.blocked, thisCluster}, // for example, not claimed, paused or unhealthy
 		{"no rollout of higher priority needs it", higherPriorityRollout, thisCluster},
-		{"it would finish before the next Freeze", s.hours.unfinishedBeforeFreeze, thisCluster}, // invariant "Stop between machines"
-		{"its calendars are open for long enough", s.hours.closed, sameLimit},                   // invariant "Windows before each start"
-		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},               // across all policies
-		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},             // across all rollouts
+		{"it would finish before the next Freeze", s.schedules.unfinishedBeforeFreeze, thisCluster}, // invariant "Stop between machines"
+		{"its calendars are open for long enough", s.schedules.closed, sameLimit},                   // invariant "Windows before each start"
+		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},                   // across all policies
+		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},                 // across all rollouts
 	}
 	if len(s.WaveChecks) > 0 {
 		all = append(all, check{"the checks before its wave have passed", s.uncheckedWave, wholeWave})
@@ -109,7 +109,7 @@ func (s *snapshot) startChecks() []check {
 func firstWait(checks []check, c *Cluster) (*Waiting, scope) {
 	for _, check := range checks {
 		if why := check.wait(c); why != nil {
-			return why, check.keeps
+			return why, check.scope
 		}
 	}
 	return nil, thisCluster
@@ -124,7 +124,7 @@ func releasingSlot(c *Cluster) *Waiting {
 }
 
 // blocked returns the wait that the upgrade controller reports for a blocked or deferred cluster.
-func (m *moment) blocked(c *Cluster) *Waiting {
+func (m *decisionTime) blocked(c *Cluster) *Waiting {
 	if !c.blocked() && c.Phase != Deferred {
 		return nil
 	}

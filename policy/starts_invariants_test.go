@@ -34,7 +34,7 @@ func TestStartConditionsHoldForRandomFleets(t *testing.T) {
 }
 
 // checkStarts validates each Run intent independently of the code under test.
-func (w *world) checkStarts(t *rapid.T, before policy.Fleet, d policy.Decision) {
+func (w *simulation) checkStarts(t *rapid.T, before policy.Fleet, d policy.Decision) {
 	t.Helper()
 	for _, change := range d.Intents {
 		if change.Intent != policy.Run {
@@ -42,27 +42,27 @@ func (w *world) checkStarts(t *rapid.T, before policy.Fleet, d policy.Decision) 
 		}
 		i := slices.IndexFunc(before.Clusters, func(c policy.Cluster) bool { return c.ID == change.ID })
 		old := before.Clusters[i]
-		if why := mayWork(before, old, w.now, change.NotAfter); why != "" && old.Phase != policy.Verifying {
+		if why := scheduleViolation(before, old, w.now, change.NotAfter); why != "" && old.Phase != policy.Verifying {
 			t.Fatalf("%s at %s: %s runs: %s", d, w.now, change.ID, why)
 		}
 		if old.Intent != policy.Wait {
 			continue
 		}
-		if why := w.mayBegin(before, old); why != "" {
+		if why := w.startViolation(before, old); why != "" {
 			t.Fatalf("%s at %s: %s begins: %s", d, w.now, change.ID, why)
 		}
 	}
 	for _, c := range w.fleet.Clusters {
 		working := c.Intent == policy.Run && (c.Phase == policy.Pending || c.Phase == policy.Progressing || c.Phase == policy.Holding)
-		if why := mayWork(w.fleet, c, w.now, c.NotAfter); working && why != "" {
+		if why := scheduleViolation(w.fleet, c, w.now, c.NotAfter); working && why != "" {
 			t.Fatalf("%s at %s: %s goes on: %s", d, w.now, c.ID, why)
 		}
 	}
 }
 
-// mayWork returns a violation unless every calendar stays open, and no Freeze stops machines, until a machine that starts at
+// scheduleViolation returns a violation unless every calendar stays open, and no Freeze stops machines, until a machine that starts at
 // notAfter would finish.
-func mayWork(f policy.Fleet, c policy.Cluster, now, notAfter time.Time) string {
+func scheduleViolation(f policy.Fleet, c policy.Cluster, now, notAfter time.Time) string {
 	each := time.Duration(0)
 	if len(c.Work) > 0 {
 		each = c.Work[0].Each
@@ -95,8 +95,8 @@ func mayWork(f policy.Fleet, c policy.Cluster, now, notAfter time.Time) string {
 	return ""
 }
 
-// mayBegin re-evaluates the start conditions and returns the first violation. The cluster's own intent is already stored.
-func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
+// startViolation re-evaluates the start conditions and returns the first violation. The cluster's own intent is already stored.
+func (w *simulation) startViolation(f policy.Fleet, c policy.Cluster) string {
 	for _, freeze := range f.Freezes {
 		if (freeze.All || freeze.Clusters[c.ID]) && !w.now.Before(freeze.From) && (freeze.Until.IsZero() || w.now.Before(freeze.Until)) {
 			return "frozen"
@@ -110,7 +110,7 @@ func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
 	if c.Rival != nil {
 		return "outranked"
 	}
-	in, failed, stake := w.countsIn(c), 0, 0 // A deferred cluster counts in the catch-up wave.
+	in, failed, atRisk := w.countsIn(c), 0, 0 // A deferred cluster counts in the catch-up wave.
 	members, sites := f.Limits[0].Elsewhere[c.Member], f.Limits[1].Elsewhere[c.Groups[1]]
 	for _, other := range w.fleet.Clusters {
 		busy := (other.Intent != policy.Wait || other.ReleasingSlot) && !other.Settled
@@ -127,7 +127,7 @@ func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
 			failed++
 		}
 		if busy && !other.Phase.Ended() {
-			stake++
+			atRisk++
 		}
 	}
 	switch {
@@ -135,14 +135,14 @@ func (w *world) mayBegin(f policy.Fleet, c policy.Cluster) string {
 		return fmt.Sprintf("%d in its management cluster", members)
 	case sites > max(1, f.Limits[1].Max):
 		return fmt.Sprintf("%d at its site", sites)
-	case f.ReserveBudget && stake > 1 && failed+stake > f.Waves[in].MaxFailures:
-		return fmt.Sprintf("%d failed and %d could", failed, stake)
+	case f.ReserveBudget && atRisk > 1 && failed+atRisk > f.Waves[in].MaxFailures:
+		return fmt.Sprintf("%d failed and %d could", failed, atRisk)
 	}
 	return ""
 }
 
 // countApprovals counts the users whose latest decision on a wave is an approval, and those for whom it is a rejection.
-func (w *world) countApprovals(f policy.Fleet, wave string) (yes, no int) {
+func (w *simulation) countApprovals(f policy.Fleet, wave string) (yes, no int) {
 	for _, person := range []string{"alice", "bob", "dave"} {
 		var last *policy.Approval
 		for i, a := range f.Approvals {
@@ -164,10 +164,10 @@ func (w *world) countApprovals(f policy.Fleet, wave string) (yes, no int) {
 
 func TestRolloutsWithCalendarsFinishByFollowingRecheck(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := drawWorld(t)
+		w := drawSimulation(t)
 		f := &w.fleet
 		f.OtherActive, f.Proven = 0, map[string]string{"amd64": "v1.33.9"}
-		f.Calendars = map[string]policy.Calendar{"nights": hoursDrawn[0], "weekly": hoursDrawn[1]}
+		f.Calendars = map[string]policy.Calendar{"nights": sampleCalendars[0], "weekly": sampleCalendars[1]}
 		for i := range f.Clusters {
 			f.Clusters[i].Calendars = rapid.SampledFrom([][]string{nil, {"nights"}, {"weekly"}, {"nights", "weekly"}}).Draw(t, "calendars")
 			f.Clusters[i].Work = []policy.Work{{Machines: 2, Each: time.Hour}}

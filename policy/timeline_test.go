@@ -79,7 +79,7 @@ func timeline(t *testing.T, s scenario) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &world{now: noon, began: map[string]bool{}, fleet: policy.Fleet{
+	w := &simulation{now: noon, started: map[string]bool{}, fleet: policy.Fleet{
 		Committed: true, HasCanaries: true, OnMovedHalt: true, Members: map[string]policy.Member{
 			"mgmt-a": {Ready: true, Upgrade: true}, "mgmt-b": {Ready: true, Upgrade: true, MaxConcurrentClusters: 1},
 		},
@@ -115,7 +115,7 @@ func candidate(path string) plan.Candidate {
 }
 
 // run logs every change of the decision, until nothing has changed for five minutes.
-func (w *world) run(events events) string {
+func (w *simulation) run(events events) string {
 	var log strings.Builder
 	last, quiet := "", 0
 	for minute := 0; quiet < 5 && minute < 100; minute++ {

@@ -34,9 +34,9 @@ func (f *Fleet) readOnly(c *Cluster) *Waiting {
 	return wait(ReasonAccessReadOnly, "management cluster %s is read-only: %s", c.Member, m.Message)
 }
 
-// silentForLong reports whether the management cluster has been unreachable for the grace period. Its clusters in progress
+// unreachableBeyondGrace reports whether the management cluster has been unreachable for the grace period. Its clusters in progress
 // then release their slots in the wave, but still count toward its own limit (invariant "Isolated outages").
-func (m Member) silentForLong(grace time.Duration, at *moment) bool {
+func (m Member) unreachableBeyondGrace(grace time.Duration, at *decisionTime) bool {
 	if m.Ready {
 		return false
 	}
@@ -52,17 +52,17 @@ func (s *slots) tooManyUnknown() *Waiting {
 	if most < 0 {
 		most = max(1, s.wave.MaxConcurrency)
 	}
-	if s.silent <= most {
+	if s.unreachable <= most {
 		return nil
 	}
-	return wait(ReasonMaxUnknown, "%s in progress unreachable for longer than %s, and maxUnknown is %d", text.Count(s.silent, "cluster"), text.Duration(s.fleet.Unreachable.Grace), most)
+	return wait(ReasonMaxUnknown, "%s in progress unreachable for longer than %s, and maxUnknown is %d", text.Count(s.unreachable, "cluster"), text.Duration(s.fleet.Unreachable.Grace), most)
 }
 
 // hubIsolated returns a wait if more than half of the management clusters, and at least two, became unreachable within one
 // grace period. The hub itself has then probably lost connectivity (invariant "Isolated outages"). Management clusters that
 // were never reachable do not count.
 func hubIsolated(members map[string]Member, grace time.Duration) *Waiting {
-	var fell []time.Time
+	var outageStarts []time.Time
 	known := 0
 	for _, m := range members {
 		switch {
@@ -71,18 +71,18 @@ func hubIsolated(members map[string]Member, grace time.Duration) *Waiting {
 		case m.NeverAnswered, m.Since.IsZero(): // It was never reachable.
 		default:
 			known++
-			fell = append(fell, m.Since)
+			outageStarts = append(outageStarts, m.Since)
 		}
 	}
 	needed := max(2, known/2+1)
-	slices.SortFunc(fell, time.Time.Compare)
-	for i := needed - 1; i < len(fell); i++ {
-		if fell[i].Sub(fell[i-needed+1]) > grace {
+	slices.SortFunc(outageStarts, time.Time.Compare)
+	for i := needed - 1; i < len(outageStarts); i++ {
+		if outageStarts[i].Sub(outageStarts[i-needed+1]) > grace {
 			continue
 		}
 		why := wait(ReasonHubIsolated, "%d of %d management clusters are unreachable, and at least %d of them became unreachable within "+
-			"%s: the hub itself may be isolated", len(fell), known, needed, text.Duration(grace))
-		why.Since = fell[i]
+			"%s: the hub itself may be isolated", len(outageStarts), known, needed, text.Duration(grace))
+		why.Since = outageStarts[i]
 		return why
 	}
 	return nil

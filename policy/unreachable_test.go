@@ -26,8 +26,8 @@ func overMembers(n int) func(*policy.Fleet) {
 	}
 }
 
-// silent makes management clusters unreachable from the given minute after noon.
-func silent(minute int, names ...string) func(*policy.Fleet) {
+// unreachableSince makes management clusters unreachable from the given minute after noon.
+func unreachableSince(minute int, names ...string) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		for _, name := range names {
 			f.Members[name] = policy.Member{Upgrade: true, Since: noon.Add(time.Duration(minute) * time.Minute)}
@@ -45,7 +45,7 @@ func TestUnreachableClusterReleasesItsSlotAfterGracePeriod(t *testing.T) {
 		return build(f, edits...)
 	}
 	t.Run("not before", func(t *testing.T) {
-		s := newHub(t, inFlight(silent(0, "b")))
+		s := newHub(t, inFlight(unreachableSince(0, "b")))
 		s.wants("Progressing", "Progressing", "MaxConcurrency")
 		if want := noon.Add(10 * time.Minute); !s.last.Recheck.Equal(want) {
 			t.Errorf("looks again at %s, want %s", s.last.Recheck, want)
@@ -55,13 +55,13 @@ func TestUnreachableClusterReleasesItsSlotAfterGracePeriod(t *testing.T) {
 		s.wants("Progressing", "Progressing", "MaxConcurrency")
 	})
 	t.Run("it does not fail, and continues once reachable", func(t *testing.T) {
-		s := newHub(t, inFlight(silent(0, "b")))
+		s := newHub(t, inFlight(unreachableSince(0, "b")))
 		s.at(10*time.Minute, is(1, "Run Holding MemberUnreachable"))
 		s.at(1000*time.Hour, is(2, "Run Progressing"))
 		if got := s.last.Waves[1]; got.Failed != 0 || got.Active != 2 || s.last.Phase != policy.PhaseProgressing {
 			t.Errorf("%s: %+v", s.last, got)
 		}
-		s.at(1001*time.Hour, silent(0), func(f *policy.Fleet) { f.Members["b"] = policy.Member{Ready: true, Upgrade: true} })
+		s.at(1001*time.Hour, unreachableSince(0), func(f *policy.Fleet) { f.Members["b"] = policy.Member{Ready: true, Upgrade: true} })
 		s.wants("Progressing", "Progressing", "MaxConcurrency")
 		s.writes("")
 	})
@@ -78,7 +78,7 @@ func TestUnreachableClusterReleasesItsSlotAfterGracePeriod(t *testing.T) {
 		}
 	})
 	t.Run("more of them than maxUnknown stop every start", func(t *testing.T) {
-		f := inFlight(concurrency(5), is(4, "Run Progressing"), silent(0, "b"))
+		f := inFlight(concurrency(5), is(4, "Run Progressing"), unreachableSince(0, "b"))
 		s := newHub(t, f)
 		s.writes("c2=Run c3=Run c5=Run")
 		s.wants("Progressing", "Progressing", "MaxConcurrency")
@@ -95,7 +95,7 @@ func TestUnreachableClusterReleasesItsSlotAfterGracePeriod(t *testing.T) {
 		"as many as the wave runs": {-1, ""},
 	} {
 		t.Run("maxUnknown: "+name, func(t *testing.T) {
-			f := inFlight(is(4, "Run Progressing"), silent(-20, "b"), maxUnknown(tc.most), concurrency(2))
+			f := inFlight(is(4, "Run Progressing"), unreachableSince(-20, "b"), maxUnknown(tc.most), concurrency(2))
 			d := policy.Decide(f, noon)
 			got := ""
 			if d.Waiting != nil && d.Waiting.Reason == policy.ReasonMaxUnknown {
@@ -107,8 +107,8 @@ func TestUnreachableClusterReleasesItsSlotAfterGracePeriod(t *testing.T) {
 		})
 	}
 	t.Run("a cluster without a request releases its slot immediately", func(t *testing.T) {
-		newHub(t, inFlight(is(1, "Run Deferred MemberUnreachable"), silent(0, "b"))).writes("c1=Wait")
-		newHub(t, inFlight(is(1, "Wait Deferred MemberUnreachable"), silent(0, "b"))).writes("c2=Run")
+		newHub(t, inFlight(is(1, "Run Deferred MemberUnreachable"), unreachableSince(0, "b"))).writes("c1=Wait")
+		newHub(t, inFlight(is(1, "Wait Deferred MemberUnreachable"), unreachableSince(0, "b"))).writes("c2=Run")
 	})
 }
 
@@ -120,31 +120,31 @@ func TestIsolatedHubStartsNoClusterAndClosesNoWave(t *testing.T) {
 		edit func(*policy.Fleet)
 		want string
 	}{
-		"three of five within one grace": {silent(0, "a", "b", "c"), "HubIsolated"},
-		"two of five are no majority":    {silent(0, "a", "b"), "MaxConcurrency"},
+		"three of five within one grace": {unreachableSince(0, "a", "b", "c"), "HubIsolated"},
+		"two of five are no majority":    {unreachableSince(0, "a", "b"), "MaxConcurrency"},
 		"two of four": {
-			with(silent(0, "a", "b"), func(f *policy.Fleet) { delete(f.Members, "e") }), "MaxConcurrency",
+			with(unreachableSince(0, "a", "b"), func(f *policy.Fleet) { delete(f.Members, "e") }), "MaxConcurrency",
 		},
 		"three of five, one of them long before": {
-			with(silent(0, "a", "b"), silent(-30, "c")), "MaxConcurrency",
+			with(unreachableSince(0, "a", "b"), unreachableSince(-30, "c")), "MaxConcurrency",
 		},
 		"three of five in the space of one grace": {
-			with(silent(0, "a"), silent(5, "b"), silent(10, "c")), "HubIsolated",
+			with(unreachableSince(0, "a"), unreachableSince(5, "b"), unreachableSince(10, "c")), "HubIsolated",
 		},
 		"one long before does not hide three": {
-			with(silent(-300, "d"), silent(0, "a", "b", "c")), "HubIsolated",
+			with(unreachableSince(-300, "d"), unreachableSince(0, "a", "b", "c")), "HubIsolated",
 		},
-		"the only one of one": {with(overMembers(1), silent(0, "a"), func(f *policy.Fleet) {
+		"the only one of one": {with(overMembers(1), unreachableSince(0, "a"), func(f *policy.Fleet) {
 			f.Members = map[string]policy.Member{"a": f.Members["a"]}
 		}), "MemberUnreachable"},
-		"two of two": {with(overMembers(2), silent(0, "a", "b"), func(f *policy.Fleet) {
+		"two of two": {with(overMembers(2), unreachableSince(0, "a", "b"), func(f *policy.Fleet) {
 			f.Members = map[string]policy.Member{"a": f.Members["a"], "b": f.Members["b"]}
 		}), "HubIsolated"},
-		"one of two": {with(overMembers(2), silent(0, "a"), func(f *policy.Fleet) {
+		"one of two": {with(overMembers(2), unreachableSince(0, "a"), func(f *policy.Fleet) {
 			f.Members = map[string]policy.Member{"a": f.Members["a"], "b": f.Members["b"]}
 		}), "MaxConcurrency"},
 		"three that were never reachable": {
-			with(silent(0, "a", "b", "c"), never("a", "b", "c")), "MaxConcurrency",
+			with(unreachableSince(0, "a", "b", "c"), neverReachable("a", "b", "c")), "MaxConcurrency",
 		},
 		"three that were not probed yet": {func(f *policy.Fleet) {
 			for _, name := range []string{"a", "b", "c"} {
@@ -152,7 +152,7 @@ func TestIsolatedHubStartsNoClusterAndClosesNoWave(t *testing.T) {
 			}
 		}, "MaxConcurrency"},
 		"two of two, and three that were never reachable": {
-			with(silent(0, "a", "b", "c", "d", "e"), never("a", "b", "c")), "HubIsolated",
+			with(unreachableSince(0, "a", "b", "c", "d", "e"), neverReachable("a", "b", "c")), "HubIsolated",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -164,7 +164,7 @@ func TestIsolatedHubStartsNoClusterAndClosesNoWave(t *testing.T) {
 		})
 	}
 	t.Run("nothing is taken as deferred", func(t *testing.T) {
-		f := cut(silent(0, "a", "b", "c"), succeeds(1, 0), is(2, "Wait Deferred MemberUnreachable"), is(3, "Wait Deferred MemberUnreachable"),
+		f := cut(unreachableSince(0, "a", "b", "c"), succeeds(1, 0), is(2, "Wait Deferred MemberUnreachable"), is(3, "Wait Deferred MemberUnreachable"),
 			succeeds(4, 0))
 		s := newHub(t, f)
 		s.wants("Progressing", "Progressing", "HubIsolated")
@@ -174,7 +174,7 @@ func TestIsolatedHubStartsNoClusterAndClosesNoWave(t *testing.T) {
 		s.at(time.Minute, overMembers(5)).wants("CatchingUp", "CatchingUp", "MemberUnreachable")
 	})
 	t.Run("the wait has a start time", func(t *testing.T) {
-		d := policy.Decide(cut(silent(0, "a"), silent(5, "b"), silent(8, "c"), silent(9, "d")), noon)
+		d := policy.Decide(cut(unreachableSince(0, "a"), unreachableSince(5, "b"), unreachableSince(8, "c"), unreachableSince(9, "d")), noon)
 		want := policy.Waiting{
 			Reason: "HubIsolated", Since: noon.Add(8 * time.Minute),
 			Message: "4 of 5 management clusters are unreachable, and at least 3 of them became unreachable within 10m: the hub itself may be isolated",
@@ -185,8 +185,8 @@ func TestIsolatedHubStartsNoClusterAndClosesNoWave(t *testing.T) {
 	})
 }
 
-// never marks management clusters as never having been reachable.
-func never(names ...string) func(*policy.Fleet) {
+// neverReachable marks management clusters as never having been reachable.
+func neverReachable(names ...string) func(*policy.Fleet) {
 	return func(f *policy.Fleet) {
 		for _, name := range names {
 			m := f.Members[name]

@@ -15,15 +15,15 @@ func wait(reason, format string, args ...any) *Waiting {
 	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), NeedsPerson: NeedsPerson(reason)}
 }
 
-// of prefixes the message with a cluster's path, so that the wait can be reported for the whole wave.
-func (w Waiting) of(path string) *Waiting {
+// withCluster prefixes the message with a cluster's path, so that the wait can be reported for the whole wave.
+func (w Waiting) withCluster(path string) *Waiting {
 	w.Message = path + ": " + w.Message
 	return &w
 }
 
 // reported returns the wait that the upgrade controller reported. An expiry in the past is omitted, because the controller
 // will update it.
-func (m *moment) reported(c *Cluster) *Waiting {
+func (m *decisionTime) reported(c *Cluster) *Waiting {
 	why := &Waiting{
 		Reason: c.Reason, Message: c.Message, Since: c.Since, NeedsPerson: c.NeedsPerson || NeedsPerson(c.Reason),
 	}
@@ -36,13 +36,13 @@ func (m *moment) reported(c *Cluster) *Waiting {
 
 // clusterWaits returns the waits of individual clusters in plan order: those in found, those of holding clusters and, if
 // pending is true, those of the blocked and deferred clusters of the current wave.
-func (s *snapshot) clusterWaits(found map[int]*Waiting, pending bool) []ClusterWait {
+func (s *rolloutSnapshot) clusterWaits(found map[int]*Waiting, pending bool) []ClusterWait {
 	var waits []ClusterWait
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		why := found[i]
-		cannotBegin := pending && s.places.wave[i] == s.current && (c.Phase == Deferred || c.blocked())
-		if why == nil && (cannotBegin || c.Phase == Holding) {
+		cannotStart := pending && s.assignment.wave[i] == s.current && (c.Phase == Deferred || c.blocked())
+		if why == nil && (cannotStart || c.Phase == Holding) {
 			why = s.reported(c)
 		}
 		if why != nil {
@@ -52,8 +52,8 @@ func (s *snapshot) clusterWaits(found map[int]*Waiting, pending bool) []ClusterW
 	return waits
 }
 
-// ownWaits returns the cluster-specific waits of pending clusters, except those that the upgrade controller reports itself.
-func (s *snapshot) ownWaits(found map[int]*Waiting) []ClusterWait {
+// pendingClusterWaits returns the cluster-specific waits of pending clusters, except those that the upgrade controller reports itself.
+func (s *rolloutSnapshot) pendingClusterWaits(found map[int]*Waiting) []ClusterWait {
 	var waits []ClusterWait
 	for i := range s.Clusters {
 		c, why := &s.Clusters[i], found[i]
@@ -73,22 +73,22 @@ func (c *Cluster) blocked() bool {
 }
 
 // delayed returns a wait if a soak, a deferred canary or the end of the catch-up period blocks the current wave.
-func (s *snapshot) delayed() *Waiting {
+func (s *rolloutSnapshot) delayed() *Waiting {
 	if why := s.soaking(); why != nil {
 		return why
 	}
 	switch w := s.wave(); {
 	case w.Canary && w.deferred > 0:
-		return w.canaryDeferred(s.moment)
+		return w.canaryDeferred(s.decisionTime)
 	case w.isCatchUp:
-		return s.catchUpOver(s.moment)
+		return s.catchUpOver(s.decisionTime)
 	}
 	return nil
 }
 
 // canaryDeferred returns the wait for the first deferred canary, which blocks all other starts
 // (invariant "Canaries go first").
-func (w *wave) canaryDeferred(m *moment) *Waiting {
+func (w *wave) canaryDeferred(m *decisionTime) *Waiting {
 	for _, c := range w.all() {
 		if c.Phase != Deferred {
 			continue
@@ -102,7 +102,7 @@ func (w *wave) canaryDeferred(m *moment) *Waiting {
 }
 
 // stuck returns why the current wave makes no progress although no start check has failed, or nil if it is progressing.
-func (s *snapshot) stuck(waits []ClusterWait) *Waiting {
+func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	if s.incomplete != nil {
 		return s.incomplete
 	}
@@ -113,21 +113,21 @@ func (s *snapshot) stuck(waits []ClusterWait) *Waiting {
 	switch {
 	case s.isolated != nil && w.deferred > 0:
 		return s.isolated // The clusters are deferred only because the hub is isolated.
-	case w.active == 0 && w.proven == 0 && w.deferred > 0 && !w.isCatchUp && len(waits) > 0:
-		return w.allDeferred(waits[0], s.moment)
+	case w.active == 0 && w.verified == 0 && w.deferred > 0 && !w.isCatchUp && len(waits) > 0:
+		return w.allDeferred(waits[0], s.decisionTime)
 	}
-	if why := w.unproven(s.hours); why != nil {
+	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return why
 	}
 	if len(waits) == 0 || w.active > w.held {
 		return nil
 	}
-	return waits[0].Waiting.of(waits[0].Path)
+	return waits[0].Waiting.withCluster(waits[0].Path)
 }
 
 // allDeferred returns the wait of a wave that has no success and whose remaining clusters are all deferred. It requires
 // action if none of them will recover automatically.
-func (w *wave) allDeferred(first ClusterWait, m *moment) *Waiting {
+func (w *wave) allDeferred(first ClusterWait, m *decisionTime) *Waiting {
 	why := wait(ReasonNoSuccessYet, "no cluster of wave %s has succeeded, %d deferred: the next wave waits for the "+
 		"first success: %s: %s", w.Name, w.deferred, first.Path, first.Waiting.Message)
 	why.NeedsPerson = true
@@ -145,8 +145,8 @@ func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
 	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && c.Reason != ReasonClaimedByOther
 }
 
-// summary aggregates the waits of a wave's clusters.
-type summary struct {
+// waitSummary aggregates the waits of a wave's clusters.
+type waitSummary struct {
 	// first is the first wait in plan order, and soonest is the one that expires first.
 	first, soonest *Waiting
 	// counts is keyed by reason. reasons lists its keys in order of appearance.
@@ -155,7 +155,7 @@ type summary struct {
 	total   int
 }
 
-func (s *summary) add(why *Waiting) {
+func (s *waitSummary) add(why *Waiting) {
 	if s.first == nil {
 		s.first, s.counts = why, map[string]int{}
 	}
@@ -171,16 +171,16 @@ func (s *summary) add(why *Waiting) {
 
 // waiting returns the wait to report for the wave: the one that expires first, or else the first in plan order. If the
 // reasons differ, the message includes the number of clusters for each.
-func (s *summary) waiting() *Waiting {
-	shown := cmp.Or(s.soonest, s.first)
-	if shown == nil || len(s.reasons) == 1 {
-		return shown
+func (s *waitSummary) waiting() *Waiting {
+	reported := cmp.Or(s.soonest, s.first)
+	if reported == nil || len(s.reasons) == 1 {
+		return reported
 	}
 	each := make([]string, 0, len(s.reasons))
 	for _, reason := range s.reasons {
 		each = append(each, fmt.Sprintf("%d %s", s.counts[reason], reason))
 	}
-	why := *shown
+	why := *reported
 	why.Message += fmt.Sprintf("; %s waiting: %s", text.Count(s.total, "cluster"), strings.Join(each, ", "))
 	return &why
 }

@@ -9,14 +9,14 @@ import "slices"
 type wave struct {
 	*Wave
 	counts
-	index  int
-	places *places
+	index      int
+	assignment *waveAssignment
 	// isCatchUp is true for the final wave, which receives the deferred clusters.
 	isCatchUp bool
 	// seen counts the existing clusters that were planned for the wave, and moved counts those that now belong to the catch-up
 	// wave.
 	seen, moved int
-	health      health
+	health      waveHealth
 	soak        soak
 	// deadline is computed on first use.
 	deadline *deadlineClock
@@ -31,33 +31,33 @@ type counts struct {
 	held int
 	// skipped counts skipped and withdrawn clusters. gone counts removed and ineligible ones.
 	skipped, gone int
-	// overtaken is the part of gone that was already newer than the target.
-	overtaken int
+	// newerThanTarget is the part of gone that was already newer than the target.
+	newerThanTarget int
 	// failedBefore and goneBefore are the parts of failed and gone that precede a resume, and no longer halt the rollout.
 	failedBefore, goneBefore int
-	// proven is the part of succeeded that shows that the upgrade works (see Fleet.countsAsEvidence).
-	proven int
-	// inTurn counts the clusters that started without an UpgradeNow action.
-	inTurn int
+	// verified is the part of succeeded that shows that the upgrade works (see Fleet.countsAsEvidence).
+	verified int
+	// startedInWave counts the clusters that started without an UpgradeNow action.
+	startedInWave int
 }
 
-func (s *snapshot) addTo(w *wave, c *Cluster) {
-	w.add(c, c.InFlight(), s.forgiven(c))
-	if s.proves(c) {
-		w.proven++
+func (s *rolloutSnapshot) addTo(w *wave, c *Cluster) {
+	w.add(c, c.InFlight(), s.endedBeforeResume(c))
+	if s.countsAsEvidence(c) {
+		w.verified++
 	}
 }
 
-func (n *counts) add(c *Cluster, inFlight, forgiven bool) {
+func (n *counts) add(c *Cluster, inFlight, beforeResume bool) {
 	n.clusters++
-	if c.Urgent == nil && c.hasBegun(inFlight) {
-		n.inTurn++
+	if c.Urgent == nil && c.hasStarted(inFlight) {
+		n.startedInWave++
 	}
 	if inFlight {
 		n.addInFlight(c)
 	}
-	if forgiven {
-		n.addForgiven(c)
+	if beforeResume {
+		n.addEndedBeforeResume(c)
 	}
 	if c.settled() {
 		n.settled++
@@ -73,7 +73,7 @@ func (n *counts) add(c *Cluster, inFlight, forgiven bool) {
 		n.skipped++
 	case Ineligible:
 		n.gone++
-		n.overtaken++
+		n.newerThanTarget++
 	case Removed:
 		n.gone++
 	case Pending, Progressing, Verifying, Holding, "":
@@ -83,8 +83,8 @@ func (n *counts) add(c *Cluster, inFlight, forgiven bool) {
 	}
 }
 
-// hasBegun reports whether any machine of the cluster may have been upgraded.
-func (c *Cluster) hasBegun(inFlight bool) bool {
+// hasStarted reports whether any machine of the cluster may have been upgraded.
+func (c *Cluster) hasStarted(inFlight bool) bool {
 	return inFlight || c.Phase == Succeeded || c.Phase == Failed
 }
 
@@ -98,11 +98,11 @@ func (n *counts) addInFlight(c *Cluster) {
 	}
 }
 
-func (n *counts) addForgiven(c *Cluster) {
+func (n *counts) addEndedBeforeResume(c *Cluster) {
 	switch {
 	case c.Phase == Failed:
 		n.failedBefore++
-	case c.lost():
+	case c.unsuccessful():
 		n.goneBefore++
 	}
 }
@@ -110,71 +110,73 @@ func (n *counts) addForgiven(c *Cluster) {
 // final counts the clusters in a terminal phase.
 func (n *counts) final() int { return n.succeeded + n.failed + n.skipped + n.gone }
 
-// begun reports whether a cluster of the wave has started without an UpgradeNow action.
-func (w *wave) begun() bool { return w.inTurn > 0 || !w.StartedAt.IsZero() }
+// started reports whether a cluster of the wave has started without an UpgradeNow action.
+func (w *wave) started() bool { return w.startedInWave > 0 || !w.StartedAt.IsZero() }
 
 // overBudget reports whether the failures since the last resume exceed maxFailures.
 func (w *wave) overBudget() bool { return w.failed-w.failedBefore > w.MaxFailures }
 
 // completionRules decide whether the current wave is complete, so that the next one may start
 // (invariant "Fixed membership"). The first rule that applies wins.
-var completionRules = [...]func(s *snapshot, w *wave) (complete, applies bool){
-	func(s *snapshot, w *wave) (bool, bool) { return w.isCatchUp && s.caughtUp(), w.isCatchUp },
-	func(_ *snapshot, w *wave) (bool, bool) { return true, !w.ClosedAt.IsZero() },
-	func(s *snapshot, w *wave) (bool, bool) { return w.clusters == 0 && w.ended(s.hours), w.clusters == 0 },
+var completionRules = [...]func(s *rolloutSnapshot, w *wave) (complete, applies bool){
+	func(s *rolloutSnapshot, w *wave) (bool, bool) { return w.isCatchUp && s.caughtUp(), w.isCatchUp },
+	func(_ *rolloutSnapshot, w *wave) (bool, bool) { return true, !w.ClosedAt.IsZero() },
+	func(s *rolloutSnapshot, w *wave) (bool, bool) {
+		return w.clusters == 0 && w.ended(s.schedules), w.clusters == 0
+	},
 	awaitsSoak,
-	lacksProof,
+	lacksEvidence,
 	canariesFinished,
-	func(s *snapshot, w *wave) (bool, bool) { return false, s.isolated != nil && w.deferred > 0 },
+	func(s *rolloutSnapshot, w *wave) (bool, bool) { return false, s.isolated != nil && w.deferred > 0 },
 }
 
 // awaitsSoak keeps a wave open during an earlier wave's soak, even if UpgradeNow has already upgraded its clusters.
-func awaitsSoak(s *snapshot, w *wave) (complete, applies bool) {
-	return false, !w.begun() && s.soaking() != nil
+func awaitsSoak(s *rolloutSnapshot, w *wave) (complete, applies bool) {
+	return false, !w.started() && s.soaking() != nil
 }
 
-func lacksProof(s *snapshot, w *wave) (complete, applies bool) {
-	return false, w.overBudget() || w.proven == 0 && !s.passed(w)
+func lacksEvidence(s *rolloutSnapshot, w *wave) (complete, applies bool) {
+	return false, w.overBudget() || w.verified == 0 && !s.passed(w)
 }
 
-func canariesFinished(s *snapshot, w *wave) (complete, applies bool) {
-	return w.Canary && w.ended(s.hours) && w.succeeded+w.skipped+w.failedBefore+w.goneBefore == w.clusters, w.Canary
+func canariesFinished(s *rolloutSnapshot, w *wave) (complete, applies bool) {
+	return w.Canary && w.ended(s.schedules) && w.succeeded+w.skipped+w.failedBefore+w.goneBefore == w.clusters, w.Canary
 }
 
 // complete reports whether the current wave is complete.
-func (s *snapshot) complete() bool {
+func (s *rolloutSnapshot) complete() bool {
 	w := &s.waves[s.current]
 	for _, rule := range completionRules {
 		if complete, applies := rule(s, w); applies {
 			return complete
 		}
 	}
-	return w.ended(s.hours) || w.DeadlineContinue && w.overdue(s.hours)
+	return w.ended(s.schedules) || w.DeadlineContinue && w.overdue(s.schedules)
 }
 
 // passed reports whether a wave is complete although this rollout has upgraded none of its clusters. If some were deferred or upgraded
 // by other means, or all are past the target, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
 // success, and so do failures within maxFailures. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
-func (s *snapshot) passed(w *wave) bool {
-	upgraded := slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.proven > 0 })
-	if ended := w.ended(s.hours); !ended || w.failed > 0 {
+func (s *rolloutSnapshot) passed(w *wave) bool {
+	upgraded := slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.verified > 0 })
+	if ended := w.ended(s.schedules); !ended || w.failed > 0 {
 		return ended && upgraded && w.deferred == 0 && w.failed <= w.MaxFailures
 	}
 	return s.passedWithoutFailures(w, upgraded || len(s.Proven) > 0)
 }
 
-func (s *snapshot) passedWithoutFailures(w *wave, earlier bool) bool {
+func (s *rolloutSnapshot) passedWithoutFailures(w *wave, earlier bool) bool {
 	if w.deferred+w.succeeded == 0 {
-		if w.overtaken == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
+		if w.newerThanTarget == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
 			return true
 		}
-		return !w.Canary && (w.each(s.forgiven) || earlier && w.each(func(c *Cluster) bool { return c.Skip }))
+		return !w.Canary && (w.allMatch(s.endedBeforeResume) || earlier && w.allMatch(func(c *Cluster) bool { return c.Skip }))
 	}
 	return earlier && !w.Canary || w.deferred == 0 && s.notStarted == 0
 }
 
-// each reports whether all clusters of a wave meet a condition.
-func (w *wave) each(is func(*Cluster) bool) bool {
+// allMatch reports whether all clusters of a wave meet a condition.
+func (w *wave) allMatch(is func(*Cluster) bool) bool {
 	for _, c := range w.all() {
 		if !is(c) {
 			return false
@@ -185,23 +187,23 @@ func (w *wave) each(is func(*Cluster) bool) bool {
 
 // ended reports whether every planned cluster has finished or is deferred, and was cleaned up. The wave does not wait for
 // individually frozen clusters, whereas a Freeze of all clusters stops the wave itself.
-func (w *wave) ended(hc *hoursCache) bool {
+func (w *wave) ended(sc *scheduleCache) bool {
 	if w.seen < w.Planned {
 		return false
 	}
 	left := w.clusters - w.settled
-	if left == 0 || len(hc.fleet.Freezes) == 0 {
+	if left == 0 || len(sc.fleet.Freezes) == 0 {
 		return left == 0
 	}
 	for _, c := range w.all() {
-		if c.notStarted() && hc.frozenAlone(c.ID) {
+		if c.notStarted() && sc.frozenIndividually(c.ID) {
 			left--
 		}
 	}
 	return left == 0
 }
 
-func (s *snapshot) waveStates(phase Phase) []WaveState {
+func (s *rolloutSnapshot) waveStates(phase Phase) []WaveState {
 	states := make([]WaveState, len(s.waves))
 	var turn *Waiting
 	if phase.continues() {
@@ -221,7 +223,7 @@ func (w *wave) waitForWave() *Waiting {
 	return wait(ReasonWaitingForWave, "wave %s is not complete", w.Name)
 }
 
-func (s *snapshot) waveState(i int, phase Phase) WaveState {
+func (s *rolloutSnapshot) waveState(i int, phase Phase) WaveState {
 	w := &s.waves[i]
 	state := WaveState{
 		Name: w.Name, Phase: s.wavePhase(i, phase), Planned: w.Planned, Succeeded: w.succeeded, Failed: w.failed,
@@ -231,15 +233,15 @@ func (s *snapshot) waveState(i int, phase Phase) WaveState {
 	if w.isCatchUp {
 		state.Planned = w.clusters
 	}
-	state.ApprovedBy, _ = s.approvals(w.Wave, s.moment)
+	state.ApprovedBy, _ = s.approvals(w.Wave, s.decisionTime)
 	state.Approved = len(state.ApprovedBy)
 	if i < s.current {
 		state.SoakClock, state.SoakUntil, state.Soaking = w.soak.clock, w.soak.until, !w.soak.over
 	}
 	if i == s.current && w.Deadline > 0 {
-		clock := w.deadlineClock(s.hours)
+		clock := w.deadlineClock(s.schedules)
 		state.DeadlineRuns, state.DeadlineStoppedAt = clock.runs && phase.continues(), clock.stopped
-		if passes := w.deadlinePasses(); state.DeadlineRuns && s.now.Before(passes) {
+		if passes := w.deadlineExpiry(); state.DeadlineRuns && s.now.Before(passes) {
 			s.recheckAt(passes)
 			state.DeadlineAt = passes
 		}
@@ -247,7 +249,7 @@ func (s *snapshot) waveState(i int, phase Phase) WaveState {
 	return state
 }
 
-func (s *snapshot) wavePhase(i int, phase Phase) WavePhase {
+func (s *rolloutSnapshot) wavePhase(i int, phase Phase) WavePhase {
 	w := &s.waves[i]
 	empty := w.seen == 0 && w.Planned == 0
 	if w.isCatchUp {
@@ -262,7 +264,7 @@ func (s *snapshot) wavePhase(i int, phase Phase) WavePhase {
 		return WaveWaiting
 	case i == s.current && phase == PhaseHalted:
 		return WaveHalted
-	case w.begun():
+	case w.started():
 		return WaveProgressing
 	default:
 		return WaveWaiting

@@ -14,19 +14,19 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// hoursCache computes schedules. Clusters with the same calendars and Freezes share one
+// scheduleCache computes schedules. Clusters with the same calendars and Freezes share one
 // (invariant "Bounded objects and writes").
-type hoursCache struct {
-	*moment
+type scheduleCache struct {
+	*decisionTime
 	fleet *Fleet
 	// found is keyed by calendars and Freezes. key is a reusable buffer for lookups.
-	found map[string]*hours
+	found map[string]*schedule
 	key   []byte
 }
 
-// hours describes when the machines of a cluster may start: while all its calendars are open and no Freeze stops machines.
-type hours struct {
-	*moment
+// schedule describes when the machines of a cluster may start: while all its calendars are open and no Freeze stops machines.
+type schedule struct {
+	*decisionTime
 	calendars []Calendar
 	// problem is set if a calendar is unusable and therefore closed (invariant "Windows before each start").
 	problem *Waiting
@@ -38,21 +38,21 @@ type hours struct {
 	closes  time.Time
 	next    window.Span
 	reopens bool
-	frozen
-	// asked caches the results of mayStart.
-	asked map[piece]answer
+	freezeEffects
+	// verdicts caches the results of mayStart.
+	verdicts map[workUnit]startVerdict
 	// longest is the length of the longest window within a year. It is computed on first use.
 	longest time.Duration
 }
 
-// piece is work that cannot be interrupted: a machine, or a control plane or MachinePool that Cluster API replaces.
-type piece struct {
+// workUnit is work that cannot be interrupted: a machine, or a control plane or MachinePool that Cluster API replaces.
+type workUnit struct {
 	takes       time.Duration
 	whole, pool bool
 }
 
 // String describes the unit in messages.
-func (p piece) String() string {
+func (p workUnit) String() string {
 	if p.pool {
 		return fmt.Sprintf("a MachinePool that takes %s", text.Duration(p.takes))
 	}
@@ -62,24 +62,24 @@ func (p piece) String() string {
 	return fmt.Sprintf("a machine that takes %s", text.Duration(p.takes))
 }
 
-// answer records whether a unit of work may start now.
-type answer struct {
+// startVerdict records whether a unit of work may start now.
+type startVerdict struct {
 	// why is nil if it may start.
 	why *Waiting
 	// last is the latest time at which it may start. Zero means no limit.
 	last time.Time
 }
 
-// margin is the extra time that a window must offer, because no machine starts exactly when the window opens.
-const margin = time.Minute
+// startMargin is the extra time that a window must offer, because no machine starts exactly when the window opens.
+const startMargin = time.Minute
 
 // of returns the schedule of a cluster.
-func (hc *hoursCache) of(c *Cluster) *hours {
-	key, calendars, freezes := hc.key[:0], c.Calendars, hc.fleet.Freezes
-	if c.urgent(hc.now) && c.Urgent.AnyTime {
+func (sc *scheduleCache) of(c *Cluster) *schedule {
+	key, calendars, freezes := sc.key[:0], c.Calendars, sc.fleet.Freezes
+	if c.urgent(sc.now) && c.Urgent.AnyTime {
 		calendars = nil
 	}
-	if c.urgent(hc.now) && c.Urgent.Unfrozen {
+	if c.urgent(sc.now) && c.Urgent.Unfrozen {
 		freezes = nil
 	}
 	for _, name := range calendars {
@@ -90,30 +90,30 @@ func (hc *hoursCache) of(c *Cluster) *hours {
 			key = append(key, 1, byte(i), byte(i>>8))
 		}
 	}
-	hc.key = key
-	if h, found := hc.found[string(key)]; found {
+	sc.key = key
+	if h, found := sc.found[string(key)]; found {
 		return h
 	}
-	h := hc.make(c.ID, calendars, freezes)
-	if hc.found == nil {
-		hc.found = map[string]*hours{}
+	h := sc.make(c.ID, calendars, freezes)
+	if sc.found == nil {
+		sc.found = map[string]*schedule{}
 	}
-	hc.found[string(key)] = h
+	sc.found[string(key)] = h
 	return h
 }
 
-func (hc *hoursCache) make(id string, calendars []string, freezes []Freeze) *hours {
-	h := &hours{moment: hc.moment, asked: map[piece]answer{}}
+func (sc *scheduleCache) make(id string, calendars []string, freezes []Freeze) *schedule {
+	h := &schedule{decisionTime: sc.decisionTime, verdicts: map[workUnit]startVerdict{}}
 	var open []*window.Calendar
 	for _, key := range calendars {
-		calendar, problem := hc.calendar(key)
+		calendar, problem := sc.calendar(key)
 		h.problem = cmp.Or(h.problem, problem)
 		h.calendars = append(h.calendars, calendar)
 		open = append(open, calendar.Hours)
 	}
 	h.calendar = window.NewSet(open...)
 	var stops []window.Span
-	h.frozen, stops = frozenBy(freezes, id, hc.now)
+	h.freezeEffects, stops = combineFreezes(freezes, id, sc.now)
 	h.set = h.calendar.Except(stops...)
 	if h.open = h.set.Open(h.now); h.open {
 		h.closes, _ = h.set.ClosesAt(h.now)
@@ -124,8 +124,8 @@ func (hc *hoursCache) make(id string, calendars []string, freezes []Freeze) *hou
 }
 
 // calendar looks up a calendar, and returns a wait if it is missing or unusable (invariant "Windows before each start").
-func (hc *hoursCache) calendar(key string) (Calendar, *Waiting) {
-	calendar, found := hc.fleet.Calendars[key]
+func (sc *scheduleCache) calendar(key string) (Calendar, *Waiting) {
+	calendar, found := sc.fleet.Calendars[key]
 	switch {
 	case !found:
 		return Calendar{Name: key}, wait(ReasonCalendarInvalid, "calendar %s does not exist, so it counts as closed", key)
@@ -137,9 +137,9 @@ func (hc *hoursCache) calendar(key string) (Calendar, *Waiting) {
 }
 
 // closed returns a wait if the cluster's schedule does not allow it to start now.
-func (hc *hoursCache) closed(c *Cluster) *Waiting {
-	h := hc.of(c)
-	why, _ := h.mayBegin(nextPiece(c.Work))
+func (sc *scheduleCache) closed(c *Cluster) *Waiting {
+	h := sc.of(c)
+	why, _ := h.mayStart(nextUnit(c.Work))
 	switch {
 	case why == nil:
 		h.recheckBeforeFreeze(c.Work)
@@ -147,82 +147,82 @@ func (hc *hoursCache) closed(c *Cluster) *Waiting {
 	case why.Until.IsZero():
 		return why
 	}
-	return h.untilBegins(*why, c.Work)
+	return h.extendToEarliestStart(*why, c.Work)
 }
 
-// mayBegin returns a wait if a unit of work may not start now. Otherwise it returns the latest start time, or zero if there
+// mayStart returns a wait if a unit of work may not start now. Otherwise it returns the latest start time, or zero if there
 // is no limit. For a cluster that has not started, the caller must also check noStart.
-func (h *hours) mayBegin(next piece) (*Waiting, time.Time) {
-	found, asked := h.asked[next]
-	if !asked {
-		found = h.answer(next)
-		h.asked[next] = found
+func (h *schedule) mayStart(next workUnit) (*Waiting, time.Time) {
+	found, cached := h.verdicts[next]
+	if !cached {
+		found = h.evaluate(next)
+		h.verdicts[next] = found
 	}
 	return found.why, found.last
 }
 
-func (h *hours) answer(next piece) answer {
+func (h *schedule) evaluate(next workUnit) startVerdict {
 	each := next.takes
 	h.recheckFreezes()
 	switch {
 	case h.noMachine != nil:
-		return answer{why: h.noMachine}
+		return startVerdict{why: h.noMachine}
 	case h.problem != nil:
-		return answer{why: h.problem}
+		return startVerdict{why: h.problem}
 	case !h.open:
-		return answer{why: h.untilOpen(next)}
+		return startVerdict{why: h.untilOpen(next)}
 	case h.closes.IsZero():
-		return answer{}
+		return startVerdict{}
 	}
 	h.recheckAt(h.closes)
 	last := h.closes.Add(-each)
 	if !h.now.After(last) && h.longEnough(each) {
 		h.recheckAt(last.Add(1))
-		return answer{last: last}
+		return startVerdict{last: last}
 	}
 	at, fits := h.nextFit(h.closes, each)
 	if !fits {
-		return answer{why: h.tooShort(h.closes, next)}
+		return startVerdict{why: h.tooShort(h.closes, next)}
 	}
 	why := wait(ReasonNotEnoughTimeLeft, "the window closes at %s, too soon for %s; the next one "+
 		"that is long enough opens at %s", h.format(h.closes), next, h.withNames(h.format(at)))
 	why.Until = at
-	return answer{why: why}
+	return startVerdict{why: why}
 }
 
 // longEnough reports whether the total length of the current window is sufficient for a machine of the given duration.
-func (h *hours) longEnough(each time.Duration) bool {
-	if each <= 0 || !h.now.Add(roomFor(each)).After(h.closes) {
+func (h *schedule) longEnough(each time.Duration) bool {
+	if each <= 0 || !h.now.Add(requiredWindow(each)).After(h.closes) {
 		return true
 	}
-	_, opening, _ := h.set.Fits(h.now, 0)
-	return opening.Start.IsZero() || opening.End.Sub(opening.Start) >= roomFor(each)
+	_, span, _ := h.set.Fits(h.now, 0)
+	return span.Start.IsZero() || span.End.Sub(span.Start) >= requiredWindow(each)
 }
 
 // firstFit returns the first time at or after edge at which a machine of the given duration may start.
-func (h *hours) firstFit(edge time.Time, each time.Duration) (time.Time, bool) {
-	at, _, ok := h.set.Fits(edge, roomFor(each))
+func (h *schedule) firstFit(edge time.Time, each time.Duration) (time.Time, bool) {
+	at, _, ok := h.set.Fits(edge, requiredWindow(each))
 	return at, ok
 }
 
 // nextFit is like firstFit, but skips the search if no window is long enough. edge must be the next window boundary.
-func (h *hours) nextFit(edge time.Time, each time.Duration) (time.Time, bool) {
-	if h.longest > 0 && roomFor(each) > h.longest {
+func (h *schedule) nextFit(edge time.Time, each time.Duration) (time.Time, bool) {
+	if h.longest > 0 && requiredWindow(each) > h.longest {
 		return time.Time{}, false
 	}
 	return h.firstFit(edge, each)
 }
 
-// roomFor returns the window length that a machine of the given duration requires.
-func roomFor(each time.Duration) time.Duration {
+// requiredWindow returns the window length that a machine of the given duration requires.
+func requiredWindow(each time.Duration) time.Duration {
 	if each <= 0 {
 		return 0
 	}
-	return each + margin
+	return each + startMargin
 }
 
 // untilOpen returns the wait for the next window that is long enough for a unit of work.
-func (h *hours) untilOpen(next piece) *Waiting {
+func (h *schedule) untilOpen(next workUnit) *Waiting {
 	if !h.reopens {
 		why := wait(ReasonWindowClosed, "closed, and it does not open again%s, %s", h.endlessFreeze(), h.names())
 		why.NeedsPerson = true
@@ -243,12 +243,12 @@ func (h *hours) untilOpen(next piece) *Waiting {
 
 // tooShort returns the wait for work that fits into no window. It searches one year from the next window boundary rather
 // than from now, so that the message is stable until then.
-func (h *hours) tooShort(edge time.Time, next piece) *Waiting {
+func (h *schedule) tooShort(edge time.Time, next workUnit) *Waiting {
 	if h.longest == 0 {
 		// Include a window that opens exactly at edge.
 		h.longest = h.set.Longest(edge.Add(-1))
 	}
-	why := wait(ReasonWindowTooShort, "no window within a year is long enough for %s, plus %s to start", next, text.Duration(margin))
+	why := wait(ReasonWindowTooShort, "no window within a year is long enough for %s, plus %s to start", next, text.Duration(startMargin))
 	if h.longest > 0 {
 		why.Message += fmt.Sprintf(": the longest lasts %s", text.Duration(h.longest))
 	}
@@ -257,7 +257,7 @@ func (h *hours) tooShort(edge time.Time, next piece) *Waiting {
 }
 
 // withNames appends the names of the calendars to a text.
-func (h *hours) withNames(text string) string {
+func (h *schedule) withNames(text string) string {
 	if names := h.names(); names != "" {
 		text += ", " + names
 	}
@@ -265,18 +265,18 @@ func (h *hours) withNames(text string) string {
 }
 
 // format formats a window boundary in UTC and in the time zone of the first calendar that is closed on either side of it.
-func (h *hours) format(at time.Time) string {
+func (h *schedule) format(at time.Time) string {
 	for _, c := range h.calendars {
 		if c.Hours != nil && (len(h.calendars) == 1 || !c.Hours.Open(at) || !c.Hours.Open(at.Add(-1))) {
 			zone := c.Hours.Location()
-			return fmt.Sprintf("%s (%s %s)", stamp(at), at.In(zone).Format("Mon 15:04"), zone)
+			return fmt.Sprintf("%s (%s %s)", formatTime(at), at.In(zone).Format("Mon 15:04"), zone)
 		}
 	}
-	return stamp(at)
+	return formatTime(at)
 }
 
 // names lists the calendars for a message.
-func (h *hours) names() string {
+func (h *schedule) names() string {
 	names := make([]string, 0, len(h.calendars))
 	for _, c := range h.calendars {
 		names = append(names, c.Name)
@@ -293,20 +293,20 @@ func (h *hours) names() string {
 	}
 }
 
-// upToSecond rounds up, because the hub stores times in whole seconds.
-func upToSecond(d time.Duration) time.Duration {
+// roundUpToSecond rounds up, because the hub stores times in whole seconds.
+func roundUpToSecond(d time.Duration) time.Duration {
 	if part := d % time.Second; part > 0 {
 		return d - part + time.Second
 	}
 	return max(0, d)
 }
 
-// nextPiece returns the next unit of work. Its duration is zero if no work is left or there is no estimate.
-func nextPiece(work []Work) piece {
+// nextUnit returns the next unit of work. Its duration is zero if no work is left or there is no estimate.
+func nextUnit(work []Work) workUnit {
 	for _, w := range work {
 		if w.Machines > 0 {
-			return piece{upToSecond(w.Each), w.Whole, w.Pool}
+			return workUnit{roundUpToSecond(w.Each), w.Whole, w.Pool}
 		}
 	}
-	return piece{}
+	return workUnit{}
 }

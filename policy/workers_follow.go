@@ -13,15 +13,15 @@ import (
 // workersFollow returns the first time, from the given one, at which a control plane may start so that its workers wait no
 // longer than WorkersWithin. It returns zero if there is none. Cluster API remediates no worker until its pool has the
 // version of the control plane.
-func (h *hours) workersFollow(work []Work, begin time.Time) time.Time {
+func (h *schedule) workersFollow(work []Work, begin time.Time) time.Time {
 	if len(work) < 2 || work[0].WorkersWithin <= 0 {
 		return begin
 	}
 	if !work[0].Whole {
 		return h.withoutLongPause(work, begin)
 	}
-	controlPlane := nextPiece(work).takes
-	follow, fits := h.firstFit(begin.Add(controlPlane), nextPiece(work[1:]).takes)
+	controlPlane := nextUnit(work).takes
+	follow, fits := h.firstFit(begin.Add(controlPlane), nextUnit(work[1:]).takes)
 	if !fits {
 		return time.Time{}
 	}
@@ -30,32 +30,32 @@ func (h *hours) workersFollow(work []Work, begin time.Time) time.Time {
 
 // withoutLongPause returns the given time if no pause between machines would exceed WorkersWithin, and otherwise the end of
 // the first such pause. It returns zero if a machine never fits.
-func (h *hours) withoutLongPause(work []Work, begin time.Time) time.Time {
+func (h *schedule) withoutLongPause(work []Work, begin time.Time) time.Time {
 	at := begin
 	for _, w := range work {
 		for left := w.Machines; left > 0; left -= max(1, w.AtOnce) {
-			start, fits := h.firstFit(at, upToSecond(w.Each))
+			start, fits := h.firstFit(at, roundUpToSecond(w.Each))
 			switch {
 			case !fits:
 				return time.Time{}
 			case start.Sub(at) > work[0].WorkersWithin:
 				return start
 			}
-			at = start.Add(upToSecond(w.Each))
+			at = start.Add(roundUpToSecond(w.Each))
 		}
 	}
 	return begin
 }
 
 // waitForWorkers returns a wait if the control plane could start now, but its workers could not follow within WorkersWithin.
-func (h *hours) waitForWorkers(work []Work) *Waiting {
+func (h *schedule) waitForWorkers(work []Work) *Waiting {
 	from := h.workersFollow(work, h.now)
 	if from.Equal(h.now) {
 		h.recheckWorkers(work)
 		return nil
 	}
 	why := wait(ReasonWorkersTooLate, "%s, %s", workersTooLate(work), h.names())
-	why.Until = h.beginsAfter(work, from)
+	why.Until = h.earliestStart(work, from)
 	why.NeedsPerson = why.Until.IsZero()
 	h.recheckAt(why.Until)
 	return why
@@ -63,7 +63,7 @@ func (h *hours) waitForWorkers(work []Work) *Waiting {
 
 // recheckWorkers schedules a recheck for the time at which the workers could no longer follow in the same window. None is
 // needed if they already wait for a later window, because that wait only gets shorter.
-func (h *hours) recheckWorkers(work []Work) {
+func (h *schedule) recheckWorkers(work []Work) {
 	if len(work) < 2 || work[0].WorkersWithin <= 0 || h.set.Always() {
 		return
 	}
@@ -71,9 +71,9 @@ func (h *hours) recheckWorkers(work []Work) {
 		h.recheckAt(h.now.Truncate(time.Minute).Add(time.Minute))
 		return
 	}
-	end, room := h.now.Add(nextPiece(work).takes), roomFor(nextPiece(work[1:]).takes)
-	if at, opening, fits := h.set.Fits(end, room); fits && at.Equal(end) {
-		h.recheckAt(opening.End.Add(-room - nextPiece(work).takes + 1))
+	end, room := h.now.Add(nextUnit(work).takes), requiredWindow(nextUnit(work[1:]).takes)
+	if at, span, fits := h.set.Fits(end, room); fits && at.Equal(end) {
+		h.recheckAt(span.End.Add(-room - nextUnit(work).takes + 1))
 	}
 }
 
@@ -81,7 +81,7 @@ func workersTooLate(work []Work) string {
 	if !work[0].Whole {
 		return fmt.Sprintf("its upgrade would pause for more than %s before the last worker (workersWithin)", text.Duration(work[0].WorkersWithin))
 	}
-	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", text.Duration(work[0].WorkersWithin), nextPiece(work))
+	return fmt.Sprintf("its first worker could not follow within %s of %s (workersWithin)", text.Duration(work[0].WorkersWithin), nextUnit(work))
 }
 
 // PartialUpgradeWarning describes the limitations of a cluster during an in-place upgrade.

@@ -14,20 +14,20 @@ import (
 const (
 	// deferBlockedAfter is how long a cluster may be blocked before its wave continues without it.
 	deferBlockedAfter = 10 * time.Minute
-	// tryAgainAfter is how long a cluster stays deferred if only another attempt can show whether it is still blocked.
-	tryAgainAfter = time.Hour
+	// retryDeferredAfter is how long a cluster stays deferred if only another attempt can show whether it is still blocked.
+	retryDeferredAfter = time.Hour
 )
 
 // deferBlocked defers a partially upgraded cluster that stays blocked. The hub first cleans up, between two machines
 // (invariant "Fixed membership").
-func (s snapshot) deferBlocked(step Step) Step {
-	driven := s.begun && s.Reachable && (s.Intent == policy.Run || s.Intent == policy.Hold)
+func (s clusterSnapshot) deferBlocked(step Step) Step {
+	driven := s.started && s.Reachable && (s.Intent == policy.Run || s.Intent == policy.Hold)
 	switch {
 	case !driven, step.Phase != policy.Holding && step.Phase != policy.Progressing:
 		return step
 	case s.deferring():
-		return s.putOff(s.Reason, s.Message)
-	case !s.blocks(step):
+		return s.cleanUpAndDefer(s.Reason, s.Message)
+	case !s.isBlocked(step):
 		return step
 	case s.Blocked.At(s.now) < deferBlockedAfter:
 		step.Blocked = true
@@ -36,14 +36,14 @@ func (s snapshot) deferBlocked(step Step) Step {
 		}
 		return step
 	}
-	if w := cmp.Or(s.obstacle(), s.nothingToRefresh()); policy.ReasonIs(step.Reason, policy.ShowsAtWork) && w.Reason != "" {
-		return s.putOff(w.Reason, w.Message) // Prefer a reason that clears without another attempt.
+	if w := cmp.Or(s.startBlocker(), s.nothingToRefresh()); policy.ReasonIs(step.Reason, policy.ShowsAtWork) && w.Reason != "" {
+		return s.cleanUpAndDefer(w.Reason, w.Message) // Prefer a reason that clears without another attempt.
 	}
-	return s.putOff(step.Reason, step.Message)
+	return s.cleanUpAndDefer(step.Reason, step.Message)
 }
 
-// putOff cleans up and then defers the cluster. If the hub may not write to it, the cleanup is postponed.
-func (s snapshot) putOff(reason, message string) Step {
+// cleanUpAndDefer cleans up and then defers the cluster. If the hub may not write to it, the cleanup is postponed.
+func (s clusterSnapshot) cleanUpAndDefer(reason, message string) Step {
 	end := Step{Phase: policy.Deferred, Reason: reason, Message: message}
 	if !s.Access || s.Claim.State == ClaimOther {
 		return end
@@ -51,8 +51,8 @@ func (s snapshot) putOff(reason, message string) Step {
 	return s.cleanUp(Step{Phase: policy.Holding, Reason: reason, Message: message}, end)
 }
 
-// blocks reports whether a cluster-specific reason prevents machines from starting although the rollout allows work.
-func (s snapshot) blocks(step Step) bool {
+// isBlocked reports whether a cluster-specific reason prevents machines from starting although the rollout allows work.
+func (s clusterSnapshot) isBlocked(step Step) bool {
 	switch {
 	case s.Intent != policy.Run, s.windowEnded(), !defers(step.Reason):
 		return false
@@ -66,7 +66,7 @@ func (s snapshot) blocks(step Step) bool {
 
 // deferring reports whether deferBlockedAfter expired in an earlier reconcile, so that the clock is stopped and cleanup is
 // in progress.
-func (s snapshot) deferring() bool {
+func (s clusterSnapshot) deferring() bool {
 	return s.Phase == policy.Holding && defers(s.Reason) && s.Blocked.Since.IsZero() && s.Blocked.Elapsed >= deferBlockedAfter
 }
 
@@ -76,9 +76,9 @@ func defers(reason string) bool {
 	return policy.ReasonIs(reason, policy.ReleasesSlot) && reason != policy.ReasonMemberUnreachable
 }
 
-// triedLately returns the wait before the next attempt on a cluster that was deferred for a policy.ShowsAtWork reason.
-func (s snapshot) triedLately() policy.Waiting {
-	again := s.Since.Add(tryAgainAfter)
+// retryBackoff returns the wait before the next attempt on a cluster that was deferred for a policy.ShowsAtWork reason.
+func (s clusterSnapshot) retryBackoff() policy.Waiting {
+	again := s.Since.Add(retryDeferredAfter)
 	if s.Phase != policy.Deferred || !policy.ReasonIs(s.Reason, policy.ShowsAtWork) || !s.now.Before(again) {
 		return policy.Waiting{}
 	}
@@ -87,9 +87,9 @@ func (s snapshot) triedLately() policy.Waiting {
 
 // endOverdue treats timed-out refreshes as finished, as the engine would. In a paused cluster or without an engine, they
 // would otherwise stay in progress forever.
-func (all owners) endOverdue(now time.Time) owners {
+func (all nodeGroups) endOverdue(now time.Time) nodeGroups {
 	overdue := func(m Machine) bool { return m.InFlight && !m.overdueAt().IsZero() && !now.Before(m.overdueAt()) }
-	if !slices.ContainsFunc(all, func(o Owner) bool { return o.has(overdue) }) {
+	if !slices.ContainsFunc(all, func(o Owner) bool { return o.anyMachine(overdue) }) {
 		return all
 	}
 	all = slices.Clone(all)
@@ -103,7 +103,7 @@ func (all owners) endOverdue(now time.Time) owners {
 }
 
 // overdueAt returns the earliest time at which a refresh in progress becomes overdue, or zero if none is known.
-func (all owners) overdueAt() time.Time {
+func (all nodeGroups) overdueAt() time.Time {
 	var first time.Time
 	for _, o := range all {
 		for _, m := range o.Machines {

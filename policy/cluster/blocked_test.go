@@ -11,11 +11,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// halfWay returns a cluster whose control plane is upgraded and whose pool-a has an upgrade request. The engine runs only
+// partiallyUpgraded returns a cluster whose control plane is upgraded and whose pool-a has an upgrade request. The engine runs only
 // when the test calls it.
-func halfWay(t *testing.T) *world {
+func partiallyUpgraded(t *testing.T) *simulation {
 	t.Helper()
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	w.o.WaveOpen = true
 	for range 6 {
 		w.settle(t)
@@ -33,8 +33,8 @@ func halfWay(t *testing.T) *world {
 	return w
 }
 
-// pass advances time one minute at a time, and returns the last step.
-func (w *world) pass(t *testing.T, minutes int) cluster.Step {
+// advanceMinutes advances time one minute at a time, and returns the last step.
+func (w *simulation) advanceMinutes(t *testing.T, minutes int) cluster.Step {
 	t.Helper()
 	step := w.settle(t)
 	for range minutes {
@@ -59,26 +59,26 @@ func TestBlockedUpgradeIsDeferredAfterTenMinutes(t *testing.T) {
 			change("pool-a", func(o *cluster.Owner) { o.Present = false }),
 			change("pool-a", func(o *cluster.Owner) { o.Present = true }),
 		},
-		policy.ReasonProviderAbsent: {absent, func(o *cluster.Observation) { o.ProviderAbsent = false }},
+		policy.ReasonProviderAbsent: {providerAbsent, func(o *cluster.Observation) { o.ProviderAbsent = false }},
 		policy.ReasonEngineAbsent: {
 			func(o *cluster.Observation) { o.EngineAbsent = true }, func(o *cluster.Observation) { o.EngineAbsent = false },
 		},
 		policy.ReasonDeferredByOwner: {
-			asks(cluster.OwnerRequest{Hold: true}), asks(cluster.OwnerRequest{}),
+			ownerRequests(cluster.OwnerRequest{Hold: true}), ownerRequests(cluster.OwnerRequest{}),
 		},
 	} {
 		t.Run(reason, func(t *testing.T) {
-			w := halfWay(t)
+			w := partiallyUpgraded(t)
 			c.breaks(&w.o)
-			if step := w.pass(t, 9); step.Phase.Ended() || w.o.Claim.State != cluster.ClaimOurs {
+			if step := w.advanceMinutes(t, 9); step.Phase.Ended() || w.o.Claim.State != cluster.ClaimOurs {
 				t.Fatalf("after 9 minutes: %v", step)
 			}
-			step := w.pass(t, 2)
+			step := w.advanceMinutes(t, 2)
 			if step.Phase != policy.Deferred || step.Reason != reason || !step.Settled || w.o.Claim.State != cluster.ClaimNone {
 				t.Fatalf("after 11 minutes: %v, claim %q\n%s", step, w.o.Claim.State, w.log.String())
 			}
 			w.o.Intent = policy.Wait // The rollout reacts with this intent.
-			if step := w.pass(t, 30); step.Phase != policy.Deferred || step.Reason != reason {
+			if step := w.advanceMinutes(t, 30); step.Phase != policy.Deferred || step.Reason != reason {
 				t.Errorf("while nothing has changed: %v: %s", step, step.Message)
 			}
 			c.heals(&w.o)
@@ -86,7 +86,7 @@ func TestBlockedUpgradeIsDeferredAfterTenMinutes(t *testing.T) {
 				t.Errorf("once the reason is gone: %v: %s", step, step.Message)
 			}
 			w.o.Intent = policy.Run
-			w.through(t)
+			w.runToEnd(t)
 			if w.o.Phase != policy.Succeeded {
 				t.Errorf("in the end: %s(%s)\n%s", w.o.Phase, w.o.Reason, w.log.String())
 			}
@@ -96,17 +96,17 @@ func TestBlockedUpgradeIsDeferredAfterTenMinutes(t *testing.T) {
 
 // Only a new request can show whether the engine responds.
 func TestClusterWithUnresponsiveEngineIsRetriedAfterAnHour(t *testing.T) {
-	w := halfWay(t)
-	step := w.pass(t, 12)
+	w := partiallyUpgraded(t)
+	step := w.advanceMinutes(t, 12)
 	if step.Phase != policy.Deferred || step.Reason != policy.ReasonEngineSilent || w.o.Claim.State != cluster.ClaimNone {
 		t.Fatalf("%v\n%s", step, w.log.String())
 	}
 	w.o.Intent = policy.Wait
-	step = w.pass(t, 50)
+	step = w.advanceMinutes(t, 50)
 	if step.Phase != policy.Deferred || step.WaitUntil.IsZero() || step.WaitUntil.After(w.now.Add(10*time.Minute)) {
 		t.Errorf("50 minutes later: %v until %s", step, step.WaitUntil)
 	}
-	if step = w.pass(t, 11); step.Phase != policy.Pending || step.Reason != policy.ReasonWaiting {
+	if step = w.advanceMinutes(t, 11); step.Phase != policy.Pending || step.Reason != policy.ReasonWaiting {
 		t.Errorf("61 minutes later: %v", step)
 	}
 }
@@ -120,18 +120,18 @@ func TestOnlyAllowedTimeCountsTowardDeferral(t *testing.T) {
 		"its management cluster is unreachable": {unreachable, func(o *cluster.Observation) { o.Reachable = true }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := halfWay(t)
+			w := partiallyUpgraded(t)
 			health(cluster.False)(&w.o)
-			w.pass(t, 6)
+			w.advanceMinutes(t, 6)
 			stop.begins(&w.o)
-			if step := w.pass(t, 300); step.Phase != policy.Holding {
+			if step := w.advanceMinutes(t, 300); step.Phase != policy.Holding {
 				t.Fatalf("%v\n%s", step, w.log.String())
 			}
 			stop.ends(&w.o)
-			if step := w.pass(t, 3); step.Phase.Ended() {
+			if step := w.advanceMinutes(t, 3); step.Phase.Ended() {
 				t.Errorf("after 9 minutes in which work was allowed: %v", step)
 			}
-			if step := w.pass(t, 2); step.Phase != policy.Deferred {
+			if step := w.advanceMinutes(t, 2); step.Phase != policy.Deferred {
 				t.Errorf("after 11 minutes in which work was allowed: %v\n%s", step, w.log.String())
 			}
 		})
@@ -139,19 +139,19 @@ func TestOnlyAllowedTimeCountsTowardDeferral(t *testing.T) {
 }
 
 func TestMachineInProgressFinishesBeforeDeferral(t *testing.T) {
-	w := halfWay(t)
+	w := partiallyUpgraded(t)
 	machine("pool-a", 1, func(m *cluster.Machine) {
 		busy(m)
 		m.EndsBy = w.now.Add(20 * time.Minute) // In a paused cluster, the end of a refresh is not recorded.
 	})(&w.o)
 	paused(&w.o)
-	if step := w.pass(t, 20); step.Phase != policy.Holding || step.CurrentMachine != "pool-a-1" {
+	if step := w.advanceMinutes(t, 20); step.Phase != policy.Holding || step.CurrentMachine != "pool-a-1" {
 		t.Errorf("while it is in flight: %v", step)
 	}
-	if step := w.pass(t, 10); step.Phase != policy.Holding || w.o.Claim.State != cluster.ClaimOurs {
+	if step := w.advanceMinutes(t, 10); step.Phase != policy.Holding || w.o.Claim.State != cluster.ClaimOurs {
 		t.Errorf("before the ten minutes are over: %v", step)
 	}
-	if step := w.pass(t, 2); step.Phase != policy.Deferred || step.Reason != policy.ReasonClusterPaused || !step.Settled {
+	if step := w.advanceMinutes(t, 2); step.Phase != policy.Deferred || step.Reason != policy.ReasonClusterPaused || !step.Settled {
 		t.Errorf("afterwards: %v\n%s", step, w.log.String())
 	}
 }
@@ -160,9 +160,9 @@ func TestMachineInProgressFinishesBeforeDeferral(t *testing.T) {
 func TestDeferralCompletesOnceCleanupHasStarted(t *testing.T) {
 	for name, meanwhile := range map[string]edit{"held": intent(policy.Hold), "healthy": health(cluster.True)} {
 		t.Run(name, func(t *testing.T) {
-			w := halfWay(t)
+			w := partiallyUpgraded(t)
 			health(cluster.False)(&w.o)
-			first := w.pass(t, 10)
+			first := w.advanceMinutes(t, 10)
 			for first.Action == cluster.None {
 				w.now = first.Recheck
 				first = cluster.Next(w.o, w.now)
@@ -170,15 +170,15 @@ func TestDeferralCompletesOnceCleanupHasStarted(t *testing.T) {
 			if first.Action != cluster.WithdrawOwner || first.Phase != policy.Holding || first.Reason != policy.ReasonClusterUnhealthy {
 				t.Fatalf("%v", first)
 			}
-			w.keep(first)
-			w.act(first)
+			w.storeStatus(first)
+			w.apply(first)
 			meanwhile(&w.o)
 			for range 10 {
 				step := cluster.Next(w.o, w.now)
-				if w.keep(step); step.Phase == policy.Deferred {
+				if w.storeStatus(step); step.Phase == policy.Deferred {
 					return
 				}
-				w.act(step)
+				w.apply(step)
 			}
 			t.Errorf("%s(%s)\n%s", w.o.Phase, w.o.Reason, w.log.String())
 		})
@@ -197,16 +197,16 @@ func TestUnwritableClusterIsDeferredWithoutCleanup(t *testing.T) {
 		"another upgrade has claimed it": {foreign, unclaimed, 10},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := halfWay(t)
+			w := partiallyUpgraded(t)
 			c.breaks(&w.o)
-			if step := w.pass(t, 9); step.Phase != policy.Holding {
+			if step := w.advanceMinutes(t, 9); step.Phase != policy.Holding {
 				t.Errorf("after 9 minutes: %v", step)
 			}
-			if step := w.pass(t, c.after-8); step.Phase != policy.Deferred || step.Settled {
+			if step := w.advanceMinutes(t, c.after-8); step.Phase != policy.Deferred || step.Settled {
 				t.Fatalf("after %d minutes: %v\n%s", c.after+1, step, w.log.String())
 			}
 			w.o.Intent = policy.Wait
-			if step := w.pass(t, 5); step.Phase != policy.Deferred || step.Settled {
+			if step := w.advanceMinutes(t, 5); step.Phase != policy.Deferred || step.Settled {
 				t.Errorf("later: %v", step)
 			}
 			c.heals(&w.o)
@@ -218,7 +218,7 @@ func TestUnwritableClusterIsDeferredWithoutCleanup(t *testing.T) {
 }
 
 func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	w.o.WaveOpen = true
 	change("pool-a", func(o *cluster.Owner) { o.Replicas = 3 })(&w.o)
 	done := func(name string) bool {
@@ -240,12 +240,12 @@ func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
 	if !done("pool-a") || !done("pool-b") || w.o.Phase == policy.Deferred {
 		t.Fatalf("the machines that are there are not upgraded: %s(%s)\n%s", w.o.Phase, w.o.Reason, w.log.String())
 	}
-	step := w.pass(t, 11)
+	step := w.advanceMinutes(t, 11)
 	if step.Phase != policy.Deferred || step.Reason != policy.ReasonOwnerScaling || !step.Settled {
 		t.Fatalf("%v\n%s", step, w.log.String())
 	}
 	w.o.Intent = policy.Wait
-	if step := w.pass(t, 120); step.Phase != policy.Deferred {
+	if step := w.advanceMinutes(t, 120); step.Phase != policy.Deferred {
 		t.Errorf("while it lacks the machine: %v", step)
 	}
 	change("pool-a", func(o *cluster.Owner) {
@@ -255,7 +255,7 @@ func TestPoolWithMissingMachineDoesNotBlockOtherPools(t *testing.T) {
 		t.Errorf("once the machine is there: %v", step)
 	}
 	w.o.Intent = policy.Run
-	w.through(t)
+	w.runToEnd(t)
 	if w.o.Phase != policy.Succeeded {
 		t.Errorf("in the end: %s(%s)\n%s", w.o.Phase, w.o.Reason, w.log.String())
 	}
@@ -270,9 +270,9 @@ func TestWorkersWaitForControlPlaneWithMissingMachine(t *testing.T) {
 
 // A machine that is being drained or is backing off counts as in progress.
 func TestMachineBeingPreparedIsReported(t *testing.T) {
-	w := halfWay(t)
+	w := partiallyUpgraded(t)
 	machine("pool-a", 1, func(m *cluster.Machine) { m.Requested, m.Preparing, m.LastError = true, true, "snap refused" })(&w.o)
-	step := w.pass(t, 60)
+	step := w.advanceMinutes(t, 60)
 	want := "MachineDeployment/pool-a: machine pool-a-1 is being prepared for its next attempt (snap refused), 1 of 2 verified"
 	if step.Reason != policy.ReasonUpgrading || step.CurrentMachine != "pool-a-1" || step.Message != want {
 		t.Errorf("%v: %s", step, step.Message)

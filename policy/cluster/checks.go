@@ -15,7 +15,7 @@ import (
 const checksValidFor = time.Hour
 
 // checkBefore returns the step of a cluster that must pass its checks before a node group starts. They run under the claim.
-func (s snapshot) checkBefore() (Step, bool) {
+func (s clusterSnapshot) checkBefore() (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.BeforeCluster)
 	if !unpassed {
 		restart := Step{Phase: policy.Pending, Reason: policy.ReasonWaiting, Message: "its checks have expired, and run again"}
@@ -36,12 +36,12 @@ func (s snapshot) checkBefore() (Step, bool) {
 	return step, true
 }
 
-func (s snapshot) checksExpired() bool {
+func (s clusterSnapshot) checksExpired() bool {
 	started := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours || !o.GrantedAt.Before(s.StartedAt) })
 	return s.Claim.State == ClaimOurs && !started && s.isChecked(policy.BeforeCluster) && s.now.Sub(s.lastCheckedAt()) > checksValidFor
 }
 
-func (s snapshot) lastCheckedAt() (last time.Time) {
+func (s clusterSnapshot) lastCheckedAt() (last time.Time) {
 	for _, c := range s.Checks {
 		last = policy.Later(last, c.ObservedAt)
 	}
@@ -49,19 +49,19 @@ func (s snapshot) lastCheckedAt() (last time.Time) {
 }
 
 // stillBlockedByCheck is the wait of a cluster that was deferred by a check, until that passes. A Job gets a new run after a while.
-func (s snapshot) stillBlockedByCheck() policy.Waiting {
+func (s clusterSnapshot) stillBlockedByCheck() policy.Waiting {
 	if s.Phase != policy.Deferred || s.Reason != policy.ReasonCheckBlocked {
 		return policy.Waiting{}
 	}
 	check, unpassed := policy.Unpassed(s.Checks, policy.BeforeCluster)
-	if !unpassed || check.Result == "" || check.Done && !s.now.Before(s.Since.Add(tryAgainAfter)) {
+	if !unpassed || check.Result == "" || check.Done && !s.now.Before(s.Since.Add(retryDeferredAfter)) {
 		return policy.Waiting{}
 	}
 	return policy.Waiting{Reason: policy.ReasonCheckBlocked, Message: check.Explain(), NeedsPerson: true}
 }
 
 // awaitChecks keeps a verified cluster from succeeding until its checks have passed. The caller ends the wait if one has failed.
-func awaitChecks(s snapshot) (Step, bool) {
+func awaitChecks(s clusterSnapshot) (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster)
 	step := Step{
 		Phase: policy.Verifying, Reason: policy.ReasonChecking, Message: "after the upgrade: " + check.Explain(), AllProven: true,
@@ -75,14 +75,14 @@ func awaitChecks(s snapshot) (Step, bool) {
 
 // failedCheck returns the Failed step if an AfterCluster check has failed permanently. It requires ProvenSince: after a read
 // in which a machine was not verified, the stored status still names the runs from before that machine.
-func (s snapshot) failedCheck() (Step, bool) {
+func (s clusterSnapshot) failedCheck() (Step, bool) {
 	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
 	failed := check.Result == policy.CheckFailed && check.Done && !s.ProvenSince.IsZero()
 	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, failed
 }
 
 // isChecked reports whether the cluster has a check at a point.
-func (s snapshot) isChecked(at policy.CheckPoint) bool {
+func (s clusterSnapshot) isChecked(at policy.CheckPoint) bool {
 	return slices.ContainsFunc(s.Checks, func(c policy.Check) bool { return c.At == at })
 }
 

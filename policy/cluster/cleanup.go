@@ -11,19 +11,19 @@ import (
 
 // cleanUp removes the method's annotations and then the claim (invariant "Nothing is left behind"). It returns the step
 // during until cleanup is complete, and the step end afterward.
-func (s snapshot) cleanUp(during, end Step) Step {
-	if !s.marked {
+func (s clusterSnapshot) cleanUp(during, end Step) Step {
+	if !s.annotated {
 		if step, found := s.rules().awaitUnstoppable(s, during); found && s.Intent == policy.Withdraw && !Final(during.Phase) {
 			return step
 		}
-		end.Message += s.rules().remarks(s)
+		end.Message += s.rules().unfinishedText(s)
 		return end
 	}
 	if s.Claim.State != ClaimOurs {
 		during.Action = TakeClaim
 		return during
 	}
-	if step, found := s.letGo(during); found {
+	if step, found := s.releaseDeletedGroup(during); found {
 		return step
 	}
 	if step, found := s.rules().cleanUp(s, during, end); found {
@@ -48,4 +48,6 @@ func withdrawn() Step {
 }
 
 // takenOver reports whether another upgrade has claimed the cluster, and nothing of this one is left there.
-func (s snapshot) takenOver() bool { return s.Reachable && s.Claim.State == ClaimOther && !s.marked }
+func (s clusterSnapshot) takenOver() bool {
+	return s.Reachable && s.Claim.State == ClaimOther && !s.annotated
+}

@@ -56,8 +56,8 @@ type Deferral struct {
 	Max time.Duration
 }
 
-// asked reports whether there is an unexpired request.
-func (d Deferral) asked(now time.Time) bool {
+// requested reports whether there is an unexpired request.
+func (d Deferral) requested(now time.Time) bool {
 	return d.Hold || d.Problem != "" || now.Before(d.DeferUntil)
 }
 
@@ -69,19 +69,19 @@ func (d Deferral) end() time.Time {
 	return d.Since.Add(d.Max)
 }
 
-// honoured reports whether the request currently blocks the upgrade.
-func (d Deferral) honoured(now time.Time) bool {
-	return d.asked(now) && d.Max > 0 && (d.Since.IsZero() || now.Before(d.end()))
+// honored reports whether the request currently blocks the upgrade.
+func (d Deferral) honored(now time.Time) bool {
+	return d.requested(now) && d.Max > 0 && (d.Since.IsZero() || now.Before(d.end()))
 }
 
 // counts reports whether time counts toward Max, which it does from the first reconcile in which the wave is open.
 func (d Deferral) counts(now time.Time, waveOpen bool) bool {
-	return d.asked(now) && d.Max > 0 && (waveOpen || !d.Since.IsZero())
+	return d.requested(now) && d.Max > 0 && (waveOpen || !d.Since.IsZero())
 }
 
 // wait returns a wait while the request is honored.
 func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
-	if !d.honoured(now) {
+	if !d.honored(now) {
 		return policy.Waiting{}
 	}
 	message := "the cluster owner deferred it until " + d.DeferUntil.Format(time.RFC3339)
@@ -105,7 +105,7 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 // ignored returns a message suffix if a request exists but is not honored.
 func (d Deferral) ignored(now time.Time) string {
 	switch {
-	case !d.asked(now) || d.honoured(now):
+	case !d.requested(now) || d.honored(now):
 		return ""
 	case d.Max <= 0:
 		return "; the cluster owner's deferral is ignored (deferral.max: 0s)"

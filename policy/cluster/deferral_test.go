@@ -16,12 +16,12 @@ import (
 
 const week = 168 * time.Hour
 
-// asks sets a cluster owner's request, which is honored for a week.
-func asks(r cluster.OwnerRequest) edit {
+// ownerRequests sets a cluster owner's request, which is honored for a week.
+func ownerRequests(r cluster.OwnerRequest) edit {
 	return func(o *cluster.Observation) { o.Deferral.OwnerRequest, o.Deferral.Max = r, week }
 }
-func honouredSince(t time.Time) edit { return func(o *cluster.Observation) { o.Deferral.Since = t } }
-func open(o *cluster.Observation)    { o.WaveOpen = true }
+func honoredSince(t time.Time) edit   { return func(o *cluster.Observation) { o.Deferral.Since = t } }
+func waveOpen(o *cluster.Observation) { o.WaveOpen = true }
 
 func TestReadOwnerRequestParsesAnnotations(t *testing.T) {
 	midnight := time.Date(2026, 9, 27, 0, 0, 0, 0, time.UTC)
@@ -59,21 +59,21 @@ func TestReadOwnerRequestParsesAnnotations(t *testing.T) {
 }
 
 func TestClusterOwnerCanDeferTheUpgrade(t *testing.T) {
-	tomorrow := asks(cluster.OwnerRequest{DeferUntil: noon.Add(24 * time.Hour), DeferReason: "sale"})
-	held := asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})
-	unreadable := asks(cluster.OwnerRequest{Problem: "defer-until names no instant"})
+	tomorrow := ownerRequests(cluster.OwnerRequest{DeferUntil: noon.Add(24 * time.Hour), DeferReason: "sale"})
+	held := ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})
+	unreadable := ownerRequests(cluster.OwnerRequest{Problem: "defer-until names no instant"})
 	deferred := "Deferred DeferredByOwner"
 	for name, r := range map[string]row{
 		"until a given time":                     {[]edit{tomorrow}, deferred},
 		"also with the intent Wait":              {[]edit{tomorrow, intent(policy.Wait)}, deferred},
-		"the cluster starts after the expiry":    {[]edit{was(policy.Deferred), asks(cluster.OwnerRequest{DeferUntil: noon})}, "Progressing Starting TakeClaim"},
+		"the cluster starts after the expiry":    {[]edit{storedPhase(policy.Deferred), ownerRequests(cluster.OwnerRequest{DeferUntil: noon})}, "Progressing Starting TakeClaim"},
 		"a hold, without an end of its own":      {[]edit{held}, deferred},
-		"nothing is written meanwhile":           {[]edit{held, open, was(policy.Deferred)}, deferred},
+		"nothing is written meanwhile":           {[]edit{held, waveOpen, storedPhase(policy.Deferred)}, deferred},
 		"an invalid request counts as a hold":    {[]edit{unreadable}, deferred},
-		"a hold is honored for deferral.max":     {[]edit{held, open, honouredSince(noon.Add(time.Second - week))}, deferred},
-		"a hold expires after deferral.max":      {[]edit{held, open, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
-		"deferral.max limits a later time":       {[]edit{tomorrow, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
-		"deferral.max limits an invalid request": {[]edit{unreadable, honouredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
+		"a hold is honored for deferral.max":     {[]edit{held, waveOpen, honoredSince(noon.Add(time.Second - week))}, deferred},
+		"a hold expires after deferral.max":      {[]edit{held, waveOpen, honoredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
+		"deferral.max limits a later time":       {[]edit{tomorrow, honoredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
+		"deferral.max limits an invalid request": {[]edit{unreadable, honoredSince(noon.Add(-week))}, "Progressing Starting TakeClaim"},
 		"deferral.max 0s ignores requests": {
 			[]edit{held, func(o *cluster.Observation) { o.Deferral.Max = 0 }}, "Progressing Starting TakeClaim",
 		},
@@ -103,27 +103,27 @@ func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 		counts  bool
 	}{
 		"a time": {
-			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), open},
+			[]edit{ownerRequests(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), waveOpen},
 			"the cluster owner deferred it until 2026-12-04T12:00:00Z: sale", friday, true,
 		},
 		"a time in a wave that is not open": {
-			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday}), intent(policy.Wait)},
+			[]edit{ownerRequests(cluster.OwnerRequest{DeferUntil: friday}), intent(policy.Wait)},
 			"the cluster owner deferred it until 2026-12-04T12:00:00Z: no reason was given", friday, false,
 		},
 		"a time beyond deferral.max": {
-			[]edit{asks(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), honouredSince(noon.Add(24*time.Hour - week))},
+			[]edit{ownerRequests(cluster.OwnerRequest{DeferUntil: friday, DeferReason: "sale"}), honoredSince(noon.Add(24*time.Hour - week))},
 			"the cluster owner deferred it until 2026-12-04T12:00:00Z: sale; the deferral applies until 2026-12-02T12:00:00Z (deferral.max: " +
 				"168h)", noon.Add(24 * time.Hour), true,
 		},
 		"a hold": {
-			[]edit{asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"}), honouredSince(noon)},
+			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"}), honoredSince(noon)},
 			"the cluster owner put it on hold: audit; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)", noon.Add(week), true,
 		},
 		"a hold in a wave that is not open": {
-			[]edit{asks(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})}, "the cluster owner put it on hold: audit", time.Time{}, false,
+			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})}, "the cluster owner put it on hold: audit", time.Time{}, false,
 		},
 		"an invalid annotation": {
-			[]edit{asks(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honouredSince(noon)},
+			[]edit{ownerRequests(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honoredSince(noon)},
 			"the cluster owner put it on hold: names no instant; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)",
 			noon.Add(week), true,
 		},
@@ -145,7 +145,7 @@ func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 		})
 	}
 	o := idle()
-	asks(cluster.OwnerRequest{Hold: true})(&o)
+	ownerRequests(cluster.OwnerRequest{Hold: true})(&o)
 	o.Intent, o.Deferral.Since = policy.Wait, noon.Add(-week)
 	if got := cluster.Next(o, noon); !strings.HasSuffix(got.Message, "deferral expired at 2026-12-01T12:00:00Z "+
 		"(deferral.max: 168h)") || !got.DeferralCounts {

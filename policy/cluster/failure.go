@@ -11,11 +11,11 @@ import (
 )
 
 // failure returns the step for a cluster that has failed.
-func (s snapshot) failure() (Step, bool) {
+func (s clusterSnapshot) failure() (Step, bool) {
 	if step, failed := s.failedCheck(); failed {
 		return step, true
 	}
-	next, unfinished := s.turn.next() // A finished cluster is being confirmed.
+	next, unfinished := s.planned.next() // A finished cluster is being confirmed.
 	timedOut := s.ProgressDeadline > 0 && s.Worked.At(s.now) >= s.ProgressDeadline && s.workAllowed()
 	if timedOut && unfinished && next.Upgraded() {
 		return Step{
@@ -28,20 +28,20 @@ func (s snapshot) failure() (Step, bool) {
 
 // workAllowed reports whether work on the cluster is allowed, so that time counts toward the progress deadline
 // (invariant "Every level has a deadline"). All other waits count too, because the deadline exists to bound them.
-func (s snapshot) workAllowed() bool {
+func (s clusterSnapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
-	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honoured(s.now)
+	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honored(s.now)
 	if _, checking := policy.Unpassed(s.Checks, policy.BeforeCluster); checking && !slices.ContainsFunc(s.all, Owner.InProgress) {
 		return false // Checks have their own timeouts.
 	}
-	return s.Intent == policy.Run && s.begun && !Final(s.Phase) && seen && !stopped
+	return s.Intent == policy.Run && s.started && !Final(s.Phase) && seen && !stopped
 }
 
 // recovered moves a failed cluster to Succeeded once it is at the target, regardless of who upgraded it. This also takes two
 // reads (invariant "Unknown is never success"). A cluster with AfterCluster checks needs a retry, which runs them.
-func (s snapshot) recovered() Step {
+func (s clusterSnapshot) recovered() Step {
 	step := s.stored(true)
-	unfinished := slices.ContainsFunc(s.turn, func(o Owner) bool { return !o.done() })
+	unfinished := slices.ContainsFunc(s.planned, func(o Owner) bool { return !o.done() })
 	if !s.Reachable || !s.Present || s.nothingPlanned() || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {
 		return step
 	}
@@ -49,7 +49,7 @@ func (s snapshot) recovered() Step {
 		step.AllProven, step.Recheck = wait.AllProven, wait.Recheck
 		return step
 	}
-	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.turn.versions(), true
+	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.planned.versions(), true
 	step.Message = s.verified() + "; the cluster reached the target after it had failed: " + s.Message
 	return step
 }

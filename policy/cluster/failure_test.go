@@ -21,14 +21,14 @@ func worked(elapsed time.Duration, since time.Time) edit {
 }
 
 func TestProgressDeadlineFailsClusterOnlyWhileWorkIsAllowed(t *testing.T) {
-	atWork := []edit{claimed, granted("cp"), machine("cp", 0, busy)}
+	inProgress := []edit{claimed, granted("cp"), machine("cp", 0, busy)}
 	with := func(edits []edit, more ...edit) []edit { return append(append([]edit{}, edits...), more...) }
-	late := with(atWork, worked(3*time.Hour, noon.Add(-time.Hour)))
+	late := with(inProgress, worked(3*time.Hour, noon.Add(-time.Hour)))
 	for name, r := range map[string]row{
 		"fails the cluster and revokes its request": {
 			late, "Failed ProgressDeadlineExceeded WithdrawOwner CK8sControlPlane/cp",
 		},
-		"not a moment before": {with(atWork, worked(3*time.Hour, noon.Add(time.Second-time.Hour))), "Progressing Upgrading"},
+		"not a moment before": {with(inProgress, worked(3*time.Hour, noon.Add(time.Second-time.Hour))), "Progressing Upgrading"},
 		"the machine in progress finishes": {
 			with(late, change("cp", func(o *cluster.Owner) { o.HasTo, o.Ours, o.To = false, false, "" })),
 			"Failed ProgressDeadlineExceeded",
@@ -46,7 +46,7 @@ func TestProgressDeadlineFailsClusterOnlyWhileWorkIsAllowed(t *testing.T) {
 		"not while it is paused":         {with(late, paused), "Holding ClusterPaused"},
 		"not while it is unreachable":    {with(late, unreachable), "Holding MemberUnreachable"},
 		"not while its owner defers it": {
-			with(late, permitted(noon), asks(cluster.OwnerRequest{Hold: true})), "Holding DeferredByOwner",
+			with(late, permitted(noon), ownerRequests(cluster.OwnerRequest{Hold: true})), "Holding DeferredByOwner",
 		},
 		"not with the intent Wait": {[]edit{intent(policy.Wait), worked(5*time.Hour, noon)}, "Pending Waiting"},
 		"not before the start":     {[]edit{worked(5*time.Hour, noon)}, "Progressing Starting TakeClaim"},
@@ -54,7 +54,7 @@ func TestProgressDeadlineFailsClusterOnlyWhileWorkIsAllowed(t *testing.T) {
 			[]edit{claimed, finished("cp", "pool-a", "pool-b"), worked(5*time.Hour, noon)}, "Verifying Confirming",
 		},
 		"a machine failure takes precedence": {
-			with(late, machine("cp", 0, lost)), "Failed MachineQuarantined WithdrawOwner CK8sControlPlane/cp",
+			with(late, machine("cp", 0, quarantined)), "Failed MachineQuarantined WithdrawOwner CK8sControlPlane/cp",
 		},
 	} {
 		t.Run(name, r.check)
@@ -84,7 +84,7 @@ func TestFailedClusterSucceedsOnceVerifiedAtTheTarget(t *testing.T) {
 	} {
 		t.Run(name, tc.check)
 	}
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	failed(&w.o)
 	all(&w.o)
 	w.settle(t)
@@ -117,7 +117,7 @@ func TestBackwardClockStepNeitherShortensNorResetsDeadline(t *testing.T) {
 // cluster must fail exactly when that count reaches the deadline.
 func TestProgressDeadlineCountsOnlyAllowedTime(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := &world{o: idle(), now: noon}
+		w := &simulation{o: idle(), now: noon}
 		w.o.ProgressDeadline = 30 * time.Minute
 		w.settle(t)
 		machine("cp", 0, busy)(&w.o)

@@ -88,7 +88,7 @@ func TestUpgradeRespectsVersionSkew(t *testing.T) {
 
 // Each window is long enough for two machines. The hub restarts between windows and keeps only its stored state.
 func TestUpgradeContinuesAcrossMaintenanceWindows(t *testing.T) {
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	var done []int
 	for window := range 4 {
 		begins := noon.Add(time.Duration(window) * 24 * time.Hour)

@@ -20,10 +20,10 @@ const Permission = time.Hour
 // inPlace has the rules of in-place upgrades. The engine upgrades a node group that has a target, while the cluster has a permission.
 type inPlace struct{}
 
-func (inPlace) prioritize(owners) {}
+func (inPlace) prioritize(nodeGroups) {}
 
-func (inPlace) conflict(s snapshot) policy.Waiting {
-	for _, o := range s.turn {
+func (inPlace) conflict(s clusterSnapshot) policy.Waiting {
+	for _, o := range s.planned {
 		if machine, busy := o.inFlight(); busy && !o.Ours {
 			return upgradedByOthers(machine.Name)
 		}
@@ -31,7 +31,7 @@ func (inPlace) conflict(s snapshot) policy.Waiting {
 	return upgradedByOthers(s.ForeignMachine)
 }
 
-func (inPlace) unable(s snapshot) policy.Waiting {
+func (inPlace) methodBlocker(s clusterSnapshot) policy.Waiting {
 	switch {
 	case s.ProviderAbsent:
 		return waiting(policy.ReasonProviderAbsent,
@@ -43,13 +43,13 @@ func (inPlace) unable(s snapshot) policy.Waiting {
 	return policy.Waiting{}
 }
 
-func (inPlace) health(s snapshot) Verdict { return s.Health }
+func (inPlace) health(s clusterSnapshot) Verdict { return s.Health }
 
-func (inPlace) start(s snapshot, o Owner) Step {
-	if w := cmp.Or(o.inTheWay(), upgradedByOthers(s.ForeignMachine)); w.Reason != "" {
+func (inPlace) start(s clusterSnapshot, o Owner) Step {
+	if w := cmp.Or(o.awaitRunningRefresh(), upgradedByOthers(s.ForeignMachine)); w.Reason != "" {
 		return s.wait(w)
 	}
-	other, found := find(s.all, func(other Owner) bool { return other.ID() != o.ID() && other.atWork() })
+	other, found := find(s.all, func(other Owner) bool { return other.ID() != o.ID() && other.busy() })
 	again, unhealthy := o.GrantedAt.Add(Quiet), s.notHealthy()
 	switch {
 	case found && other.lacksMachines():
@@ -66,17 +66,17 @@ func (inPlace) start(s snapshot, o Owner) Step {
 		step.Recheck, step.WaitUntil = again, again
 		return step
 	}
-	step := o.grant(o.Target)
-	if o.RefreshAgain && o.has(func(m Machine) bool { return m.Release == o.Target }) {
+	step := o.requestUpgrade(o.Target)
+	if o.RefreshAgain && o.anyMachine(func(m Machine) bool { return m.Release == o.Target }) {
 		step.Action = ClearReleases // A machine that has the annotation afterward was refreshed.
 		step.Message = "the machines of " + o.ID() + " must be refreshed again: removing their release annotation"
 	}
 	return step
 }
 
-// inTheWay returns the wait for a refresh that must finish before its node group gets another target
+// awaitRunningRefresh returns the wait for a refresh that must finish before its node group gets another target
 // (invariant "Nothing is left behind").
-func (o Owner) inTheWay() policy.Waiting {
+func (o Owner) awaitRunningRefresh() policy.Waiting {
 	machine, busy := o.inFlight()
 	switch {
 	case !busy, o.hasTarget():
@@ -89,7 +89,7 @@ func (o Owner) inTheWay() policy.Waiting {
 
 // prepare removes the annotations that the provider's orchestrators act on, and renews the permission for an hour or until
 // NotAfter.
-func (inPlace) prepare(s snapshot, step Step) Step {
+func (inPlace) prepare(s clusterSnapshot, step Step) Step {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.present); found {
 		return orders.retire(step)
 	}
@@ -110,8 +110,8 @@ func (inPlace) prepare(s snapshot, step Step) Step {
 	return step
 }
 
-func (inPlace) failure(s snapshot, timedOut bool) (Step, bool) {
-	if m, found := s.turn.quarantined(); found {
+func (inPlace) failure(s clusterSnapshot, timedOut bool) (Step, bool) {
+	if m, found := s.planned.quarantined(); found {
 		why := cmp.Or(m.LastError, "no error was reported")
 		return Step{
 			Phase: policy.Failed, Reason: policy.ReasonMachineQuarantined, CurrentMachine: m.Name, LastError: m.LastError,
@@ -129,40 +129,40 @@ func (inPlace) failure(s snapshot, timedOut bool) (Step, bool) {
 
 func (inPlace) maxRewrites() int { return MaxRewrites }
 
-func (r inPlace) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
-	if stop.Reason == "" && s.begun {
-		return r.unable(s)
+func (r inPlace) explainStop(s clusterSnapshot, stop policy.Waiting) policy.Waiting {
+	if stop.Reason == "" && s.started {
+		return r.methodBlocker(s)
 	}
 	if stop.Reason != "" && s.Intent == policy.Hold {
-		stop.Message += r.remarks(s)
+		stop.Message += r.unfinishedText(s)
 	}
 	return stop
 }
 
-func (inPlace) suspend(s snapshot, during Step) (Step, bool) {
+func (inPlace) suspend(s clusterSnapshot, during Step) (Step, bool) {
 	during.Action, during.Until = SetPermission, s.now.Truncate(time.Second)
 	return during, s.StartBefore.After(s.now)
 }
 
 // withdraw returns the next write that prevents machines from starting. It revokes the requests on node groups, in reverse
 // order, before it ends the permission.
-func (r inPlace) withdraw(s snapshot, during Step) (Step, bool) {
+func (r inPlace) withdraw(s clusterSnapshot, during Step) (Step, bool) {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.stale); found {
 		return orders.retire(during), true
 	}
-	for _, o := range slices.Backward(s.turn) {
+	for _, o := range slices.Backward(s.planned) {
 		if o.Ours && o.HasTo && o.Present {
 			during.Action, during.Owner = WithdrawOwner, o.ID()
 			return during, true
 		}
 	}
-	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.has(Machine.asked) }) {
+	if slices.ContainsFunc(s.all, func(o Owner) bool { return o.anyMachine(Machine.awaitsRefresh) }) {
 		return r.suspend(s, during)
 	}
 	return Step{}, false
 }
 
-func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
+func (r inPlace) cleanUp(s clusterSnapshot, during, end Step) (Step, bool) {
 	if step, found := r.withdraw(s, during); found {
 		return step, true
 	}
@@ -170,10 +170,10 @@ func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
 		return during.finishing(machine), true
 	}
 	machines := s.all.clearable()
-	granted := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Present && o.Ours })
+	requested := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Present && o.Ours })
 	orders, returns := find(s.ProviderOrders, ProviderOrders.returnable)
 	switch {
-	case granted || len(machines) > 0 || !s.StartBefore.IsZero():
+	case requested || len(machines) > 0 || !s.StartBefore.IsZero():
 		during.Action, during.Machines = Settle, machines
 	case returns && end.Phase == policy.Succeeded:
 		during.Action, during.Owner = ReturnRelease, orders.Owner
@@ -183,9 +183,9 @@ func (r inPlace) cleanUp(s snapshot, during, end Step) (Step, bool) {
 	return during, true
 }
 
-// remarks warns about the limitations of Canonical Kubernetes between the refresh of the first control plane node and that
+// unfinishedText warns about the limitations of Canonical Kubernetes between the refresh of the first control plane node and that
 // of the last node.
-func (inPlace) remarks(s snapshot) string {
+func (inPlace) unfinishedText(s clusterSnapshot) string {
 	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.Verified() > 0 }
 	behind := func(o Owner) bool { return o.Present && o.Verified() < len(o.Machines) }
 	if s.Brief || !slices.ContainsFunc(s.all, refreshed) || !slices.ContainsFunc(s.all, behind) && s.Order != policy.ControlPlaneOnly {
@@ -194,21 +194,21 @@ func (inPlace) remarks(s snapshot) string {
 	return "; " + policy.PartialUpgradeWarning
 }
 
-func (inPlace) nextMachine(s snapshot) string { return s.turn.nextMachine() }
+func (inPlace) nextMachine(s clusterSnapshot) string { return s.planned.nextMachine() }
 
-func (inPlace) awaitUnstoppable(snapshot, Step) (Step, bool) { return Step{}, false }
+func (inPlace) awaitUnstoppable(clusterSnapshot, Step) (Step, bool) { return Step{}, false }
 
-func (inPlace) stopped(s snapshot) bool { return !s.StartBefore.After(s.now) }
+func (inPlace) stopped(s clusterSnapshot) bool { return !s.StartBefore.After(s.now) }
 
-func (inPlace) awaitsWrite(_ snapshot, o Owner) bool { return o.needsRefresh() }
+func (inPlace) awaitsWrite(_ clusterSnapshot, o Owner) bool { return o.needsRefresh() }
 
 // mayBeFromTarget allows for a channel, whose latest release may be newer than the version of the plan.
-func (inPlace) mayBeFromTarget(s snapshot, o Owner, m Machine) bool {
+func (inPlace) mayBeFromTarget(s clusterSnapshot, o Owner, m Machine) bool {
 	if version.LaterMinor(m.Kubelet, o.Version) {
 		return false
 	}
 	asNew := func(peer Machine) bool { return peer.Release == o.Target && version.Fits(peer.Kubelet, m.Kubelet) }
 	refreshed := o.Ours && (m.InFlight || m.Attempts > 0)
-	releasesRemoved := s.begun && !s.NotBefore.IsZero() // for refreshedAfter
-	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.has(asNew) })
+	releasesRemoved := s.started && !s.NotBefore.IsZero() // for refreshedAfter
+	return refreshed || releasesRemoved || slices.ContainsFunc(s.all, func(group Owner) bool { return group.anyMachine(asNew) })
 }

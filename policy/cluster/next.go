@@ -38,8 +38,8 @@ import (
 // Next returns the next action for a cluster and the status to report. The caller applies the action, reads the cluster and
 // calls Next again.
 func Next(o Observation, now time.Time) Step {
-	s := newSnapshot(o, now)
-	step := s.disownPools(s.deferBlocked(s.respectOthers(s.next())))
+	s := newClusterSnapshot(o, now)
+	step := s.disownPools(s.deferBlocked(s.limitRewrites(s.next())))
 	step.Action = cmp.Or(step.Action, None)
 	if !Final(step.Phase) {
 		step.WorkAllowed = s.workAllowed()
@@ -54,7 +54,7 @@ func Next(o Observation, now time.Time) Step {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()
 	}
 	step.NeedsPerson = step.NeedsPerson || policy.NeedsPerson(step.Reason)
-	step.Settled = step.Settled || step.Action == None && !s.marked && (o.Reachable || o.StartedAt.IsZero())
+	step.Settled = step.Settled || step.Action == None && !s.annotated && (o.Reachable || o.StartedAt.IsZero())
 	if !Final(step.Phase) && step.Phase != policy.Verifying || step.Phase == policy.Failed {
 		step.NextMachine = s.rules().nextMachine(s)
 	}
@@ -64,43 +64,43 @@ func Next(o Observation, now time.Time) Step {
 	return step
 }
 
-// snapshot is an Observation at one point in time, with the derived values that all rules share.
-type snapshot struct {
+// clusterSnapshot is an Observation at one point in time, with the derived values that all rules share.
+type clusterSnapshot struct {
 	Observation
 
 	now time.Time
 	// all holds every node group. planned holds those to upgrade, in order.
-	all, turn owners
-	// marked means that a write of this upgrade was observed in the management cluster. started means that such a write exists
+	all, planned nodeGroups
+	// annotated means that a write of this upgrade was observed in the management cluster. started means that such a write exists
 	// or may exist.
-	marked, begun bool
+	annotated, started bool
 }
 
-func newSnapshot(o Observation, now time.Time) snapshot {
-	o.Owners = owners(o.Owners).endOverdue(now)
-	s := snapshot{Observation: o, now: now, all: o.Owners, turn: owners(o.Owners).inOrder(o.Order)}
-	s.rules().prioritize(s.turn)
+func newClusterSnapshot(o Observation, now time.Time) clusterSnapshot {
+	o.Owners = nodeGroups(o.Owners).endOverdue(now)
+	s := clusterSnapshot{Observation: o, now: now, all: o.Owners, planned: nodeGroups(o.Owners).inOrder(o.Order)}
+	s.rules().prioritize(s.planned)
 	// If another upgrade took the claim before any node group was requested, this upgrade has left nothing there.
-	s.begun = !o.StartedAt.IsZero() && (o.Claim.State != ClaimOther || slices.ContainsFunc(o.Owners, func(o Owner) bool {
+	s.started = !o.StartedAt.IsZero() && (o.Claim.State != ClaimOther || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || !o.GrantedAt.IsZero()
 	}))
 	// Annotations on machines count only once this upgrade has started. Before that, they belong to another client
 	// (invariant "Other clients are respected").
-	s.marked = o.Claim.State == ClaimOurs || slices.ContainsFunc(o.Owners, func(o Owner) bool {
-		return o.Ours || o.Replacement.Marked || s.begun && o.has(func(m Machine) bool { return m.Leftovers })
+	s.annotated = o.Claim.State == ClaimOurs || slices.ContainsFunc(o.Owners, func(o Owner) bool {
+		return o.Ours || o.Replacement.Marked || s.started && o.anyMachine(func(m Machine) bool { return m.Leftovers })
 	})
-	s.begun = s.begun || s.marked
+	s.started = s.started || s.annotated
 	return s
 }
 
-func (s snapshot) next() Step {
+func (s clusterSnapshot) next() Step {
 	ended := Final(s.Phase)
 	switch {
 	case s.Phase == policy.Failed && s.Settled:
 		return s.recovered()
 	case ended && s.Settled:
 		return s.stored(true)
-	case !ended && s.Intent == policy.Withdraw && (!s.begun || s.takenOver()):
+	case !ended && s.Intent == policy.Withdraw && (!s.started || s.takenOver()):
 		return withdrawn()
 	}
 	if step, found := s.unavailable(); found {
@@ -109,7 +109,7 @@ func (s snapshot) next() Step {
 	if ended {
 		return s.cleanUp(s.stored(false), s.stored(true))
 	}
-	if step, found := s.overtaken(); found && s.Intent != policy.Withdraw {
+	if step, found := s.wouldDowngrade(); found && s.Intent != policy.Withdraw {
 		return s.cleanUp(step, step)
 	}
 	if step, failed := s.failure(); failed {
@@ -119,7 +119,7 @@ func (s snapshot) next() Step {
 }
 
 // followIntent is the step of an upgrade that has neither ended nor failed.
-func (s snapshot) followIntent() Step {
+func (s clusterSnapshot) followIntent() Step {
 	during := Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: "stopping the upgrade"}
 	switch s.Intent {
 	case policy.Run, policy.Hold:
@@ -132,9 +132,9 @@ func (s snapshot) followIntent() Step {
 }
 
 // upgrade returns the step for the intents Run and Hold. In a stopped cluster, only the machines in progress finish.
-func (s snapshot) upgrade() Step {
-	stop := s.stop()
-	if s.marked && s.Claim.State == ClaimNone {
+func (s clusterSnapshot) upgrade() Step {
+	stop := s.stopReason()
+	if s.annotated && s.Claim.State == ClaimNone {
 		return Step{
 			Action: TakeClaim, Phase: policy.Holding, Reason: policy.ReasonStarting, Message: "the claim was removed; claiming the cluster again",
 		}
@@ -145,7 +145,7 @@ func (s snapshot) upgrade() Step {
 	if w := s.deletedOrPaused(); w.Reason != "" {
 		return s.wait(w)
 	}
-	current, unfinished := s.turn.next()
+	current, unfinished := s.planned.next()
 	switch {
 	case s.nothingPlanned():
 		return s.wait(waiting(policy.ReasonOwnerMissing, "the cluster has nothing to upgrade in this order"))
@@ -154,32 +154,32 @@ func (s snapshot) upgrade() Step {
 	case stop.Reason != "":
 		return s.wait(stop)
 	}
-	return s.prepare(s.upgradeOwner(current))
+	return s.prepare(s.upgradeNodeGroup(current))
 }
 
 // stopped is the value of Step.Stopped.
-func (s snapshot) stopped() bool {
-	return s.Intent != policy.Run && s.Intent != policy.Wait && (!s.begun || s.Reachable && s.rules().stopped(s))
+func (s clusterSnapshot) stopped() bool {
+	return s.Intent != policy.Run && s.Intent != policy.Wait && (!s.started || s.Reachable && s.rules().stopped(s))
 }
 
 // stored returns a step that repeats the stored result.
-func (s snapshot) stored(settled bool) Step {
+func (s clusterSnapshot) stored(settled bool) Step {
 	step := Step{Phase: s.Phase, Reason: s.Reason, Message: s.Message, LastError: s.LastError, Settled: settled}
 	if s.Phase == policy.Succeeded {
-		step.Versions = s.turn.versions()
+		step.Versions = s.planned.versions()
 	}
 	return step
 }
 
 // wait returns the step of a waiting cluster: Pending or Deferred before the start, and Holding after it. A partially
 // upgraded cluster that was deferred without cleanup stays Deferred.
-func (s snapshot) wait(w policy.Waiting) Step {
+func (s clusterSnapshot) wait(w policy.Waiting) Step {
 	step := Step{Phase: policy.Pending, Reason: w.Reason, Message: w.Message, WaitUntil: w.Until, NeedsPerson: w.NeedsPerson}
 	deferred := s.deferredAt(w)
 	switch {
-	case s.begun && s.Phase == policy.Deferred:
+	case s.started && s.Phase == policy.Deferred:
 		step.Phase = policy.Deferred
-	case s.begun:
+	case s.started:
 		step.Phase, step.CurrentMachine = policy.Holding, s.all.inFlight()
 	case w.Reason == policy.ReasonClusterPaused, w.Reason == policy.ReasonDeferredByOwner,
 		!deferred.IsZero() && !s.now.Before(deferred):
@@ -194,13 +194,13 @@ func (s snapshot) wait(w policy.Waiting) Step {
 }
 
 // recheck returns the earlier of first and the next time at which the step may change without an event.
-func (s snapshot) recheck(first time.Time) time.Time {
+func (s clusterSnapshot) recheck(first time.Time) time.Time {
 	times := []time.Time{s.Deferral.end(), s.Deferral.DeferUntil}
 	if s.Intent == policy.Run {
 		times = append(times, s.NotAfter)
 	}
 	if s.Reason == policy.ReasonCheckBlocked {
-		times = append(times, s.Since.Add(tryAgainAfter))
+		times = append(times, s.Since.Add(retryDeferredAfter))
 	}
 	if !s.Access {
 		times = append(times, s.StartBefore) // See isBlocked.

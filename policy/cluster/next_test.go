@@ -74,7 +74,7 @@ func unclaimed(o *cluster.Observation)   { o.Claim = cluster.Claim{} }
 func unreachable(o *cluster.Observation) { o.Reachable, o.ReachMessage = false, "no route to host" }
 func paused(o *cluster.Observation)      { o.Paused = true }
 func intent(i policy.Intent) edit        { return func(o *cluster.Observation) { o.Intent = i } }
-func was(p policy.ClusterPhase) edit {
+func storedPhase(p policy.ClusterPhase) edit {
 	return func(o *cluster.Observation) { o.Phase, o.Reason = p, "Before" }
 }
 func proven(since time.Time) edit { return func(o *cluster.Observation) { o.ProvenSince = since } }
@@ -126,10 +126,10 @@ func machine(name string, i int, do func(*cluster.Machine)) edit {
 	return func(o *cluster.Observation) { do(&find(o, name).Machines[i]) }
 }
 func busy(m *cluster.Machine) { m.InFlight, m.Requested, m.Leftovers = true, true, true }
-func lost(m *cluster.Machine) {
+func quarantined(m *cluster.Machine) {
 	m.Quarantined, m.Requested, m.Leftovers, m.Attempts, m.LastError = true, true, true, 3, "snap refused"
 }
-func marked(m *cluster.Machine) { m.Leftovers = true }
+func hasLeftovers(m *cluster.Machine) { m.Leftovers = true }
 
 type row struct {
 	edits []edit
@@ -207,9 +207,9 @@ func TestUnknownStateIsNeitherSuccessNorFailure(t *testing.T) {
 		"unreachable and withdrawn in progress": {
 			[]edit{claimed, unreachable, intent(policy.Withdraw)}, "Holding MemberUnreachable",
 		},
-		"a failure stays one": {[]edit{claimed, was(policy.Failed), unreachable}, "Failed Before"},
+		"a failure stays one": {[]edit{claimed, storedPhase(policy.Failed), unreachable}, "Failed Before"},
 		"a success stays one": {
-			[]edit{was(policy.Succeeded), func(o *cluster.Observation) { o.Settled, o.Present = true, false }},
+			[]edit{storedPhase(policy.Succeeded), func(o *cluster.Observation) { o.Settled, o.Present = true, false }},
 			"Succeeded Before",
 		},
 		"a read-only management cluster": {
@@ -318,7 +318,7 @@ func TestCleanupRevokesNodeGroupsBeforeMachinesAndLeavesNothing(t *testing.T) {
 		},
 		"another client's target is not changed": {[]edit{machine("cp", 0, busy)}, "Pending ForeignUpgrade"},
 		"a quarantined machine revokes the node group's request": {
-			[]edit{claimed, granted("cp"), machine("cp", 0, lost)},
+			[]edit{claimed, granted("cp"), machine("cp", 0, quarantined)},
 			"Failed MachineQuarantined WithdrawOwner CK8sControlPlane/cp",
 		},
 		"the last request is revoked first": {
@@ -326,16 +326,16 @@ func TestCleanupRevokesNodeGroupsBeforeMachinesAndLeavesNothing(t *testing.T) {
 			"Holding CleaningUp WithdrawOwner MachineDeployment/pool-a",
 		},
 		"then the permission ends": {
-			[]edit{claimed, was(policy.Failed), machine("cp", 0, lost)}, "Failed Before SetPermission",
+			[]edit{claimed, storedPhase(policy.Failed), machine("cp", 0, quarantined)}, "Failed Before SetPermission",
 		},
 		"then machines in progress finish": {
-			[]edit{claimed, was(policy.Failed), machine("cp", 1, busy)}, "Failed Before",
+			[]edit{claimed, storedPhase(policy.Failed), machine("cp", 1, busy)}, "Failed Before",
 		},
-		"then the rest goes": {[]edit{claimed, was(policy.Failed), machine("cp", 1, marked)}, "Failed Before Settle"},
+		"then the rest goes": {[]edit{claimed, storedPhase(policy.Failed), machine("cp", 1, hasLeftovers)}, "Failed Before Settle"},
 		"then the claim": {
-			[]edit{claimed, was(policy.Failed), permitted(time.Time{})}, "Failed Before ReleaseClaim",
+			[]edit{claimed, storedPhase(policy.Failed), permitted(time.Time{})}, "Failed Before ReleaseClaim",
 		},
-		"then cleanup is complete": {[]edit{was(policy.Failed)}, "Failed Before"},
+		"then cleanup is complete": {[]edit{storedPhase(policy.Failed)}, "Failed Before"},
 		"withdrawn":                {[]edit{claimed, unclaimed, intent(policy.Withdraw)}, "Skipped Withdrawn"},
 		"withdrawn in progress":    {[]edit{claimed, machine("cp", 1, busy), intent(policy.Withdraw)}, "Holding CleaningUp"},
 		"withdrawn and paused": {
@@ -346,11 +346,11 @@ func TestCleanupRevokesNodeGroupsBeforeMachinesAndLeavesNothing(t *testing.T) {
 			[]edit{machine("cp", 1, func(m *cluster.Machine) { m.Quarantined = true })}, "Progressing Starting TakeClaim",
 		},
 		"another client's annotations cause no claim on an upgraded cluster": {
-			[]edit{finished("cp", "pool-a", "pool-b"), machine("cp", 1, marked), proven(noon.Add(-time.Minute))},
+			[]edit{finished("cp", "pool-a", "pool-b"), machine("cp", 1, hasLeftovers), proven(noon.Add(-time.Minute))},
 			"Succeeded UpgradedElsewhere",
 		},
 		"another client's annotations are kept": {
-			[]edit{machine("cp", 1, marked), intent(policy.Wait)}, "Pending Waiting",
+			[]edit{machine("cp", 1, hasLeftovers), intent(policy.Wait)}, "Pending Waiting",
 		},
 	} {
 		t.Run(name, tc.check)
@@ -481,7 +481,7 @@ func TestStepCarriesTheFieldsThatTheCallerStores(t *testing.T) {
 	claimed(&o)
 	o.Intent = policy.Run
 	granted("cp")(&o)
-	machine("cp", 1, lost)(&o)
+	machine("cp", 1, quarantined)(&o)
 	step := cluster.Next(o, noon)
 	want := "Failed(MachineQuarantined) do=WithdrawOwner owner=CK8sControlPlane/cp machine=cp-1"
 	if step.String() != want || step.LastError != "snap refused" || step.Settled {

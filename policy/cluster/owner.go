@@ -138,7 +138,7 @@ type Machine struct {
 }
 
 // next returns the node group to upgrade next. A pool that only lacks machines yields to the others.
-func (all owners) next() (Owner, bool) {
+func (all nodeGroups) next() (Owner, bool) {
 	unfinished := func(o Owner) bool { return !o.done() }
 	first, found := find(all, unfinished)
 	if found && first.lacksMachines() {
@@ -151,7 +151,7 @@ func (all owners) next() (Owner, bool) {
 
 // nextMachine returns the machine to report while none is in progress: one that failed, or else the first unverified one. It
 // falls back to the ID of the next node group.
-func (all owners) nextMachine() string {
+func (all nodeGroups) nextMachine() string {
 	o, found := all.next()
 	if !found {
 		return ""
@@ -179,17 +179,17 @@ func (o Owner) done() bool { return o.Upgraded() && o.Unverified == "" }
 
 // Upgraded reports whether the method has nothing more to do for a node group. Only then is other evidence considered.
 func (o Owner) Upgraded() bool {
-	if !o.Present || o.Deleting || o.open() || o.RefreshAgain || o.Health.Status == False {
+	if !o.Present || o.Deleting || o.hasPendingWork() || o.RefreshAgain || o.Health.Status == False {
 		return false
 	}
 	if o.Summary != nil {
 		return o.Summary.Verdict.Good()
 	}
-	return len(o.Machines) == o.Replicas && !o.has(func(m Machine) bool { return !m.Proven.Good() || m.InFlight || m.Requested })
+	return len(o.Machines) == o.Replicas && !o.anyMachine(func(m Machine) bool { return !m.Proven.Good() || m.InFlight || m.Requested })
 }
 
-// granted reports whether the node group already has everything that GrantOwner writes.
-func (o Owner) granted() bool {
+// requested reports whether the node group already has everything that GrantOwner writes.
+func (o Owner) requested() bool {
 	return o.Ours && o.hasTarget() && (o.PlanMatches || !o.HasTo) && !o.Held
 }
 
@@ -198,13 +198,13 @@ func (o Owner) hasTarget() bool {
 	return o.HasTo && o.To == o.Target || o.Replacement.Spec == SpecRollingOut
 }
 
-// open reports whether something is left to do for a node group, whatever state its machines are in.
-func (o Owner) open() bool {
+// hasPendingWork reports whether something is left to do for a node group, whatever state its machines are in.
+func (o Owner) hasPendingWork() bool {
 	return o.HasTo || o.Replacement.Spec == SpecOutdated || o.Replacement.Spec == SpecRollingOut
 }
 
 // InProgress reports whether this upgrade has started a node group that is not done yet.
-func (o Owner) InProgress() bool { return o.Ours && o.open() }
+func (o Owner) InProgress() bool { return o.Ours && o.hasPendingWork() }
 
 // needsRefresh reports whether a machine must be refreshed again, lacks the target release, or has it with a kubelet version
 // that does not match (invariant "Unknown is never success").
@@ -213,45 +213,45 @@ func (o Owner) needsRefresh() bool {
 	if o.AnyPatch {
 		want = version.MinorOf(want)
 	}
-	return o.RefreshAgain || o.has(func(m Machine) bool { return m.Release != o.Target || !version.KubeletFits(m.Kubelet, want) })
+	return o.RefreshAgain || o.anyMachine(func(m Machine) bool { return m.Release != o.Target || !version.KubeletFits(m.Kubelet, want) })
 }
 
-// has reports whether any machine matches the predicate.
-func (o Owner) has(is func(Machine) bool) bool { return slices.ContainsFunc(o.Machines, is) }
+// anyMachine reports whether any machine matches the predicate.
+func (o Owner) anyMachine(is func(Machine) bool) bool { return slices.ContainsFunc(o.Machines, is) }
 
 func (o Owner) inFlight() (Machine, bool) { return find(o.Machines, Machine.inFlight) }
 
 func (m Machine) inFlight() bool { return m.InFlight }
 
-// asked reports whether the machine has an upgrade request and has not started.
-func (m Machine) asked() bool { return m.Requested && !m.InFlight }
+// awaitsRefresh reports whether the machine has an upgrade request and has not started.
+func (m Machine) awaitsRefresh() bool { return m.Requested && !m.InFlight }
 
-type owners []Owner
+type nodeGroups []Owner
 
 // inOrder returns the node groups to upgrade: the control plane, then MachineDeployments, then MachinePools, each sorted by
 // name.
-func (all owners) inOrder(order policy.Order) owners {
-	turn := make(owners, 0, len(all))
+func (all nodeGroups) inOrder(order policy.Order) nodeGroups {
+	planned := make(nodeGroups, 0, len(all))
 	for _, o := range all {
 		leftOut := policy.ControlPlaneOnly
 		if o.Role == ControlPlane {
 			leftOut = policy.WorkersOnly
 		}
 		if order != leftOut && !o.Gone {
-			turn = append(turn, o)
+			planned = append(planned, o)
 		}
 	}
 	workers := func(o Owner) int {
 		return slices.Index([]bool{o.Role == ControlPlane, !o.machinePool(), true}, true)
 	}
-	slices.SortStableFunc(turn, func(a, b Owner) int {
+	slices.SortStableFunc(planned, func(a, b Owner) int {
 		return cmp.Or(workers(a)-workers(b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 	})
-	return turn
+	return planned
 }
 
 // inFlight returns the name of the first machine in progress, if any.
-func (all owners) inFlight() string {
+func (all nodeGroups) inFlight() string {
 	for _, o := range all {
 		if m, found := o.inFlight(); found {
 			return m.Name
@@ -261,19 +261,19 @@ func (all owners) inFlight() string {
 }
 
 // quarantined returns the first machine that has exhausted its attempts in a node group that this upgrade has requested.
-func (all owners) quarantined() (Machine, bool) {
-	return all.ofOurs(func(m Machine) bool { return m.Quarantined })
+func (all nodeGroups) quarantined() (Machine, bool) {
+	return all.findInRequestedGroups(func(m Machine) bool { return m.Quarantined })
 }
 
 // lastError returns the first machine error in a node group that this upgrade has requested.
-func (all owners) lastError() string {
-	if m, found := all.ofOurs(func(m Machine) bool { return m.LastError != "" }); found {
+func (all nodeGroups) lastError() string {
+	if m, found := all.findInRequestedGroups(func(m Machine) bool { return m.LastError != "" }); found {
 		return m.Name + ": " + m.LastError
 	}
 	return ""
 }
 
-func (all owners) ofOurs(is func(Machine) bool) (Machine, bool) {
+func (all nodeGroups) findInRequestedGroups(is func(Machine) bool) (Machine, bool) {
 	for _, o := range all {
 		if m, found := find(o.Machines, is); found && o.Ours {
 			return m, true
@@ -283,7 +283,7 @@ func (all owners) ofOurs(is func(Machine) bool) (Machine, bool) {
 }
 
 // clearable returns the machines whose annotations Settle removes.
-func (all owners) clearable() []string {
+func (all nodeGroups) clearable() []string {
 	var names []string
 	for _, o := range all {
 		for _, m := range o.Machines {
@@ -296,7 +296,7 @@ func (all owners) clearable() []string {
 }
 
 // versions returns the highest kubelet version of each architecture.
-func (all owners) versions() map[string]string {
+func (all nodeGroups) versions() map[string]string {
 	versions := map[string]string{}
 	for _, o := range all {
 		for _, m := range o.Machines {

@@ -14,7 +14,7 @@ import (
 // Quiet is how long a requested node group may make no progress before that is reported.
 const Quiet = time.Minute
 
-func (inPlace) progress(s snapshot, o Owner) Step {
+func (inPlace) progress(s clusterSnapshot, o Owner) Step {
 	machine, busy := o.inFlight()
 	preparing, prepares := find(o.Machines, func(m Machine) bool { return m.Preparing })
 	switch {
@@ -27,7 +27,7 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 		return step
 	case prepares:
 		step := progressing(policy.ReasonUpgrading, "%s: machine %s is being prepared%s, %d of %d verified", o.ID(), preparing.Name,
-			preparing.failedBefore(), o.Verified(), o.Replicas)
+			preparing.retryText(), o.Verified(), o.Replicas)
 		step.CurrentMachine = preparing.Name
 		return step
 	case o.Health.Status == False:
@@ -49,16 +49,16 @@ func (inPlace) progress(s snapshot, o Owner) Step {
 		moved.UTC().Format(time.RFC3339))
 }
 
-// failedBefore returns a message suffix with the last error if the machine is being retried.
-func (m Machine) failedBefore() string {
+// retryText returns a message suffix with the last error if the machine is being retried.
+func (m Machine) retryText() string {
 	if m.LastError == "" {
 		return ""
 	}
 	return " for its next attempt (" + m.LastError + ")"
 }
 
-// notProven returns the step of a node group that is not done although all its machines have the target release.
-func (o Owner) notProven() Step {
+// awaitVerification returns the step of a node group that is not done although all its machines have the target release.
+func (o Owner) awaitVerification() Step {
 	machine, busy := o.inFlight()
 	unproven, found := find(o.Machines, func(m Machine) bool { return !m.Proven.Good() })
 	switch {
@@ -71,7 +71,7 @@ func (o Owner) notProven() Step {
 	case found:
 		return progressing(policy.ReasonMachineNotProven, "%s",
 			cmp.Or(unproven.Proven.Message, "machine "+unproven.Name+" is not verified yet"))
-	case o.has(Machine.asked):
+	case o.anyMachine(Machine.awaitsRefresh):
 		return progressing(policy.ReasonMachineNotProven, "a machine of %s has a new upgrade request", o.ID())
 	case o.Health.Status == False:
 		return progressing(policy.ReasonClusterUnhealthy, "%s: %s", o.ID(), o.Health.Message)

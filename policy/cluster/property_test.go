@@ -31,7 +31,7 @@ func TestScenariosMatchGoldenLogs(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := &world{o: idle(), now: noon, fate: tc.fate}
+			w := &simulation{o: idle(), now: noon, results: tc.fate}
 			for minute := range 25 {
 				if edit := tc.at[minute]; edit != nil {
 					edit(&w.o)
@@ -48,11 +48,11 @@ func TestScenariosMatchGoldenLogs(t *testing.T) {
 // checkStep. Finally it withdraws the upgrade, which must leave nothing behind.
 func TestClaimAndCleanupInvariantsHoldForRandomClusters(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := &world{o: idle(), now: noon}
+		w := &simulation{o: idle(), now: noon}
 		for range rapid.IntRange(1, 40).Draw(t, "minutes") {
 			w.disturb(t)
 			w.settle(t)
-			stable(t, w.o, w.now)
+			checkStable(t, w.o, w.now)
 			w.engine()
 		}
 		w.o.SilentSince = time.Time{}
@@ -77,7 +77,7 @@ func TestClaimAndCleanupInvariantsHoldForRandomClusters(t *testing.T) {
 	})
 }
 
-func (w *world) disturb(t *rapid.T) {
+func (w *simulation) disturb(t *rapid.T) {
 	rare := func(name string) bool { return rapid.IntRange(0, 19).Draw(t, name) == 0 }
 	w.o.Reachable, w.o.Paused, w.o.Access = !rare("silent"), rare("paused"), !rare("readOnly")
 	w.o.ProviderAbsent, w.o.EngineAbsent = rare("absent"), rare("no engine")
@@ -88,7 +88,7 @@ func (w *world) disturb(t *rapid.T) {
 	w.o.Health.Status = rapid.SampledFrom([]cluster.Status{
 		cluster.True, cluster.True, cluster.True, cluster.True, cluster.False, cluster.Unknown,
 	}).Draw(t, "health")
-	w.fate = rapid.SliceOfN(rapid.SampledFrom([]string{"ok", "ok", "ok", "fail"}), 1, 1).Draw(t, "fate")
+	w.results = rapid.SliceOfN(rapid.SampledFrom([]string{"ok", "ok", "ok", "fail"}), 1, 1).Draw(t, "fate")
 	w.o.Intent = rapid.SampledFrom([]policy.Intent{
 		policy.Run, policy.Run, policy.Run, policy.Run, policy.Run, policy.Hold, policy.Wait,
 	}).Draw(t, "intent")
@@ -100,7 +100,7 @@ func (w *world) disturb(t *rapid.T) {
 	case w.o.Claim.State == cluster.ClaimOther:
 		w.o.Claim = cluster.Claim{}
 	}
-	w.ownerAsks(t)
+	w.drawOwnerRequest(t)
 	if w.o.SilentSince = (time.Time{}); !w.o.Reachable {
 		w.o.SilentSince = w.now.Add(-time.Duration(rapid.IntRange(0, 60).Draw(t, "silent for")) * time.Second)
 	}
@@ -110,8 +110,8 @@ func (w *world) disturb(t *rapid.T) {
 	}
 }
 
-// ownerAsks randomly sets or clears the cluster owner's deferral.
-func (w *world) ownerAsks(t *rapid.T) {
+// drawOwnerRequest randomly sets or clears the cluster owner's deferral.
+func (w *simulation) drawOwnerRequest(t *rapid.T) {
 	w.o.WaveOpen, w.o.Deferral.Max = rapid.Bool().Draw(t, "open"), 5*time.Minute
 	w.o.ProgressDeadline = 20 * time.Minute
 	switch rapid.IntRange(0, 19).Draw(t, "request") {
@@ -126,8 +126,8 @@ func (w *world) ownerAsks(t *rapid.T) {
 	}
 }
 
-// stable checks that the step does not change before Recheck.
-func stable(t *rapid.T, o cluster.Observation, now time.Time) {
+// checkStable checks that the step does not change before Recheck.
+func checkStable(t *rapid.T, o cluster.Observation, now time.Time) {
 	step := cluster.Next(o, now)
 	ahead := 100 * time.Hour
 	if !step.Recheck.IsZero() {
@@ -143,7 +143,7 @@ func stable(t *rapid.T, o cluster.Observation, now time.Time) {
 }
 
 func TestUnobstructedUpgradeSucceeds(t *testing.T) {
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	for range 40 {
 		if step := w.settle(t); step.Phase == policy.Succeeded && step.Settled {
 			return

@@ -12,46 +12,46 @@ import (
 
 const older = "channel=1.31-classic/stable"
 
-// orders gives a node group annotations that the provider acts on.
-func orders(id string, marks cluster.ProviderOrders) edit {
+// providerAnnotations gives a node group annotations that the provider acts on.
+func providerAnnotations(id string, marks cluster.ProviderOrders) edit {
 	return func(o *cluster.Observation) {
 		marks.Owner = id
 		o.ProviderOrders = append(o.ProviderOrders, marks)
 	}
 }
 
-func absent(o *cluster.Observation) { o.ProviderAbsent = true }
+func providerAbsent(o *cluster.Observation) { o.ProviderAbsent = true }
 
 // The provider would revert upgraded machines to the old release in their node group's annotation.
 func TestProviderAnnotationsAreRemovedBeforeMachinesStart(t *testing.T) {
-	armed := orders("MachineDeployment/pool-b", cluster.ProviderOrders{Release: older, Stale: true})
+	staleRelease := providerAnnotations("MachineDeployment/pool-b", cluster.ProviderOrders{Release: older, Stale: true})
 	for name, r := range map[string]row{
 		"a stale release is removed before any request": {
-			[]edit{claimed, armed}, "Progressing StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
+			[]edit{claimed, staleRelease}, "Progressing StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
 		},
-		"only under the claim": {[]edit{armed}, "Progressing Starting TakeClaim"},
+		"only under the claim": {[]edit{staleRelease}, "Progressing Starting TakeClaim"},
 		"also while a machine is in progress": {
-			[]edit{claimed, granted("cp"), machine("cp", 0, busy), armed}, "Progressing StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
+			[]edit{claimed, granted("cp"), machine("cp", 0, busy), staleRelease}, "Progressing StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
 		},
 		"also during cleanup": {
-			[]edit{claimed, granted("cp"), armed, intent(policy.Withdraw)}, "Holding StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
+			[]edit{claimed, granted("cp"), staleRelease, intent(policy.Withdraw)}, "Holding StaleOwnerRelease RetireOwner MachineDeployment/pool-b",
 		},
 		"another client's request is removed": {
-			[]edit{claimed, orders("CK8sControlPlane/cp", cluster.ProviderOrders{HasTo: true})}, "Progressing Starting RetireOwner CK8sControlPlane/cp",
+			[]edit{claimed, providerAnnotations("CK8sControlPlane/cp", cluster.ProviderOrders{HasTo: true})}, "Progressing Starting RetireOwner CK8sControlPlane/cp",
 		},
 		"a failed status on a node group does not fail the cluster": {
-			[]edit{claimed, granted("cp"), machine("cp", 0, busy), orders("CK8sControlPlane/cp", cluster.ProviderOrders{Status: "failed"})},
+			[]edit{claimed, granted("cp"), machine("cp", 0, busy), providerAnnotations("CK8sControlPlane/cp", cluster.ProviderOrders{Status: "failed"})},
 			"Progressing Upgrading RetireOwner CK8sControlPlane/cp",
 		},
-		"an absent provider blocks the start": {[]edit{absent}, "Pending ProviderAbsent"},
+		"an absent provider blocks the start": {[]edit{providerAbsent}, "Pending ProviderAbsent"},
 		"an absent provider stops further machines": {
-			[]edit{claimed, granted("cp"), machine("cp", 0, busy), absent}, "Holding ProviderAbsent SetPermission",
+			[]edit{claimed, granted("cp"), machine("cp", 0, busy), providerAbsent}, "Holding ProviderAbsent SetPermission",
 		},
 		"an absent provider holds a cluster in progress": {
-			[]edit{claimed, permitted(noon), granted("cp"), machine("cp", 0, busy), absent}, "Holding ProviderAbsent",
+			[]edit{claimed, permitted(noon), granted("cp"), machine("cp", 0, busy), providerAbsent}, "Holding ProviderAbsent",
 		},
 		"verification needs no provider": {
-			[]edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b"), absent}, "Verifying Confirming",
+			[]edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b"), providerAbsent}, "Verifying Confirming",
 		},
 	} {
 		t.Run(name, r.check)
@@ -70,13 +70,13 @@ func TestReleaseIsRestoredOnlyIfAllMachinesAreVerifiedAtIt(t *testing.T) {
 		"there was none at any time": {"", policy.Run, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := &world{o: idle(), now: noon}
+			w := &simulation{o: idle(), now: noon}
 			for i := range w.o.ProviderOrders {
 				w.o.ProviderOrders[i].Release = c.previous
 			}
 			w.settle(t)
 			w.o.Intent = c.intent
-			w.through(t)
+			w.runToEnd(t)
 			for _, s := range w.o.ProviderOrders {
 				if s.Release != c.want {
 					t.Errorf("%s has release %q\n%s", s.Owner, s.Release, w.log.String())

@@ -11,8 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// before gives all machines the target release from a refresh at an unknown time.
-func before(owners []cluster.Owner) {
+// refreshedEarlier gives all machines the target release from a refresh at an unknown time.
+func refreshedEarlier(owners []cluster.Owner) {
 	for i := range owners {
 		owners[i].RefreshAgain = true
 		for k := range owners[i].Machines {
@@ -23,16 +23,16 @@ func before(owners []cluster.Owner) {
 }
 
 func TestRefreshedAfterRefreshesEachMachineExactlyOnce(t *testing.T) {
-	w := &world{o: idle(), now: noon}
-	before(w.o.Owners)
-	w.through(t)
+	w := &simulation{o: idle(), now: noon}
+	refreshedEarlier(w.o.Owners)
+	w.runToEnd(t)
 	if w.o.Phase != policy.Succeeded || w.refreshes != 6 {
 		t.Errorf("%s after %d refreshes of 6 machines\n%s", w.o.Phase, w.refreshes, w.log.String())
 	}
 }
 
 func TestEarlierRefreshDoesNotSatisfyRefreshedAfter(t *testing.T) {
-	stale := change("cp", func(o *cluster.Owner) { before([]cluster.Owner{*o}); o.RefreshAgain = true })
+	stale := change("cp", func(o *cluster.Owner) { refreshedEarlier([]cluster.Owner{*o}); o.RefreshAgain = true })
 	bare := func(o *cluster.Observation) {
 		for i := range find(o, "cp").Machines {
 			find(o, "cp").Machines[i].Release = ""

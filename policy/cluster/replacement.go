@@ -18,11 +18,11 @@ import (
 type replacement struct{}
 
 // prioritize sorts the pools: those that cannot wait, those that Cluster API is replacing, then the rest.
-func (replacement) prioritize(turn owners) {
+func (replacement) prioritize(planned nodeGroups) {
 	rank := func(o Owner) int {
 		return slices.Index([]bool{o.Role == ControlPlane, o.cannotWait(), o.running() && o.HasVersion, o.running(), true}, true)
 	}
-	slices.SortStableFunc(turn, func(a, b Owner) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(planned, func(a, b Owner) int { return rank(a) - rank(b) })
 }
 
 // running reports whether Cluster API continues with a node group for this upgrade unless it is held.
@@ -31,11 +31,11 @@ func (o Owner) running() bool { return o.Ours && o.hasTarget() && !o.Held }
 // cannotWait reports whether a pool starts without waiting for another one. Either it has an unhealthy or missing machine, which is not
 // replaced until then, or it was held after it got the version, and Cluster API starts no other pool before it is done.
 func (o Owner) cannotWait() bool {
-	return o.Role == Workers && o.Summary == nil && !o.running() && (o.has(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion)
+	return o.Role == Workers && o.Summary == nil && !o.running() && (o.anyMachine(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion)
 }
 
 // holdable reports whether a hold would keep a node group from being upgraded.
-func (s snapshot) holdable(o Owner) bool {
+func (s clusterSnapshot) holdable(o Owner) bool {
 	return o.Role == Workers && o.Present && !o.Deleting && !s.Deleting && !o.Released && (o.Summary == nil || s.Together && !o.HasVersion)
 }
 
@@ -43,7 +43,7 @@ func (m Machine) unhealthy() bool { return m.LastError != "" }
 
 // conflict waits for a rollout that Windlass did not start. One to the same version is continued, and one that is stuck is taken over,
 // since the new target may be its fix.
-func (replacement) conflict(s snapshot) policy.Waiting {
+func (replacement) conflict(s clusterSnapshot) policy.Waiting {
 	if slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
 		return policy.Waiting{} // Pools may depend on getting the version of the control plane.
 	}
@@ -62,15 +62,15 @@ func (replacement) conflict(s snapshot) policy.Waiting {
 	return policy.Waiting{}
 }
 
-func (replacement) unable(s snapshot) policy.Waiting {
+func (replacement) methodBlocker(s clusterSnapshot) policy.Waiting {
 	if s.Refused == "" {
 		return policy.Waiting{}
 	}
 	return waiting(policy.ReasonVersionRefused, "%s", s.Refused)
 }
 
-func (replacement) health(s snapshot) Verdict {
-	if next, found := s.turn.next(); found && next.Role == Workers {
+func (replacement) health(s clusterSnapshot) Verdict {
+	if next, found := s.planned.next(); found && next.Role == Workers {
 		// Cluster API remediates no worker until its pool has the version of the control plane.
 		return Verdict{Status: True}
 	}
@@ -80,11 +80,11 @@ func (replacement) health(s snapshot) Verdict {
 	return s.Health
 }
 
-func (r replacement) start(s snapshot, o Owner) Step {
-	if w := r.unable(s); w.Reason != "" {
+func (r replacement) start(s clusterSnapshot, o Owner) Step {
+	if w := r.methodBlocker(s); w.Reason != "" {
 		return s.wait(w)
 	}
-	other, found := find(s.turn, func(other Owner) bool { return other.ID() != o.ID() && other.running() })
+	other, found := find(s.planned, func(other Owner) bool { return other.ID() != o.ID() && other.running() })
 	switch unhealthy := s.notHealthy(); {
 	case o.Role == Workers && s.Replacement.TopologyPending && o.Ours:
 		return s.Replacement.awaitTopology() // The control plane may be about to change.
@@ -93,12 +93,12 @@ func (r replacement) start(s snapshot, o Owner) Step {
 	case !o.Ours && unhealthy.Reason != "":
 		return s.wait(unhealthy)
 	}
-	return o.grant(o.Version)
+	return o.requestUpgrade(o.Version)
 }
 
 // prepare holds the pools before the control plane starts, where Cluster API would continue with them by itself.
-func (replacement) prepare(s snapshot, step Step) Step {
-	next, _ := s.turn.next()
+func (replacement) prepare(s clusterSnapshot, step Step) Step {
+	next, _ := s.planned.next()
 	if step.Action != GrantOwner || next.Role != ControlPlane || !s.Together {
 		return step
 	}
@@ -110,7 +110,7 @@ func (replacement) prepare(s snapshot, step Step) Step {
 	return step
 }
 
-func (replacement) progress(s snapshot, o Owner) Step {
+func (replacement) progress(s clusterSnapshot, o Owner) Step {
 	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is replacing its machines, %d of %d done", o.ID(), o.Verified(), o.Replicas)
 	if o.Summary != nil {
 		step.Message = cmp.Or(o.Summary.Verdict.Message, o.ID()+" is being upgraded") + "; waiting for its provider"
@@ -139,7 +139,7 @@ func (b Blocker) explain(step Step) Step {
 
 // failure ends an upgrade that Cluster API would keep trying forever, and one that another client has reverted: each further write
 // would replace the machines again.
-func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
+func (replacement) failure(s clusterSnapshot, timedOut bool) (Step, bool) {
 	if id := s.Replacement.Reverted; id != "" && (s.Intent == policy.Run || s.Intent == policy.Hold) {
 		return Step{
 			Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
@@ -150,7 +150,7 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 	if !timedOut {
 		return Step{}, false
 	}
-	next, found := s.turn.next()
+	next, found := s.planned.next()
 	b := s.Replacement.Blocker
 	if b.Cause == "" {
 		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster <name> -n <namespace> --kubeconfig-context=…"}
@@ -175,9 +175,9 @@ func (replacement) failure(s snapshot, timedOut bool) (Step, bool) {
 func (replacement) maxRewrites() int { return 1 }
 
 // explainStop names an unhealthy machine that Cluster API does not remediate while its pool waits.
-func (replacement) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
+func (replacement) explainStop(s clusterSnapshot, stop policy.Waiting) policy.Waiting {
 	for _, o := range s.all {
-		if m, found := find(o.Machines, Machine.unhealthy); found && s.begun && s.Intent == policy.Hold {
+		if m, found := find(o.Machines, Machine.unhealthy); found && s.started && s.Intent == policy.Hold {
 			stop.Message += fmt.Sprintf("; %s, and may not be remediated until %s continues: an upgrade-now action allows that", m.LastError, o.ID())
 			break
 		}
@@ -186,7 +186,7 @@ func (replacement) explainStop(s snapshot, stop policy.Waiting) policy.Waiting {
 }
 
 // suspend holds the pools that are being replaced, except while they replace a machine that is already deleted.
-func (replacement) suspend(s snapshot, during Step) (Step, bool) {
+func (replacement) suspend(s clusterSnapshot, during Step) (Step, bool) {
 	if step, found := s.holdPool(during, true); found {
 		return step, true
 	}
@@ -195,8 +195,8 @@ func (replacement) suspend(s snapshot, during Step) (Step, bool) {
 
 // holdPool returns the step that holds the next pool. It skips a pool whose hold another client has removed
 // (invariant "Other clients are respected").
-func (s snapshot) holdPool(during Step, refills bool) (Step, bool) {
-	for _, o := range slices.Backward(s.turn) {
+func (s clusterSnapshot) holdPool(during Step, refills bool) (Step, bool) {
+	for _, o := range slices.Backward(s.planned) {
 		if s.holdable(o) && o.running() && !o.Replacement.Idle && !(refills && o.needsRefill()) {
 			during.Action, during.Owner = WithdrawOwner, o.ID()
 			return during, true
@@ -205,7 +205,7 @@ func (s snapshot) holdPool(during Step, refills bool) (Step, bool) {
 	return Step{}, false
 }
 
-func (replacement) cleanUp(s snapshot, during, _ Step) (Step, bool) {
+func (replacement) cleanUp(s clusterSnapshot, during, _ Step) (Step, bool) {
 	refills := s.mayRefill(during)
 	if step, found := s.holdPool(during, refills); found {
 		return step, true
@@ -227,7 +227,7 @@ func (o Owner) HasObsoleteHold() bool {
 }
 
 // awaitUnstoppable keeps the slot while Cluster API finishes work that cannot be stopped, as long as it makes progress.
-func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
+func (replacement) awaitUnstoppable(s clusterSnapshot, during Step) (Step, bool) {
 	if b := s.Replacement.Blocker; b.Cause != "" && !b.Routine && b.Machine == "" {
 		return Step{}, false // No machine is being replaced.
 	}
@@ -250,7 +250,7 @@ func (replacement) awaitUnstoppable(s snapshot, during Step) (Step, bool) {
 }
 
 // stopDeadline returns when a stopped upgrade gives up waiting for machines in progress. Zero means never.
-func (s snapshot) stopDeadline() time.Time {
+func (s clusterSnapshot) stopDeadline() time.Time {
 	if s.ProgressDeadline <= 0 {
 		return time.Time{}
 	}
@@ -261,10 +261,10 @@ func (s snapshot) stopDeadline() time.Time {
 	return last.Add(s.ProgressDeadline)
 }
 
-func (replacement) remarks(s snapshot) string {
+func (replacement) unfinishedText(s clusterSnapshot) string {
 	var text string
 	var behind []string
-	for _, o := range s.turn {
+	for _, o := range s.planned {
 		switch {
 		case o.Role == ControlPlane && o.Replacement.Spec == SpecOutdated:
 			return ""
@@ -283,23 +283,23 @@ func (replacement) remarks(s snapshot) string {
 }
 
 // nextMachine names only the node group, since Cluster API chooses among its machines.
-func (replacement) nextMachine(s snapshot) string {
-	if o, found := s.turn.next(); found {
+func (replacement) nextMachine(s clusterSnapshot) string {
+	if o, found := s.planned.next(); found {
 		return o.ID()
 	}
 	return ""
 }
 
-func (replacement) stopped(s snapshot) bool {
+func (replacement) stopped(s clusterSnapshot) bool {
 	return !slices.ContainsFunc(s.all, func(o Owner) bool {
 		return (o.Ours || !o.GrantedAt.IsZero()) && o.hasTarget() && !o.Held && !o.Replacement.Idle
 	})
 }
 
 // awaitsWrite lets an upgrade that has started follow a pool to which another client has given a newer patch.
-func (replacement) awaitsWrite(s snapshot, o Owner) bool {
+func (replacement) awaitsWrite(s clusterSnapshot, o Owner) bool {
 	started := slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() })
-	return o.Replacement.Spec == SpecOutdated || !o.granted() && (o.open() || o.needsRefresh()) && (o.Held || !started)
+	return o.Replacement.Spec == SpecOutdated || !o.requested() && (o.hasPendingWork() || o.needsRefresh()) && (o.Held || !started)
 }
 
-func (replacement) mayBeFromTarget(snapshot, Owner, Machine) bool { return false }
+func (replacement) mayBeFromTarget(clusterSnapshot, Owner, Machine) bool { return false }

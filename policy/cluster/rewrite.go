@@ -17,9 +17,9 @@ const MaxRewrites = 3
 // MayRewrite reports whether another reverted write may be repeated.
 func (o Observation) MayRewrite() bool { return o.Rewrites < o.rules().maxRewrites() }
 
-// respectOthers stops repeating a write that another client keeps reverting, and reports that client
+// limitRewrites stops repeating a write that another client keeps reverting, and reports that client
 // (invariant "Other clients are respected").
-func (s snapshot) respectOthers(step Step) Step {
+func (s clusterSnapshot) limitRewrites(step Step) Step {
 	if s.Intent != policy.Run && s.Intent != policy.Hold || Final(step.Phase) || !s.rewrites(step) {
 		return step
 	}
@@ -33,16 +33,16 @@ func (s snapshot) respectOthers(step Step) Step {
 }
 
 // rewrites reports whether the action of a step repeats a write that was reverted.
-func (s snapshot) rewrites(step Step) bool {
-	granted := func(o Owner) bool { return !o.GrantedAt.IsZero() && !o.GrantedAt.Before(s.StartedAt) }
+func (s clusterSnapshot) rewrites(step Step) bool {
+	requested := func(o Owner) bool { return !o.GrantedAt.IsZero() && !o.GrantedAt.Before(s.StartedAt) }
 	switch step.Action {
 	case TakeClaim:
 		return s.Claimed || s.Reason == policy.ReasonChangedByOther
 	case SetPermission: // The permission is written before the first request, and again after the claim.
-		return s.StartBefore.IsZero() && s.Claim.Since.Add(Quiet).Before(s.now) && slices.ContainsFunc(s.all, granted)
+		return s.StartBefore.IsZero() && s.Claim.Since.Add(Quiet).Before(s.now) && slices.ContainsFunc(s.all, requested)
 	case GrantOwner:
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
-		return found && granted(o) && !o.Unconfirmed && (!o.Ours || !o.hasTarget() && !o.Finished)
+		return found && requested(o) && !o.Unconfirmed && (!o.Ours || !o.hasTarget() && !o.Finished)
 	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, RefillPool, DisownPools, DeleteMachine:
 	}
 	return false

@@ -28,16 +28,16 @@ func TestRepeatedRevertsAreReportedAndStopFurtherWrites(t *testing.T) {
 		"the permission": func(o *cluster.Observation) { o.StartBefore = time.Time{} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := halfWay(t)
+			w := partiallyUpgraded(t)
 			w.o.ChangedBy = "argocd wrote MachineDeployment/pool-a last"
 			writes, named := 0, false
 			for range 3 * 30 { // every 20 seconds, for half an hour
 				changes(&w.o)
 				for range 20 {
 					step := cluster.Next(w.o, w.now)
-					w.judge(t, step)
-					w.keep(step)
-					w.show(step)
+					w.checkStep(t, step)
+					w.storeStatus(step)
+					w.logStep(step)
 					if step.Reason == policy.ReasonChangedByOther && step.Phase != policy.Deferred {
 						named = true
 					}
@@ -45,7 +45,7 @@ func TestRepeatedRevertsAreReportedAndStopFurtherWrites(t *testing.T) {
 						break
 					}
 					writes++
-					w.act(step)
+					w.apply(step)
 				}
 				w.now = w.now.Add(20 * time.Second)
 				if w.o.Phase == policy.Deferred {
@@ -64,13 +64,13 @@ func TestRepeatedRevertsAreReportedAndStopFurtherWrites(t *testing.T) {
 
 // A single revert is repaired silently. Removals by the engine or the hub do not count as reverts.
 func TestSingleRevertIsRepaired(t *testing.T) {
-	w := halfWay(t)
+	w := partiallyUpgraded(t)
 	strip(&w.o)
-	w.through(t)
+	w.runToEnd(t)
 	if w.o.Phase != policy.Succeeded || w.o.Rewrites != 1 {
 		t.Errorf("%s(%s) after %d rewrites\n%s", w.o.Phase, w.o.Reason, w.o.Rewrites, w.log.String())
 	}
-	w = halfWay(t)
+	w = partiallyUpgraded(t)
 	for late := 0; late < 5; w.engine() { // A pool that gets new machines of the old version is requested again.
 		if o := find(&w.o, "pool-a"); o.Finished {
 			o.Replicas++
@@ -79,7 +79,7 @@ func TestSingleRevertIsRepaired(t *testing.T) {
 		}
 		w.settle(t)
 	}
-	w.through(t)
+	w.runToEnd(t)
 	if w.o.Phase != policy.Succeeded || w.o.Rewrites != 0 {
 		t.Errorf("%s(%s) after %d rewrites\n%s", w.o.Phase, w.o.Reason, w.o.Rewrites, w.log.String())
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// stop returns why no further machine may start, or the zero value if machines may start.
-func (s snapshot) stop() policy.Waiting {
+// stopReason returns why no further machine may start, or the zero value if machines may start.
+func (s clusterSnapshot) stopReason() policy.Waiting {
 	var w policy.Waiting
 	switch {
 	case s.Intent == policy.Hold && s.Hold.Reason != "":
@@ -21,7 +21,7 @@ func (s snapshot) stop() policy.Waiting {
 		w = waiting(policy.ReasonOnHold, "the rollout has stopped it: no further machine starts")
 	case s.windowEnded():
 		w = waiting(policy.ReasonWindowEnded, "no machine starts after %s", s.NotAfter.UTC().Format(time.RFC3339))
-	case s.begun: // Before the start, startBlocker handles the deferral.
+	case s.started: // Before the start, startBlocker handles the deferral.
 		w = s.Deferral.wait(s.now, s.WaveOpen)
 	}
 	return s.rules().explainStop(s, w)
@@ -29,7 +29,7 @@ func (s snapshot) stop() policy.Waiting {
 
 // firstWrite returns a write that precedes every wait: one that stops machines, or that releases a node group that is being
 // deleted.
-func (s snapshot) firstWrite(stop policy.Waiting) (Step, bool) {
+func (s clusterSnapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 	if s.Claim.State != ClaimOurs {
 		return Step{}, false
 	}
@@ -42,8 +42,8 @@ func (s snapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 	if w := cmp.Or(stop, s.deletedOrPaused()); w.Reason != "" {
 		during = s.wait(w)
 	}
-	return s.letGo(during)
+	return s.releaseDeletedGroup(during)
 }
 
 // windowEnded reports whether the start deadline for machines has passed.
-func (s snapshot) windowEnded() bool { return !s.NotAfter.IsZero() && !s.now.Before(s.NotAfter) }
+func (s clusterSnapshot) windowEnded() bool { return !s.NotAfter.IsZero() && !s.now.Before(s.NotAfter) }

@@ -32,7 +32,7 @@ const (
 )
 
 // unavailable returns the step of a cluster that is unreachable, read-only, deleted or claimed by another upgrade.
-func (s snapshot) unavailable() (Step, bool) {
+func (s clusterSnapshot) unavailable() (Step, bool) {
 	ended := Final(s.Phase)
 	var w policy.Waiting
 	switch {
@@ -46,7 +46,7 @@ func (s snapshot) unavailable() (Step, bool) {
 		return Step{
 			Phase: policy.Removed, Reason: policy.ReasonClusterRemoved, Message: "the cluster no longer exists", Settled: true,
 		}, true
-	case s.Claim.State == ClaimOther && (s.marked || !ended):
+	case s.Claim.State == ClaimOther && (s.annotated || !ended):
 		w = waiting(policy.ReasonClaimedByOther, "claimed by %s", cmp.Or(s.Claim.By, "another"))
 	default:
 		return Step{}, false
@@ -59,7 +59,7 @@ func (s snapshot) unavailable() (Step, bool) {
 
 // unreachable returns the step of a cluster whose management cluster is unreachable. An upgrade in progress neither fails
 // nor is deferred (invariant "Isolated outages").
-func (s snapshot) unreachable() Step {
+func (s clusterSnapshot) unreachable() Step {
 	w := waiting(policy.ReasonMemberUnreachable, "%s", cmp.Or(s.ReachMessage, "the management cluster is unreachable"))
 	fails, limit := s.BeforeStart == BeforeStartFail, s.SilentSince.Add(DeferAfter)
 	if fails {
@@ -69,7 +69,7 @@ func (s snapshot) unreachable() Step {
 	switch {
 	case Final(s.Phase):
 		return s.stored(false)
-	case s.begun, s.BeforeStart == BeforeStartWait:
+	case s.started, s.BeforeStart == BeforeStartWait:
 		return s.wait(w)
 	case deferred:
 	case s.SilentSince.IsZero(), fails && !s.WaveOpen:

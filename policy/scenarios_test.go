@@ -109,8 +109,8 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 		s := newHub(t, build(fleet(1, 2), catchUp))
 		s.at(0, is(0, "Run Progressing"))
 		s.at(time.Minute, is(0, "Run Removed")).wants("Halted", "CanaryRemoved", "CanaryRemoved")
-		if len(s.began) != 1 || !strings.Contains(s.last.Message, "canary a/ns/c0 no longer exists") {
-			t.Errorf("%v began: %s", s.began, s.last.Message)
+		if len(s.started) != 1 || !strings.Contains(s.last.Message, "canary a/ns/c0 no longer exists") {
+			t.Errorf("%v began: %s", s.started, s.last.Message)
 		}
 	})
 	t.Run("one is absent from the list", func(t *testing.T) {
@@ -139,7 +139,7 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 func TestWaitingRolloutCanBeCanceled(t *testing.T) {
 	for name, edit := range map[string]func(*policy.Fleet){
 		"for an approval":                       inWave(1, func(w *policy.Wave) { w.Approvals = 1 }),
-		"for an unreachable management cluster": with(is(1, "Run Holding MemberUnreachable"), answers(false)),
+		"for an unreachable management cluster": with(is(1, "Run Holding MemberUnreachable"), reachable(false)),
 		"for a soak":                            inWave(0, func(w *policy.Wave) { w.Soak = time.Hour }),
 		"for a canary deferred":                 is(0, "Wait Deferred DeferredByOwner"),
 		"while it is halted":                    func(f *policy.Fleet) { f.Stopped, f.StoppedReason = "Halted", "CanaryFailed" },

@@ -11,18 +11,18 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// found describes a cluster that was already at the target, at least according to its annotations.
-const found = done + " UpgradedElsewhere"
+// upgradedElsewhere describes a cluster that was already at the target, at least according to its annotations.
+const upgradedElsewhere = done + " UpgradedElsewhere"
 
 // Anyone who can annotate the cluster's machines could fake the upgrade.
 func TestClusterUpgradedByAnotherClientIsNotEvidence(t *testing.T) {
 	noCanaries := func(f *policy.Fleet) { f.HasCanaries, f.Waves[0].Canary = false, false }
 	for name, tc := range map[string]stateCase{
 		"the only canary": {
-			[]int{1, 3}, sets(found), decided{"Halted", "NothingProven", "canaries", "", "NothingProven"},
+			[]int{1, 3}, sets(upgradedElsewhere), decided{"Halted", "NothingProven", "canaries", "", "NothingProven"},
 		},
 		"one of two canaries": {
-			[]int{2, 3}, sets(found, done), decided{"Progressing", "Progressing", "w1", "c2=Run", "MaxConcurrency"},
+			[]int{2, 3}, sets(upgradedElsewhere, done), decided{"Progressing", "Progressing", "w1", "c2=Run", "MaxConcurrency"},
 		},
 		"its version does not count as verified": {
 			[]int{2, 2},
@@ -30,12 +30,12 @@ func TestClusterUpgradedByAnotherClientIsNotEvidence(t *testing.T) {
 			decided{"Progressing", "Progressing", "w1", "c3=Run", ""},
 		},
 		"a first wave without canaries": {
-			[]int{2, 1}, with(sets(found, found), noCanaries), decided{"Halted", "NothingProven", "canaries", "", "NothingProven"},
+			[]int{2, 1}, with(sets(upgradedElsewhere, upgradedElsewhere), noCanaries), decided{"Halted", "NothingProven", "canaries", "", "NothingProven"},
 		},
 		"a later wave is passed": {
-			[]int{1, 1, 1}, sets(done, found), decided{"Progressing", "Progressing", "w2", "c2=Run", ""},
+			[]int{1, 1, 1}, sets(done, upgradedElsewhere), decided{"Progressing", "Progressing", "w2", "c2=Run", ""},
 		},
-		"no remaining cluster needs evidence": {[]int{1, 1}, sets(found, found), decided{"Succeeded", "Succeeded", "", "", ""}},
+		"no remaining cluster needs evidence": {[]int{1, 1}, sets(upgradedElsewhere, upgradedElsewhere), decided{"Succeeded", "Succeeded", "", "", ""}},
 	} {
 		t.Run(name, tc.check)
 	}
@@ -43,7 +43,7 @@ func TestClusterUpgradedByAnotherClientIsNotEvidence(t *testing.T) {
 
 // The halt message suggests a resume, after which the canary's version counts as verified.
 func TestResumeAcceptsCanaryUpgradedByAnotherClient(t *testing.T) {
-	f := build(fleet(1, 3), sets(found), func(f *policy.Fleet) { f.Clusters[0].EndedAt = noon })
+	f := build(fleet(1, 3), sets(upgradedElsewhere), func(f *policy.Fleet) { f.Clusters[0].EndedAt = noon })
 	d := policy.Decide(f, noon)
 	if !strings.Contains(d.Message, "another client upgraded a/ns/c0") || len(d.Proven) > 0 ||
 		!strings.Contains(d.Message, "Resume to accept that as evidence") {
@@ -64,7 +64,7 @@ func TestFirstClusterRunsAloneIfCanariesWereAlreadyAtTarget(t *testing.T) {
 		state func(*policy.Fleet)
 		want  int
 	}{
-		"at first": {sets(), 1}, "in progress": {sets("Run Progressing"), 0}, "after one that shows nothing": {sets(found), 1},
+		"at first": {sets(), 1}, "in progress": {sets("Run Progressing"), 0}, "after one that shows nothing": {sets(upgradedElsewhere), 1},
 		"afterwards": {sets(done), 3},
 	} {
 		if d := policy.Decide(build(fleet(0, 4), c.state, concurrency(3), func(f *policy.Fleet) {

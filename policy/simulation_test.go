@@ -16,26 +16,26 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-// world stores the decisions of a rollout and advances its clusters. It keeps its own records, so that its checks are
+// simulation stores the decisions of a rollout and advances its clusters. It keeps its own records, so that its checks are
 // independent of the code under test.
-type world struct {
+type simulation struct {
 	fleet policy.Fleet
 	now   time.Time
-	// began holds the IDs of the clusters that ever had the intent Run.
-	began map[string]bool
+	// started holds the IDs of the clusters that ever had the intent Run.
+	started map[string]bool
 	// left holds the IDs of the clusters that were unfinished when their wave closed.
 	left map[string]bool
 }
 
 // decide computes and stores a decision for the current time.
-func (w *world) decide() policy.Decision {
+func (w *simulation) decide() policy.Decision {
 	d := policy.Decide(w.fleet, w.now)
 	w.write(d)
 	return d
 }
 
 // write stores a decision, and records which clusters start and which move to the catch-up wave.
-func (w *world) write(d policy.Decision) {
+func (w *simulation) write(d policy.Decision) {
 	closed := func(i int) bool { return !w.fleet.Waves[i].ClosedAt.IsZero() }
 	for i, state := range d.Waves {
 		if state.Closed && !closed(i) {
@@ -44,7 +44,7 @@ func (w *world) write(d policy.Decision) {
 	}
 	for _, change := range d.Intents {
 		if change.Intent == policy.Run {
-			w.began[change.ID] = true
+			w.started[change.ID] = true
 		}
 	}
 	store(&w.fleet, d, w.now)
@@ -83,7 +83,7 @@ func store(f *policy.Fleet, d policy.Decision, now time.Time) {
 }
 
 // noteLeftBehind records the unfinished clusters of a wave that closes.
-func (w *world) noteLeftBehind(wave int) {
+func (w *simulation) noteLeftBehind(wave int) {
 	for _, c := range w.fleet.Clusters {
 		if c.Wave == wave && (!c.Phase.Ended() || c.Phase == policy.Deferred) {
 			if w.left == nil {
@@ -95,24 +95,24 @@ func (w *world) noteLeftBehind(wave int) {
 }
 
 // countsIn is the wave that a cluster counts in: its own, or catch-up once it was left behind.
-func (w *world) countsIn(c policy.Cluster) int {
+func (w *simulation) countsIn(c policy.Cluster) int {
 	if last := len(w.fleet.Waves) - 1; w.left[c.ID] && w.fleet.Waves[last].CatchUp {
 		return last
 	}
 	return c.Wave
 }
 
-func (w *world) cluster(id string) *policy.Cluster {
+func (w *simulation) cluster(id string) *policy.Cluster {
 	i := slices.IndexFunc(w.fleet.Clusters, func(c policy.Cluster) bool { return c.ID == id })
 	return &w.fleet.Clusters[i]
 }
 
 // inFlight counts the clusters that may have hub annotations, in the given management cluster or, if the name is empty, in
 // all that are not unreachable beyond the grace period.
-func (w *world) inFlight(member string) int {
+func (w *simulation) inFlight(member string) int {
 	count := 0
 	for _, c := range w.fleet.Clusters {
-		if member == "" && w.outOfSight(c.Member) || member != "" && c.Member != member {
+		if member == "" && w.unreachableBeyondGrace(c.Member) || member != "" && c.Member != member {
 			continue
 		}
 		if (c.Intent != policy.Wait || c.ReleasingSlot) && !c.Settled {
@@ -123,7 +123,7 @@ func (w *world) inFlight(member string) int {
 }
 
 // unreachableBeyondGrace reports whether a management cluster is unknown or has been unreachable for the grace period.
-func (w *world) outOfSight(member string) bool {
+func (w *simulation) unreachableBeyondGrace(member string) bool {
 	m, known := w.fleet.Members[member]
 	return !known || !m.Ready && w.now.Sub(m.Since) >= w.fleet.Unreachable.Grace
 }
@@ -198,7 +198,7 @@ func padded(id string) string { return fmt.Sprintf("%-12s", id) }
 
 // hub makes and stores decisions at the times that a test chooses.
 type hub struct {
-	*world
+	*simulation
 	t    *testing.T
 	last policy.Decision
 }
@@ -206,7 +206,7 @@ type hub struct {
 // newHub returns a hub that has made its first decision at noon.
 func newHub(t *testing.T, f policy.Fleet) *hub {
 	t.Helper()
-	s := &hub{t: t, world: &world{fleet: f, now: noon, began: map[string]bool{}}}
+	s := &hub{t: t, simulation: &simulation{fleet: f, now: noon, started: map[string]bool{}}}
 	s.last = s.decide()
 	return s
 }
@@ -241,7 +241,7 @@ func (s *hub) writes(intents string) {
 
 // decideIfDue decides when a hub does: when something has changed, and at Recheck. It stores the decision and decides
 // again, as a hub does that sees its own write.
-func (w *world) decideIfDue(changed bool, last *policy.Decision) {
+func (w *simulation) decideIfDue(changed bool, last *policy.Decision) {
 	if changed || !last.Recheck.IsZero() && !w.now.Before(last.Recheck) {
 		w.decide()
 		*last = w.decide()
@@ -251,8 +251,8 @@ func (w *world) decideIfDue(changed bool, last *policy.Decision) {
 // longestSoak is in minutes.
 const longestSoak = 6
 
-func drawWorld(t *rapid.T) *world {
-	w := &world{now: noon, began: map[string]bool{}}
+func drawSimulation(t *rapid.T) *simulation {
+	w := &simulation{now: noon, started: map[string]bool{}}
 	f := &w.fleet
 	f.Committed, f.HasCanaries = true, rapid.Bool().Draw(t, "canaries")
 	f.OnMovedHalt = rapid.Bool().Draw(t, "onMovedHalt")
@@ -300,7 +300,7 @@ func drawWave(t *rapid.T, i int, canaries bool) policy.Wave {
 }
 
 // drawEvents advances the simulation by one minute with random events.
-func (w *world) drawEvents(t *rapid.T) {
+func (w *simulation) drawEvents(t *rapid.T) {
 	w.now = w.now.Add(time.Minute)
 	events := rapid.SampledFrom([]string{
 		"ok", "ok", "ok", "ok", "ok", "ok", "ok", "ok", "fail", "claimed", "gone", "other", "deferred",
@@ -338,8 +338,8 @@ func (w *world) drawEvents(t *rapid.T) {
 	w.fleet.Members = members
 }
 
-// hoursDrawn are the calendars of random fleets. Clusters may also refer to "gone", which does not exist.
-var hoursDrawn = []policy.Calendar{
+// sampleCalendars are the calendars of random fleets. Clusters may also refer to "gone", which does not exist.
+var sampleCalendars = []policy.Calendar{
 	opens("nights", "0 2 * * *", 4*time.Hour), opens("weekly", "0 1 * * 3", 9*time.Hour), opens("always", "0 0 * * *", 24*time.Hour),
 	calendarOf("berlin", window.Spec{
 		TimeZone:   "Europe/Berlin",
@@ -351,11 +351,11 @@ var hoursDrawn = []policy.Calendar{
 
 // drawStarts generates a simulation with start conditions: calendars, Freezes, approvals, limits, competing rollouts and
 // reserved budgets.
-func drawStarts(t *rapid.T) *world {
-	w := drawWorld(t)
+func drawStarts(t *rapid.T) *simulation {
+	w := drawSimulation(t)
 	f := &w.fleet
 	f.Calendars = map[string]policy.Calendar{}
-	for _, c := range hoursDrawn {
+	for _, c := range sampleCalendars {
 		f.Calendars[c.Name] = c
 	}
 	kinds := rapid.SampledFrom([][]string{
@@ -399,7 +399,7 @@ func drawWork(t *rapid.T) []policy.Work {
 }
 
 // drawStops generates Freezes and Approvals near the current time.
-func (w *world) drawStops(t *rapid.T) {
+func (w *simulation) drawStops(t *rapid.T) {
 	about := func(label string) time.Time {
 		return w.now.Add(time.Duration(rapid.IntRange(-2*24*60, 4*24*60).Draw(t, label)) * time.Minute)
 	}
@@ -429,7 +429,7 @@ func (w *world) drawStops(t *rapid.T) {
 }
 
 // advance moves time to Recheck or forward by some hours, and advances random clusters.
-func (w *world) advance(t *rapid.T, recheck time.Time) {
+func (w *simulation) advance(t *rapid.T, recheck time.Time) {
 	hours := rapid.IntRange(0, 30).Draw(t, "hours")
 	w.now = w.now.Add(time.Duration(hours)*time.Hour + time.Minute)
 	if !recheck.IsZero() && rapid.Bool().Draw(t, "atRecheck") {

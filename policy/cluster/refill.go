@@ -25,23 +25,25 @@ func (g Gap) safeToFill() bool {
 	return g.Missing > 0 && g.Missing+g.Draining+g.Starting >= g.MaxUnavailable
 }
 
-// rollsOutForUs reports whether Cluster API is replacing the machines of a pool for this upgrade, or would without its hold.
-func (o Owner) rollsOutForUs() bool { return o.Ours && o.hasTarget() && o.HasVersion && o.Paused == "" }
+// rollsOutTarget reports whether Cluster API is replacing the machines of a pool for this upgrade, or would without its hold.
+func (o Owner) rollsOutTarget() bool {
+	return o.Ours && o.hasTarget() && o.HasVersion && o.Paused == ""
+}
 
 // needsRefill reports whether a pool must run without a hold until its missing machines are created.
-func (o Owner) needsRefill() bool { return o.rollsOutForUs() && o.Replacement.Gap.safeToFill() }
+func (o Owner) needsRefill() bool { return o.rollsOutTarget() && o.Replacement.Gap.safeToFill() }
 
 // refill returns the step that removes the hold of a pool that needs a refill.
-func (s snapshot) refill(during Step) (Step, bool) {
-	o, found := find(s.turn, func(o Owner) bool { return o.Held && o.needsRefill() })
+func (s clusterSnapshot) refill(during Step) (Step, bool) {
+	o, found := find(s.planned, func(o Owner) bool { return o.Held && o.needsRefill() })
 	during.Action, during.Owner = RefillPool, o.ID()
 	during.Message += "; " + o.ID() + " continues until its deleted machine is replaced"
 	return during, found
 }
 
 // awaitRefill keeps the claim of a permanently stopped upgrade until its deleted machines are replaced.
-func (s snapshot) awaitRefill(during Step) (Step, bool) {
-	o, found := find(s.turn, func(o Owner) bool { return o.needsRefill() || o.rollsOutForUs() && o.Replacement.Gap.Draining > 0 })
+func (s clusterSnapshot) awaitRefill(during Step) (Step, bool) {
+	o, found := find(s.planned, func(o Owner) bool { return o.needsRefill() || o.rollsOutTarget() && o.Replacement.Gap.Draining > 0 })
 	during.Message += "; " + o.ID() + " has maxSurge 0, and its machine in progress is replaced first"
 	during.Recheck = s.stopDeadline()
 	return during, found
@@ -49,17 +51,17 @@ func (s snapshot) awaitRefill(during Step) (Step, bool) {
 
 // mayRefill reports whether cleanup still waits for deleted machines to be replaced. A failed upgrade does not, because they
 // may be the cause.
-func (s snapshot) mayRefill(during Step) bool {
+func (s clusterSnapshot) mayRefill(during Step) bool {
 	deadline := s.stopDeadline()
 	return !Final(during.Phase) && (deadline.IsZero() || s.now.Before(deadline))
 }
 
 // explainGap names a held pool that stays short.
-func (s snapshot) explainGap(stop policy.Waiting) policy.Waiting {
+func (s clusterSnapshot) explainGap(stop policy.Waiting) policy.Waiting {
 	short := func(o Owner) bool {
-		return o.Held && o.rollsOutForUs() && o.Replacement.Gap.Missing > 0 && !o.needsRefill()
+		return o.Held && o.rollsOutTarget() && o.Replacement.Gap.Missing > 0 && !o.needsRefill()
 	}
-	if o, found := find(s.turn, short); found && stop.Reason != "" {
+	if o, found := find(s.planned, short); found && stop.Reason != "" {
 		stop.Message += fmt.Sprintf("; %s lacks %s until it continues, since with maxUnavailable %d Cluster API would delete another one",
 			o.ID(), text.Count(o.Replacement.Gap.Missing, "machine"), o.Replacement.Gap.MaxUnavailable)
 	}

@@ -13,41 +13,41 @@ func (c *Cluster) urgent(now time.Time) bool {
 	return c.Urgent != nil && (now.Before(c.Urgent.Until) || c.InFlight())
 }
 
-// startEarly selects the clusters that start regardless of their wave: those named by an UpgradeNow action, and retried
+// startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, and retried
 // clusters of a halted rollout. Limits, approvals, health and all other per-cluster conditions still apply. If a cluster
 // cannot start, the reason is added to waits under its index.
-func (s *snapshot) startEarly(is state, starts map[int]bool, waits map[int]*Waiting) {
+func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, waits map[int]*Waiting) {
 	if s.wave() == nil {
 		return
 	}
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !s.isEarly(is, c) || !c.awaitsStart() {
+		if !s.bypassesWave(status, c) || !c.awaitsStart() {
 			continue
 		}
-		if why := s.earlyWaits(c); why != nil {
+		if why := s.outsideWaveWait(c); why != nil {
 			waits[i] = why
 			continue
 		}
 		starts[i] = true
-		s.slots.begin(c)
+		s.slots.start(c)
 	}
 }
 
-func (s *snapshot) isEarly(is state, c *Cluster) bool {
-	if is.reason == ReasonRetrying {
+func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
+	if status.reason == ReasonRetrying {
 		return c.Retries > 0
 	}
-	if c.Urgent == nil || !is.phase.continues() {
+	if c.Urgent == nil || !status.phase.continues() {
 		return false
 	}
 	s.recheckAt(c.Urgent.Until)
 	return c.urgent(s.now)
 }
 
-// earlyWaits returns why a cluster cannot start outside its wave, or nil if it can.
-func (s *snapshot) earlyWaits(c *Cluster) *Waiting {
-	for _, condition := range s.earlyConditions(c) {
+// outsideWaveWait returns why a cluster cannot start outside its wave, or nil if it can.
+func (s *rolloutSnapshot) outsideWaveWait(c *Cluster) *Waiting {
+	for _, condition := range s.outsideWaveConditions(c) {
 		if condition.Waiting != nil {
 			return condition.Waiting
 		}
@@ -56,10 +56,10 @@ func (s *snapshot) earlyWaits(c *Cluster) *Waiting {
 	return why
 }
 
-// earlyConditions returns the conditions for starting outside a wave. They are evaluated before startChecks.
-func (s *snapshot) earlyConditions(c *Cluster) []Condition {
+// outsideWaveConditions returns the conditions for starting outside a wave. They are evaluated before startChecks.
+func (s *rolloutSnapshot) outsideWaveConditions(c *Cluster) []Condition {
 	var canaries *Waiting
-	if w := s.wave(); w.Canary && !s.canary(c) {
+	if w := s.wave(); w.Canary && !s.isCanary(c) {
 		canaries = wait(ReasonWaitingForWave, "the canaries are upgraded first")
 	}
 	return []Condition{
@@ -72,7 +72,7 @@ func (s *snapshot) earlyConditions(c *Cluster) []Condition {
 
 // retrying returns the state of a halted rollout while clusters are retried. Once they have finished it returns nil, and the
 // other rules decide whether the rollout is still halted.
-func (s *snapshot) retrying() *state {
+func (s *rolloutSnapshot) retrying() *state {
 	var again []string
 	for i := range s.Clusters {
 		if c := &s.Clusters[i]; c.Retries > 0 && !c.final() {
@@ -86,33 +86,33 @@ func (s *snapshot) retrying() *state {
 		"failures exceed maxFailures", JoinNames(again))}
 }
 
-// retryPatience is how long a retried cluster may be blocked before action is required.
-const retryPatience = 10 * time.Minute
+// retryBlockedTimeout is how long a retried cluster may be blocked before action is required.
+const retryBlockedTimeout = 10 * time.Minute
 
 // retryBlocked reports whether a retried cluster is blocked indefinitely, in which case the halted rollout would wait
 // forever.
-func (s *snapshot) retryBlocked() bool {
+func (s *rolloutSnapshot) retryBlocked() bool {
 	blocked := false
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		if c.Retries > 0 && (c.blocked() || c.Phase == Deferred) && c.blockedIndefinitely(s.reported(c)) {
-			s.recheckAt(c.Since.Add(retryPatience))
-			blocked = blocked || !s.now.Before(c.Since.Add(retryPatience))
+			s.recheckAt(c.Since.Add(retryBlockedTimeout))
+			blocked = blocked || !s.now.Before(c.Since.Add(retryBlockedTimeout))
 		}
 	}
 	return blocked
 }
 
-// forClusters returns the state from which intents are derived. A pause also stops retried clusters
+// effectiveState returns the state from which intents are derived. A pause also stops retried clusters
 // (invariant "Every stop counts"). The rollout stays halted meanwhile, so that only those clusters run after the pause.
-func (s *snapshot) forClusters(is state) state {
-	if pause := paused(s); pause != nil && is.reason == ReasonRetrying {
+func (s *rolloutSnapshot) effectiveState(status state) state {
+	if pause := paused(s); pause != nil && status.reason == ReasonRetrying {
 		return *pause
 	}
-	return is
+	return status
 }
 
-// forgiven reports whether the cluster ended before the rollout was resumed. Its result then no longer halts the rollout.
-func (f *Fleet) forgiven(c *Cluster) bool {
+// endedBeforeResume reports whether the cluster ended before the rollout was resumed. Its result then no longer halts the rollout.
+func (f *Fleet) endedBeforeResume(c *Cluster) bool {
 	return !f.ResumedAt.IsZero() && !c.EndedAt.IsZero() && !c.EndedAt.After(f.ResumedAt)
 }

@@ -10,26 +10,26 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// obstacle returns the first reason why the cluster cannot start. It needs no write, so a blocked cluster occupies no slot.
-func (s snapshot) obstacle() policy.Waiting {
+// startBlocker returns the first reason why the cluster cannot start. It needs no write, so a blocked cluster occupies no slot.
+func (s clusterSnapshot) startBlocker() policy.Waiting {
 	return cmp.Or(
 		s.deletedOrPaused(),
 		s.Deferral.wait(s.now, s.WaveOpen),
-		s.tooEarly(),
+		s.awaitRefreshedAfter(),
 		managedTopology(s.RefusedClass),
-		s.turn.notReady(s.AllowSingleControlPlane),
+		s.planned.notReady(s.AllowSingleControlPlane),
 		s.rules().conflict(s),
 		s.versionSkew(),
-		s.rules().unable(s),
+		s.rules().methodBlocker(s),
 		s.notHealthy(),
-		s.triedLately(),
+		s.retryBackoff(),
 		s.stillBlockedByCheck(),
 	)
 }
 
 // deferredAt returns when a blocked cluster becomes Deferred. It is zero if the wait does not defer the cluster or is not
 // stored yet. The cluster stays deferred until nothing blocks it.
-func (s snapshot) deferredAt(w policy.Waiting) time.Time {
+func (s clusterSnapshot) deferredAt(w policy.Waiting) time.Time {
 	switch {
 	case !policy.ReasonIs(w.Reason, policy.ReleasesSlot), !s.Reachable, s.Since.IsZero():
 		return time.Time{}
@@ -42,17 +42,17 @@ func (s snapshot) deferredAt(w policy.Waiting) time.Time {
 }
 
 // waitForTurn returns the step for the intent Wait. It reports in advance anything that would block the start.
-func (s snapshot) waitForTurn() Step {
-	s.begun = false // The slot was released.
+func (s clusterSnapshot) waitForTurn() Step {
+	s.started = false // The slot was released.
 	turn := waiting(policy.ReasonWaiting, "waiting for its turn in the wave%s", s.Deferral.ignored(s.now))
-	return s.wait(cmp.Or(s.obstacle(), s.nothingToRefresh(), s.Hold, turn))
+	return s.wait(cmp.Or(s.startBlocker(), s.nothingToRefresh(), s.Hold, turn))
 }
 
 // nothingToRefresh returns a wait if the next node group is unfinished but needs no refresh, because a machine is missing or
 // not verified.
-func (s snapshot) nothingToRefresh() policy.Waiting {
-	o, found := s.turn.next()
-	if !found || o.open() || o.needsRefresh() {
+func (s clusterSnapshot) nothingToRefresh() policy.Waiting {
+	o, found := s.planned.next()
+	if !found || o.hasPendingWork() || o.needsRefresh() {
 		return policy.Waiting{}
 	}
 	return o.notStarted()
@@ -60,14 +60,14 @@ func (s snapshot) nothingToRefresh() policy.Waiting {
 
 // notStarted is the wait of a cluster that has not started because of a node group in which there is nothing to upgrade.
 func (o Owner) notStarted() policy.Waiting {
-	step := o.notProven()
+	step := o.awaitVerification()
 	if !policy.ReasonIs(step.Reason, policy.ReleasesSlot) { // No deadline would end this wait before the start.
 		return policy.Waiting{Reason: policy.ReasonMachineNotProven, Message: step.Message, NeedsPerson: step.Reason == policy.ReasonNotVerified}
 	}
 	return policy.Waiting{Reason: step.Reason, Message: step.Message}
 }
 
-func (s snapshot) deletedOrPaused() policy.Waiting {
+func (s clusterSnapshot) deletedOrPaused() policy.Waiting {
 	switch {
 	case s.Deleting:
 		return waiting(policy.ReasonClusterDeleting, "the cluster is being deleted")
@@ -77,9 +77,9 @@ func (s snapshot) deletedOrPaused() policy.Waiting {
 	return policy.Waiting{}
 }
 
-// tooEarly returns a wait until refreshedAfter, because a machine that is refreshed earlier would need another refresh.
-func (s snapshot) tooEarly() policy.Waiting {
-	if s.begun || !s.now.Before(s.NotBefore) {
+// awaitRefreshedAfter returns a wait until refreshedAfter, because a machine that is refreshed earlier would need another refresh.
+func (s clusterSnapshot) awaitRefreshedAfter() policy.Waiting {
+	if s.started || !s.now.Before(s.NotBefore) {
 		return policy.Waiting{}
 	}
 	w := waiting(policy.ReasonWaiting, "nothing starts before %s (refreshedAfter)", s.NotBefore.UTC().Format(time.RFC3339))
@@ -98,7 +98,7 @@ func managedTopology(refusedClass string) policy.Waiting {
 }
 
 // notReady returns the first reason why one of the node groups cannot be upgraded.
-func (all owners) notReady(allowSingleControlPlane bool) policy.Waiting {
+func (all nodeGroups) notReady(allowSingleControlPlane bool) policy.Waiting {
 	for _, o := range all {
 		w := o.notReady()
 		switch {
@@ -134,7 +134,7 @@ func upgradedByOthers(machine string) policy.Waiting {
 }
 
 // notHealthy returns a wait unless the cluster is known to be healthy.
-func (s snapshot) notHealthy() policy.Waiting {
+func (s clusterSnapshot) notHealthy() policy.Waiting {
 	health := s.rules().health(s)
 	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
 	switch health.Status {

@@ -14,15 +14,15 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// world models a management cluster with an engine. It applies steps, upgrades machines and stores the same state as the
+// simulation models a management cluster with an engine. It applies steps, upgrades machines and stores the same state as the
 // controller.
-type world struct {
+type simulation struct {
 	o   cluster.Observation
 	now time.Time
-	// fate holds the results of the next refreshes. Any value but "fail" is a success, as is an empty list.
-	fate []string
-	log  strings.Builder
-	last string
+	// results holds the results of the next refreshes. Any value but "fail" is a success, as is an empty list.
+	results []string
+	log     strings.Builder
+	last    string
 	// refreshes counts the refreshes that the engine has started.
 	refreshes int
 }
@@ -34,25 +34,25 @@ type fataler interface {
 }
 
 // settle applies steps until there is nothing to do at the current time.
-func (w *world) settle(t fataler) cluster.Step {
+func (w *simulation) settle(t fataler) cluster.Step {
 	t.Helper()
 	for range 40 {
 		w.observe()
 		step := cluster.Next(w.o, w.now)
-		w.judge(t, step)
-		w.keep(step)
-		w.show(step)
+		w.checkStep(t, step)
+		w.storeStatus(step)
+		w.logStep(step)
 		if step.Action == cluster.None && (step.Recheck.IsZero() || step.Recheck.After(w.now)) {
 			return step
 		}
-		w.act(step)
+		w.apply(step)
 	}
 	t.Fatalf("does not settle: %v\n%s", cluster.Next(w.o, w.now), w.log.String())
 	return cluster.Step{}
 }
 
 // observe derives the Stale and CanReturn fields of ProviderOrders from the machines.
-func (w *world) observe() {
+func (w *simulation) observe() {
 	for i := range w.o.ProviderOrders {
 		s := &w.o.ProviderOrders[i]
 		s.Stale, s.CanReturn = false, s.Previous != ""
@@ -63,8 +63,8 @@ func (w *world) observe() {
 	}
 }
 
-// keep updates the stored state as the controller does.
-func (w *world) keep(step cluster.Step) {
+// storeStatus updates the stored state as the controller does.
+func (w *simulation) storeStatus(step cluster.Step) {
 	if w.o.Phase != step.Phase || w.o.Reason != step.Reason {
 		w.o.Since = w.now
 	}
@@ -99,7 +99,7 @@ func (w *world) keep(step cluster.Step) {
 	}
 }
 
-func (w *world) show(step cluster.Step) {
+func (w *simulation) logStep(step cluster.Step) {
 	text := step.String()
 	if step.LastError != "" {
 		text += "\n         last error: " + step.LastError
@@ -114,11 +114,11 @@ func (w *world) show(step cluster.Step) {
 	}
 }
 
-func (w *world) owner(id string) *cluster.Owner {
+func (w *simulation) owner(id string) *cluster.Owner {
 	return &w.o.Owners[slices.IndexFunc(w.o.Owners, func(o cluster.Owner) bool { return o.ID() == id })]
 }
 
-func (w *world) act(step cluster.Step) {
+func (w *simulation) apply(step cluster.Step) {
 	switch step.Action {
 	case cluster.None:
 	case cluster.TakeClaim:
@@ -161,7 +161,7 @@ func (w *world) act(step cluster.Step) {
 
 // engine simulates one minute: it finishes the machines in progress, then starts the next machine of each requested node
 // group.
-func (w *world) engine() {
+func (w *simulation) engine() {
 	w.now = w.now.Add(time.Minute)
 	for i := range w.o.Owners {
 		o := &w.o.Owners[i]
@@ -189,11 +189,11 @@ func (w *world) engine() {
 	}
 }
 
-func (w *world) end(o *cluster.Owner, m *cluster.Machine) {
+func (w *simulation) end(o *cluster.Owner, m *cluster.Machine) {
 	fate := ""
-	if len(w.fate) > 0 {
-		fate = w.fate[0]
-		w.fate = w.fate[1:]
+	if len(w.results) > 0 {
+		fate = w.results[0]
+		w.results = w.results[1:]
 	}
 	m.InFlight = false
 	if !(fate == "fail" && m.Attempts < 2) {
@@ -210,14 +210,14 @@ func (w *world) end(o *cluster.Owner, m *cluster.Machine) {
 }
 
 // deferred reports whether a deferral by the cluster owner is in effect.
-func (w *world) deferred() bool {
+func (w *simulation) deferred() bool {
 	o := w.o
 	stands := o.Deferral.Hold || o.Deferral.Problem != "" || o.Deferral.DeferUntil.After(w.now)
 	return stands && o.Deferral.Max > 0 && (o.Deferral.Since.IsZero() || w.now.Before(o.Deferral.Since.Add(o.Deferral.Max)))
 }
 
-// judge validates a step against the current state before it is applied.
-func (w *world) judge(t fataler, step cluster.Step) {
+// checkStep validates a step against the current state before it is applied.
+func (w *simulation) checkStep(t fataler, step cluster.Step) {
 	t.Helper()
 	wrong := func(what string) {
 		t.Helper()
@@ -242,7 +242,7 @@ func (w *world) judge(t fataler, step cluster.Step) {
 		wrong("written to a paused cluster")
 	}
 	if step.Action == cluster.GrantOwner {
-		w.judgeGrant(wrong, step)
+		w.checkRequest(wrong, step)
 	}
 	if step.Action == cluster.SetPermission && !undoes && (step.Until.After(w.now.Add(time.Hour)) ||
 		!w.o.NotAfter.IsZero() && step.Until.After(w.o.NotAfter)) {
@@ -263,7 +263,7 @@ func (w *world) judge(t fataler, step cluster.Step) {
 	}
 }
 
-func (w *world) judgeGrant(wrong func(string), step cluster.Step) {
+func (w *simulation) checkRequest(wrong func(string), step cluster.Step) {
 	granted := w.owner(step.Owner)
 	for _, o := range w.o.Owners {
 		inFlight := slices.ContainsFunc(o.Machines, func(m cluster.Machine) bool { return m.InFlight })

@@ -18,28 +18,28 @@ func saturdays() policy.Calendar { return opens("sat", "0 2 * * 6", 4*time.Hour)
 
 // missedIn decides, stores the result and decides again at every Recheck. It returns each missed window once.
 func missedIn(f *policy.Fleet, from, until string) []string {
-	var told []string
+	var reported []string
 	var last time.Time
-	tell := func(d policy.Decision, now time.Time) {
+	report := func(d policy.Decision, now time.Time) {
 		if d.Missed == nil || d.Missed.Span.Start.Equal(last) {
 			return
 		}
 		last = d.Missed.Span.Start
-		told = append(told, fmt.Sprintf("%s: %s %s to %s", now.Format(time.RFC3339), d.Missed.Reason,
+		reported = append(reported, fmt.Sprintf("%s: %s %s to %s", now.Format(time.RFC3339), d.Missed.Reason,
 			d.Missed.Span.Start.Format(time.RFC3339), d.Missed.Span.End.Format(time.RFC3339)))
 	}
 	for now := utc(from); now.Before(utc(until)); {
 		d := policy.Decide(*f, now)
-		tell(d, now)
+		report(d, now)
 		store(f, d, now)
 		d = policy.Decide(*f, now)
-		tell(d, now)
+		report(d, now)
 		if d.Recheck.IsZero() {
 			break
 		}
 		now = d.Recheck
 	}
-	return told
+	return reported
 }
 
 func TestEachMissedWindowIsReportedOnce(t *testing.T) {

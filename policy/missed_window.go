@@ -13,33 +13,33 @@ import (
 // missed returns the last maintenance window in which a wave had waiting clusters but could start no machine. The reason is
 // taken from the last reported wait. If that wait was for this same window, the hub was not running. If several waves missed
 // the window, the first is reported.
-func (s *snapshot) missed() *Missed {
+func (s *rolloutSnapshot) missed() *Missed {
 	var last *Missed
-	for i, waiting := range s.waitingHours() {
+	for i, waiting := range s.waitingSchedules() {
 		if len(waiting) == 0 {
 			continue
 		}
-		shown := s.lastWaiting(i)
-		if shown == nil {
+		reported := s.lastWaiting(i)
+		if reported == nil {
 			continue
 		}
-		h, span := lastPassed(waiting, shown)
+		h, span := lastClosedWindow(waiting, reported)
 		if h != nil && (last == nil || span.End.After(last.Span.End)) && !s.waves[i].used(span) {
-			last = h.missed(span, s.waves[i].Name, shown)
+			last = h.missed(span, s.waves[i].Name, reported)
 		}
 	}
 	return last
 }
 
-// waitingHours returns the schedules of the clusters that have not started, by wave.
-func (s *snapshot) waitingHours() [][]*hours {
-	waiting := make([][]*hours, len(s.waves))
+// waitingSchedules returns the schedules of the clusters that have not started, by wave.
+func (s *rolloutSnapshot) waitingSchedules() [][]*schedule {
+	waiting := make([][]*schedule, len(s.waves))
 	for i := range s.Clusters {
-		c, wave := &s.Clusters[i], s.places.wave[i]
+		c, wave := &s.Clusters[i], s.assignment.wave[i]
 		if len(c.Calendars) == 0 || wave < s.current || !c.notStarted() {
 			continue
 		}
-		if h := s.hours.of(c); !slices.Contains(waiting[wave], h) {
+		if h := s.schedules.of(c); !slices.Contains(waiting[wave], h) {
 			waiting[wave] = append(waiting[wave], h)
 		}
 	}
@@ -48,7 +48,7 @@ func (s *snapshot) waitingHours() [][]*hours {
 
 // lastWaiting returns the last reported wait of a wave. For the current wave, that is the rollout's wait. Later waves have
 // been waiting since the first wave started.
-func (s *snapshot) lastWaiting(wave int) *Waiting {
+func (s *rolloutSnapshot) lastWaiting(wave int) *Waiting {
 	if wave == s.current {
 		return s.LastWaiting
 	}
@@ -75,30 +75,30 @@ func (w *wave) used(span window.Span) bool {
 	return false
 }
 
-// lastPassed returns the last window that has closed since a wait was reported, and the schedule that it belongs to. The
+// lastClosedWindow returns the last window that has closed since a wait was reported, and the schedule that it belongs to. The
 // schedule is nil if there is no such window.
-func lastPassed(waiting []*hours, shown *Waiting) (*hours, window.Span) {
+func lastClosedWindow(waiting []*schedule, reported *Waiting) (*schedule, window.Span) {
 	for _, h := range waiting {
 		h.recheckAt(h.closes, h.next.Start, h.next.End)
 	}
-	from, exact := shown.Since, shown.awaitsOpening()
+	from, exact := reported.Since, reported.awaitsWindow()
 	if exact {
-		from = shown.Until
+		from = reported.Until
 	}
 	for _, h := range waiting {
 		if h.open && !exact {
 			// A cluster that used the previous window may already have its NotAfter in this one.
 			continue
 		}
-		_, opening, ok := h.set.Fits(from, 0)
-		if from.IsZero() || !ok || exact && !opening.Start.Equal(from) {
+		_, span, ok := h.set.Fits(from, 0)
+		if from.IsZero() || !ok || exact && !span.Start.Equal(from) {
 			// The wait was for another cluster, or the calendar has been edited.
 			continue
 		}
 		var last window.Span
-		for ok && !opening.End.IsZero() && !opening.End.After(h.now) {
-			last = opening
-			opening, ok = h.set.Next(opening.Start)
+		for ok && !span.End.IsZero() && !span.End.After(h.now) {
+			last = span
+			span, ok = h.set.Next(span.Start)
 		}
 		if last.End.IsZero() {
 			return nil, last
@@ -108,23 +108,23 @@ func lastPassed(waiting []*hours, shown *Waiting) (*hours, window.Span) {
 	return nil, window.Span{}
 }
 
-// awaitsOpening reports whether the wait is for a maintenance window with a known start.
-func (w *Waiting) awaitsOpening() bool {
+// awaitsWindow reports whether the wait is for a maintenance window with a known start.
+func (w *Waiting) awaitsWindow() bool {
 	return (w.Reason == ReasonWindowClosed || w.Reason == ReasonNotEnoughTimeLeft) && !w.Until.IsZero()
 }
 
-func (h *hours) missed(span window.Span, wave string, shown *Waiting) *Missed {
-	missed := &Missed{Span: span, Reason: shown.Reason}
-	why := shown.Reason
+func (h *schedule) missed(span window.Span, wave string, reported *Waiting) *Missed {
+	missed := &Missed{Span: span, Reason: reported.Reason}
+	why := reported.Reason
 	switch {
-	case shown.awaitsOpening():
+	case reported.awaitsWindow():
 		missed.Reason = ReasonHubDown
 		why = "the hub was not running"
-	case shown.Message != "":
-		why += ": " + shown.Message
+	case reported.Message != "":
+		why += ": " + reported.Message
 	}
 	missed.Message = fmt.Sprintf("no cluster of wave %s started in the window from %s to %s: %s", wave,
-		stamp(span.Start), stamp(span.End), why)
+		formatTime(span.Start), formatTime(span.End), why)
 	if h.reopens {
 		missed.Message += "; the next one opens at " + h.withNames(h.format(h.next.Start))
 	}

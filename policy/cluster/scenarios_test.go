@@ -12,9 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// copied returns an independent copy of the simulation.
-func (w *world) copied() *world {
-	c := &world{o: w.o, now: w.now, refreshes: w.refreshes}
+// clone returns an independent copy of the simulation.
+func (w *simulation) clone() *simulation {
+	c := &simulation{o: w.o, now: w.now, refreshes: w.refreshes}
 	c.o.Owners, c.o.ProviderOrders = slices.Clone(c.o.Owners), slices.Clone(c.o.ProviderOrders)
 	for i := range c.o.Owners {
 		c.o.Owners[i].Machines = slices.Clone(c.o.Owners[i].Machines)
@@ -22,8 +22,8 @@ func (w *world) copied() *world {
 	return c
 }
 
-// through runs the simulation until the upgrade has ended and is cleaned up.
-func (w *world) through(t fataler) {
+// runToEnd runs the simulation until the upgrade has ended and is cleaned up.
+func (w *simulation) runToEnd(t fataler) {
 	t.Helper()
 	for range 40 {
 		if step := w.settle(t); step.Phase.Ended() && step.Settled {
@@ -36,17 +36,17 @@ func (w *world) through(t fataler) {
 // At each step of an upgrade, the hub crashes once after storing the status and once after applying the action. No machine
 // may be refreshed twice.
 func TestRestartedHubContinuesFromEveryState(t *testing.T) {
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	states, seen := 0, map[cluster.Action]bool{}
 	for range 200 {
 		step := cluster.Next(w.o, w.now)
-		w.keep(step)
-		killed := []*world{w.copied()} // The step is stored but not applied.
-		w.act(step)
-		killed = append(killed, w.copied()) // The step is applied but not observed.
+		w.storeStatus(step)
+		killed := []*simulation{w.clone()} // The step is stored but not applied.
+		w.apply(step)
+		killed = append(killed, w.clone()) // The step is applied but not observed.
 		for _, k := range killed {
 			states++
-			k.through(t)
+			k.runToEnd(t)
 			if k.o.Phase != policy.Succeeded || !k.o.Settled || k.refreshes != 6 || k.o.Claim.State != cluster.ClaimNone {
 				t.Fatalf("killed at %v: ends as %s(%s) after %d refreshes\n%s", step, k.o.Phase, k.o.Reason, k.refreshes, k.log.String())
 			}
@@ -69,14 +69,14 @@ func TestRestartedHubContinuesFromEveryState(t *testing.T) {
 }
 
 func TestRestartedHubWithdrawsFromEveryState(t *testing.T) {
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	for range 200 {
 		step := cluster.Next(w.o, w.now)
-		w.keep(step)
-		w.act(step)
-		k := w.copied()
+		w.storeStatus(step)
+		w.apply(step)
+		k := w.clone()
 		k.o.Intent = policy.Withdraw
-		k.through(t)
+		k.runToEnd(t)
 		if !k.o.Phase.Ended() || !k.o.Settled || k.o.Claim.State != cluster.ClaimNone || !k.o.StartBefore.IsZero() {
 			t.Fatalf("killed at %v: %s(%s), claim %s\n%s", step, k.o.Phase, k.o.Reason, k.o.Claim.State, k.log.String())
 		}
@@ -92,7 +92,7 @@ func TestRestartedHubWithdrawsFromEveryState(t *testing.T) {
 
 // A node group with a stale status appears done for two seconds.
 func TestSuccessRequiresTwoConsistentReads(t *testing.T) {
-	w := &world{o: idle(), now: noon}
+	w := &simulation{o: idle(), now: noon}
 	for _, edit := range []edit{claimed, permitted(noon), finished("cp", "pool-a", "pool-b")} {
 		edit(&w.o)
 	}
@@ -129,7 +129,7 @@ func TestNextHandlesLeftoversScalingAndUnsupportedClusters(t *testing.T) {
 	classed := func(o *cluster.Observation) { o.RefusedClass = "quick-start" }
 	for name, r := range map[string]row{
 		"waits for another policy's machine in progress": {[]edit{machine("cp", 0, busy)}, "Pending ForeignUpgrade"},
-		"leftover annotations do not block the start":    {[]edit{machine("cp", 0, marked)}, "Progressing Starting TakeClaim"},
+		"leftover annotations do not block the start":    {[]edit{machine("cp", 0, hasLeftovers)}, "Progressing Starting TakeClaim"},
 		"a release annotation requires a matching kubelet": {
 			[]edit{claimed, machine("cp", 0, func(m *cluster.Machine) { m.Release = text })},
 			"Progressing Starting GrantOwner CK8sControlPlane/cp",
@@ -165,7 +165,7 @@ func TestNextHandlesLeftoversScalingAndUnsupportedClusters(t *testing.T) {
 			"Progressing OwnerScaling",
 		},
 		"one pool that failed fails the cluster": {
-			[]edit{claimed, through, half, granted("pool-b"), machine("pool-b", 1, lost)},
+			[]edit{claimed, through, half, granted("pool-b"), machine("pool-b", 1, quarantined)},
 			"Failed MachineQuarantined WithdrawOwner MachineDeployment/pool-b",
 		},
 		"an unfinished pool prevents success": {
@@ -187,9 +187,9 @@ func TestBackwardClockStepEndsNoWaitEarly(t *testing.T) {
 		},
 		"the permission is not renewed early": {[]edit{claimed, granted("cp"), permitted(noon.Add(time.Hour - 5*time.Minute))}, "Progressing Upgrading"},
 		"a deferral stays in effect": {
-			[]edit{asks(cluster.OwnerRequest{Hold: true}), honouredSince(noon)}, "Deferred DeferredByOwner",
+			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true}), honoredSince(noon)}, "Deferred DeferredByOwner",
 		},
-		"an outage does not appear longer": {[]edit{silent, func(o *cluster.Observation) { o.SilentSince = noon }}, "Pending MemberUnreachable"},
+		"an outage does not appear longer": {[]edit{unreachableForAnHour, func(o *cluster.Observation) { o.SilentSince = noon }}, "Pending MemberUnreachable"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := idle()

@@ -10,13 +10,13 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// upgradeOwner returns the next step for the first unfinished node group.
-func (s snapshot) upgradeOwner(o Owner) Step {
+// upgradeNodeGroup returns the next step for the first unfinished node group.
+func (s clusterSnapshot) upgradeNodeGroup(o Owner) Step {
 	w := o.notReady()
 	if !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours }) {
-		w = s.obstacle()
+		w = s.startBlocker()
 	}
-	if w.Reason == "" && o.granted() {
+	if w.Reason == "" && o.requested() {
 		return s.rules().progress(s, o)
 	}
 	if w = cmp.Or(w, s.versionSkew()); w.Reason != "" {
@@ -26,8 +26,8 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 	switch {
 	case !s.deadlineCovers(o):
 		step = progressing(policy.ReasonWindowUnknown, "computing the start deadline for %s", o.ID())
-	case !o.needsRefresh() && !o.open():
-		if step = o.notProven(); !s.begun {
+	case !o.needsRefresh() && !o.hasPendingWork():
+		if step = o.awaitVerification(); !s.started {
 			return s.wait(o.notStarted())
 		}
 	default:
@@ -37,7 +37,7 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 		return s.rules().start(s, o)
 	}
 	step.CurrentMachine = s.all.inFlight()
-	if !s.begun {
+	if !s.started {
 		step.Phase = policy.Pending
 	}
 	return step
@@ -45,16 +45,16 @@ func (s snapshot) upgradeOwner(o Owner) Step {
 
 // deadlineCovers reports whether NotAfter was computed for the node group's next unit of work, and so leaves enough time for
 // it.
-func (s snapshot) deadlineCovers(o Owner) bool {
-	starts := o.needsRefresh() || o.Summary != nil && o.open() && o.Verified() < o.Replicas
+func (s clusterSnapshot) deadlineCovers(o Owner) bool {
+	starts := o.needsRefresh() || o.Summary != nil && o.hasPendingWork() && o.Verified() < o.Replicas
 	if !starts || s.NotAfter.IsZero() || s.NotAfterFor == "" {
 		return true
 	}
 	return s.NotAfterFor == o.Role && (!o.machinePool() || s.NotAfterPool == o.Name)
 }
 
-// grant returns the step that starts a node group.
-func (o Owner) grant(target string) Step {
+// requestUpgrade returns the step that starts a node group.
+func (o Owner) requestUpgrade(target string) Step {
 	step := progressing(policy.ReasonStarting, "requesting the upgrade of %s to %s", o.ID(), target)
 	step.Action, step.Owner = GrantOwner, o.ID()
 	return step
@@ -67,11 +67,11 @@ func (o Owner) waitFor(other Owner, machine string) Step {
 	return step
 }
 
-// atWork reports whether a node group has the target of this upgrade, or a machine in progress.
-func (o Owner) atWork() bool { return o.Ours && o.HasTo || o.has(Machine.inFlight) }
+// busy reports whether a node group has the target of this upgrade, or a machine in progress.
+func (o Owner) busy() bool { return o.Ours && o.HasTo || o.anyMachine(Machine.inFlight) }
 
 // prepare returns the prerequisites of a step before the step itself: the claim, then the writes that the method needs.
-func (s snapshot) prepare(step Step) Step {
+func (s clusterSnapshot) prepare(step Step) Step {
 	claimed := s.Claim.State == ClaimOurs
 	switch {
 	case step.Checks != "", step.Reason == policy.ReasonCleaningUp, step.Action == "" && (step.Phase != policy.Progressing || !claimed):
