@@ -19,5 +19,5 @@ jobs:
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
         go-version-file: go.mod
-    # As root it can install Chromium, and start the hub as a container does.
-    - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run
+    # As root it can install Chromium, and start the hub as a container does. Hosted runners lack the cgroup v1 that real nodes need.
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run --without-e2e

@@ -9,6 +9,7 @@ import (
 	"os"
 	"regexp"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -25,6 +26,16 @@ const (
 var _ = Describe("A fleet of real nodes", Ordered, func() {
 	var canary, other *cluster
 	var engineImage string
+
+	It("names the Pod and the image that cannot be pulled", func() {
+		cause := And(MatchRegexp(`windlass-hub-\w+-\w+`), MatchRegexp("ErrImagePull|ImagePullBackOff"), ContainSubstring(sandbox.Registry+"/absent"))
+		out, err := try("windlass init --timeout 60s --set image.repository=" + sandbox.Registry + "/absent --set image.tag=1")
+		Expect(err).To(MatchError("exit status 1"))
+		Expect(out).To(cause)
+		out, err = try("windlass doctor")
+		Expect(err).To(MatchError("exit status 2"))
+		Expect(out).To(cause)
+	})
 
 	It("runs the hub as a Pod, and registers its own cluster", func() {
 		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass"))
@@ -115,8 +126,10 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 
 		for _, kubectl := range []string{"kubectl ", canary.kubectl, other.kubectl} {
 			kinds := kubectl + "api-resources --verbs list -o name | grep -v '^events\\|^componentstatuses\\|^endpoints$' | paste -sd,"
-			out := run(kubectl + "get -A $(" + kinds + `) -o 'jsonpath={range .items[*]}{.kind} {.metadata}{"\n"}{end}' | sed -n '/^CronJob/d; /windlass/p'`)
-			Expect(out).To(BeEmpty())
+			const fields = `{.kind} {.metadata.namespace}/{.metadata.name} {.metadata.labels} {.metadata.annotations} {.metadata.finalizers}`
+			// The test has labeled the CronJob. Cluster API removes the annotations that it has copied to MachineSets.
+			eventually(kubectl + "get -A $(" + kinds + `) -o 'jsonpath={range .items[*]}` + fields + `{"\n"}{end}' | sed -n '/^CronJob/d; /windlass/p'`).
+				WithTimeout(time.Minute).Should(BeEmpty())
 		}
 	})
 })
