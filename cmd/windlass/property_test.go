@@ -92,7 +92,7 @@ type writePeriod struct {
 	start  time.Time
 }
 
-// countWrite finds controllers that keep writing an object (invariant 18). A loop is expensive, so the case ends at once.
+// countWrite finds controllers that keep writing an object (invariant "Bounded objects and writes"). A loop is expensive, so the case ends at once.
 func (f *randomFleet) countWrite(o client.Object) {
 	const most = 150
 	period := writePeriod{o.GetUID(), f.Clock.Now().Truncate(5 * time.Minute)}

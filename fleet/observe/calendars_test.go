@@ -285,7 +285,7 @@ func TestCalendarsAreCompiledOncePerObjectGenerationAndZone(t *testing.T) {
 	other := calendar("nights", "0 2 * * *", time.Hour)
 	other.UID = "made anew"
 	if compile(other, "") == first {
-		t.Error("one of the same name was taken for another (law 1)")
+		t.Error("one of the same name was taken for another")
 	}
 	cal = calendar("nights", "0 2 * * *", time.Hour, perCluster)
 	cal.UID = "per cluster"

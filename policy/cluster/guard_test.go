@@ -86,7 +86,7 @@ func TestUpgradeRespectsVersionSkew(t *testing.T) {
 	}
 }
 
-// Each window is long enough for two machines. The hub restarts between windows and keeps only its stored state.
+// Each window is long enough for two machines.
 func TestUpgradeContinuesAcrossMaintenanceWindows(t *testing.T) {
 	w := &simulation{o: idle(), now: noon}
 	var done []int
@@ -94,8 +94,6 @@ func TestUpgradeContinuesAcrossMaintenanceWindows(t *testing.T) {
 		begins := noon.Add(time.Duration(window) * 24 * time.Hour)
 		w.now = begins
 		w.o.Intent, w.o.NotAfter = policy.Run, begins.Add(150*time.Second)
-		restarted := w.o // No other state survives.
-		w.o = restarted
 		for range 6 {
 			if step := w.settle(t); step.Phase == policy.Succeeded {
 				break

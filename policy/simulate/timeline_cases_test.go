@@ -38,11 +38,11 @@ two at a time and may have one.`
 func waveTests() map[string]timelineTest {
 	return map[string]timelineTest{
 		"canary-and-two-waves": {
-			title: "The canary proves the target, then two waves follow", about: aboutSix, end: "Succeeded",
+			title: "The canary verifies the target, then two waves follow", about: aboutSix, end: "Succeeded",
 			rollouts: func() []*scenario { return only(sixClusters()) },
 		},
 		"limits-per-site": {
-			title: "C050: limits hold for management clusters and sites, and not only for the wave",
+			title: "Limits apply to management clusters and sites as well as to the wave",
 			about: `Six clusters at two sites; the wave allows five at a time, a site two, the management cluster us one.`,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -59,7 +59,7 @@ func waveTests() map[string]timelineTest {
 			},
 		},
 		"deadline-passes-and-the-next-wave-has-its-own": {
-			title: "C068: a wave runs out of time, and the next one has all of its own",
+			title: "A wave misses its deadline, and the next one gets its full time",
 			about: `Each wave has two hours. Machines of eu/shop/2 take an hour. When wave one's time is over, eu/shop/3, which has not
 begun, goes to catch-up; eu/shop/2, which is in flight, goes on and counts. Wave two's two hours begin with its own first
 cluster.`,
@@ -75,7 +75,7 @@ cluster.`,
 			},
 		},
 		"the-channel-moves": {
-			title: "The channel holds something else than what the canary proved",
+			title: "The channel has another version than the canary verified",
 			about: aboutSix,
 			end:   "Halted(TargetMoved)",
 			rollouts: func() []*scenario {
@@ -85,7 +85,7 @@ cluster.`,
 			},
 		},
 		"label-flaps-and-a-leaver": {
-			title: "C061: membership is a snapshot: a flapping label, and a leaver",
+			title: "Membership is fixed although a label changes and a cluster is deleted",
 			about: aboutSix,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -96,7 +96,7 @@ cluster.`,
 			},
 		},
 		"two-policies-want-one-cluster": {
-			title: "Two policies want one cluster: the one of higher priority has it first",
+			title: "Of two policies that select one cluster, the higher priority goes first",
 			about: `Policy security has priority 10 and begins half an hour later, policy routine has priority 0. Both want us/shop/1.
 The two share nothing else; each may have its own in flight.`,
 			end:      "Succeeded",
@@ -117,7 +117,7 @@ func competingRollouts() []*scenario {
 func failureTests() map[string]timelineTest {
 	return map[string]timelineTest{
 		"canary-fails": {
-			title: "C066: the canary fails, and no other cluster is touched", about: aboutSix, end: "Halted(CanaryFailed)",
+			title: "The canary fails, and no other cluster is changed", about: aboutSix, end: "Halted(CanaryFailed)",
 			rollouts: func() []*scenario {
 				return only(sixClusters().events(simulate.Event{
 					At: at("01 20:30"), Kind: simulate.MachineFails, Cluster: "eu/shop/1",
@@ -125,7 +125,7 @@ func failureTests() map[string]timelineTest {
 			},
 		},
 		"canary-times-out": {
-			title: "C066: the canary is not through in time, and the message says so",
+			title: "The canary misses its deadline",
 			about: `The canary has 30 minutes, and its machine takes forever; other deadlines are further off.`,
 			end:   "Halted(CanaryTimedOut)",
 			rollouts: func() []*scenario {
@@ -138,7 +138,7 @@ func failureTests() map[string]timelineTest {
 			},
 		},
 		"budget-exceeded": {
-			title: "C058: two failures where one may be: what is in flight finishes, the rest is not touched",
+			title: "The failure budget is exceeded: running upgrades finish, and no others start",
 			about: `Ten clusters, two at a time, one may fail. The second and the fifth do. Machines of the fifth take 25 minutes.`,
 			end:   "Halted(FailureBudgetExceeded)",
 			rollouts: func() []*scenario {
@@ -156,7 +156,7 @@ func failureTests() map[string]timelineTest {
 			},
 		},
 		"budget-reserved": {
-			title: "The budget is reserved: what is in flight counts as if it would fail",
+			title: "Upgrades in progress count against a reserved failure budget",
 			about: `Five clusters, three at a time, two may fail, and the budget is reserved: two go at once, and when one has failed,
 one at a time.`,
 			end: "CompletedWithFailures(FailuresWithinBudget)",
@@ -169,7 +169,7 @@ one at a time.`,
 			},
 		},
 		"a-sick-node-resets-the-soak": {
-			title: "C060: a node falls ill while the wave soaks, and the soak begins anew",
+			title: "An unhealthy node restarts the soak",
 			about: `The canary soaks for 30 minutes; after twelve a node of it is not ready for five minutes.`,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -186,7 +186,7 @@ one at a time.`,
 func windowTests() map[string]timelineTest {
 	return map[string]timelineTest{
 		"the-window-closes-at-a-machine-boundary": {
-			title: "The window closes at a machine boundary, and the next night goes on",
+			title: "The window closes between two machines, and the upgrade continues the next night",
 			about: `Nights in Berlin from 22:00, for an hour: 21:00 to 22:00 UTC. Every machine takes 20 minutes, so two fit: a third one
 would have to begin at the very last instant. What has begun keeps its slot over the day.`,
 			end: "Succeeded",
@@ -198,7 +198,7 @@ would have to begin at the very last instant. What has begun keeps its slot over
 			},
 		},
 		"one-calendar-in-two-zones": {
-			title: "One calendar, the local night of each cluster",
+			title: "One calendar applies in the time zone of each cluster",
 			about: `The calendar takes the time zone of the cluster: 22:00 to 02:00 in Berlin is 21:00 to 01:00 UTC, in New York 03:00 to
 07:00. The first wave has clusters in both, two at a time.`,
 			end: "Succeeded",
@@ -211,7 +211,7 @@ would have to begin at the very last instant. What has begun keeps its slot over
 			},
 		},
 		"holiday-freeze": {
-			title: "A holiday freeze: what would not be done before it is not begun",
+			title: "Nothing starts that would not finish before a freeze",
 			about: `Nights from 22:00 to 02:00 UTC. A freeze of everything from the 2nd at 23:00 until the 4th at 12:00 is known from the
 start. A cluster takes 1h40m.`,
 			end: "Succeeded",
@@ -226,7 +226,7 @@ start. A cluster takes 1h40m.`,
 			},
 		},
 		"a-window-is-missed": {
-			title: "C041: the opening passes while an earlier wave is not complete, and that is said once",
+			title: "A window that passes during an earlier wave is reported once",
 			about: `Saturdays from 02:00 to 06:00 UTC for wave two. The cluster of wave one is driven by another hub until the
 opening is over. Nothing begins late; it goes on the next Saturday.`,
 			end: "Succeeded",
@@ -241,7 +241,7 @@ opening is over. Nothing begins late; it goes on the next Saturday.`,
 			},
 		},
 		"a-weekly-window-works-more-than-once": {
-			title: "C018: a weekly window works every week, and what is left goes on in the next",
+			title: "A rollout continues in the next weekly window",
 			about: `Saturdays from 02:00 for an hour, UTC. One cluster takes an hour, so each week has its cluster. The hub restarts in
 between.`,
 			end: "Succeeded",
@@ -267,7 +267,7 @@ func weekly(duration time.Duration) window.Spec {
 func memberTests() map[string]timelineTest {
 	return map[string]timelineTest{
 		"a-member-is-dead-before-its-turn": {
-			title: "A management cluster is silent when its turn comes: no other waits for it, catch-up does it later",
+			title: "An unreachable management cluster delays no others, and catches up later",
 			about: aboutSix + " us becomes unreachable during the canary.",
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -278,7 +278,7 @@ func memberTests() map[string]timelineTest {
 			},
 		},
 		"a-cluster-is-sick-before-its-turn": {
-			title: "A cluster is not healthy when its turn comes: after ten minutes no wave waits for it, catch-up does it later",
+			title: "An unhealthy cluster is deferred after ten minutes, and catches up later",
 			about: aboutSix + " us/shop/1 is sick until the next morning.",
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -289,7 +289,7 @@ func memberTests() map[string]timelineTest {
 			},
 		},
 		"a-member-falls-silent-in-flight": {
-			title: "A management cluster becomes unreachable in flight: after ten minutes its slot is given back, later it goes on",
+			title: "An upgrade releases its slot ten minutes after its management cluster became unreachable, and continues later",
 			about: `Four clusters, one at a time. us becomes unreachable while us/shop/1 is at work; machines of its control plane go on while
 they have permission, for an hour at most, and the workers wait for the hub. At most one cluster in flight may be out of sight.`,
 			end: "Succeeded",
@@ -307,7 +307,7 @@ they have permission, for an hour at most, and the workers wait for the hub. At 
 			},
 		},
 		"the-hub-is-cut-off": {
-			title: "Both management clusters fall silent at once: the hub takes itself for cut off",
+			title: "The hub considers itself disconnected if both management clusters are unreachable",
 			about: aboutSix,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -323,7 +323,7 @@ they have permission, for an hour at most, and the workers wait for the hub. At 
 			},
 		},
 		"the-hub-restarts-mid-wave": {
-			title: "C050: the hub restarts in the middle of a wave, and starts nothing twice",
+			title: "The hub restarts in the middle of a wave, and starts nothing twice",
 			about: `Four clusters, two at a time. The hub is away for two hours; machines of a control plane go on while they have
 permission, for an hour at most, and the workers wait for the hub.`,
 			end: "Succeeded",
@@ -344,7 +344,7 @@ permission, for an hour at most, and the workers wait for the hub.`,
 func approvalTests() map[string]timelineTest {
 	return map[string]timelineTest{
 		"approval-given-expired-rejected": {
-			title: "A wave needs two approvals: one's own does not count, one expires, one says no and thinks again",
+			title: "A wave needs two approvals: the requester's does not count, one expires, and a rejection is withdrawn",
 			about: `Wave rest needs the word of two people besides ann, who asked for the change. Approvals are looked at before every
 start.`,
 			end: "Succeeded",
@@ -360,7 +360,7 @@ start.`,
 			},
 		},
 		"the-owner-puts-it-off": {
-			title: "C155: an owner puts the next maintenance off: the wave is complete without it, catch-up does it",
+			title: "A cluster that its owner defers does not delay the wave, and catches up later",
 			about: `Nights from 22:00 to 02:00 UTC. The owner of eu/shop/3 until noon of the 2nd.`,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {
@@ -372,7 +372,7 @@ start.`,
 			},
 		},
 		"a-pause-holds-what-is-in-flight": {
-			title: "The policy is paused: the machine at work finishes, and nothing else begins until it is lifted",
+			title: "A paused policy finishes the current machine, and starts no other",
 			about: aboutSix,
 			end:   "Succeeded",
 			rollouts: func() []*scenario {

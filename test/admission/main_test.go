@@ -29,8 +29,8 @@ func crd(t *testing.T, plural string) *apiextensionsv1.CustomResourceDefinition 
 	return read
 }
 
-// TestLaw21NothingIsPrunedBelowTheSpecsThatPeopleWrite: what is pruned no admission policy can see.
-func TestLaw21NothingIsPrunedBelowTheSpecsThatPeopleWrite(t *testing.T) {
+// An admission policy cannot see a field that was pruned.
+func TestSpecsOfUserResourcesAreNotPruned(t *testing.T) {
 	for _, plural := range written() {
 		for _, version := range crd(t, plural).Spec.Versions {
 			found := pruned(version.Schema.OpenAPIV3Schema.Properties["spec"], "spec")
@@ -57,7 +57,7 @@ func pruned(schema apiextensionsv1.JSONSchemaProps, path string) []string {
 	return all
 }
 
-func TestWhatTheHubWritesIsPrunedAsBefore(t *testing.T) {
+func TestResourcesOfTheHubArePruned(t *testing.T) {
 	for _, plural := range []string{"workloadclusters", "rollouts", "clusterupgrades"} {
 		data, err := os.ReadFile(filepath.Join(bases, "fleet.windlass.dev_"+plural+".yaml"))
 		if err != nil {

@@ -53,7 +53,7 @@ func manifest(kind, name string, spec map[string]any) map[string]any {
 	}
 }
 
-// text is the path as people write it, such as spec.waves[].selector.
+// text is the path in the notation of error messages, such as spec.waves[].selector.
 func (o object) text() string {
 	return strings.ReplaceAll(strings.Join(o.path, "."), "."+element, element)
 }

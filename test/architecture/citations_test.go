@@ -15,11 +15,10 @@ import (
 var (
 	// citedPage is a page as comments name it: docs/laws.md, or README.md.
 	citedPage = regexp.MustCompile(`\b(?:docs/[\w/-]+|[A-Z][A-Z-]+)\.md\b`)
-	// namedPath is a file or folder in the table of where to change what.
+	// namedPath matches a file or directory in the guide for contributors.
 	namedPath = regexp.MustCompile("`((?:cmd|config|docs|engine|fleet|policy|test)/[\\w./-]+)`")
 )
 
-// TestPagesThatCommentsCiteExist: a reader finds in this repository what a comment refers to.
 func TestPagesThatCommentsCiteExist(t *testing.T) {
 	err := filepath.WalkDir(root, func(file string, entry fs.DirEntry, err error) error {
 		switch {
@@ -47,7 +46,6 @@ func TestPagesThatCommentsCiteExist(t *testing.T) {
 	}
 }
 
-// TestPathsInContributingExist: its table of where to change what follows when a file moves.
 func TestPathsInContributingExist(t *testing.T) {
 	const page = ".github/CONTRIBUTING.md"
 	text, err := os.ReadFile(filepath.Join(root, page))

@@ -26,7 +26,7 @@ const (
 	root   = "../.."
 )
 
-// rule says what a tree's non-test files must not reach, neither directly nor through other packages of this module.
+// rule restricts the direct and indirect imports of a directory tree's non-test files.
 type rule struct {
 	// tree the rule is for, below the module. A rule for a tree holds for its subtrees too.
 	tree string
@@ -41,7 +41,7 @@ type rule struct {
 func rules() []rule {
 	const (
 		apimachinery = "k8s.io/apimachinery"
-		// apimachinery's own decoder, which alone tells the fields that a type lacks.
+		// Only this decoder of apimachinery reports unknown fields.
 		apimachineryJSON = "sigs.k8s.io/json"
 
 		multicluster = "sigs.k8s.io/multicluster-runtime"

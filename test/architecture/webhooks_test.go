@@ -11,9 +11,8 @@ import (
 	"testing"
 )
 
-// TestC148_TheHubHasNoWebhookOfItsOwn: one that is down would keep the hub from starting. Policies in the API server check
-// its kinds.
-func TestC148_TheHubHasNoWebhookOfItsOwn(t *testing.T) {
+// An unavailable webhook would keep the hub from starting, so admission policies validate its resources instead.
+func TestTheHubHasNoWebhookOfItsOwn(t *testing.T) {
 	eachFile(t, filepath.Join(root, "config"), func(file, text string) {
 		if strings.Contains(text, "WebhookConfiguration") {
 			t.Errorf("%s registers a webhook", file)

@@ -24,7 +24,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// Release is what is made.
+// Release holds the settings of one release build.
 type Release struct {
 	// Version such as v0.1.0.
 	Version string

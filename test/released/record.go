@@ -32,8 +32,8 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// snapshot is the file stored.yaml.
-type snapshot struct {
+// recording is the file stored.yaml.
+type recording struct {
 	Time time.Time `json:"time"`
 	// Hub has all objects of the fleet API.
 	Hub     []*unstructured.Unstructured `json:"hub"`
@@ -145,7 +145,7 @@ func (f *Fleet) decide(ctx context.Context, policy, by string, decision fleetv1.
 
 // Record writes stored.yaml.
 func (f *Fleet) Record(ctx context.Context) error {
-	s := snapshot{Time: time.Now().UTC().Truncate(time.Second), Members: map[string]memberSnapshot{}, Refreshing: held()}
+	s := recording{Time: time.Now().UTC().Truncate(time.Second), Members: map[string]memberSnapshot{}, Refreshing: held()}
 	for _, post := range f.World.Sim().Log() {
 		if post.ChangeID != "" && !slices.Contains(s.Refreshing, post.Node) {
 			s.Refreshed = append(s.Refreshed, post.Node)

@@ -63,8 +63,8 @@ func (f *Fleet) Restore(ctx context.Context) error {
 var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z`)
 
 // load reads the record with the UIDs of this fleet, and with all times moved so that it was made just now.
-func (f *Fleet) load(ctx context.Context) (snapshot, error) {
-	var recorded, s snapshot
+func (f *Fleet) load(ctx context.Context) (recording, error) {
+	var recorded, s recording
 	text, err := os.ReadFile(filepath.Join(f.Dir, "stored.yaml"))
 	if err != nil {
 		return s, err
@@ -98,7 +98,7 @@ func (f *Fleet) load(ctx context.Context) (snapshot, error) {
 }
 
 // restoreNodes repeats the refreshes of the record, and waits until the Machines show the versions of their nodes.
-func (f *Fleet) restoreNodes(ctx context.Context, s snapshot) error {
+func (f *Fleet) restoreNodes(ctx context.Context, s recording) error {
 	sim := f.World.Sim()
 	for _, node := range s.Refreshing {
 		if err := sim.Script(node, k8sd.Done(0).Until(f.held)); err != nil {
