@@ -88,8 +88,8 @@ func ReasonIs(reason string, t Trait) bool {
 	return found && slices.Contains(declared.all[i].Traits, t)
 }
 
-// NeedsPerson reports whether a wait with this reason requires user action.
-func NeedsPerson(reason string) bool {
+// RequiresAction reports whether a wait with this reason requires user action.
+func RequiresAction(reason string) bool {
 	i, found := declared.index[reason]
 	return found && declared.all[i].Ends == ByPerson
 }
@@ -349,3 +349,10 @@ var (
 		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`")
 	ReasonClusterRemoved = declare(OfUpgrade, "ClusterRemoved", NoWait, "the cluster no longer exists")
 )
+
+// NeedsPerson is the former name of RequiresAction.
+//
+// Deprecated: Use RequiresAction.
+func NeedsPerson(reason string) bool {
+	return RequiresAction(reason)
+}

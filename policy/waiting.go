@@ -12,7 +12,7 @@ import (
 )
 
 func wait(reason, format string, args ...any) *Waiting {
-	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), NeedsPerson: NeedsPerson(reason)}
+	return &Waiting{Reason: reason, Message: fmt.Sprintf(format, args...), NeedsPerson: RequiresAction(reason)}
 }
 
 // withCluster prefixes the message with a cluster's path, so that the wait can be reported for the whole wave.
@@ -25,7 +25,7 @@ func (w Waiting) withCluster(path string) *Waiting {
 // will update it.
 func (m *decisionTime) reported(c *Cluster) *Waiting {
 	why := &Waiting{
-		Reason: c.Reason, Message: c.Message, Since: c.Since, NeedsPerson: c.NeedsPerson || NeedsPerson(c.Reason),
+		Reason: c.Reason, Message: c.Message, Since: c.Since, NeedsPerson: c.NeedsPerson || RequiresAction(c.Reason),
 	}
 	if c.Until.After(m.now) {
 		m.recheckAt(c.Until)

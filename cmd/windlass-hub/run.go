@@ -142,7 +142,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		(&rollout.PolicyReconciler{Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders}).Setup(local),
 		(&rollout.Catalogs{Hub: hub, Live: live, Outbound: o.outbound, Clock: now}).Setup(local),
 		rollouts.Setup(local),
-		(&record.Keeper{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
+		(&record.GarbageCollector{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
 		upgrades.Setup(ctx, mgr),
 		(&upgrade.Checks{Hub: hub, Live: live, Members: members, Outbound: o.outbound, Clock: now, Events: messages, MayWrite: mayWrite}).Setup(local),
 		(&upgrade.Orphans{Upgrades: upgrades, Live: live}).Setup(ctx, mgr),

@@ -23,7 +23,7 @@ import (
 )
 
 // actionFunc runs a rollout control command with its positional arguments.
-type actionFunc func(ctx context.Context, p *act.Person, args []string) error
+type actionFunc func(ctx context.Context, p *act.Commands, args []string) error
 
 // withActionFlags adds the shared flags and the run function to a rollout control command. reason is an example for --reason.
 func withActionFlags(o *options, command *cobra.Command, reason string, do actionFunc) *cobra.Command {
@@ -43,7 +43,7 @@ func withActionFlags(o *options, command *cobra.Command, reason string, do actio
 		if err != nil {
 			return err
 		}
-		return withAdvice(do(c.Context(), &act.Person{
+		return withAdvice(do(c.Context(), &act.Commands{
 			Options: given, Hub: hub, Namespace: namespace, Out: c.OutOrStdout(), Now: o.now(), Suffix: o.suffix(),
 			Program: hint.ForHub(c.Root().CommandPath(), o.hubFlags), HubFlags: o.hubFlags, Exact: o.exact,
 		}, args))
@@ -123,7 +123,7 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 	if verb == fleetv1.VerbPromote || verb == fleetv1.VerbSkip || verb == fleetv1.VerbUpgradeNow {
 		command.Flags().BoolVar(&a.CountAsVerified, "count-as-verified", false, "Let the version count for follow.after although checks have not passed")
 	}
-	return withActionFlags(o, &command, reason, func(ctx context.Context, p *act.Person, args []string) (err error) {
+	return withActionFlags(o, &command, reason, func(ctx context.Context, p *act.Commands, args []string) (err error) {
 		a.Rollout, a.Clusters = args[0], args[1:]
 		if a.Until, err = ends.from(p.Now); err != nil {
 			return err
@@ -161,7 +161,7 @@ func decisionCommand(o *options, decision fleetv1.Decision, reason string, comma
 		}
 		return nil
 	}
-	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Person, args []string) error {
+	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Commands, args []string) error {
 		return p.Approve(ctx, decision, args[0], strings.Join(args[1:], ""))
 	})
 }
@@ -193,7 +193,7 @@ func freezeCommand(o *options) *cobra.Command {
 	flags.StringVar(&from, "from", "", "Start time. Default: now")
 	ends.flags(flags, "End time. Default: none")
 	const reason = "nodes lose their disks after the upgrade"
-	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Person, _ []string) error {
+	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Commands, _ []string) error {
 		begin, err := format.Instant("--from", from, time.UTC, time.Time{})
 		if err != nil {
 			return err
@@ -218,7 +218,7 @@ func thawCommand(o *options) *cobra.Command {
 			}
 			return nil
 		},
-	}, "disks replaced", func(ctx context.Context, p *act.Person, args []string) error { return p.Thaw(ctx, args[0]) })
+	}, "disks replaced", func(ctx context.Context, p *act.Commands, args []string) error { return p.Thaw(ctx, args[0]) })
 }
 
 // expiryFlags holds the mutually exclusive flags --until and --for.

@@ -55,7 +55,7 @@ func (o *options) diagnosis(c *cobra.Command) (doctor.Diagnosis, error) {
 	if err != nil {
 		return doctor.Diagnosis{}, err
 	}
-	seen, err := doctor.Look(c.Context(), hub, namespace)
+	seen, err := doctor.Collect(c.Context(), hub, namespace)
 	if err != nil {
 		return doctor.Diagnosis{}, withAdvice(err)
 	}
@@ -64,5 +64,5 @@ func (o *options) diagnosis(c *cobra.Command) (doctor.Diagnosis, error) {
 	if own.CRDs, err = admit.CRDs(); err != nil {
 		return doctor.Diagnosis{}, err
 	}
-	return doctor.Judge(seen, own, o.now()), nil
+	return doctor.Diagnose(seen, own, o.now()), nil
 }

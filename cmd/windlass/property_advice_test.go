@@ -89,12 +89,12 @@ func (c fleetOnly) List(ctx context.Context, list client.ObjectList, opts ...cli
 }
 
 func (f *randomFleet) checkDoctor(items []advice.Item) {
-	seen, err := doctor.Look(context.Background(), fleetOnly{f.Operator()}, virtual.Namespace)
+	seen, err := doctor.Collect(context.Background(), fleetOnly{f.Operator()}, virtual.Namespace)
 	if err != nil {
 		f.t.Fatal(err)
 	}
 	seen.Fleet.Leader = nil // a hub that is down has no metrics to compare
-	got := doctor.Judge(seen, doctor.Own{}, f.Clock.Now()).ToDo
+	got := doctor.Diagnose(seen, doctor.Own{}, f.Clock.Now()).ToDo
 	if !slices.EqualFunc(items, got, func(item advice.Item, found doctor.Finding) bool {
 		return strings.Contains(found.Message, item.Name) && found.Steps == hint.Steps("    ", "", item.Steps, "")
 	}) {

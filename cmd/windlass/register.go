@@ -192,8 +192,8 @@ func (m *memberFlags) certificateAuthority() ([]byte, error) {
 // false, it returns a new object without contacting the hub.
 func (o *options) registrar(
 	c *cobra.Command, there memberFlags, name string, needsHub bool,
-) (*register.Person, *fleetv1.ManagementCluster, error) {
-	p := &register.Person{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: program(c), EngineImage: release.EngineImage, Now: o.now}
+) (*register.Registrar, *fleetv1.ManagementCluster, error) {
+	p := &register.Registrar{Out: c.OutOrStdout(), Suffix: o.suffix(), Program: program(c), EngineImage: release.EngineImage, Now: o.now}
 	p.Adopt, p.MemberFlags = there.adopt, hint.Flags(c.Flags(), "member-kubeconfig", "member-context")
 	p.Hub.Flags = hubFlags(c)
 	ca, err := there.certificateAuthority()

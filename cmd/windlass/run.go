@@ -54,7 +54,7 @@ type dependencies struct {
 	hubClient client.WithWatch
 	// hubFlags select the hub. A command that the dashboard runs inherits them.
 	hubFlags string
-	// exact is act.Person.Exact.
+	// exact is act.Commands.Exact.
 	exact func(args []string)
 }
 

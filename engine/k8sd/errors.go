@@ -47,9 +47,9 @@ func ClassOf(err error) Class {
 	return Unknown
 }
 
-// IsNotBegun reports whether it is certain that the request has had no effect and may have one later: the node has not
+// IsNotStarted reports whether it is certain that the request has had no effect and may have one later: the node has not
 // received it, or its k8sd was still starting.
-func IsNotBegun(err error) bool {
+func IsNotStarted(err error) bool {
 	e, is := errors.AsType[*Error](err)
 	return is && (e.Class == NotSent || e.Code == http.StatusServiceUnavailable)
 }
@@ -66,4 +66,11 @@ func unknown(code int, err error) error { return &Error{Class: Unknown, Code: co
 
 func rejected(code int, text, format string, args ...any) error {
 	return &Error{Class: Rejected, Code: code, Text: text, Err: fmt.Errorf(format, args...)}
+}
+
+// IsNotBegun is the former name of IsNotStarted.
+//
+// Deprecated: Use IsNotStarted.
+func IsNotBegun(err error) bool {
+	return IsNotStarted(err)
 }

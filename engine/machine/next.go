@@ -60,7 +60,7 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 		started.Action = attemptAction(o.Attempt)
 		s.Events = []member.Event{started}
 		return s
-	case k8sd.IsNotBegun(err): // a request that had no effect does not count as an attempt
+	case k8sd.IsNotStarted(err): // a request that had no effect does not count as an attempt
 		o.Attempt.Count--
 		o.Attempt.NotBegun++
 		return o.failed(now, o.Attempt, err.Error(), member.Patch{})

@@ -22,7 +22,7 @@ func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 	switch catalog, ro := s.follow().Catalog, a.Latest(p.Namespace, p.Name); {
 	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && a.Unread["VersionCatalog"] == nil:
 		return []Item{s.item(policy.ReasonCatalogUnavailable, name+" starts nothing, because VersionCatalog "+catalog+" does not exist")}
-	case why == nil || !policy.NeedsPerson(why.Reason):
+	case why == nil || !policy.RequiresAction(why.Reason):
 	case why.Reason == policy.ReasonCatalogNotReady:
 		items = s.itemsFor(why, name+" gets no new releases")
 	case ro == nil || waitOf(ro).Reason != why.Reason: // Otherwise the rollout has the item.

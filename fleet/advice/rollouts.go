@@ -24,7 +24,7 @@ import (
 func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, now time.Time) []Step {
 	s := advisor{state, now}.rolloutSubject(ro).with(cu)
 	switch no := cu.Spec.Ineligible; {
-	case no != nil && policy.NeedsPerson(no.Reason):
+	case no != nil && policy.RequiresAction(no.Reason):
 		return s.steps(no.Reason)
 	case no != nil, s.settled(ro, cu):
 	case report.Ended(ro.Status.Phase):

@@ -12,9 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Terms returns the digest and the settings that an Approval of the rollout covers. They do not change as long as edits
+// ApprovalDigest returns the digest and the settings that an Approval of the rollout covers. They do not change as long as edits
 // allow no more than was approved. Both are empty until the plan is committed.
-func Terms(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
+func ApprovalDigest(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
 	if h.Rollout.Status.Plan == nil {
 		return "", plan.Settings{}
 	}
@@ -86,4 +86,11 @@ func calendarSettings(h Hub, f policy.Fleet) []plan.CalendarSettings {
 		}
 	}
 	return list
+}
+
+// Terms is the former name of ApprovalDigest.
+//
+// Deprecated: Use ApprovalDigest.
+func Terms(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {
+	return ApprovalDigest(h, f)
 }

@@ -22,7 +22,7 @@ func approvedHub(p *fleetv1.RolloutPolicy, calendars ...*fleetv1.MaintenanceCale
 	h := hubOf(p, calendars, seen("mgmt-a/shop/a", func(wc *fleetv1.WorkloadCluster) { wc.Labels["tier"] = "prod" }))
 	planned()(h.Upgrades[0])
 	h.Policy.Spec.Waves = []fleetv1.Wave{{Name: "early", MaxConcurrency: new(intstr.FromInt32(2))}}
-	digest, covered := observe.Terms(h, observe.Fleet(h))
+	digest, covered := observe.ApprovalDigest(h, observe.Fleet(h))
 	h.Rollout.Status.Digest, h.Rollout.Status.Settings = digest, covered.Text()
 	h.Approvals = []*fleetv1.Approval{{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
@@ -93,7 +93,7 @@ func TestAnEditThatOnlySlowsDownKeepsTheApproval(t *testing.T) {
 			if kept := f.Digest == h.Rollout.Status.Digest; kept != c.kept {
 				t.Errorf("kept: %t", kept)
 			}
-			if digest, covered := observe.Terms(h, f); c.kept && covered.Text() != h.Rollout.Status.Settings || digest != f.Digest {
+			if digest, covered := observe.ApprovalDigest(h, f); c.kept && covered.Text() != h.Rollout.Status.Settings || digest != f.Digest {
 				t.Errorf("digest %s of %s covers %s", digest, f.Digest, covered.Text())
 			}
 		})

@@ -131,7 +131,7 @@ func Fleet(h Hub) policy.Fleet {
 	b.addChecks(&f)
 	f.Caveat = h.caveat()
 	f.Ended = ro.Status.EndedAt != nil
-	f.Digest, _ = Terms(h, f)
+	f.Digest, _ = ApprovalDigest(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
 	return f
 }

@@ -27,7 +27,7 @@ func InFlight(cu *fleetv1.ClusterUpgrade) bool {
 // releasingSlot reports whether the intent went back to Wait and the upgrade controller has not confirmed it. Deferring
 // a cluster whose claim cannot be released yet also counts as confirmation.
 func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
-	return cu.Spec.Intent == fleetv1.IntentWait && !NeverAsked(cu) &&
+	return cu.Spec.Intent == fleetv1.IntentWait && !NotStarted(cu) &&
 		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred)
 }
 
@@ -35,8 +35,8 @@ func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 // +windlass:annotation=Windlass;ClusterUpgrade
 const PredictionAnnotation = "fleet.windlass.dev/predicted-generation"
 
-// NeverAsked reports whether the cluster has not been started since it was planned, or since it last released its slot.
-func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
+// NotStarted reports whether the cluster has not been started since it was planned, or since it last released its slot.
+func NotStarted(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Spec.Intent != fleetv1.IntentWait {
 		return false
 	}
@@ -45,4 +45,11 @@ func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
 	}
 	predicted, err := strconv.ParseInt(cu.Annotations[PredictionAnnotation], 10, 64)
 	return err == nil && cu.Generation <= predicted
+}
+
+// NeverAsked is the former name of NotStarted.
+//
+// Deprecated: Use NotStarted.
+func NeverAsked(cu *fleetv1.ClusterUpgrade) bool {
+	return NotStarted(cu)
 }

@@ -28,8 +28,8 @@ import (
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rollouts,verbs=get;list;watch;delete
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rolloutpolicies,verbs=get;list;watch
 
-// Keeper deletes the Rollouts of a policy beyond its historyLimit, and old records. It needs only the metadata of records.
-type Keeper struct {
+// GarbageCollector deletes the Rollouts of a policy beyond its historyLimit, and old records. It needs only the metadata of records.
+type GarbageCollector struct {
 	// Hub is the hub's cached client.
 	Hub   client.Client
 	Clock clock.PassiveClock
@@ -39,7 +39,7 @@ type Keeper struct {
 
 // Reconcile deletes the surplus Rollouts and expired records of all policies, current or deleted, with the requested
 // name.
-func (k *Keeper) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+func (k *GarbageCollector) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	p := &fleetv1.RolloutPolicy{}
 	if err := k.Hub.Get(ctx, req.NamespacedName, p); client.IgnoreNotFound(err) != nil {
 		return reconcile.Result{}, err
@@ -69,7 +69,7 @@ func (k *Keeper) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 }
 
 // Setup adds the controller to the hub's manager.
-func (k *Keeper) Setup(mgr ctrl.Manager) error {
+func (k *GarbageCollector) Setup(mgr ctrl.Manager) error {
 	ofPolicy := handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 		policy := client.ObjectKey{Namespace: o.GetNamespace(), Name: o.GetLabels()[observe.PolicyLabel]}
 		return []reconcile.Request{{NamespacedName: policy}}
@@ -84,3 +84,8 @@ func (k *Keeper) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.RolloutRecord{}, ofPolicy, builder.OnlyMetadata).
 		Complete(k)
 }
+
+// Keeper is the former name of GarbageCollector.
+//
+// Deprecated: Use GarbageCollector.
+type Keeper = GarbageCollector

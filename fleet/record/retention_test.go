@@ -120,7 +120,7 @@ func TestTheKeeperDeletesSurplusRolloutsAndExpiredRecords(t *testing.T) {
 	}
 	hub := fakeapi.Hub(t, all...).Build()
 	clock := clocktesting.NewFakePassiveClock(hour(5).Time)
-	k := record.Keeper{Hub: hub, Clock: clock, KeepRecords: 5 * time.Hour}
+	k := record.GarbageCollector{Hub: hub, Clock: clock, KeepRecords: 5 * time.Hour}
 	if _, err := k.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p)}); err != nil {
 		t.Fatal(err)
 	}

@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// TriedAgain returns the status of a failed ClusterUpgrade that is retried, with its attempts and errors reset. The
+// AfterRetry returns the status of a failed ClusterUpgrade that is retried, with its attempts and errors reset. The
 // node groups are kept, because a release that was removed from them may have to be restored.
-func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
+func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	was := *cu.Status.DeepCopy()
 	for i := range was.Owners {
 		was.Owners[i].Written = false
@@ -31,8 +31,8 @@ func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 	return statusAfterAction(cu, s, now)
 }
 
-// LeftOut returns the status of a failed ClusterUpgrade after a user has skipped the cluster.
-func LeftOut(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
+// AfterSkip returns the status of a failed ClusterUpgrade after a user has skipped the cluster.
+func AfterSkip(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	s := *cu.Status.DeepCopy()
 	s.Phase, s.Reason, s.Message = fleetv1.UpgradeSkipped, policy.ReasonSkipped, skippedBy(cu)+", after it had failed"
 	return statusAfterAction(cu, s, now)
@@ -59,4 +59,18 @@ func statusAfterAction(cu *fleetv1.ClusterUpgrade, s fleetv1.ClusterUpgradeStatu
 		Reason: s.Reason, Message: s.Message, ObservedGeneration: cu.Generation, LastTransitionTime: at,
 	}, false, false, false)
 	return s
+}
+
+// TriedAgain is the former name of AfterRetry.
+//
+// Deprecated: Use AfterRetry.
+func TriedAgain(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
+	return AfterRetry(cu, now)
+}
+
+// LeftOut is the former name of AfterSkip.
+//
+// Deprecated: Use AfterSkip.
+func LeftOut(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
+	return AfterSkip(cu, now)
 }

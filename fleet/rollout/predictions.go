@@ -117,7 +117,7 @@ func predictionOverdue(h observe.Hub, now time.Time) bool {
 			return false
 		}
 		by := p.EndAt
-		if observe.NeverAsked(cu) {
+		if observe.NotStarted(cu) {
 			by = p.StartAt
 		}
 		return by != nil && now.Sub(by.Time) >= minPredictionChange
@@ -128,7 +128,7 @@ func predictionOverdue(h observe.Hub, now time.Time) bool {
 func needsPrediction(h observe.Hub, cu *fleetv1.ClusterUpgrade) bool {
 	inProgress := cu.Spec.Intent == fleetv1.IntentRun || cu.Spec.Intent == fleetv1.IntentHold
 	return cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Ineligible == nil &&
-		!policy.ClusterPhase(cu.Status.Phase).Ended() && (inProgress || observe.NeverAsked(cu))
+		!policy.ClusterPhase(cu.Status.Phase).Ended() && (inProgress || observe.NotStarted(cu))
 }
 
 // writePredictions writes up to maxPredictionWrites changed predictions, and reports whether more are left.
@@ -161,7 +161,7 @@ func (w writer) writePredictions(
 // keepStart returns the prediction with the start and the window that were predicted before, if the cluster has already
 // been started.
 func keepStart(cu *fleetv1.ClusterUpgrade, p fleetv1.Prediction) *fleetv1.Prediction {
-	if was := cu.Spec.Predicted; was != nil && !observe.NeverAsked(cu) {
+	if was := cu.Spec.Predicted; was != nil && !observe.NotStarted(cu) {
 		p.StartAt, p.Window = was.StartAt, was.Window
 	}
 	return &p
@@ -172,7 +172,7 @@ func keepStart(cu *fleetv1.ClusterUpgrade, p fleetv1.Prediction) *fleetv1.Predic
 func (w writer) writePrediction(ctx context.Context, cu *fleetv1.ClusterUpgrade, p *fleetv1.Prediction) error {
 	next := cu.DeepCopy()
 	next.Spec.Predicted = p
-	if observe.NeverAsked(cu) {
+	if observe.NotStarted(cu) {
 		keepSlotFree(next)
 	}
 	return w.patchUpgrade(ctx, cu, next)

@@ -233,7 +233,7 @@ func onlyDetailsChanged(was, is *fleetv1.RolloutStatus) bool {
 func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) fleetv1.RolloutStatus {
 	s := report.Rollout(h.Rollout, f, d, now)
 	s.CheckHistory.Failures, s.Caveat = checkFailures(h), f.Caveat
-	digest, covered := observe.Terms(h, f)
+	digest, covered := observe.ApprovalDigest(h, f)
 	s.Digest, s.Settings = digest, ""
 	if digest == "" {
 		return s

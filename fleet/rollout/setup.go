@@ -129,7 +129,7 @@ func (in inputs) rolloutsOfUpgrade(ctx context.Context, o client.Object) []recon
 		return nil
 	}
 	own := request(cu.Namespace, cu.Spec.Rollout.Name)
-	if cu.Status.Phase == "" && observe.NeverAsked(cu) {
+	if cu.Status.Phase == "" && observe.NotStarted(cu) {
 		return []reconcile.Request{own} // It is only planned, so it frees no slot.
 	}
 	return append(in.openRollouts(ctx, o), own)

@@ -189,9 +189,9 @@ func (r *Reconciler) applyRetryOrSkip(ctx context.Context, cu *fleetv1.ClusterUp
 	if ended, err := r.rolloutEnded(ctx, cu); err != nil || ended {
 		return err
 	}
-	status := report.LeftOut(cu, r.Clock.Now())
+	status := report.AfterSkip(cu, r.Clock.Now())
 	if cu.TriedAgain() {
-		status = report.TriedAgain(cu, r.Clock.Now())
+		status = report.AfterRetry(cu, r.Clock.Now())
 	}
 	_, err := objects.WriteStatus(ctx, r.Hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {

@@ -53,7 +53,7 @@ func Next(o Observation, now time.Time) Step {
 	if step.Action != None {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()
 	}
-	step.NeedsPerson = step.NeedsPerson || policy.NeedsPerson(step.Reason)
+	step.NeedsPerson = step.NeedsPerson || policy.RequiresAction(step.Reason)
 	step.Settled = step.Settled || step.Action == None && !s.annotated && (o.Reachable || o.StartedAt.IsZero())
 	if !Final(step.Phase) && step.Phase != policy.Verifying || step.Phase == policy.Failed {
 		step.NextMachine = s.rules().nextMachine(s)

@@ -38,8 +38,8 @@ type Options struct {
 	Digest string
 }
 
-// Person runs rollout control commands against a hub on behalf of a user.
-type Person struct {
+// Commands runs rollout control commands against a hub on behalf of a user.
+type Commands struct {
 	Options
 	Hub client.WithWatch
 	// Namespace of the rollouts and policies.
@@ -75,7 +75,7 @@ func (o Options) Check(example string) error {
 func (o Options) isDryRun() bool { return o.DryRun == "server" }
 
 // writer returns the client for changes, which stores nothing in a dry run.
-func (p *Person) writer() client.Writer {
+func (p *Commands) writer() client.Writer {
 	if p.isDryRun() {
 		return client.NewDryRunClient(p.Hub)
 	}
@@ -86,7 +86,7 @@ func (p *Person) writer() client.Writer {
 func (o Options) asText() bool { return o.Output == "" || o.Output == "text" }
 
 // printf prints a wrapped paragraph, unless the output is JSON or YAML.
-func (p *Person) printf(text string, args ...any) {
+func (p *Commands) printf(text string, args ...any) {
 	if p.asText() {
 		// A closed output stream must not fail the action.
 		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
@@ -94,14 +94,14 @@ func (p *Person) printf(text string, args ...any) {
 }
 
 // suggest prints a command for the next step.
-func (p *Person) suggest(introduction, command string) {
+func (p *Commands) suggest(introduction, command string) {
 	if p.asText() {
 		_, _ = io.WriteString(p.Out, hint.Line(introduction, command))
 	}
 }
 
 // item prints an item of a list.
-func (p *Person) item(text string, args ...any) {
+func (p *Commands) item(text string, args ...any) {
 	if p.asText() {
 		_, _ = io.WriteString(p.Out, format.Wrap(format.Width, "  ", "    ", fmt.Sprintf(text, args...)))
 	}
@@ -111,7 +111,7 @@ func (p *Person) item(text string, args ...any) {
 const unchanged = "The API server accepted the request. Nothing was changed (--dry-run=server)."
 
 // printResult prints the result of a change, or notes that a dry run changed nothing.
-func (p *Person) printResult(text string, args ...any) {
+func (p *Commands) printResult(text string, args ...any) {
 	if p.isDryRun() {
 		text, args = unchanged, nil
 	}
@@ -119,7 +119,7 @@ func (p *Person) printResult(text string, args ...any) {
 }
 
 // userName returns the caller's user name from the API server. Admission accepts no other value in spec.by.
-func (p *Person) userName(ctx context.Context) (string, error) {
+func (p *Commands) userName(ctx context.Context) (string, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := p.Hub.Create(ctx, review); err != nil {
 		return "", fmt.Errorf("looking up your user name: %w", err)
@@ -128,7 +128,7 @@ func (p *Person) userName(ctx context.Context) (string, error) {
 }
 
 // meta names a new object after its verb and its subject, such as retry-k8s-1-33-7c2f1-x7k2p.
-func (p *Person) meta(does, about string) metav1.ObjectMeta {
+func (p *Commands) meta(does, about string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: p.Namespace, Name: does + "-" + about + "-" + p.Suffix}
 }
 
@@ -140,7 +140,7 @@ type request struct {
 	list client.ObjectList
 	// role is the ClusterRole that allows the request.
 	role string
-	// exact are the arguments for Person.Exact, if the command has any that may mean something else later.
+	// exact are the arguments for Commands.Exact, if the command has any that may mean something else later.
 	exact []string
 	// result returns the result from the object's status, or "" if there is none yet. An error means that the hub rejected the request.
 	result func() (string, error)
@@ -148,7 +148,7 @@ type request struct {
 
 // submit creates the object of a request and prints the result, unless the options select a dry run or a manifest. It
 // reports whether the hub accepted the request.
-func (p *Person) submit(ctx context.Context, r request) (bool, error) {
+func (p *Commands) submit(ctx context.Context, r request) (bool, error) {
 	r.object.GetObjectKind().SetGroupVersionKind(fleetv1.GroupVersion.WithKind(r.kind))
 	printed := r.object.DeepCopyObject()
 	if p.isDryRun() || p.asText() {
@@ -171,3 +171,8 @@ func (p *Person) submit(ctx context.Context, r request) (bool, error) {
 	p.printf("%s", text)
 	return true, nil
 }
+
+// Person is the former name of Commands.
+//
+// Deprecated: Use Commands.
+type Person = Commands

@@ -23,46 +23,46 @@ import (
 // actionCases holds the commands under test, keyed by the name of the golden file.
 var actionCases = map[string]struct {
 	options act.Options
-	do      func(*testing.T, *act.Person) error
+	do      func(*testing.T, *act.Commands) error
 }{
-	"retry": {do: func(t *testing.T, p *act.Person) error {
+	"retry": {do: func(t *testing.T, p *act.Commands) error {
 		return p.Do(t.Context(), act.Action{Verb: fleetv1.VerbRetry, Rollout: "k8s-1-33", Failed: true})
 	}},
-	"retry-yaml": {act.Options{Output: "yaml", Reference: "INC4711"}, func(t *testing.T, p *act.Person) error {
+	"retry-yaml": {act.Options{Output: "yaml", Reference: "INC4711"}, func(t *testing.T, p *act.Commands) error {
 		return p.Do(t.Context(), act.Action{Verb: fleetv1.VerbRetry, Rollout: "k8s-1-33", Clusters: []string{"eu-1", "mgmt-b/shop/eu-3", "eu-1"}})
 	}},
-	"upgrade-now-yaml": {act.Options{Output: "yaml", DryRun: "server"}, func(t *testing.T, p *act.Person) error {
+	"upgrade-now-yaml": {act.Options{Output: "yaml", DryRun: "server"}, func(t *testing.T, p *act.Commands) error {
 		return p.Do(t.Context(), act.Action{
 			Verb: fleetv1.VerbUpgradeNow, Rollout: "k8s-1-33-bd968", Clusters: []string{"eu-1"}, Until: now.Add(4 * time.Hour),
 			Bypass: []string{"calendar", "Freeze"},
 		})
 	}},
-	"cancel-dry-run": {act.Options{DryRun: "server"}, func(t *testing.T, p *act.Person) error {
+	"cancel-dry-run": {act.Options{DryRun: "server"}, func(t *testing.T, p *act.Commands) error {
 		return p.Do(t.Context(), act.Action{Verb: fleetv1.VerbCancel, Rollout: "k8s-1-33"})
 	}},
-	"approve": {do: func(t *testing.T, p *act.Person) error {
+	"approve": {do: func(t *testing.T, p *act.Commands) error {
 		return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "")
 	}},
-	"approve-ended-wave": {do: func(t *testing.T, p *act.Person) error {
+	"approve-ended-wave": {do: func(t *testing.T, p *act.Commands) error {
 		return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "first")
 	}},
-	"reject": {do: func(t *testing.T, p *act.Person) error {
+	"reject": {do: func(t *testing.T, p *act.Commands) error {
 		return p.Approve(t.Context(), fleetv1.DecisionRejected, "k8s-1-33", "early")
 	}},
-	"approve-yaml": {act.Options{Output: "yaml"}, func(t *testing.T, p *act.Person) error {
+	"approve-yaml": {act.Options{Output: "yaml"}, func(t *testing.T, p *act.Commands) error {
 		return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "")
 	}},
-	"freeze": {do: func(t *testing.T, p *act.Person) error {
+	"freeze": {do: func(t *testing.T, p *act.Commands) error {
 		return p.Freeze(t.Context(), act.Scope{All: true}, time.Time{}, time.Time{})
 	}},
-	"freeze-yaml": {act.Options{Output: "yaml"}, func(t *testing.T, p *act.Person) error {
+	"freeze-yaml": {act.Options{Output: "yaml"}, func(t *testing.T, p *act.Commands) error {
 		return p.Freeze(t.Context(), act.Scope{Clusters: []string{"eu-1"}}, now, now.Add(time.Hour))
 	}},
-	"thaw": {do: func(t *testing.T, p *act.Person) error { return p.Thaw(t.Context(), "freeze-all-4d2kq") }},
-	"thaw-yaml": {act.Options{Output: "yaml", Reference: "INC4711"}, func(t *testing.T, p *act.Person) error {
+	"thaw": {do: func(t *testing.T, p *act.Commands) error { return p.Thaw(t.Context(), "freeze-all-4d2kq") }},
+	"thaw-yaml": {act.Options{Output: "yaml", Reference: "INC4711"}, func(t *testing.T, p *act.Commands) error {
 		return p.Thaw(t.Context(), "freeze-all-4d2kq")
 	}},
-	"thaw-before-it-begins": {do: func(t *testing.T, p *act.Person) error { return p.Thaw(t.Context(), "holidays") }},
+	"thaw-before-it-begins": {do: func(t *testing.T, p *act.Commands) error { return p.Thaw(t.Context(), "holidays") }},
 }
 
 func TestActionOutputMatchesGoldenFiles(t *testing.T) {
@@ -129,14 +129,14 @@ func TestThawRecordsWhoLiftedTheFreeze(t *testing.T) {
 func TestInvalidRequestsReturnAnExplanation(t *testing.T) {
 	base := newFixture(t)
 	base.freeze()
-	do := func(a act.Action) func(*testing.T, *act.Person) error {
-		return func(t *testing.T, p *act.Person) error { return p.Do(t.Context(), a) }
+	do := func(a act.Action) func(*testing.T, *act.Commands) error {
+		return func(t *testing.T, p *act.Commands) error { return p.Do(t.Context(), a) }
 	}
-	retry := func(clusters ...string) func(*testing.T, *act.Person) error {
+	retry := func(clusters ...string) func(*testing.T, *act.Commands) error {
 		return do(act.Action{Verb: fleetv1.VerbRetry, Rollout: "k8s-1-33", Clusters: clusters})
 	}
 	for name, c := range map[string]struct {
-		do   func(*testing.T, *act.Person) error
+		do   func(*testing.T, *act.Commands) error
 		want string
 	}{
 		"the hub refuses": {
@@ -153,16 +153,16 @@ func TestInvalidRequestsReturnAnExplanation(t *testing.T) {
 		"an unknown one":    {retry("us-1"), `there is no cluster "us-1" in rollout k8s-1-33-bd968; available: mgmt-a/shop/eu-1`},
 		"one of two":        {retry("eu-3"), `2 clusters are named "eu-3"; specify one of: mgmt-a/shop/eu-3, mgmt-b/shop/eu-3`},
 		"an unknown bypass": {do(act.Action{Rollout: "k8s-1-33", Bypass: []string{"health"}}), "use calendar, freeze, deferral or checks"},
-		"an unknown wave": {func(t *testing.T, p *act.Person) error {
+		"an unknown wave": {func(t *testing.T, p *act.Commands) error {
 			return p.Approve(t.Context(), fleetv1.DecisionApproved, "k8s-1-33", "erly")
 		}, `has no wave "erly"; did you mean early?`},
-		"a Freeze of nothing": {func(t *testing.T, p *act.Person) error {
+		"a Freeze of nothing": {func(t *testing.T, p *act.Commands) error {
 			return p.Freeze(t.Context(), act.Scope{}, time.Time{}, time.Time{})
 		}, "exactly one of --all, --policy, --cluster and --management-cluster"},
-		"a Freeze of a misspelt management cluster": {func(t *testing.T, p *act.Person) error {
+		"a Freeze of a misspelt management cluster": {func(t *testing.T, p *act.Commands) error {
 			return p.Freeze(t.Context(), act.Scope{ManagementClusters: []string{"mgmt-aa"}}, time.Time{}, time.Time{})
 		}, `there is no "mgmt-aa" in namespace "fleet"; did you mean mgmt-a?`},
-		"an unknown Freeze": {func(t *testing.T, p *act.Person) error {
+		"an unknown Freeze": {func(t *testing.T, p *act.Commands) error {
 			return p.Thaw(t.Context(), "stop")
 		}, `there is no Freeze "stop" in namespace "fleet"; available: freeze-all-4d2kq, holidays`},
 	} {

@@ -39,7 +39,7 @@ func Command(v fleetv1.Verb) string {
 }
 
 // Do creates a RolloutAction and prints its result.
-func (p *Person) Do(ctx context.Context, a Action) error {
+func (p *Commands) Do(ctx context.Context, a Action) error {
 	bypass, err := a.bypass()
 	if err != nil {
 		return err
@@ -89,7 +89,7 @@ func (p *Person) Do(ctx context.Context, a Action) error {
 	return err
 }
 
-func (p *Person) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, error) {
+func (p *Commands) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, error) {
 	if a.Verb == fleetv1.VerbRestart {
 		return p.rolloutToRestart(ctx, a.Rollout)
 	}
@@ -108,7 +108,7 @@ func actionResult(o *fleetv1.RolloutAction) (string, error) {
 }
 
 // selectedClusters returns the paths of the clusters that an action applies to.
-func (p *Person) selectedClusters(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]string, error) {
+func (p *Commands) selectedClusters(ctx context.Context, a Action, ro *fleetv1.Rollout) ([]string, error) {
 	if !AboutClusters(a.Verb) {
 		return nil, nil
 	}

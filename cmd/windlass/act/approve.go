@@ -28,7 +28,7 @@ const clustersShown = 20
 
 // Approve approves or rejects a wave for the current plan, and prints the clusters and settings that this covers. An empty
 // name selects the wave that is waiting for approval.
-func (p *Person) Approve(ctx context.Context, decision fleetv1.Decision, rollout, name string) error {
+func (p *Commands) Approve(ctx context.Context, decision fleetv1.Decision, rollout, name string) error {
 	ro, err := p.rollout(ctx, rollout)
 	if err != nil {
 		return err
@@ -136,7 +136,7 @@ func approvalResult(o *fleetv1.Approval, wave *fleetv1.WaveStatus, earlier []*fl
 }
 
 // showWave prints the clusters and settings of a wave, and the changes since an earlier approval.
-func (p *Person) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus, approvals []*fleetv1.Approval) error {
+func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *fleetv1.WaveStatus, approvals []*fleetv1.Approval) error {
 	upgrades, err := p.upgrades(ctx, ro)
 	if err != nil {
 		return err

@@ -21,7 +21,7 @@ import (
 const watchRetryDelay = time.Second
 
 // await waits until the hub has processed a request.
-func (p *Person) await(ctx context.Context, r request) (string, error) {
+func (p *Commands) await(ctx context.Context, r request) (string, error) {
 	ctx, stop := context.WithTimeout(ctx, p.Timeout)
 	defer stop()
 	for {
@@ -38,7 +38,7 @@ func (p *Person) await(ctx context.Context, r request) (string, error) {
 }
 
 // watchResult watches the object of a request for its result. It returns "" if the watch closes first.
-func (p *Person) watchResult(ctx context.Context, r request) (string, error) {
+func (p *Commands) watchResult(ctx context.Context, r request) (string, error) {
 	name := r.object.GetName()
 	changes, err := p.Hub.Watch(ctx, r.list, client.InNamespace(p.Namespace),
 		client.MatchingFields{"metadata.name": name})
@@ -66,7 +66,7 @@ func (p *Person) watchResult(ctx context.Context, r request) (string, error) {
 
 // unprocessedError returns the error for a request that the hub has not processed, with commands to investigate. last is the
 // last connection error, or nil.
-func (p *Person) unprocessedError(r request, last error) error {
+func (p *Commands) unprocessedError(r request, last error) error {
 	name := r.object.GetName()
 	err := fmt.Errorf("the hub has not processed the request (--timeout %s). %s %s exists, and takes effect as soon as the hub runs. "+
 		"Check it with: %s. Check that windlass-hub is running with: %s", text.Setting(p.Timeout), r.kind, name,

@@ -23,15 +23,15 @@ const shortestDigest = 12
 var ErrChanged = errors.New("the rollout has changed since you reviewed it, so the request was not applied")
 
 // checkDigest compares the digest of the state that was just printed with the digest that the user reviewed.
-func (p *Person) checkDigest(digest string) error {
+func (p *Commands) checkDigest(digest string) error {
 	if strings.HasPrefix(digest, p.Digest) {
 		return nil
 	}
 	return fmt.Errorf("%w: its digest is %s now, not %s", ErrChanged, policy.ShortDigest(digest), policy.ShortDigest(p.Digest))
 }
 
-// offerExactArgs prints the command that applies exactly the result of a dry run, or passes it to Person.Exact if that is set.
-func (p *Person) offerExactArgs(args []string) {
+// offerExactArgs prints the command that applies exactly the result of a dry run, or passes it to Commands.Exact if that is set.
+func (p *Commands) offerExactArgs(args []string) {
 	if len(args) == 0 {
 		return
 	}
@@ -48,7 +48,7 @@ func (p *Person) offerExactArgs(args []string) {
 func hasDigest(v fleetv1.Verb) bool { return v == fleetv1.VerbResume || v == fleetv1.VerbPromote }
 
 // showState prints the state that Resume or Promote would override, and returns its digest.
-func (p *Person) showState(ctx context.Context, ro *fleetv1.Rollout) (string, error) {
+func (p *Commands) showState(ctx context.Context, ro *fleetv1.Rollout) (string, error) {
 	upgrades, err := p.upgrades(ctx, ro)
 	failed := failedPaths(upgrades)
 	state := []string{string(ro.UID), ro.Status.Digest, ro.Status.Wave}
@@ -63,7 +63,7 @@ func (p *Person) showState(ctx context.Context, ro *fleetv1.Rollout) (string, er
 }
 
 // exactArgs returns the arguments that name the rollout, the clusters and the state of an action.
-func (p *Person) exactArgs(ctx context.Context, a Action, ro *fleetv1.Rollout, clusters []string) ([]string, error) {
+func (p *Commands) exactArgs(ctx context.Context, a Action, ro *fleetv1.Rollout, clusters []string) ([]string, error) {
 	args := append([]string{Command(a.Verb), ro.Name}, clusters...)
 	if a.Verb == fleetv1.VerbUpgradeNow {
 		return nil, nil // it names its clusters, and has flags of its own

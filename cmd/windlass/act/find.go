@@ -20,7 +20,7 @@ import (
 )
 
 // rollout finds a Rollout by name, or the current Rollout of the policy with that name.
-func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (*fleetv1.Rollout, error) {
+func (p *Commands) rollout(ctx context.Context, name string, clusters ...string) (*fleetv1.Rollout, error) {
 	ro := &fleetv1.Rollout{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, ro)
 	if !apierrors.IsNotFound(err) {
@@ -50,7 +50,7 @@ func (p *Person) rollout(ctx context.Context, name string, clusters ...string) (
 
 // rolloutToRestart is like rollout, but also returns the name of one that was deleted. For a policy that waits for a restart before its
 // first Rollout, that is the name of the policy.
-func (p *Person) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Rollout, error) {
+func (p *Commands) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Rollout, error) {
 	ro, err := p.rollout(ctx, name)
 	if err == nil {
 		return ro, nil
@@ -71,7 +71,7 @@ func (p *Person) rolloutToRestart(ctx context.Context, name string) (*fleetv1.Ro
 }
 
 // noRollout returns a not-found error that lists the existing policies.
-func (p *Person) noRollout(ctx context.Context, name string) error {
+func (p *Commands) noRollout(ctx context.Context, name string) error {
 	policies, err := names[fleetv1.RolloutPolicy](ctx, p)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (p *Person) noRollout(ctx context.Context, name string) error {
 func names[T any, P interface {
 	*T
 	client.Object
-}](ctx context.Context, p *Person) ([]string, error) {
+}](ctx context.Context, p *Commands) ([]string, error) {
 	all, err := objects.List[T, P](ctx, p.Hub, client.InNamespace(p.Namespace))
 	var list []string
 	for _, o := range all {
@@ -105,7 +105,7 @@ func listKnownNames(name string, known []string) string {
 }
 
 // upgrades returns the ClusterUpgrades of a Rollout in plan order.
-func (p *Person) upgrades(ctx context.Context, ro *fleetv1.Rollout) ([]*fleetv1.ClusterUpgrade, error) {
+func (p *Commands) upgrades(ctx context.Context, ro *fleetv1.Rollout) ([]*fleetv1.ClusterUpgrade, error) {
 	all, err := objects.List[fleetv1.ClusterUpgrade](ctx, p.Hub, client.InNamespace(p.Namespace))
 	all = slices.DeleteFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Rollout.UID != ro.UID || cu.Spec.Ineligible != nil

@@ -102,11 +102,11 @@ func (w fixture) denying(err error) client.WithWatch {
 	})
 }
 
-// person returns a Person and the buffer that receives its output.
-func (w fixture) person(o act.Options) (*act.Person, *bytes.Buffer) {
+// person returns a Commands and the buffer that receives its output.
+func (w fixture) person(o act.Options) (*act.Commands, *bytes.Buffer) {
 	o.Reason, o.Timeout = cmp.Or(o.Reason, "disk replaced"), cmp.Or(o.Timeout, time.Minute)
 	out := &bytes.Buffer{}
-	return &act.Person{
+	return &act.Commands{
 		Options: o, Hub: w.Operator(), Namespace: virtual.Namespace, Out: out, Now: w.Clock.Now(), Suffix: "x7k2p", Program: "windlass",
 	}, out
 }

@@ -29,7 +29,7 @@ type Scope struct {
 }
 
 // Freeze creates a Freeze. A zero from means now, and a zero until means that the Freeze does not expire.
-func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) error {
+func (p *Commands) Freeze(ctx context.Context, s Scope, from, until time.Time) error {
 	scope, about, err := p.scope(ctx, s)
 	if err != nil {
 		return err
@@ -59,7 +59,7 @@ func (p *Person) Freeze(ctx context.Context, s Scope, from, until time.Time) err
 }
 
 // notHolding lists the clusters that a Freeze has not stopped in time, and returns the error for that.
-func (p *Person) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
+func (p *Commands) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	p.printf("Freeze %s is active, but %s.", o.Name, held.Message)
 	for _, c := range o.Status.NotHolding {
 		p.item("%s: %s", c.Name, c.Message)
@@ -79,7 +79,7 @@ func freezeResult(o *fleetv1.Freeze) string {
 }
 
 // scope resolves the names in a scope, since a misspelled name would stop nothing. about is used in the name of the Freeze.
-func (p *Person) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope, about string, err error) {
+func (p *Commands) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope, about string, err error) {
 	given := 0
 	for _, is := range []bool{s.All, len(s.Policies) > 0, len(s.Clusters) > 0, len(s.ManagementClusters) > 0} {
 		if is {
@@ -115,7 +115,7 @@ func (p *Person) scope(ctx context.Context, s Scope) (scope fleetv1.FreezeScope,
 }
 
 // findInInventory finds clusters in the inventory of the hub.
-func (p *Person) findInInventory(ctx context.Context, wanted []string) ([]string, error) {
+func (p *Commands) findInInventory(ctx context.Context, wanted []string) ([]string, error) {
 	all, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
 		return nil, err

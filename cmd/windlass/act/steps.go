@@ -15,7 +15,7 @@ import (
 
 // currentOf names the Rollout that the name of a policy stands for: the only one of its steps that has not ended, or the only one that
 // has all named clusters.
-func (p *Person) currentOf(ctx context.Context, of *fleetv1.RolloutPolicy, named []string) (string, error) {
+func (p *Commands) currentOf(ctx context.Context, of *fleetv1.RolloutPolicy, named []string) (string, error) {
 	steps := slices.DeleteFunc(slices.Clone(of.Status.Steps), func(s fleetv1.PolicyStep) bool { return s.Rollout == "" })
 	prefer := func(fits func(fleetv1.PolicyStep) bool) {
 		if some := slices.DeleteFunc(slices.Clone(steps), func(s fleetv1.PolicyStep) bool { return !fits(s) }); len(some) > 0 {
@@ -40,7 +40,7 @@ func (p *Person) currentOf(ctx context.Context, of *fleetv1.RolloutPolicy, named
 	return "", fmt.Errorf("policy %s has several rollouts; specify one: %s", of.Name, strings.Join(names, ", "))
 }
 
-func (p *Person) hasClusters(ctx context.Context, rollout string, named []string) bool {
+func (p *Commands) hasClusters(ctx context.Context, rollout string, named []string) bool {
 	ro, err := p.rollout(ctx, rollout)
 	if err != nil {
 		return false

@@ -19,7 +19,7 @@ import (
 
 // Thaw lifts a Freeze. The object is kept as a record of who lifted it and why. A Freeze that has not started is deleted,
 // since it has had no effect.
-func (p *Person) Thaw(ctx context.Context, name string) error {
+func (p *Commands) Thaw(ctx context.Context, name string) error {
 	o := &fleetv1.Freeze{}
 	err := p.Hub.Get(ctx, client.ObjectKey{Namespace: p.Namespace, Name: name}, o)
 	if apierrors.IsNotFound(err) {
@@ -47,7 +47,7 @@ func (p *Person) Thaw(ctx context.Context, name string) error {
 }
 
 // deletePendingFreeze deletes a Freeze that has not started.
-func (p *Person) deletePendingFreeze(ctx context.Context, o *fleetv1.Freeze) error {
+func (p *Commands) deletePendingFreeze(ctx context.Context, o *fleetv1.Freeze) error {
 	if !p.asText() {
 		return fmt.Errorf("%s has not started, so thaw would delete it; remove it from Git instead", o.Name)
 	}
@@ -59,7 +59,7 @@ func (p *Person) deletePendingFreeze(ctx context.Context, o *fleetv1.Freeze) err
 }
 
 // liftFreeze sets the end time of a Freeze and records who lifted it.
-func (p *Person) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Time) error {
+func (p *Commands) liftFreeze(ctx context.Context, o *fleetv1.Freeze, at time.Time) error {
 	by, err := p.userName(ctx)
 	if err != nil {
 		return err

@@ -47,9 +47,9 @@ type Seen struct {
 	Clock time.Time
 }
 
-// Look reads the installation of a hub and its objects in a namespace, or in all if namespace is empty. A user who may
+// Collect reads the installation of a hub and its objects in a namespace, or in all if namespace is empty. A user who may
 // only read the Windlass resources gets a partial result.
-func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error) {
+func Collect(ctx context.Context, hub client.Reader, namespace string) (Seen, error) {
 	s := Seen{}
 	scope := hubstate.Scope{Namespace: namespace, HubNamespace: config.Namespace, With: hubstate.Rollouts | hubstate.CheckRuns | hubstate.History | hubstate.Lease}
 	switch fleet, err := hubstate.Read(ctx, hub, scope); {
@@ -98,4 +98,11 @@ func (c Clock) RoundTrip(r *http.Request) (*http.Response, error) {
 		*c.Time, _ = http.ParseTime(answer.Header.Get("Date")) // zero if there is none
 	}
 	return answer, err
+}
+
+// Look is the former name of Collect.
+//
+// Deprecated: Use Collect.
+func Look(ctx context.Context, hub client.Reader, namespace string) (Seen, error) {
+	return Collect(ctx, hub, namespace)
 }

@@ -66,8 +66,8 @@ type Own struct {
 	CRDs []apiextensionsv1.CustomResourceDefinition
 }
 
-// Judge diagnoses a hub from its observed state.
-func Judge(s Seen, own Own, now time.Time) Diagnosis {
+// Diagnose diagnoses a hub from its observed state.
+func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 	d := &Diagnosis{
 		ToDo: []Finding{}, NotUpgraded: []Clusters{}, Fine: []string{}, NotLookedAt: append([]string{}, s.Unseen...),
 	}
@@ -120,4 +120,11 @@ func (d *Diagnosis) toDo(command, message string, args ...any) {
 
 func (d *Diagnosis) fine(text string, args ...any) {
 	d.Fine = append(d.Fine, fmt.Sprintf(text, args...))
+}
+
+// Judge is the former name of Diagnose.
+//
+// Deprecated: Use Diagnose.
+func Judge(s Seen, own Own, now time.Time) Diagnosis {
+	return Diagnose(s, own, now)
 }

@@ -179,7 +179,7 @@ func (w *fixture) diagnose(t *testing.T) doctor.Diagnosis {
 		objects = append(objects, &w.crds[i])
 	}
 	hub := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{List: w.list, Get: w.get}).Build()
-	seen, err := doctor.Look(t.Context(), hub, "fleet")
+	seen, err := doctor.Collect(t.Context(), hub, "fleet")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -188,7 +188,7 @@ func (w *fixture) diagnose(t *testing.T) doctor.Diagnosis {
 	if own.CRDs, err = admit.CRDs(); err != nil {
 		t.Fatal(err)
 	}
-	return doctor.Judge(seen, own, now)
+	return doctor.Diagnose(seen, own, now)
 }
 
 // list fails for resources that a viewer may not read, and for kinds that are not installed.

@@ -22,7 +22,7 @@ import (
 var agentKey = client.ObjectKey{Namespace: system, Name: agentAccount}
 
 // awaitAgent waits until an agent that was applied is running, and updates the status of the ManagementCluster.
-func (p *Person) awaitAgent(ctx context.Context, r Registration, o Options, mc *fleetv1.ManagementCluster) error {
+func (p *Registrar) awaitAgent(ctx context.Context, r Registration, o Options, mc *fleetv1.ManagementCluster) error {
 	if !r.hasAgent() || r.EngineImage == "" || o.MemberOut != "" {
 		return nil
 	}

@@ -60,29 +60,29 @@ func TestARenewalLeavesOneWorkingCredential(t *testing.T) {
 		w.finds.Conditions[0].Status, w.finds.Conditions[0].Reason = metav1.ConditionFalse, fleetv1.UnreachableReason
 	}
 	for title, c := range map[string]struct {
-		arrange func(w *fixture, p *register.Person, interrupt func())
+		arrange func(w *fixture, p *register.Registrar, interrupt func())
 		want    credential
 		err     string
 	}{
-		"from a gateway's context": {arrange: func(*fixture, *register.Person, func()) {}, want: renewed},
-		"with another server and CA": {arrange: func(_ *fixture, p *register.Person, _ func()) {
+		"from a gateway's context": {arrange: func(*fixture, *register.Registrar, func()) {}, want: renewed},
+		"with another server and CA": {arrange: func(_ *fixture, p *register.Registrar, _ func()) {
 			p.Member.Server, p.Member.CertificateAuthority = "https://new.example.com", []byte("new")
 		}, want: only("b", "https://new.example.com", "new")},
-		"the server rejects the token": {arrange: func(_ *fixture, p *register.Person, _ func()) {
+		"the server rejects the token": {arrange: func(_ *fixture, p *register.Registrar, _ func()) {
 			p.Connect = func(*rest.Config) (client.WithWatch, error) { return nil, apierrors.NewUnauthorized("") }
 		}, want: old, err: "--member-server"},
-		"only the hub can reach the server": {arrange: func(_ *fixture, p *register.Person, _ func()) {
+		"only the hub can reach the server": {arrange: func(_ *fixture, p *register.Registrar, _ func()) {
 			p.Connect = func(*rest.Config) (client.WithWatch, error) { return nil, errors.New("no route to host") }
 		}, want: renewed},
-		"the hub cannot connect": {arrange: func(w *fixture, _ *register.Person, _ func()) { notReady(w) }, want: old, err: "keeps the previous one"},
-		"the patch is denied":    {arrange: func(w *fixture, _ *register.Person, _ func()) { w.denies = "ManagementCluster" }, want: old, err: "forbidden"},
-		"the hub writes the status meanwhile": {arrange: func(w *fixture, _ *register.Person, _ func()) {
+		"the hub cannot connect": {arrange: func(w *fixture, _ *register.Registrar, _ func()) { notReady(w) }, want: old, err: "keeps the previous one"},
+		"the patch is denied":    {arrange: func(w *fixture, _ *register.Registrar, _ func()) { w.denies = "ManagementCluster" }, want: old, err: "forbidden"},
+		"the hub writes the status meanwhile": {arrange: func(w *fixture, _ *register.Registrar, _ func()) {
 			w.beforePatch = func() error {
 				w.beforePatch = nil
 				return apierrors.NewConflict(schema.GroupResource{}, name, errors.New("modified"))
 			}
 		}, want: renewed},
-		"interrupted after the Secret is created": {arrange: func(w *fixture, _ *register.Person, interrupt func()) {
+		"interrupted after the Secret is created": {arrange: func(w *fixture, _ *register.Registrar, interrupt func()) {
 			notReady(w)
 			w.afterSecret = interrupt
 		}, want: old, err: "interrupted"},

@@ -138,7 +138,7 @@ const verifyTimeout = 5 * time.Second
 
 // verify returns an error if the API server rejects a new credential, or its certificate is not trusted. An address that only the
 // hub can reach is no error: the hub's own connection then decides.
-func (p *Person) verify(ctx context.Context, kubeconfig []byte) error {
+func (p *Registrar) verify(ctx context.Context, kubeconfig []byte) error {
 	if p.Connect == nil {
 		return nil
 	}

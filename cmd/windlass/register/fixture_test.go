@@ -137,12 +137,12 @@ func (w *fixture) denied(o client.Object, dryRun []string) error {
 	return apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("x").GroupResource(), o.GetName(), errors.New("no"))
 }
 
-// person returns a new Person, the current ManagementCluster and the output buffer.
-func (w *fixture) person() (*register.Person, *fleetv1.ManagementCluster, *bytes.Buffer) {
+// person returns a new Registrar, the current ManagementCluster and the output buffer.
+func (w *fixture) person() (*register.Registrar, *fleetv1.ManagementCluster, *bytes.Buffer) {
 	w.t.Helper()
 	w.runs++
 	out := &bytes.Buffer{}
-	p := &register.Person{
+	p := &register.Registrar{
 		Hub:    register.Hub{Client: w.hub, Namespace: "fleet"},
 		Member: &register.Member{Client: w.member, Config: &rest.Config{Host: "https://10.0.0.5:6443"}},
 		Out:    out, Suffix: string(rune('a' + w.runs - 1)), Program: "windlass",

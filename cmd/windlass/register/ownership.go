@@ -36,7 +36,7 @@ type ownership struct {
 
 // readOwnership reads the evidence. With toFile the management cluster is not changed, so it need not be readable: the
 // ManagementCluster alone decides then.
-func (p *Person) readOwnership(ctx context.Context, mc *fleetv1.ManagementCluster, toFile bool) (*ownership, error) {
+func (p *Registrar) readOwnership(ctx context.Context, mc *fleetv1.ManagementCluster, toFile bool) (*ownership, error) {
 	o := &ownership{mc: mc, fresh: identityFor(mc, p.HubAddress), adopt: p.Adopt, clusterID: mc.Status.ClusterID}
 	if p.Member == nil {
 		return o, nil
@@ -119,7 +119,7 @@ func overlap(a, b []string) bool {
 }
 
 // warnOfLegacy reports a legacy identity that may be that of the ManagementCluster, but is not treated so.
-func (p *Person) warnOfLegacy(o *ownership) {
+func (p *Registrar) warnOfLegacy(o *ownership) {
 	adopted := *o
 	adopted.adopt = true
 	if o.legacy.Name != "" && o.own.Name == "" && !o.ownsLegacy() && adopted.ownsLegacy() {
@@ -145,7 +145,7 @@ func (o *ownership) conflict(r Registration, hubFlags string) error {
 }
 
 // identify returns the identity of a registration, or an error if it conflicts with another one.
-func (p *Person) identify(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, given Options) (Identity, error) {
+func (p *Registrar) identify(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, given Options) (Identity, error) {
 	if p.Member != nil {
 		if _, err := p.Member.endpoint(); err != nil {
 			return Identity{}, err

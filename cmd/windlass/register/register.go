@@ -29,8 +29,8 @@ import (
 // width is the column at which output is wrapped.
 const width = 80
 
-// Person registers and unregisters management clusters on behalf of a user.
-type Person struct {
+// Registrar registers and unregisters management clusters on behalf of a user.
+type Registrar struct {
 	// Hub has no client if the hub's objects are written to a file.
 	Hub Hub
 	// Member is nil if the user has not selected a management cluster.
@@ -65,14 +65,14 @@ type Options struct {
 	MemberOut, HubOut string
 }
 
-func (p *Person) printf(text string, args ...any) {
+func (p *Registrar) printf(text string, args ...any) {
 	// A closed output stream must not fail the command.
 	_, _ = io.WriteString(p.Out, format.Wrap(width, "", "  ", fmt.Sprintf(text, args...)))
 }
 
 // Register creates the objects of a registration, first in the management cluster and then on the hub. Running it again
 // applies any changes and renews the token. old is the result of Hub.Find.
-func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) error {
+func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) error {
 	r, err := o.Registration(old)
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (p *Person) Register(ctx context.Context, old *fleetv1.ManagementCluster, o
 }
 
 // applyHubObjects applies the hub's objects, or writes them to a file.
-func (p *Person) applyHubObjects(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
+func (p *Registrar) applyHubObjects(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options, kubeconfig []byte, expires time.Time) error {
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
 		state{Account: r.Identity.account()}.writeTo(mc)
@@ -142,7 +142,7 @@ func (p *Person) applyHubObjects(ctx context.Context, old *fleetv1.ManagementClu
 
 // activate gives the hub a new credential and waits until it has connected. The old Secret is deleted only then. If the hub does not
 // connect, or the wait is interrupted, it gets the old one back.
-func (p *Person) activate(
+func (p *Registrar) activate(
 	ctx context.Context, old *fleetv1.ManagementCluster, r Registration, secret *corev1.Secret, mc *fleetv1.ManagementCluster, timeout time.Duration,
 ) ([]fleetv1.WorkloadCluster, error) {
 	e, err := p.Member.endpoint()
@@ -171,7 +171,7 @@ func (p *Person) activate(
 }
 
 // warnIfShortened recommends --renew-token if the API server granted a shorter lifetime than was requested.
-func (p *Person) warnIfShortened(r Registration, o Options, expires time.Time) {
+func (p *Registrar) warnIfShortened(r Registration, o Options, expires time.Time) {
 	const clockSkew = 10 * time.Minute
 	if p.Now == nil || r.Spec.RenewToken {
 		return
@@ -183,7 +183,7 @@ func (p *Person) warnIfShortened(r Registration, o Options, expires time.Time) {
 }
 
 // check verifies that a registration can be applied, before anything is changed.
-func (p *Person) check(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
+func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
 	if o.HubOut != "" {
 		return nil
 	}
@@ -208,7 +208,7 @@ func (r Registration) unblocks(cu *fleetv1.ClusterUpgrade) bool {
 }
 
 // refuseWhileUpgrading returns an error while clusters of a management cluster are being upgraded. exempt may be nil.
-func (p *Person) refuseWhileUpgrading(ctx context.Context, name, because string, exempt func(*fleetv1.ClusterUpgrade) bool) error {
+func (p *Registrar) refuseWhileUpgrading(ctx context.Context, name, because string, exempt func(*fleetv1.ClusterUpgrade) bool) error {
 	clusters, err := p.Hub.upgrading(ctx, name, exempt)
 	if err != nil || len(clusters) == 0 {
 		return err
@@ -224,7 +224,7 @@ func (p *Person) refuseWhileUpgrading(ctx context.Context, name, because string,
 }
 
 // applyMemberObjects applies the management cluster's objects, or writes them to a file.
-func (p *Person) applyMemberObjects(ctx context.Context, r Registration, file string) error {
+func (p *Registrar) applyMemberObjects(ctx context.Context, r Registration, file string) error {
 	if file == "" {
 		if err := p.Member.Allow(ctx, r); err != nil {
 			return p.incompleteError(r.Name, err)
@@ -247,7 +247,7 @@ func (p *Person) applyMemberObjects(ctx context.Context, r Registration, file st
 }
 
 // incompleteError adds to an error that the registration may be incomplete, and how to complete or remove it.
-func (p *Person) incompleteError(name string, err error) error {
+func (p *Registrar) incompleteError(name string, err error) error {
 	return fmt.Errorf("%w. Nothing was changed on the hub. The management cluster may be partially configured: run this command again "+
 		"to complete it, or remove it with %s", err, p.unregisterCommand(name))
 }
@@ -270,3 +270,8 @@ func write(file string, objects ...any) error {
 
 // formatTime formats a time in UTC, to the minute.
 func formatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }
+
+// Person is the former name of Registrar.
+//
+// Deprecated: Use Registrar.
+type Person = Registrar

@@ -21,7 +21,7 @@ import (
 
 // Unregister deletes the objects of a registration from the management cluster, if one is selected, and from the hub. The
 // ManagementCluster is deleted last, so that an interrupted command can be repeated.
-func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, force bool) error {
+func (p *Registrar) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, force bool) error {
 	name := mc.Name
 	if mc.UID == "" && p.Member == nil {
 		return fmt.Errorf("there is no ManagementCluster %s in namespace %s; to remove the objects that register created in the "+
@@ -58,7 +58,7 @@ func (p *Person) Unregister(ctx context.Context, mc *fleetv1.ManagementCluster, 
 }
 
 // revoke deletes the objects of a registration in the management cluster, if that can be reached.
-func (p *Person) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+func (p *Registrar) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) error {
 	if p.Member == nil {
 		return nil
 	}
@@ -85,7 +85,7 @@ func (p *Person) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) erro
 }
 
 // listRemains prints the commands that remove the remaining objects and annotations from the management cluster.
-func (p *Person) listRemains(mc *fleetv1.ManagementCluster, force bool) {
+func (p *Registrar) listRemains(mc *fleetv1.ManagementCluster, force bool) {
 	if p.Member == nil {
 		until := ""
 		if t := mc.Status.CredentialExpiry; t != nil {
@@ -104,14 +104,14 @@ func (p *Person) listRemains(mc *fleetv1.ManagementCluster, force bool) {
 	}
 }
 
-func (p *Person) memberFlags() string { return cmp.Or(p.MemberFlags, "--member-context=…") }
+func (p *Registrar) memberFlags() string { return cmp.Or(p.MemberFlags, "--member-context=…") }
 
-func (p *Person) unregisterCommand(name string) string {
+func (p *Registrar) unregisterCommand(name string) string {
 	return fmt.Sprintf("%s unregister %s -n %s %s", p.Program, name, p.Hub.Namespace, p.memberFlags())
 }
 
 // listHolds prints the holds that stay in a management cluster, since the hub forgets them with it.
-func (p *Person) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
+func (p *Registrar) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster) error {
 	clusters, err := objects.List[fleetv1.WorkloadCluster](ctx, p.Hub, client.InNamespace(mc.Namespace))
 	for _, wc := range clusters {
 		for _, h := range advice.HoldsOf(wc, nil) {

@@ -127,7 +127,7 @@ func (x *index) policies() []Policy {
 
 func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 	ready, why := condition(p.Status.Conditions, fleetv1.ReadyCondition)
-	if why != nil && policy.NeedsPerson(why.Reason) {
+	if why != nil && policy.RequiresAction(why.Reason) {
 		why.Until = fleetv1.UntilAct
 	}
 	behind := ptr.Deref(p.Status.Behind, fleetv1.ClustersBehind{})

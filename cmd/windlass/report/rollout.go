@@ -93,7 +93,7 @@ func waiting(w *fleetv1.Waiting) *Why {
 		return nil
 	}
 	why := &Why{Reason: w.Reason, Message: w.Message, Since: w.Since, Freeze: w.Freeze}
-	if !w.Until.IsZero() || policy.NeedsPerson(w.Reason) {
+	if !w.Until.IsZero() || policy.RequiresAction(w.Reason) {
 		why.Until = fleetv1.UntilText(w.Until)
 	}
 	return why

@@ -39,7 +39,7 @@ var _ = It("accepts an action from windlass, which waits for the hub's result", 
 		}).Should(Succeed())
 	}()
 	var out bytes.Buffer
-	person := &act.Person{
+	person := &act.Commands{
 		Options: act.Options{Reason: "disk replaced", Timeout: time.Minute}, Hub: watching, Namespace: env.HubNamespace, Out: &out,
 		Suffix: "x7k2p", Program: "windlass",
 	}

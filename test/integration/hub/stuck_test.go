@@ -81,7 +81,7 @@ var _ = Describe("a hub with faults around it", Ordered, ContinueOnFailure, func
 	}, NodeTimeout(5*time.Minute))
 
 	It("has worked beside a Rollout that cannot be decoded, which doctor names", func(ctx SpecContext) {
-		seen, err := doctor.Look(ctx, world.Hub, "default")
+		seen, err := doctor.Collect(ctx, world.Hub, "default")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(seen.Unreadable).To(ConsistOf(HaveField("Message", HavePrefix("Rollout bad in namespace default cannot be decoded: status.resumedAt"))))
 	})

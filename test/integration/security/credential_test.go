@@ -42,11 +42,11 @@ var _ = Describe("A registration", Ordered, func() {
 	var hub register.Hub
 
 	// registrar returns the client that registers the management cluster, and its ManagementCluster.
-	registrar := func(ctx context.Context, suffix string) (*register.Person, *fleetv1.ManagementCluster) {
+	registrar := func(ctx context.Context, suffix string) (*register.Registrar, *fleetv1.ManagementCluster) {
 		GinkgoHelper()
 		mc, err := hub.Find(ctx, name)
 		Expect(err).NotTo(HaveOccurred())
-		return &register.Person{
+		return &register.Registrar{
 			Hub: hub, Member: &register.Member{Client: member.Client, Config: member.Config}, Out: io.Discard, Suffix: suffix, Program: "windlass",
 			Connect: func(c *rest.Config) (client.WithWatch, error) { return client.NewWithWatch(c, client.Options{}) },
 		}, mc

@@ -45,7 +45,7 @@ var _ = Describe("a Freeze", Ordered, func() {
 	}
 	at := func(d time.Duration) string { return `"` + time.Now().Add(d).UTC().Format(time.RFC3339) + `"` }
 	thaw := func(c client.WithWatch) error {
-		p := act.Person{
+		p := act.Commands{
 			Hub: c, Namespace: env.HubNamespace, Out: GinkgoWriter, Now: time.Now(), Program: "windlass", Options: act.Options{Reason: "patched"},
 		}
 		return p.Thaw(context.Background(), freeze.Name)

@@ -41,11 +41,11 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 
 	hub := register.Hub{Client: userClient(ctx, "rita", "windlass-registrar", "windlass-viewer"), Namespace: env.HubNamespace}
 	said := &bytes.Buffer{}
-	rita := func(suffix string) (*register.Person, *fleetv1.ManagementCluster) {
+	rita := func(suffix string) (*register.Registrar, *fleetv1.ManagementCluster) {
 		said.Reset()
 		mc, err := hub.Find(ctx, name)
 		Expect(err).NotTo(HaveOccurred())
-		return &register.Person{
+		return &register.Registrar{
 			Hub: hub, Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
 			Out: said, Suffix: suffix, Program: "windlass",
 		}, mc

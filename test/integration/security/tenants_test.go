@@ -33,11 +33,11 @@ var _ = Describe("Tenants that share a management cluster", Ordered, func() {
 	var original []string
 	hubs := map[string]register.Hub{}
 
-	registrar := func(ctx context.Context, tenant string) (*register.Person, *fleetv1.ManagementCluster) {
+	registrar := func(ctx context.Context, tenant string) (*register.Registrar, *fleetv1.ManagementCluster) {
 		GinkgoHelper()
 		mc, err := hubs[tenant].Find(ctx, bank)
 		Expect(err).NotTo(HaveOccurred())
-		return &register.Person{
+		return &register.Registrar{
 			Hub: hubs[tenant], Member: &register.Member{Client: member.Client, Config: member.Config, Server: member.Config.Host},
 			Out: GinkgoWriter, Suffix: strconv.FormatInt(mc.Generation, 10), Program: "windlass", HubAddress: testEnv.Server.Config.Host,
 		}, mc
