@@ -136,7 +136,7 @@ linters:
       # A property lists its invariants in one place, a table its rows; a helper's parameter makes the call a sentence.
       - path: _test\.go
         linters: [funlen, forbidigo, cyclop, exhaustive, unparam]
-      - path: (_test\.go$|^test/)
+      - path: (_test\.go$|^test/|^cmd/tools/)
         linters: [gosec]
       # People name the files that windlass reads.
       - path: ^cmd/windlass/
@@ -149,7 +149,7 @@ linters:
       # Misspelt on purpose.
       - path: misspelt_test\.go
         linters: [misspell]
-      # The world plays members of Cluster API v1.9, which speak v1beta1.
+      # The test environment also simulates Cluster API v1.9, which serves v1beta1.
       - path: ^test/env/
         linters: [staticcheck]
         text: "SA1019.*(v1beta1|V1Beta1|deprecated and is going to be removed when support for v1beta1)"

@@ -13,7 +13,7 @@ SHELL := /bin/bash
 export CGO_ENABLED := 0
 export GOFLAGS := -trimpath $(filter-out -trimpath,$(shell go env GOFLAGS))
 
-# The tools' versions are those of the nested module test/tools.
+# The tools' versions are those of the nested module cmd/tools/external.
 BIN := $(CURDIR)/bin
 TOOLS := $(BIN)/tools
 CONTROLLER_GEN := $(TOOLS)/controller-gen
@@ -21,7 +21,8 @@ GOLANGCI_LINT := $(TOOLS)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck
 CYCLONEDX_GOMOD := $(TOOLS)/cyclonedx-gomod
 AXE := $(TOOLS)/axe.min.js
-MODULES := . test/binaries test/binaries/prometheus test/capistack/binaries test/tools
+PROGRAMS := ./cmd/windlass ./cmd/windlass-hub ./cmd/windlass-engine
+MODULES := . test/binaries test/binaries/prometheus test/capistack/binaries cmd/tools/external
 
 .PHONY: help
 help: ## Show the targets.
@@ -29,17 +30,17 @@ help: ## Show the targets.
 
 .PHONY: generate
 generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, the hub's role and tables of the docs from the Go types.
-	$(CONTROLLER_GEN) object:headerFile=test/tools/boilerplate.go.txt paths=./fleet/api/...
+	$(CONTROLLER_GEN) object:headerFile=cmd/tools/external/boilerplate.go.txt paths=./fleet/api/...
 	$(CONTROLLER_GEN) crd paths=./fleet/api/... output:crd:dir=config/chart/templates/crds
 	$(CONTROLLER_GEN) rbac:roleName=windlass-hub paths=./fleet/... paths=./cmd/internal/... output:rbac:dir=config/chart/templates/roles
-	go run ./test/admission
+	go run ./cmd/tools/admission
 	go test -count=1 ./cmd/internal/installation -run TestFingerprintIsCurrent -update
-	go run ./test/kustomize
-	go run ./test/specpages
+	go run ./cmd/tools/kustomize
+	go run ./cmd/tools/specpages
 
 .PHONY: build
 build: ## Build the three programs into bin/.
-	go build -o $(BIN)/ ./cmd/...
+	go build -o $(BIN)/ $(PROGRAMS)
 
 # BINDIR is the first writable one of Go's bin directory, ~/.local/bin and /usr/local/bin that is on the PATH.
 BINDIR ?=
@@ -61,7 +62,7 @@ ARGS ?=
 deploy: ## Build the images, push them to IMAGES=<registry>, and install the hub in the current context.
 	@if [ '$(origin IMAGES)' = file ]; then echo 'IMAGES is required, for example: make deploy IMAGES=registry.example.com/windlass' >&2; exit 1; fi
 	go build -o $(BIN)/ ./cmd/windlass
-	go run ./test/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))' \
+	go run ./cmd/tools/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))' \
 		$(BIN)/windlass init $(ARGS)
 
 .PHONY: run
@@ -101,7 +102,7 @@ test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. 
 	go mod download
 	go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
 	go run -tags e2e ./test/e2e/cmd/binaries
-	go build -o $(BIN)/ ./cmd/...
+	go build -o $(BIN)/ $(PROGRAMS)
 	go test -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
 	exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
 
@@ -199,7 +200,7 @@ verify-tidy:
 verify-generate: $(CONTROLLER_GEN)
 	@scratch=$$(mktemp -d)
 	trap 'rm -rf "$$scratch"' EXIT
-	cp -rp --parents Makefile go.mod go.sum cmd config docs engine fleet policy test/admission test/golden test/kustomize test/specpages test/tools "$$scratch/"
+	cp -rp --parents Makefile go.mod go.sum cmd config docs engine fleet policy test/golden "$$scratch/"
 	$(MAKE) --no-print-directory -C "$$scratch" generate TOOLS=$(TOOLS)
 	diff -ru cmd "$$scratch/cmd"
 	diff -ru config "$$scratch/config"
@@ -234,7 +235,7 @@ URL := https://example.com/windlass/$(VERSION)
 PLATFORMS := linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
 .PHONY: release
 release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.1.0 IMAGES=… URL=… (docs/release.md).
-	@go run ./test/release/cmd/release -version '$(VERSION)' -images '$(IMAGES)' -url '$(URL)' -platforms '$(PLATFORMS)' \
+	@go run ./cmd/tools/release/cmd/release -version '$(VERSION)' -images '$(IMAGES)' -url '$(URL)' -platforms '$(PLATFORMS)' \
 		-cyclonedx-gomod $(CYCLONEDX_GOMOD)
 	cat dist/checksums.txt
 
@@ -257,19 +258,19 @@ controller-manager:
 apiservers:
 	@go run ./test/env/cmd/binaries > /dev/null
 
-$(CONTROLLER_GEN): test/tools/go.mod test/tools/go.sum
-	go build -C test/tools -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
+$(CONTROLLER_GEN): cmd/tools/external/go.mod cmd/tools/external/go.sum
+	go build -C cmd/tools/external -o $@ sigs.k8s.io/controller-tools/cmd/controller-gen
 
-$(GOLANGCI_LINT): test/tools/go.mod test/tools/go.sum
+$(GOLANGCI_LINT): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	@echo "building golangci-lint: some minutes, once"
-	go build -C test/tools -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
+	go build -C cmd/tools/external -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 
-$(GOVULNCHECK): test/tools/go.mod test/tools/go.sum
-	go build -C test/tools -o $@ golang.org/x/vuln/cmd/govulncheck
+$(GOVULNCHECK): cmd/tools/external/go.mod cmd/tools/external/go.sum
+	go build -C cmd/tools/external -o $@ golang.org/x/vuln/cmd/govulncheck
 
 # Its own checksum is part of what it writes: it must not depend on our commit.
-$(CYCLONEDX_GOMOD): test/tools/go.mod test/tools/go.sum
-	go build -C test/tools -buildvcs=false -o $@ github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
+$(CYCLONEDX_GOMOD): cmd/tools/external/go.mod cmd/tools/external/go.sum
+	go build -C cmd/tools/external -buildvcs=false -o $@ github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
 
 # axe-core finds accessibility problems in a page.
 $(AXE):

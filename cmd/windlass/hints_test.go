@@ -96,6 +96,8 @@ func eachMessage(t *testing.T, visit func(where, message string)) {
 			switch name := filepath.Base(path); {
 			case err != nil, strings.HasSuffix(name, "_test.go"), name == "reasons.go": // the text of a reference page
 				return err
+			case name == "tools": // not part of the product
+				return fs.SkipDir
 			case strings.HasSuffix(name, ".go"):
 				return eachString(path, visit)
 			case strings.HasSuffix(name, ".html"), name == "alerts.yaml":

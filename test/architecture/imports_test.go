@@ -72,6 +72,7 @@ func rules() []rule {
 		{tree: "fleet/observe", never: ours("fleet/report")},
 		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/fairqueue", "engine/watchdog")},
 		{tree: "cmd", never: ours("test")},
+		{tree: "cmd/windlass", never: ours("cmd/tools")},
 	}
 }
 

@@ -33,7 +33,7 @@ func goFacts(root string) ([]string, error) {
 	}
 	var public []*types.Package
 	for _, p := range loaded {
-		if p.Name != "main" && !isInternal(p.PkgPath) {
+		if p.Name != "main" && !isInternal(p.PkgPath) && !strings.HasPrefix(p.PkgPath, module+"cmd/tools/") {
 			public = append(public, p.Types)
 		}
 	}

@@ -28,7 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/kubelet"
-	"github.com/windlass-dev/windlass/test/release"
+	"github.com/windlass-dev/windlass/cmd/tools/release"
 )
 
 const (

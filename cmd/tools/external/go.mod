@@ -1,4 +1,4 @@
-module github.com/windlass-dev/windlass/test/tools
+module github.com/windlass-dev/windlass/cmd/tools/external
 
 go 1.26.3
 

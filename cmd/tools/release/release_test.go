@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/test/release"
+	"github.com/windlass-dev/windlass/cmd/tools/release"
 )
 
 // packed makes the archive of a program in a new folder, and returns its bytes. mode and at are those of the files there.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-const bases = "../../config/chart/templates/crds"
+const bases = "../../../config/chart/templates/crds"
 
 func crd(t *testing.T, plural string) *apiextensionsv1.CustomResourceDefinition {
 	t.Helper()

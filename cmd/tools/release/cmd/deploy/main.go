@@ -24,7 +24,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/windlass-dev/windlass/test/release"
+	"github.com/windlass-dev/windlass/cmd/tools/release"
 )
 
 func main() {

@@ -10,7 +10,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/windlass-dev/windlass/test/release"
+	"github.com/windlass-dev/windlass/cmd/tools/release"
 )
 
 func main() {
