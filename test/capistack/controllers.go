@@ -6,11 +6,9 @@ package capistack
 import (
 	"context"
 	"fmt"
-	"net/http"
+	"net"
 	"os"
 	"path/filepath"
-
-	"k8s.io/client-go/util/cert"
 
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -19,7 +17,7 @@ import (
 type Controllers struct {
 	Server     *env.Server
 	Kubeconfig []byte
-	// Host is the address at which the API server reaches the webhooks.
+	// Host is the IP address at which the API server reaches the webhooks.
 	Host string
 	// Dir receives logs and credentials.
 	Dir string
@@ -56,7 +54,7 @@ func (c *Controllers) Start(ctx context.Context) error {
 		c.processes = append(c.processes, process)
 	}
 	for i, p := range providers {
-		if err := c.processes[i].WaitFor(ctx, func(ctx context.Context) error { return ready(ctx, p.health) }); err != nil {
+		if err := c.processes[i].WaitFor(ctx, fmt.Sprintf("http://127.0.0.1:%d/readyz", p.health)); err != nil {
 			return err
 		}
 	}
@@ -68,34 +66,13 @@ func (c *Controllers) Start(ctx context.Context) error {
 
 // writeCredentials writes the kubeconfig, and one serving certificate for all webhooks.
 func (c *Controllers) writeCredentials(dir string) error {
-	chain, key, err := cert.GenerateSelfSignedCertKey(c.Host, nil, nil)
-	if err != nil {
-		return err
-	}
-	c.ca = chain
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	for name, content := range map[string][]byte{"tls.crt": chain, "tls.key": key, "kubeconfig": c.Kubeconfig} {
-		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func ready(ctx context.Context, port int) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, fmt.Sprintf("http://127.0.0.1:%d/readyz", port), nil)
+	cert, err := env.NewCertificate(dir, net.ParseIP(c.Host))
 	if err != nil {
 		return err
 	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = resp.Body.Close() }()
-	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("/readyz answers %s", resp.Status)
-	}
-	return nil
+	c.ca = cert.PEM
+	return os.WriteFile(filepath.Join(dir, "kubeconfig"), c.Kubeconfig, 0o600)
 }

@@ -7,14 +7,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
-	"log"
 	"net"
 	"net/http"
-	"net/http/httputil"
-	"net/url"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,15 +18,15 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
-	"k8s.io/cri-streaming/pkg/streaming/portforward"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/test/env"
 )
 
 // Names of the pods that lead to a node's k8sd.
 const (
 	proxyNamespace = metav1.NamespaceSystem
 	proxyName      = "k8sd-proxy"
-	proxyPort      = 2380
 )
 
 // front stands before the in-memory API servers, which forward ports to themselves only. It has a k8sd-proxy pod on
@@ -43,22 +38,19 @@ type front struct {
 }
 
 func newFront(n *nodes) (*front, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return nil, fmt.Errorf("listening for workload clusters: %w", err)
-	}
-	f := &front{nodes: n, addr: l.Addr().String()}
+	f := &front{nodes: n}
 	const cluster = "/{clusterNamespace}/{cluster}"
 	const pods = cluster + "/api/v1/namespaces/" + proxyNamespace + "/pods"
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+pods, f.list)
 	mux.HandleFunc("POST "+pods+"/{pod}/portforward", f.portForward)
 	mux.HandleFunc(cluster+"/", f.pass)
-	f.server = http.Server{
-		Handler: mux, ReadHeaderTimeout: time.Minute,
-		ErrorLog: log.New(io.Discard, "", 0), // connections that are cut at the end
+	f.server.Handler = mux
+	addr, err := env.Serve(&f.server, nil)
+	if err != nil {
+		return nil, fmt.Errorf("starting the proxy for workload clusters: %w", err)
 	}
-	go func() { _ = f.server.Serve(l) }()
+	f.addr = addr.String()
 	return f, nil
 }
 
@@ -112,63 +104,27 @@ func (f *front) pass(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
 	}
-	target, err := url.Parse(cfg.Host)
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusBadGateway)
-		return
-	}
 	transport, err := rest.TransportFor(cfg)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
 	}
-	(&httputil.ReverseProxy{
-		Transport: transport,
-		Rewrite: func(p *httputil.ProxyRequest) {
-			p.SetURL(target)
-			p.Out.URL.Path = strings.TrimPrefix(p.In.URL.Path, "/"+cluster.String())
-			p.Out.URL.RawPath = ""
-			p.Out.Host = target.Host
-		},
-	}).ServeHTTP(w, r)
+	proxy, err := env.ReverseProxy(cfg.Host, transport)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusBadGateway)
+		return
+	}
+	http.StripPrefix("/"+cluster.String(), proxy).ServeHTTP(w, r)
 }
 
 // portForward holds one tunnel until either side ends it.
 func (f *front) portForward(w http.ResponseWriter, r *http.Request) {
-	const idle, creation = 4 * time.Hour, 30 * time.Second // as a kubelet's defaults
 	name, ours := strings.CutPrefix(r.PathValue("pod"), proxyName+"-")
 	if !ours || f.nodes.sim.Addr(name) == nil {
 		http.Error(w, "pod does not exist", http.StatusNotFound)
 		return
 	}
-	opts, err := portforward.NewV4Options(r)
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
-		return
-	}
-	portforward.ServePortForward(w, r, f, name, "", opts, idle, creation, portforward.SupportedProtocols)
-}
-
-// PortForward carries one connection of a tunnel to a node's k8sd.
-func (f *front) PortForward(ctx context.Context, name, _ string, port int32, stream io.ReadWriteCloser) error {
-	addr := f.nodes.sim.Addr(name)
-	if port != proxyPort || addr == nil {
-		return fmt.Errorf("dial tcp4 127.0.0.1:%d: connect: connection refused", port)
-	}
-	var d net.Dialer
-	conn, err := d.DialContext(ctx, addr.Network(), addr.String())
-	if err != nil {
-		return nil // the proxy listens; that k8sd behind it does not shows as the end of the stream
-	}
-	defer func() { _ = conn.Close() }()
-	go func() {
-		_, _ = io.Copy(conn, stream) // ends when the client closes or resets
-		if half, ok := conn.(*net.TCPConn); ok {
-			_ = half.CloseWrite()
-		}
-	}()
-	_, _ = io.Copy(stream, conn)
-	return nil
+	env.ServePortForward(w, r, name, func() net.Addr { return f.nodes.sim.Addr(name) })
 }
 
 // Secrets reads a management cluster as the engine does, but that kubeconfig Secrets lead through the front: Cluster

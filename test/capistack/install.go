@@ -25,6 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/yaml"
+
+	"github.com/windlass-dev/windlass/test/env"
 )
 
 // install creates the kinds of all providers, and the namespace of their programs.
@@ -55,24 +57,12 @@ func (c *Controllers) install(ctx context.Context, providers []provider) error {
 
 // kinds reads a provider's CRDs and adds what its release has: contract labels and conversion.
 func (c *Controllers) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	files, err := filepath.Glob(filepath.Join(p.config, "crd", "bases", p.kinds))
+	crds, err := env.ReadCRDs(filepath.Join(p.config, "crd", "bases"), p.kinds)
 	if err != nil {
 		return nil, err
 	}
-	if len(files) == 0 {
-		return nil, fmt.Errorf("no CRD in %s", p.config)
-	}
 	url := c.url(p, "/convert")
-	var crds []*apiextensionsv1.CustomResourceDefinition
-	for _, file := range files {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			return nil, err
-		}
-		crd := &apiextensionsv1.CustomResourceDefinition{}
-		if err := yaml.Unmarshal(data, crd); err != nil {
-			return nil, fmt.Errorf("reading %s: %w", file, err)
-		}
+	for _, crd := range crds {
 		// The API server converts each write to every version. That is slow, so only control planes keep their older version.
 		if p.name != controlPlane {
 			crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
@@ -88,7 +78,6 @@ func (c *Controllers) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefini
 				ConversionReviewVersions: []string{"v1", "v1beta1"},
 			},
 		}
-		crds = append(crds, crd)
 	}
 	return crds, nil
 }

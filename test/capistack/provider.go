@@ -5,15 +5,8 @@ package capistack
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
-	"math/rand/v2"
-	"net"
-	"os/exec"
 	"path/filepath"
-	"strings"
 
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -50,13 +43,17 @@ func (c *Controllers) providers(ctx context.Context) ([]provider, error) {
 	if err != nil {
 		return nil, err
 	}
-	dirs, err := moduleDirs(ctx, filepath.Join(root, "test", "capistack", "binaries"), "sigs.k8s.io/cluster-api", "sigs.k8s.io/cluster-api/test")
+	module := filepath.Join(root, "test", "capistack", "binaries")
+	capi, err := env.ModuleDir(ctx, module, "sigs.k8s.io/cluster-api")
 	if err != nil {
 		return nil, err
 	}
-	capi, test := dirs[0], dirs[1]
+	test, err := env.ModuleDir(ctx, module, "sigs.k8s.io/cluster-api/test")
+	if err != nil {
+		return nil, err
+	}
 	quiet := []string{"--diagnostics-address=0", "--skip-crd-migration-phases=StorageVersionMigration,CleanupManagedFields"}
-	workload, err := freeRange(workloadPorts)
+	workload, err := env.FreePortRange(workloadPorts)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +68,7 @@ func (c *Controllers) providers(ctx context.Context) ([]provider, error) {
 			extra: []string{fmt.Sprintf("--workload-port=%d", workload)},
 		})
 	}
-	ports, err := freePorts(2 * len(providers))
+	ports, err := env.FreePorts(2 * len(providers))
 	if err != nil {
 		return nil, err
 	}
@@ -79,56 +76,4 @@ func (c *Controllers) providers(ctx context.Context) ([]provider, error) {
 		providers[i].webhooks, providers[i].health = ports[2*i], ports[2*i+1]
 	}
 	return providers, nil
-}
-
-// moduleDirs are where the go command keeps the sources of modules that the module in dir requires.
-func moduleDirs(ctx context.Context, dir string, paths ...string) ([]string, error) {
-	cmd := exec.CommandContext(ctx, "go", append([]string{"mod", "download", "-json"}, paths...)...)
-	cmd.Dir = dir
-	out, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("finding modules %s: %w\n%s", strings.Join(paths, ", "), err, out)
-	}
-	found := map[string]string{}
-	modules := json.NewDecoder(strings.NewReader(string(out)))
-	for {
-		var m struct{ Path, Dir string }
-		if err := modules.Decode(&m); errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			return nil, fmt.Errorf("finding modules: %w", err)
-		}
-		found[m.Path] = m.Dir
-	}
-	var dirs []string
-	for _, p := range paths {
-		if found[p] == "" {
-			return nil, fmt.Errorf("module %s has no folder", p)
-		}
-		dirs = append(dirs, found[p])
-	}
-	return dirs, nil
-}
-
-// freeRange returns the first of n neighbouring ports that were free just now, below those that the system gives out.
-func freeRange(n int) (int, error) {
-	const first, last, attempts = 20000, 32000, 50
-	for range attempts {
-		start := first + rand.IntN(last-first-n)
-		if allFree(start, n) {
-			return start, nil
-		}
-	}
-	return 0, fmt.Errorf("no %d neighbouring ports are free between %d and %d", n, first, last)
-}
-
-func allFree(start, n int) bool {
-	for port := start; port < start+n; port++ {
-		l, err := net.Listen("tcp", fmt.Sprintf(":%d", port))
-		if err != nil {
-			return false
-		}
-		_ = l.Close()
-	}
-	return true
 }

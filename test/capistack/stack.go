@@ -9,8 +9,6 @@ package capistack
 import (
 	"context"
 	"errors"
-	"fmt"
-	"net"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	controlplanev1 "sigs.k8s.io/cluster-api/api/controlplane/kubeadm/v1beta2"
@@ -92,18 +90,4 @@ func (s *Stack) Close() error {
 		p.Kill()
 	}
 	return nil
-}
-
-// freePorts returns ports that were free just now.
-func freePorts(n int) ([]int, error) {
-	var ports []int
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, fmt.Errorf("looking for a free port: %w", err)
-		}
-		defer func() { _ = l.Close() }() // not before all are chosen, else one comes twice
-		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
-	}
-	return ports, nil
 }

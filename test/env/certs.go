@@ -19,14 +19,17 @@ import (
 	"time"
 )
 
-// identity is one certificate for 127.0.0.1, its own CA, with its key. All servers of a world show the same.
-type identity struct {
-	certificate, key  []byte // PEM
+// Certificate is a self-signed serving certificate.
+type Certificate struct {
+	// PEM is the certificate, which clients also use as their CA bundle.
+	PEM []byte
+
 	certFile, keyFile string
 	tls               tls.Certificate
 }
 
-func newIdentity(dir string) (*identity, error) {
+// NewCertificate creates a certificate for localhost and an IP address, and writes tls.crt and tls.key to dir.
+func NewCertificate(dir string, ip net.IP) (*Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -35,7 +38,7 @@ func newIdentity(dir string) (*identity, error) {
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(now.UnixNano()), Subject: pkix.Name{CommonName: "windlass-test-world"},
 		NotBefore: now.Add(-time.Hour), NotAfter: now.AddDate(1, 0, 0),
-		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, DNSNames: []string{"localhost"},
+		IPAddresses: []net.IP{ip}, DNSNames: []string{"localhost"},
 		KeyUsage:    x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		IsCA:        true, BasicConstraintsValid: true,
@@ -48,16 +51,15 @@ func newIdentity(dir string) (*identity, error) {
 	if err != nil {
 		return nil, err
 	}
-	id := &identity{
-		certificate: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
-		key:         pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: keyDER}),
-		certFile:    filepath.Join(dir, "server.crt"), keyFile: filepath.Join(dir, "server.key"),
+	c := &Certificate{
+		PEM:      pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}),
+		certFile: filepath.Join(dir, "tls.crt"), keyFile: filepath.Join(dir, "tls.key"),
 		tls: tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key},
 	}
-	if err := os.WriteFile(id.certFile, id.certificate, 0o644); err != nil {
+	if err := os.WriteFile(c.certFile, c.PEM, 0o644); err != nil {
 		return nil, err
 	}
-	return id, os.WriteFile(id.keyFile, id.key, 0o600)
+	return c, os.WriteFile(c.keyFile, pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: keyDER}), 0o600)
 }
 
 // newToken is 32 lower-case hex digits, as the tokens of the provider.

@@ -66,7 +66,7 @@ func (m *Management) makeCluster(ctx context.Context, c *Cluster, spec build.Clu
 	}
 	address := c.Server
 	if m.WorkloadAccess {
-		if address, err = c.ownAddress(ctx); err != nil {
+		if address, err = c.ownAddress(); err != nil {
 			return err
 		}
 	}

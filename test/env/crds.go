@@ -34,13 +34,13 @@ func clusterAPIKinds() []string {
 
 // clusterAPICRDs reads Cluster API's kinds from its module, served and stored in one version only, without conversion.
 func clusterAPICRDs(ctx context.Context, root, version string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	dir, err := moduleDir(ctx, root, "sigs.k8s.io/cluster-api")
+	dir, err := ModuleDir(ctx, root, "sigs.k8s.io/cluster-api")
 	if err != nil {
 		return nil, err
 	}
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, kind := range clusterAPIKinds() {
-		read, err := readCRDs(filepath.Join(dir, "core", "config", "crd", "bases"), "cluster.x-k8s.io_"+kind+".yaml")
+		read, err := ReadCRDs(filepath.Join(dir, "core", "config", "crd", "bases"), "cluster.x-k8s.io_"+kind+".yaml")
 		if err != nil {
 			return nil, err
 		}
@@ -71,8 +71,8 @@ func onlyVersion(crd *apiextensionsv1.CustomResourceDefinition, version string) 
 	}
 }
 
-// moduleDir is where the go command keeps the source of a module that our go.mod requires.
-func moduleDir(ctx context.Context, root, path string) (string, error) {
+// ModuleDir returns the source directory of a module that the go.mod in root requires.
+func ModuleDir(ctx context.Context, root, path string) (string, error) {
 	cmd := exec.CommandContext(ctx, "go", "mod", "download", "-json", path)
 	cmd.Dir = root
 	out, err := cmd.Output()
@@ -86,8 +86,8 @@ func moduleDir(ctx context.Context, root, path string) (string, error) {
 	return found.Dir, nil
 }
 
-// readCRDs reads the CRDs of the files in dir that match pattern. None is an error.
-func readCRDs(dir, pattern string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
+// ReadCRDs reads the CRDs of the files in dir that match pattern. None is an error.
+func ReadCRDs(dir, pattern string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	files, err := filepath.Glob(filepath.Join(dir, pattern))
 	if err != nil {
 		return nil, err

@@ -5,21 +5,11 @@ package env
 
 import (
 	"bufio"
-	"context"
-	"crypto/tls"
 	"fmt"
-	"io"
-	"log"
 	"net"
 	"net/http"
 	"sync"
-	"time"
-
-	"k8s.io/cri-streaming/pkg/streaming/portforward"
 )
-
-// proxyPort is where k8sd-proxy pods listen.
-const proxyPort = 2380
 
 // kubelet is the port-forward endpoint of one node, which has one pod: k8sd-proxy.
 type kubelet struct {
@@ -33,20 +23,16 @@ type kubelet struct {
 }
 
 // newKubelet listens on a port of its own and forwards the pod's proxy port to k8sd.
-func newKubelet(cert tls.Certificate, pod string, k8sd net.Addr) (*kubelet, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return nil, fmt.Errorf("listening for a kubelet: %w", err)
-	}
-	k := &kubelet{pod: pod, k8sd: k8sd, addr: l.Addr().(*net.TCPAddr), conns: map[net.Conn]struct{}{}}
+func newKubelet(cert *Certificate, pod string, k8sd net.Addr) (*kubelet, error) {
+	k := &kubelet{pod: pod, k8sd: k8sd, conns: map[net.Conn]struct{}{}}
 	mux := http.NewServeMux()
 	mux.HandleFunc("/portForward/{namespace}/{pod}", k.portForward)
 	k.server.Handler = mux
-	k.server.TLSConfig = &tls.Config{Certificates: []tls.Certificate{cert}, MinVersion: tls.VersionTLS12}
 	k.server.ConnState = k.track
-	k.server.ReadHeaderTimeout = time.Minute
-	k.server.ErrorLog = log.New(io.Discard, "", 0) // connections that tests cut
-	go func() { _ = k.server.ServeTLS(l, "", "") }()
+	var err error
+	if k.addr, err = Serve(&k.server, cert); err != nil {
+		return nil, fmt.Errorf("starting a kubelet: %w", err)
+	}
 	return k, nil
 }
 
@@ -78,19 +64,13 @@ func (k *kubelet) untrack(c net.Conn) {
 
 // portForward holds one tunnel until either side ends it.
 func (k *kubelet) portForward(w http.ResponseWriter, r *http.Request) {
-	const idle, creation = 4 * time.Hour, 30 * time.Second // as a kubelet's defaults
 	pod := r.PathValue("namespace") + "/" + r.PathValue("pod")
 	if pod != k.pod {
 		http.Error(w, "pod does not exist", http.StatusNotFound)
 		return
 	}
-	opts, err := portforward.NewV4Options(r)
-	if err != nil {
-		http.Error(w, err.Error(), http.StatusBadRequest)
-		return
-	}
 	var conn net.Conn
-	portforward.ServePortForward(remember{w, &conn}, r, k, pod, "", opts, idle, creation, portforward.SupportedProtocols)
+	ServePortForward(remember{w, &conn}, r, pod, func() net.Addr { return k.k8sd })
 	if conn != nil {
 		k.untrack(conn)
 	}
@@ -107,26 +87,4 @@ func (r remember) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	conn, buffered, err := http.NewResponseController(r.ResponseWriter).Hijack()
 	*r.conn = conn
 	return conn, buffered, err
-}
-
-// PortForward carries one connection of a tunnel. Its context is never cancelled: the end of the stream is the only
-// sign that the client has gone.
-func (k *kubelet) PortForward(ctx context.Context, _, _ string, port int32, stream io.ReadWriteCloser) error {
-	if port != proxyPort {
-		return fmt.Errorf("dial tcp4 127.0.0.1:%d: connect: connection refused", port)
-	}
-	var d net.Dialer
-	conn, err := d.DialContext(ctx, k.k8sd.Network(), k.k8sd.String())
-	if err != nil {
-		return nil // the proxy listens; that k8sd behind it does not shows as the end of the stream
-	}
-	defer func() { _ = conn.Close() }()
-	go func() {
-		_, _ = io.Copy(conn, stream) // ends when the client closes or resets
-		if half, ok := conn.(*net.TCPConn); ok {
-			_ = half.CloseWrite()
-		}
-	}()
-	_, _ = io.Copy(stream, conn)
-	return nil
 }

@@ -112,7 +112,7 @@ func (w *World) addNode(ctx context.Context, s *Server, m *clusterv1.Machine, na
 	}
 	sum := sha256.Sum256([]byte(name))
 	n := &node{name: name, server: s, pod: "k8sd-proxy-" + hex.EncodeToString(sum[:])[:10]}
-	k, err := newKubelet(w.id.tls, proxyNamespace+"/"+n.pod, k8sd)
+	k, err := newKubelet(w.cert, proxyNamespace+"/"+n.pod, k8sd)
 	if err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func (w *World) nodeUp(ctx context.Context, name string) error {
 	if k8sd == nil {
 		return errors.New("no k8sd on node " + name)
 	}
-	k, err := newKubelet(w.id.tls, proxyNamespace+"/"+n.pod, k8sd)
+	k, err := newKubelet(w.cert, proxyNamespace+"/"+n.pod, k8sd)
 	if err != nil {
 		return err
 	}

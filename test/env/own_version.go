@@ -4,15 +4,8 @@
 package env
 
 import (
-	"context"
-	"crypto/tls"
 	"encoding/json"
-	"io"
-	"log"
-	"net"
 	"net/http"
-	"net/http/httputil"
-	"net/url"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -25,39 +18,32 @@ import (
 
 // ownAddress returns an address of the cluster's API server at which it has the version of its simulated control plane, and lists
 // only its own Nodes. The real server has the version of its binary, and may be shared by several clusters.
-func (c *Cluster) ownAddress(ctx context.Context) (*Server, error) {
-	to, err := url.Parse(c.Server.Config.Host)
-	if err != nil {
-		return nil, err
-	}
+func (c *Cluster) ownAddress() (*Server, error) {
 	upstream, err := rest.TLSConfigFor(c.Server.Config)
 	if err != nil {
 		return nil, err
 	}
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
+	// This transport uses HTTP/1.1, which a port-forward request can upgrade.
+	proxy, err := ReverseProxy(c.Server.Config.Host, &http.Transport{TLSClientConfig: upstream})
 	if err != nil {
 		return nil, err
 	}
-	quiet, mux := log.New(io.Discard, "", 0), http.NewServeMux()
+	// If the API server is down, clients must see a broken connection instead of a 502.
+	proxy.ErrorHandler = func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) }
+	mux := http.NewServeMux()
+	mux.Handle("/", proxy)
 	mux.HandleFunc("GET /version", c.serveVersion)
-	mux.Handle("/", &httputil.ReverseProxy{
-		Rewrite: func(r *httputil.ProxyRequest) {
-			if r.SetURL(to); r.In.URL.Path == "/api/v1/nodes" && !r.In.URL.Query().Has("labelSelector") {
-				query := r.In.URL.Query()
-				query.Set("labelSelector", clusterv1.ClusterNameLabel+"="+c.Name)
-				r.Out.URL.RawQuery = query.Encode()
-			}
-		},
-		Transport:     &http.Transport{TLSClientConfig: upstream}, // HTTP/1.1, which a port forward can upgrade
-		FlushInterval: -1,
-		ErrorHandler:  func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) }, // as a server that is down
-		ErrorLog:      quiet,
+	mux.HandleFunc("/api/v1/nodes", func(w http.ResponseWriter, r *http.Request) {
+		if query := r.URL.Query(); !query.Has("labelSelector") {
+			query.Set("labelSelector", clusterv1.ClusterNameLabel+"="+c.Name)
+			r.URL.RawQuery = query.Encode()
+		}
+		proxy.ServeHTTP(w, r)
 	})
-	server := &http.Server{Handler: mux, ErrorLog: quiet, TLSConfig: &tls.Config{Certificates: []tls.Certificate{c.world.id.tls}, MinVersion: tls.VersionTLS12}}
-	go func() { _ = server.ServeTLS(listener, "", "") }() // until it is closed
-	c.world.onClose(server.Close)
-	cfg := rest.CopyConfig(c.Server.Config)
-	cfg.Host = "https://" + listener.Addr().String()
+	cfg, err := c.world.serveProxy(c.Server, mux)
+	if err != nil {
+		return nil, err
+	}
 	return &Server{Name: c.Server.Name, Config: cfg}, nil
 }
 

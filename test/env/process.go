@@ -8,7 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"runtime"
@@ -79,15 +79,12 @@ func (p *process) stopped() error {
 	}
 }
 
-// errPortTaken says that somebody took the port between its choice and its use.
-var errPortTaken = errors.New("port already in use")
-
-// waitFor asks ready until it is nil. It ends early when the process has ended.
-func (p *process) waitFor(ctx context.Context, ready func(context.Context) error) error {
+// waitFor polls a health endpoint until it responds with 200, and fails early if the process exits.
+func (p *process) waitFor(ctx context.Context, c *http.Client, url string) error {
 	again := time.NewTicker(250 * time.Millisecond)
 	defer again.Stop()
 	for {
-		err := ready(ctx)
+		err := probe(ctx, c, url)
 		if err == nil {
 			return nil
 		}
@@ -99,6 +96,25 @@ func (p *process) waitFor(ctx context.Context, ready func(context.Context) error
 			return fmt.Errorf("%s is not ready (%w); its log is %s; last answer: %w", p.name, ctx.Err(), p.log, err)
 		}
 	}
+}
+
+// probe returns an error unless url responds with 200 within 5 seconds.
+func probe(ctx context.Context, c *http.Client, url string) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return err
+	}
+	resp, err := c.Do(req)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = resp.Body.Close() }()
+	if resp.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s answers %s", url, resp.Status)
+	}
+	return nil
 }
 
 // obituary is why the process ended, from the end of its log.
@@ -115,33 +131,4 @@ func (p *process) obituary() error {
 		said = said[len(said)-most:]
 	}
 	return fmt.Errorf("%s ended: %s; the end of its log %s:\n%s", p.name, p.cmd.ProcessState, p.log, said)
-}
-
-// onFreePorts calls try with n ports that were free just now, and again with others while try finds one taken.
-func onFreePorts(n int, try func(ports []int) error) error {
-	const attempts = 5
-	var err error
-	for range attempts {
-		ports, listenErr := freePorts(n)
-		if listenErr != nil {
-			return listenErr
-		}
-		if err = try(ports); !errors.Is(err, errPortTaken) {
-			return err
-		}
-	}
-	return err
-}
-
-func freePorts(n int) ([]int, error) {
-	var ports []int
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return nil, fmt.Errorf("looking for a free port: %w", err)
-		}
-		defer func() { _ = l.Close() }() // not before all are chosen, else one comes twice
-		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
-	}
-	return ports, nil
 }

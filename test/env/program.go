@@ -6,6 +6,7 @@ package env
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"os/exec"
 	"path/filepath"
 	"syscall"
@@ -77,7 +78,7 @@ func (p *Program) Ended() error {
 	}
 }
 
-// WaitFor polls ready until it returns nil, and fails early if the process exits.
-func (p *Program) WaitFor(ctx context.Context, ready func(context.Context) error) error {
-	return p.process.waitFor(ctx, ready)
+// WaitFor polls a health endpoint until it responds with 200, and fails early if the process exits.
+func (p *Program) WaitFor(ctx context.Context, url string) error {
+	return p.process.waitFor(ctx, http.DefaultClient, url)
 }

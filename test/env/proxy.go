@@ -5,22 +5,15 @@ package env
 
 import (
 	"bytes"
-	"context"
-	"crypto/tls"
 	"encoding/json"
 	"fmt"
 	"io"
-	"log"
-	"net"
 	"net/http"
-	"net/http/httputil"
-	"net/url"
 	"strconv"
 	"sync/atomic"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/rest"
 )
 
 // Proxy is another address of an API server.
@@ -35,40 +28,25 @@ type Proxy struct {
 
 // Proxy opens another address of an API server, where it says that it is another cluster: so one server can stand for hundreds.
 func (w *World) Proxy(of *Server, name string) (*Proxy, error) {
-	to, err := url.Parse(of.Config.Host)
+	proxy, err := ReverseProxy(of.Config.Host, of.http.Transport) // The transport keeps a client's own token.
 	if err != nil {
 		return nil, err
 	}
-	listener, err := (&net.ListenConfig{}).Listen(context.Background(), "tcp", "127.0.0.1:0")
+	proxy.ModifyResponse = func(r *http.Response) error { return identify(r, name) }
+	p := &Proxy{Server: &Server{Name: name, Client: of.Client}}
+	p.Config, err = w.serveProxy(of, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/version" {
+			p.Probes.Add(1)
+		}
+		if p.Silent.Load() {
+			<-r.Context().Done()
+			return
+		}
+		proxy.ServeHTTP(w, r)
+	}))
 	if err != nil {
 		return nil, err
 	}
-	cfg := rest.CopyConfig(of.Config)
-	cfg.Host = "https://" + listener.Addr().String()
-	proxy := &httputil.ReverseProxy{
-		Rewrite:        func(r *httputil.ProxyRequest) { r.SetURL(to) },
-		Transport:      of.http.Transport, // who asks shows a token of their own
-		FlushInterval:  -1,                // a watch is told at once
-		ModifyResponse: func(r *http.Response) error { return identify(r, name) },
-		ErrorLog:       log.New(io.Discard, "", 0), // a hub that is killed ends its requests
-	}
-	p := &Proxy{Server: &Server{Name: name, Config: cfg, Client: of.Client}}
-	server := &http.Server{
-		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if r.URL.Path == "/version" {
-				p.Probes.Add(1)
-			}
-			if p.Silent.Load() {
-				<-r.Context().Done()
-				return
-			}
-			proxy.ServeHTTP(w, r)
-		}),
-		TLSConfig: &tls.Config{Certificates: []tls.Certificate{w.id.tls}, MinVersion: tls.VersionTLS12},
-		ErrorLog:  log.New(io.Discard, "", 0),
-	}
-	go func() { _ = server.ServeTLS(listener, "", "") }() // until it is closed
-	w.onClose(server.Close)
 	return p, nil
 }
 

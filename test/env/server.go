@@ -66,7 +66,7 @@ func (w *World) APIServer(ctx context.Context, name string, schemes ...func(*run
 		s.command = append(w.apiServerCommand(name, dir, tokens, ports[0]), "--audit-log-path="+s.audit)
 		s.Config = &rest.Config{
 			Host: fmt.Sprintf("https://127.0.0.1:%d", ports[0]), BearerToken: token, QPS: -1,
-			TLSClientConfig: rest.TLSClientConfig{CAData: w.id.certificate},
+			TLSClientConfig: rest.TLSClientConfig{CAData: w.cert.PEM},
 		}
 		if err := s.connect(schemes); err != nil {
 			return err
@@ -85,9 +85,9 @@ func (w *World) apiServerCommand(name, dir, tokens string, port int) []string {
 		filepath.Join(w.binaries, "kube-apiserver"),
 		"--etcd-servers=" + w.etcd, "--etcd-prefix=/" + name,
 		"--bind-address=127.0.0.1", fmt.Sprintf("--secure-port=%d", port), "--cert-dir=" + dir,
-		"--tls-cert-file=" + w.id.certFile, "--tls-private-key-file=" + w.id.keyFile,
+		"--tls-cert-file=" + w.cert.certFile, "--tls-private-key-file=" + w.cert.keyFile,
 		"--service-account-issuer=https://127.0.0.1",
-		"--service-account-key-file=" + w.id.keyFile, "--service-account-signing-key-file=" + w.id.keyFile,
+		"--service-account-key-file=" + w.cert.keyFile, "--service-account-signing-key-file=" + w.cert.keyFile,
 		"--service-cluster-ip-range=10.0.0.0/24", "--endpoint-reconciler-type=none",
 		"--token-auth-file=" + tokens, "--authorization-mode=RBAC",
 		"--audit-policy-file=" + filepath.Join(w.root, "test", "env", "testdata", "audit.yaml"),
@@ -153,7 +153,7 @@ func (s *Server) Restart(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = p.waitFor(ctx, func(ctx context.Context) error { return answers(ctx, s.http, s.Config.Host+"/readyz") })
+	err = p.waitFor(ctx, s.http, s.Config.Host+"/readyz")
 	if err != nil {
 		p.kill()
 		return err

@@ -12,13 +12,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -56,7 +56,7 @@ type World struct {
 	root     string // of the repository
 	dir      string
 	binaries string
-	id       *identity
+	cert     *Certificate // shared by all servers
 	etcd     string
 	sim      *k8sd.Simulator
 	table    *nodeTable
@@ -95,7 +95,7 @@ func (w *World) start(ctx context.Context) error {
 	if err := w.makeDir(); err != nil {
 		return err
 	}
-	if w.id, err = newIdentity(w.dir); err != nil {
+	if w.cert, err = NewCertificate(w.dir, net.IPv4(127, 0, 0, 1)); err != nil {
 		return fmt.Errorf("making a certificate: %w", err)
 	}
 	w.sim, err = k8sd.New(k8sd.Options{Nodes: w.table, Clock: w.opts.Clock, Log: w.opts.Log})
@@ -137,31 +137,12 @@ func (w *World) startEtcd(ctx context.Context, clientPort, peerPort int) error {
 	if err != nil {
 		return err
 	}
-	err = p.waitFor(ctx, func(ctx context.Context) error { return answers(ctx, http.DefaultClient, w.etcd+"/health") })
+	err = p.waitFor(ctx, http.DefaultClient, w.etcd+"/health")
 	if err != nil {
 		p.kill()
 		return err
 	}
 	w.onClose(func() error { p.kill(); return nil })
-	return nil
-}
-
-// answers says why url does not answer 200 within 5 seconds.
-func answers(ctx context.Context, c *http.Client, url string) error {
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
-	}
-	resp, err := c.Do(req)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = resp.Body.Close() }()
-	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s answers %s", url, resp.Status)
-	}
 	return nil
 }
 
@@ -197,7 +178,7 @@ func (w *World) Hub(ctx context.Context, schemes ...func(*runtime.Scheme) error)
 	if folder == "" {
 		folder = filepath.Join(w.root, "config", "chart", "templates", "crds")
 	}
-	crds, err := readCRDs(folder, "*.yaml")
+	crds, err := ReadCRDs(folder, "*.yaml")
 	if err != nil {
 		return nil, err
 	}
