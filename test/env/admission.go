@@ -21,9 +21,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// refused are objects that only the hub's admission policies refuse, one for each policy: those called misspelt for a
-// field, of-another for its author, and lifted for who ended it.
-const refused = `
+// invalidObjects has one object for each admission policy of the hub, which only that policy denies. The objects named
+// misspelt have an unknown field, of-another has a false author, and lifted has a false liftedBy.
+const invalidObjects = `
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: ManagementCluster
 metadata: {name: misspelt, namespace: fleet}
@@ -66,8 +66,8 @@ metadata: {name: lifted, namespace: fleet}
 spec: {scope: {all: true}, reason: holidays, by: windlass-test, liftedBy: somebody}
 `
 
-// guard installs the hub's admission policies and waits until they refuse.
-func (s *Server) guard(ctx context.Context, root string) error {
+// installAdmission installs the hub's admission policies and waits until they are enforced.
+func (s *Server) installAdmission(ctx context.Context, root string) error {
 	for _, file := range []string{"checkruns.yaml", "unknown_fields.yaml", "acts.yaml", "secrets.yaml"} {
 		data, err := os.ReadFile(filepath.Join(root, "config", "chart", "templates", "admission", file))
 		if err != nil {
@@ -86,39 +86,38 @@ func (s *Server) guard(ctx context.Context, root string) error {
 	return s.Guarded(ctx)
 }
 
-// Guarded waits until the hub's admission policies refuse what they should: an API server learns of them some time after
-// they were created.
+// Guarded waits until the hub's admission policies are enforced. An API server loads policies some time after their creation.
 func (s *Server) Guarded(ctx context.Context) error {
-	words := map[string]string{
+	messages := map[string]string{
 		"misspelt": `unknown field "misspelt"`, "of-another": "when spec.by is not the caller", "lifted": "must be the user who ends the Freeze",
 	}
-	return s.tryUntil(ctx, func(name string, err error) bool {
-		return err != nil && strings.Contains(err.Error(), words[name])
+	return s.dryRunUntil(ctx, func(name string, err error) bool {
+		return err != nil && strings.Contains(err.Error(), messages[name])
 	})
 }
 
-// Unguarded waits until nothing of that is refused any more.
+// Unguarded waits until the hub's admission policies are no longer enforced.
 func (s *Server) Unguarded(ctx context.Context) error {
-	return s.tryUntil(ctx, func(_ string, err error) bool { return err == nil })
+	return s.dryRunUntil(ctx, func(_ string, err error) bool { return err == nil })
 }
 
-// tryUntil offers each refused object, without leaving anything behind, until the answer is the one that is waited for.
-func (s *Server) tryUntil(ctx context.Context, answer func(name string, err error) bool) error {
-	objects, err := Documents([]byte(refused))
+// dryRunUntil repeats a dry-run creation of each invalid object until it has the expected result.
+func (s *Server) dryRunUntil(ctx context.Context, expected func(name string, err error) bool) error {
+	objects, err := Documents([]byte(invalidObjects))
 	if err != nil {
 		return err
 	}
 	lenient := client.WithFieldValidation(s.Client, metav1.FieldValidationIgnore)
-	again := time.NewTicker(50 * time.Millisecond)
-	defer again.Stop()
+	ticker := time.NewTicker(50 * time.Millisecond)
+	defer ticker.Stop()
 	for _, o := range objects {
 		for {
 			err := lenient.Create(ctx, o.DeepCopy(), client.DryRunAll)
-			if answer(o.GetName(), err) {
+			if expected(o.GetName(), err) {
 				break
 			}
 			select {
-			case <-again.C:
+			case <-ticker.C:
 			case <-ctx.Done():
 				return fmt.Errorf("offering %s %s: %w; last answer: %w", o.GetKind(), o.GetName(), ctx.Err(), err)
 			}
@@ -127,7 +126,7 @@ func (s *Server) tryUntil(ctx context.Context, answer func(name string, err erro
 	return nil
 }
 
-// Documents reads objects, however many a file holds.
+// Documents decodes all objects of a multi-document YAML file.
 func Documents(data []byte) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	reader := kubeyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(data)))

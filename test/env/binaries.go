@@ -35,36 +35,36 @@ const (
 
 const module = "module github.com/windlass-dev/windlass\n"
 
-// Search finds a folder that holds etcd and kube-apiserver, or makes one.
+// Search finds, downloads or builds etcd and kube-apiserver.
 type Search struct {
-	// Root is the folder of the repository. Empty: found from the working directory upwards.
+	// Root is the repository's directory. Defaults to RepositoryRoot.
 	Root string
-	// Getenv reads the environment. Nil: os.Getenv.
+	// Getenv defaults to os.Getenv.
 	Getenv func(string) string
-	// Store is where setup-envtest keeps its binaries. Empty: its default.
+	// Store overrides the directory in which setup-envtest keeps its binaries.
 	Store string
-	// Log receives what is built and how far it is. Nil: discarded.
+	// Log receives progress messages, if it is set.
 	Log io.Writer
-	// Fetch has setup-envtest download a minor version into its store. Nil: from where it gets them.
+	// Fetch downloads a minor version into Store. The default runs setup-envtest.
 	Fetch func(ctx context.Context, minor string) error
-	// Conda installs a version between two minor versions from conda-forge into dir. Nil: with micromamba.
+	// Conda installs a version between two minor versions from conda-forge into dir. The default runs micromamba.
 	Conda func(ctx context.Context, oldest, newest, dir string) error
-	// Build makes both binaries in dir when none could be fetched. Nil: from the Go module proxy.
+	// Build compiles both binaries into dir if no download succeeds. The default uses sources from the Go module proxy.
 	Build func(ctx context.Context, root, dir string, log io.Writer) error
 }
 
-// Binaries returns a folder that holds etcd and kube-apiserver: that of KUBEBUILDER_ASSETS where it is set, else one that an earlier
-// run has left. If there is none they are downloaded by setup-envtest or from conda-forge, and compiled only as a last resort.
-// Progress goes to standard error.
+// Binaries returns a directory that contains etcd and kube-apiserver: KUBEBUILDER_ASSETS if it is set, or else the result
+// of an earlier run. Otherwise the binaries are downloaded by setup-envtest or from conda-forge, and compiled only as a
+// last resort. Progress is logged to standard error.
 func Binaries(ctx context.Context) (string, error) {
 	return Search{Log: os.Stderr}.Dir(ctx)
 }
 
-// Dir returns the folder. A KUBEBUILDER_ASSETS that lacks a binary is an error: it was set on purpose.
+// Dir returns the directory of the binaries. It fails if KUBEBUILDER_ASSETS lacks a binary, because the user chose that directory.
 func (s Search) Dir(ctx context.Context) (string, error) {
 	s = s.withDefaults()
 	if dir := s.Getenv("KUBEBUILDER_ASSETS"); dir != "" {
-		if err := complete(dir); err != nil {
+		if err := checkBinaries(dir); err != nil {
 			return "", fmt.Errorf("KUBEBUILDER_ASSETS: %w", err)
 		}
 		return dir, nil
@@ -82,9 +82,9 @@ func (s Search) Dir(ctx context.Context) (string, error) {
 	switch stored := s.stored(want); {
 	case stored != "":
 		return stored, nil
-	case buildable && complete(built) == nil:
+	case buildable && checkBinaries(built) == nil:
 		return built, nil
-	case complete(conda) == nil:
+	case checkBinaries(conda) == nil:
 		return conda, nil
 	}
 	if dir := s.download(ctx, want, conda); dir != "" {
@@ -96,24 +96,24 @@ func (s Search) Dir(ctx context.Context) (string, error) {
 	if err := s.Build(ctx, root, built, s.Log); err != nil {
 		return "", err
 	}
-	return built, complete(built)
+	return built, checkBinaries(built)
 }
 
 func builtDir(root string) string { return filepath.Join(root, "bin", "k8s", KubernetesVersion) }
 
-// download returns the folder of ready-made binaries; empty if no source has any.
+// download returns a directory with prebuilt binaries, or "" if no source has them.
 func (s Search) download(ctx context.Context, want versions, conda string) string {
 	if err := s.Fetch(ctx, want.newest); err != nil {
-		say(s.Log, "setup-envtest cannot download an API server: %v", err)
+		logf(s.Log, "setup-envtest cannot download an API server: %v", err)
 	} else if dir := s.stored(want); dir != "" {
-		say(s.Log, "using the API server that setup-envtest has downloaded to %s", dir)
+		logf(s.Log, "using the API server that setup-envtest has downloaded to %s", dir)
 		return dir
 	}
-	if err := cmp.Or(s.Conda(ctx, want.oldest, want.newest, conda), complete(conda)); err != nil {
-		say(s.Log, "conda-forge provides no API server: %v", err)
+	if err := cmp.Or(s.Conda(ctx, want.oldest, want.newest, conda), checkBinaries(conda)); err != nil {
+		logf(s.Log, "conda-forge provides no API server: %v", err)
 		return ""
 	}
-	say(s.Log, "using the API server of conda-forge in %s", conda)
+	logf(s.Log, "using the API server of conda-forge in %s", conda)
 	return conda
 }
 
@@ -139,7 +139,7 @@ func (r versions) contains(v *semver.Version) bool {
 	return !v.LessThan(semver.MustParse(r.oldest)) && v.LessThan(new(semver.MustParse(r.newest).IncMinor()))
 }
 
-// String is a minor version, or two.
+// String formats the range as "1.30-1.36", or as "1.36" if it has one version.
 func (r versions) String() string {
 	return strings.Join(slices.Compact([]string{r.oldest, r.newest}), "-")
 }
@@ -166,8 +166,8 @@ func (s Search) withDefaults() Search {
 	return s
 }
 
-// stored is the newest complete folder of a wanted version in setup-envtest's store, empty if there is none. They are
-// named <version>-<os>-<arch>.
+// stored returns the newest complete directory of a wanted version in setup-envtest's store, or "" if there is none. The
+// directories are named <version>-<os>-<arch>.
 func (s Search) stored(want versions) string {
 	type found struct {
 		version *semver.Version
@@ -178,7 +178,7 @@ func (s Search) stored(want versions) string {
 	var all []found
 	for _, dir := range dirs {
 		v, err := semver.NewVersion(strings.TrimSuffix(filepath.Base(dir), platform))
-		if err == nil && want.contains(v) && complete(dir) == nil {
+		if err == nil && want.contains(v) && checkBinaries(dir) == nil {
 			all = append(all, found{v, dir})
 		}
 	}
@@ -195,7 +195,7 @@ func (s Search) root() (string, error) {
 	return RepositoryRoot()
 }
 
-// RepositoryRoot is the folder of our go.mod, at or above the working directory.
+// RepositoryRoot returns the directory of Windlass's go.mod, at or above the working directory.
 func RepositoryRoot() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -214,8 +214,8 @@ func RepositoryRoot() (string, error) {
 	}
 }
 
-// complete says what dir lacks.
-func complete(dir string) error {
+// checkBinaries returns an error unless dir contains both executables.
+func checkBinaries(dir string) error {
 	for _, name := range []string{"etcd", "kube-apiserver"} {
 		info, err := os.Stat(filepath.Join(dir, name))
 		if err != nil {

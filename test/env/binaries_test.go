@@ -25,20 +25,20 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 	stored := func(version string) string { return "store/" + version + "-" + runtime.GOOS + "-" + runtime.GOARCH }
 	const repository = "root/bin/k8s/" + env.KubernetesVersion
 	for name, test := range map[string]struct {
-		have    []string // folders that hold both binaries
-		partial []string // folders that hold etcd alone
+		have    []string // directories with both binaries
+		partial []string // directories with only etcd
 		assets  string   // KUBEBUILDER_ASSETS
-		fetched string   // the folder into which setup-envtest brings both; empty: it cannot
+		fetched string   // where setup-envtest downloads both binaries, or empty if it fails
 		version string   // KUBERNETES_VERSION
 		conda   string   // the minor version that conda-forge has
 		want    string
 		wantErr string
 		built   bool
 	}{
-		"what was set is used before all": {
+		"KUBEBUILDER_ASSETS takes precedence": {
 			have: []string{"assets", stored("1.36.2"), repository}, assets: "assets", want: "assets",
 		},
-		"what was set and lacks a binary is an error": {
+		"an incomplete KUBEBUILDER_ASSETS is an error": {
 			have: []string{stored("1.36.2"), repository}, partial: []string{"assets"}, assets: "assets",
 			wantErr: "KUBEBUILDER_ASSETS",
 		},
@@ -51,10 +51,10 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		"an incomplete folder of setup-envtest does not count": {
 			partial: []string{stored("1.36.2")}, have: []string{repository}, want: repository,
 		},
-		"with nothing there setup-envtest is asked": {fetched: stored("1.36.4"), want: stored("1.36.4")},
-		"what it brings of another minor is no use": {fetched: stored("1.35.9"), want: repository, built: true},
-		"without it they are built":                 {want: repository, built: true},
-		"with one there the other is built":         {partial: []string{repository}, want: repository, built: true},
+		"setup-envtest downloads missing binaries": {fetched: stored("1.36.4"), want: stored("1.36.4")},
+		"a download of another minor is ignored":   {fetched: stored("1.35.9"), want: repository, built: true},
+		"binaries are built if downloads fail":     {want: repository, built: true},
+		"an incomplete build is completed":         {partial: []string{repository}, want: repository, built: true},
 		"any supported version that is stored will do": {
 			version: "any", have: []string{stored("1.29.9"), stored("1.31.2"), stored("1.37.0")}, want: stored("1.31.2"),
 		},
@@ -70,14 +70,14 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			base := t.TempDir()
 			both := func(dir string) {
-				program(t, filepath.Join(dir, "etcd"), "")
-				program(t, filepath.Join(dir, "kube-apiserver"), "")
+				writeScript(t, filepath.Join(dir, "etcd"), "")
+				writeScript(t, filepath.Join(dir, "kube-apiserver"), "")
 			}
 			for _, dir := range test.have {
 				both(filepath.Join(base, dir))
 			}
 			for _, dir := range test.partial {
-				program(t, filepath.Join(base, dir, "etcd"), "")
+				writeScript(t, filepath.Join(base, dir, "etcd"), "")
 			}
 			built := false
 			s := env.Search{
@@ -125,8 +125,8 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 	}
 }
 
-// program writes an executable shell script.
-func program(t *testing.T, file, script string) {
+// writeScript writes an executable shell script.
+func writeScript(t *testing.T, file, script string) {
 	t.Helper()
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		t.Fatal(err)
@@ -136,13 +136,13 @@ func program(t *testing.T, file, script string) {
 	}
 }
 
-// playGo replaces the go command: list names two packages, build compiles one and runs the given script with the
-// name of the output file in $out.
-func playGo(t *testing.T, build string) (search env.Search, log *bytes.Buffer, calls string) {
+// fakeGo replaces the go command. "go list" prints two packages; "go build" prints one and runs the given script with the
+// output file in $out.
+func fakeGo(t *testing.T, build string) (search env.Search, log *bytes.Buffer, calls string) {
 	t.Helper()
 	base := t.TempDir()
 	calls = filepath.Join(base, "calls")
-	program(t, filepath.Join(base, "tools", "go"), fmt.Sprintf(`
+	writeScript(t, filepath.Join(base, "tools", "go"), fmt.Sprintf(`
 echo "$1" >> %s
 if [ "$1" = list ]; then echo go.etcd.io/a; echo go.etcd.io/b; exit; fi
 echo "go: downloading go.etcd.io/a v1.0.0" >&2
@@ -165,7 +165,7 @@ out="$2"
 }
 
 func TestTwoProcessesBuildOnce(t *testing.T) {
-	search, _, calls := playGo(t, `printf '#!/bin/sh\n' > "$out"; chmod 755 "$out"`)
+	search, _, calls := fakeGo(t, `printf '#!/bin/sh\n' > "$out"; chmod 755 "$out"`)
 	search.Log = nil
 	var both errgroup.Group
 	for range 2 {
@@ -183,8 +183,8 @@ func TestTwoProcessesBuildOnce(t *testing.T) {
 	}
 }
 
-func TestBuildSaysWhatHowLongAndHowFar(t *testing.T) {
-	search, log, _ := playGo(t, `printf '#!/bin/sh\n' > "$out"; chmod 755 "$out"`)
+func TestBuildLogsItsTargetDurationAndProgress(t *testing.T) {
+	search, log, _ := fakeGo(t, `printf '#!/bin/sh\n' > "$out"; chmod 755 "$out"`)
 	if _, err := search.Dir(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -197,8 +197,8 @@ func TestBuildSaysWhatHowLongAndHowFar(t *testing.T) {
 	}
 }
 
-func TestFailedBuildSaysWhyAndLeavesNoBinary(t *testing.T) {
-	search, _, _ := playGo(t, `echo half > "$out"; echo "a.go:1:2: undefined: b" >&2; exit 1`)
+func TestFailedBuildReportsItsCauseAndLeavesNoBinary(t *testing.T) {
+	search, _, _ := fakeGo(t, `echo half > "$out"; echo "a.go:1:2: undefined: b" >&2; exit 1`)
 	_, err := search.Dir(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "building etcd") || !strings.Contains(err.Error(), "undefined: b") {
 		t.Errorf("error %v, want one with the compiler's words", err)

@@ -17,22 +17,22 @@ import (
 	"time"
 )
 
-// sayEvery is how often a build says how far it is.
-const sayEvery = 5 * time.Second
+// progressInterval is the minimum time between two progress messages of a build.
+const progressInterval = 5 * time.Second
 
-// Recipe is how one program is built from a nested module of the repository.
+// Recipe describes how to build a binary from a nested module of the repository.
 type Recipe struct {
-	// Name of the program's file.
+	// Name is the file name of the binary.
 	Name string
-	// Package to build, as the go command names it in that module.
+	// Package is the main package, as an import path or relative to the module.
 	Package string
-	// Flags of go build, beside those that every program gets.
+	// Flags are additional flags for go build.
 	Flags []string
-	// Usual says how long it takes with nothing compiled before.
+	// Usual is the typical build time with an empty build cache.
 	Usual string
 }
 
-// kubernetesRecipe builds a command of Kubernetes. Cluster API reads the version; a plain build calls itself v0.0.0-master.
+// kubernetesRecipe builds a Kubernetes component. It sets the version, which Cluster API reads and which defaults to v0.0.0-master.
 func kubernetesRecipe(name, usual string) Recipe {
 	const version = "-X k8s.io/component-base/version.git"
 	minor := strings.Split(strings.TrimPrefix(KubernetesVersion, "v"), ".")
@@ -43,21 +43,21 @@ func kubernetesRecipe(name, usual string) Recipe {
 	}
 }
 
-// setupEnvtest is the program of controller-runtime that downloads what the Kubernetes project has built for tests.
+// setupEnvtest is controller-runtime's tool for downloading prebuilt test binaries.
 const setupEnvtest = "sigs.k8s.io/controller-runtime/tools/setup-envtest@v0.24.1"
 
-// fetchTime is enough for a download; without a network the program gives up by itself within seconds.
-const fetchTime = 90 * time.Second
+// fetchTimeout is long enough for a download. Without a network, setup-envtest fails within seconds.
+const fetchTimeout = 90 * time.Second
 
-// fetchBinaries has setup-envtest bring the newest patch release of a minor version into its store.
+// fetchBinaries downloads the newest patch release of a minor version into setup-envtest's store.
 func fetchBinaries(ctx context.Context, minor string) error {
-	ctx, cancel := context.WithTimeout(ctx, fetchTime)
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	var said bytes.Buffer
+	var stderr bytes.Buffer
 	cmd := goCommand(ctx, "", "run", setupEnvtest, "use", minor+".x", "-p", "path")
-	cmd.Stderr = &said
+	cmd.Stderr = &stderr
 	if err := cmd.Run(); err != nil {
-		lines := strings.Split(strings.TrimSpace(said.String()), "\n")
+		lines := strings.Split(strings.TrimSpace(stderr.String()), "\n")
 		return fmt.Errorf("%w: %s", err, lines[max(0, len(lines)-2)]) // the last line repeats the exit code
 	}
 	return nil
@@ -72,14 +72,14 @@ func EtcdRecipe() Recipe {
 	return Recipe{Name: "etcd", Package: "./etcd", Flags: []string{"-ldflags", "-s -w"}, Usual: "1 to 3 minutes"}
 }
 
-// Build builds the programs that dir lacks, from the module in a folder of that name. Only one process builds into dir
-// at a time; the others wait and find the result. Progress goes to log.
+// Build compiles the binaries that are missing from dir, using the Go module in the directory module. Only one process
+// builds into dir at a time; the others wait and reuse the result. Progress is written to log.
 func Build(ctx context.Context, module, dir string, log io.Writer, programs ...Recipe) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
 	unlock, err := lockFile(ctx, filepath.Join(dir, ".lock"), func() {
-		say(log, "another process is building %s; waiting for it", dir)
+		logf(log, "another process is building %s; waiting for it", dir)
 	})
 	if err != nil {
 		return err
@@ -97,11 +97,11 @@ func Build(ctx context.Context, module, dir string, log io.Writer, programs ...R
 	return nil
 }
 
-// build compiles beside target and renames, so that target is never half written.
+// build compiles to a temporary file and renames it, so that target is never partially written.
 func (r Recipe) build(ctx context.Context, module, target string, log io.Writer) error {
 	start := time.Now()
-	say(log, "building %s into %s, once: usually %s on two cores", r.Name, filepath.Dir(target), r.Usual)
-	p := &progress{name: r.Name, log: log, start: start, said: start}
+	logf(log, "building %s into %s, once: usually %s on two cores", r.Name, filepath.Dir(target), r.Usual)
+	p := &progress{name: r.Name, log: log, start: start, lastReport: start}
 	list := goCommand(ctx, module, slices.Concat([]string{"list", "-deps"}, r.Flags, []string{r.Package})...)
 	packages, err := p.run(list)
 	if err != nil {
@@ -109,7 +109,7 @@ func (r Recipe) build(ctx context.Context, module, target string, log io.Writer)
 	}
 	p.total = bytes.Count(packages, []byte("\n"))
 	partial := fmt.Sprintf("%s.%d.partial", target, os.Getpid())
-	defer func() { _ = os.Remove(partial) }() // gone already after success
+	defer func() { _ = os.Remove(partial) }() // After a successful build the file no longer exists.
 	args := append([]string{"build", "-v", "-trimpath", "-o", partial}, r.Flags...)
 	if _, err := p.run(goCommand(ctx, module, append(args, r.Package)...)); err != nil {
 		return err
@@ -117,7 +117,7 @@ func (r Recipe) build(ctx context.Context, module, target string, log io.Writer)
 	if err := os.Rename(partial, target); err != nil {
 		return err
 	}
-	say(log, "built %s in %s: %d of %d packages compiled, the others were cached",
+	logf(log, "built %s in %s: %d of %d packages compiled, the others were cached",
 		r.Name, time.Since(start).Round(time.Second), p.compiled, p.total)
 	return nil
 }
@@ -129,16 +129,16 @@ func goCommand(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// progress reads what the go command says: a line for each module it downloads and each package it compiles.
+// progress parses the output of the go command, which prints a line for each downloaded module and each compiled package.
 type progress struct {
-	name        string
-	log         io.Writer
-	start, said time.Time
+	name              string
+	log               io.Writer
+	start, lastReport time.Time
 
 	total      int
 	downloaded int
 	compiled   int
-	rest       []string // anything else: the reason of a failure
+	rest       []string // All other lines are kept to explain a failure.
 }
 
 func (p *progress) run(cmd *exec.Cmd) (stdout []byte, err error) {
@@ -170,18 +170,18 @@ func (p *progress) line(line string, now time.Time) {
 	default:
 		p.compiled++
 	}
-	if now.Sub(p.said) < sayEvery {
+	if now.Sub(p.lastReport) < progressInterval {
 		return
 	}
-	p.said = now
+	p.lastReport = now
 	elapsed := now.Sub(p.start).Round(time.Second)
 	if p.compiled == 0 {
-		say(p.log, "  %s: %d modules downloaded, %s", p.name, p.downloaded, elapsed)
+		logf(p.log, "  %s: %d modules downloaded, %s", p.name, p.downloaded, elapsed)
 		return
 	}
-	say(p.log, "  %s: %d of at most %d packages compiled, %s", p.name, p.compiled, p.total, elapsed)
+	logf(p.log, "  %s: %d of at most %d packages compiled, %s", p.name, p.compiled, p.total, elapsed)
 }
 
-func say(w io.Writer, format string, args ...any) {
-	_, _ = fmt.Fprintf(w, format+"\n", args...) // a log that cannot be written stops nothing
+func logf(w io.Writer, format string, args ...any) {
+	_, _ = fmt.Fprintf(w, format+"\n", args...) // A logging error must not fail the build.
 }

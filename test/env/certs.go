@@ -62,7 +62,7 @@ func NewCertificate(dir string, ip net.IP) (*Certificate, error) {
 	return c, os.WriteFile(c.keyFile, pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: keyDER}), 0o600)
 }
 
-// newToken is 32 lower-case hex digits, as the tokens of the provider.
+// newToken returns 32 lowercase hex digits, which is the format of the provider's tokens.
 func newToken() string {
 	b := make([]byte, 16)
 	_, _ = rand.Read(b) // never fails

@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-func TestNoProcessOutlivesItsWorld(t *testing.T) {
+func TestNoProcessOutlivesItsEnvironment(t *testing.T) {
 	for name, end := range map[string]func(child *exec.Cmd, stdin io.Closer) error{
 		"when it is closed":                 func(_ *exec.Cmd, stdin io.Closer) error { return stdin.Close() },
 		"when the program itself is killed": func(child *exec.Cmd, _ io.Closer) error { return child.Process.Kill() },
@@ -47,8 +47,8 @@ func TestNoProcessOutlivesItsWorld(t *testing.T) {
 			if err := end(child, stdin); err != nil {
 				t.Fatal(err)
 			}
-			_ = child.Wait() // killed, or not
-			deadline := time.Now().Add(settleWithin)
+			_ = child.Wait() // An error is expected if the child was killed.
+			deadline := time.Now().Add(waitTimeout)
 			for len(processesOf(t, dir)) > 0 {
 				if time.Now().After(deadline) {
 					t.Fatalf("still running: %v", processesOf(t, dir))

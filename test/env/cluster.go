@@ -16,19 +16,19 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// Cluster is a workload cluster: what Cluster API has of it in its management cluster, and its nodes.
+// Cluster is a workload cluster: its Cluster API objects in the management cluster, and its nodes.
 type Cluster struct {
-	// Namespace and Name of the Cluster object.
+	// Namespace and Name identify the Cluster object.
 	Namespace, Name string
-	// Server is its API server, shared with others unless it is its Own.
+	// Server is the cluster's API server. It is shared with other clusters unless the spec requests a dedicated one.
 	Server *Server
 
 	world      *World
 	management string
 }
 
-// Cluster makes a workload cluster and returns when it is healthy: the Cluster, its owners and machines with their
-// statuses, the Secrets <cluster>-kubeconfig and <cluster>-token, and a node with k8sd for each machine.
+// Cluster creates a workload cluster and waits until it is healthy. It creates the Cluster, its node groups and Machines
+// with their statuses, the Secrets <cluster>-kubeconfig and <cluster>-token, and a node with k8sd for each Machine.
 func (m *Management) Cluster(ctx context.Context, spec build.ClusterSpec) (*Cluster, error) {
 	c := &Cluster{Namespace: spec.Namespace(), Name: spec.Name(), world: m.world, management: m.Name}
 	if err := m.makeCluster(ctx, c, spec); err != nil {
@@ -66,7 +66,7 @@ func (m *Management) makeCluster(ctx context.Context, c *Cluster, spec build.Clu
 	}
 	address := c.Server
 	if m.WorkloadAccess {
-		if address, err = c.ownAddress(); err != nil {
+		if address, err = c.startProxy(); err != nil {
 			return err
 		}
 	}
@@ -77,7 +77,7 @@ func (m *Management) makeCluster(ctx context.Context, c *Cluster, spec build.Clu
 	}
 	key := types.NamespacedName{Namespace: c.Namespace, Name: c.Name}
 	m.mirror.track(key, w.nodes)
-	return m.mirror.settle(ctx, key)
+	return m.mirror.syncNow(ctx, key)
 }
 
 func (m *Management) workloadOf(ctx context.Context, spec build.ClusterSpec) (*workload, error) {
@@ -87,8 +87,8 @@ func (m *Management) workloadOf(ctx context.Context, spec build.ClusterSpec) (*w
 	return m.world.startWorkload(ctx, fmt.Sprintf("%s.%s.%s", spec.Name(), spec.Namespace(), m.Name))
 }
 
-// createAll creates objects, owners first, and puts the UIDs that they get into the references of what they own. It
-// returns the reference that a controller of each would set, by made-up UID.
+// createAll creates objects, which must list owners first, and replaces the placeholder UIDs in owner references with the
+// real ones. It returns a controller reference to each object, keyed by its placeholder UID.
 func (m *Management) createAll(
 	ctx context.Context, c *Cluster, objects []client.Object,
 ) (map[types.UID]metav1.OwnerReference, error) {
@@ -103,9 +103,9 @@ func (m *Management) createAll(
 			refs[i].UID, refs[i].APIVersion = owner.UID, owner.APIVersion
 		}
 		o.SetOwnerReferences(refs)
-		madeUp := o.GetUID()
+		placeholder := o.GetUID()
 		o.SetUID("")
-		served, err := m.dialect.served(o)
+		served, err := m.converter.served(o)
 		if err != nil {
 			return nil, err
 		}
@@ -116,7 +116,7 @@ func (m *Management) createAll(
 		if err != nil {
 			return nil, err
 		}
-		created[madeUp] = metav1.OwnerReference{
+		created[placeholder] = metav1.OwnerReference{
 			APIVersion: gvk.GroupVersion().String(), Kind: gvk.Kind, Name: o.GetName(), UID: served.GetUID(),
 			Controller: new(true), BlockOwnerDeletion: new(true),
 		}
@@ -145,22 +145,22 @@ func (c *Cluster) secrets(address *Server, tokens map[string][]byte, owners map[
 	}
 }
 
-// Node is the name of a machine's Node, unlike that of the machine and unlike any other in this world.
+// Node returns the name of a Machine's Node. The name differs from the Machine's and is unique in the environment.
 func (c *Cluster) Node(machine string) string {
 	return machine + "." + c.Namespace + "." + c.management
 }
 
 func (c *Cluster) providerID(machine string) string { return "dev:////" + c.Node(machine) }
 
-// NodeDown cuts the way to a machine's node, as when its kubelet is gone: connections are refused.
+// NodeDown stops the kubelet of a Machine's node, so that connections to it are refused.
 func (c *Cluster) NodeDown(machine string) error { return c.world.nodeDown(c.Node(machine)) }
 
-// NodeUp ends a NodeDown.
+// NodeUp restarts the kubelet after NodeDown.
 func (c *Cluster) NodeUp(ctx context.Context, machine string) error {
 	return c.world.nodeUp(ctx, c.Node(machine))
 }
 
-// SetNodeReady writes the condition Ready of a machine's Node.
+// SetNodeReady sets the Ready condition of a Machine's Node.
 func (c *Cluster) SetNodeReady(ctx context.Context, machine string, ready bool) error {
 	return c.world.table.SetReady(ctx, c.Node(machine), ready)
 }

@@ -39,7 +39,7 @@ func InstallFromConda(ctx context.Context, dir string, packages []string, binari
 	out, err := exec.CommandContext(ctx, micromamba, append(create, packages...)...).CombinedOutput()
 	if err != nil {
 		_ = os.RemoveAll(scratch)
-		_ = os.Remove(dir) // only if it is empty
+		_ = os.Remove(dir) // This removes only an empty directory.
 		return fmt.Errorf("installing %s: %w: %s", packages[0], err, strings.Join(strings.Fields(string(out)), " "))
 	}
 	for _, name := range binaries {

@@ -11,14 +11,14 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// conditions are those of one object, about to be written at one time.
+// conditions sets the conditions of one object, with a common generation and timestamp.
 type conditions struct {
 	list       *[]metav1.Condition
 	generation int64
 	now        time.Time
 }
 
-// set writes one condition; its time changes with its status only.
+// set sets a condition. Its lastTransitionTime changes only if its status does.
 func (c conditions) set(kind string, status metav1.ConditionStatus, reason, message string) {
 	meta.SetStatusCondition(c.list, metav1.Condition{
 		Type: kind, Status: status, Reason: reason, Message: message,
@@ -26,20 +26,19 @@ func (c conditions) set(kind string, status metav1.ConditionStatus, reason, mess
 	})
 }
 
-// good writes True.
-func (c conditions) good(kind, reason string) { c.set(kind, metav1.ConditionTrue, reason, "") }
+func (c conditions) setTrue(kind, reason string) { c.set(kind, metav1.ConditionTrue, reason, "") }
 
-// judge writes True with one reason or False with another.
-func (c conditions) judge(kind string, good bool, yes, no, message string) {
+// setBool sets a condition to True with the reason yes, or to False with the reason no and the message.
+func (c conditions) setBool(kind string, good bool, yes, no, message string) {
 	if good {
-		c.good(kind, yes)
+		c.setTrue(kind, yes)
 		return
 	}
 	c.set(kind, metav1.ConditionFalse, no, message)
 }
 
-// calm writes the conditions of an object to which nothing happens.
-func (c conditions) calm(kinds ...string) {
+// setInactive sets conditions that report an activity, such as RollingOut, to False.
+func (c conditions) setInactive(kinds ...string) {
 	reasons := map[string]string{
 		clusterv1.RollingOutCondition:      clusterv1.NotRollingOutReason,
 		clusterv1.ScalingUpCondition:       clusterv1.NotScalingUpReason,
@@ -54,8 +53,7 @@ func (c conditions) calm(kinds ...string) {
 	}
 }
 
-// deleting writes the condition Deleting.
-func (c conditions) deleting(o metav1.Object) {
+func (c conditions) setDeleting(o metav1.Object) {
 	if o.GetDeletionTimestamp().IsZero() {
 		c.set(clusterv1.DeletingCondition, metav1.ConditionFalse, clusterv1.NotDeletingReason, "")
 		return
@@ -63,14 +61,14 @@ func (c conditions) deleting(o metav1.Object) {
 	c.set(clusterv1.DeletingCondition, metav1.ConditionTrue, clusterv1.DeletingReason, "")
 }
 
-// legacy are conditions of the v1beta1 contract, about to be written at one time.
-type legacy struct {
+// legacyConditions sets conditions of the v1beta1 contract, with a common timestamp.
+type legacyConditions struct {
 	list *clusterv1.Conditions
 	now  time.Time
 }
 
-// judge writes True, or False with a reason. The time of a condition changes with its status only.
-func (l legacy) judge(kind clusterv1.ConditionType, good bool, no, message string) {
+// setBool sets a condition to True, or to False with a reason. Its lastTransitionTime changes only if its status does.
+func (l legacyConditions) setBool(kind clusterv1.ConditionType, good bool, no, message string) {
 	want := clusterv1.Condition{Type: kind, Status: "True", LastTransitionTime: metav1.NewTime(l.now)}
 	if !good {
 		want.Status, want.Severity = "False", clusterv1.ConditionSeverityWarning

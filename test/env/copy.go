@@ -22,8 +22,9 @@ type stored struct {
 
 var uidField = regexp.MustCompile(`"uid":"[^"]+"`)
 
-// Copy copies the objects of Cluster API that have a text in their namespace or name, once for each of the other texts. It writes into
-// etcd, since the API server would take ten minutes for 3,000 clusters. The copies are served like all objects, but not mirrored.
+// Copy duplicates the Cluster API objects whose namespace or name contains text, once for each replacement in others. It
+// writes directly to etcd, since the API server would take ten minutes for 3,000 clusters. The mirror does not update the
+// copies.
 func (m *Management) Copy(ctx context.Context, text string, others ...string) error {
 	all, err := m.readStored(ctx)
 	if err != nil {
@@ -42,7 +43,7 @@ func (m *Management) Copy(ctx context.Context, text string, others ...string) er
 			if !bytes.Contains(o.Key, []byte("cluster.x-k8s.io/")) || !bytes.Contains(o.Key, []byte(text)) {
 				continue
 			}
-			if err := m.world.askEtcd(ctx, "put", stored{replace(o.Key), uidField.ReplaceAllFunc(replace(o.Value), newUID)}, &struct{}{}); err != nil {
+			if err := m.world.callEtcd(ctx, "put", stored{replace(o.Key), uidField.ReplaceAllFunc(replace(o.Value), newUID)}, &struct{}{}); err != nil {
 				return err
 			}
 		}
@@ -64,7 +65,7 @@ func (m *Management) readStored(ctx context.Context) ([]stored, error) {
 			Found []stored `json:"kvs"`
 			More  bool     `json:"more"`
 		}
-		if err := m.world.askEtcd(ctx, "range", request, &page); err != nil {
+		if err := m.world.callEtcd(ctx, "range", request, &page); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Found...)
@@ -75,8 +76,8 @@ func (m *Management) readStored(ctx context.Context) ([]stored, error) {
 	}
 }
 
-func (w *World) askEtcd(ctx context.Context, verb string, question, answer any) error {
-	body, err := json.Marshal(question)
+func (w *World) callEtcd(ctx context.Context, verb string, in, out any) error {
+	body, err := json.Marshal(in)
 	if err != nil {
 		return err
 	}
@@ -92,5 +93,5 @@ func (w *World) askEtcd(ctx context.Context, verb string, question, answer any) 
 	if response.StatusCode != http.StatusOK {
 		return fmt.Errorf("etcd answers %s to a %s", response.Status, verb)
 	}
-	return json.NewDecoder(response.Body).Decode(answer)
+	return json.NewDecoder(response.Body).Decode(out)
 }

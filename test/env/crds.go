@@ -24,15 +24,15 @@ import (
 //go:embed testdata/ck8scontrolplanes.yaml
 var controlPlaneCRD []byte
 
-// contractLabel prefixes the label that names the versions of a CRD that fulfil a Cluster API contract.
+// contractLabel prefixes the label that lists the versions of a CRD that implement a Cluster API contract.
 const contractLabel = "cluster.x-k8s.io/"
 
-// clusterAPIKinds are the kinds that Windlass reads; the others would only cost time.
+// clusterAPIKinds returns the resources that Windlass reads. Installing the other CRDs would only slow down tests.
 func clusterAPIKinds() []string {
 	return []string{"clusters", "machines", "machinesets", "machinedeployments", "machinepools", "machinehealthchecks"}
 }
 
-// clusterAPICRDs reads Cluster API's kinds from its module, served and stored in one version only, without conversion.
+// clusterAPICRDs reads Cluster API's CRDs from its module. They serve and store one version, without conversion.
 func clusterAPICRDs(ctx context.Context, root, version string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	dir, err := ModuleDir(ctx, root, "sigs.k8s.io/cluster-api")
 	if err != nil {
@@ -56,7 +56,7 @@ func clusterAPICRDs(ctx context.Context, root, version string) ([]*apiextensions
 	return append(crds, &cp), nil
 }
 
-// onlyVersion leaves one version, with the contract labels that a member has that serves it.
+// onlyVersion removes all other versions from a CRD, and sets the matching contract labels.
 func onlyVersion(crd *apiextensionsv1.CustomResourceDefinition, version string) {
 	crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool {
 		return v.Name != version
@@ -86,7 +86,7 @@ func ModuleDir(ctx context.Context, root, path string) (string, error) {
 	return found.Dir, nil
 }
 
-// ReadCRDs reads the CRDs of the files in dir that match pattern. None is an error.
+// ReadCRDs reads the CRDs from the files in dir that match pattern. It fails if no file matches.
 func ReadCRDs(dir, pattern string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	files, err := filepath.Glob(filepath.Join(dir, pattern))
 	if err != nil {
@@ -117,8 +117,8 @@ func (s *Server) install(ctx context.Context, crds []*apiextensionsv1.CustomReso
 			return err
 		}
 	}
-	again := time.NewTicker(100 * time.Millisecond)
-	defer again.Stop()
+	ticker := time.NewTicker(100 * time.Millisecond)
+	defer ticker.Stop()
 	for _, crd := range crds {
 		for {
 			var got apiextensionsv1.CustomResourceDefinition
@@ -129,7 +129,7 @@ func (s *Server) install(ctx context.Context, crds []*apiextensionsv1.CustomReso
 				break
 			}
 			select {
-			case <-again.C:
+			case <-ticker.C:
 			case <-ctx.Done():
 				return fmt.Errorf("kind %s is not served: %w: %v", crd.Name, ctx.Err(), got.Status.Conditions)
 			}
@@ -158,7 +158,7 @@ func (s *Server) InstallSchemaless(ctx context.Context, kinds ...schema.GroupVer
 	return s.install(ctx, crds)
 }
 
-// discovered: clients find the kind in every version that is served, which is a moment later than it is established.
+// discovered reports whether discovery lists every served version of the CRD, which happens shortly after it is established.
 func (s *Server) discovered(crd *apiextensionsv1.CustomResourceDefinition) bool {
 	kind := schema.GroupKind{Group: crd.Spec.Group, Kind: crd.Spec.Names.Kind}
 	for _, v := range crd.Spec.Versions {

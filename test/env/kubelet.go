@@ -16,10 +16,10 @@ type kubelet struct {
 	server http.Server
 	addr   *net.TCPAddr
 	pod    string   // namespace/name
-	k8sd   net.Addr // where the pod leads to
+	k8sd   net.Addr // address to which the Pod forwards
 
 	mu    sync.Mutex
-	conns map[net.Conn]struct{} // taken over by tunnels: http.Server.Close leaves these open
+	conns map[net.Conn]struct{} // hijacked connections, which http.Server.Close leaves open
 }
 
 // newKubelet listens on a port of its own and forwards the pod's proxy port to k8sd.
@@ -36,7 +36,7 @@ func newKubelet(cert *Certificate, pod string, k8sd net.Addr) (*kubelet, error) 
 	return k, nil
 }
 
-// close stops listening and cuts the open tunnels, as a node that dies.
+// close stops listening and closes all tunnels, to simulate a node failure.
 func (k *kubelet) close() {
 	_ = k.server.Close()
 	k.mu.Lock()
@@ -62,7 +62,7 @@ func (k *kubelet) untrack(c net.Conn) {
 	delete(k.conns, c)
 }
 
-// portForward holds one tunnel until either side ends it.
+// portForward serves one tunnel until either side closes it.
 func (k *kubelet) portForward(w http.ResponseWriter, r *http.Request) {
 	pod := r.PathValue("namespace") + "/" + r.PathValue("pod")
 	if pod != k.pod {
@@ -70,20 +70,20 @@ func (k *kubelet) portForward(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var conn net.Conn
-	ServePortForward(remember{w, &conn}, r, pod, func() net.Addr { return k.k8sd })
+	ServePortForward(hijackRecorder{w, &conn}, r, pod, func() net.Addr { return k.k8sd })
 	if conn != nil {
 		k.untrack(conn)
 	}
 }
 
-// remember notes the connection that a tunnel takes over.
-type remember struct {
+// hijackRecorder records the connection that a tunnel hijacks.
+type hijackRecorder struct {
 	http.ResponseWriter
 	conn *net.Conn
 }
 
-// Hijack is called once the tunnel is agreed on.
-func (r remember) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+// Hijack implements http.Hijacker.
+func (r hijackRecorder) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	conn, buffered, err := http.NewResponseController(r.ResponseWriter).Hijack()
 	*r.conn = conn
 	return conn, buffered, err

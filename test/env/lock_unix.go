@@ -14,15 +14,15 @@ import (
 	"time"
 )
 
-// lockFile takes the lock of a file, which ends with the process at the latest. It calls waiting once if another
-// process holds it.
+// lockFile acquires an exclusive file lock, which is also released when the process exits. It calls waiting once if
+// another process holds the lock.
 func lockFile(ctx context.Context, name string, waiting func()) (unlock func(), err error) {
 	f, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o644)
 	if err != nil {
 		return nil, err
 	}
-	again := time.NewTicker(200 * time.Millisecond)
-	defer again.Stop()
+	ticker := time.NewTicker(200 * time.Millisecond)
+	defer ticker.Stop()
 	for first := true; ; first = false {
 		err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
 		if err == nil {
@@ -35,7 +35,7 @@ func lockFile(ctx context.Context, name string, waiting func()) (unlock func(), 
 			waiting()
 		}
 		select {
-		case <-again.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			return nil, errors.Join(ctx.Err(), f.Close())
 		}

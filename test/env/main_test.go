@@ -20,24 +20,24 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// world is what the tests of this package share. It is written once, before the first test.
-type world struct {
+// fixture is the environment that all tests of this package share. It is set up before the first test.
+type fixture struct {
 	*env.World
 
 	current, old *env.Management
 }
 
-var shared world //nolint:gochecknoglobals // TestMain has no other way to hand it on
+var shared fixture //nolint:gochecknoglobals // TestMain cannot pass values to tests
 
-// namespaces counts, so that a test can run several times in one world.
-var namespaces atomic.Int32 //nolint:gochecknoglobals // tests share it as they share the world
+// namespaces numbers the namespaces, so that a test can run several times in one environment.
+var namespaces atomic.Int32 //nolint:gochecknoglobals // all tests share one environment
 
 // namespace returns a name that no other call returns.
 func namespace(of string) string { return fmt.Sprintf("%s-%d", of, namespaces.Add(1)) }
 
 func TestMain(m *testing.M) {
 	if mode := os.Getenv(childMode); mode != "" {
-		os.Exit(beChild(mode))
+		os.Exit(runChild(mode))
 	}
 	code, err := run(m)
 	if err != nil {
@@ -76,11 +76,11 @@ func run(m *testing.M) (code int, err error) {
 	return m.Run(), nil
 }
 
-// childMode makes the test binary a program that has a world: it prints the world's folder, and then, when its input
-// ends, either closes the world or is killed.
+// childMode makes the test binary start an environment and print its directory. The child closes the environment when its
+// standard input is closed, unless it is killed first.
 const childMode = "WINDLASS_TEST_CHILD"
 
-func beChild(mode string) int {
+func runChild(mode string) int {
 	w, err := env.Start(context.Background(), env.Options{Log: os.Stderr, Dir: mode})
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

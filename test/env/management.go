@@ -13,19 +13,19 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// Management is a management cluster: an API server with Cluster API's kinds and the control plane kind
-// CK8sControlPlane, and a mirror that plays Cluster API's controllers.
+// Management is a management cluster: an API server with the CRDs of Cluster API and CK8sControlPlane, and a mirror that
+// simulates Cluster API's controllers.
 type Management struct {
 	*Server
 
-	// CAPIVersion is the version of cluster.x-k8s.io that it serves: v1beta2, or v1beta1 of an older member.
+	// CAPIVersion is the served version of cluster.x-k8s.io: v1beta2 or v1beta1.
 	CAPIVersion string
 	// WorkloadAccess makes the API servers of new clusters report the version of their simulated control plane, as the hub expects.
 	WorkloadAccess bool
 
-	world   *World
-	dialect dialect
-	mirror  *mirror
+	world     *World
+	converter converter
+	mirror    *mirror
 }
 
 // ManagementOption changes a management cluster before it starts.
@@ -36,18 +36,18 @@ type managementOptions struct {
 	delay   time.Duration
 }
 
-// ServingV1Beta1 makes a member of Cluster API v1.9 or v1.10: v1beta1 is all it serves.
+// ServingV1Beta1 makes the management cluster serve only v1beta1, like Cluster API v1.9 and v1.10.
 func ServingV1Beta1() ManagementOption {
 	return func(o *managementOptions) { o.version = clusterv1beta1.GroupVersion.Version }
 }
 
-// MirrorDelay sets how long the mirror waits before it copies what it saw.
+// MirrorDelay sets how long a change of a Node takes to appear in the status of Cluster API objects.
 func MirrorDelay(d time.Duration) ManagementOption {
 	return func(o *managementOptions) { o.delay = d }
 }
 
-// Management starts a management cluster. Its name must be new in this world. It serves Cluster API v1beta2 alone
-// unless told otherwise: nothing converts between versions here.
+// Management starts a management cluster, whose name must be unique in the environment. There is no conversion webhook, so
+// it serves one version of Cluster API, by default v1beta2.
 func (w *World) Management(ctx context.Context, name string, options ...ManagementOption) (*Management, error) {
 	o := managementOptions{version: clusterv1.GroupVersion.Version}
 	for _, set := range options {
@@ -65,9 +65,9 @@ func (w *World) Management(ctx context.Context, name string, options ...Manageme
 		return nil, fmt.Errorf("installing Cluster API's kinds in %s: %w", name, err)
 	}
 	m := &Management{
-		Server: s, CAPIVersion: o.version, world: w, dialect: dialect{old: o.version == clusterv1beta1.GroupVersion.Version},
+		Server: s, CAPIVersion: o.version, world: w, converter: converter{old: o.version == clusterv1beta1.GroupVersion.Version},
 	}
-	m.mirror, err = startMirror(ctx, s, m.dialect, o.delay)
+	m.mirror, err = startMirror(ctx, s, m.converter, o.delay)
 	if err != nil {
 		return nil, fmt.Errorf("starting the mirror of %s: %w", name, err)
 	}
@@ -75,7 +75,7 @@ func (w *World) Management(ctx context.Context, name string, options ...Manageme
 	return m, nil
 }
 
-// SetMirrorDelay sets how long the mirror waits, from now on, before it copies what it sees.
+// SetMirrorDelay changes the MirrorDelay of a running management cluster.
 func (m *Management) SetMirrorDelay(d time.Duration) { m.mirror.delay.Store(int64(d)) }
 
 // workload is an API server of workload clusters with a watch on its Nodes.
@@ -101,7 +101,7 @@ func (w *World) startWorkload(ctx context.Context, name string) (*workload, erro
 	return &workload{Server: s, nodes: nodes}, nil
 }
 
-// background runs something until stopped, under a context of its own.
+// background tracks goroutines that run with their own context until stop is called.
 type background struct {
 	cancel context.CancelFunc
 	work   sync.WaitGroup

@@ -27,45 +27,45 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// mirror plays Cluster API's controllers in one member: whenever a Node or an object of a tracked cluster changes, it
-// writes the cluster's statuses anew from what it sees. It writes statuses only, never annotations, and nothing when
-// nothing is to change.
+// mirror simulates Cluster API's controllers in one management cluster. Whenever a Node or an object of a tracked cluster
+// changes, it recomputes the cluster's statuses and writes those that differ. It writes annotations only for clusters from
+// AddSimulated.
 type mirror struct {
 	background
 
-	life    func() context.Context
-	client  client.Client
-	dialect dialect
-	cache   cache.Cache
-	queue   workqueue.TypedRateLimitingInterface[types.NamespacedName]
-	delay   atomic.Int64 // nanoseconds between a change of a Node and its copy
+	runCtx    func() context.Context
+	client    client.Client
+	converter converter
+	cache     cache.Cache
+	queue     workqueue.TypedRateLimitingInterface[types.NamespacedName]
+	delay     atomic.Int64 // nanoseconds until a change of a Node is observed
 
 	mu      sync.Mutex
 	tracked map[types.NamespacedName]*nodeCache
-	// simulated clusters have no other Nodes than those in seen, and this version next.
-	simulated map[types.NamespacedName]string
-	seen      map[string]*corev1.Node // provider ID → the Node as it is copied from; nil: gone
-	dropped   []func()                // stop watching Nodes
+	// simulated maps each cluster from AddSimulated to the version that a refresh installs. Its Nodes exist only in seen.
+	simulated   map[types.NamespacedName]string
+	seen        map[string]*corev1.Node // last observed Node by provider ID, or nil if it does not exist
+	unsubscribe []func()                // functions that remove the Node event handlers
 }
 
-func startMirror(ctx context.Context, s *Server, d dialect, delay time.Duration) (*mirror, error) {
-	members, err := s.newCache()
+func startMirror(ctx context.Context, s *Server, d converter, delay time.Duration) (*mirror, error) {
+	informers, err := s.newCache()
 	if err != nil {
 		return nil, err
 	}
 	limiter := workqueue.NewTypedItemExponentialFailureRateLimiter[types.NamespacedName](10*time.Millisecond, time.Second)
 	m := &mirror{
-		client: s.Client, dialect: d, cache: members,
+		client: s.Client, converter: d, cache: informers,
 		queue:   workqueue.NewTypedRateLimitingQueue[types.NamespacedName](limiter),
 		tracked: map[types.NamespacedName]*nodeCache{}, simulated: map[types.NamespacedName]string{}, seen: map[string]*corev1.Node{},
 	}
 	m.delay.Store(int64(delay))
-	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	m.cancel, m.life = cancel, func() context.Context { return life }
-	m.work.Go(func() { _ = members.Start(life) }) // ends with life
-	m.work.Go(func() { <-life.Done(); m.queue.ShutDown() })
+	runCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	m.cancel, m.runCtx = cancel, func() context.Context { return runCtx }
+	m.work.Go(func() { _ = informers.Start(runCtx) })
+	m.work.Go(func() { <-runCtx.Done(); m.queue.ShutDown() })
 	for range 4 {
-		m.work.Go(func() { m.run(life) })
+		m.work.Go(func() { m.run(runCtx) })
 	}
 	controlPlane := &unstructured.Unstructured{}
 	controlPlane.SetGroupVersionKind(build.ControlPlaneGVK())
@@ -78,19 +78,19 @@ func startMirror(ctx context.Context, s *Server, d dialect, delay time.Duration)
 	return m, nil
 }
 
-// stop ends the mirror and its watches.
+// stop shuts down the mirror and its watches.
 func (m *mirror) stop() {
 	m.mu.Lock()
-	dropped := m.dropped
-	m.dropped = nil
+	unsubscribe := m.unsubscribe
+	m.unsubscribe = nil
 	m.mu.Unlock()
-	for _, drop := range dropped {
+	for _, drop := range unsubscribe {
 		drop()
 	}
 	m.background.stop()
 }
 
-// watch wakes the mirror with every change of a kind of the member.
+// watch enqueues a cluster whenever one of its objects of the given kind changes.
 func (m *mirror) watch(ctx context.Context, o client.Object) error {
 	informer, err := m.cache.GetInformer(ctx, o)
 	if err != nil {
@@ -99,7 +99,7 @@ func (m *mirror) watch(ctx context.Context, o client.Object) error {
 	_, err = informer.AddEventHandler(onAny(func(o client.Object) {
 		name := o.GetLabels()[clusterv1.ClusterNameLabel]
 		if name == "" {
-			name = o.GetName() // a Cluster
+			name = o.GetName() // The object is the Cluster itself.
 		}
 		m.queue.Add(types.NamespacedName{Namespace: o.GetNamespace(), Name: name})
 	}))
@@ -119,13 +119,13 @@ func onAny(f func(client.Object)) toolscache.ResourceEventHandler {
 	return toolscache.ResourceEventHandlerFuncs{AddFunc: see, UpdateFunc: func(_, o any) { see(o) }, DeleteFunc: see}
 }
 
-// nodeChanged looks at a Node once the delay is over, whatever else wakes the mirror meanwhile.
+// nodeChanged observes a Node after the configured delay. Until then, reconciles use the Node's previous state.
 func (m *mirror) nodeChanged(ctx context.Context, nodes *nodeCache, o client.Object) {
-	look := func() {
+	observe := func() {
 		if ctx.Err() != nil {
 			return
 		}
-		if _, err := m.look(ctx, nodes, o.(*corev1.Node).Spec.ProviderID); err != nil {
+		if _, err := m.observe(ctx, nodes, o.(*corev1.Node).Spec.ProviderID); err != nil {
 			return // the watch has been stopped
 		}
 		a := o.GetAnnotations()
@@ -134,14 +134,14 @@ func (m *mirror) nodeChanged(ctx context.Context, nodes *nodeCache, o client.Obj
 		})
 	}
 	if delay := time.Duration(m.delay.Load()); delay > 0 {
-		time.AfterFunc(delay, look)
+		time.AfterFunc(delay, observe)
 		return
 	}
-	look()
+	observe()
 }
 
-// look notes a Node as it is now, to be copied from.
-func (m *mirror) look(ctx context.Context, nodes *nodeCache, providerID string) (*corev1.Node, error) {
+// observe records the current state of a Node for later reconciles.
+func (m *mirror) observe(ctx context.Context, nodes *nodeCache, providerID string) (*corev1.Node, error) {
 	node, err := nodes.byProviderID(ctx, providerID)
 	if err != nil {
 		return nil, err
@@ -152,7 +152,7 @@ func (m *mirror) look(ctx context.Context, nodes *nodeCache, providerID string) 
 	return node, nil
 }
 
-// node is the Node as it was when it was looked at last.
+// node returns the last observed state of a Node.
 func (m *mirror) node(ctx context.Context, nodes *nodeCache, providerID string) (*corev1.Node, error) {
 	m.mu.Lock()
 	node, seen := m.seen[providerID]
@@ -160,10 +160,10 @@ func (m *mirror) node(ctx context.Context, nodes *nodeCache, providerID string) 
 	if seen {
 		return node, nil
 	}
-	return m.look(ctx, nodes, providerID)
+	return m.observe(ctx, nodes, providerID)
 }
 
-// track begins to mirror a cluster whose Nodes are in nodes.
+// track starts mirroring a cluster whose Nodes are in the given cache.
 func (m *mirror) track(key types.NamespacedName, nodes *nodeCache) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -173,7 +173,7 @@ func (m *mirror) track(key types.NamespacedName, nodes *nodeCache) {
 	}
 	m.tracked[key] = nodes
 	if !known {
-		m.dropped = append(m.dropped, nodes.onChange(func(o client.Object) { m.nodeChanged(m.life(), nodes, o) }))
+		m.unsubscribe = append(m.unsubscribe, nodes.onChange(func(o client.Object) { m.nodeChanged(m.runCtx(), nodes, o) }))
 	}
 }
 
@@ -198,20 +198,20 @@ func (m *mirror) run(ctx context.Context) {
 	}
 }
 
-// settle mirrors a cluster now, reading live, so that its statuses are complete on return.
-func (m *mirror) settle(ctx context.Context, key types.NamespacedName) error {
-	all, err := m.dialect.members(ctx, m.client, key)
+// syncNow reconciles a cluster with uncached reads, so that its statuses are complete on return.
+func (m *mirror) syncNow(ctx context.Context, key types.NamespacedName) error {
+	all, err := m.converter.clusterObjects(ctx, m.client, key)
 	if err != nil {
 		return err
 	}
 	for i := range all.machines {
-		if _, err := m.look(ctx, m.nodesOf(key), all.machines[i].Spec.ProviderID); err != nil {
+		if _, err := m.observe(ctx, m.nodesOf(key), all.machines[i].Spec.ProviderID); err != nil {
 			return err
 		}
 	}
-	// The mirror's own run may write the same statuses meanwhile: in a cluster of many machines they meet often.
-	often := wait.Backoff{Steps: 50, Duration: 20 * time.Millisecond, Jitter: 0.5}
-	return retry.RetryOnConflict(often, func() error { return m.sync(ctx, m.client, key) })
+	// The mirror's workers may write the same statuses concurrently, so conflicts are frequent in large clusters.
+	backoff := wait.Backoff{Steps: 50, Duration: 20 * time.Millisecond, Jitter: 0.5}
+	return retry.RetryOnConflict(backoff, func() error { return m.sync(ctx, m.client, key) })
 }
 
 // sync writes the statuses of one cluster, machines first, since the others count them.
@@ -220,14 +220,14 @@ func (m *mirror) sync(ctx context.Context, r client.Reader, key types.Namespaced
 	if nodes == nil {
 		return nil
 	}
-	cluster, err := m.dialect.cluster(ctx, r, key)
+	cluster, err := m.converter.cluster(ctx, r, key)
 	if apierrors.IsNotFound(err) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	all, err := m.dialect.members(ctx, r, key)
+	all, err := m.converter.clusterObjects(ctx, r, key)
 	if err != nil {
 		return err
 	}
@@ -288,22 +288,22 @@ func (m *mirror) syncControlPlane(
 	return errors.Join(mirrored, err)
 }
 
-// write applies change to o and writes the status if that changed anything, unless somebody was quicker.
+// write applies change to o and patches the status if it differs, with an optimistic lock.
 func (m *mirror) write(ctx context.Context, o client.Object, change func()) error {
 	before := o.DeepCopyObject().(client.Object)
 	change()
 	if equality.Semantic.DeepEqual(before, o) {
 		return nil
 	}
-	from, err := m.dialect.served(before)
+	from, err := m.converter.served(before)
 	if err != nil {
 		return err
 	}
-	to, err := m.dialect.served(o)
+	to, err := m.converter.served(o)
 	if err != nil {
 		return err
 	}
-	to = to.DeepCopyObject().(client.Object) // o keeps what was decided; the answer goes into the copy
+	to = to.DeepCopyObject().(client.Object) // The response must not overwrite o.
 	err = m.client.Status().Patch(ctx, to, client.MergeFromWithOptions(from, client.MergeFromWithOptimisticLock{}))
 	if err != nil {
 		return fmt.Errorf("writing the status of %s: %w", o.GetName(), err)

@@ -14,8 +14,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// mirrorMachine writes into a Machine's status what Cluster API's machine controller would, seeing node; nil: there is
-// none. Conditions of others, such as HealthCheckSucceeded, are kept and heeded.
+// mirrorMachine sets a Machine's status as Cluster API's Machine controller would. node is nil if the Node does not exist.
+// Conditions of other controllers, such as HealthCheckSucceeded, are preserved and taken into account.
 func mirrorMachine(m *clusterv1.Machine, node *corev1.Node, now time.Time) {
 	s := &m.Status
 	s.ObservedGeneration = m.Generation
@@ -31,11 +31,11 @@ func mirrorMachine(m *clusterv1.Machine, node *corev1.Node, now time.Time) {
 				clusterv1.MachineAddress{Type: clusterv1.MachineAddressType(a.Type), Address: a.Address})
 		}
 	}
-	c.good(clusterv1.MachineBootstrapConfigReadyCondition, clusterv1.MachineBootstrapConfigReadyReason)
-	c.good(clusterv1.MachineInfrastructureReadyCondition, clusterv1.MachineInfrastructureReadyReason)
+	c.setTrue(clusterv1.MachineBootstrapConfigReadyCondition, clusterv1.MachineBootstrapConfigReadyReason)
+	c.setTrue(clusterv1.MachineInfrastructureReadyCondition, clusterv1.MachineInfrastructureReadyReason)
 	c.node(m, node)
-	c.deleting(m)
-	c.calm(clusterv1.MachineUpdatingCondition, clusterv1.PausedCondition)
+	c.setDeleting(m)
+	c.setInactive(clusterv1.MachineUpdatingCondition, clusterv1.PausedCondition)
 	c.upToDate(m)
 	c.ready(m)
 	phase(m, now)
@@ -82,7 +82,7 @@ func (c conditions) nodeReady(node *corev1.Node) {
 	c.set(clusterv1.MachineNodeReadyCondition, metav1.ConditionStatus(ready.Status), reason, message)
 }
 
-// nodeHealthy sums four conditions of the Node up: Ready should be True, the pressures False.
+// nodeHealthy summarizes four Node conditions: Ready must be True, and the pressure conditions must be False.
 func (c conditions) nodeHealthy(node *corev1.Node) {
 	status, reason := metav1.ConditionTrue, clusterv1.MachineNodeHealthyReason
 	var messages []string
@@ -125,7 +125,7 @@ func nodeCondition(node *corev1.Node, kind corev1.NodeConditionType) *corev1.Nod
 	return nil
 }
 
-// upToDate writes UpToDate of a worker. An in-place upgrade leaves spec.version behind, which shows here.
+// upToDate sets the UpToDate condition of a worker. It is False after an in-place upgrade, which does not change spec.version.
 func (c conditions) upToDate(m *clusterv1.Machine) {
 	if _, pool := m.Labels[clusterv1.MachineDeploymentNameLabel]; !pool {
 		return
@@ -136,10 +136,10 @@ func (c conditions) upToDate(m *clusterv1.Machine) {
 				m.Status.NodeInfo.KubeletVersion, m.Spec.Version))
 		return
 	}
-	c.good(clusterv1.MachineUpToDateCondition, clusterv1.MachineUpToDateReason)
+	c.setTrue(clusterv1.MachineUpToDateCondition, clusterv1.MachineUpToDateReason)
 }
 
-// ready writes Ready, the sum of the conditions that a Machine needs, and Available, which follows at once.
+// ready sets the summary condition Ready, and Available, which follows it without a delay.
 func (c conditions) ready(m *clusterv1.Machine) {
 	status, reason := metav1.ConditionTrue, clusterv1.MachineReadyReason
 	var messages []string
@@ -164,7 +164,7 @@ func (c conditions) ready(m *clusterv1.Machine) {
 		}
 	}
 	c.set(clusterv1.MachineReadyCondition, status, reason, strings.Join(messages, "\n"))
-	c.judge(clusterv1.MachineAvailableCondition, status == metav1.ConditionTrue,
+	c.setBool(clusterv1.MachineAvailableCondition, status == metav1.ConditionTrue,
 		clusterv1.MachineAvailableReason, clusterv1.MachineNotReadyReason, "")
 }
 
@@ -193,7 +193,7 @@ func phase(m *clusterv1.Machine, now time.Time) {
 	}
 }
 
-// legacyMachine writes the conditions of the v1beta1 contract, all that members before v1.9 had.
+// legacyMachine sets the conditions of the v1beta1 contract, which are the only ones before Cluster API v1.9.
 func legacyMachine(m *clusterv1.Machine, now time.Time) {
 	if m.Status.Deprecated == nil {
 		m.Status.Deprecated = &clusterv1.MachineDeprecatedStatus{}
@@ -202,10 +202,10 @@ func legacyMachine(m *clusterv1.Machine, now time.Time) {
 		m.Status.Deprecated.V1Beta1 = &clusterv1.MachineV1Beta1DeprecatedStatus{}
 	}
 	healthy := meta.FindStatusCondition(m.Status.Conditions, clusterv1.MachineNodeHealthyCondition)
-	l := legacy{&m.Status.Deprecated.V1Beta1.Conditions, now}
-	l.judge(clusterv1.BootstrapReadyV1Beta1Condition, true, "", "")
-	l.judge(clusterv1.InfrastructureReadyV1Beta1Condition, true, "", "")
-	l.judge(clusterv1.MachineNodeHealthyV1Beta1Condition, healthy.Status == metav1.ConditionTrue,
+	l := legacyConditions{&m.Status.Deprecated.V1Beta1.Conditions, now}
+	l.setBool(clusterv1.BootstrapReadyV1Beta1Condition, true, "", "")
+	l.setBool(clusterv1.InfrastructureReadyV1Beta1Condition, true, "", "")
+	l.setBool(clusterv1.MachineNodeHealthyV1Beta1Condition, healthy.Status == metav1.ConditionTrue,
 		clusterv1.NodeConditionsFailedV1Beta1Reason, healthy.Message)
-	l.judge(clusterv1.ReadyV1Beta1Condition, true, "", "")
+	l.setBool(clusterv1.ReadyV1Beta1Condition, true, "", "")
 }

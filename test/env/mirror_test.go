@@ -22,8 +22,8 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// settleWithin bounds every wait of these tests; what is waited for takes milliseconds.
-const settleWithin = 20 * time.Second
+// waitTimeout bounds each wait in these tests. The expected changes normally take milliseconds.
+const waitTimeout = 20 * time.Second
 
 func cluster(t *testing.T, m *env.Management, spec build.ClusterSpec) *env.Cluster {
 	t.Helper()
@@ -38,12 +38,12 @@ func machine(namespace, name string) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 }
 
-// await reads o until it is as wanted.
+// await polls o until wanted returns true.
 func await[O client.Object](t *testing.T, c client.Client, o O, wanted func(O) bool) {
 	t.Helper()
 	again := time.NewTicker(20 * time.Millisecond)
 	defer again.Stop()
-	tooLate := time.After(settleWithin)
+	tooLate := time.After(waitTimeout)
 	for {
 		if err := c.Get(t.Context(), client.ObjectKeyFromObject(o), o); err != nil {
 			t.Fatal(err)
@@ -67,7 +67,7 @@ func controlPlane(namespace, name string) *unstructured.Unstructured {
 	return u
 }
 
-// status is some of what people and programs read, as one value.
+// status collects the status fields that the tests compare.
 type status struct {
 	Machines     map[string]string // name → NodeHealthy, kubelet version
 	Pool         [3]int32          // replicas, ready, available
@@ -91,7 +91,7 @@ func TestNewClusterIsHealthyInAllItsStatuses(t *testing.T) {
 	}
 }
 
-// read returns the statuses of cluster eu-1 in one namespace of the current member.
+// read returns the statuses of cluster eu-1 in a namespace of the v1beta2 management cluster.
 func read(t *testing.T, namespace string) status {
 	t.Helper()
 	var machines clusterv1.MachineList
@@ -127,7 +127,7 @@ func read(t *testing.T, namespace string) status {
 	return got
 }
 
-func TestLostNodeReadinessShowsInMachineAndOwners(t *testing.T) {
+func TestLostNodeReadinessPropagatesToMachineAndOwners(t *testing.T) {
 	ns := namespace("unready")
 	ctx := t.Context()
 	c := cluster(t, shared.current, build.Cluster(ns, "eu-1").ControlPlane(3).Pool("a", 2))
@@ -213,7 +213,7 @@ func setVersion(t *testing.T, c *env.Cluster, machine, version string) {
 	}
 }
 
-func TestConditionsOfOthersAreKeptAndHeeded(t *testing.T) {
+func TestConditionsOfOtherControllersArePreservedAndSummarized(t *testing.T) {
 	ns := namespace("others")
 	ctx := t.Context()
 	cluster(t, shared.current, build.Cluster(ns, "eu-1"))
@@ -236,7 +236,7 @@ func TestConditionsOfOthersAreKeptAndHeeded(t *testing.T) {
 	}
 }
 
-func TestMirrorWritesOnlyWhatChanged(t *testing.T) {
+func TestMirrorWritesOnlyChangedStatuses(t *testing.T) {
 	ns := namespace("still")
 	ctx := t.Context()
 	c := cluster(t, shared.current, build.Cluster(ns, "eu-1").ControlPlane(2))
@@ -279,7 +279,7 @@ func TestDelayedMirrorShowsTheOldStatusMeanwhile(t *testing.T) {
 	}
 }
 
-func TestOlderMemberShowsHealthInBothOfItsForms(t *testing.T) {
+func TestV1Beta1ManagementClusterReportsBothConditionFormats(t *testing.T) {
 	ns := namespace("old")
 	ctx := t.Context()
 	c := cluster(t, shared.old, build.Cluster(ns, "eu-1").ControlPlane(1).Pool("a", 1))

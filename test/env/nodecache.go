@@ -23,7 +23,7 @@ type nodeCache struct {
 
 const providerIDIndex = "spec.providerID"
 
-// newCache watches the server, sharing what its client knows.
+// newCache returns a cache that shares the scheme, HTTP client and REST mapper of the server's client.
 func (s *Server) newCache() (cache.Cache, error) {
 	return cache.New(s.Config, cache.Options{
 		Scheme: s.Client.Scheme(), HTTPClient: s.http, Mapper: s.Client.RESTMapper(),
@@ -35,9 +35,9 @@ func startNodeCache(ctx context.Context, s *Server) (*nodeCache, error) {
 	if err != nil {
 		return nil, err
 	}
-	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	runCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	n := &nodeCache{background: background{cancel: cancel}, cache: c}
-	n.work.Go(func() { _ = c.Start(life) }) // ends with life
+	n.work.Go(func() { _ = c.Start(runCtx) })
 	err = c.IndexField(ctx, &corev1.Node{}, providerIDIndex, func(o client.Object) []string {
 		return []string{o.(*corev1.Node).Spec.ProviderID}
 	})
@@ -55,15 +55,15 @@ func startNodeCache(ctx context.Context, s *Server) (*nodeCache, error) {
 func (n *nodeCache) onChange(f func(client.Object)) (drop func()) {
 	handle, err := n.informer.AddEventHandler(onAny(f))
 	if err != nil {
-		return func() {} // the informer has been stopped: nothing changes any more
+		return func() {} // The informer has stopped, so there are no more events.
 	}
-	return func() { _ = n.informer.RemoveEventHandler(handle) } // stopped already
+	return func() { _ = n.informer.RemoveEventHandler(handle) } // The informer may have stopped.
 }
 
-// await returns when the watch has seen the Node with its status: a mirror never takes a new Node for a lost one.
+// await waits until the cache has the Node with its status, so that the mirror does not mistake a new Node for a lost one.
 func (n *nodeCache) await(ctx context.Context, name string) error {
-	again := time.NewTicker(5 * time.Millisecond)
-	defer again.Stop()
+	ticker := time.NewTicker(5 * time.Millisecond)
+	defer ticker.Stop()
 	for {
 		var node corev1.Node
 		if err := n.cache.Get(ctx, client.ObjectKey{Name: name}, &node); client.IgnoreNotFound(err) != nil {
@@ -73,7 +73,7 @@ func (n *nodeCache) await(ctx context.Context, name string) error {
 			return nil
 		}
 		select {
-		case <-again.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			return fmt.Errorf("node %s does not show in the watch: %w", name, ctx.Err())
 		}

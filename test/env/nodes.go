@@ -20,10 +20,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// proxyNamespace is where k8sd-proxy pods live.
+// proxyNamespace is the namespace of the k8sd-proxy Pods.
 const proxyNamespace = "kube-system"
 
-// nodeTable knows the API server and the kubelet of each node. It is where the simulator writes.
+// nodeTable holds the API server and the kubelet of each node. The k8sd simulator updates Nodes through it.
 type nodeTable struct {
 	mu    sync.Mutex
 	nodes map[string]*node
@@ -31,9 +31,9 @@ type nodeTable struct {
 
 type node struct {
 	name    string
-	pod     string // of k8sd-proxy
+	pod     string // name of the k8sd-proxy Pod
 	server  *Server
-	kubelet *kubelet // nil: down
+	kubelet *kubelet // nil while the node is down
 }
 
 func newNodeTable() *nodeTable { return &nodeTable{nodes: map[string]*node{}} }
@@ -71,7 +71,7 @@ func (t *nodeTable) SetVersion(ctx context.Context, name, version string) error 
 	})
 }
 
-// SetReady writes a Node's condition Ready.
+// SetReady sets a Node's Ready condition.
 func (t *nodeTable) SetReady(ctx context.Context, name string, ready bool) error {
 	return t.patch(ctx, name, types.StrategicMergePatchType, map[string]any{
 		"conditions": []corev1.NodeCondition{readiness(ready, time.Now())},
@@ -104,7 +104,7 @@ func readiness(ready bool, now time.Time) corev1.NodeCondition {
 	return c
 }
 
-// addNode makes the node of a Machine: k8sd, kubelet, Node and k8sd-proxy pod.
+// addNode creates the simulated k8sd, the kubelet, the Node and the k8sd-proxy Pod for a Machine.
 func (w *World) addNode(ctx context.Context, s *Server, m *clusterv1.Machine, name, token string) error {
 	k8sd, err := w.sim.Add(name, token, m.Spec.Version)
 	if err != nil {
@@ -177,7 +177,7 @@ func nodeObject(m *clusterv1.Machine, name string, kubeletPort int) *corev1.Node
 				no(corev1.NodePIDPressure, "KubeletHasSufficientPID"),
 				readiness(true, now),
 			},
-			// No Hostname: kube-apiserver would look it up.
+			// There is no Hostname address, because kube-apiserver would try to resolve it.
 			Addresses:       []corev1.NodeAddress{{Type: corev1.NodeInternalIP, Address: "127.0.0.1"}},
 			DaemonEndpoints: corev1.NodeDaemonEndpoints{KubeletEndpoint: corev1.DaemonEndpoint{Port: int32(kubeletPort)}},
 			NodeInfo: corev1.NodeSystemInfo{
@@ -207,7 +207,7 @@ func proxyPod(n *node) *corev1.Pod {
 	}
 }
 
-// nodeDown cuts the way to a node: its kubelet refuses connections.
+// nodeDown stops a node's kubelet, so that connections to it are refused.
 func (w *World) nodeDown(name string) error {
 	n, err := w.table.get(name)
 	if err != nil {
@@ -217,7 +217,7 @@ func (w *World) nodeDown(name string) error {
 	return nil
 }
 
-// nodeUp brings the kubelet back, on another port, which the Node then says.
+// nodeUp restarts the kubelet on a new port, and publishes that port in the Node's status.
 func (w *World) nodeUp(ctx context.Context, name string) error {
 	n, err := w.table.get(name)
 	if err != nil {

@@ -20,7 +20,7 @@ const proxyPort = 2380
 // ServePortForward serves a tunnel to a k8sd-proxy Pod until either side closes it. It calls k8sd for each connection, and
 // refuses the connection if the address is nil.
 func ServePortForward(w http.ResponseWriter, r *http.Request, pod string, k8sd func() net.Addr) {
-	const idle, creation = 4 * time.Hour, 30 * time.Second // as a kubelet's defaults
+	const idle, creation = 4 * time.Hour, 30 * time.Second // These are the kubelet's defaults.
 	opts, err := portforward.NewV4Options(r)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
@@ -31,8 +31,8 @@ func ServePortForward(w http.ResponseWriter, r *http.Request, pod string, k8sd f
 
 type forwarder func() net.Addr
 
-// PortForward carries one connection of a tunnel. Its context is never cancelled: the end of the stream is the only
-// sign that the client has gone.
+// PortForward forwards one connection of a tunnel. Its context is never canceled, so only the end of the stream shows that
+// the client has disconnected.
 func (f forwarder) PortForward(ctx context.Context, _, _ string, port int32, stream io.ReadWriteCloser) error {
 	addr := f()
 	if port != proxyPort || addr == nil {
@@ -41,11 +41,11 @@ func (f forwarder) PortForward(ctx context.Context, _, _ string, port int32, str
 	var d net.Dialer
 	conn, err := d.DialContext(ctx, addr.Network(), addr.String())
 	if err != nil {
-		return nil // the proxy listens; that k8sd behind it does not shows as the end of the stream
+		return nil // The real proxy accepts the connection and closes it if k8sd is unreachable.
 	}
 	defer func() { _ = conn.Close() }()
 	go func() {
-		_, _ = io.Copy(conn, stream) // ends when the client closes or resets
+		_, _ = io.Copy(conn, stream) // This returns when the client closes or resets the stream.
 		if half, ok := conn.(*net.TCPConn); ok {
 			_ = half.CloseWrite()
 		}

@@ -56,7 +56,7 @@ func TestRefreshThroughTheAPIServerReachesMachineStatus(t *testing.T) {
 	}
 }
 
-func TestNodeThatIsDownRefusesAndComesBack(t *testing.T) {
+func TestNodeRefusesConnectionsOnlyWhileItIsDown(t *testing.T) {
 	ns := namespace("down")
 	ctx := t.Context()
 	c := cluster(t, shared.current, build.Cluster(ns, "eu-1").ControlPlane(2))
@@ -81,7 +81,7 @@ func TestNodeThatIsDownRefusesAndComesBack(t *testing.T) {
 	}
 }
 
-func TestTransportFaultsAsTheClientSeesThem(t *testing.T) {
+func TestTransportFaultsReachTheClient(t *testing.T) {
 	ns := namespace("faults")
 	c := cluster(t, shared.current, build.Cluster(ns, "eu-1"))
 	node := c.Node("eu-1-cp-0")
@@ -90,8 +90,8 @@ func TestTransportFaultsAsTheClientSeesThem(t *testing.T) {
 		limit time.Duration
 		want  string
 	}{
-		"a reset shows as the end of the stream":  {k8sd.Reset(), time.Minute, "EOF"},
-		"a mute node shows as the caller's limit": {k8sd.Mute(), 2 * time.Second, context.DeadlineExceeded.Error()},
+		"a reset shows as the end of the stream": {k8sd.Reset(), time.Minute, "EOF"},
+		"an unresponsive node causes a timeout":  {k8sd.Mute(), 2 * time.Second, context.DeadlineExceeded.Error()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if err := shared.Sim().Fail(node, test.fault, 1); err != nil {
@@ -107,8 +107,8 @@ func TestTransportFaultsAsTheClientSeesThem(t *testing.T) {
 	}
 }
 
-// call asks the k8sd of a machine's node as the provider does: token from the Secret, proxy pod by node name, tunnel
-// through the workload cluster's API server, TLS that verifies nothing.
+// call sends a request to the k8sd of a Machine's node as the provider does. It reads the token from the Secret, finds the
+// proxy Pod by node name, forwards a port through the workload cluster's API server, and skips TLS verification.
 func call(ctx context.Context, m *env.Management, c *env.Cluster, machine, path, body string) (string, error) {
 	var tokens corev1.Secret
 	if err := m.Client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: c.Name + "-token"}, &tokens); err != nil {

@@ -13,7 +13,7 @@ import (
 // errPortTaken means that another process bound a port after it was chosen.
 var errPortTaken = errors.New("port already in use")
 
-// onFreePorts calls try with n ports that were free just now, and again with others while try finds one taken.
+// onFreePorts calls try with n free ports, and retries with other ports if it returns errPortTaken.
 func onFreePorts(n int, try func(ports []int) error) error {
 	const attempts = 5
 	var err error
@@ -37,13 +37,13 @@ func FreePorts(n int) ([]int, error) {
 		if err != nil {
 			return nil, fmt.Errorf("looking for a free port: %w", err)
 		}
-		defer func() { _ = l.Close() }() // not before all are chosen, else one comes twice
+		defer func() { _ = l.Close() }() // Keeping all listeners open prevents duplicates.
 		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
 	}
 	return ports, nil
 }
 
-// FreePortRange returns the first of n neighbouring ports that were free just now, below those that the system gives out.
+// FreePortRange returns the first of n consecutive free ports below the ephemeral port range.
 func FreePortRange(n int) (int, error) {
 	const first, last, attempts = 20000, 32000, 50
 	for range attempts {

@@ -16,15 +16,15 @@ import (
 	"time"
 )
 
-// process is one child, which dies with this process at the latest.
+// process is a child process. On Linux it is killed when its parent exits.
 type process struct {
 	name string
-	log  string // file that holds what it says
+	log  string // path of the log file
 	cmd  *exec.Cmd
-	done chan struct{} // closed when it has ended
+	done chan struct{} // closed when the process has exited
 }
 
-// start runs a program until it ends or kill is called. What it says goes to the file log.
+// start starts a child process and appends its output to the file log.
 func start(name, log string, command ...string) (*process, error) {
 	f, err := os.OpenFile(log, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o644)
 	if err != nil {
@@ -43,7 +43,7 @@ func start(name, log string, command ...string) (*process, error) {
 		err := p.cmd.Start()
 		started <- err
 		if err == nil {
-			_ = p.cmd.Wait() // killed or crashed: the log says why
+			_ = p.cmd.Wait() // exitError reports the cause.
 		}
 	}()
 	if err := <-started; err != nil {
@@ -52,9 +52,9 @@ func start(name, log string, command ...string) (*process, error) {
 	return p, nil
 }
 
-// kill ends the process and waits for its end.
+// kill sends SIGKILL and waits for the process to exit.
 func (p *process) kill() {
-	_ = p.cmd.Process.Kill() // gone already
+	_ = p.cmd.Process.Kill() // The process may have exited already.
 	<-p.done
 }
 
@@ -63,13 +63,13 @@ func (p *process) signal(s syscall.Signal) error {
 		return fmt.Errorf("sending %s to %s: %w", s, p.name, err)
 	}
 	if s == syscall.SIGSTOP {
-		return p.stopped()
+		return p.waitStopped()
 	}
 	return nil
 }
 
-// stopped returns when a SIGSTOP has reached every thread. Until then one of them may still answer.
-func (p *process) stopped() error {
+// waitStopped waits until SIGSTOP has stopped every thread. Until then the process may still respond to requests.
+func (p *process) waitStopped() error {
 	var status syscall.WaitStatus
 	for {
 		_, err := syscall.Wait4(p.cmd.Process.Pid, &status, syscall.WUNTRACED, nil)
@@ -81,17 +81,17 @@ func (p *process) stopped() error {
 
 // waitFor polls a health endpoint until it responds with 200, and fails early if the process exits.
 func (p *process) waitFor(ctx context.Context, c *http.Client, url string) error {
-	again := time.NewTicker(250 * time.Millisecond)
-	defer again.Stop()
+	ticker := time.NewTicker(250 * time.Millisecond)
+	defer ticker.Stop()
 	for {
 		err := probe(ctx, c, url)
 		if err == nil {
 			return nil
 		}
 		select {
-		case <-again.C:
+		case <-ticker.C:
 		case <-p.done:
-			return p.obituary()
+			return p.exitError()
 		case <-ctx.Done():
 			return fmt.Errorf("%s is not ready (%w); its log is %s; last answer: %w", p.name, ctx.Err(), p.log, err)
 		}
@@ -117,18 +117,18 @@ func probe(ctx context.Context, c *http.Client, url string) error {
 	return nil
 }
 
-// obituary is why the process ended, from the end of its log.
-func (p *process) obituary() error {
-	said, err := os.ReadFile(p.log)
+// exitError describes why the process exited, using the end of its log.
+func (p *process) exitError() error {
+	output, err := os.ReadFile(p.log)
 	if err != nil {
 		return err
 	}
-	if bytes.Contains(said, []byte("address already in use")) {
+	if bytes.Contains(output, []byte("address already in use")) {
 		return fmt.Errorf("%s: %w", p.name, errPortTaken)
 	}
 	const most = 2000
-	if len(said) > most {
-		said = said[len(said)-most:]
+	if len(output) > most {
+		output = output[len(output)-most:]
 	}
-	return fmt.Errorf("%s ended: %s; the end of its log %s:\n%s", p.name, p.cmd.ProcessState, p.log, said)
+	return fmt.Errorf("%s ended: %s; the end of its log %s:\n%s", p.name, p.cmd.ProcessState, p.log, output)
 }

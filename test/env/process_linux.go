@@ -5,7 +5,8 @@ package env
 
 import "syscall"
 
-// childAttributes: dies with its parent, and a Ctrl-C at the terminal reaches the parent only, which closes in order.
+// childAttributes makes the kernel kill a child when its parent exits. The child gets its own process group, so that
+// Ctrl-C reaches only the parent, which then shuts down in order.
 func childAttributes() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 }

@@ -7,8 +7,8 @@ package env
 
 import "syscall"
 
-// childAttributes: a Ctrl-C at the terminal reaches the parent only, which closes in order. There is no signal for a
-// parent's death here.
+// childAttributes gives a child its own process group, so that Ctrl-C reaches only the parent, which then shuts down in
+// order. Unlike on Linux, no parent-death signal is set.
 func childAttributes() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true}
 }

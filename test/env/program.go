@@ -13,12 +13,12 @@ import (
 	"time"
 )
 
-// Program is a running program of this module. It dies with this process at the latest.
+// Program is a running binary. On Linux it is killed when this process exits.
 type Program struct {
 	process *process
 }
 
-// Build compiles a command of this module (cmd/<name>) into the repository's bin folder and returns its path.
+// Build compiles cmd/<name> into the repository's bin directory and returns the path of the binary.
 func (w *World) Build(ctx context.Context, name string) (string, error) {
 	path := filepath.Join(w.root, "bin", name)
 	cmd := exec.CommandContext(ctx, "go", "build", "-o", path, "./cmd/"+name)
@@ -31,10 +31,10 @@ func (w *World) Build(ctx context.Context, name string) (string, error) {
 	return path, nil
 }
 
-// Root is the folder of the repository.
+// Root returns the repository's directory.
 func (w *World) Root() string { return w.root }
 
-// Run starts a program; what it says goes to <name>.log in World.Dir, after what an earlier run of that name said.
+// Run starts a binary that is killed on Close, and appends its output to <name>.log in World.Dir.
 func (w *World) Run(name, path string, args ...string) (*Program, error) {
 	p, err := Run(w.dir, name, path, args...)
 	if err == nil {
@@ -52,10 +52,10 @@ func Run(logs, name, path string, args ...string) (*Program, error) {
 	return &Program{process: p}, nil
 }
 
-// Kill ends the program at once, as a crash does, and waits for its end.
+// Kill sends SIGKILL to simulate a crash, and waits for the process to exit.
 func (p *Program) Kill() { p.process.kill() }
 
-// Stop asks the program to end and waits for it until ctx ends.
+// Stop sends SIGTERM and waits until the process exits or ctx is done.
 func (p *Program) Stop(ctx context.Context) error {
 	if err := p.process.signal(syscall.SIGTERM); err != nil {
 		return err
@@ -68,11 +68,11 @@ func (p *Program) Stop(ctx context.Context) error {
 	}
 }
 
-// Ended reports why the program ended, nil while it runs.
+// Ended returns why the process exited, or nil while it is running.
 func (p *Program) Ended() error {
 	select {
 	case <-p.process.done:
-		return p.process.obituary()
+		return p.process.exitError()
 	default:
 		return nil
 	}

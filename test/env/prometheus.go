@@ -24,10 +24,10 @@ func Prometheus(ctx context.Context, root string, log io.Writer) (string, error)
 		}
 	}
 	if err := InstallFromConda(ctx, filepath.Dir(conda), []string{"prometheus>=2.34"}, name); err != nil {
-		say(log, "conda-forge provides no Prometheus: %v", err)
+		logf(log, "conda-forge provides no Prometheus: %v", err)
 		return buildPrometheus(ctx, root, name, log)
 	}
-	say(log, "using the Prometheus of conda-forge in %s", filepath.Dir(conda))
+	logf(log, "using the Prometheus of conda-forge in %s", filepath.Dir(conda))
 	return conda, nil
 }
 

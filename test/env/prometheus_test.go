@@ -45,7 +45,7 @@ func TestPrometheusIsSearchedInOrder(t *testing.T) {
 				t.Fatal(err)
 			}
 			for file, script := range test.scripts {
-				program(t, filepath.Join(root, file), script)
+				writeScript(t, filepath.Join(root, file), script)
 			}
 			got, err := env.Prometheus(t.Context(), root, io.Discard)
 			if err != nil {

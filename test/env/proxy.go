@@ -16,23 +16,23 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Proxy is another address of an API server.
+// Proxy is a reverse proxy that presents an API server as a different cluster.
 type Proxy struct {
 	*Server
 
-	// Silent: new requests are never answered.
+	// Silent makes new requests hang until the client cancels them.
 	Silent atomic.Bool
-	// Probes counts the requests for its version.
+	// Probes counts the requests to /version.
 	Probes atomic.Int64
 }
 
-// Proxy opens another address of an API server, where it says that it is another cluster: so one server can stand for hundreds.
+// Proxy starts a proxy with its own cluster identity, so that one API server can simulate hundreds of management clusters.
 func (w *World) Proxy(of *Server, name string) (*Proxy, error) {
 	proxy, err := ReverseProxy(of.Config.Host, of.http.Transport) // The transport keeps a client's own token.
 	if err != nil {
 		return nil, err
 	}
-	proxy.ModifyResponse = func(r *http.Response) error { return identify(r, name) }
+	proxy.ModifyResponse = func(r *http.Response) error { return rewriteClusterID(r, name) }
 	p := &Proxy{Server: &Server{Name: name, Client: of.Client}}
 	p.Config, err = w.serveProxy(of, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/version" {
@@ -50,8 +50,8 @@ func (w *World) Proxy(of *Server, name string) (*Proxy, error) {
 	return p, nil
 }
 
-// identify gives the namespace kube-system, whose UID identifies a cluster, another one.
-func identify(r *http.Response, cluster string) error {
+// rewriteClusterID replaces the UID of the kube-system namespace, which identifies a cluster.
+func rewriteClusterID(r *http.Response, cluster string) error {
 	if r.Request.Method != http.MethodGet || r.Request.URL.Path != "/api/v1/namespaces/kube-system" || r.StatusCode != http.StatusOK {
 		return nil
 	}

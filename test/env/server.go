@@ -34,11 +34,11 @@ const FieldOwner = "windlass-test"
 
 // Server is one real kube-apiserver.
 type Server struct {
-	// Name of the server in this world, and of its log in World.Dir.
+	// Name identifies the server in the environment, and names its log in World.Dir.
 	Name string
-	// Config of an administrator, without a limit of queries per second. Copy before you change it.
+	// Config has administrator credentials and no rate limit. Copy it before modifying it.
 	Config *rest.Config
-	// Client of that administrator. It reads from the API server, not from a cache, and refuses unknown fields.
+	// Client is an uncached administrator client with strict field validation.
 	Client client.Client
 
 	http    *http.Client
@@ -50,7 +50,7 @@ type Server struct {
 	process *process
 }
 
-// APIServer starts an API server without kinds of ours. Its name must be new in this world.
+// APIServer starts an API server without CRDs. Its name must be unique in the environment.
 func (w *World) APIServer(ctx context.Context, name string, schemes ...func(*runtime.Scheme) error) (*Server, error) {
 	dir := filepath.Join(w.dir, name)
 	if err := os.Mkdir(dir, 0o755); err != nil {
@@ -91,11 +91,11 @@ func (w *World) apiServerCommand(name, dir, tokens string, port int) []string {
 		"--service-cluster-ip-range=10.0.0.0/24", "--endpoint-reconciler-type=none",
 		"--token-auth-file=" + tokens, "--authorization-mode=RBAC",
 		"--audit-policy-file=" + filepath.Join(w.root, "test", "env", "testdata", "audit.yaml"),
-		// Pods are objects to be read here; nobody makes service accounts.
+		// Pods never run here, and no controller creates default ServiceAccounts.
 		"--disable-admission-plugins=ServiceAccount",
 		// The check for removed APIs needs one in a workload cluster with its own API server, whose name has dots.
 		"--runtime-config=storage.k8s.io/v1beta1=" + strconv.FormatBool(strings.Contains(name, ".")),
-		// A world is one client's: nothing is to be queued for fairness.
+		// The server has a single tenant, so requests need no fair queuing.
 		"--enable-priority-and-fairness=false",
 		// The watch caches of built-in kinds and the metrics of etcd take two thirds of an idle server's CPU time.
 		"--watch-cache-sizes=" + uncachedResources(), "--etcd-count-metric-poll-period=0", "--etcd-db-metric-poll-interval=0",
@@ -132,7 +132,7 @@ func (s *Server) connect(schemes []func(*runtime.Scheme) error) error {
 	return err
 }
 
-// Stop kills the server, as a crash does. What it stored stays, and Restart brings it back.
+// Stop kills the server to simulate a crash. Its objects remain in etcd for Restart.
 func (s *Server) Stop() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -162,7 +162,7 @@ func (s *Server) Restart(ctx context.Context) error {
 	return nil
 }
 
-// Requests are those that one of the users in testdata/audit.yaml has sent to this server.
+// Requests returns the audit events of a user, who must be listed in testdata/audit.yaml.
 func (s *Server) Requests(user string) ([]auditv1.Event, error) {
 	text, err := os.ReadFile(s.audit)
 	if err != nil {
@@ -182,10 +182,10 @@ func (s *Server) Requests(user string) ([]auditv1.Event, error) {
 	return all, nil
 }
 
-// Freeze stops the server's clock: connections stay open and nothing answers, as in a black hole.
+// Freeze suspends the server's process. Connections stay open, but requests get no response.
 func (s *Server) Freeze() error { return s.signal(syscall.SIGSTOP) }
 
-// Thaw ends a Freeze.
+// Thaw resumes the server after Freeze.
 func (s *Server) Thaw() error { return s.signal(syscall.SIGCONT) }
 
 func (s *Server) signal(sig syscall.Signal) error {
@@ -197,7 +197,7 @@ func (s *Server) signal(sig syscall.Signal) error {
 	return s.process.signal(sig)
 }
 
-// Kubeconfig is the administrator's, as one file without references.
+// Kubeconfig returns a self-contained kubeconfig with administrator credentials.
 func (s *Server) Kubeconfig() []byte {
 	c := clientcmdapi.NewConfig()
 	c.Clusters[s.Name] = &clientcmdapi.Cluster{
@@ -208,7 +208,7 @@ func (s *Server) Kubeconfig() []byte {
 	c.CurrentContext = s.Name
 	out, err := clientcmd.Write(*c)
 	if err != nil {
-		return nil // not reached: what is written here has no part that cannot be
+		return nil // This config can always be serialized.
 	}
 	return out
 }

@@ -16,9 +16,9 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 )
 
-// AddSimulated makes a workload cluster for tests that need thousands of them: all that Cluster API has of it is real, and its Nodes
-// exist only in the mirror, which also plays the existing controllers. A machine that they are asked to refresh runs the version
-// next at once.
+// AddSimulated creates a lightweight workload cluster for scale tests. Its Cluster API objects are real, but its Nodes
+// exist only in the mirror, which also simulates the Canonical Kubernetes providers. A refresh immediately installs the
+// version next.
 func (m *Management) AddSimulated(ctx context.Context, spec build.ClusterSpec, next string) error {
 	c := &Cluster{Namespace: spec.Namespace(), Name: spec.Name(), world: m.world, management: m.Name}
 	if err := m.ensureNamespace(ctx, c.Namespace); err != nil {
@@ -38,7 +38,7 @@ func (m *Management) AddSimulated(ctx context.Context, spec build.ClusterSpec, n
 	return nil
 }
 
-// refresh takes machines of a simulated cluster one step further, in the order of writes of the existing controllers.
+// refresh advances each requested refresh in a simulated cluster by one step, in the order in which the providers write.
 func (m *mirror) refresh(ctx context.Context, key types.NamespacedName, machines []clusterv1.Machine) error {
 	m.mu.Lock()
 	next, simulated := m.simulated[key]

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command etcd is the released etcd server, built from its module, so that the test world needs nothing but Go.
+// Command etcd is the released etcd server, built from its module so that the test environment requires only Go.
 package main
 
 import (

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command binaries prints the folder of etcd and kube-apiserver for the test world, building them if there is none.
+// Command binaries prints the directory of etcd and kube-apiserver, downloading or building them if necessary.
 package main
 
 import (

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// ownAddress returns an address of the cluster's API server at which it has the version of its simulated control plane, and lists
-// only its own Nodes. The real server has the version of its binary, and may be shared by several clusters.
-func (c *Cluster) ownAddress() (*Server, error) {
+// startProxy starts a proxy of the cluster's API server that reports the version of the simulated control plane and lists
+// only the cluster's Nodes. The real server reports the version of its binary, and may be shared by several clusters.
+func (c *Cluster) startProxy() (*Server, error) {
 	upstream, err := rest.TLSConfigFor(c.Server.Config)
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func (c *Cluster) ownAddress() (*Server, error) {
 	return &Server{Name: c.Server.Name, Config: cfg}, nil
 }
 
-// serveVersion answers with the lowest version of the control plane's Nodes.
+// serveVersion responds with the lowest kubelet version of the control plane Nodes.
 func (c *Cluster) serveVersion(w http.ResponseWriter, r *http.Request) {
 	nodes, info := &corev1.NodeList{}, version.Info{}
 	err := c.Server.Client.List(r.Context(), nodes, client.MatchingLabels{clusterv1.ClusterNameLabel: c.Name, "node-role.kubernetes.io/control-plane": ""})

@@ -16,7 +16,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// counts sums up some Machines.
+// counts holds the replica counters of a set of Machines.
 type counts struct {
 	all, ready, available, upToDate int32
 	versions                        []clusterv1.StatusVersion // oldest first
@@ -53,9 +53,9 @@ func count(machines []clusterv1.Machine, which func(*clusterv1.Machine) bool) co
 	return c
 }
 
-// ofSpecs leaves out what kubelets run. The statuses of MachineSets and MachineDeployments do not change with it, so that
-// nobody who watches them is woken when only a kubelet changes.
-func (c counts) ofSpecs() counts {
+// ignoringKubelets drops the counters that depend on kubelet versions, so that a change of a kubelet alone causes no watch
+// event for a MachineSet or MachineDeployment.
+func (c counts) ignoringKubelets() counts {
 	c.upToDate, c.versions = c.all, nil
 	return c
 }
@@ -78,49 +78,49 @@ func isWorker(m *clusterv1.Machine) bool { return !isControlPlane(m) }
 
 // mirrorSet writes a MachineSet's status.
 func mirrorSet(ms *clusterv1.MachineSet, machines []clusterv1.Machine, now time.Time) {
-	n := count(machines, func(m *clusterv1.Machine) bool { return metav1.IsControlledBy(m, ms) }).ofSpecs()
+	n := count(machines, func(m *clusterv1.Machine) bool { return metav1.IsControlledBy(m, ms) }).ignoringKubelets()
 	s := &ms.Status
 	s.ObservedGeneration, s.Selector = ms.Generation, metav1.FormatLabelSelector(&ms.Spec.Selector)
 	s.Replicas, s.ReadyReplicas = new(n.all), new(n.ready)
 	s.AvailableReplicas, s.UpToDateReplicas = new(n.available), new(n.upToDate)
 	c := conditions{&s.Conditions, ms.Generation, now}
 	c.machines(clusterv1.MachinesReadyCondition, clusterv1.MachinesUpToDateCondition, n)
-	c.calm(clusterv1.ScalingUpCondition, clusterv1.ScalingDownCondition,
+	c.setInactive(clusterv1.ScalingUpCondition, clusterv1.ScalingDownCondition,
 		clusterv1.RemediatingCondition, clusterv1.PausedCondition)
-	c.deleting(ms)
+	c.setDeleting(ms)
 }
 
 // mirrorPool writes a MachineDeployment's status.
 func mirrorPool(md *clusterv1.MachineDeployment, machines []clusterv1.Machine, now time.Time) {
 	n := count(machines, func(m *clusterv1.Machine) bool {
 		return m.Labels[clusterv1.MachineDeploymentNameLabel] == md.Name
-	}).ofSpecs()
+	}).ignoringKubelets()
 	s := &md.Status
 	s.ObservedGeneration, s.Selector = md.Generation, metav1.FormatLabelSelector(&md.Spec.Selector)
 	s.Replicas, s.ReadyReplicas = new(n.all), new(n.ready)
 	s.AvailableReplicas, s.UpToDateReplicas = new(n.available), new(n.upToDate)
 	s.Phase = string(clusterv1.MachineDeploymentPhaseRunning)
 	c := conditions{&s.Conditions, md.Generation, now}
-	c.judge(clusterv1.MachineDeploymentAvailableCondition, n.available == n.all,
+	c.setBool(clusterv1.MachineDeploymentAvailableCondition, n.available == n.all,
 		clusterv1.MachineDeploymentAvailableReason, clusterv1.MachineDeploymentNotAvailableReason,
 		fmt.Sprintf("%d available replicas, at least %d required", n.available, n.all))
 	c.machines(clusterv1.MachinesReadyCondition, clusterv1.MachinesUpToDateCondition, n)
-	c.calm(clusterv1.RollingOutCondition, clusterv1.ScalingUpCondition, clusterv1.ScalingDownCondition,
+	c.setInactive(clusterv1.RollingOutCondition, clusterv1.ScalingUpCondition, clusterv1.ScalingDownCondition,
 		clusterv1.RemediatingCondition, clusterv1.PausedCondition)
-	c.deleting(md)
+	c.setDeleting(md)
 	legacyPool(md, n, now)
 }
 
 // machines writes whether all machines are ready and up to date.
 func (c conditions) machines(ready, upToDate string, n counts) {
 	if n.all == 0 {
-		c.good(ready, clusterv1.NoReplicasReason)
-		c.good(upToDate, clusterv1.NoReplicasReason)
+		c.setTrue(ready, clusterv1.NoReplicasReason)
+		c.setTrue(upToDate, clusterv1.NoReplicasReason)
 		return
 	}
-	c.judge(ready, n.ready == n.all, clusterv1.ReadyReason, clusterv1.NotReadyReason,
+	c.setBool(ready, n.ready == n.all, clusterv1.ReadyReason, clusterv1.NotReadyReason,
 		fmt.Sprintf("%d of %d machines are ready", n.ready, n.all))
-	c.judge(upToDate, n.upToDate == n.all, clusterv1.UpToDateReason, clusterv1.NotUpToDateReason,
+	c.setBool(upToDate, n.upToDate == n.all, clusterv1.UpToDateReason, clusterv1.NotUpToDateReason,
 		fmt.Sprintf("%d of %d machines are up to date", n.upToDate, n.all))
 }
 
@@ -134,11 +134,11 @@ func legacyPool(md *clusterv1.MachineDeployment, n counts, now time.Time) {
 	old := md.Status.Deprecated.V1Beta1
 	old.ReadyReplicas, old.AvailableReplicas = n.ready, n.available
 	old.UpdatedReplicas, old.UnavailableReplicas = n.all, n.all-n.available
-	legacy{&old.Conditions, now}.judge(clusterv1.MachineDeploymentAvailableV1Beta1Condition, n.available == n.all,
+	legacyConditions{&old.Conditions, now}.setBool(clusterv1.MachineDeploymentAvailableV1Beta1Condition, n.available == n.all,
 		clusterv1.WaitingForAvailableMachinesV1Beta1Reason, "")
 }
 
-// mirrorControlPlane writes the status of a CK8sControlPlane, as its provider does: contract v1beta1.
+// mirrorControlPlane sets the status of a CK8sControlPlane as its provider does, following the v1beta1 contract.
 func mirrorControlPlane(cp *unstructured.Unstructured, machines []clusterv1.Machine, now time.Time) error {
 	n := count(machines, isControlPlane)
 	status := map[string]any{
@@ -157,7 +157,7 @@ func mirrorControlPlane(cp *unstructured.Unstructured, machines []clusterv1.Mach
 		}
 	}
 	if _, found, err := unstructured.NestedSlice(cp.Object, "status", "conditions"); found || err != nil {
-		return err // once available, this provider never takes it back
+		return err // This provider never resets Available.
 	}
 	at := now.UTC().Format(time.RFC3339)
 	return unstructured.SetNestedSlice(cp.Object, []any{
@@ -166,9 +166,8 @@ func mirrorControlPlane(cp *unstructured.Unstructured, machines []clusterv1.Mach
 	}, "status", "conditions")
 }
 
-// mirrorCluster writes a Cluster's status. RemoteConnectionProbe is written once: a test that plays a lost connection
-// is not contradicted.
-func mirrorCluster(cluster *clusterv1.Cluster, m members, now time.Time) {
+// mirrorCluster sets a Cluster's status. It sets RemoteConnectionProbe only once, so that a test can simulate a lost connection.
+func mirrorCluster(cluster *clusterv1.Cluster, m clusterObjects, now time.Time) {
 	cp, workers := count(m.machines, isControlPlane), count(m.machines, isWorker)
 	s := &cluster.Status
 	s.ObservedGeneration, s.Phase = cluster.Generation, string(clusterv1.ClusterPhaseProvisioned)
@@ -185,22 +184,22 @@ func mirrorCluster(cluster *clusterv1.Cluster, m members, now time.Time) {
 	}
 	c := conditions{&s.Conditions, cluster.Generation, now}
 	if meta.FindStatusCondition(s.Conditions, clusterv1.ClusterRemoteConnectionProbeCondition) == nil {
-		c.good(clusterv1.ClusterRemoteConnectionProbeCondition, clusterv1.ClusterRemoteConnectionProbeSucceededReason)
+		c.setTrue(clusterv1.ClusterRemoteConnectionProbeCondition, clusterv1.ClusterRemoteConnectionProbeSucceededReason)
 	}
-	c.good(clusterv1.ClusterInfrastructureReadyCondition, clusterv1.ClusterInfrastructureReadyReason)
-	c.good(clusterv1.ClusterControlPlaneInitializedCondition, clusterv1.ClusterControlPlaneInitializedReason)
-	c.good(clusterv1.ClusterControlPlaneAvailableCondition, clusterv1.ClusterControlPlaneAvailableReason)
-	// UpToDate of control plane machines is their provider's to write, and this one does not.
+	c.setTrue(clusterv1.ClusterInfrastructureReadyCondition, clusterv1.ClusterInfrastructureReadyReason)
+	c.setTrue(clusterv1.ClusterControlPlaneInitializedCondition, clusterv1.ClusterControlPlaneInitializedReason)
+	c.setTrue(clusterv1.ClusterControlPlaneAvailableCondition, clusterv1.ClusterControlPlaneAvailableReason)
+	// The control plane provider is responsible for UpToDate on its Machines, and this provider does not set it.
 	c.machines(clusterv1.ClusterControlPlaneMachinesReadyCondition, clusterv1.ClusterControlPlaneMachinesUpToDateCondition,
-		cp.ofSpecs())
+		cp.ignoringKubelets())
 	c.machines(clusterv1.ClusterWorkerMachinesReadyCondition, clusterv1.ClusterWorkerMachinesUpToDateCondition, workers)
-	c.calm(clusterv1.RollingOutCondition, clusterv1.ScalingUpCondition, clusterv1.ScalingDownCondition,
+	c.setInactive(clusterv1.RollingOutCondition, clusterv1.ScalingUpCondition, clusterv1.ScalingDownCondition,
 		clusterv1.RemediatingCondition)
-	c.deleting(cluster)
+	c.setDeleting(cluster)
 	c.cluster(cluster, m.pools)
 }
 
-// cluster writes the conditions that sum the cluster up, and Paused.
+// cluster sets the Cluster's summary conditions and Paused.
 func (c conditions) cluster(cluster *clusterv1.Cluster, pools []clusterv1.MachineDeployment) {
 	message := ""
 	for _, md := range pools {
@@ -213,14 +212,14 @@ func (c conditions) cluster(cluster *clusterv1.Cluster, pools []clusterv1.Machin
 	if len(pools) == 0 {
 		workers = clusterv1.ClusterWorkersAvailableNoWorkersReason
 	}
-	c.judge(clusterv1.ClusterWorkersAvailableCondition, message == "", workers,
+	c.setBool(clusterv1.ClusterWorkersAvailableCondition, message == "", workers,
 		clusterv1.ClusterWorkersNotAvailableReason, message)
 	connected := meta.IsStatusConditionTrue(*c.list, clusterv1.ClusterRemoteConnectionProbeCondition)
 	if !connected {
 		message += "* RemoteConnectionProbe: Remote connection probe failed\n"
 	}
-	c.judge(clusterv1.ClusterAvailableCondition, message == "", clusterv1.ClusterAvailableReason,
+	c.setBool(clusterv1.ClusterAvailableCondition, message == "", clusterv1.ClusterAvailableReason,
 		clusterv1.ClusterNotAvailableReason, message)
-	c.judge(clusterv1.PausedCondition, cluster.Spec.Paused != nil && *cluster.Spec.Paused,
+	c.setBool(clusterv1.PausedCondition, cluster.Spec.Paused != nil && *cluster.Spec.Paused,
 		clusterv1.PausedReason, clusterv1.NotPausedReason, "")
 }

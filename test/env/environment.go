@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package env makes a world of real parts on one machine: one etcd, real API servers for the hub, for management
-// clusters with Cluster API's kinds and for workload clusters, and on each node of those a kubelet endpoint that leads
-// to a simulated k8sd. It serves tests and programs alike, and leaves nothing behind.
+// Package env runs a test environment on one machine: one etcd, and real API servers for the hub, management clusters and
+// workload clusters. Each workload node has a kubelet endpoint that forwards to a simulated k8sd. Both tests and demos use
+// the package. Closing an environment stops its processes and removes its temporary files.
 package env
 
 import (
@@ -30,30 +30,30 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// HubNamespace is where the hub's objects live.
+// HubNamespace is the namespace of the fleet's objects on the hub.
 const HubNamespace = "fleet"
 
-// Outbound are the rules for connections in a world, where everything listens on this machine.
+// Outbound returns rules that allow connections to loopback addresses, where all servers of the environment listen.
 func Outbound() outbound.Rules {
 	return outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}
 }
 
-// Options of a World. The zero value is valid.
+// Options configures a World. The zero value is valid.
 type Options struct {
-	// Log receives progress: what is built or started. Nil: discarded.
+	// Log receives progress messages, if it is set.
 	Log io.Writer
-	// Dir holds logs, certificates and etcd's data, and stays after Close. Empty: a temporary folder that goes.
+	// Dir holds logs, certificates and etcd's data, and is kept after Close. Defaults to a temporary directory that Close removes.
 	Dir string
-	// HubCRDs is the folder of the hub's CRDs. Empty: config/chart/templates/crds of the repository.
+	// HubCRDs is the directory of the hub's CRDs. Defaults to config/chart/templates/crds.
 	HubCRDs string
-	// Clock of the simulated k8sd. Nil: the real one.
+	// Clock is used by the simulated k8sd. Defaults to the real clock.
 	Clock clock.Clock
 }
 
-// World is one etcd and what runs on it. Its methods may be called in parallel, which is quicker.
+// World is a test environment: one etcd and the API servers that use it. Its methods may be called concurrently to speed up setup.
 type World struct {
 	opts     Options
-	root     string // of the repository
+	root     string // repository directory
 	dir      string
 	binaries string
 	cert     *Certificate // shared by all servers
@@ -66,13 +66,13 @@ type World struct {
 	closers []func() error
 }
 
-// workloadOnce is the workload API server that clusters share, started by the first who asks.
+// workloadOnce holds the shared workload API server, which is started on first use.
 type workloadOnce struct {
 	mu     sync.Mutex
 	server *workload
 }
 
-// Start makes an empty world. ctx bounds the start; the world lives until Close, or this process's end.
+// Start creates an empty environment. ctx applies only to startup; the environment runs until Close or until this process exits.
 func Start(ctx context.Context, opts Options) (*World, error) {
 	if opts.Log == nil {
 		opts.Log = io.Discard
@@ -129,7 +129,7 @@ func (w *World) startEtcd(ctx context.Context, clientPort, peerPort int) error {
 		"--listen-client-urls=" + w.etcd, "--advertise-client-urls=" + w.etcd,
 		"--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer,
 	}
-	// The API server does not ask conda-forge's etcd 3.4 for its progress, so a watch of a kind that has not changed would time out.
+	// The API server requests no progress notifications from conda-forge's etcd 3.4, so a watch of an unchanged kind would time out.
 	if version, _ := exec.CommandContext(ctx, path, "--version").Output(); bytes.Contains(version, []byte("Version: 3.4.")) {
 		command = append(command, "--experimental-watch-progress-notify-interval=250ms")
 	}
@@ -146,7 +146,7 @@ func (w *World) startEtcd(ctx context.Context, clientPort, peerPort int) error {
 	return nil
 }
 
-// Close ends all that was started, last first, and removes what is temporary. A second Close does nothing.
+// Close stops all components in reverse order and removes temporary files. It is idempotent.
 func (w *World) Close() error {
 	w.mu.Lock()
 	closers := w.closers
@@ -165,14 +165,14 @@ func (w *World) onClose(f func() error) {
 	w.closers = append(w.closers, f)
 }
 
-// Sim is the simulated k8sd of all nodes of this world, by node name (Cluster.Node).
+// Sim returns the k8sd simulator of all nodes. It identifies nodes by the names that Cluster.Node returns.
 func (w *World) Sim() *k8sd.Simulator { return w.sim }
 
-// Dir holds the log of each process.
+// Dir returns the directory that contains the log of each process.
 func (w *World) Dir() string { return w.dir }
 
-// Hub starts an API server with the hub's CRDs, its admission policies and the namespace "fleet". Its Client knows the
-// kinds that the schemes add, beside those of Kubernetes.
+// Hub starts an API server with the hub's CRDs, its admission policies and the namespace "fleet". The given schemes are
+// added to the built-in types of its Client.
 func (w *World) Hub(ctx context.Context, schemes ...func(*runtime.Scheme) error) (*Server, error) {
 	folder := w.opts.HubCRDs
 	if folder == "" {
@@ -193,12 +193,12 @@ func (w *World) Hub(ctx context.Context, schemes ...func(*runtime.Scheme) error)
 		return nil, err
 	}
 	if w.opts.HubCRDs != "" {
-		return s, nil // the policies go with the CRDs of the repository
+		return s, nil // The admission policies apply only to the repository's CRDs.
 	}
-	return s, s.guard(ctx, w.root)
+	return s, s.installAdmission(ctx, w.root)
 }
 
-// Workload returns the API server that all workload clusters share but those that are their Own.
+// Workload returns the API server shared by all workload clusters that have no dedicated one.
 func (w *World) Workload(ctx context.Context) (*Server, error) {
 	s, err := w.sharedWorkload(ctx)
 	if err != nil {

@@ -24,7 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-func TestHubServesItsKindsInItsNamespace(t *testing.T) {
+func TestHubHasItsCRDsAndNamespace(t *testing.T) {
 	w, err := env.Start(t.Context(), env.Options{HubCRDs: filepath.Join("testdata", "hub")})
 	if err != nil {
 		t.Fatal(err)
@@ -44,7 +44,7 @@ func TestHubServesItsKindsInItsNamespace(t *testing.T) {
 	}
 }
 
-func TestKubeconfigSecretLeadsToTheWorkloadCluster(t *testing.T) {
+func TestKubeconfigSecretConnectsToTheWorkloadCluster(t *testing.T) {
 	ns := namespace("access")
 	ctx := t.Context()
 	c := cluster(t, shared.current, build.Cluster(ns, "eu-1").ControlPlane(1).Pool("a", 1))
@@ -93,7 +93,7 @@ func capi(m *env.Management, kind string) schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: clusterv1.GroupVersion.Group, Version: m.CAPIVersion, Kind: kind}
 }
 
-// owner returns the kind of an object's only owner, which must exist with the UID that the reference says.
+// owner returns the kind of an object's only owner, which must exist with the UID in the owner reference.
 func owner(t *testing.T, m *env.Management, ns string, gvk schema.GroupVersionKind, name string) string {
 	t.Helper()
 	get := func(gvk schema.GroupVersionKind, name string) *unstructured.Unstructured {
@@ -114,7 +114,7 @@ func owner(t *testing.T, m *env.Management, ns string, gvk schema.GroupVersionKi
 	return refs[0].Kind
 }
 
-func TestMisspeltControlPlaneFieldIsRefused(t *testing.T) {
+func TestUnknownControlPlaneFieldIsRejected(t *testing.T) {
 	u := controlPlane("default", "misspelt")
 	u.Object["spec"] = map[string]any{"version": "v1.33.4", "replica": int64(3)}
 	if err := shared.current.Client.Create(t.Context(), u); err == nil || !strings.Contains(err.Error(), "spec.replica") {
@@ -122,7 +122,7 @@ func TestMisspeltControlPlaneFieldIsRefused(t *testing.T) {
 	}
 }
 
-func TestOwnWorkloadClusterGoesAndComesBackAlone(t *testing.T) {
+func TestDedicatedWorkloadAPIServerRestartsIndependently(t *testing.T) {
 	ns := namespace("own")
 	ctx := t.Context()
 	c := cluster(t, shared.current, build.Cluster(ns, "eu-1").Own())
@@ -138,17 +138,17 @@ func TestOwnWorkloadClusterGoesAndComesBackAlone(t *testing.T) {
 	if err := reach(c, 300*time.Millisecond); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("a frozen server answers %v, want nothing until the deadline", err)
 	}
-	if err := reach(beside, settleWithin); err != nil {
+	if err := reach(beside, waitTimeout); err != nil {
 		t.Errorf("the cluster beside it: %v", err)
 	}
 	if err := c.Server.Thaw(); err != nil {
 		t.Fatal(err)
 	}
-	if err := reach(c, settleWithin); err != nil {
+	if err := reach(c, waitTimeout); err != nil {
 		t.Errorf("after the thaw: %v", err)
 	}
 	c.Server.Stop()
-	if err := reach(c, settleWithin); !errors.Is(err, syscall.ECONNREFUSED) {
+	if err := reach(c, waitTimeout); !errors.Is(err, syscall.ECONNREFUSED) {
 		t.Errorf("a stopped server answers %v, want connection refused", err)
 	}
 	if err := c.Server.Restart(ctx); err != nil {
@@ -160,13 +160,13 @@ func TestOwnWorkloadClusterGoesAndComesBackAlone(t *testing.T) {
 	})
 }
 
-func TestSecondServerOfOneNameIsRefused(t *testing.T) {
+func TestDuplicateServerNameIsRejected(t *testing.T) {
 	if _, err := shared.Management(t.Context(), "north"); err == nil || !strings.Contains(err.Error(), "north") {
 		t.Errorf("error %v, want one that names north", err)
 	}
 }
 
-func TestHubWithoutCRDsSaysWhereItLooked(t *testing.T) {
+func TestHubWithoutCRDsReportsTheSearchedPath(t *testing.T) {
 	w, err := env.Start(t.Context(), env.Options{HubCRDs: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
