@@ -12,10 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Version of Cluster API whose controllers are built; that of our go.mod and of the nested module binaries.
+// Version is the Cluster API release that is built. It must match go.mod and binaries/go.mod.
 const Version = "v1.14.2"
 
-// Names of the programs.
+// Names of the binaries.
 const (
 	core         = "core"
 	bootstrap    = "kubeadm-bootstrap"
@@ -34,8 +34,8 @@ func recipes() []env.Recipe {
 	}
 }
 
-// Binaries returns the folder of Cluster API's controllers, below bin/ of the repository, where they are built once from
-// the Go module proxy. Progress goes to log.
+// Binaries returns the directory of Cluster API's controllers under bin/. Missing binaries are built from the Go module
+// proxy, with progress written to log.
 func Binaries(ctx context.Context, log io.Writer) (string, error) {
 	root, err := env.RepositoryRoot()
 	if err != nil {

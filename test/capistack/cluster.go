@@ -26,25 +26,24 @@ import (
 //go:embed cluster.yaml
 var clusterTemplate string
 
-// ClusterSpec is a workload cluster to be made. Without a ClusterClass its control plane is called <name>-cp, its pool <name>-md.
+// ClusterSpec describes a workload cluster. Without a ClusterClass, its control plane is <name>-cp and its pool is <name>-md.
 type ClusterSpec struct {
-	// Namespace is made if it does not exist.
+	// Namespace is created if it does not exist.
 	Namespace, Name string
-	// Version of Kubernetes, as Cluster API wants it, of all machines.
+	// Version is the Kubernetes version of all Machines, in Cluster API's format.
 	Version string
 	// ControlPlane and Workers are the numbers of machines; a control plane has 1 or 3.
 	ControlPlane, Workers int32
-	// ClusterClass gives the cluster a ClusterClass of its name. It allows ClassVersions; none: all.
+	// ClusterClass gives the cluster a ClusterClass of the same name. It allows only ClassVersions, unless that list is empty.
 	ClusterClass  bool
 	ClassVersions []string
-	// MoreWorkers are the machines of a second pool, "more", of a cluster with a ClusterClass. It stands first in spec.topology.
+	// MoreWorkers is the size of a second pool, "more", which requires a ClusterClass. It is listed first in spec.topology.
 	MoreWorkers int32
 	// PoolWorkers are the Nodes of a MachinePool, <name>-mp, which has no Machines. They join after Cluster has returned.
 	PoolWorkers int32
 }
 
-// Cluster makes a workload cluster and returns when Cluster API calls all its machines available and each node has its
-// k8sd.
+// Cluster creates a workload cluster and waits until all its Machines are available and each node has a k8sd.
 func (s *Stack) Cluster(ctx context.Context, spec ClusterSpec) error {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: spec.Namespace}}
 	if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, namespace)); err != nil {
@@ -74,8 +73,8 @@ func (s *Stack) Cluster(ctx context.Context, spec ClusterSpec) error {
 func (s *Stack) await(ctx context.Context, spec ClusterSpec) error {
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Minute)
 	defer cancel()
-	again := time.NewTicker(time.Second)
-	defer again.Stop()
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
 	missing := "it has not been read"
 	for {
 		lacks, err := s.missing(ctx, spec)
@@ -87,14 +86,14 @@ func (s *Stack) await(ctx context.Context, spec ClusterSpec) error {
 			return ended
 		}
 		select {
-		case <-again.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			return fmt.Errorf("cluster %s/%s is not ready (%w): %s %w", spec.Namespace, spec.Name, ctx.Err(), missing, err)
 		}
 	}
 }
 
-// missing says what a cluster lacks, empty for nothing.
+// missing describes why a cluster is not ready, or returns "" if it is.
 func (s *Stack) missing(ctx context.Context, spec ClusterSpec) (string, error) {
 	var machines clusterv1.MachineList
 	err := s.Client.List(ctx, &machines, client.InNamespace(spec.Namespace),
@@ -144,8 +143,7 @@ func available(m *clusterv1.Machine) bool {
 	return meta.IsStatusConditionTrue(m.Status.Conditions, clusterv1.AvailableCondition)
 }
 
-// Kubelets are the kubelet versions of all machines in a namespace, by machine, as Cluster API has read them from the nodes. That
-// of a machine that is not available is empty.
+// Kubelets returns the kubelet version in the status of each Machine in a namespace. It is empty for an unavailable Machine.
 func (s *Stack) Kubelets(ctx context.Context, namespace string) (map[string]string, error) {
 	var machines clusterv1.MachineList
 	if err := s.Client.List(ctx, &machines, client.InNamespace(namespace)); err != nil {

@@ -58,7 +58,7 @@ func (c *Controllers) Start(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := c.admission(ctx, providers); err != nil {
+	if err := c.installWebhooks(ctx, providers); err != nil {
 		return fmt.Errorf("installing Cluster API's webhooks: %w", err)
 	}
 	return nil

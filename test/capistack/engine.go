@@ -20,14 +20,14 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// HostEngine upgrades machines of kubeadm in place, as an agent does, until ctx ends. cl is started by the caller.
+// HostEngine upgrades kubeadm machines in place, as an agent does, until ctx is done. The caller must start cl.
 func (s *Stack) HostEngine(ctx context.Context, cl cluster.Cluster, logger logr.Logger) error {
 	local := env.Outbound()
-	local.Insecure = true // the API servers in memory speak no TLS here
+	local.Insecure = true // The workload proxy does not use TLS.
 	return engine.Host(ctx, cl, engine.Options{
-		LeaseDuration: 2 * time.Minute, RenewDeadline: time.Minute, RetryPeriod: time.Second, // not to be lost here
+		LeaseDuration: 2 * time.Minute, RenewDeadline: time.Minute, RetryPeriod: time.Second, // A slow test must not lose the Lease.
 		ControlPlaneKinds: []schema.GroupKind{{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}},
-		// The way to a node is the real one, but for an API server in memory that forwards no ports.
+		// The real k8sd client connects through the workload proxy, since in-memory API servers cannot forward ports to nodes.
 		K8sd: func(live client.Reader) machine.Refresher {
 			return k8sd.Refresher{Client: k8sd.New(k8sd.Options{Reader: s.Secrets(live), Clock: clock.RealClock{}, Outbound: local})}
 		},

@@ -29,11 +29,11 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// install creates the kinds of all providers, and the namespace of their programs.
+// install creates the CRDs of all providers and the namespace of their controllers.
 func (c *Controllers) install(ctx context.Context, providers []provider) error {
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, p := range providers {
-		read, err := c.kinds(p)
+		read, err := c.readCRDs(p)
 		if err != nil {
 			return fmt.Errorf("kinds of %s: %w", p.name, err)
 		}
@@ -55,9 +55,9 @@ func (c *Controllers) install(ctx context.Context, providers []provider) error {
 	return c.Server.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 }
 
-// kinds reads a provider's CRDs and adds what its release has: contract labels and conversion.
-func (c *Controllers) kinds(p provider) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	crds, err := env.ReadCRDs(filepath.Join(p.config, "crd", "bases"), p.kinds)
+// readCRDs reads a provider's CRDs, and adds the contract labels and conversion webhooks that its release manifests have.
+func (c *Controllers) readCRDs(p provider) ([]*apiextensionsv1.CustomResourceDefinition, error) {
+	crds, err := env.ReadCRDs(filepath.Join(p.config, "crd", "bases"), p.crdPattern)
 	if err != nil {
 		return nil, err
 	}
@@ -86,8 +86,8 @@ func (c *Controllers) url(p provider, path string) string {
 	return fmt.Sprintf("https://%s:%d%s", c.Host, p.webhooks, path)
 }
 
-// admission creates the webhooks of all providers, which must answer by now: those that fail refuse.
-func (c *Controllers) admission(ctx context.Context, providers []provider) error {
+// installWebhooks creates the webhook configurations of all providers. The webhooks fail closed, so they must already be serving.
+func (c *Controllers) installWebhooks(ctx context.Context, providers []provider) error {
 	for _, p := range providers {
 		documents, err := documents(filepath.Join(p.config, "webhook", "manifests.yaml"))
 		if err != nil {
@@ -106,13 +106,13 @@ func (c *Controllers) admission(ctx context.Context, providers []provider) error
 	return nil
 }
 
-// webhooks reads one configuration; all providers use the same names, and services that are not here.
+// webhooks decodes one webhook configuration. It prefixes the name, which all providers share, and replaces Services with URLs.
 func (c *Controllers) webhooks(p provider, document []byte) (client.Object, error) {
 	var kind metav1.TypeMeta
 	if err := yaml.Unmarshal(document, &kind); err != nil {
 		return nil, err
 	}
-	here := func(config *admissionv1.WebhookClientConfig) {
+	useURL := func(config *admissionv1.WebhookClientConfig) {
 		url := c.url(p, *config.Service.Path)
 		config.URL, config.Service, config.CABundle = &url, nil, c.ca
 	}
@@ -122,7 +122,7 @@ func (c *Controllers) webhooks(p provider, document []byte) (client.Object, erro
 		err := yaml.Unmarshal(document, o)
 		o.Name = p.name + "-" + o.Name
 		for i := range o.Webhooks {
-			here(&o.Webhooks[i].ClientConfig)
+			useURL(&o.Webhooks[i].ClientConfig)
 		}
 		return o, err
 	case "ValidatingWebhookConfiguration":
@@ -130,7 +130,7 @@ func (c *Controllers) webhooks(p provider, document []byte) (client.Object, erro
 		err := yaml.Unmarshal(document, o)
 		o.Name = p.name + "-" + o.Name
 		for i := range o.Webhooks {
-			here(&o.Webhooks[i].ClientConfig)
+			useURL(&o.Webhooks[i].ClientConfig)
 		}
 		return o, err
 	default:

@@ -30,11 +30,11 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 )
 
-// lookAround is how often new nodes are looked for, in a cache.
-const lookAround = 100 * time.Millisecond
+// pollInterval is how often the cache is checked for new nodes.
+const pollInterval = 100 * time.Millisecond
 
-// nodes gives each node that Cluster API makes what the bootstrap provider and cloud-init give it: a token in the
-// Secret <cluster>-token, an address, and a k8sd that expects the token. It also is where refreshes become visible.
+// nodes stands in for the bootstrap provider and cloud-init. It gives each new node a token in the Secret <cluster>-token,
+// an address, and a k8sd that requires the token. The k8sd simulator updates Nodes through it.
 type nodes struct {
 	server client.Client
 	sim    *k8sd.Simulator
@@ -49,13 +49,12 @@ type nodes struct {
 	configs map[types.NamespacedName]*rest.Config
 }
 
-// node is one node of a workload cluster.
 type node struct {
 	machine types.UID
 	cluster types.NamespacedName
 }
 
-// startNodes starts the simulated k8sd and the way to it.
+// startNodes starts the k8sd simulator and the workload proxy.
 func (s *Stack) startNodes() error {
 	log, err := os.Create(filepath.Join(s.world.Dir(), s.Name+"-nodes.log"))
 	if err != nil {
@@ -68,7 +67,7 @@ func (s *Stack) startNodes() error {
 		return errors.Join(err, log.Close())
 	}
 	s.nodes, s.sim = n, n.sim
-	if s.front, err = newFront(n); err != nil {
+	if s.workloadProxy, err = newWorkloadProxy(n); err != nil {
 		return err
 	}
 	n.cache, err = cache.New(s.Config, cache.Options{Scheme: s.Client.Scheme()})
@@ -77,7 +76,7 @@ func (s *Stack) startNodes() error {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	n.cancel = cancel
-	n.work.Go(func() { _ = n.cache.Start(ctx) }) // ends with ctx
+	n.work.Go(func() { _ = n.cache.Start(ctx) })
 	n.work.Go(func() { n.run(ctx) })
 	return nil
 }
@@ -87,35 +86,35 @@ func (n *nodes) stop() {
 		n.cancel()
 	}
 	n.work.Wait()
-	_ = n.log.Close() // what it says after this is of no use
+	_ = n.log.Close() // Later log output is not needed.
 }
 
 func (n *nodes) run(ctx context.Context) {
-	again := time.NewTicker(lookAround)
-	defer again.Stop()
+	ticker := time.NewTicker(pollInterval)
+	defer ticker.Stop()
 	for {
-		if err := errors.Join(n.look(ctx), n.reconcilePools(ctx)); err != nil && ctx.Err() == nil {
+		if err := errors.Join(n.reconcileNodes(ctx), n.reconcilePools(ctx)); err != nil && ctx.Err() == nil {
 			_, _ = fmt.Fprintf(n.log, "nodes: %v\n", err)
 		}
 		select {
-		case <-again.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			return
 		}
 	}
 }
 
-// look adds the nodes of machines that have one since, and removes those whose machine is gone.
-func (n *nodes) look(ctx context.Context) error {
+// reconcileNodes adds the nodes that have joined, and removes those whose Machine was deleted.
+func (n *nodes) reconcileNodes(ctx context.Context) error {
 	var machines clusterv1.MachineList
 	if err := n.cache.List(ctx, &machines); err != nil {
 		return err
 	}
-	there := map[types.UID]bool{}
+	exists := map[types.UID]bool{}
 	var errs []error
 	for i := range machines.Items {
 		m := &machines.Items[i]
-		there[m.UID] = true
+		exists[m.UID] = true
 		if !m.Status.NodeRef.IsDefined() || m.Status.NodeInfo == nil || n.knows(m) {
 			continue
 		}
@@ -126,7 +125,7 @@ func (n *nodes) look(ctx context.Context) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for name, known := range n.known {
-		if !there[known.machine] {
+		if !exists[known.machine] {
 			n.sim.Remove(name)
 			delete(n.known, name)
 		}
@@ -155,7 +154,7 @@ func (n *nodes) add(ctx context.Context, m *clusterv1.Machine) error {
 	cluster := types.NamespacedName{Namespace: m.Namespace, Name: m.Spec.ClusterName}
 	name := m.Status.NodeRef.Name
 	n.mu.Lock()
-	n.known[name] = node{cluster: cluster} // not yet known for good: the patch below needs its cluster
+	n.known[name] = node{cluster: cluster} // This entry is provisional: the patch below looks up the cluster.
 	n.mu.Unlock()
 	err := n.patch(ctx, name, map[string]any{"nodeInfo": map[string]any{"architecture": "amd64"}, "addresses": []corev1.NodeAddress{
 		{Type: corev1.NodeInternalIP, Address: "127.0.0.1"},
@@ -178,7 +177,7 @@ func (n *nodes) add(ctx context.Context, m *clusterv1.Machine) error {
 	return nil
 }
 
-// writeToken adds a key to the cluster's Secret of tokens, which it creates.
+// writeToken adds a key to the cluster's token Secret, creating the Secret if necessary.
 func (n *nodes) writeToken(ctx context.Context, cluster types.NamespacedName, key, token string) error {
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
@@ -204,7 +203,7 @@ func (n *nodes) SetVersion(ctx context.Context, name, version string) error {
 	return n.patch(ctx, name, map[string]any{"nodeInfo": map[string]any{"kubeletVersion": version}})
 }
 
-// SetReady writes the Node's condition Ready.
+// SetReady sets the Node's Ready condition.
 func (n *nodes) SetReady(ctx context.Context, name string, ready bool) error {
 	c, err := n.client(ctx, name)
 	if err != nil {
@@ -258,7 +257,7 @@ func (n *nodes) client(ctx context.Context, name string) (corev1client.CoreV1Int
 	return corev1client.NewForConfig(cfg)
 }
 
-// config returns the administrator's way to a workload cluster. Its Secret never changes here but with the cluster.
+// config returns the administrator's config for a workload cluster. It is cached, since the Secret is never rotated in tests.
 func (n *nodes) config(ctx context.Context, cluster types.NamespacedName) (*rest.Config, error) {
 	n.mu.Lock()
 	cfg := n.configs[cluster]
@@ -282,7 +281,7 @@ func (n *nodes) config(ctx context.Context, cluster types.NamespacedName) (*rest
 	return cfg, nil
 }
 
-// SetReady writes the condition Ready of a machine's Node.
+// SetReady sets a Node's Ready condition.
 func (s *Stack) SetReady(ctx context.Context, node string, ready bool) error {
 	return s.nodes.SetReady(ctx, node, ready)
 }

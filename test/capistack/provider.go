@@ -11,20 +11,20 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// gates must be the same in all programs. ClusterTopology enables ClusterClasses, and RuntimeSDK lifecycle hooks. Without rate
-// limiting a suite takes half the time; what the controllers do is the same.
-const gates = "ClusterTopology=true,RuntimeSDK=true,ReconcilerRateLimiting=false"
+// featureGates must be the same in all controllers. ClusterTopology enables ClusterClasses, and RuntimeSDK enables
+// lifecycle hooks. Disabling rate limiting halves the duration of a suite without changing the controllers' behavior.
+const featureGates = "ClusterTopology=true,RuntimeSDK=true,ReconcilerRateLimiting=false"
 
-// workloadPorts is how many ports the in-memory provider may give to workload clusters, one for each and one more.
+// workloadPorts is the size of the in-memory provider's port range. It needs one port per workload cluster, plus one.
 const workloadPorts = 100
 
-// provider is one program of the stack.
+// provider is one controller manager of Cluster API.
 type provider struct {
 	name string
-	// config is the folder of its CRDs and webhooks in its module.
+	// config is the directory of its CRD and webhook manifests.
 	config string
-	// kinds are the CRDs' files in that folder.
-	kinds string
+	// crdPattern matches the names of its CRD files.
+	crdPattern string
 
 	webhooks, health int
 	extra            []string
@@ -33,11 +33,11 @@ type provider struct {
 func (p provider) args() []string {
 	return append([]string{
 		fmt.Sprintf("--webhook-port=%d", p.webhooks), fmt.Sprintf("--health-addr=127.0.0.1:%d", p.health),
-		"--feature-gates=" + gates,
+		"--feature-gates=" + featureGates,
 	}, p.extra...)
 }
 
-// providers finds ports and the modules' folders.
+// providers returns the providers to run, with free ports and the directories of their manifests.
 func (c *Controllers) providers(ctx context.Context) ([]provider, error) {
 	root, err := env.RepositoryRoot()
 	if err != nil {
@@ -58,13 +58,13 @@ func (c *Controllers) providers(ctx context.Context) ([]provider, error) {
 		return nil, err
 	}
 	providers := []provider{
-		{name: core, config: filepath.Join(capi, "core", "config"), kinds: "*.yaml", extra: quiet},
-		{name: bootstrap, config: filepath.Join(capi, "bootstrap", "kubeadm", "config"), kinds: "*.yaml", extra: quiet},
-		{name: controlPlane, config: filepath.Join(capi, "controlplane", "kubeadm", "config"), kinds: "*.yaml", extra: quiet},
+		{name: core, config: filepath.Join(capi, "core", "config"), crdPattern: "*.yaml", extra: quiet},
+		{name: bootstrap, config: filepath.Join(capi, "bootstrap", "kubeadm", "config"), crdPattern: "*.yaml", extra: quiet},
+		{name: controlPlane, config: filepath.Join(capi, "controlplane", "kubeadm", "config"), crdPattern: "*.yaml", extra: quiet},
 	}
 	if c.InMemory {
 		providers = append(providers, provider{
-			name: infra, config: filepath.Join(test, "infrastructure", "docker", "config"), kinds: "*_dev*.yaml",
+			name: infra, config: filepath.Join(test, "infrastructure", "docker", "config"), crdPattern: "*_dev*.yaml",
 			extra: []string{fmt.Sprintf("--workload-port=%d", workload)},
 		})
 	}

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package capistack runs the real Cluster API on one machine: its core, kubeadm bootstrap and kubeadm control plane
-// controllers and the in-memory infrastructure provider, as the programs that they are, on a real API server, with their
-// webhooks. What it adds are the nodes' k8sd, which Cluster API does not know. README.md says what it takes.
+// Package capistack runs the real Cluster API on one machine. The core, kubeadm bootstrap and kubeadm control plane
+// controllers and the in-memory infrastructure provider run as child processes, with their webhooks, against a real API
+// server. The package adds a simulated k8sd to each node. See README.md for resource requirements.
 package capistack
 
 import (
@@ -25,15 +25,15 @@ const namespace = "capi-system"
 type Stack struct {
 	*env.Server
 
-	world       *env.World
-	controllers *Controllers
-	sim         *k8sd.Simulator
-	front       *front
-	nodes       *nodes
+	world         *env.World
+	controllers   *Controllers
+	sim           *k8sd.Simulator
+	workloadProxy *workloadProxy
+	nodes         *nodes
 }
 
-// Start starts a management cluster in a world and returns when its controllers are ready and its webhooks answer,
-// after some 10 seconds. Its name must be new in this world.
+// Start starts a management cluster and waits until its controllers and webhooks are ready, which takes about 10 seconds.
+// The name must be unique in the environment.
 func Start(ctx context.Context, w *env.World, name string) (*Stack, error) {
 	server, err := w.APIServer(ctx, name, addToScheme)
 	if err != nil {
@@ -62,10 +62,10 @@ func (s *Stack) start(ctx context.Context) error {
 	return s.startNodes()
 }
 
-// Sim is the simulated k8sd of all nodes of this stack, by node name, which is the machine's name here.
+// Sim returns the k8sd simulator of all nodes. In this stack a node has the name of its Machine.
 func (s *Stack) Sim() *k8sd.Simulator { return s.sim }
 
-// Ended reports the first of the controllers that has ended by itself, nil while all run.
+// Ended returns the error of the first controller that has exited, or nil while all are running.
 func (s *Stack) Ended() error {
 	for _, p := range s.controllers.processes {
 		if err := p.Ended(); err != nil {
@@ -80,8 +80,8 @@ func (s *Stack) Close() error {
 	if s.nodes != nil {
 		s.nodes.stop()
 	}
-	if s.front != nil {
-		s.front.close()
+	if s.workloadProxy != nil {
+		s.workloadProxy.close()
 	}
 	if s.sim != nil {
 		s.sim.Close()

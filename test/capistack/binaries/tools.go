@@ -3,7 +3,7 @@
 
 //go:build binaries
 
-// Package binaries names the programs of this module that are not its own.
+// Package binaries imports the third-party commands that this module builds, so that go.mod keeps their dependencies.
 package binaries
 
 import (

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command inmemory is Cluster API's in-memory infrastructure provider and nothing else of the development provider: its
-// clusters and machines are objects in this process, with API servers and etcd that answer. Unlike the provider that
-// Cluster API builds, it takes its ports from flags, so that several run on one machine.
+// Command inmemory runs only the in-memory backend of Cluster API's development provider. Its clusters and machines are
+// objects in this process, with simulated API servers and etcd. Unlike the upstream binary, it takes its ports from flags,
+// so that several instances can run on one machine.
 package main
 
 import (
@@ -44,8 +44,7 @@ func run(ctx context.Context, o options) error {
 	return mgr.Start(ctx)
 }
 
-// reconcilers are those of clusters and machines that exist in memory. The container runtime is asked for by their
-// constructors, and never called.
+// reconcilers sets up the controllers of in-memory clusters and machines. They require a container runtime, but never call it.
 func reconcilers(ctx context.Context, mgr ctrl.Manager, o options) error {
 	memory := inmemory.NewManager(workloadScheme())
 	if err := memory.Start(ctx); err != nil {

@@ -32,10 +32,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 )
 
-// ports is how many workload clusters find a port.
+// ports is the size of the port range for workload clusters.
 const ports = 100
 
-// options are the flags; those that the other providers have too bear the same names.
+// options holds the flags. Those that the other providers also have use the same names.
 type options struct {
 	webhookPort    int
 	webhookCertDir string
@@ -95,7 +95,7 @@ func managementScheme() *runtime.Scheme {
 		infrav1beta1.AddToScheme, infrav1.AddToScheme)
 }
 
-// workloadScheme is what a workload cluster holds, beside the virtual machines behind it.
+// workloadScheme returns the types of a workload cluster and of its virtual machines.
 func workloadScheme() *runtime.Scheme {
 	return schemeOf(cloudv1.AddToScheme, corev1.AddToScheme, appsv1.AddToScheme, rbacv1.AddToScheme,
 		storagev1.AddToScheme, apiextensionsv1.AddToScheme, policyv1.AddToScheme)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command binaries prints the folder of Cluster API's controllers, building them if there are none.
+// Command binaries prints the directory of Cluster API's controllers, building them if necessary.
 package main
 
 import (

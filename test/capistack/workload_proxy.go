@@ -23,43 +23,43 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Names of the pods that lead to a node's k8sd.
+// Namespace and name prefix of the Pods that forward to a node's k8sd.
 const (
 	proxyNamespace = metav1.NamespaceSystem
 	proxyName      = "k8sd-proxy"
 )
 
-// front stands before the in-memory API servers, which forward ports to themselves only. It has a k8sd-proxy pod on
-// every node, whose port leads to the simulated k8sd, and passes on all else.
-type front struct {
+// workloadProxy is a proxy for the in-memory API servers, which forward ports only to themselves. It simulates a
+// k8sd-proxy Pod on each node, whose port is forwarded to the simulated k8sd, and passes all other requests through.
+type workloadProxy struct {
 	nodes  *nodes
 	server http.Server
 	addr   string
 }
 
-func newFront(n *nodes) (*front, error) {
-	f := &front{nodes: n}
+func newWorkloadProxy(n *nodes) (*workloadProxy, error) {
+	p := &workloadProxy{nodes: n}
 	const cluster = "/{clusterNamespace}/{cluster}"
 	const pods = cluster + "/api/v1/namespaces/" + proxyNamespace + "/pods"
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET "+pods, f.list)
-	mux.HandleFunc("POST "+pods+"/{pod}/portforward", f.portForward)
-	mux.HandleFunc(cluster+"/", f.pass)
-	f.server.Handler = mux
-	addr, err := env.Serve(&f.server, nil)
+	mux.HandleFunc("GET "+pods, p.list)
+	mux.HandleFunc("POST "+pods+"/{pod}/portforward", p.portForward)
+	mux.HandleFunc(cluster+"/", p.forward)
+	p.server.Handler = mux
+	addr, err := env.Serve(&p.server, nil)
 	if err != nil {
 		return nil, fmt.Errorf("starting the proxy for workload clusters: %w", err)
 	}
-	f.addr = addr.String()
-	return f, nil
+	p.addr = addr.String()
+	return p, nil
 }
 
-func (f *front) close() { _ = f.server.Close() }
+func (p *workloadProxy) close() { _ = p.server.Close() }
 
-// kubeconfig is what leads to a cluster through the front.
-func (f *front) kubeconfig(cluster types.NamespacedName) ([]byte, error) {
+// kubeconfig returns a kubeconfig that connects to a cluster through the proxy.
+func (p *workloadProxy) kubeconfig(cluster types.NamespacedName) ([]byte, error) {
 	c := clientcmdapi.NewConfig()
-	c.Clusters[cluster.Name] = &clientcmdapi.Cluster{Server: "http://" + f.addr + "/" + cluster.String()}
+	c.Clusters[cluster.Name] = &clientcmdapi.Cluster{Server: "http://" + p.addr + "/" + cluster.String()}
 	c.Contexts[cluster.Name] = &clientcmdapi.Context{Cluster: cluster.Name}
 	c.CurrentContext = cluster.Name
 	return clientcmd.Write(*c)
@@ -69,10 +69,10 @@ func clusterOf(r *http.Request) types.NamespacedName {
 	return types.NamespacedName{Namespace: r.PathValue("clusterNamespace"), Name: r.PathValue("cluster")}
 }
 
-// list answers with the k8sd-proxy pods; other lists of pods are passed on.
-func (f *front) list(w http.ResponseWriter, r *http.Request) {
+// list responds with the k8sd-proxy Pods, and forwards requests for other Pods.
+func (p *workloadProxy) list(w http.ResponseWriter, r *http.Request) {
 	if r.URL.Query().Get("labelSelector") != "app="+proxyName {
-		f.pass(w, r)
+		p.forward(w, r)
 		return
 	}
 	selector, err := fields.ParseSelector(r.URL.Query().Get("fieldSelector"))
@@ -81,8 +81,8 @@ func (f *front) list(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	list := corev1.PodList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PodList"}}
-	for _, name := range f.nodes.names(clusterOf(r)) {
-		if selector.Matches(fields.Set{"spec.nodeName": name}) && f.nodes.sim.Addr(name) != nil {
+	for _, name := range p.nodes.names(clusterOf(r)) {
+		if selector.Matches(fields.Set{"spec.nodeName": name}) && p.nodes.sim.Addr(name) != nil {
 			list.Items = append(list.Items, corev1.Pod{
 				ObjectMeta: metav1.ObjectMeta{Namespace: proxyNamespace, Name: proxyName + "-" + name},
 				Spec:       corev1.PodSpec{NodeName: name},
@@ -93,13 +93,13 @@ func (f *front) list(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(list) // a caller that has gone needs no answer
+	_ = json.NewEncoder(w).Encode(list) // The client may have disconnected.
 }
 
-// pass hands a request on to the API server of its cluster.
-func (f *front) pass(w http.ResponseWriter, r *http.Request) {
+// forward sends a request to the API server of its cluster.
+func (p *workloadProxy) forward(w http.ResponseWriter, r *http.Request) {
 	cluster := clusterOf(r)
-	cfg, err := f.nodes.config(r.Context(), cluster)
+	cfg, err := p.nodes.config(r.Context(), cluster)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return
@@ -117,29 +117,31 @@ func (f *front) pass(w http.ResponseWriter, r *http.Request) {
 	http.StripPrefix("/"+cluster.String(), proxy).ServeHTTP(w, r)
 }
 
-// portForward holds one tunnel until either side ends it.
-func (f *front) portForward(w http.ResponseWriter, r *http.Request) {
+// portForward serves one tunnel until either side closes it.
+func (p *workloadProxy) portForward(w http.ResponseWriter, r *http.Request) {
 	name, ours := strings.CutPrefix(r.PathValue("pod"), proxyName+"-")
-	if !ours || f.nodes.sim.Addr(name) == nil {
+	if !ours || p.nodes.sim.Addr(name) == nil {
 		http.Error(w, "pod does not exist", http.StatusNotFound)
 		return
 	}
-	env.ServePortForward(w, r, name, func() net.Addr { return f.nodes.sim.Addr(name) })
+	env.ServePortForward(w, r, name, func() net.Addr { return p.nodes.sim.Addr(name) })
 }
 
-// Secrets reads a management cluster as the engine does, but that kubeconfig Secrets lead through the front: Cluster
-// API owns the Secrets themselves.
-func (s *Stack) Secrets(live client.Reader) client.Reader { return fronted{live, s.front} }
+// Secrets wraps a reader so that kubeconfig Secrets point to the workload proxy. The stored Secrets are not changed,
+// because Cluster API owns them.
+func (s *Stack) Secrets(live client.Reader) client.Reader {
+	return proxiedReader{live, s.workloadProxy}
+}
 
-type fronted struct {
+type proxiedReader struct {
 	client.Reader
 
-	front *front
+	workloadProxy *workloadProxy
 }
 
-// Get reads one object.
-func (f fronted) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
-	if err := f.Reader.Get(ctx, key, o, opts...); err != nil {
+// Get implements client.Reader.
+func (p proxiedReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	if err := p.Reader.Get(ctx, key, o, opts...); err != nil {
 		return err
 	}
 	secret, ok := o.(*corev1.Secret)
@@ -147,7 +149,7 @@ func (f fronted) Get(ctx context.Context, key client.ObjectKey, o client.Object,
 	if !ok || !isKubeconfig {
 		return nil
 	}
-	kubeconfig, err := f.front.kubeconfig(types.NamespacedName{Namespace: key.Namespace, Name: name})
+	kubeconfig, err := p.workloadProxy.kubeconfig(types.NamespacedName{Namespace: key.Namespace, Name: name})
 	if err != nil {
 		return err
 	}
