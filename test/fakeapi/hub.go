@@ -15,7 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Hub returns the API server of a hub with these objects, for Build.
+// Hub returns a builder for a fake hub client that contains the given objects.
 func Hub(t testing.TB, objects ...client.Object) *fake.ClientBuilder {
 	t.Helper()
 	scheme := runtime.NewScheme()

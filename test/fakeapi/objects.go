@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// Namespace is that of all objects of a Server.
+// Namespace is the namespace of all objects in a Server.
 const Namespace = "shop"
 
 var (
@@ -58,7 +58,7 @@ func Machine(name, node, kubelet string, annotations ...map[string]string) *unst
 	return o
 }
 
-// Marks writes marks as docs/protocol.md does: "{to,status=done,change-id=1,last-failed}". More words follow them.
+// Marks formats upgrade annotations as docs/protocol.md does: "{to,status=done,change-id=1,last-failed}". It appends more to the list.
 func Marks(keys protocol.Keys, annotations map[string]string, more ...string) string {
 	m := keys.Read(annotations)
 	var words []string

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fakeapi has API servers in memory for tests of controllers: Server for a member, and Hub. They are the fake
-// client of controller-runtime, with what the tests of several packages need.
+// Package fakeapi configures controller-runtime's fake client for controller unit tests. Server simulates a management
+// cluster, and Hub simulates the hub.
 package fakeapi
 
 import (
@@ -32,26 +32,26 @@ import (
 	"github.com/windlass-dev/windlass/engine/member"
 )
 
-// Start is the first time of every clock.
+// Start is the initial time of every fake clock.
 var Start = time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC)
 
-// Server is the API server of a member, with the clock and the events of the controller that is tested.
+// Server is a fake API server of a management cluster, with the clock and the event recorder of the controller under test.
 type Server struct {
-	// Client is for the test, which plays everybody else. Controller is for the controller that is tested.
+	// Client is used by the test to simulate other clients. Controller is used by the controller under test.
 	Client, Controller client.WithWatch
 	Clock              *clocktesting.FakeClock
 	Events             *events.FakeRecorder
-	// AtWrite is called before and after each write of the controller, which then returns its error.
+	// AtWrite is called before and after each write by the controller. If it returns an error, the write returns that error.
 	AtWrite func() error
 	// Accepted is called after each write of the controller that was accepted, with the object before and after it.
 	Accepted func(before, after client.Object)
-	// Writes are those that the controller has sent.
+	// Writes records the write requests that the controller has sent.
 	Writes []Write
 
 	t testing.TB
 }
 
-// Write is a write of the controller. All but Object are empty unless it is a patch.
+// Write is a write request by the controller. Only Object is set unless it is a patch.
 type Write struct {
 	// Object is "<kind>/<name>".
 	Object   string
@@ -77,8 +77,8 @@ func New(t testing.TB, objects ...client.Object) *Server {
 	return s
 }
 
-// TypeConverter has what a server-side apply must know of a Cluster: its pools are merged by their names. The fake client
-// needs one type for all kinds that are applied.
+// TypeConverter provides the schema for server-side apply, in which the pools of a Cluster are merged by name. The fake
+// client needs one type for all kinds that are applied.
 var TypeConverter = sync.OnceValue(func() managedfields.TypeConverter {
 	var cluster spec.Schema
 	const byName = `{"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"],
@@ -96,7 +96,7 @@ var TypeConverter = sync.OnceValue(func() managedfields.TypeConverter {
 	return converter
 })
 
-// Member is how the engine reaches the server.
+// Member returns the engine's clients for this server.
 func (s *Server) Member() member.Member {
 	return member.Member{
 		Cache: s.Controller, Live: s.Controller, Writer: s.Controller, Events: s.Events, Kinds: Kinds, Clock: s.Clock,
@@ -183,7 +183,7 @@ func (s *Server) Annotate(kind schema.GroupVersionKind, name string, set map[str
 	})
 }
 
-// SetKubelet changes the version that a Machine shows of its node.
+// SetKubelet sets the kubelet version in a Machine's status.
 func (s *Server) SetKubelet(machine, version string) {
 	s.t.Helper()
 	s.Change(Kinds.Machine, machine, func(o *unstructured.Unstructured) {

@@ -14,7 +14,7 @@ import (
 
 // blockedCall is a reconcile that runs as a coroutine, so that virtual time can pass while it waits for k8sd.
 type blockedCall struct {
-	// resume runs it until it waits again, and returns until when; false if it has returned.
+	// resume runs the reconcile until it blocks again, and returns its wake-up time. It returns false if the reconcile has finished.
 	resume func() (time.Time, bool)
 	until  time.Time
 	result reconcile.Result

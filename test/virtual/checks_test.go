@@ -81,7 +81,7 @@ func (f *fixture) bypassChecks(cluster string) {
 	}})
 }
 
-func TestEachPointStopsTheRolloutAndHasAWayOut(t *testing.T) {
+func TestAFailedCheckAtEachPointStopsTheRolloutUntilItIsResolved(t *testing.T) {
 	const broken, unreachable = virtual.WorkloadsBroken, virtual.WorkloadsUnreachable
 	repair := func(f *fixture) { f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable) }
 	repairAnd := func(verb fleetv1.Verb, clusters ...string) func(*fixture) {
@@ -147,7 +147,7 @@ func TestEachPointStopsTheRolloutAndHasAWayOut(t *testing.T) {
 	}
 }
 
-func TestWhatWasBrokenBeforeTheUpgradeDoesNotCount(t *testing.T) {
+func TestWorkloadsThatWereBrokenBeforeTheUpgradeAreIgnored(t *testing.T) {
 	f := checkedFleet(t, inPlace(), at(fleetv1.AfterCluster, "workloads"), at(fleetv1.Soak, "workloads"))
 	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsBroken)
 	f.wantCleanEnd()

@@ -28,7 +28,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// hubServer is the name of the hub's API server. Those of management clusters have the names of these.
+// hubServer is the name of the hub's API server. The API server of a management cluster is named after that cluster.
 const hubServer = ""
 
 var errKilled = errors.New("the process was killed")
@@ -157,7 +157,7 @@ func (*apiClient) GroupVersionKindFor(o runtime.Object) (schema.GroupVersionKind
 	return apiutil.GVKForObject(o, scheme())
 }
 
-// RESTMapper knows the kinds that the hub looks up.
+// RESTMapper maps the kinds that the hub looks up.
 func (*apiClient) RESTMapper() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion(), configKind.GroupVersion()})
 	for _, kind := range bootstrapKinds {

@@ -34,13 +34,13 @@ type Write struct {
 	Verb, Kind, Name, Patch string
 }
 
-// WriteTimeout makes one write end with 504.
+// WriteTimeout makes one write return HTTP 504.
 type WriteTimeout struct {
 	// Matches selects the write; nil selects the next one.
 	Matches func(Write) bool
 	// Delay is how long after the response the API server carries the write out, if its preconditions still hold. A fork loses such a write.
 	Delay time.Duration
-	// Dropped means that it never does.
+	// Dropped means that the write is never applied.
 	Dropped bool
 }
 
@@ -51,7 +51,7 @@ func (e *Env) TimeOutWrite(managementCluster string, t WriteTimeout) {
 	e.members[managementCluster] = mc
 }
 
-// ClearWriteTimeouts removes the timeouts that no write has met yet, and returns their number.
+// ClearWriteTimeouts removes the timeouts that no write has matched yet, and returns their number.
 func (e *Env) ClearWriteTimeouts(managementCluster string) int {
 	mc := e.members[managementCluster]
 	n := len(mc.timeouts)

@@ -145,7 +145,7 @@ func (g *group) scaleWithoutSurge(old []*unstructured.Unstructured, ready int, n
 	}
 }
 
-// scalePaused is what spec.paused leaves of a rollout: the pool grows to its surge, and drops old machines once it has enough new ones.
+// scalePaused models a rollout under spec.paused: the pool grows to its surge, and drops old machines once it has enough new ones.
 func (g *group) scalePaused(old, current []*unstructured.Unstructured, now time.Time) {
 	switch ready, _ := where(current, g.ready); {
 	case len(old) == 0 || len(current) == 0:
@@ -217,7 +217,7 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 	node, status := g.node(m), fields{"phase": "Provisioning"}
 	upToDate := condition("UpToDate", !g.outdated(m) || g.isMachinePool(), "", "")
 	conditions := []any{upToDate}
-	if providerModels[g.object.GetKind()].silent {
+	if providerModels[g.object.GetKind()].omitsUpToDate {
 		conditions = nil
 	}
 	if node.Kubelet != "" {

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// contract is what each upgrade method guarantees, wherever the hub is interrupted. Each function gets the state that a crash has left.
+// contract lists the guarantees of each upgrade method, wherever the hub is interrupted. Each function gets the state after a crash.
 var contract = map[string]func(*fixture){
 	"the next hub finishes": func(f *fixture) {
 		f.StartHub()
@@ -82,8 +82,8 @@ func TestEachMethodKeepsTheContractAtEachWrite(t *testing.T) {
 	}
 }
 
-// started counts the machines whose upgrade has started, of groups whose name contains a text. A machine that is upgraded twice counts
-// twice.
+// started counts the machine upgrades that have started in node groups whose name contains group. A machine that is
+// upgraded twice counts twice.
 func (f *fixture) started(group string) (n int) {
 	for _, name := range f.Nodes() {
 		if strings.Contains(name, group) {

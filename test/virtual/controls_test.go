@@ -83,7 +83,7 @@ func TestAFreezeHoldsOnlyWhenNoMachineCanStart(t *testing.T) {
 	}
 }
 
-// halted has a failed cluster a, and b waits.
+// halted returns a fixture in which cluster a has failed and cluster b is waiting.
 func halted(t *testing.T) *fixture {
 	t.Helper()
 	f := newFixture(t, virtual.ManagementCluster{}, single("a"), single("b"))
@@ -101,7 +101,7 @@ func (f *fixture) wantResult(name string, result fleetv1.ActionResult, message s
 	}
 }
 
-func TestAnActionThatReusesANameDoesWhatItsResultSays(t *testing.T) {
+func TestTheResultOfAnActionThatReusesANameMatchesItsEffect(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		verb     fleetv1.Verb
@@ -158,7 +158,7 @@ func TestARolloutNamesItsSkippedClusters(t *testing.T) {
 	}
 }
 
-func TestARejectionHoldsAlthoughItsAuthorIsInDoubt(t *testing.T) {
+func TestARejectionByTheRequesterOverridesAnApproval(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, single("canary"), single("prod"))
 	f.apply(inPlace(), func(s *fleetv1.RolloutPolicySpec) {
@@ -199,7 +199,7 @@ func TestAHubThatIsRestoredWithItsPoliciesFinishesTheUpgrade(t *testing.T) {
 	f.wantUpgradedOnce()
 }
 
-func TestAParkedClusterSaysWhatK8sdRefusesMeanwhile(t *testing.T) {
+func TestAPartlyUpgradedClusterReportsThatK8sdRefusesJoins(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		stop  func(*fixture)

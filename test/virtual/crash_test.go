@@ -98,7 +98,7 @@ func (f *fixture) wantEnd() {
 	}
 }
 
-func TestC131_AHubThatEndsBeforeOrAfterAnyWriteLeavesWhatTheNextOneFinishes(t *testing.T) {
+func TestARolloutFinishesAfterAHubCrashAtAnyWrite(t *testing.T) {
 	t.Parallel()
 	f := failingFleet(t)
 	points := f.crashPoints(f.operate)

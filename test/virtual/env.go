@@ -31,13 +31,13 @@ const (
 	ClusterNamespace = "shop"
 )
 
-// T is what a test and a property have in common.
+// T is the subset of testing.T that property tests also implement.
 type T interface {
 	Helper()
 	Fatalf(format string, args ...any)
 }
 
-// Settings say how the models behave.
+// Settings configures the models.
 type Settings struct {
 	// RefreshTime is how long an in-place refresh takes, and RestartTime how long the node is not ready after it.
 	RefreshTime, RestartTime time.Duration
@@ -164,18 +164,18 @@ func (e *Env) put(k key, o client.Object) {
 	e.OnChange(before, o)
 }
 
-// After calls a function later.
+// After calls a function after a duration of virtual time.
 func (e *Env) After(d time.Duration, do func()) {
 	e.timers = append(e.timers, timer{e.Clock.Now().Add(d), do})
 }
 
-// Run lets time pass.
+// Run runs the controllers for a duration of virtual time.
 func (e *Env) Run(d time.Duration) {
 	e.t.Helper()
 	e.RunUntil(d, func() bool { return false })
 }
 
-// RunUntil lets time pass until a condition holds while all controllers are idle, and reports whether that happened in time.
+// RunUntil advances virtual time until a condition holds while all controllers are idle. It returns false if it reaches the limit.
 func (e *Env) RunUntil(limit time.Duration, done func() bool) bool {
 	e.t.Helper()
 	until := e.Clock.Now().Add(limit)

@@ -99,7 +99,7 @@ func TestANewRolloutDoesNotForgetABrokenCanary(t *testing.T) {
 func TestABaselineOutlivesItsRollout(t *testing.T) {
 	t.Parallel()
 	f := checkedFleet(t, inPlace(), at(fleetv1.Soak, "workloads"))
-	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsBroken) // which only the baseline exempts
+	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsBroken) // Only the baseline exempts this failure.
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(20) })
 	f.await(time.Hour, "canary", "^Succeeded")
 	f.cancelAndRestart()

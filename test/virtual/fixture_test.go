@@ -23,7 +23,7 @@ import (
 
 func TestMain(m *testing.M) {
 	log.SetLogger(logr.Discard())
-	debug.SetGCPercent(800) // a run keeps little memory and throws much away
+	debug.SetGCPercent(800) // The tests allocate heavily but retain little memory.
 	os.Exit(m.Run())
 }
 
@@ -106,7 +106,7 @@ func (f *fixture) script(node string, outcomes ...virtual.Outcome) {
 	f.EditNode(node, func(n *virtual.Node) { n.Outcomes = outcomes })
 }
 
-// rollout is the newest one.
+// rollout returns the newest Rollout.
 func (f *fixture) rollout() *fleetv1.Rollout {
 	newest := &fleetv1.Rollout{}
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
@@ -117,7 +117,7 @@ func (f *fixture) rollout() *fleetv1.Rollout {
 	return newest
 }
 
-// upgrade is that of a cluster in the newest rollout.
+// upgrade returns the ClusterUpgrade of a cluster in the newest Rollout.
 func (f *fixture) upgrade(cluster string) *fleetv1.ClusterUpgrade {
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
 		if cu.Spec.Rollout.UID == f.rollout().UID && cu.Spec.Cluster.Name == cluster {
@@ -127,7 +127,7 @@ func (f *fixture) upgrade(cluster string) *fleetv1.ClusterUpgrade {
 	return &fleetv1.ClusterUpgrade{}
 }
 
-// request creates an action about the newest rollout.
+// request creates a RolloutAction for the newest Rollout.
 func (f *fixture) request(name string, verb fleetv1.Verb, clusters ...string) {
 	f.t.Helper()
 	a := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: name}}

@@ -71,7 +71,7 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 	e.probe(name)
 }
 
-// SetUnreachable makes all requests from the hub to a management cluster fail. An empty error ends that.
+// SetUnreachable makes all requests from the hub to a management cluster fail. An empty error restores the connection.
 func (e *Env) SetUnreachable(name, err string) {
 	mc := e.members[name]
 	mc.Unreachable = err
@@ -106,7 +106,7 @@ func (e *Env) probe(name string) {
 type Image struct {
 	// NeverBoots means that its machines get no Node.
 	NeverBoots bool
-	// Kubelet is the version that its machines run, whatever their spec says. Empty: that of their spec.
+	// Kubelet is the version that its machines run, regardless of their spec. Defaults to the version in their spec.
 	Kubelet string
 	// BrokenClass means that its ClusterClass cannot be reconciled.
 	BrokenClass bool
@@ -149,7 +149,7 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 	if model.template != "" {
 		e.must(unstructured.SetNestedField(cp.Object, initialTemplate(), strings.Split("spec."+model.template, ".")...))
 	}
-	if kind.Kind == K0s { // which only the workload cluster can verify
+	if kind.Kind == K0s { // Only the workload cluster can verify this control plane.
 		e.must(unstructured.SetNestedField(cp.Object, "Recreate", "spec", "updateStrategy"))
 		e.SetWorkloads(managementCluster, c.Name, WorkloadsAvailable)
 	}

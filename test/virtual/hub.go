@@ -140,8 +140,8 @@ func (h *Hub) mayRun(controller string) bool {
 	return len(h.env.Engines) == 0 && (controller != "ClusterUpgrade" || !slices.ContainsFunc(List[*fleetv1.Rollout](h.env), undecided))
 }
 
-// startEngines starts the engine in each management cluster in which the hub has written its first decisions (law 22). It reports
-// whether it started one.
+// startEngines starts the engine in each management cluster in which the hub has written its first decisions
+// (invariant "Every stop counts"). It reports whether it started one.
 func (h *Hub) startEngines() (started bool) {
 	e := h.env
 	if len(e.Engines) >= len(e.members) {

@@ -92,7 +92,7 @@ func (c snapChange) fails() bool { return c.outcome == Fails || c.outcome == Fai
 
 // NodeState is the state of a node at one instant.
 type NodeState struct {
-	// Kubelet is empty until the node has booted. Target is what it was last refreshed to.
+	// Kubelet is empty until the node has booted. Target is the target of its last refresh.
 	Kubelet, Target   string
 	Ready, Refreshing bool
 }
@@ -154,7 +154,7 @@ func (e *Env) SetKubelet(name, version string) {
 	e.EditNode(name, func(n *Node) { n.kubelet, n.changes = version, nil })
 }
 
-// refresh is the request to k8sd.
+// refresh simulates a refresh request to k8sd.
 func (e *Env) refresh(name, target, attempt string) response {
 	e.OnRefresh(name, target)
 	now, state := e.Clock.Now(), e.NodeState(name)

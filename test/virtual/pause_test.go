@@ -10,8 +10,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// The permission of the last hub is still on the cluster. In a large fleet the next one needs seconds for its first decision.
-func TestLaw22_NoMachineBeginsThatWasStoppedWhileNoHubRan(t *testing.T) {
+// The previous hub's permission to start machines is still on the Cluster. In a large fleet, the next hub needs seconds
+// for its first decision.
+func TestNoMachineStartsIfTheRolloutWasStoppedWhileTheHubWasDown(t *testing.T) {
 	t.Parallel()
 	f := failingFleet(t)
 	points := f.crashPoints(f.operate)

@@ -118,7 +118,7 @@ func TestAPoolWithoutVersionsIsGuardedByItsNodes(t *testing.T) {
 	}
 }
 
-func TestThePoolSpecAloneIsNoSuccessEvenAfterARestart(t *testing.T) {
+func TestAPoolIsNotVerifiedByItsSpecAloneEvenAfterARestart(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		fault             func(*fixture)

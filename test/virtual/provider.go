@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// providerPoll is how often the provider asks k8sd about a change.
+	// providerPoll is how often the provider polls k8sd for the status of a change.
 	providerPoll = 5 * time.Second
 	// providerRepeat is how long after a failure the provider repeats a refresh.
 	providerRepeat = 100 * time.Millisecond

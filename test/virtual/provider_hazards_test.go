@@ -11,7 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func TestASettingWithWhichAnUpgradeDoesHarmIsRefusedUntilItIsCorrected(t *testing.T) {
+func TestAnUnsafeProviderSettingIsRefusedUntilItIsCorrected(t *testing.T) {
 	t.Parallel()
 	strategy := func(kind string, surge int64) status {
 		return status{"type": kind, "rollingUpdate": status{"maxSurge": surge}}

@@ -42,18 +42,18 @@ type providerModel struct {
 	template string
 	// cloud means that the control plane has no replicas.
 	cloud bool
-	// silent means that its machines do not report whether they are up to date.
-	silent bool
-	group  string
+	// omitsUpToDate means that its machines do not report whether they are up to date.
+	omitsUpToDate bool
+	group         string
 }
 
 var providerModels = map[string]providerModel{
 	Canonical: {template: "machineTemplate.infrastructureTemplate"},
 	Kubeadm:   {template: "machineTemplate.spec.infrastructureRef"},
-	RKE2:      {template: "machineTemplate.infrastructureRef", silent: true},
-	K3s:       {template: "machineTemplate.infrastructureRef", silent: true},
-	K0s:       {template: "machineTemplate.infrastructureRef", silent: true},
-	Talos:     {template: "infrastructureTemplate", silent: true},
+	RKE2:      {template: "machineTemplate.infrastructureRef", omitsUpToDate: true},
+	K3s:       {template: "machineTemplate.infrastructureRef", omitsUpToDate: true},
+	K0s:       {template: "machineTemplate.infrastructureRef", omitsUpToDate: true},
+	Talos:     {template: "infrastructureTemplate", omitsUpToDate: true},
 	K0smotron: {}, Kamaji: {}, UnknownHosted: {}, EKS: {cloud: true},
 	AKS: {cloud: true, group: templateKind.Group}, GKE: {cloud: true, group: templateKind.Group},
 	AKSByASO: {cloud: true, group: templateKind.Group},
@@ -86,7 +86,7 @@ func (g *group) machineKind() string {
 	return "Machine"
 }
 
-// machinePoolStatus has the counters that Cluster API copies from the spec, beside the ones that mean something.
+// machinePoolStatus sets the fields that reflect the instances, and the counters that Cluster API only copies from the spec.
 func (g *group) machinePoolStatus(status fields) {
 	kubelets := map[string]int64{}
 	var nodeRefs []any

@@ -57,7 +57,7 @@ func TestAChannelWithANewerPatchCanBeRefreshedAgain(t *testing.T) {
 	}
 }
 
-func TestANewerPatchFromALateAnswerIsNoDowngradeAfterAFreeze(t *testing.T) {
+func TestANewerPatchFromALateResponseIsNotADowngradeAfterAFreeze(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, refreshers["Provider"], single("eu"))
 	f.Releases["channel="+channel] = "v1.33.10"

@@ -158,7 +158,7 @@ func TestCorrectingTheImageRecoversTheCluster(t *testing.T) {
 	}
 }
 
-func TestWithoutThePermissionToDeleteAMachineTheOperatorIsAskedTo(t *testing.T) {
+func TestAMachineThatTheHubMayNotDeleteRequiresAction(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{OldPermissions: true}, eu(false))
 	f.apply(replaceWith("bad"))

@@ -119,7 +119,7 @@ func TestEachClusterGetsItsVersions(t *testing.T) {
 	}
 }
 
-func TestStepsSideBySideShareTheSlotsOfTheirWaves(t *testing.T) {
+func TestConcurrentStepsShareTheSlotsOfTheirWaves(t *testing.T) {
 	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.32.1", "b v1.32.1", "c v1.33.1", "d v1.33.1", "e v1.34.1")
 	f.addImages("1.32", "1.33", "1.34")
 	f.apply(versionsOfImages(""), func(s *fleetv1.RolloutPolicySpec) {
@@ -171,7 +171,7 @@ func TestTheTemplatesOfAllStepsAreCheckedBeforeTheFirst(t *testing.T) {
 	}
 }
 
-func TestACancelledStepStopsTheClimbUntilItIsRestarted(t *testing.T) {
+func TestACancelledStepBlocksLaterStepsUntilItIsRestarted(t *testing.T) {
 	for name, stop := range map[string]func(*fixture){
 		"cancel": func(f *fixture) { f.request("stop", fleetv1.VerbCancel) },
 		"delete": func(f *fixture) { f.Delete(f.rollout()) },
@@ -268,7 +268,7 @@ func TestANewReleaseWaitsAndABlockedOneHalts(t *testing.T) {
 	}
 }
 
-func TestNewPatchesDoNotKeepClustersFromClimbingUpToTheLimit(t *testing.T) {
+func TestNewPatchesDoNotPreventMinorUpgradesUpToTheLimit(t *testing.T) {
 	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.32.1", "newer v1.35.0")
 	f.publish("v1.32.2", "v1.33.1", "v1.34.1", "v1.35.1", "v1.36.0")
 	steps := f.recordSteps()
@@ -282,7 +282,7 @@ func TestNewPatchesDoNotKeepClustersFromClimbingUpToTheLimit(t *testing.T) {
 }
 
 // Each month has a patch for three minor versions. One breaks the workloads, and the operator blocks it and cancels its rollout.
-func TestSixMonthsOfReleases(t *testing.T) {
+func TestAFleetFollowsSixMonthsOfReleases(t *testing.T) {
 	t.Parallel()
 	const bad, minAge = "v1.33.4", 72 * time.Hour
 	staging, production := []string{"s32", "s33", "s34"}, []string{"p32", "p33", "p34", "q33"}
@@ -349,7 +349,7 @@ func TestSixMonthsOfReleases(t *testing.T) {
 	f.wantNoErrors()
 }
 
-func TestAClusterThatJoinsLaterClimbsOnlyWithCatchUp(t *testing.T) {
+func TestAClusterThatJoinsLaterIsUpgradedOnlyWithCatchUp(t *testing.T) {
 	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.32.1")
 	f.addImages("1.32", "1.33", "1.34")
 	steps := f.recordSteps()

@@ -28,7 +28,7 @@ func (f *fixture) forbidReason(reason string) {
 func (f *fixture) timeOutEachWrite(times int, timeout virtual.WriteTimeout) {
 	sent := map[string]int{}
 	timeout.Matches = func(w virtual.Write) bool {
-		if w.Kind == "Machine" || w.Kind == "ConfigMap" || w.Kind == "Event" { // those of the engine
+		if w.Kind == "Machine" || w.Kind == "ConfigMap" || w.Kind == "Event" { // The engine writes these kinds.
 			return false
 		}
 		f.After(0, func() { f.ClearWriteTimeouts(mgmt); f.TimeOutWrite(mgmt, timeout) })
@@ -38,7 +38,7 @@ func (f *fixture) timeOutEachWrite(times int, timeout virtual.WriteTimeout) {
 	f.TimeOutWrite(mgmt, timeout)
 }
 
-func TestAWriteThatTimesOutIsNoRevert(t *testing.T) {
+func TestAWriteThatTimesOutIsNotReportedAsReverted(t *testing.T) {
 	t.Parallel()
 	for name, timeout := range map[string]virtual.WriteTimeout{
 		"without effect": {Dropped: true}, "with effect": {}, "with a late effect": {Delay: 3 * time.Second},

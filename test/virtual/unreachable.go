@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 )
 
-// ProbeError returns the error of the hub's client for a management cluster that is down, for output that people read. It probes a local
-// server that does not use TLS, which the hub reports in the same words.
+// ProbeError returns the real error of the hub's client for an unreachable management cluster, for tests of user-facing
+// output. It probes a local server that does not use TLS, for which the hub reports the same message.
 func ProbeError(name string) string {
 	server := httptest.NewServer(http.NotFoundHandler())
 	defer server.Close()

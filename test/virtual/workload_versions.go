@@ -19,8 +19,8 @@ import (
 // APIServer is the name under which ReportInWorkload sets the result of /version.
 const APIServer = "kube-apiserver"
 
-// ReportInWorkload makes a Node or the API server of a workload cluster report a version, unnoticed by Cluster API. A Node that does not
-// exist is added. An empty version ends that.
+// ReportInWorkload makes a Node or the API server of a workload cluster report a version, unnoticed by Cluster API. A Node
+// that does not exist is added. An empty version removes the override.
 func (e *Env) ReportInWorkload(managementCluster, cluster, name, version string) {
 	k := key{managementCluster + "/" + cluster, "Node", "", name}
 	switch {
@@ -50,7 +50,7 @@ func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedClust
 			if g.isControlPlane() && apiServer == "" {
 				apiServer = n.Status.NodeInfo.KubeletVersion
 			}
-			if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // which has nodeRefs instead
+			if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // A pool without versions has nodeRefs instead.
 				n.Annotations = map[string]string{"cluster.x-k8s.io/owner-kind": "MachinePool", "cluster.x-k8s.io/owner-name": g.object.GetName()}
 			}
 			if n.Status.NodeInfo.KubeletVersion != "" && !g.isHosted() && g.object.GetKind() != K0s {

@@ -147,7 +147,7 @@ func TestAnInterruptedRefreshIsProtectedAndCountsOnlyForItsOwnTarget(t *testing.
 	}
 }
 
-func TestALateAnswerIsFollowedAfterACrashAtAnyPoint(t *testing.T) {
+func TestALateResponseIsTrackedAfterACrashAtAnyPoint(t *testing.T) {
 	t.Parallel()
 	for refresher, mc := range refreshers {
 		t.Run(refresher, func(t *testing.T) {
