@@ -34,6 +34,9 @@ const hubServer = ""
 var errKilled = errors.New("the process was killed")
 
 // apiClient is a client of one API server. Methods that no controller uses are not implemented.
+//
+// It does not build on the fake client of controller-runtime, which test/fakeapi configures. That client serializes objects
+// on every request, which is too slow for the property test, whereas this store is immutable and cheap to fork.
 type apiClient struct {
 	client.Client
 
