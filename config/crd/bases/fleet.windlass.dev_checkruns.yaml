@@ -233,9 +233,8 @@ spec:
                     format: date-time
                     type: string
                   workloads:
-                    description: workloads have the Pods of each workload. Beyond
-                      3,000, fully available Deployments and StatefulSets are left
-                      out.
+                    description: workloads counts the Pods of each workload. Beyond
+                      3,000, fully available Deployments and StatefulSets are omitted.
                     items:
                       description: WorkloadPods counts the Pods of a Deployment, StatefulSet
                         or DaemonSet.
@@ -274,7 +273,7 @@ spec:
                   description: Finding is a problem in a workload cluster.
                   properties:
                     fix:
-                      description: fix says how to remove it.
+                      description: fix describes how to resolve the problem.
                       maxLength: 512
                       type: string
                     object:
@@ -340,7 +339,8 @@ spec:
                   a Job or a measurement has not finished.
                 type: boolean
               since:
-                description: since is since when each evaluation has had this result.
+                description: since is the start of the period in which each evaluation
+                  has had this result.
                 format: date-time
                 type: string
               startedAt:

@@ -79,7 +79,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec never changes but for from, until, reason and liftedBy.
+            description: spec is immutable, except for from, until, reason and liftedBy.
             properties:
               by:
                 description: by is the author, and must be the user name of the caller.
@@ -123,7 +123,8 @@ spec:
                     holidays'
                   rule: self.trim() != ''
               reference:
-                description: reference to more, such as a change, a commit or an incident.
+                description: reference identifies a related change request, commit
+                  or incident.
                 maxLength: 256
                 type: string
                 x-kubernetes-validations:
@@ -251,7 +252,8 @@ spec:
                     size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
                     && size(self.selector.matchExpressions) > 0)'
               until:
-                description: 'until is when it ends. Default: when it is deleted.'
+                description: until is the end time. Without it, the Freeze lasts until
+                  it is lifted or deleted.
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
@@ -289,16 +291,17 @@ spec:
                 has(self.reference) == has(oldSelf.reference) && (!has(self.reference)
                 || self.reference == oldSelf.reference)
           status:
-            description: status is whether it is in force.
+            description: status reports whether the Freeze is active.
             properties:
               clusters:
-                description: clusters that it covers now.
+                description: clusters counts the clusters that the Freeze currently
+                  covers.
                 format: int32
                 minimum: 0
                 type: integer
               conditions:
-                description: 'conditions: Active (it is in force), and Holding (no
-                  further machine of its clusters can start).'
+                description: conditions contains Active, and Holding, which is True
+                  once no further machine of the covered clusters can start.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -359,7 +362,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               effect:
-                description: effect as it is, with the default filled in.
+                description: effect is spec.effect with its default applied.
                 enum:
                 - NoNewMachines
                 - NoNewClusters
@@ -388,8 +391,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               scope:

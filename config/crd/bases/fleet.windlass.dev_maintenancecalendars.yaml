@@ -133,8 +133,8 @@ spec:
                     for a duration, or once.
                   properties:
                     duration:
-                      description: 'duration that it is closed from each start: elapsed
-                        time, 15m to 744h.'
+                      description: duration is the length of each exclusion in elapsed
+                        time, from 15m to 744h.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -157,7 +157,8 @@ spec:
                       maxLength: 256
                       type: string
                     rrule:
-                      description: rrule of the starts, in the calendar's time zone.
+                      description: rrule defines the start times as an RFC 5545 recurrence,
+                        in the calendar's time zone.
                       maxLength: 2048
                       type: string
                       x-kubernetes-validations:
@@ -165,8 +166,8 @@ spec:
                           or less often, for example RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2'
                         rule: self.matches('(?i)(^|[:;\\n])FREQ=(DAILY|WEEKLY|MONTHLY|YEARLY)(;|[[:space:]]|$)')
                     schedule:
-                      description: schedule of the starts, in the calendar's time
-                        zone.
+                      description: schedule is a cron expression for the start times,
+                        in the calendar's time zone.
                       maxLength: 100
                       type: string
                       x-kubernetes-validations:
@@ -284,21 +285,21 @@ spec:
                   rule: self.matches('^(UTC|Etc/UTC|(Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Europe|Indian|Mexico|Pacific|US)(/[A-Z][A-Za-z_-]*){1,2})$')
               timeZoneFrom:
                 description: |-
-                  timeZoneFrom: Cluster takes the zone from the annotation fleet.windlass.dev/time-zone of each Cluster, else of its
-                  ManagementCluster. It is read at planning; for a cluster without one the calendar is closed.
+                  timeZoneFrom takes the zone from the annotation fleet.windlass.dev/time-zone of each Cluster, or else of its
+                  ManagementCluster. It is read at planning. The calendar is closed for a cluster without a zone.
                 enum:
                 - Cluster
                 type: string
               windows:
-                description: windows in which it is open, but for the exclusions.
-                  Windows may overlap.
+                description: windows are the periods in which the calendar is open,
+                  except during exclusions. They may overlap.
                 items:
                   description: CalendarWindow is open from each start of a recurrence
                     for a duration.
                   properties:
                     duration:
-                      description: 'duration that it is open from each start: elapsed
-                        time, 15m to 744h.'
+                      description: duration is the length of each window in elapsed
+                        time, from 15m to 744h.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -317,8 +318,9 @@ spec:
                           or less often, for example RRULE:FREQ=MONTHLY;BYDAY=1SU;BYHOUR=2'
                         rule: self.matches('(?i)(^|[:;\\n])FREQ=(DAILY|WEEKLY|MONTHLY|YEARLY)(;|[[:space:]]|$)')
                     schedule:
-                      description: 'schedule of the starts, in the calendar''s time
-                        zone: minute, hour, day, month and weekday.'
+                      description: 'schedule is a cron expression for the start times,
+                        in the calendar''s time zone: minute, hour, day, month and
+                        weekday.'
                       maxLength: 100
                       type: string
                       x-kubernetes-validations:
@@ -413,10 +415,11 @@ spec:
                 && size(self.clusterSelector.matchLabels) > 0) || (has(self.clusterSelector.matchExpressions)
                 && size(self.clusterSelector.matchExpressions) > 0)'
           status:
-            description: status is when it is open.
+            description: status reports when the calendar is open.
             properties:
               conditions:
-                description: 'conditions: Ready (it can be read; else it is closed).'
+                description: conditions contains Ready, which reports whether the
+                  calendar is valid. An invalid calendar is closed.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -477,13 +480,12 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               open:
-                description: 'open: Open, Closed, or Partly where it is open in some
-                  time zones only.'
+                description: open is Open, Closed, or Partly if the calendar is open
+                  in only some time zones.
                 enum:
                 - Open
                 - Closed
@@ -505,21 +507,22 @@ spec:
                 maxLength: 128
                 type: string
               zones:
-                description: zones are the time zones that it is used in, at most
-                  40, the one that opens next first.
+                description: zones lists up to 40 time zones in which the calendar
+                  is used, ordered by their next window.
                 items:
-                  description: CalendarZone is when a calendar is open in a time zone.
+                  description: CalendarZone reports when a calendar is open in one
+                    time zone.
                   properties:
                     closesAt:
-                      description: 'closesAt is when it closes; absent: it is not
-                        open, or never closes.'
+                      description: closesAt is the end of the current window. It is
+                        absent if the calendar is closed or never closes.
                       format: date-time
                       type: string
                     next:
                       description: next lists up to 5 upcoming maintenance windows.
                       items:
-                        description: CalendarOpening is a time that a calendar is
-                          open without a break.
+                        description: CalendarOpening is one continuous maintenance
+                          window.
                         properties:
                           closesAt:
                             description: closesAt is its exclusive end. It is absent
@@ -542,7 +545,7 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     open:
-                      description: 'open: it is open now.'
+                      description: open is true during a maintenance window.
                       type: boolean
                     timeZone:
                       description: timeZone is the region name, or UTC.

@@ -82,8 +82,8 @@ spec:
             description: spec is the desired state.
             properties:
               anyTime:
-                description: anyTime is true where no calendar restricts the rollout.
-                  Exactly one of calendars and anyTime is given.
+                description: anyTime allows upgrades without a calendar of the policy.
+                  Exactly one of calendars and anyTime must be set.
                 type: boolean
                 x-kubernetes-validations:
                 - message: 'spec.anyTime: can only be true; otherwise omit it'
@@ -126,8 +126,9 @@ spec:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   deadline:
-                    description: 'deadline for the canaries, counted while work is
-                      allowed; past it the rollout halts. Default: none.'
+                    description: 'deadline halts the rollout if the canaries take
+                      longer. Only time in which work is allowed counts. Default:
+                      none.'
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -152,7 +153,7 @@ spec:
                     - message: 'canaries.names: must not be empty, for example [mgmt-a/shop/eu-1]'
                       rule: size(self) > 0
                   none:
-                    description: none is true where no canary is wanted.
+                    description: none runs the rollout without canaries.
                     type: boolean
                     x-kubernetes-validations:
                     - message: 'canaries.none: can only be true; otherwise omit it'
@@ -274,7 +275,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               change:
-                description: change that the rollout belongs to, copied into records.
+                description: change identifies the change request of the rollout,
+                  and is copied into records.
                 properties:
                   reference:
                     description: reference of the change.
@@ -301,8 +303,8 @@ spec:
                   description: PolicyCheck runs a Check at one point of a rollout.
                   properties:
                     at:
-                      description: at is BeforeWave, BeforeCluster, AfterCluster,
-                        Soak or Finally.
+                      description: at is the point of the rollout at which the check
+                        runs.
                       enum:
                       - BeforeWave
                       - BeforeCluster
@@ -503,8 +505,8 @@ spec:
                   upgrade.
                 properties:
                   max:
-                    description: max is the longest wait. Default 168h; 0s disables
-                      deferrals.
+                    description: max is the longest wait; 0s disables deferrals. Default
+                      168h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -545,7 +547,7 @@ spec:
                       - message: 'limits[].max: must be 1 to 10000, for example 3'
                         rule: self >= 1 && self <= 10000
                     per:
-                      description: 'per: ManagementCluster.'
+                      description: per applies the limit to each management cluster.
                       enum:
                       - ManagementCluster
                       type: string
@@ -577,11 +579,13 @@ spec:
                     max: 3}]; omit it for no limits'
                   rule: size(self) > 0
               paused:
-                description: 'paused suspends the policy: nothing is planned or started.'
+                description: 'paused suspends the policy: nothing is planned or started.
+                  Default: false.'
                 type: boolean
               priority:
-                description: 'priority among policies that want one free cluster:
-                  the higher first, then the older policy. Default 0.'
+                description: |-
+                  priority orders policies that select the same unclaimed cluster: the higher value goes first, then the older policy. Default
+                  0.
                 format: int32
                 type: integer
                 x-kubernetes-validations:
@@ -592,8 +596,9 @@ spec:
                 description: target is the version to upgrade to.
                 properties:
                   architecture:
-                    description: architecture of the machines, such as amd64; required
-                      with revision. Clusters of others are Ineligible.
+                    description: |-
+                      architecture is that of the machines, such as amd64, and is required with revision. Clusters with another one are
+                      ineligible.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -614,13 +619,13 @@ spec:
                         'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
                   clusterAPI:
                     description: |-
-                      clusterAPI has Cluster API replace the machines by ones of version, in its own way. It suits every control plane and every
-                      infrastructure; write {} where nothing else changes.
+                      clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/cluster-api.md lists the supported
+                      providers and their limits. Use {} to keep the ClusterClass and the machine templates.
                     properties:
                       clusterClass:
                         description: |-
-                          clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
-                          a class. For clusters without a ClusterClass there are templates. Default: the class stays.
+                          clusterClass is the ClusterClass that is set together with the version, for example to change the node image. It must be in
+                          the namespace of the current one. For clusters without a ClusterClass, use templates. Default: unchanged.
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
@@ -630,13 +635,13 @@ spec:
                             '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       templates:
                         description: |-
-                          templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
-                          them. Default: the templates stay.
+                          templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
+                          to change the node image. Default: unchanged.
                         properties:
                           controlPlane:
                             description: 'controlPlane is the template of control
                               plane machines, such as ubuntu-${version}. Default:
-                              it stays.'
+                              unchanged.'
                             maxLength: 253
                             type: string
                             x-kubernetes-validations:
@@ -647,13 +652,13 @@ spec:
                                 '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                           mergePools:
                             description: |-
-                              mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
-                              ineligible.
+                              mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
+                              cluster is ineligible. Default: false.
                             type: boolean
                           workers:
                             description: |-
                               workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
-                              name of the MachineDeployment. Default: each keeps its own.
+                              name of the MachineDeployment. Default: unchanged.
                             maxLength: 253
                             type: string
                             x-kubernetes-validations:
@@ -694,9 +699,9 @@ spec:
                             for example upstream'
                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       minAge:
-                        description: 'minAge is how long ago the hub must have first
-                          seen a version, or after must have verified it. Default:
-                          none.'
+                        description: |-
+                          minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
+                          Default: none.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -729,7 +734,8 @@ spec:
                         spaces and =, for example /var/snaps/k8s.snap'
                       rule: self.matches('^/[^=[:space:]]+$')
                   minorUpgrade:
-                    description: 'minorUpgrade: Refuse (default) or Allow.'
+                    description: 'minorUpgrade selects whether a cluster may change
+                      its minor version. Default: Refuse.'
                     enum:
                     - Refuse
                     - Allow
@@ -751,8 +757,8 @@ spec:
                         example 2026-12-01T00:00:00Z or 2026-12-01T02:00:00+01:00'
                       rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                   revision:
-                    description: revision of the snap, such as "640". It is of one
-                      architecture, which is given beside it, and of a version likewise.
+                    description: revision is a revision of the snap, such as "640".
+                      It requires architecture and version.
                     maxLength: 10
                     type: string
                     x-kubernetes-validations:
@@ -761,8 +767,8 @@ spec:
                       rule: self.matches('^[1-9][0-9]*$')
                   version:
                     description: |-
-                      version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
-                      with a minor version.
+                      version is the minimum kubelet version within a minor version, such as v1.33.9. With clusterAPI it is the exact version to
+                      set. It is optional if the channel's track starts with a minor version.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -909,12 +915,12 @@ spec:
                 properties:
                   drain:
                     description: |-
-                      drain: each node is cordoned and drained before its machine is refreshed, and uncordoned afterwards. Default: it is not.
-                      The hub, or the agent, needs to read the kubeconfig Secrets of the workload clusters for that.
+                      drain cordons and drains each node before its machine is refreshed, and uncordons it afterwards. The hub or the agent must
+                      be allowed to read the kubeconfig Secrets of the workload clusters. Default: no drain.
                     properties:
                       timeout:
-                        description: timeout of the drain of one node; after it the
-                          attempt on its machine has failed. Default 10m.
+                        description: timeout limits the drain of one node. Exceeding
+                          it fails the attempt. Default 10m.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -970,9 +976,9 @@ spec:
                             for example 3'
                           rule: self >= 1 && self <= 10
                       timeout:
-                        description: |-
-                          timeout of one attempt. Default 30m. With target.clusterAPI: the longest time in which no machine is replaced; after it the
-                          cluster has failed.
+                        description: timeout limits one attempt. With target.clusterAPI,
+                          the cluster fails if no machine is replaced for this long.
+                          Default 30m.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -993,8 +999,8 @@ spec:
                         self.timeout : ''30m'')'
                   managedTopology:
                     description: |-
-                      managedTopology: Refuse (default) or Allow. After an upgrade in place Cluster API 1.14 and newer refuse every other
-                      version in the spec.topology of a Cluster.
+                      managedTopology selects whether a cluster with a ClusterClass is upgraded in place. Cluster API 1.14 and newer then reject
+                      any other version in its spec.topology. Default: Refuse.
                     enum:
                     - Refuse
                     - Allow
@@ -1010,8 +1016,8 @@ spec:
                         for example 1'
                       rule: self >= 1 && self <= 1000
                   order:
-                    description: 'order: ControlPlaneFirst (default), ControlPlaneOnly
-                      or WorkersOnly.'
+                    description: 'order selects which node groups are upgraded, and
+                      in which order. Default: ControlPlaneFirst.'
                     enum:
                     - ControlPlaneFirst
                     - ControlPlaneOnly
@@ -1040,8 +1046,8 @@ spec:
                   workersWithin:
                     description: |-
                       workersWithin limits how long workers may wait for a maintenance window after the control plane has started. With
-                      target.clusterAPI it applies to the first worker, and the default is 24h. For in-place upgrades it applies to each pause until the
-                      last worker, and there is no default.
+                      target.clusterAPI it applies to the first worker, and in place to each pause until the last worker. Default: 24h with
+                      clusterAPI, otherwise no limit.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1052,8 +1058,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               waves:
-                description: waves are worked through in order. Every selected cluster
-                  that is no canary falls into exactly one, first match wins.
+                description: waves are upgraded in order. Each selected cluster that
+                  is not a canary belongs to the first wave that matches it.
                 items:
                   description: Wave is an ordered group of clusters. It takes exactly
                     one of names, selector, percent and rest.
@@ -1077,8 +1083,8 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     deadline:
-                      description: 'deadline for the wave, counted while work is allowed:
-                        a calendar open, not paused, not held. Default: none.'
+                      description: 'deadline limits the duration of the wave. Only
+                        time in which work is allowed counts. Default: none.'
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -1178,9 +1184,9 @@ spec:
                       - Continue
                       type: string
                     percent:
-                      description: percent of the selected clusters that are no canaries,
-                        rounded up, in plan order, from those that no earlier wave
-                        took.
+                      description: |-
+                        percent selects this share of the policy's clusters other than canaries, rounded up. They are taken in plan order from those
+                        that are in no earlier wave.
                       format: int32
                       type: integer
                       x-kubernetes-validations:
@@ -1366,7 +1372,8 @@ spec:
                 minimum: 0
                 type: integer
               conditions:
-                description: 'conditions: Ready (valid, references resolve, planned).'
+                description: conditions contains Ready, which is True if the policy
+                  is valid, its references resolve, and it is planned.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1472,19 +1479,18 @@ spec:
                 - count
                 type: object
               number:
-                description: 'number of that Rollout: none of this policy had a higher
-                  one.'
+                description: number is the highest number that a Rollout of this policy
+                  has had.
                 format: int64
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               rollout:
-                description: rollout is the name of the current Rollout, or of the
-                  last one where that was deleted.
+                description: rollout is the name of the latest Rollout, which may
+                  have been deleted.
                 maxLength: 63
                 type: string
               selected:
@@ -1553,8 +1559,8 @@ spec:
                       - Superseded
                       type: string
                     reason:
-                      description: reason is what next waits for, or why there is
-                        none.
+                      description: reason explains why the next version is waiting,
+                        or why there is none.
                       maxLength: 64
                       type: string
                     rollout:
@@ -1578,7 +1584,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               target:
-                description: target as the annotations carry it, such as channel=1.33-classic/stable.
+                description: target is in the format of the upgrade annotation, such
+                  as channel=1.33-classic/stable.
                 maxLength: 330
                 type: string
               unverified:
@@ -1650,7 +1657,8 @@ spec:
                     resolved.
                   properties:
                     clusters:
-                      description: clusters that the wave takes now.
+                      description: clusters counts the clusters that the wave currently
+                        selects.
                       format: int32
                       minimum: 0
                       type: integer

@@ -58,8 +58,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Rollout is one execution of a RolloutPolicy. The hub makes it, writes it and deletes it; to end it is the RolloutAction
-          Cancel.
+          Rollout is one execution of a RolloutPolicy. The hub creates, updates and deletes it. To stop it, create a RolloutAction
+          with the verb Cancel.
         properties:
           apiVersion:
             description: |-
@@ -79,16 +79,16 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is frozen when the Rollout is made.
+            description: spec is immutable.
             properties:
               action:
-                description: 'action is the name of the RolloutAction (Restart) that
-                  it was made for; absent: it was made for the policy''s target.'
+                description: action is the name of the Restart action that created
+                  the Rollout, if any.
                 maxLength: 253
                 type: string
               behind:
-                description: 'behind: it upgrades only clusters that the rollouts
-                  before it have left behind; see catchUp.behind of the policy.'
+                description: behind is true if the rollout upgrades only clusters
+                  that earlier ones have left behind; see catchUp.behind of the policy.
                 type: boolean
               number:
                 description: number of this execution, counted per policy from 1.
@@ -118,12 +118,13 @@ spec:
                   that climb to it.
                 type: boolean
               target:
-                description: target of the policy when the Rollout was made, with
-                  its version resolved.
+                description: target is the policy's target when the Rollout was created,
+                  with its version resolved.
                 properties:
                   architecture:
-                    description: architecture of the machines, such as amd64; required
-                      with revision. Clusters of others are Ineligible.
+                    description: |-
+                      architecture is that of the machines, such as amd64, and is required with revision. Clusters with another one are
+                      ineligible.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -144,13 +145,13 @@ spec:
                         'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
                   clusterAPI:
                     description: |-
-                      clusterAPI has Cluster API replace the machines by ones of version, in its own way. It suits every control plane and every
-                      infrastructure; write {} where nothing else changes.
+                      clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/cluster-api.md lists the supported
+                      providers and their limits. Use {} to keep the ClusterClass and the machine templates.
                     properties:
                       clusterClass:
                         description: |-
-                          clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
-                          a class. For clusters without a ClusterClass there are templates. Default: the class stays.
+                          clusterClass is the ClusterClass that is set together with the version, for example to change the node image. It must be in
+                          the namespace of the current one. For clusters without a ClusterClass, use templates. Default: unchanged.
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
@@ -160,13 +161,13 @@ spec:
                             '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       templates:
                         description: |-
-                          templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
-                          them. Default: the templates stay.
+                          templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
+                          to change the node image. Default: unchanged.
                         properties:
                           controlPlane:
                             description: 'controlPlane is the template of control
                               plane machines, such as ubuntu-${version}. Default:
-                              it stays.'
+                              unchanged.'
                             maxLength: 253
                             type: string
                             x-kubernetes-validations:
@@ -177,13 +178,13 @@ spec:
                                 '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                           mergePools:
                             description: |-
-                              mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
-                              ineligible.
+                              mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
+                              cluster is ineligible. Default: false.
                             type: boolean
                           workers:
                             description: |-
                               workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
-                              name of the MachineDeployment. Default: each keeps its own.
+                              name of the MachineDeployment. Default: unchanged.
                             maxLength: 253
                             type: string
                             x-kubernetes-validations:
@@ -222,9 +223,9 @@ spec:
                             for example upstream'
                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       minAge:
-                        description: 'minAge is how long ago the hub must have first
-                          seen a version, or after must have verified it. Default:
-                          none.'
+                        description: |-
+                          minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
+                          Default: none.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -256,7 +257,8 @@ spec:
                         spaces and =, for example /var/snaps/k8s.snap'
                       rule: self.matches('^/[^=[:space:]]+$')
                   minorUpgrade:
-                    description: 'minorUpgrade: Refuse (default) or Allow.'
+                    description: 'minorUpgrade selects whether a cluster may change
+                      its minor version. Default: Refuse.'
                     enum:
                     - Refuse
                     - Allow
@@ -278,8 +280,8 @@ spec:
                         example 2026-12-01T00:00:00Z or 2026-12-01T02:00:00+01:00'
                       rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
                   revision:
-                    description: revision of the snap, such as "640". It is of one
-                      architecture, which is given beside it, and of a version likewise.
+                    description: revision is a revision of the snap, such as "640".
+                      It requires architecture and version.
                     maxLength: 10
                     type: string
                     x-kubernetes-validations:
@@ -288,8 +290,8 @@ spec:
                       rule: self.matches('^[1-9][0-9]*$')
                   version:
                     description: |-
-                      version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
-                      with a minor version.
+                      version is the minimum kubelet version within a minor version, such as v1.33.9. With clusterAPI it is the exact version to
+                      set. It is optional if the channel's track starts with a minor version.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -405,15 +407,15 @@ spec:
                 creates a new Rollout
               rule: self == oldSelf
           status:
-            description: status is how far it is.
+            description: status reports the progress of the rollout.
             properties:
               actions:
                 description: actions are the last RolloutActions that were carried
                   out, the newest last.
                 items:
                   description: |-
-                    RecordedAction is an action that was carried out on a Rollout. The Rollout remembers it, so that a copy of the action
-                    that comes back from Git or from a backup does nothing again.
+                    RecordedAction is an action that was carried out on a Rollout. It is recorded so that a copy that is restored from Git or a
+                    backup has no effect.
                   properties:
                     at:
                       description: at is when it was carried out.
@@ -437,7 +439,8 @@ spec:
                       maxLength: 1024
                       type: string
                     reference:
-                      description: reference to more, such as an incident.
+                      description: reference identifies a related change request,
+                        commit or incident.
                       maxLength: 256
                       type: string
                     specHash:
@@ -449,7 +452,7 @@ spec:
                       maxLength: 128
                       type: string
                     verb:
-                      description: verb of it.
+                      description: verb is the type of the action.
                       enum:
                       - Retry
                       - Skip
@@ -473,8 +476,8 @@ spec:
                 minimum: 0
                 type: integer
               activeClusters:
-                description: activeClusters, at most 20, in plan order, as <management
-                  cluster>/<namespace>/<name>.
+                description: activeClusters lists up to 20 clusters in progress, in
+                  plan order, as <management cluster>/<namespace>/<name>.
                 items:
                   maxLength: 360
                   type: string
@@ -494,7 +497,7 @@ spec:
                     format: int32
                     type: integer
                   edits:
-                    description: edits are the last 100 of them.
+                    description: edits lists the last 100 edits.
                     items:
                       description: CheckEdit is a change of a Check, or of its use
                         in the policy.
@@ -508,7 +511,7 @@ spec:
                           maxLength: 512
                           type: string
                         time:
-                          description: time at which the hub saw it.
+                          description: time is when the hub observed the edit.
                           format: date-time
                           type: string
                       required:
@@ -590,7 +593,7 @@ spec:
                           format: int64
                           type: integer
                         hash:
-                          description: hash of the spec that it last had.
+                          description: hash is the hash of the last observed spec.
                           maxLength: 64
                           type: string
                         number:
@@ -613,8 +616,8 @@ spec:
                   description: PolicyCheck runs a Check at one point of a rollout.
                   properties:
                     at:
-                      description: at is BeforeWave, BeforeCluster, AfterCluster,
-                        Soak or Finally.
+                      description: at is the point of the rollout at which the check
+                        runs.
                       enum:
                       - BeforeWave
                       - BeforeCluster
@@ -649,8 +652,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
-                description: 'conditions: Ready (Succeeded), Reconciling (Progressing),
-                  Stalled (Halted), as kstatus reads them.'
+                description: conditions contains Ready, Reconciling and Stalled, which
+                  follow kstatus.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -716,7 +719,8 @@ spec:
                 minimum: 0
                 type: integer
               deferredClusters:
-                description: deferredClusters, at most 20, in plan order.
+                description: deferredClusters lists up to 20 deferred clusters, in
+                  plan order.
                 items:
                   description: DeferredCluster is a deferred cluster and the reason.
                   properties:
@@ -769,7 +773,7 @@ spec:
                 minimum: 0
                 type: integer
               failing:
-                description: failing clusters, at most 10, in plan order.
+                description: failing lists up to 10 failed clusters, in plan order.
                 items:
                   description: FailingCluster is a cluster that failed, and its last
                     error.
@@ -795,7 +799,7 @@ spec:
                   clusters were waiting.
                 properties:
                   end:
-                    description: end of it.
+                    description: end of the window.
                     format: date-time
                     type: string
                   message:
@@ -823,8 +827,7 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               phase:
@@ -842,8 +845,8 @@ spec:
                 - Superseded
                 type: string
               plan:
-                description: plan, once committed. Before it nothing starts; after
-                  it positions and denominators never change.
+                description: plan is set once the plan is committed. Nothing starts
+                  earlier, and positions and totals never change afterwards.
                 properties:
                   atTarget:
                     description: atTarget counts the clusters that were already at
@@ -852,7 +855,7 @@ spec:
                     minimum: 0
                     type: integer
                   committedAt:
-                    description: committedAt is when.
+                    description: committedAt is when the plan was committed.
                     format: date-time
                     type: string
                   hash:
@@ -982,13 +985,13 @@ spec:
                 - reason
                 type: object
               wave:
-                description: wave that is being worked on.
+                description: wave is the name of the current wave.
                 maxLength: 63
                 type: string
               waves:
                 description: waves in order, the canaries first.
                 items:
-                  description: WaveStatus is how far a wave is.
+                  description: WaveStatus reports the progress of a wave.
                   properties:
                     active:
                       description: active clusters.
@@ -1001,8 +1004,8 @@ spec:
                       format: date-time
                       type: string
                     approvals:
-                      description: approvals that it needs and has; absent where it
-                        needs none.
+                      description: approvals counts the required and the given approvals.
+                        It is absent if none is required.
                       properties:
                         by:
                           description: by lists at most 10 users who have approved.
@@ -1013,8 +1016,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         given:
-                          description: 'given: how many have, for the digest as it
-                            is now.'
+                          description: given is the number of valid approvals for
+                            the current digest.
                           format: int32
                           minimum: 0
                           type: integer
@@ -1028,7 +1031,7 @@ spec:
                       - needed
                       type: object
                     canary:
-                      description: 'canary: the wave of the canaries.'
+                      description: canary is true for the wave of the canaries.
                       type: boolean
                     closedAt:
                       description: closedAt is when the wave was complete and had
@@ -1047,13 +1050,15 @@ spec:
                           format: date-time
                           type: string
                         elapsedSeconds:
-                          description: elapsedSeconds before since.
+                          description: elapsedSeconds is the time that counted before
+                            the current period.
                           format: int64
                           minimum: 0
                           type: integer
                         since:
-                          description: 'since is since when time has counted without
-                            a break; absent: it does not count now.'
+                          description: since is the start of the current period in
+                            which work is allowed. It is absent while work is not
+                            allowed.
                           format: date-time
                           type: string
                       type: object
@@ -1097,7 +1102,7 @@ spec:
                       - Halted
                       type: string
                     planned:
-                      description: planned counts the clusters that the plan gave
+                      description: planned counts the clusters that the plan assigns
                         to the wave.
                       format: int32
                       minimum: 0
@@ -1107,8 +1112,8 @@ spec:
                       format: date-time
                       type: string
                     skipped:
-                      description: 'skipped clusters: ineligible, removed or skipped
-                        by an act.'
+                      description: skipped counts the clusters that are ineligible,
+                        were removed, or were skipped by a user.
                       format: int32
                       minimum: 0
                       type: integer
@@ -1116,14 +1121,14 @@ spec:
                       description: soak is set once the wave's soak has started.
                       properties:
                         elapsedSeconds:
-                          description: elapsedSeconds of health before since.
+                          description: elapsedSeconds is the healthy time before the
+                            current period.
                           format: int64
                           minimum: 0
                           type: integer
                         since:
-                          description: 'since is since when health has counted without
-                            a break; absent: it does not count now, as a cluster cannot
-                            be seen.'
+                          description: since is the start of the current healthy period.
+                            It is absent while the health of a cluster is unknown.
                           format: date-time
                           type: string
                         until:

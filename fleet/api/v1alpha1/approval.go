@@ -26,13 +26,13 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type Approval struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec never changes.
+	// spec is immutable.
 	// +required
 	Spec ApprovalSpec `json:"spec"`
-	// status is whether it counts.
+	// status reports whether the Approval is valid.
 	// +optional
 	Status ApprovalStatus `json:"status,omitempty,omitzero"`
 }
@@ -42,10 +42,10 @@ type Approval struct {
 // +kubebuilder:object:root=true
 type ApprovalList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []Approval `json:"items"`
 }
 
@@ -53,11 +53,11 @@ type ApprovalList struct {
 // +kubebuilder:validation:Enum=Approved;Rejected
 type Decision string
 
-// The decisions.
+// Values of spec.decision.
 const (
 	// DecisionApproved approves the wave on behalf of the author.
 	DecisionApproved Decision = "Approved"
-	// DecisionRejected: it may not.
+	// DecisionRejected blocks the wave.
 	DecisionRejected Decision = "Rejected"
 )
 
@@ -76,21 +76,21 @@ type ApprovalSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.rollout: must be the name of a Rollout, for example k8s-1-33-7c2f1"
 	Rollout string `json:"rollout,omitempty"`
-	// wave of the rollout: canaries, or one of the policy's.
+	// wave is the name of a wave of the policy, or canaries.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="spec.wave: must be the name of a wave, for example canaries or early"
 	Wave string `json:"wave,omitempty"`
-	// planDigest is status.digest of the Rollout as the author saw it. It counts while the Rollout's is the same, or another
-	// that only slows.
+	// planDigest is the status.digest of the Rollout that the author reviewed. The Approval stays valid while the plan is
+	// unchanged, or was only slowed down.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9:._-]+$')`,message="spec.planDigest: must be the value of status.digest of the Rollout"
 	PlanDigest string `json:"planDigest,omitempty"`
-	// decision: Approved or Rejected.
+	// decision is the result of the review.
 	// +optional
 	Decision Decision `json:"decision,omitempty"`
-	// expiresAt is when it counts no longer. Default: it does not expire.
+	// expiresAt is when the Approval expires. Default: never.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -107,17 +107,17 @@ type ApprovalSpec struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.by: must be your own user name, as kubectl auth whoami prints it"
 	By string `json:"by,omitempty"`
-	// reference to more, such as a change, a commit or an incident.
+	// reference identifies a related change request, commit or incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or omit it"
 	Reference string `json:"reference,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. Such an Approval does not count.
+	// Unknown lists the paths of unknown fields found during decoding. Such an Approval does not count.
 	Unknown []string `json:"-"`
 }
 
-// ApprovalStatus is whether an Approval counts.
+// ApprovalStatus reports whether an Approval is valid.
 type ApprovalStatus struct {
 	// conditions contains Valid, which reports whether the Approval counts.
 	// +optional
@@ -125,7 +125,7 @@ type ApprovalStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// observedDigest is the digest of the Rollout's plan while the reason is DigestChanged.

@@ -26,7 +26,7 @@ import (
 // +kubebuilder:validation:XValidation:rule=`size(self.metadata.name) <= 63`,message="metadata.name: must be at most 63 characters, for example error-rate",fieldPath=".metadata"
 type Check struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec defines the test.
@@ -39,13 +39,13 @@ type Check struct {
 
 // CheckStatus reports whether a Check is valid. Its results are in CheckRuns.
 type CheckStatus struct {
-	// conditions: Ready (the spec is valid; otherwise the message names the field, and each result is Unknown).
+	// conditions contains Ready. If the spec is invalid, its message names the field, and each result is Unknown.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
@@ -58,10 +58,10 @@ type CheckStatus struct {
 // +kubebuilder:object:root=true
 type CheckList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []Check `json:"items"`
 }
 
@@ -70,7 +70,7 @@ type CheckList struct {
 // +kubebuilder:validation:XValidation:rule=`[has(self.builtin), has(self.objects), has(self.prometheus), has(self.job), has(self.webhook)].filter(given, given).size() == 1`,message="spec: exactly one of builtin, objects, prometheus, job and webhook is required, for example builtin: Workloads"
 // +kubebuilder:validation:XValidation:rule=`!has(self.exemptBudgets) || has(self.builtin) && self.builtin == 'DisruptionBudgets'`,message="spec.exemptBudgets: applies to one builtin only, for example builtin: DisruptionBudgets",fieldPath=".exemptBudgets"
 type CheckSpec struct {
-	// builtin is Workloads, DisruptionBudgets, Webhooks or RemovedAPIs.
+	// builtin selects a built-in check.
 	// +optional
 	Builtin Builtin `json:"builtin,omitempty"`
 	// exemptBudgets lists PodDisruptionBudgets that do not fail builtin DisruptionBudgets, as <namespace>/<name>. An asterisk matches any
@@ -90,7 +90,7 @@ type CheckSpec struct {
 	// job requires a Job to complete.
 	// +optional
 	Job *JobCheck `json:"job,omitempty"`
-	// webhook asks an HTTP endpoint for the result.
+	// webhook requests the result from an HTTP endpoint.
 	// +optional
 	Webhook *WebhookCheck `json:"webhook,omitempty"`
 	// timeout is how long the check may take to pass. Default 10m.
@@ -100,7 +100,7 @@ type CheckSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="spec.timeout: must be a duration from 1s to 24h, for example 10m"
 	Timeout *metav1.Duration `json:"timeout,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. The result of such a Check is Unknown.
+	// Unknown lists the paths of unknown fields found during decoding. The result of such a Check is Unknown.
 	Unknown []string `json:"-"`
 }
 
@@ -156,7 +156,7 @@ type CheckLocation string
 
 // Values of in.
 const (
-	// InWorkload is the cluster that is upgraded. The default.
+	// InWorkload is the cluster that is upgraded. It is the default.
 	InWorkload CheckLocation = "Workload"
 	// InManagement is its management cluster.
 	InManagement CheckLocation = "Management"
@@ -270,7 +270,7 @@ type PolicyCheck struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="checks[].name: must be the name of a Check, for example workloads"
 	Name string `json:"name"`
-	// at is BeforeWave, BeforeCluster, AfterCluster, Soak or Finally.
+	// at is the point of the rollout at which the check runs.
 	// +required
 	// +kubebuilder:validation:Enum=BeforeWave;BeforeCluster;AfterCluster;Soak;Finally
 	At CheckPoint `json:"at"`
@@ -288,13 +288,13 @@ func (c PolicyCheck) AppliesTo(wave string) bool {
 	return len(c.Waves) == 0 || slices.Contains(c.Waves, wave)
 }
 
-// WorkloadAccess is what checks may do in the workload clusters of a management cluster.
+// WorkloadAccess is the level of access that checks have to the workload clusters of a management cluster.
 // +kubebuilder:validation:Enum=None;Read;RunJobs
 type WorkloadAccess string
 
 // Values of spec.workloadAccess.
 const (
-	// WorkloadAccessNone allows nothing. The default.
+	// WorkloadAccessNone allows nothing. It is the default.
 	WorkloadAccessNone WorkloadAccess = "None"
 	// WorkloadAccessRead allows reading objects other than Secrets.
 	WorkloadAccessRead WorkloadAccess = "Read"

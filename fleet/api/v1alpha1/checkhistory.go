@@ -12,7 +12,7 @@ const UncheckedAnnotation = "fleet.windlass.dev/unchecked"
 // MaxCheckHistory bounds the edits and the failures of a CheckHistory.
 const MaxCheckHistory = 100
 
-// CheckHistory keeps what editing a Check or deleting a CheckRun would otherwise erase.
+// CheckHistory preserves the revisions and failures that editing a Check or deleting a CheckRun would otherwise erase.
 type CheckHistory struct {
 	// revisions identify the current content of each Check of the rollout.
 	// +optional
@@ -22,7 +22,7 @@ type CheckHistory struct {
 	// editCount counts all edits since the plan was committed.
 	// +optional
 	EditCount int32 `json:"editCount,omitempty"`
-	// edits are the last 100 of them.
+	// edits lists the last 100 edits.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -53,7 +53,7 @@ type CheckRevision struct {
 	// number increases with each change, also with one that restores earlier content. Only runs of this revision count.
 	// +optional
 	Number int32 `json:"number,omitempty"`
-	// hash of the spec that it last had.
+	// hash is the hash of the last observed spec.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Hash string `json:"hash,omitempty"`
@@ -64,7 +64,7 @@ type CheckRevision struct {
 
 // CheckEdit is a change of a Check, or of its use in the policy.
 type CheckEdit struct {
-	// time at which the hub saw it.
+	// time is when the hub observed the edit.
 	// +required
 	Time metav1.Time `json:"time"`
 	// check is the name of the Check.

@@ -22,7 +22,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Message",type=string,JSONPath=`.status.message`
 type CheckRun struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec identifies the run.
@@ -38,10 +38,10 @@ type CheckRun struct {
 // +kubebuilder:object:root=true
 type CheckRunList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []CheckRun `json:"items"`
 }
 
@@ -109,7 +109,7 @@ type CheckRunSpec struct {
 // +kubebuilder:validation:Enum=Passed;Failed;Unknown
 type CheckResult string
 
-// The results.
+// Values of status.result.
 const (
 	// CheckPassed means that there is evidence that the condition holds.
 	CheckPassed CheckResult = "Passed"
@@ -150,7 +150,7 @@ type CheckRunStatus struct {
 	// startedAt is when the timeout started. Time in which the run was not evaluated moves it.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// since is since when each evaluation has had this result.
+	// since is the start of the period in which each evaluation has had this result.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
 	// observedAt is when the latest evaluation started.
@@ -191,7 +191,7 @@ type Finding struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Problem string `json:"problem"`
-	// fix says how to remove it.
+	// fix describes how to resolve the problem.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Fix string `json:"fix,omitempty"`
@@ -225,7 +225,7 @@ type Baseline struct {
 	// +kubebuilder:validation:MaxItems=2000
 	// +kubebuilder:validation:items:MaxLength=16
 	Exceptions []string `json:"exceptions,omitempty"`
-	// workloads have the Pods of each workload. Beyond 3,000, fully available Deployments and StatefulSets are left out.
+	// workloads counts the Pods of each workload. Beyond 3,000, fully available Deployments and StatefulSets are omitted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3000

@@ -7,14 +7,14 @@ import "strings"
 
 // ClusterAPITarget describes an upgrade in which Cluster API replaces the machines.
 type ClusterAPITarget struct {
-	// clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
-	// a class. For clusters without a ClusterClass there are templates. Default: the class stays.
+	// clusterClass is the ClusterClass that is set together with the version, for example to change the node image. It must be in
+	// the namespace of the current one. For clusters without a ClusterClass, use templates. Default: unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.clusterClass: must be the name of a ClusterClass, for example quick-start-v2"
 	ClusterClass string `json:"clusterClass,omitempty"`
-	// templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
-	// them. Default: the templates stay.
+	// templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
+	// to change the node image. Default: unchanged.
 	// +optional
 	Templates MachineTemplates `json:"templates,omitempty,omitzero"`
 }
@@ -24,19 +24,19 @@ type ClusterAPITarget struct {
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; omit it to keep the templates"
 type MachineTemplates struct {
-	// controlPlane is the template of control plane machines, such as ubuntu-${version}. Default: it stays.
+	// controlPlane is the template of control plane machines, such as ubuntu-${version}. Default: unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.controlPlane: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
 	ControlPlane string `json:"controlPlane,omitempty"`
 	// workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
-	// name of the MachineDeployment. Default: each keeps its own.
+	// name of the MachineDeployment. Default: unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2, 'ubuntu-${version}' or '${pool}-${version}'"
 	Workers string `json:"workers,omitempty"`
-	// mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
-	// ineligible.
+	// mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
+	// cluster is ineligible. Default: false.
 	// +optional
 	MergePools bool `json:"mergePools,omitempty"`
 }
@@ -61,7 +61,7 @@ func (t *ClusterAPITarget) ForVersion(version string) *ClusterAPITarget {
 	return t
 }
 
-// Text is the target as statuses and annotations have it, such as channel=1.33-classic/stable.
+// Text returns the target in the format of statuses and annotations, such as channel=1.33-classic/stable.
 func (t Target) Text() string {
 	switch {
 	case t.Channel != nil:

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// ClusterUpgrade is one workload cluster in one Rollout, made at planning time so that the plan can be read before
-// anything starts. Its spec is written by the rollout controller only, its status by the upgrade controller only.
+// ClusterUpgrade is the upgrade of one workload cluster in one Rollout. It is created at planning, so that the plan can be
+// reviewed before anything starts. Only the rollout controller writes its spec, and only the upgrade controller its status.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -34,13 +34,13 @@ import (
 // +kubebuilder:printcolumn:name="Last-Error",type=string,JSONPath=`.status.lastError`
 type ClusterUpgrade struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec is immutable, except for intent, notAfter, windowEnd, hold, predicted and the effects of actions.
 	// +required
 	Spec ClusterUpgradeSpec `json:"spec"`
-	// status is how far the cluster is.
+	// status reports the progress of the upgrade.
 	// +optional
 	Status ClusterUpgradeStatus `json:"status,omitempty,omitzero"`
 }
@@ -50,10 +50,10 @@ type ClusterUpgrade struct {
 // +kubebuilder:object:root=true
 type ClusterUpgradeList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []ClusterUpgrade `json:"items"`
 }
 
@@ -61,7 +61,7 @@ type ClusterUpgradeList struct {
 // +kubebuilder:validation:Enum=Wait;Run;Hold;Withdraw
 type Intent string
 
-// The intents.
+// Values of spec.intent.
 const (
 	// IntentWait means that nothing is written to the management cluster.
 	IntentWait Intent = "Wait"
@@ -77,7 +77,7 @@ const (
 // +kubebuilder:validation:Enum=ControlPlane;Workers
 type OwnerRole string
 
-// The roles.
+// Values of role.
 const (
 	// RoleControlPlane owns control plane machines.
 	RoleControlPlane OwnerRole = "ControlPlane"
@@ -85,31 +85,32 @@ const (
 	RoleWorkers OwnerRole = "Workers"
 )
 
-// UpgradePhase is where a ClusterUpgrade is.
+// UpgradePhase is the lifecycle phase of a ClusterUpgrade.
 // +kubebuilder:validation:Enum=Pending;Progressing;Verifying;Holding;Succeeded;Failed;Deferred;Ineligible;Skipped;Removed
 type UpgradePhase string
 
 // The phases of a ClusterUpgrade.
 const (
-	// UpgradePending: it has not started.
+	// UpgradePending means that the upgrade has not started.
 	UpgradePending UpgradePhase = "Pending"
-	// UpgradeProgressing: machines are upgraded.
+	// UpgradeProgressing means that machines are being upgraded.
 	UpgradeProgressing UpgradePhase = "Progressing"
 	// UpgradeVerifying means that every machine has been upgraded, and is being verified.
 	UpgradeVerifying UpgradePhase = "Verifying"
 	// UpgradeHolding means that no further machine starts, and the upgrade annotations are kept.
 	UpgradeHolding UpgradePhase = "Holding"
-	// UpgradeSucceeded: the cluster is proven at the target.
+	// UpgradeSucceeded means that the cluster is verified at the target.
 	UpgradeSucceeded UpgradePhase = "Succeeded"
-	// UpgradeFailed: the cluster failed for good.
+	// UpgradeFailed means that the upgrade has failed, and is not retried automatically.
 	UpgradeFailed UpgradePhase = "Failed"
 	// UpgradeDeferred means that the upgrade is postponed.
 	UpgradeDeferred UpgradePhase = "Deferred"
-	// UpgradeIneligible: decided at planning, or when the cluster has passed the target since; listed, never a failure.
+	// UpgradeIneligible means that the target did not apply to the cluster at planning, or that the cluster has passed it since.
+	// It is not a failure.
 	UpgradeIneligible UpgradePhase = "Ineligible"
 	// UpgradeSkipped means that a user skipped the cluster, or that its upgrade was withdrawn.
 	UpgradeSkipped UpgradePhase = "Skipped"
-	// UpgradeRemoved: the cluster is gone.
+	// UpgradeRemoved means that the cluster no longer exists.
 	UpgradeRemoved UpgradePhase = "Removed"
 )
 
@@ -118,7 +119,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.laterSteps) == has(oldSelf.laterSteps) && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip, urgent and action"
 type ClusterUpgradeSpec struct {
-	// rollout that this belongs to.
+	// rollout identifies the Rollout of this upgrade.
 	// +required
 	Rollout LocalRef `json:"rollout"`
 	// workloadCluster that is upgraded.
@@ -132,12 +133,12 @@ type ClusterUpgradeSpec struct {
 	// cluster in that management cluster.
 	// +required
 	Cluster ObjectRef `json:"cluster"`
-	// wave that the plan gave it to.
+	// wave is the wave to which the plan assigns the cluster.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Wave string `json:"wave"`
-	// canary: it is one of the canaries.
+	// canary is true if the cluster is a canary.
 	// +required
 	Canary bool `json:"canary"`
 	// recheck is true if the cluster was at the target at planning, and had not passed the checks after its last upgrade.
@@ -155,7 +156,7 @@ type ClusterUpgradeSpec struct {
 	// ineligible is set if the target does not apply to the cluster, which is then never modified.
 	// +optional
 	Ineligible *Ineligible `json:"ineligible,omitempty"`
-	// clusterAPI: Cluster API replaces the machines; absent: they are upgraded in place.
+	// clusterAPI is set if Cluster API replaces the machines. Otherwise they are upgraded in place.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`
 	// laterSteps are the ClusterClasses and templates of later versions, which must exist before this upgrade starts.
@@ -166,7 +167,7 @@ type ClusterUpgradeSpec struct {
 	// upgrade settings of the policy, with every default filled in.
 	// +required
 	Upgrade UpgradeSettings `json:"upgrade"`
-	// timeZone of the cluster as it was at planning, for calendars that take the cluster's; absent: it had none.
+	// timeZone is the cluster's time zone at planning, if it had one. Calendars with timeZoneFrom use it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	TimeZone string `json:"timeZone,omitempty"`
@@ -176,7 +177,7 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
-	// intent: Wait, Run, Hold or Withdraw.
+	// intent is the state that the rollout requests for the cluster.
 	// +required
 	Intent Intent `json:"intent"`
 	// notAfter is the last time at which a machine may start. If it is absent, the rollout sets no limit.
@@ -279,7 +280,7 @@ type UpgradeOwner struct {
 	// role of its machines.
 	// +required
 	Role OwnerRole `json:"role"`
-	// target as the annotation carries it, such as channel=1.33-classic/stable.
+	// target is the value of the upgrade annotation, such as channel=1.33-classic/stable.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=330
@@ -311,7 +312,7 @@ func (u *ClusterUpgrade) Contradicted() bool {
 	})
 }
 
-// GaveUp reports whether a machine has ended without the target of its owner, or is the one for which the upgrade failed.
+// GaveUp reports whether a machine has ended without the target of its node group, or has caused the upgrade to fail.
 func (u *ClusterUpgrade) GaveUp(m MachineProgress) bool {
 	i := slices.IndexFunc(u.Spec.Owners, func(o UpgradeOwner) bool { return o.Name == m.Owner })
 	blamed := u.Status.Phase == UpgradeFailed && u.Status.CurrentMachine == m.Name

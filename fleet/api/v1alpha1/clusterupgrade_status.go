@@ -5,21 +5,21 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ClusterUpgradeStatus is how far a cluster is. It is written by the upgrade controller.
+// ClusterUpgradeStatus reports the progress of an upgrade. It is written by the upgrade controller.
 type ClusterUpgradeStatus struct {
-	// conditions: Ready, Reconciling, Stalled, as kstatus reads them.
+	// conditions contains Ready, Reconciling and Stalled, which follow kstatus.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// phase of the upgrade.
 	// +optional
 	Phase UpgradePhase `json:"phase,omitempty"`
-	// reason of the phase or of the wait in it, one of the documented ones.
+	// reason explains the phase or the current wait. It is one of the reasons in docs/status.md.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason,omitempty"`
@@ -35,7 +35,7 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
-	// summary is for tables.
+	// summary holds values for printer columns.
 	// +optional
 	Summary *UpgradeSummary `json:"summary,omitempty"`
 	// owners reports the progress of each node group.
@@ -43,7 +43,7 @@ type ClusterUpgradeStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=101
 	Owners []OwnerProgress `json:"owners,omitempty"`
-	// machines, at most 50, unfinished ones first.
+	// machines lists up to 50 machines, unfinished ones first.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -57,7 +57,7 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	MaxAttempts int32 `json:"maxAttempts,omitempty"`
-	// retries is how many of spec.retries were taken up: an end that was reached before the last one no longer counts.
+	// retries is the last value of spec.retries that was processed. A result from before the latest retry no longer counts.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Retries int32 `json:"retries,omitempty"`
@@ -79,7 +79,7 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	RunSeconds int64 `json:"runSeconds,omitempty"`
-	// runningSince is since when work has been allowed without a break; absent: it is not allowed now.
+	// runningSince is the start of the current period in which work is allowed. It is absent while work is not allowed.
 	// +optional
 	RunningSince *metav1.Time `json:"runningSince,omitempty"`
 	// blockedSeconds is the time in which work was allowed but the cluster's own state kept machines from starting, excluding the
@@ -87,7 +87,7 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	BlockedSeconds int64 `json:"blockedSeconds,omitempty"`
-	// blockedSince is since when that has been so without a break; absent: it is not so now.
+	// blockedSince is the start of the current period in which the cluster is blocked. It is absent while it is not blocked.
 	// +optional
 	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`
 	// rewrites counts the writes that were repeated because another client reverted them. After three, the reason is ChangedByOther.
@@ -105,7 +105,7 @@ type ClusterUpgradeStatus struct {
 	// most deferral.max.
 	// +optional
 	DeferredSince *metav1.Time `json:"deferredSince,omitempty"`
-	// provenSince is since when all machines have been verified. Success requires two reads.
+	// provenSince is the start of the period in which all machines have been verified. Success requires two reads.
 	// +optional
 	ProvenSince *metav1.Time `json:"provenSince,omitempty"`
 	// settled is true if this upgrade has nothing left in the management cluster.
@@ -226,7 +226,7 @@ type Evidence struct {
 	Contradiction string `json:"contradiction,omitempty"`
 }
 
-// MachineProgress is how far a machine is.
+// MachineProgress is the progress of a machine.
 type MachineProgress struct {
 	// name of the Machine.
 	// +required
@@ -237,7 +237,7 @@ type MachineProgress struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Owner string `json:"owner,omitempty"`
-	// state of the annotation protocol on it.
+	// state is the machine's state in the annotation protocol.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	State string `json:"state,omitempty"`
@@ -253,7 +253,7 @@ type MachineProgress struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Architecture string `json:"architecture,omitempty"`
-	// attempts so far, as far as they were seen: at least one for a machine that was upgraded.
+	// attempts counts the observed attempts. It is at least one for a machine that was upgraded.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Attempts int32 `json:"attempts,omitempty"`

@@ -109,7 +109,7 @@ type ObjectRef struct {
 	UID types.UID `json:"uid"`
 }
 
-// Key is the namespace and name of the Cluster.
+// Key returns the namespace and name of the Cluster.
 func (r ObjectRef) Key() types.NamespacedName {
 	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}
 }
@@ -164,7 +164,7 @@ type VersionCount struct {
 	Count int32 `json:"count"`
 }
 
-// UntilText writes an instant for an UNTIL column: RFC 3339 in UTC, or "act" for nil.
+// UntilText formats a time for an UNTIL column: RFC 3339 in UTC, or "act" for nil.
 func UntilText(t *metav1.Time) string {
 	if t.IsZero() {
 		return UntilAct
@@ -172,14 +172,14 @@ func UntilText(t *metav1.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
-// MaxText is the longest text that a status takes over from an annotation or a node, such as a release or a claim, in
-// characters; see BoundTo.
+// MaxText is the maximum number of characters that a status copies from an annotation or a node, such as a release or a claim;
+// see BoundTo.
 const MaxText = 512
 
-// Bound cuts a message to MaxMessage characters, so that a long error from elsewhere never makes a status unwritable.
+// Bound truncates a message to MaxMessage characters, so that a long external error never makes a status invalid.
 func Bound(message string) string { return BoundTo(MaxMessage, message) }
 
-// BoundTo cuts a text to a number of characters. Bytes that are no UTF-8 are replaced.
+// BoundTo truncates a text to a number of characters, and replaces invalid UTF-8.
 func BoundTo(most int, text string) string {
 	runes := []rune(text)
 	if len(runes) > most {
@@ -188,7 +188,7 @@ func BoundTo(most int, text string) string {
 	return string(runes)
 }
 
-// Instant is an optional time of an object, or the zero time.
+// Instant returns the value of an optional time, or the zero time.
 func Instant(t *metav1.Time) time.Time {
 	if t == nil {
 		return time.Time{}
@@ -196,7 +196,7 @@ func Instant(t *metav1.Time) time.Time {
 	return t.Time
 }
 
-// WholeSeconds is a time as an object stores it, rounded down; nil for the zero time.
+// WholeSeconds truncates a time to the precision that the API server stores. It returns nil for the zero time.
 func WholeSeconds(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil

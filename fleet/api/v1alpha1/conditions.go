@@ -3,11 +3,11 @@
 
 package v1alpha1
 
-// Condition types. Ready, Reconciling and Stalled are those that kstatus knows, so that `kubectl wait`, Flux and Argo CD
-// understand every kind. Unknown always means that it could not be seen, never that it is well.
+// Condition types. Ready, Reconciling and Stalled follow kstatus, so that `kubectl wait`, Flux and Argo CD work with every
+// kind. Unknown always means that the state could not be observed, and never implies health.
 const (
-	// ReadyCondition sums an object up. ManagementCluster: it can be worked with. RolloutPolicy: accepted, its references
-	// resolve, planned. MaintenanceCalendar: it can be read. Rollout and ClusterUpgrade: succeeded.
+	// ReadyCondition summarizes an object. It is True if a ManagementCluster is usable, a RolloutPolicy is valid and planned, a
+	// MaintenanceCalendar is valid, or a Rollout or ClusterUpgrade has succeeded.
 	ReadyCondition = "Ready"
 	// ReconcilingCondition is True while a Rollout or ClusterUpgrade progresses.
 	ReconcilingCondition = "Reconciling"
@@ -29,15 +29,14 @@ const (
 
 	// HealthyCondition reports whether a workload cluster is healthy as Cluster API sees it.
 	HealthyCondition = "Healthy"
-	// ExternalChangeCondition is True where machines changed their kubelet version while no rollout drove the cluster, since
-	// then. It is absent otherwise, and goes when a rollout takes the cluster.
+	// ExternalChangeCondition is True once machines have changed their kubelet version outside a rollout. It is absent otherwise,
+	// and is removed when a rollout claims the cluster.
 	ExternalChangeCondition = "ExternalChange"
-	// PausedCondition is True where the Cluster is paused in its management cluster: the hub writes nothing to it but the
-	// removal of its own annotations.
+	// PausedCondition is True if the Cluster is paused in its management cluster. The hub starts nothing in a paused Cluster.
 	PausedCondition = "Paused"
 
-	// OutsideWindowCondition of a ClusterUpgrade is True where machines ended while their management cluster could not be seen
-	// and no machine was allowed to start, Unknown while they may; else it is absent.
+	// OutsideWindowCondition of a ClusterUpgrade is True if machines were upgraded while none was allowed to start, and Unknown
+	// while the hub cannot rule that out. It is absent otherwise.
 	OutsideWindowCondition = "OutsideWindow"
 
 	// ActiveCondition reports whether a Freeze is active.

@@ -25,13 +25,13 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type Freeze struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec never changes but for from, until, reason and liftedBy.
+	// spec is immutable, except for from, until, reason and liftedBy.
 	// +required
 	Spec FreezeSpec `json:"spec"`
-	// status is whether it is in force.
+	// status reports whether the Freeze is active.
 	// +optional
 	Status FreezeStatus `json:"status,omitempty,omitzero"`
 }
@@ -41,10 +41,10 @@ type Freeze struct {
 // +kubebuilder:object:root=true
 type FreezeList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []Freeze `json:"items"`
 }
 
@@ -52,7 +52,7 @@ type FreezeList struct {
 // +kubebuilder:validation:Enum=NoNewMachines;NoNewClusters
 type FreezeEffect string
 
-// The effects.
+// Values of spec.effect.
 const (
 	// FreezeNoNewMachines lets machines in progress finish, and starts no other. It is the default.
 	FreezeNoNewMachines FreezeEffect = "NoNewMachines"
@@ -81,7 +81,7 @@ type FreezeSpec struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')`,message="spec.from: must be an RFC 3339 time, for example 2026-12-18T16:00:00Z or 2026-12-01T02:00:00+01:00"
 	From *metav1.Time `json:"from,omitempty"`
-	// until is when it ends. Default: when it is deleted.
+	// until is the end time. Without it, the Freeze lasts until it is lifted or deleted.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -98,7 +98,7 @@ type FreezeSpec struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.by: must be your own user name, as kubectl auth whoami prints it"
 	By string `json:"by,omitempty"`
-	// reference to more, such as a change, a commit or an incident.
+	// reference identifies a related change request, commit or incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example CHG0042; or omit it"
@@ -110,7 +110,7 @@ type FreezeSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.liftedBy: must be your own user name, as kubectl auth whoami prints it; or omit it"
 	LiftedBy string `json:"liftedBy,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has.
+	// Unknown lists the paths of unknown fields found during decoding.
 	Unknown []string `json:"-"`
 }
 
@@ -152,25 +152,25 @@ type FreezeScope struct {
 	ManagementClusters []string `json:"managementClusters,omitempty"`
 }
 
-// FreezeStatus is whether a Freeze is in force.
+// FreezeStatus reports whether a Freeze is active.
 type FreezeStatus struct {
-	// conditions: Active (it is in force), and Holding (no further machine of its clusters can start).
+	// conditions contains Active, and Holding, which is True once no further machine of the covered clusters can start.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// effect as it is, with the default filled in.
+	// effect is spec.effect with its default applied.
 	// +optional
 	Effect FreezeEffect `json:"effect,omitempty"`
 	// scope summarizes the scope, such as "policies k8s-1-33".
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Scope string `json:"scope,omitempty"`
-	// clusters that it covers now.
+	// clusters counts the clusters that the Freeze currently covers.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Clusters *int32 `json:"clusters,omitempty"`
@@ -188,5 +188,5 @@ type FreezeStatus struct {
 	Unreadable string `json:"-"`
 }
 
-// MaxNotHolding is the length of FreezeStatus.NotHolding at most.
+// MaxNotHolding is the maximum length of FreezeStatus.NotHolding.
 const MaxNotHolding = 20

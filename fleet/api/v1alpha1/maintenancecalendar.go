@@ -23,13 +23,13 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type MaintenanceCalendar struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec is the desired state.
 	// +required
 	Spec MaintenanceCalendarSpec `json:"spec"`
-	// status is when it is open.
+	// status reports when the calendar is open.
 	// +optional
 	Status MaintenanceCalendarStatus `json:"status,omitempty,omitzero"`
 }
@@ -39,10 +39,10 @@ type MaintenanceCalendar struct {
 // +kubebuilder:object:root=true
 type MaintenanceCalendarList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []MaintenanceCalendar `json:"items"`
 }
 
@@ -64,11 +64,11 @@ type MaintenanceCalendarSpec struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^(UTC|Etc/UTC|(Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Europe|Indian|Mexico|Pacific|US)(/[A-Z][A-Za-z_-]*){1,2})$')`,message="spec.timeZone: must be UTC or a region of the IANA time zone database, for example Europe/Berlin or America/New_York; offsets and abbreviations do not follow daylight saving time"
 	TimeZone *string `json:"timeZone,omitempty"`
-	// timeZoneFrom: Cluster takes the zone from the annotation fleet.windlass.dev/time-zone of each Cluster, else of its
-	// ManagementCluster. It is read at planning; for a cluster without one the calendar is closed.
+	// timeZoneFrom takes the zone from the annotation fleet.windlass.dev/time-zone of each Cluster, or else of its
+	// ManagementCluster. It is read at planning. The calendar is closed for a cluster without a zone.
 	// +optional
 	TimeZoneFrom TimeZoneFrom `json:"timeZoneFrom,omitempty"`
-	// windows in which it is open, but for the exclusions. Windows may overlap.
+	// windows are the periods in which the calendar is open, except during exclusions. They may overlap.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
@@ -83,7 +83,7 @@ type MaintenanceCalendarSpec struct {
 	// +optional
 	ClusterSelector *metav1.LabelSelector `json:"clusterSelector,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. Such a calendar is closed.
+	// Unknown lists the paths of unknown fields found during decoding. Such a calendar is closed.
 	Unknown []string `json:"-"`
 }
 
@@ -115,13 +115,13 @@ type RRule string
 // +kubebuilder:validation:XValidation:rule=`has(self.schedule) != has(self.rrule)`,message="windows[]: exactly one of schedule and rrule is required, for example {schedule: 0 2 * * 6, duration: 4h}"
 // +kubebuilder:validation:XValidation:rule=`has(self.duration)`,message="windows[].duration: is required, for example 4h",fieldPath=".duration",reason=FieldValueRequired
 type CalendarWindow struct {
-	// schedule of the starts, in the calendar's time zone: minute, hour, day, month and weekday.
+	// schedule is a cron expression for the start times, in the calendar's time zone: minute, hour, day, month and weekday.
 	// +optional
 	Schedule *Schedule `json:"schedule,omitempty"`
 	// rrule defines the start times as an RFC 5545 recurrence, in the calendar's time zone.
 	// +optional
 	RRule *RRule `json:"rrule,omitempty"`
-	// duration that it is open from each start: elapsed time, 15m to 744h.
+	// duration is the length of each window in elapsed time, from 15m to 744h.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -144,13 +144,13 @@ type CalendarMoment string
 // +kubebuilder:validation:XValidation:rule=`!has(self.from) || !has(self.to) || !self.from.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)$') || !self.to.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)$') || self.from <= self.to`,message="exclusions[].to: must not be before from; the same date as from means that whole day",fieldPath=".to"
 // +kubebuilder:validation:XValidation:rule=`!has(self.from) || !has(self.to) || !self.from.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') || !self.to.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$') || timestamp(self.from) < timestamp(self.to)`,message="exclusions[].to: must be later than from",fieldPath=".to"
 type CalendarExclusion struct {
-	// schedule of the starts, in the calendar's time zone.
+	// schedule is a cron expression for the start times, in the calendar's time zone.
 	// +optional
 	Schedule *Schedule `json:"schedule,omitempty"`
-	// rrule of the starts, in the calendar's time zone.
+	// rrule defines the start times as an RFC 5545 recurrence, in the calendar's time zone.
 	// +optional
 	RRule *RRule `json:"rrule,omitempty"`
-	// duration that it is closed from each start: elapsed time, 15m to 744h.
+	// duration is the length of each exclusion in elapsed time, from 15m to 744h.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -174,26 +174,26 @@ type CalendarOpen string
 
 // The states of a calendar.
 const (
-	// CalendarIsOpen: in every time zone that it is used in.
+	// CalendarIsOpen means that the calendar is open in every time zone in which it is used.
 	CalendarIsOpen CalendarOpen = "Open"
-	// CalendarIsClosed: in every one of them, or it cannot be read.
+	// CalendarIsClosed means that the calendar is closed in every time zone, or is invalid.
 	CalendarIsClosed CalendarOpen = "Closed"
-	// CalendarIsPartlyOpen: in some of them.
+	// CalendarIsPartlyOpen means that the calendar is open in only some time zones.
 	CalendarIsPartlyOpen CalendarOpen = "Partly"
 )
 
-// MaintenanceCalendarStatus is when a calendar is open.
+// MaintenanceCalendarStatus reports when a calendar is open.
 type MaintenanceCalendarStatus struct {
-	// conditions: Ready (it can be read; else it is closed).
+	// conditions contains Ready, which reports whether the calendar is valid. An invalid calendar is closed.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// open: Open, Closed, or Partly where it is open in some time zones only.
+	// open is Open, Closed, or Partly if the calendar is open in only some time zones.
 	// +optional
 	Open CalendarOpen `json:"open,omitempty"`
 	// until is the next change as an RFC 3339 time, or "act" if there is none.
@@ -204,7 +204,7 @@ type MaintenanceCalendarStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Zone string `json:"zone,omitempty"`
-	// zones are the time zones that it is used in, at most 40, the one that opens next first.
+	// zones lists up to 40 time zones in which the calendar is used, ordered by their next window.
 	// +optional
 	// +listType=map
 	// +listMapKey=timeZone
@@ -219,17 +219,17 @@ type MaintenanceCalendarStatus struct {
 	Unreadable string `json:"-"`
 }
 
-// CalendarZone is when a calendar is open in a time zone.
+// CalendarZone reports when a calendar is open in one time zone.
 type CalendarZone struct {
 	// timeZone is the region name, or UTC.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	TimeZone string `json:"timeZone"`
-	// open: it is open now.
+	// open is true during a maintenance window.
 	// +optional
 	Open bool `json:"open,omitempty"`
-	// closesAt is when it closes; absent: it is not open, or never closes.
+	// closesAt is the end of the current window. It is absent if the calendar is closed or never closes.
 	// +optional
 	ClosesAt *metav1.Time `json:"closesAt,omitempty"`
 	// next lists up to 5 upcoming maintenance windows.
@@ -239,7 +239,7 @@ type CalendarZone struct {
 	Next []CalendarOpening `json:"next,omitempty"`
 }
 
-// CalendarOpening is a time that a calendar is open without a break.
+// CalendarOpening is one continuous maintenance window.
 type CalendarOpening struct {
 	// opensAt is the start of the window.
 	// +required

@@ -12,11 +12,11 @@ import (
 // +kubebuilder:validation:Enum=Hub;Agent;Provider
 type Engine string
 
-// Where the engine runs.
+// Values of spec.engine.
 const (
-	// EngineHub: in the hub. The default.
+	// EngineHub runs the engine in the hub. It is the default.
 	EngineHub Engine = "Hub"
-	// EngineAgent: in the management cluster, as windlass-engine.
+	// EngineAgent runs the engine in the management cluster, as windlass-engine.
 	EngineAgent Engine = "Agent"
 )
 
@@ -26,7 +26,7 @@ type Refresh string
 
 // Values of spec.refresh.
 const (
-	// RefreshProvider: the controllers that the management cluster already has. The default.
+	// RefreshProvider delegates refreshes to the Canonical Kubernetes providers. It is the default.
 	RefreshProvider Refresh = "Provider"
 	// RefreshK8sd makes the engine call k8sd on the machine's node.
 	RefreshK8sd Refresh = "K8sd"
@@ -36,11 +36,11 @@ const (
 // +kubebuilder:validation:Enum=ReadOnly;Upgrade
 type Access string
 
-// The accesses.
+// Values of spec.access.
 const (
-	// AccessReadOnly: inventory, plans and reports; nothing is written. The default.
+	// AccessReadOnly allows the inventory, plans and reports, but no writes. It is the default.
 	AccessReadOnly Access = "ReadOnly"
-	// AccessUpgrade: policies may upgrade its clusters.
+	// AccessUpgrade allows policies to upgrade the workload clusters.
 	AccessUpgrade Access = "Upgrade"
 )
 
@@ -48,7 +48,7 @@ const (
 // +kubebuilder:validation:Enum=Same;All;Selector
 type PoliciesFromKind string
 
-// PoliciesFromSame lets in only policies of the ManagementCluster's own namespace. The default.
+// PoliciesFromSame allows only policies in the ManagementCluster's own namespace. It is the default.
 const PoliciesFromSame PoliciesFromKind = "Same"
 
 // ManagementCluster registers a cluster that runs Cluster API.
@@ -71,7 +71,7 @@ const PoliciesFromSame PoliciesFromKind = "Same"
 // +kubebuilder:validation:XValidation:rule=`self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$')`,message="metadata.name: must be a DNS label of at most 40 characters, for example mgmt-eu-1",fieldPath=".metadata"
 type ManagementCluster struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec is the desired state.
@@ -102,10 +102,10 @@ func (mc *ManagementCluster) WhyReadOnly(replaced *ClusterAPITarget) string {
 // +kubebuilder:object:root=true
 type ManagementClusterList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []ManagementCluster `json:"items"`
 }
 
@@ -154,7 +154,8 @@ type ManagementClusterSpec struct {
 	// clusterAPI allows policies with target.clusterAPI to have Cluster API replace machines there. Default: false.
 	// +optional
 	ClusterAPI bool `json:"clusterAPI,omitempty"`
-	// workloadAccess is what Checks may do in its clusters: None (default), Read or RunJobs.
+	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
+	// RunJobs.
 	// +optional
 	WorkloadAccess WorkloadAccess `json:"workloadAccess,omitempty"`
 	// namespaces limits the hub to these namespaces of the management cluster. Default: all.
@@ -177,11 +178,12 @@ type ManagementClusterSpec struct {
 	// +optional
 	PoliciesFrom *PoliciesFrom `json:"policiesFrom,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. Such a registration is inert.
+	// Unknown lists the paths of unknown fields found during decoding. Such a registration is inert.
 	Unknown []string `json:"-"`
 }
 
-// Refresher returns what refreshes the machines. An agent always calls k8sd; a schema default cannot depend on another field.
+// Refresher returns the component that refreshes machines. An agent always calls k8sd; a schema default cannot depend on
+// another field.
 func (s *ManagementClusterSpec) Refresher() Refresh {
 	if s.Engine == EngineAgent || s.Refresh == RefreshK8sd {
 		return RefreshK8sd
@@ -191,20 +193,20 @@ func (s *ManagementClusterSpec) Refresher() Refresh {
 
 // PoliciesFrom selects the namespaces whose policies may use a management cluster.
 type PoliciesFrom struct {
-	// from: Same (the default: policies of this namespace). All and Selector are not supported yet.
+	// from must be Same (default), which allows the policies of this namespace. All and Selector are not supported yet.
 	// +required
 	From PoliciesFromKind `json:"from"`
 }
 
 // ManagementClusterStatus is the observed state of a management cluster.
 type ManagementClusterStatus struct {
-	// conditions: Ready, Reachable, Authorized, ClusterAPIInstalled, WriteConfined, CredentialExpires.
+	// conditions contains Ready, Reachable, Authorized, ClusterAPIInstalled, WriteConfined and CredentialExpires.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// clusterID is the UID of its kube-system namespace. A different UID is later reported as IdentityChanged.
@@ -240,7 +242,7 @@ type ManagementClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Command string `json:"command,omitempty"`
-	// machines of these clusters.
+	// machines counts the machines of the managed clusters.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Machines *int32 `json:"machines,omitempty"`
@@ -266,7 +268,7 @@ type EngineStatus struct {
 	// agentPresent is true if windlass-engine is running, which engine: Agent requires.
 	// +optional
 	AgentPresent bool `json:"agentPresent,omitempty"`
-	// drain: nodes can be drained, since the hub may read the kubeconfig Secrets of the workload clusters.
+	// drain is true if nodes can be drained, because the hub may read the kubeconfig Secrets of the workload clusters.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 	// keyPrefix is the annotation prefix of an engine of storage format 1. It is absent once the management cluster is migrated and

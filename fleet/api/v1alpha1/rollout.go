@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// Rollout is one execution of a RolloutPolicy. The hub makes it, writes it and deletes it; to end it is the RolloutAction
-// Cancel.
+// Rollout is one execution of a RolloutPolicy. The hub creates, updates and deletes it. To stop it, create a RolloutAction
+// with the verb Cancel.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -27,13 +27,13 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="Until",type=string,JSONPath=`.status.until`
 type Rollout struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec is frozen when the Rollout is made.
+	// spec is immutable.
 	// +required
 	Spec RolloutSpec `json:"spec"`
-	// status is how far it is.
+	// status reports the progress of the rollout.
 	// +optional
 	Status RolloutStatus `json:"status,omitempty,omitzero"`
 }
@@ -43,56 +43,56 @@ type Rollout struct {
 // +kubebuilder:object:root=true
 type RolloutList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []Rollout `json:"items"`
 }
 
-// RolloutPhase is where a Rollout is.
+// RolloutPhase is the lifecycle phase of a Rollout.
 // +kubebuilder:validation:Enum=Planning;AwaitingApproval;Progressing;Paused;Halted;CatchingUp;Succeeded;CompletedWithFailures;Cancelled;Superseded
 type RolloutPhase string
 
 // The phases of a Rollout.
 const (
-	// RolloutPlanning: nothing has started; the set of clusters is recomputed freely.
+	// RolloutPlanning means that nothing has started, and that the set of clusters can still change.
 	RolloutPlanning RolloutPhase = "Planning"
-	// RolloutAwaitingApproval: the next wave needs Approvals that are not there.
+	// RolloutAwaitingApproval means that the next wave lacks Approvals.
 	RolloutAwaitingApproval RolloutPhase = "AwaitingApproval"
-	// RolloutProgressing: the plan is committed and being worked through.
+	// RolloutProgressing means that the plan is committed and is being executed.
 	RolloutProgressing RolloutPhase = "Progressing"
 	// RolloutPaused means that the policy is paused: machines in progress finish, and nothing starts.
 	RolloutPaused RolloutPhase = "Paused"
-	// RolloutHalted: too many failures, a canary's failure or a moved target. Sticky.
+	// RolloutHalted means that the rollout has stopped until a user takes action, for example because a canary failed.
 	RolloutHalted RolloutPhase = "Halted"
-	// RolloutCatchingUp: the waves are through; clusters that were unreachable, paused, deferred or late are upgraded.
+	// RolloutCatchingUp means that all waves are complete, and that deferred clusters are being upgraded.
 	RolloutCatchingUp RolloutPhase = "CatchingUp"
-	// RolloutSucceeded: every cluster is proven at the target.
+	// RolloutSucceeded means that every cluster is verified at the target.
 	RolloutSucceeded RolloutPhase = "Succeeded"
-	// RolloutCompletedWithFailures: all waves are over; some clusters failed within the budget.
+	// RolloutCompletedWithFailures means that all waves are complete, and that some clusters failed within the budget.
 	RolloutCompletedWithFailures RolloutPhase = "CompletedWithFailures"
 	// RolloutCancelled means that a user cancelled the rollout or deleted its policy. It is final.
 	RolloutCancelled RolloutPhase = "Cancelled"
-	// RolloutSuperseded: its policy has another target now. Sticky.
+	// RolloutSuperseded means that the policy has a new target. It is final.
 	RolloutSuperseded RolloutPhase = "Superseded"
 )
 
-// WavePhase is where a wave is.
+// WavePhase is the lifecycle phase of a wave.
 // +kubebuilder:validation:Enum=Waiting;Progressing;Succeeded;Empty;Halted
 type WavePhase string
 
 // The phases of a wave.
 const (
-	// WaveWaiting: its turn has not come.
+	// WaveWaiting means that the wave has not started.
 	WaveWaiting WavePhase = "Waiting"
-	// WaveProgressing: its clusters are being upgraded.
+	// WaveProgressing means that the wave's clusters are being upgraded.
 	WaveProgressing WavePhase = "Progressing"
-	// WaveSucceeded: it is complete, and its failures are within the budget.
+	// WaveSucceeded means that the wave is complete, and that its failures are within the budget.
 	WaveSucceeded WavePhase = "Succeeded"
-	// WaveEmpty: it took no cluster, and passes.
+	// WaveEmpty means that the wave has no clusters, and is skipped.
 	WaveEmpty WavePhase = "Empty"
-	// WaveHalted: its failures stopped the rollout.
+	// WaveHalted means that the rollout has halted in this wave.
 	WaveHalted WavePhase = "Halted"
 )
 
@@ -101,7 +101,7 @@ type MissedOpening struct {
 	// start of the window.
 	// +required
 	Start metav1.Time `json:"start"`
-	// end of it.
+	// end of the window.
 	// +required
 	End metav1.Time `json:"end"`
 	// reason is why no cluster started, such as HubDown or AwaitingApproval.
@@ -122,20 +122,20 @@ type RolloutSpec struct {
 	// policy that is executed.
 	// +required
 	Policy LocalRef `json:"policy"`
-	// target of the policy when the Rollout was made, with its version resolved.
+	// target is the policy's target when the Rollout was created, with its version resolved.
 	// +required
 	Target Target `json:"target"`
 	// number of this execution, counted per policy from 1.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Number int64 `json:"number"`
-	// behind: it upgrades only clusters that the rollouts before it have left behind; see catchUp.behind of the policy.
+	// behind is true if the rollout upgrades only clusters that earlier ones have left behind; see catchUp.behind of the policy.
 	// +optional
 	Behind bool `json:"behind,omitempty"`
 	// step is true if it is one of several versions of its policy, and has only the clusters of its minor version and those that climb to it.
 	// +optional
 	Step bool `json:"step,omitempty"`
-	// action is the name of the RolloutAction (Restart) that it was made for; absent: it was made for the policy's target.
+	// action is the name of the Restart action that created the Rollout, if any.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
@@ -144,21 +144,21 @@ type RolloutSpec struct {
 	Unreadable string `json:"-"`
 }
 
-// RolloutStatus is how far a Rollout is.
+// RolloutStatus reports the progress of a Rollout.
 type RolloutStatus struct {
-	// conditions: Ready (Succeeded), Reconciling (Progressing), Stalled (Halted), as kstatus reads them.
+	// conditions contains Ready, Reconciling and Stalled, which follow kstatus.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// phase of the rollout.
 	// +optional
 	Phase RolloutPhase `json:"phase,omitempty"`
-	// plan, once committed. Before it nothing starts; after it positions and denominators never change.
+	// plan is set once the plan is committed. Nothing starts earlier, and positions and totals never change afterwards.
 	// +optional
 	Plan *RolloutPlan `json:"plan,omitempty"`
 	// digest is a hash of the target, clusters, order, limits and calendars. An Approval applies to one digest.
@@ -175,7 +175,7 @@ type RolloutStatus struct {
 	// +kubebuilder:validation:MaxItems=20
 	// +kubebuilder:validation:items:MaxLength=256
 	RequestedBy []string `json:"requestedBy,omitempty"`
-	// wave that is being worked on.
+	// wave is the name of the current wave.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Wave string `json:"wave,omitempty"`
@@ -228,18 +228,18 @@ type RolloutStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	Proven []ProvenVersion `json:"proven,omitempty"`
-	// failing clusters, at most 10, in plan order.
+	// failing lists up to 10 failed clusters, in plan order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	Failing []FailingCluster `json:"failing,omitempty"`
-	// activeClusters, at most 20, in plan order, as <management cluster>/<namespace>/<name>.
+	// activeClusters lists up to 20 clusters in progress, in plan order, as <management cluster>/<namespace>/<name>.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	// +kubebuilder:validation:items:MaxLength=360
 	ActiveClusters []string `json:"activeClusters,omitempty"`
-	// deferredClusters, at most 20, in plan order.
+	// deferredClusters lists up to 20 deferred clusters, in plan order.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -282,14 +282,14 @@ type RolloutStatus struct {
 	Unreadable string `json:"-"`
 }
 
-// RolloutPlan commits a plan.
+// RolloutPlan summarizes a committed plan.
 type RolloutPlan struct {
 	// hash covers the clusters, their waves and their order.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Hash string `json:"hash"`
-	// committedAt is when.
+	// committedAt is when the plan was committed.
 	// +required
 	CommittedAt metav1.Time `json:"committedAt"`
 	// total clusters of the plan.

@@ -5,20 +5,20 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// WaveStatus is how far a wave is.
+// WaveStatus reports the progress of a wave.
 type WaveStatus struct {
 	// name of the wave.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
-	// canary: the wave of the canaries.
+	// canary is true for the wave of the canaries.
 	// +optional
 	Canary bool `json:"canary,omitempty"`
 	// phase of the wave.
 	// +optional
 	Phase WavePhase `json:"phase,omitempty"`
-	// planned counts the clusters that the plan gave to the wave.
+	// planned counts the clusters that the plan assigns to the wave.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Planned int32 `json:"planned,omitempty"`
@@ -38,7 +38,7 @@ type WaveStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Pending int32 `json:"pending,omitempty"`
-	// skipped clusters: ineligible, removed or skipped by an act.
+	// skipped counts the clusters that are ineligible, were removed, or were skipped by a user.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Skipped int32 `json:"skipped,omitempty"`
@@ -63,7 +63,7 @@ type WaveStatus struct {
 	// startedAt is when its first cluster was started.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// approvals that it needs and has; absent where it needs none.
+	// approvals counts the required and the given approvals. It is absent if none is required.
 	// +optional
 	Approvals *WaveApprovals `json:"approvals,omitempty"`
 	// soak is set once the wave's soak has started.
@@ -89,7 +89,7 @@ type WaveApprovals struct {
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Needed int32 `json:"needed"`
-	// given: how many have, for the digest as it is now.
+	// given is the number of valid approvals for the current digest.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Given int32 `json:"given"`
@@ -103,11 +103,11 @@ type WaveApprovals struct {
 
 // WaveSoak reports how long a wave has been healthy since its last success.
 type WaveSoak struct {
-	// elapsedSeconds of health before since.
+	// elapsedSeconds is the healthy time before the current period.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ElapsedSeconds int64 `json:"elapsedSeconds,omitempty"`
-	// since is since when health has counted without a break; absent: it does not count now, as a cluster cannot be seen.
+	// since is the start of the current healthy period. It is absent while the health of a cluster is unknown.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
 	// until is when the soak is over if nothing changes.
@@ -117,11 +117,11 @@ type WaveSoak struct {
 
 // WaveDeadline reports the elapsed time of a wave. Only time in which work was allowed counts.
 type WaveDeadline struct {
-	// elapsedSeconds before since.
+	// elapsedSeconds is the time that counted before the current period.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ElapsedSeconds int64 `json:"elapsedSeconds,omitempty"`
-	// since is since when time has counted without a break; absent: it does not count now.
+	// since is the start of the current period in which work is allowed. It is absent while work is not allowed.
 	// +optional
 	Since *metav1.Time `json:"since,omitempty"`
 	// at is the deadline if work stays allowed.

@@ -26,10 +26,10 @@ import (
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type RolloutAction struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec never changes.
+	// spec is immutable.
 	// +required
 	Spec RolloutActionSpec `json:"spec"`
 	// status is the result. It is absent until the action is carried out.
@@ -42,10 +42,10 @@ type RolloutAction struct {
 // +kubebuilder:object:root=true
 type RolloutActionList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []RolloutAction `json:"items"`
 }
 
@@ -53,19 +53,19 @@ type RolloutActionList struct {
 // +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow
 type Verb string
 
-// The verbs.
+// Values of spec.verb.
 const (
-	// VerbRetry tries clusters that failed again, with new attempts.
+	// VerbRetry retries failed clusters, with new attempts.
 	VerbRetry Verb = "Retry"
-	// VerbSkip leaves clusters out. The rollout no longer waits for them, and their failures no longer count.
+	// VerbSkip skips clusters. The rollout no longer waits for them, and their failures no longer count.
 	VerbSkip Verb = "Skip"
 	// VerbResume continues a halted rollout.
 	VerbResume Verb = "Resume"
 	// VerbCancel ends a rollout.
 	VerbCancel Verb = "Cancel"
-	// VerbPromote ends the soak that runs now.
+	// VerbPromote ends the current soak.
 	VerbPromote Verb = "Promote"
-	// VerbRestart makes a new Rollout of the same target, after the last one has ended.
+	// VerbRestart creates a new Rollout of the same target, after the last one has ended.
 	VerbRestart Verb = "Restart"
 	// VerbUpgradeNow upgrades clusters next, regardless of their wave.
 	VerbUpgradeNow Verb = "UpgradeNow"
@@ -109,7 +109,8 @@ type RolloutActionSpec struct {
 	// a new Rollout of the same target) or UpgradeNow (upgrade clusters next).
 	// +optional
 	Verb Verb `json:"verb,omitempty"`
-	// clusters that it is about, as <management cluster>/<namespace>/<name>. Only with Retry, Skip and UpgradeNow.
+	// clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip and
+	// UpgradeNow.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=500
@@ -117,8 +118,8 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.clusters: must not be empty, for example [mgmt-a/shop/eu-1]"
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')`,message="spec.clusters: each must be <management cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1"
 	Clusters []string `json:"clusters,omitempty"`
-	// until is when UpgradeNow expires for clusters that have not started. The default and maximum is 24 hours after the action was
-	// created.
+	// until is when UpgradeNow expires for clusters that have not started, at most 24 hours after the action was created. Default:
+	// after 24h.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -146,13 +147,13 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.by: must be your own user name, as kubectl auth whoami prints it"
 	By string `json:"by,omitempty"`
-	// reference to more, such as a change, a commit or an incident.
+	// reference identifies a related change request, commit or incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.trim() != ''`,message="spec.reference: must not be empty, for example INC4711; or omit it"
 	Reference string `json:"reference,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. Such an action is refused.
+	// Unknown lists the paths of unknown fields found during decoding. Such an action is refused.
 	Unknown []string `json:"-"`
 }
 
@@ -160,9 +161,9 @@ type RolloutActionSpec struct {
 // +kubebuilder:validation:Enum=Done;Refused
 type ActionResult string
 
-// The results.
+// Values of status.result.
 const (
-	// ActionDone: it was carried out.
+	// ActionDone means that the action was carried out.
 	ActionDone ActionResult = "Done"
 	// ActionRefused means that nothing was changed. The message has the cause and the next step.
 	ActionRefused ActionResult = "Refused"
@@ -170,7 +171,7 @@ const (
 
 // RolloutActionStatus is the result of an action. It is written once.
 type RolloutActionStatus struct {
-	// result: Done or Refused.
+	// result reports whether the action was carried out.
 	// +optional
 	Result ActionResult `json:"result,omitempty"`
 	// message describes the effect, or why there was none.
@@ -185,8 +186,8 @@ type RolloutActionStatus struct {
 	Unreadable string `json:"-"`
 }
 
-// RecordedAction is an action that was carried out on a Rollout. The Rollout remembers it, so that a copy of the action
-// that comes back from Git or from a backup does nothing again.
+// RecordedAction is an action that was carried out on a Rollout. It is recorded so that a copy that is restored from Git or a
+// backup has no effect.
 type RecordedAction struct {
 	// name of the RolloutAction.
 	// +required
@@ -202,7 +203,7 @@ type RecordedAction struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	SpecHash string `json:"specHash,omitempty"`
-	// verb of it.
+	// verb is the type of the action.
 	// +required
 	Verb Verb `json:"verb"`
 	// by is the author.
@@ -220,7 +221,7 @@ type RecordedAction struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
-	// reference to more, such as an incident.
+	// reference identifies a related change request, commit or incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reference string `json:"reference,omitempty"`

@@ -29,7 +29,7 @@ import (
 // +kubebuilder:validation:XValidation:rule=`!has(self.spec.target) || !has(self.spec.target.follow) || !has(self.spec.target.follow.after) || self.spec.target.follow.after != self.metadata.name`,message="spec.target.follow.after: must name another policy, for example staging",fieldPath=".spec.target.follow.after"
 type RolloutPolicy struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec is the desired state.
@@ -45,10 +45,10 @@ type RolloutPolicy struct {
 // +kubebuilder:object:root=true
 type RolloutPolicyList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []RolloutPolicy `json:"items"`
 }
 
@@ -56,9 +56,9 @@ type RolloutPolicyList struct {
 // +kubebuilder:validation:Enum=Observed;Reserved
 type FailureBudget string
 
-// The failure budgets.
+// Values of spec.failureBudget.
 const (
-	// BudgetObserved counts the failures that were seen. The default.
+	// BudgetObserved counts the failures that were seen. It is the default.
 	BudgetObserved FailureBudget = "Observed"
 	// BudgetReserved also counts clusters in progress as failures, so that the budget is never exceeded.
 	BudgetReserved FailureBudget = "Reserved"
@@ -86,7 +86,7 @@ type RolloutPolicySpec struct {
 	// canaries are upgraded and verified before any wave starts.
 	// +optional
 	Canaries Canaries `json:"canaries"`
-	// waves are worked through in order. Every selected cluster that is no canary falls into exactly one, first match wins.
+	// waves are upgraded in order. Each selected cluster that is not a canary belongs to the first wave that matches it.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -112,7 +112,7 @@ type RolloutPolicySpec struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.calendars: each must be the name of a MaintenanceCalendar, for example eu-nights"
 	Calendars []string `json:"calendars,omitempty"`
-	// anyTime is true where no calendar restricts the rollout. Exactly one of calendars and anyTime is given.
+	// anyTime allows upgrades without a calendar of the policy. Exactly one of calendars and anyTime must be set.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; otherwise omit it"
 	AnyTime *bool `json:"anyTime,omitempty"`
@@ -135,11 +135,12 @@ type RolloutPolicySpec struct {
 	// catchUp configures the time after the last wave.
 	// +optional
 	CatchUp *CatchUp `json:"catchUp,omitempty"`
-	// priority among policies that want one free cluster: the higher first, then the older policy. Default 0.
+	// priority orders policies that select the same unclaimed cluster: the higher value goes first, then the older policy. Default
+	// 0.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= -1000 && self <= 1000`,message="spec.priority: must be -1000 to 1000, for example 0 or 10"
 	Priority *int32 `json:"priority,omitempty"`
-	// change that the rollout belongs to, copied into records.
+	// change identifies the change request of the rollout, and is copied into records.
 	// +optional
 	Change *Change `json:"change,omitempty"`
 	// historyLimit is how many Rollouts that have ended are kept, with their ClusterUpgrades. Older ones are deleted when their
@@ -147,11 +148,11 @@ type RolloutPolicySpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 100`,message="spec.historyLimit: must be 0 to 100, for example 5"
 	HistoryLimit *int32 `json:"historyLimit,omitempty"`
-	// paused suspends the policy: nothing is planned or started.
+	// paused suspends the policy: nothing is planned or started. Default: false.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. Such a policy is not accepted.
+	// Unknown lists the paths of unknown fields found during decoding. Such a policy is not accepted.
 	Unknown []string `json:"-"`
 }
 
@@ -161,7 +162,7 @@ type MinorUpgrade string
 
 // Values of target.minorUpgrade.
 const (
-	// MinorUpgradeRefuse makes clusters of another minor Ineligible(MinorUpgradeNotAllowed). The default.
+	// MinorUpgradeRefuse makes clusters of another minor Ineligible(MinorUpgradeNotAllowed). It is the default.
 	MinorUpgradeRefuse MinorUpgrade = "Refuse"
 	// MinorUpgradeAllow upgrades them, one minor at a time.
 	MinorUpgradeAllow MinorUpgrade = "Allow"
@@ -173,7 +174,7 @@ type OnMoved string
 
 // Values of target.onMoved.
 const (
-	// OnMovedHalt halts the rollout. The default.
+	// OnMovedHalt halts the rollout. It is the default.
 	OnMovedHalt OnMoved = "Halt"
 	// OnMovedContinue continues the rollout, and reports the new version.
 	OnMovedContinue OnMoved = "Continue"
@@ -203,7 +204,7 @@ type Target struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="target.channel: must not be empty, for example 1.33-classic/stable"
 	// +kubebuilder:validation:XValidation:rule=`size(self) == 0 || self.replace('${minor}', '1').replace('${version}', 'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')`,message="target.channel: must be a snap channel, for example 1.33-classic/stable"
 	Channel *string `json:"channel,omitempty"`
-	// revision of the snap, such as "640". It is of one architecture, which is given beside it, and of a version likewise.
+	// revision is a revision of the snap, such as "640". It requires architecture and version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[1-9][0-9]*$')`,message="target.revision: must be the number of a snap revision, in quotes, for example '640'"
@@ -214,12 +215,12 @@ type Target struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^/[^=[:space:]]+$')`,message="target.localPath: must be an absolute path, without spaces and =, for example /var/snaps/k8s.snap"
 	LocalPath *string `json:"localPath,omitempty"`
-	// clusterAPI has Cluster API replace the machines by ones of version, in its own way. It suits every control plane and every
-	// infrastructure; write {} where nothing else changes.
+	// clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/cluster-api.md lists the supported
+	// providers and their limits. Use {} to keep the ClusterClass and the machine templates.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`
-	// version is the minimum kubelet version within a minor version, such as v1.33.9. It is optional if the channel's track starts
-	// with a minor version.
+	// version is the minimum kubelet version within a minor version, such as v1.33.9. With clusterAPI it is the exact version to
+	// set. It is optional if the channel's track starts with a minor version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^v[1-9][0-9]{0,2}[.][0-9]{1,3}([.][0-9]{1,4}(-[0-9A-Za-z][-0-9A-Za-z.]*)?([+][0-9A-Za-z][-0-9A-Za-z.]*)?)?$')`,message="target.version: must be a Kubernetes version, for example v1.33.9, v1.33"
@@ -243,10 +244,11 @@ type Target struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')`,message="target.refreshedAfter: must be an RFC 3339 time, for example 2026-12-01T00:00:00Z or 2026-12-01T02:00:00+01:00"
 	RefreshedAfter *metav1.Time `json:"refreshedAfter,omitempty"`
-	// minorUpgrade: Refuse (default) or Allow.
+	// minorUpgrade selects whether a cluster may change its minor version. Default: Refuse.
 	// +optional
 	MinorUpgrade MinorUpgrade `json:"minorUpgrade,omitempty"`
-	// architecture of the machines, such as amd64; required with revision. Clusters of others are Ineligible.
+	// architecture is that of the machines, such as amd64, and is required with revision. Clusters with another one are
+	// ineligible.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]+$')`,message="target.architecture: must be an architecture as in the status of a Node, for example amd64 or arm64"
@@ -301,7 +303,7 @@ type Canaries struct {
 	// selector matches labels of WorkloadClusters among the selected ones.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
-	// none is true where no canary is wanted.
+	// none runs the rollout without canaries.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="canaries.none: can only be true; otherwise omit it"
 	None *bool `json:"none,omitempty"`
@@ -311,7 +313,7 @@ type Canaries struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('720h')`,message="canaries.soakDuration: must be a duration from 1s to 720h, for example 30m, 1h"
 	SoakDuration *metav1.Duration `json:"soakDuration,omitempty"`
-	// deadline for the canaries, counted while work is allowed; past it the rollout halts. Default: none.
+	// deadline halts the rollout if the canaries take longer. Only time in which work is allowed counts. Default: none.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

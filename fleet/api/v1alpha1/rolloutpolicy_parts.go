@@ -29,7 +29,7 @@ const LimitPerManagementCluster LimitPer = "ManagementCluster"
 // +kubebuilder:validation:XValidation:rule=`has(self.per) != has(self.perLabel)`,message="limits[]: exactly one of per and perLabel is required, for example {per: ManagementCluster, max: 3}, or {perLabel: example.com/site, max: 1}"
 // +kubebuilder:validation:XValidation:rule=`has(self.max)`,message="limits[].max: is required, for example max: 3",fieldPath=".max",reason=FieldValueRequired
 type Limit struct {
-	// per: ManagementCluster.
+	// per applies the limit to each management cluster.
 	// +optional
 	Per LimitPer `json:"per,omitempty"`
 	// perLabel is the key of a label of WorkloadClusters; clusters without it count together.
@@ -49,7 +49,7 @@ type BeforeStart string
 
 // Values of unreachable.beforeStart.
 const (
-	// BeforeStartCatchUp defers it to catch-up. The default.
+	// BeforeStartCatchUp defers it to catch-up. It is the default.
 	BeforeStartCatchUp BeforeStart = "CatchUp"
 	// BeforeStartWait lets its wave wait for it.
 	BeforeStartWait BeforeStart = "Wait"
@@ -89,7 +89,7 @@ type Unreachable struct {
 
 // Deferral limits how long the annotations defer-until and hold of a Cluster are honored.
 type Deferral struct {
-	// max is the longest wait. Default 168h; 0s disables deferrals.
+	// max is the longest wait; 0s disables deferrals. Default 168h.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -104,7 +104,7 @@ type Behind string
 
 // Values of catchUp.behind.
 const (
-	// BehindReport shows them on the policy and changes nothing. The default.
+	// BehindReport shows them on the policy and changes nothing. It is the default.
 	BehindReport Behind = "Report"
 	// BehindUpgrade upgrades them in a further rollout, at the earliest an hour after the last one has ended.
 	BehindUpgrade Behind = "Upgrade"

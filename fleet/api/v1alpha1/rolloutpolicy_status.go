@@ -10,24 +10,24 @@ import (
 
 // RolloutPolicyStatus is the observed state of a policy.
 type RolloutPolicyStatus struct {
-	// conditions: Ready (valid, references resolve, planned).
+	// conditions contains Ready, which is True if the policy is valid, its references resolve, and it is planned.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// target as the annotations carry it, such as channel=1.33-classic/stable.
+	// target is in the format of the upgrade annotation, such as channel=1.33-classic/stable.
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
-	// rollout is the name of the current Rollout, or of the last one where that was deleted.
+	// rollout is the name of the latest Rollout, which may have been deleted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Rollout string `json:"rollout,omitempty"`
-	// number of that Rollout: none of this policy had a higher one.
+	// number is the highest number that a Rollout of this policy has had.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Number int64 `json:"number,omitempty"`
@@ -98,7 +98,7 @@ type EffectiveWave struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
-	// clusters that the wave takes now.
+	// clusters counts the clusters that the wave currently selects.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Clusters int32 `json:"clusters,omitempty"`

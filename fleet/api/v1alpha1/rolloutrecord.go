@@ -47,10 +47,10 @@ const (
 // +kubebuilder:printcolumn:name="Parts",type=integer,JSONPath=`.spec.parts`
 type RolloutRecord struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
-	// spec never changes.
+	// spec is immutable.
 	// +required
 	Spec RolloutRecordSpec `json:"spec"`
 }
@@ -60,10 +60,10 @@ type RolloutRecord struct {
 // +kubebuilder:object:root=true
 type RolloutRecordList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []RolloutRecord `json:"items"`
 }
 
@@ -71,14 +71,14 @@ type RolloutRecordList struct {
 //
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a RolloutRecord is immutable"
 type RolloutRecordSpec struct {
-	// rollout that this is about. It may no longer exist.
+	// rollout identifies the recorded Rollout, which may no longer exist.
 	// +required
 	Rollout LocalRef `json:"rollout"`
-	// part: which one this is, from 1.
+	// part is the number of this part, from 1.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Part int32 `json:"part"`
-	// parts that the record has. Their names end with their numbers.
+	// parts is the number of parts of the record. Their names end with their numbers.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Parts int32 `json:"parts"`
@@ -86,7 +86,8 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Policy string `json:"policy,omitempty"`
-	// policySpec is the spec of the policy when the rollout ended, as YAML. Absent: the policy had been deleted; see settings.
+	// policySpec is the spec of the policy when the rollout ended, as YAML. It is absent if the policy had been deleted; see
+	// settings.
 	// +optional
 	// +kubebuilder:validation:MaxLength=262144
 	PolicySpec string `json:"policySpec,omitempty"`
@@ -94,11 +95,11 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192
 	Settings string `json:"settings,omitempty"`
-	// digest of the plan when the rollout ended. An Approval is of one digest.
+	// digest is the digest of the plan when the rollout ended. An Approval applies to one digest.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Digest string `json:"digest,omitempty"`
-	// target as the annotations carry it, such as channel=1.33-classic/stable.
+	// target is in the format of the upgrade annotation, such as channel=1.33-classic/stable.
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
@@ -114,8 +115,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	RequestedBy string `json:"requestedBy,omitempty"`
-	// action is the name of the RolloutAction (Restart) that the rollout was made for. Absent: it was made for the policy's
-	// target.
+	// action is the name of the Restart action that created the Rollout, if any.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
@@ -130,16 +130,16 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
-	// createdAt is when the Rollout was made.
+	// createdAt is when the Rollout was created.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// startedAt is when its first cluster was started. Absent: none was.
+	// startedAt is when the first cluster started, if any did.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	// endedAt is when it ended.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
-	// plan counts the clusters. Absent: nothing had been planned.
+	// plan counts the clusters. It is absent if no plan was committed.
 	// +optional
 	Plan *RolloutPlan `json:"plan,omitempty"`
 	// done counts clusters that succeeded.
@@ -169,8 +169,7 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
 	Actions []RecordedAction `json:"actions,omitempty"`
-	// freezes that covered clusters of the rollout while it went on and that existed when it ended, the oldest first; at most
-	// the last 100.
+	// freezes lists the last 100 Freezes that covered clusters during the rollout and still existed at its end, the oldest first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -198,18 +197,18 @@ type RecordedApproval struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// wave that it is about.
+	// wave is the wave that was reviewed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Wave string `json:"wave,omitempty"`
-	// decision: Approved or Rejected.
+	// decision is the result of the review.
 	// +optional
 	Decision Decision `json:"decision,omitempty"`
 	// by is the author of the Approval.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	By string `json:"by,omitempty"`
-	// at is when.
+	// at is when the Approval was created.
 	// +optional
 	At *metav1.Time `json:"at,omitempty"`
 	// planDigest that the author saw.
@@ -224,7 +223,7 @@ type RecordedApproval struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
-	// reference to more.
+	// reference identifies a related change request, commit or incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reference string `json:"reference,omitempty"`
@@ -232,7 +231,7 @@ type RecordedApproval struct {
 
 // RecordedFreeze is a Freeze, as it was when the rollout ended.
 type RecordedFreeze struct {
-	// name of the Freeze; of one in the hub's own namespace with that namespace: <namespace>/<name>.
+	// name is the name of the Freeze, as <namespace>/<name> if it is in the hub's own namespace.
 	// +required
 	// +kubebuilder:validation:MaxLength=320
 	Name string `json:"name"`
@@ -240,13 +239,13 @@ type RecordedFreeze struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Scope string `json:"scope,omitempty"`
-	// effect: NoNewMachines or NoNewClusters.
+	// effect is NoNewMachines or NoNewClusters.
 	// +optional
 	Effect FreezeEffect `json:"effect,omitempty"`
 	// from is the start time.
 	// +optional
 	From *metav1.Time `json:"from,omitempty"`
-	// until is when it ended or was to end. Absent: when it was deleted.
+	// until is the actual or scheduled end. It is absent if the Freeze had none.
 	// +optional
 	Until *metav1.Time `json:"until,omitempty"`
 	// by is the author.
@@ -261,7 +260,7 @@ type RecordedFreeze struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
-	// reference to more.
+	// reference identifies a related change request, commit or incident.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reference string `json:"reference,omitempty"`
@@ -282,8 +281,7 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Wave string `json:"wave,omitempty"`
-	// result: Succeeded, Failed, Deferred, Ineligible, Skipped or Removed; or the phase in which the rollout left it, such as
-	// Pending.
+	// result is Succeeded, Failed, Deferred, Ineligible, Skipped or Removed, or else the cluster's last phase, such as Pending.
 	// +optional
 	Result UpgradePhase `json:"result,omitempty"`
 	// reason of the result.
@@ -306,7 +304,7 @@ type RecordedCluster struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	To []string `json:"to,omitempty"`
-	// startedAt is when something was first written to it.
+	// startedAt is the time of the first write to the management cluster.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
 	// endedAt is when its upgrade ended.
@@ -320,7 +318,7 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Windows int32 `json:"windows,omitempty"`
-	// outsideWindow names machines that ended outside a window, and between which instants. Absent: none did.
+	// outsideWindow names any machines that were upgraded outside a maintenance window, and the period.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	OutsideWindow string `json:"outsideWindow,omitempty"`

@@ -22,7 +22,8 @@ type Follow struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.follow.after: must be the name of a RolloutPolicy, for example staging"
 	After string `json:"after,omitempty"`
-	// minAge is how long ago the hub must have first seen a version, or after must have verified it. Default: none.
+	// minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
+	// Default: none.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -88,7 +89,7 @@ type PolicyStep struct {
 	// notBefore is the earliest start of next, if that is known.
 	// +optional
 	NotBefore *metav1.Time `json:"notBefore,omitempty"`
-	// reason is what next waits for, or why there is none.
+	// reason explains why the next version is waiting, or why there is none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Reason string `json:"reason,omitempty"`

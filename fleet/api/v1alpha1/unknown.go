@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/json"
 )
 
-// shownUnknown bounds the misspelt fields that a message names.
+// shownUnknown limits the unknown fields that a message names.
 const shownUnknown = 5
 
 var index = regexp.MustCompile(`\[[0-9]+\]`)
@@ -74,35 +74,45 @@ func (s *VersionCatalogSpec) UnmarshalJSON(data []byte) error {
 }
 
 // WhyUnknown reports which fields of the catalog are unknown, and where the known ones are listed; "" when none is.
-func (s *VersionCatalogSpec) WhyUnknown() string { return why("versioncatalog", s.Unknown) }
+func (s *VersionCatalogSpec) WhyUnknown() string {
+	return unknownFieldsMessage("versioncatalog", s.Unknown)
+}
 
 // WhyUnknown reports which fields of the Check are unknown, and where the known ones are listed; "" when none is.
-func (s *CheckSpec) WhyUnknown() string { return why("check", s.Unknown) }
+func (s *CheckSpec) WhyUnknown() string { return unknownFieldsMessage("check", s.Unknown) }
 
 // WhyUnknown reports which fields of the policy are unknown, and where the known ones are listed; "" when none is.
-func (s *RolloutPolicySpec) WhyUnknown() string { return why("rolloutpolicy", s.Unknown) }
+func (s *RolloutPolicySpec) WhyUnknown() string {
+	return unknownFieldsMessage("rolloutpolicy", s.Unknown)
+}
 
 // WhyUnknown reports which fields of the ManagementCluster are unknown, and where the known ones are listed; "" when
 // none is.
-func (s *ManagementClusterSpec) WhyUnknown() string { return why("managementcluster", s.Unknown) }
+func (s *ManagementClusterSpec) WhyUnknown() string {
+	return unknownFieldsMessage("managementcluster", s.Unknown)
+}
 
 // WhyUnknown reports which fields of the MaintenanceCalendar are unknown, and where the known ones are listed; "" when none is.
-func (s *MaintenanceCalendarSpec) WhyUnknown() string { return why("maintenancecalendar", s.Unknown) }
+func (s *MaintenanceCalendarSpec) WhyUnknown() string {
+	return unknownFieldsMessage("maintenancecalendar", s.Unknown)
+}
 
 // WhyUnknown reports which fields of the Freeze are unknown, and where the known ones are listed; "" when none is.
-func (s *FreezeSpec) WhyUnknown() string { return why("freeze", s.Unknown) }
+func (s *FreezeSpec) WhyUnknown() string { return unknownFieldsMessage("freeze", s.Unknown) }
 
 // WhyUnknown reports which fields of the Approval are unknown, and where the known ones are listed; "" when none is.
-func (s *ApprovalSpec) WhyUnknown() string { return why("approval", s.Unknown) }
+func (s *ApprovalSpec) WhyUnknown() string { return unknownFieldsMessage("approval", s.Unknown) }
 
 // WhyUnknown reports which fields of the RolloutAction are unknown, and where the known ones are listed; "" when none is.
-func (s *RolloutActionSpec) WhyUnknown() string { return why("rolloutaction", s.Unknown) }
+func (s *RolloutActionSpec) WhyUnknown() string {
+	return unknownFieldsMessage("rolloutaction", s.Unknown)
+}
 
 // UnreadablePrefix starts the entry of Unknown for a value that cannot be read; the fields after it may be missing, too.
 const UnreadablePrefix = "spec: "
 
-// decode reads JSON as the API server does, names case-sensitive, and returns the paths below spec that into lacks. A value
-// that cannot be read is an entry, too: an error would keep every object of the kind from being listed.
+// decode decodes JSON case-sensitively, as the API server does, and returns the paths of unknown fields below spec. It also
+// returns an entry for an invalid value, because an error would keep every object of the kind from being listed.
 func decode(data []byte, into any) []string {
 	misspelt, err := json.UnmarshalStrict(data, into, json.DisallowUnknownFields)
 	var paths []string
@@ -118,7 +128,7 @@ func decode(data []byte, into any) []string {
 	return paths
 }
 
-func why(kind string, unknown []string) string {
+func unknownFieldsMessage(kind string, unknown []string) string {
 	if len(unknown) == 0 {
 		return ""
 	}

@@ -16,7 +16,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestAPolicyRemembersTheFieldsThatItDoesNotKnow(t *testing.T) {
+func TestPolicyRecordsUnknownFields(t *testing.T) {
 	cases := map[string]struct {
 		spec string
 		want []string
@@ -44,7 +44,7 @@ func TestAPolicyRemembersTheFieldsThatItDoesNotKnow(t *testing.T) {
 	}
 }
 
-func TestAManagementClusterRemembersTheFieldsThatItDoesNotKnow(t *testing.T) {
+func TestManagementClusterRecordsUnknownFields(t *testing.T) {
 	var mc fleetv1.ManagementCluster
 	read(t, `{"apiVersion":"fleet.windlass.dev/v1alpha1","kind":"ManagementCluster","spec":{
 		"kubeconfigSecretRef":{"nam":"a"},"namspaces":["shop"],"policiesFrom":{"frm":"Same"},"engine":"Hub"}}`, &mc)
@@ -57,7 +57,7 @@ func TestAManagementClusterRemembersTheFieldsThatItDoesNotKnow(t *testing.T) {
 	}
 }
 
-func TestActsAndCalendarsRememberTheFieldsThatTheyDoNotKnow(t *testing.T) {
+func TestActionsAndCalendarsRecordUnknownFields(t *testing.T) {
 	var calendar fleetv1.MaintenanceCalendar
 	read(t, `{"apiVersion":"fleet.windlass.dev/v1alpha1","kind":"MaintenanceCalendar","spec":{
 		"timezone":"UTC","windows":[{"schedule":"0 2 * * 6","duration":"4h"},{"shedule":"0 2 * * 0"}],"exclusion":[]}}`, &calendar)
@@ -100,7 +100,7 @@ func read(t *testing.T, text string, into runtime.Object) {
 	}
 }
 
-func TestWhatIsUnknownIsForgottenWhenItIsReadAgain(t *testing.T) {
+func TestDecodingAgainResetsUnknownFields(t *testing.T) {
 	s := fleetv1.RolloutPolicySpec{}
 	for text, want := range map[string]int{`{"puased":true}`: 1, `{"paused":true}`: 0} {
 		if err := json.Unmarshal([]byte(text), &s); err != nil || len(s.Unknown) != want {
@@ -109,7 +109,7 @@ func TestWhatIsUnknownIsForgottenWhenItIsReadAgain(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeReadIsSaidOfTheObjectThatHasIt(t *testing.T) {
+func TestUndecodableValueIsReportedOnItsObject(t *testing.T) {
 	var s fleetv1.ManagementClusterSpec
 	if err := json.Unmarshal([]byte(`{"engine":7}`), &s); err != nil || !strings.Contains(s.WhyUnknown(), "cannot be read") {
 		t.Errorf("a number was taken for an engine: %q, %v", s.WhyUnknown(), err)
@@ -134,8 +134,8 @@ func TestTheMessageNamesTheFieldsAndWhereTheAcceptedOnesAreListed(t *testing.T) 
 	}
 }
 
-// TestC024AStoredValueThatCannotBeReadKeepsNoOtherObjectFromBeingListed: one object would otherwise break every list.
-func TestC024AStoredValueThatCannotBeReadKeepsNoOtherObjectFromBeingListed(t *testing.T) {
+// A decoding error in one object would fail every list of its kind.
+func TestUndecodableStoredValueDoesNotHideOtherObjects(t *testing.T) {
 	var list fleetv1.RolloutPolicyList
 	read(t, `{"apiVersion":"fleet.windlass.dev/v1alpha1","kind":"RolloutPolicyList","items":[
 		{"metadata":{"name":"bad"},"spec":{"upgrade":{"machine":{"timeout":"soon"}},"paused":true}},

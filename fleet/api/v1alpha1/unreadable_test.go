@@ -16,7 +16,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-func TestNoValueFailsTheListOfAnyKind(t *testing.T) {
+func TestUndecodableValuesDoNotFailListsOfAnyKind(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := fleetv1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestNoValueFailsTheListOfAnyKind(t *testing.T) {
 	}
 }
 
-func TestOnlyTheValueThatCannotBeDecodedIsLeftOut(t *testing.T) {
+func TestOnlyUndecodableValuesAreDropped(t *testing.T) {
 	const status = `{"plan":{"total":3,"committedAt":%s},"phase":"Halted","waves":[{"name":"a"},{"startedAt":%[1]s,"name":"b"}]}`
 	var got, want fleetv1.RolloutStatus
 	if err := json.Unmarshal(fmt.Appendf(nil, status, `"2026-12-01t12:00:00z"`), &got); err != nil {

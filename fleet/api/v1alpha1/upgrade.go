@@ -14,9 +14,9 @@ import (
 // +kubebuilder:validation:Enum=ControlPlaneFirst;ControlPlaneOnly;WorkersOnly
 type Order string
 
-// The orders.
+// Values of upgrade.order.
 const (
-	// OrderControlPlaneFirst upgrades the control plane, then the workers. The default.
+	// OrderControlPlaneFirst upgrades the control plane, then the workers. It is the default.
 	OrderControlPlaneFirst Order = "ControlPlaneFirst"
 	// OrderControlPlaneOnly upgrades the control plane alone.
 	OrderControlPlaneOnly Order = "ControlPlaneOnly"
@@ -31,7 +31,7 @@ type SingleControlPlane string
 
 // Values of upgrade.singleControlPlane.
 const (
-	// SingleControlPlaneRefuse makes such clusters Ineligible(SingleControlPlane). The default.
+	// SingleControlPlaneRefuse makes such clusters Ineligible(SingleControlPlane). It is the default.
 	SingleControlPlaneRefuse SingleControlPlane = "Refuse"
 	// SingleControlPlaneAllow upgrades them.
 	SingleControlPlaneAllow SingleControlPlane = "Allow"
@@ -50,7 +50,7 @@ type ManagedTopology string
 
 // Values of upgrade.managedTopology.
 const (
-	// ManagedTopologyRefuse makes such clusters Ineligible(ManagedTopology). The default.
+	// ManagedTopologyRefuse makes such clusters Ineligible(ManagedTopology). It is the default.
 	ManagedTopologyRefuse ManagedTopology = "Refuse"
 	// ManagedTopologyAllow upgrades them.
 	ManagedTopologyAllow ManagedTopology = "Allow"
@@ -78,7 +78,7 @@ const (
 
 // PolicyUpgrade configures the upgrade of each cluster. Omitted fields have the most cautious value.
 type PolicyUpgrade struct {
-	// order: ControlPlaneFirst (default), ControlPlaneOnly or WorkersOnly.
+	// order selects which node groups are upgraded, and in which order. Default: ControlPlaneFirst.
 	// +optional
 	Order Order `json:"order,omitempty"`
 	// maxConcurrentMachines limits the workers in progress in one cluster. Default 1. Control plane machines are always upgraded one
@@ -89,8 +89,8 @@ type PolicyUpgrade struct {
 	// machine configures timeouts and retries.
 	// +optional
 	Machine *PolicyMachine `json:"machine,omitempty"`
-	// drain: each node is cordoned and drained before its machine is refreshed, and uncordoned afterwards. Default: it is not.
-	// The hub, or the agent, needs to read the kubeconfig Secrets of the workload clusters for that.
+	// drain cordons and drains each node before its machine is refreshed, and uncordons it afterwards. The hub or the agent must
+	// be allowed to read the kubeconfig Secrets of the workload clusters. Default: no drain.
 	// +optional
 	Drain *Drain `json:"drain,omitempty"`
 	// progressDeadline is how long a cluster may run without finishing a machine. Default: 4h, or the time of all attempts on one
@@ -101,8 +101,8 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.progressDeadline: must be a duration from 1s to 8760h, for example 4h"
 	ProgressDeadline *metav1.Duration `json:"progressDeadline,omitempty"`
 	// workersWithin limits how long workers may wait for a maintenance window after the control plane has started. With
-	// target.clusterAPI it applies to the first worker, and the default is 24h. For in-place upgrades it applies to each pause until the
-	// last worker, and there is no default.
+	// target.clusterAPI it applies to the first worker, and in place to each pause until the last worker. Default: 24h with
+	// clusterAPI, otherwise no limit.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -118,15 +118,15 @@ type PolicyUpgrade struct {
 	// fleet.windlass.dev/allow-single-control-plane). With target.clusterAPI it applies only to k0s with updateStrategy InPlace.
 	// +optional
 	SingleControlPlane SingleControlPlane `json:"singleControlPlane,omitempty"`
-	// managedTopology: Refuse (default) or Allow. After an upgrade in place Cluster API 1.14 and newer refuse every other
-	// version in the spec.topology of a Cluster.
+	// managedTopology selects whether a cluster with a ClusterClass is upgraded in place. Cluster API 1.14 and newer then reject
+	// any other version in its spec.topology. Default: Refuse.
 	// +optional
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
 }
 
 // Drain configures node drains.
 type Drain struct {
-	// timeout of the drain of one node; after it the attempt on its machine has failed. Default 10m.
+	// timeout limits the drain of one node. Exceeding it fails the attempt. Default 10m.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -138,8 +138,7 @@ type Drain struct {
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.expected) || !self.expected.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') || !(has(self.timeout) ? self.timeout : '30m').matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') || duration(self.expected) <= duration(has(self.timeout) ? self.timeout : '30m')`,message="upgrade.machine.expected: must not be longer than timeout, which is 30m by default, for example expected: 10m with timeout: 30m",fieldPath=".expected"
 type PolicyMachine struct {
-	// timeout of one attempt. Default 30m. With target.clusterAPI: the longest time in which no machine is replaced; after it the
-	// cluster has failed.
+	// timeout limits one attempt. With target.clusterAPI, the cluster fails if no machine is replaced for this long. Default 30m.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -177,7 +176,7 @@ type UpgradeSettings struct {
 	// machine configures timeouts and retries.
 	// +required
 	Machine MachineSettings `json:"machine"`
-	// drain of each node before its machine is refreshed. Absent: nodes are not drained.
+	// drain configures the drain before each refresh. If it is absent, nodes are not drained.
 	// +optional
 	Drain *Drain `json:"drain,omitempty"`
 	// singleControlPlane selects whether a cluster with one or two control plane machines is upgraded.
@@ -198,7 +197,7 @@ type UpgradeSettings struct {
 	// beforeStart handles the cluster if it is unreachable at its turn. Default: CatchUp.
 	// +optional
 	BeforeStart BeforeStart `json:"beforeStart,omitempty"`
-	// deferralMax is how long the cluster owner can defer the upgrade. Default 168h; 0s disables deferrals.
+	// deferralMax is how long the cluster owner can defer the upgrade; 0s disables deferrals. Default 168h.
 	// +optional
 	DeferralMax *metav1.Duration `json:"deferralMax,omitempty"`
 	// refreshedAfter requires each machine to be refreshed after this time.
@@ -211,7 +210,7 @@ type MachineSettings struct {
 	// timeout of one attempt.
 	// +required
 	Timeout metav1.Duration `json:"timeout"`
-	// expected is how long a machine takes as long as nothing was measured. Absent: timeout.
+	// expected is the duration of a machine until there are measurements. Default: timeout.
 	// +optional
 	Expected *metav1.Duration `json:"expected,omitempty"`
 	// maxAttempts after which the machine is quarantined.
@@ -224,7 +223,7 @@ type MachineSettings struct {
 	Backoff metav1.Duration `json:"backoff"`
 }
 
-// Settings fills in the defaults of spec.upgrade. It accepts nil: all defaults. See RolloutPolicySpec.Settings.
+// Settings returns spec.upgrade with its defaults applied, and accepts a nil receiver. See RolloutPolicySpec.Settings.
 func (u *PolicyUpgrade) Settings() UpgradeSettings {
 	s := UpgradeSettings{
 		Order:                 OrderControlPlaneFirst,
@@ -262,7 +261,7 @@ func (u *PolicyUpgrade) Settings() UpgradeSettings {
 	return s
 }
 
-// Settings are the upgrade settings of the policy with every default filled in, as they are frozen at planning.
+// Settings returns the upgrade settings of the policy with all defaults applied, as they are stored at planning.
 func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 	settings := s.Upgrade.Settings()
 	settings.BeforeStart, settings.DeferralMax = BeforeStartCatchUp, &metav1.Duration{Duration: DefaultDeferralMax}

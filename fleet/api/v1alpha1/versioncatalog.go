@@ -25,7 +25,7 @@ import (
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 type VersionCatalog struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the object.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
 	// spec is the desired state.
@@ -41,10 +41,10 @@ type VersionCatalog struct {
 // +kubebuilder:object:root=true
 type VersionCatalogList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []VersionCatalog `json:"items"`
 }
 
@@ -64,7 +64,7 @@ const (
 	SourceSnap VersionSource = "Snap"
 )
 
-// VersionCatalogSpec says where releases come from, and what is known about them.
+// VersionCatalogSpec defines the source of releases, and lists additional, blocked and accepted ones.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || has(self.versions)`,message="spec: source or versions is required, for example source: Kubernetes"
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.url)`,message="spec.url: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".url"
@@ -100,7 +100,7 @@ type VersionCatalogSpec struct {
 	// +kubebuilder:validation:MaxItems=100
 	Minors []CatalogMinor `json:"minors,omitempty"`
 
-	// Unknown are the paths of the fields that were read and that no field here has. No rollout starts from such a catalog.
+	// Unknown lists the paths of unknown fields found during decoding. No rollout starts from such a catalog.
 	Unknown []string `json:"-"`
 }
 
@@ -136,15 +136,15 @@ type CatalogMinor struct {
 // MaxCatalogVersions is the number of versions that a catalog remembers.
 const MaxCatalogVersions = 600
 
-// VersionCatalogStatus is what the hub has seen.
+// VersionCatalogStatus lists the releases that the hub has observed.
 type VersionCatalogStatus struct {
-	// conditions: Ready (the last read of the sources has succeeded).
+	// conditions contains Ready, which is True if the last read of the sources succeeded.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the generation that this status is about.
+	// observedGeneration is the last generation that was reconciled.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// source from which the versions were read.
@@ -197,7 +197,7 @@ type SeenVersion struct {
 
 // Reasons of the condition Ready of a VersionCatalog.
 const (
-	// SourceUnavailableReason means that a source did not answer, or not in its format.
+	// SourceUnavailableReason means that a source is unreachable, or returned an invalid response.
 	SourceUnavailableReason = "SourceUnavailable"
 	// SourceWentBackwardsReason means that a source has an older version than before.
 	SourceWentBackwardsReason = "SourceWentBackwards"

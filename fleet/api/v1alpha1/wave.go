@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// Names of the waves that the hub makes itself; no wave of a policy may have them.
+// Names of the waves that the hub adds. A policy cannot use them.
 const (
 	// WaveCanaries is the wave of the canaries, always first.
 	WaveCanaries = "canaries"
@@ -22,7 +22,7 @@ type OnDeadline string
 
 // Values of waves[].onDeadline.
 const (
-	// OnDeadlineHalt halts the rollout. The default.
+	// OnDeadlineHalt halts the rollout. It is the default.
 	OnDeadlineHalt OnDeadline = "Halt"
 	// OnDeadlineContinue moves the wave's pending clusters to catch-up, and starts the next wave.
 	OnDeadlineContinue OnDeadline = "Continue"
@@ -54,7 +54,8 @@ type Wave struct {
 	// selector matches labels of WorkloadClusters among the selected ones.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
-	// percent of the selected clusters that are no canaries, rounded up, in plan order, from those that no earlier wave took.
+	// percent selects this share of the policy's clusters other than canaries, rounded up. They are taken in plan order from those
+	// that are in no earlier wave.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 100`,message="waves[].percent: must be 1 to 100, for example 10"
 	Percent *int32 `json:"percent,omitempty"`
@@ -82,7 +83,7 @@ type Wave struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('720h')`,message="waves[].soakDuration: must be a duration from 1s to 720h, for example 30m, 1h"
 	SoakDuration *metav1.Duration `json:"soakDuration,omitempty"`
-	// deadline for the wave, counted while work is allowed: a calendar open, not paused, not held. Default: none.
+	// deadline limits the duration of the wave. Only time in which work is allowed counts. Default: none.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

@@ -41,10 +41,10 @@ type WorkloadCluster struct {
 // +kubebuilder:object:root=true
 type WorkloadClusterList struct {
 	metav1.TypeMeta `json:",inline"`
-	// metadata of the list.
+	// metadata is the standard list metadata.
 	// +optional
 	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
-	// items of the list.
+	// items contains the listed objects.
 	Items []WorkloadCluster `json:"items"`
 }
 
@@ -69,7 +69,7 @@ type WorkloadClusterSpec struct {
 
 // WorkloadClusterStatus is the observed state of a workload cluster. It is atomic, which keeps managedFields small.
 type WorkloadClusterStatus struct {
-	// conditions: Healthy, Paused, ExternalChange.
+	// conditions contains Healthy, Paused and ExternalChange.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
@@ -82,7 +82,7 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=360
 	Path string `json:"path,omitempty"`
-	// controlPlane is the control plane.
+	// controlPlane is the observed state of the control plane.
 	// +optional
 	ControlPlane *OwnerStatus `json:"controlPlane,omitempty"`
 	// pools lists up to 100 worker node groups.
@@ -91,7 +91,7 @@ type WorkloadClusterStatus struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=100
 	Pools []OwnerStatus `json:"pools,omitempty"`
-	// machines of the cluster, counted.
+	// machines counts the machines of the cluster.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Machines int32 `json:"machines,omitempty"`
@@ -126,8 +126,7 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	GitOpsManager string `json:"gitOpsManager,omitempty"`
-	// timeZone of the cluster, from its annotation or else that of its ManagementCluster, for calendars that take the
-	// cluster's; absent: there is none.
+	// timeZone is from the annotation of the Cluster, or else of its ManagementCluster. Calendars with timeZoneFrom use it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	TimeZone string `json:"timeZone,omitempty"`
@@ -142,20 +141,20 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Hold string `json:"hold,omitempty"`
-	// clusterClass is the name of the ClusterClass through which Cluster API manages the cluster; absent: it has none.
+	// clusterClass is the name of the cluster's ClusterClass, if it has one.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ClusterClass string `json:"clusterClass,omitempty"`
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`
-	// durations that machines of the cluster took, by role.
+	// durations are the measured times of in-place machine upgrades, by role.
 	// +optional
 	// +listType=map
 	// +listMapKey=role
 	// +kubebuilder:validation:MaxItems=2
 	Durations []RoleDuration `json:"durations,omitempty"`
-	// replacements are the same for machines that Cluster API replaced, which takes longer.
+	// replacements are the measured times of machine replacements, by role.
 	// +optional
 	// +listType=map
 	// +listMapKey=role
@@ -191,7 +190,7 @@ type RoleDuration struct {
 	// role of the machines.
 	// +required
 	Role OwnerRole `json:"role"`
-	// p90 is the duration that nine of ten machines stayed within.
+	// p90 is the 90th percentile of the recent durations.
 	// +optional
 	P90 metav1.Duration `json:"p90,omitempty,omitzero"`
 	// samples counts the machines that were measured so far.
@@ -201,7 +200,7 @@ type RoleDuration struct {
 	// measuredAt is when the machine that was measured last ended.
 	// +optional
 	MeasuredAt *metav1.Time `json:"measuredAt,omitempty"`
-	// recent are the last 20 durations in seconds, the newest last; p90 is of these.
+	// recent lists the last 20 durations in seconds, the newest last.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
@@ -237,7 +236,7 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Outdated int32 `json:"outdated,omitempty"`
-	// machineTemplate is the name of the infrastructure's template that its next machine is made of.
+	// machineTemplate is the name of the infrastructure template for new machines.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	MachineTemplate string `json:"machineTemplate,omitempty"`

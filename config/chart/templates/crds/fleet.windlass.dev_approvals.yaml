@@ -75,7 +75,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec never changes.
+            description: spec is immutable.
             properties:
               by:
                 description: by is the author, and must be the user name of the caller.
@@ -86,14 +86,13 @@ spec:
                     prints it'
                   rule: self.trim() != ''
               decision:
-                description: 'decision: Approved or Rejected.'
+                description: decision is the result of the review.
                 enum:
                 - Approved
                 - Rejected
                 type: string
               expiresAt:
-                description: 'expiresAt is when it counts no longer. Default: it does
-                  not expire.'
+                description: 'expiresAt is when the Approval expires. Default: never.'
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
@@ -102,8 +101,8 @@ spec:
                   rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')
               planDigest:
                 description: |-
-                  planDigest is status.digest of the Rollout as the author saw it. It counts while the Rollout's is the same, or another
-                  that only slows.
+                  planDigest is the status.digest of the Rollout that the author reviewed. The Approval stays valid while the plan is
+                  unchanged, or was only slowed down.
                 maxLength: 128
                 type: string
                 x-kubernetes-validations:
@@ -119,7 +118,8 @@ spec:
                     no alerts'
                   rule: self.trim() != ''
               reference:
-                description: reference to more, such as a change, a commit or an incident.
+                description: reference identifies a related change request, commit
+                  or incident.
                 maxLength: 256
                 type: string
                 x-kubernetes-validations:
@@ -135,7 +135,7 @@ spec:
                     k8s-1-33-7c2f1'
                   rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
               wave:
-                description: 'wave of the rollout: canaries, or one of the policy''s.'
+                description: wave is the name of a wave of the policy, or canaries.
                 maxLength: 63
                 type: string
                 x-kubernetes-validations:
@@ -187,7 +187,7 @@ spec:
                 == has(oldSelf.reference) && (!has(self.reference) || self.reference
                 == oldSelf.reference)
           status:
-            description: status is whether it counts.
+            description: status reports whether the Approval is valid.
             properties:
               authorVerified:
                 description: |-
@@ -262,8 +262,7 @@ spec:
                 maxLength: 128
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
             type: object

@@ -60,8 +60,7 @@ spec:
             description: spec defines the test.
             properties:
               builtin:
-                description: builtin is Workloads, DisruptionBudgets, Webhooks or
-                  RemovedAPIs.
+                description: builtin selects a built-in check.
                 enum:
                 - Workloads
                 - DisruptionBudgets
@@ -258,7 +257,7 @@ spec:
                   rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                     && duration(self) >= duration('1s') && duration(self) <= duration('24h')
               webhook:
-                description: webhook asks an HTTP endpoint for the result.
+                description: webhook requests the result from an HTTP endpoint.
                 properties:
                   secretRef:
                     description: secretRef names a Secret with the key url, and optionally
@@ -293,8 +292,8 @@ spec:
             description: status reports whether the spec is valid.
             properties:
               conditions:
-                description: 'conditions: Ready (the spec is valid; otherwise the
-                  message names the field, and each result is Unknown).'
+                description: conditions contains Ready. If the spec is invalid, its
+                  message names the field, and each result is Unknown.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -355,8 +354,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
             type: object

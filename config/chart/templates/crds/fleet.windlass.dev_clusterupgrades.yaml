@@ -57,8 +57,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ClusterUpgrade is one workload cluster in one Rollout, made at planning time so that the plan can be read before
-          anything starts. Its spec is written by the rollout controller only, its status by the upgrade controller only.
+          ClusterUpgrade is the upgrade of one workload cluster in one Rollout. It is created at planning, so that the plan can be
+          reviewed before anything starts. Only the rollout controller writes its spec, and only the upgrade controller its status.
         properties:
           apiVersion:
             description: |-
@@ -92,7 +92,7 @@ spec:
                 maxLength: 128
                 type: string
               canary:
-                description: 'canary: it is one of the canaries.'
+                description: canary is true if the cluster is a canary.
                 type: boolean
               cluster:
                 description: cluster in that management cluster.
@@ -118,13 +118,13 @@ spec:
                 - uid
                 type: object
               clusterAPI:
-                description: 'clusterAPI: Cluster API replaces the machines; absent:
-                  they are upgraded in place.'
+                description: clusterAPI is set if Cluster API replaces the machines.
+                  Otherwise they are upgraded in place.
                 properties:
                   clusterClass:
                     description: |-
-                      clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
-                      a class. For clusters without a ClusterClass there are templates. Default: the class stays.
+                      clusterClass is the ClusterClass that is set together with the version, for example to change the node image. It must be in
+                      the namespace of the current one. For clusters without a ClusterClass, use templates. Default: unchanged.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
@@ -133,12 +133,12 @@ spec:
                       rule: self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                   templates:
                     description: |-
-                      templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
-                      them. Default: the templates stay.
+                      templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
+                      to change the node image. Default: unchanged.
                     properties:
                       controlPlane:
                         description: 'controlPlane is the template of control plane
-                          machines, such as ubuntu-${version}. Default: it stays.'
+                          machines, such as ubuntu-${version}. Default: unchanged.'
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
@@ -149,13 +149,13 @@ spec:
                             '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                       mergePools:
                         description: |-
-                          mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
-                          ineligible.
+                          mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
+                          cluster is ineligible. Default: false.
                         type: boolean
                       workers:
                         description: |-
                           workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
-                          name of the MachineDeployment. Default: each keeps its own.
+                          name of the MachineDeployment. Default: unchanged.
                         maxLength: 253
                         type: string
                         x-kubernetes-validations:
@@ -229,7 +229,8 @@ spec:
                 - reason
                 type: object
               intent:
-                description: 'intent: Wait, Run, Hold or Withdraw.'
+                description: intent is the state that the rollout requests for the
+                  cluster.
                 enum:
                 - Wait
                 - Run
@@ -245,8 +246,8 @@ spec:
                   properties:
                     clusterClass:
                       description: |-
-                        clusterClass is the ClusterClass to move to in the same write, in the namespace of the old one: node images often belong to
-                        a class. For clusters without a ClusterClass there are templates. Default: the class stays.
+                        clusterClass is the ClusterClass that is set together with the version, for example to change the node image. It must be in
+                        the namespace of the current one. For clusters without a ClusterClass, use templates. Default: unchanged.
                       maxLength: 253
                       type: string
                       x-kubernetes-validations:
@@ -256,12 +257,12 @@ spec:
                           '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     templates:
                       description: |-
-                        templates are the machine templates to move to in the same write, in clusters without a ClusterClass: node images belong to
-                        them. Default: the templates stay.
+                        templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
+                        to change the node image. Default: unchanged.
                       properties:
                         controlPlane:
                           description: 'controlPlane is the template of control plane
-                            machines, such as ubuntu-${version}. Default: it stays.'
+                            machines, such as ubuntu-${version}. Default: unchanged.'
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
@@ -272,13 +273,13 @@ spec:
                               '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                         mergePools:
                           description: |-
-                            mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Default: such a cluster is
-                            ineligible.
+                            mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
+                            cluster is ineligible. Default: false.
                           type: boolean
                         workers:
                           description: |-
                             workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
-                            name of the MachineDeployment. Default: each keeps its own.
+                            name of the MachineDeployment. Default: unchanged.
                           maxLength: 253
                           type: string
                           x-kubernetes-validations:
@@ -347,7 +348,8 @@ spec:
                       - Workers
                       type: string
                     target:
-                      description: target as the annotation carries it, such as channel=1.33-classic/stable.
+                      description: target is the value of the upgrade annotation,
+                        such as channel=1.33-classic/stable.
                       maxLength: 330
                       minLength: 1
                       type: string
@@ -402,7 +404,7 @@ spec:
                 minimum: 0
                 type: integer
               rollout:
-                description: rollout that this belongs to.
+                description: rollout identifies the Rollout of this upgrade.
                 properties:
                   name:
                     description: name of the object.
@@ -422,8 +424,8 @@ spec:
                 description: skip is true if a user skipped the cluster.
                 type: boolean
               timeZone:
-                description: 'timeZone of the cluster as it was at planning, for calendars
-                  that take the cluster''s; absent: it had none.'
+                description: timeZone is the cluster's time zone at planning, if it
+                  had one. Calendars with timeZoneFrom use it.
                 maxLength: 64
                 type: string
               upgrade:
@@ -440,15 +442,15 @@ spec:
                     type: string
                   deferralMax:
                     description: deferralMax is how long the cluster owner can defer
-                      the upgrade. Default 168h; 0s disables deferrals.
+                      the upgrade; 0s disables deferrals. Default 168h.
                     type: string
                   drain:
-                    description: 'drain of each node before its machine is refreshed.
-                      Absent: nodes are not drained.'
+                    description: drain configures the drain before each refresh. If
+                      it is absent, nodes are not drained.
                     properties:
                       timeout:
-                        description: timeout of the drain of one node; after it the
-                          attempt on its machine has failed. Default 10m.
+                        description: timeout limits the drain of one node. Exceeding
+                          it fails the attempt. Default 10m.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -469,8 +471,8 @@ spec:
                         description: backoff before the next attempt.
                         type: string
                       expected:
-                        description: 'expected is how long a machine takes as long
-                          as nothing was measured. Absent: timeout.'
+                        description: 'expected is the duration of a machine until
+                          there are measurements. Default: timeout.'
                         type: string
                       maxAttempts:
                         description: maxAttempts after which the machine is quarantined.
@@ -558,7 +560,7 @@ spec:
                 - until
                 type: object
               wave:
-                description: wave that the plan gave it to.
+                description: wave is the wave to which the plan assigns the cluster.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -613,7 +615,7 @@ spec:
                 || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI)
                 && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)
           status:
-            description: status is how far the cluster is.
+            description: status reports the progress of the upgrade.
             properties:
               attempts:
                 description: attempts is the highest number of attempts of any machine.
@@ -628,8 +630,8 @@ spec:
                 minimum: 0
                 type: integer
               blockedSince:
-                description: 'blockedSince is since when that has been so without
-                  a break; absent: it is not so now.'
+                description: blockedSince is the start of the current period in which
+                  the cluster is blocked. It is absent while it is not blocked.
                 format: date-time
                 type: string
               claimed:
@@ -637,8 +639,8 @@ spec:
                   the cluster.
                 type: boolean
               conditions:
-                description: 'conditions: Ready, Reconciling, Stalled, as kstatus
-                  reads them.'
+                description: conditions contains Ready, Reconciling and Stalled, which
+                  follow kstatus.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -729,17 +731,17 @@ spec:
                 format: date-time
                 type: string
               machines:
-                description: machines, at most 50, unfinished ones first.
+                description: machines lists up to 50 machines, unfinished ones first.
                 items:
-                  description: MachineProgress is how far a machine is.
+                  description: MachineProgress is the progress of a machine.
                   properties:
                     architecture:
                       description: architecture that its node reports.
                       maxLength: 32
                       type: string
                     attempts:
-                      description: 'attempts so far, as far as they were seen: at
-                        least one for a machine that was upgraded.'
+                      description: attempts counts the observed attempts. It is at
+                        least one for a machine that was upgraded.
                       format: int32
                       minimum: 0
                       type: integer
@@ -831,7 +833,8 @@ spec:
                       format: date-time
                       type: string
                     state:
-                      description: state of the annotation protocol on it.
+                      description: state is the machine's state in the annotation
+                        protocol.
                       maxLength: 64
                       type: string
                   required:
@@ -852,8 +855,7 @@ spec:
                 maxLength: 1024
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               owners:
@@ -979,18 +981,18 @@ spec:
                 - Removed
                 type: string
               provenSince:
-                description: provenSince is since when all machines have been verified.
-                  Success requires two reads.
+                description: provenSince is the start of the period in which all machines
+                  have been verified. Success requires two reads.
                 format: date-time
                 type: string
               reason:
-                description: reason of the phase or of the wait in it, one of the
-                  documented ones.
+                description: reason explains the phase or the current wait. It is
+                  one of the reasons in docs/status.md.
                 maxLength: 64
                 type: string
               retries:
-                description: 'retries is how many of spec.retries were taken up: an
-                  end that was reached before the last one no longer counts.'
+                description: retries is the last value of spec.retries that was processed.
+                  A result from before the latest retry no longer counts.
                 format: int32
                 minimum: 0
                 type: integer
@@ -1008,8 +1010,8 @@ spec:
                 minimum: 0
                 type: integer
               runningSince:
-                description: 'runningSince is since when work has been allowed without
-                  a break; absent: it is not allowed now.'
+                description: runningSince is the start of the current period in which
+                  work is allowed. It is absent while work is not allowed.
                 format: date-time
                 type: string
               settled:
@@ -1036,7 +1038,7 @@ spec:
                   has seen that no further machine can start.
                 type: boolean
               summary:
-                description: summary is for tables.
+                description: summary holds values for printer columns.
                 properties:
                   cluster:
                     description: cluster as <management cluster>/<namespace>/<name>.

@@ -151,8 +151,8 @@ spec:
                   cluster.
                 properties:
                   from:
-                    description: 'from: Same (the default: policies of this namespace).
-                      All and Selector are not supported yet.'
+                    description: from must be Same (default), which allows the policies
+                      of this namespace. All and Selector are not supported yet.
                     enum:
                     - Same
                     - All
@@ -177,8 +177,9 @@ spec:
                   permission to create its own tokens, so a stolen token can be renewed too. Default: false.
                 type: boolean
               workloadAccess:
-                description: 'workloadAccess is what Checks may do in its clusters:
-                  None (default), Read or RunJobs.'
+                description: |-
+                  workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
+                  RunJobs.
                 enum:
                 - None
                 - Read
@@ -233,8 +234,8 @@ spec:
                 maxLength: 1024
                 type: string
               conditions:
-                description: 'conditions: Ready, Reachable, Authorized, ClusterAPIInstalled,
-                  WriteConfined, CredentialExpires.'
+                description: conditions contains Ready, Reachable, Authorized, ClusterAPIInstalled,
+                  WriteConfined and CredentialExpires.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -307,8 +308,8 @@ spec:
                       which engine: Agent requires.'
                     type: boolean
                   drain:
-                    description: 'drain: nodes can be drained, since the hub may read
-                      the kubeconfig Secrets of the workload clusters.'
+                    description: drain is true if nodes can be drained, because the
+                      hub may read the kubeconfig Secrets of the workload clusters.
                     type: boolean
                   keyPrefix:
                     description: |-
@@ -332,13 +333,12 @@ spec:
                   windlass register again to grant the permission.
                 type: boolean
               machines:
-                description: machines of these clusters.
+                description: machines counts the machines of the managed clusters.
                 format: int32
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               serverVersion:

@@ -66,7 +66,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec never changes.
+            description: spec is immutable.
             properties:
               by:
                 description: by is the author, and must be the user name of the caller.
@@ -96,8 +96,9 @@ spec:
                     omit it to bypass nothing'
                   rule: size(self) > 0
               clusters:
-                description: clusters that it is about, as <management cluster>/<namespace>/<name>.
-                  Only with Retry, Skip and UpgradeNow.
+                description: |-
+                  clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip and
+                  UpgradeNow.
                 items:
                   maxLength: 360
                   type: string
@@ -124,7 +125,8 @@ spec:
                 - message: 'spec.reason: must not be empty, for example disk replaced'
                   rule: self.trim() != ''
               reference:
-                description: reference to more, such as a change, a commit or an incident.
+                description: reference identifies a related change request, commit
+                  or incident.
                 maxLength: 256
                 type: string
                 x-kubernetes-validations:
@@ -141,8 +143,8 @@ spec:
                   rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
               until:
                 description: |-
-                  until is when UpgradeNow expires for clusters that have not started. The default and maximum is 24 hours after the action was
-                  created.
+                  until is when UpgradeNow expires for clusters that have not started, at most 24 hours after the action was created. Default:
+                  after 24h.
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
@@ -236,7 +238,7 @@ spec:
                 maxLength: 1024
                 type: string
               result:
-                description: 'result: Done or Refused.'
+                description: result reports whether the action was carried out.
                 enum:
                 - Done
                 - Refused

@@ -72,12 +72,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec never changes.
+            description: spec is immutable.
             properties:
               action:
-                description: |-
-                  action is the name of the RolloutAction (Restart) that the rollout was made for. Absent: it was made for the policy's
-                  target.
+                description: action is the name of the Restart action that created
+                  the Rollout, if any.
                 maxLength: 253
                 type: string
               actions:
@@ -85,8 +84,8 @@ spec:
                   first; at most the last 50.
                 items:
                   description: |-
-                    RecordedAction is an action that was carried out on a Rollout. The Rollout remembers it, so that a copy of the action
-                    that comes back from Git or from a backup does nothing again.
+                    RecordedAction is an action that was carried out on a Rollout. It is recorded so that a copy that is restored from Git or a
+                    backup has no effect.
                   properties:
                     at:
                       description: at is when it was carried out.
@@ -110,7 +109,8 @@ spec:
                       maxLength: 1024
                       type: string
                     reference:
-                      description: reference to more, such as an incident.
+                      description: reference identifies a related change request,
+                        commit or incident.
                       maxLength: 256
                       type: string
                     specHash:
@@ -122,7 +122,7 @@ spec:
                       maxLength: 128
                       type: string
                     verb:
-                      description: verb of it.
+                      description: verb is the type of the action.
                       enum:
                       - Retry
                       - Skip
@@ -148,7 +148,7 @@ spec:
                     rollout ended.
                   properties:
                     at:
-                      description: at is when.
+                      description: at is when the Approval was created.
                       format: date-time
                       type: string
                     by:
@@ -156,7 +156,7 @@ spec:
                       maxLength: 256
                       type: string
                     decision:
-                      description: 'decision: Approved or Rejected.'
+                      description: decision is the result of the review.
                       enum:
                       - Approved
                       - Rejected
@@ -174,7 +174,8 @@ spec:
                       maxLength: 1024
                       type: string
                     reference:
-                      description: reference to more.
+                      description: reference identifies a related change request,
+                        commit or incident.
                       maxLength: 256
                       type: string
                     valid:
@@ -183,7 +184,7 @@ spec:
                       maxLength: 64
                       type: string
                     wave:
-                      description: wave that it is about.
+                      description: wave is the wave that was reviewed.
                       maxLength: 63
                       type: string
                   required:
@@ -205,7 +206,7 @@ spec:
                     format: int32
                     type: integer
                   edits:
-                    description: edits are the last 100 of them.
+                    description: edits lists the last 100 edits.
                     items:
                       description: CheckEdit is a change of a Check, or of its use
                         in the policy.
@@ -219,7 +220,7 @@ spec:
                           maxLength: 512
                           type: string
                         time:
-                          description: time at which the hub saw it.
+                          description: time is when the hub observed the edit.
                           format: date-time
                           type: string
                       required:
@@ -301,7 +302,7 @@ spec:
                           format: int64
                           type: integer
                         hash:
-                          description: hash of the spec that it last had.
+                          description: hash is the hash of the last observed spec.
                           maxLength: 64
                           type: string
                         number:
@@ -403,8 +404,8 @@ spec:
                       maxLength: 360
                       type: string
                     outsideWindow:
-                      description: 'outsideWindow names machines that ended outside
-                        a window, and between which instants. Absent: none did.'
+                      description: outsideWindow names any machines that were upgraded
+                        outside a maintenance window, and the period.
                       maxLength: 512
                       type: string
                     reason:
@@ -412,9 +413,9 @@ spec:
                       maxLength: 64
                       type: string
                     result:
-                      description: |-
-                        result: Succeeded, Failed, Deferred, Ineligible, Skipped or Removed; or the phase in which the rollout left it, such as
-                        Pending.
+                      description: result is Succeeded, Failed, Deferred, Ineligible,
+                        Skipped or Removed, or else the cluster's last phase, such
+                        as Pending.
                       enum:
                       - Pending
                       - Progressing
@@ -428,8 +429,8 @@ spec:
                       - Removed
                       type: string
                     startedAt:
-                      description: startedAt is when something was first written to
-                        it.
+                      description: startedAt is the time of the first write to the
+                        management cluster.
                       format: date-time
                       type: string
                     to:
@@ -462,7 +463,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               createdAt:
-                description: createdAt is when the Rollout was made.
+                description: createdAt is when the Rollout was created.
                 format: date-time
                 type: string
               deferred:
@@ -472,8 +473,8 @@ spec:
                 minimum: 0
                 type: integer
               digest:
-                description: digest of the plan when the rollout ended. An Approval
-                  is of one digest.
+                description: digest is the digest of the plan when the rollout ended.
+                  An Approval applies to one digest.
                 maxLength: 128
                 type: string
               done:
@@ -491,9 +492,8 @@ spec:
                 minimum: 0
                 type: integer
               freezes:
-                description: |-
-                  freezes that covered clusters of the rollout while it went on and that existed when it ended, the oldest first; at most
-                  the last 100.
+                description: freezes lists the last 100 Freezes that covered clusters
+                  during the rollout and still existed at its end, the oldest first.
                 items:
                   description: RecordedFreeze is a Freeze, as it was when the rollout
                     ended.
@@ -503,7 +503,7 @@ spec:
                       maxLength: 256
                       type: string
                     effect:
-                      description: 'effect: NoNewMachines or NoNewClusters.'
+                      description: effect is NoNewMachines or NoNewClusters.
                       enum:
                       - NoNewMachines
                       - NoNewClusters
@@ -517,8 +517,8 @@ spec:
                       maxLength: 256
                       type: string
                     name:
-                      description: 'name of the Freeze; of one in the hub''s own namespace
-                        with that namespace: <namespace>/<name>.'
+                      description: name is the name of the Freeze, as <namespace>/<name>
+                        if it is in the hub's own namespace.
                       maxLength: 320
                       type: string
                     reason:
@@ -526,7 +526,8 @@ spec:
                       maxLength: 1024
                       type: string
                     reference:
-                      description: reference to more.
+                      description: reference identifies a related change request,
+                        commit or incident.
                       maxLength: 256
                       type: string
                     scope:
@@ -534,8 +535,8 @@ spec:
                       maxLength: 128
                       type: string
                     until:
-                      description: 'until is when it ended or was to end. Absent:
-                        when it was deleted.'
+                      description: until is the actual or scheduled end. It is absent
+                        if the Freeze had none.
                       format: date-time
                       type: string
                   required:
@@ -549,13 +550,13 @@ spec:
                 maxLength: 1024
                 type: string
               part:
-                description: 'part: which one this is, from 1.'
+                description: part is the number of this part, from 1.
                 format: int32
                 minimum: 1
                 type: integer
               parts:
-                description: parts that the record has. Their names end with their
-                  numbers.
+                description: parts is the number of parts of the record. Their names
+                  end with their numbers.
                 format: int32
                 minimum: 1
                 type: integer
@@ -574,7 +575,8 @@ spec:
                 - Superseded
                 type: string
               plan:
-                description: 'plan counts the clusters. Absent: nothing had been planned.'
+                description: plan counts the clusters. It is absent if no plan was
+                  committed.
                 properties:
                   atTarget:
                     description: atTarget counts the clusters that were already at
@@ -583,7 +585,7 @@ spec:
                     minimum: 0
                     type: integer
                   committedAt:
-                    description: committedAt is when.
+                    description: committedAt is when the plan was committed.
                     format: date-time
                     type: string
                   hash:
@@ -621,8 +623,9 @@ spec:
                 maxLength: 253
                 type: string
               policySpec:
-                description: 'policySpec is the spec of the policy when the rollout
-                  ended, as YAML. Absent: the policy had been deleted; see settings.'
+                description: |-
+                  policySpec is the spec of the policy when the rollout ended, as YAML. It is absent if the policy had been deleted; see
+                  settings.
                 maxLength: 262144
                 type: string
               reason:
@@ -638,7 +641,8 @@ spec:
                 maxLength: 256
                 type: string
               rollout:
-                description: rollout that this is about. It may no longer exist.
+                description: rollout identifies the recorded Rollout, which may no
+                  longer exist.
                 properties:
                   name:
                     description: name of the object.
@@ -659,12 +663,12 @@ spec:
                 maxLength: 8192
                 type: string
               startedAt:
-                description: 'startedAt is when its first cluster was started. Absent:
-                  none was.'
+                description: startedAt is when the first cluster started, if any did.
                 format: date-time
                 type: string
               target:
-                description: target as the annotations carry it, such as channel=1.33-classic/stable.
+                description: target is in the format of the upgrade annotation, such
+                  as channel=1.33-classic/stable.
                 maxLength: 330
                 type: string
               version:
@@ -674,7 +678,7 @@ spec:
               waves:
                 description: waves in order, the canaries first, with their approvers.
                 items:
-                  description: WaveStatus is how far a wave is.
+                  description: WaveStatus reports the progress of a wave.
                   properties:
                     active:
                       description: active clusters.
@@ -687,8 +691,8 @@ spec:
                       format: date-time
                       type: string
                     approvals:
-                      description: approvals that it needs and has; absent where it
-                        needs none.
+                      description: approvals counts the required and the given approvals.
+                        It is absent if none is required.
                       properties:
                         by:
                           description: by lists at most 10 users who have approved.
@@ -699,8 +703,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         given:
-                          description: 'given: how many have, for the digest as it
-                            is now.'
+                          description: given is the number of valid approvals for
+                            the current digest.
                           format: int32
                           minimum: 0
                           type: integer
@@ -714,7 +718,7 @@ spec:
                       - needed
                       type: object
                     canary:
-                      description: 'canary: the wave of the canaries.'
+                      description: canary is true for the wave of the canaries.
                       type: boolean
                     closedAt:
                       description: closedAt is when the wave was complete and had
@@ -733,13 +737,15 @@ spec:
                           format: date-time
                           type: string
                         elapsedSeconds:
-                          description: elapsedSeconds before since.
+                          description: elapsedSeconds is the time that counted before
+                            the current period.
                           format: int64
                           minimum: 0
                           type: integer
                         since:
-                          description: 'since is since when time has counted without
-                            a break; absent: it does not count now.'
+                          description: since is the start of the current period in
+                            which work is allowed. It is absent while work is not
+                            allowed.
                           format: date-time
                           type: string
                       type: object
@@ -783,7 +789,7 @@ spec:
                       - Halted
                       type: string
                     planned:
-                      description: planned counts the clusters that the plan gave
+                      description: planned counts the clusters that the plan assigns
                         to the wave.
                       format: int32
                       minimum: 0
@@ -793,8 +799,8 @@ spec:
                       format: date-time
                       type: string
                     skipped:
-                      description: 'skipped clusters: ineligible, removed or skipped
-                        by an act.'
+                      description: skipped counts the clusters that are ineligible,
+                        were removed, or were skipped by a user.
                       format: int32
                       minimum: 0
                       type: integer
@@ -802,14 +808,14 @@ spec:
                       description: soak is set once the wave's soak has started.
                       properties:
                         elapsedSeconds:
-                          description: elapsedSeconds of health before since.
+                          description: elapsedSeconds is the healthy time before the
+                            current period.
                           format: int64
                           minimum: 0
                           type: integer
                         since:
-                          description: 'since is since when health has counted without
-                            a break; absent: it does not count now, as a cluster cannot
-                            be seen.'
+                          description: since is the start of the current healthy period.
+                            It is absent while the health of a cluster is unknown.
                           format: date-time
                           type: string
                         until:

@@ -186,8 +186,8 @@ spec:
             description: status is the observed state.
             properties:
               conditions:
-                description: 'conditions: Ready (the last read of the sources has
-                  succeeded).'
+                description: conditions contains Ready, which is True if the last
+                  read of the sources succeeded.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -283,8 +283,7 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation that this status
-                  is about.
+                description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
               readAt:

@@ -121,12 +121,12 @@ spec:
                 maxLength: 512
                 type: string
               clusterClass:
-                description: 'clusterClass is the name of the ClusterClass through
-                  which Cluster API manages the cluster; absent: it has none.'
+                description: clusterClass is the name of the cluster's ClusterClass,
+                  if it has one.
                 maxLength: 512
                 type: string
               conditions:
-                description: 'conditions: Healthy, Paused, ExternalChange.'
+                description: conditions contains Healthy, Paused and ExternalChange.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -187,7 +187,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               controlPlane:
-                description: controlPlane is the control plane.
+                description: controlPlane is the observed state of the control plane.
                 properties:
                   byArchitecture:
                     description: byArchitecture counts machines by architecture, most
@@ -281,8 +281,8 @@ spec:
                     minLength: 1
                     type: string
                   machineTemplate:
-                    description: machineTemplate is the name of the infrastructure's
-                      template that its next machine is made of.
+                    description: machineTemplate is the name of the infrastructure
+                      template for new machines.
                     maxLength: 512
                     type: string
                   name:
@@ -351,7 +351,8 @@ spec:
                 format: date-time
                 type: string
               durations:
-                description: durations that machines of the cluster took, by role.
+                description: durations are the measured times of in-place machine
+                  upgrades, by role.
                 items:
                   description: RoleDuration is how long machines of a role took in
                     a cluster.
@@ -362,12 +363,11 @@ spec:
                       format: date-time
                       type: string
                     p90:
-                      description: p90 is the duration that nine of ten machines stayed
-                        within.
+                      description: p90 is the 90th percentile of the recent durations.
                       type: string
                     recent:
-                      description: recent are the last 20 durations in seconds, the
-                        newest last; p90 is of these.
+                      description: recent lists the last 20 durations in seconds,
+                        the newest last.
                       items:
                         format: int32
                         minimum: 0
@@ -444,7 +444,7 @@ spec:
                 maxLength: 512
                 type: string
               machines:
-                description: machines of the cluster, counted.
+                description: machines counts the machines of the cluster.
                 format: int32
                 minimum: 0
                 type: integer
@@ -560,8 +560,8 @@ spec:
                       minLength: 1
                       type: string
                     machineTemplate:
-                      description: machineTemplate is the name of the infrastructure's
-                        template that its next machine is made of.
+                      description: machineTemplate is the name of the infrastructure
+                        template for new machines.
                       maxLength: 512
                       type: string
                     name:
@@ -626,8 +626,8 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               replacements:
-                description: replacements are the same for machines that Cluster API
-                  replaced, which takes longer.
+                description: replacements are the measured times of machine replacements,
+                  by role.
                 items:
                   description: RoleDuration is how long machines of a role took in
                     a cluster.
@@ -638,12 +638,11 @@ spec:
                       format: date-time
                       type: string
                     p90:
-                      description: p90 is the duration that nine of ten machines stayed
-                        within.
+                      description: p90 is the 90th percentile of the recent durations.
                       type: string
                     recent:
-                      description: recent are the last 20 durations in seconds, the
-                        newest last; p90 is of these.
+                      description: recent lists the last 20 durations in seconds,
+                        the newest last.
                       items:
                         format: int32
                         minimum: 0
@@ -682,9 +681,8 @@ spec:
                 maxLength: 512
                 type: string
               timeZone:
-                description: |-
-                  timeZone of the cluster, from its annotation or else that of its ManagementCluster, for calendars that take the
-                  cluster's; absent: there is none.
+                description: timeZone is from the annotation of the Cluster, or else
+                  of its ManagementCluster. Calendars with timeZoneFrom use it.
                 maxLength: 64
                 type: string
               unsupported:
