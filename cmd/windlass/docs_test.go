@@ -244,7 +244,7 @@ func TestCommandExamplesMatchTheOutput(t *testing.T) {
 
 func TestTheCommandReferenceIsCurrent(t *testing.T) {
 	header, _, _ := strings.Cut(page(t, "docs/cli.md"), "# ")
-	text := header + "# Commands\n\nGenerated from `--help`.\n"
+	text := header + "# Command reference\n\nGenerated from `--help`. The [CLI guide](cli.md) has examples.\n"
 	var add func(c *cobra.Command)
 	add = func(c *cobra.Command) {
 		var help strings.Builder

@@ -140,7 +140,7 @@ func fill(file string, key tableKey, header string, rows []string) error {
 	if err != nil {
 		return err
 	}
-	page, err := filled(string(text), key.what, key.part, header+"|---|---|---|\n"+strings.Join(rows, ""))
+	page, err := replaceSection(string(text), key.what, key.part, header+"|---|---|---|\n"+strings.Join(rows, ""))
 	if err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}

@@ -8,10 +8,8 @@ package main
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -42,7 +40,7 @@ func writeReasons(file string) error {
 	page := string(text)
 	for of, rows := range tables {
 		table := "| Reason | Until | Meaning |\n|---|---|---|\n" + strings.ReplaceAll(rows, "|  |", "| |")
-		if page, err = filled(page, "reasons", string(of), table); err != nil {
+		if page, err = replaceSection(page, "reasons", string(of), table); err != nil {
 			return fmt.Errorf("%s: %w", file, err)
 		}
 	}
@@ -60,7 +58,7 @@ func writeValues(file string) error {
 		return err
 	}
 	_, values, _ := strings.Cut(string(chart), "\n\n")
-	page, err := filled(string(text), "values", "chart", "```yaml\n"+values+"```\n")
+	page, err := replaceSection(string(text), "values", "chart", "```yaml\n"+values+"```\n")
 	if err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
@@ -103,15 +101,15 @@ func writePage(file string, crd apiextensionsv1.CustomResourceDefinition) error 
 		if !has {
 			continue // a kind without a status
 		}
-		if page, err = filled(page, "fields", part, table(schema)); err != nil {
+		if page, err = replaceSection(page, "fields", part, table(schema)); err != nil {
 			return fmt.Errorf("%s: %w", file, err)
 		}
 	}
 	return os.WriteFile(file, []byte(page), 0o644)
 }
 
-// filled replaces what stands between the markers of a part.
-func filled(page, what, part, table string) (string, error) {
+// replaceSection replaces the text between the markers of a part.
+func replaceSection(page, what, part, table string) (string, error) {
 	begin, end := "<!-- "+what+" of "+part+", generated -->\n", "<!-- end of "+part+" -->\n"
 	head, rest, found := strings.Cut(page, begin)
 	_, tail, closed := strings.Cut(rest, end)
@@ -119,43 +117,4 @@ func filled(page, what, part, table string) (string, error) {
 		return "", fmt.Errorf("the markers %q and %q are missing", strings.TrimSpace(begin), strings.TrimSpace(end))
 	}
 	return head + begin + table + end + tail, nil
-}
-
-func table(schema apiextensionsv1.JSONSchemaProps) string {
-	return "| field | meaning |\n|---|---|\n" + strings.Join(rows(schema, ""), "")
-}
-
-// rows describes the fields below a schema, depth first, each by its path.
-func rows(schema apiextensionsv1.JSONSchemaProps, prefix string) []string {
-	var all []string
-	for _, name := range slices.Sorted(maps.Keys(schema.Properties)) {
-		field := schema.Properties[name]
-		path, within := prefix+name, field
-		if field.Items != nil {
-			path, within = path+"[]", *field.Items.Schema
-		}
-		all = append(all, fmt.Sprintf("| `%s` | %s |\n", path, meaning(field, within)))
-		if !common(name, within) {
-			all = append(all, rows(within, path+".")...)
-		}
-	}
-	return all
-}
-
-// common reports whether Kubernetes explains the fields of a schema already: conditions and label selectors.
-func common(name string, schema apiextensionsv1.JSONSchemaProps) bool {
-	_, selector := schema.Properties["matchLabels"]
-	return selector || name == "conditions"
-}
-
-func meaning(field, within apiextensionsv1.JSONSchemaProps) string {
-	text := strings.Join(strings.Fields(field.Description), " ")
-	var values []string
-	for _, v := range within.Enum {
-		values = append(values, "`"+strings.Trim(string(v.Raw), `"`)+"`")
-	}
-	if len(values) > 0 {
-		text += " Values: " + strings.Join(values, ", ") + "."
-	}
-	return strings.NewReplacer("|", `\|`, "<", "&lt;").Replace(text)
 }

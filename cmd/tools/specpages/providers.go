@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -21,7 +22,7 @@ func writeProviders(file string) error {
 	var table strings.Builder
 	table.WriteString("| Provider | Kind | Version | Machine template | Verified by | Tested with |\n|---|---|---|---|---|---|\n")
 	for _, p := range append(capi.Providers(), capi.ProviderOf("")) {
-		form, template, proof := "`v1.34.2"+p.Build.First+"`", "none", "`status.version`"
+		form, template, evidence := "`v1.34.2"+p.Build.First+"`", "none", "`status.version`"
 		switch {
 		case p.ChoosesPatch:
 			form += ", minor upgrades only"
@@ -29,23 +30,31 @@ func writeProviders(file string) error {
 			form += ", suffix optional"
 		}
 		if !p.Hosted {
-			template, proof = "`"+strings.Join(p.Templates[0], ".")+"`", "kubelets"
+			template, evidence = templateFields(p), "kubelets"
 		}
 		switch {
 		case p.Name == "k0s":
-			proof += "; without any, [`status.version` or `/version`](#k0s)"
+			evidence += "; without any, [`status.version` or `/version`](#k0s)"
 		case p.Kinds == nil:
-			proof += "; without any, `status.version`"
+			evidence += "; without any, `status.version`"
 		}
 		for _, c := range p.Conditions {
-			proof += ", `" + c.Type + "`"
+			evidence += ", `" + c.Type + "`"
 		}
 		kinds := cmp.Or(strings.Join(p.Kinds, ", "), "any other")
-		fmt.Fprintf(&table, "| %s | %s | %s | %s | %s | %s |\n", cmp.Or(p.Name, "other"), kinds, form, template, proof, cmp.Or(p.Tested, "model only"))
+		fmt.Fprintf(&table, "| %s | %s | %s | %s | %s | %s |\n", cmp.Or(p.Name, "other"), kinds, form, template, evidence, cmp.Or(p.Tested, "model only"))
 	}
-	page, err := filled(string(text), "matrix", "providers", table.String())
+	page, err := replaceSection(string(text), "matrix", "providers", table.String())
 	if err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
 	return os.WriteFile(file, []byte(page), 0o644)
+}
+
+// templateFields names the fields in which the hub looks for a provider's machine template.
+func templateFields(p capi.Provider) string {
+	if slices.Equal(p.Templates[0], capi.ProviderOf("").Templates[0]) {
+		return "standard"
+	}
+	return "`" + strings.Join(p.Templates[0], ".") + "`, or standard"
 }

@@ -4,6 +4,7 @@
 package api_test
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -25,11 +26,13 @@ var _ = It("accepts each YAML example of the documentation", func(ctx SpecContex
 			text, err := os.ReadFile(page)
 			Expect(err).NotTo(HaveOccurred())
 			for _, block := range yamlBlock.FindAllSubmatch(text, -1) {
-				o := &unstructured.Unstructured{}
-				Expect(yaml.UnmarshalStrict(block[1], &o.Object)).To(Succeed(), page)
-				if o.GetAPIVersion() != "" { // The others are fragments.
-					objects++
-					Expect(dryRunCreate(ctx, strict, o)).To(Succeed(), page)
+				for document := range bytes.SplitSeq(block[1], []byte("\n---\n")) {
+					o := &unstructured.Unstructured{}
+					Expect(yaml.UnmarshalStrict(document, &o.Object)).To(Succeed(), page)
+					if o.GetAPIVersion() != "" { // The others are fragments.
+						objects++
+						Expect(dryRunCreate(ctx, strict, o)).To(Succeed(), page)
+					}
 				}
 			}
 		}
