@@ -113,6 +113,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
 	authors := &approval.Authors{Hub: hub, Live: live}
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
+	messages.Outbound = &o.outbound
 	upgrades := &upgrade.Reconciler{
 		Hub: hub, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite, Outbound: o.outbound,
 		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},

@@ -19,6 +19,7 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -37,6 +38,9 @@ const (
 // started for that.
 type Recorder struct {
 	events.EventRecorder
+
+	// Outbound, if set, checks the address in each URL, which Dial does not see behind a proxy.
+	Outbound *outbound.Rules
 
 	secrets client.Reader
 	http    *http.Client

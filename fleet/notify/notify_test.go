@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
@@ -254,5 +255,16 @@ func TestAnUnreadableSecretIsReadAgain(t *testing.T) {
 	r.clock = instantClock{clocktesting.NewFakeClock(noon), make(chan time.Duration, 200)}
 	if r.distribute(t.Context(), "fleet", message{noon, "text"}); len(r.chats.waiting) != 1 {
 		t.Errorf("the message is lost after %d reads", reads)
+	}
+}
+
+func TestAForbiddenAddressIsRefusedBeforeAnyConnection(t *testing.T) {
+	r := New(nil, nil, func(context.Context, string, string) (net.Conn, error) {
+		t.Error("a connection was attempted")
+		return nil, net.ErrClosed
+	})
+	r.Outbound = &outbound.Rules{}
+	if retry, err := r.post(t.Context(), "https://127.0.0.1/hook", "{}", time.Second); retry != 0 || err == nil {
+		t.Errorf("got %v and a retry after %s, want a permanent error", err, retry)
 	}
 }

@@ -83,6 +83,11 @@ func (r *Recorder) post(ctx context.Context, address, body string, backoff time.
 	if err != nil || req.URL.Scheme != "https" || req.URL.Host == "" {
 		return 0, errAddress
 	}
+	if r.Outbound != nil {
+		if err := r.Outbound.CheckHost(req.URL.Hostname()); err != nil {
+			return 0, err
+		}
+	}
 	req.Header.Set("Content-Type", "application/json")
 	res, err := r.http.Do(req)
 	if err != nil {
