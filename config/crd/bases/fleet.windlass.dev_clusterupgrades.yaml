@@ -962,6 +962,11 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    written:
+                      description: written is true once the hub has seen its own change
+                        in the spec. A lower version is then a revert by another client,
+                        until a retry.
+                      type: boolean
                   required:
                   - kind
                   - name
