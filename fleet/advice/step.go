@@ -80,7 +80,7 @@ var plainWord = regexp.MustCompile(`^[\w@%+=:,./…-]+$`)
 func (s Step) Command(program, hubFlags string) string {
 	line := strings.TrimSpace(cmp.Or(string(s.Tool), program, "windlass") + " " + s.Verb + " " + hubFlags)
 	if s.Tool == Shell {
-		return s.Verb
+		return strings.TrimSpace(s.Verb + " " + hubFlags)
 	} else if s.Tool == MemberKubectl {
 		line = "kubectl --context=… " + s.Verb
 	}

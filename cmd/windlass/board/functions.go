@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -41,7 +40,7 @@ func (b *board) functions() template.FuncMap {
 		"ends":      b.ends,
 		"until":     b.until,
 		"took":      took,
-		"command":   func(s advice.Step) string { return hint.Command(s, "", b.HubFlags) },
+		"command":   func(s advice.Step) string { return s.Command("", b.HubFlags) },
 		"hubFlags":  func() string { return b.HubFlags },
 		"button":    b.button,
 		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },

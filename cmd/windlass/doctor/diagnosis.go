@@ -109,7 +109,7 @@ func finding(item advice.Item, hubFlags string) Finding {
 		f.Message = strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ": ")
 	}
 	if len(item.Steps) > 0 {
-		f.Steps, f.Command = hint.Steps("    ", "", item.Steps, hubFlags), hint.Command(item.Steps[0], "", hubFlags)
+		f.Steps, f.Command = hint.Steps("    ", "", item.Steps, hubFlags), item.Steps[0].Command("", hubFlags)
 	}
 	return f
 }

@@ -33,14 +33,6 @@ func Flags(set *pflag.FlagSet, names ...string) string {
 // ForHub returns the start of a command with the flags that select the hub, which may be empty.
 func ForHub(start, flags string) string { return strings.TrimSpace(start + " " + flags) }
 
-// Command is Step.Command, but also adds the flags to a command from the status of an object.
-func Command(step advice.Step, program, flags string) string {
-	if step.Tool == advice.Shell {
-		return ForHub(step.Verb, flags)
-	}
-	return step.Command(program, flags)
-}
-
 // Line formats a command after its introduction. A long one gets lines of its own, so that pasting it loses no flag.
 func Line(introduction, command string) string {
 	if line := format.Wrap(format.Width, "", "", introduction+" "+command); strings.Count(line, "\n") == 1 {
@@ -53,7 +45,7 @@ func Line(introduction, command string) string {
 func Steps(indent, program string, steps []advice.Step, flags string) string {
 	var b strings.Builder
 	for _, step := range steps {
-		b.WriteString(format.Wrap(format.Width, indent, indent, step.When) + format.Command(indent+"  ", Command(step, program, flags)))
+		b.WriteString(format.Wrap(format.Width, indent, indent, step.When) + format.Command(indent+"  ", step.Command(program, flags)))
 	}
 	return b.String()
 }

@@ -18,7 +18,7 @@ func TestFlagsAreAddedToCommandsForTheHub(t *testing.T) {
 		"kubectl label secret s a=b --context=hub":   {Tool: advice.Shell, Verb: "kubectl label secret s a=b"},
 		"kubectl --context=… get machines":           {Tool: advice.MemberKubectl, Verb: "get", Args: []string{"machines"}},
 	} {
-		if diff := cmp.Diff(want, Command(step, "kubectl windlass", "--context=hub")); diff != "" {
+		if diff := cmp.Diff(want, step.Command("kubectl windlass", "--context=hub")); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 	}
