@@ -27,9 +27,6 @@ func doctorCommand(o *options) *cobra.Command {
 		Example: "  windlass doctor\n  windlass doctor --all-namespaces -o json",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := format.Check(output, "text"); err != nil {
-				return err
-			}
 			d, err := o.diagnosis(c)
 			if err != nil {
 				return err
@@ -40,7 +37,7 @@ func doctorCommand(o *options) *cobra.Command {
 			return &findingError{d.Summary()}
 		},
 	}
-	command.Flags().StringVarP(&output, "output", "o", "text", "Output format: text, json or yaml")
+	outputFlag(command, &output, "text")
 	return command
 }
 

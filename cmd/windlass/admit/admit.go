@@ -49,13 +49,8 @@ func Shape(object map[string]any) (field.ErrorList, error) {
 	if err != nil {
 		return nil, err
 	}
-	var errs field.ErrorList
-	for _, e := range validation.ValidateCustomResource(nil, object, k.validator) {
-		if e.Type == field.ErrorTypeTypeInvalid {
-			errs = append(errs, e)
-		}
-	}
-	return errs, nil
+	errs := validation.ValidateCustomResource(nil, object, k.validator)
+	return slices.DeleteFunc(errs, func(e *field.Error) bool { return e.Type != field.ErrorTypeTypeInvalid }), nil
 }
 
 // schemaErrors returns all validation errors of an object except those of CEL rules.

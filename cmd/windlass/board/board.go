@@ -63,10 +63,7 @@ func serve(ctx context.Context, o Options, start func(*board)) error {
 	if err != nil {
 		return fmt.Errorf("opening the port: %w; choose another with --port", err)
 	}
-	_, port, err := net.SplitHostPort(listener.Addr().String())
-	if err != nil {
-		return err
-	}
+	port := strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
 	b := newBoard(o, port)
 	start(b)
 	server := &http.Server{

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
@@ -213,9 +214,7 @@ func compareBools(a, b bool) int {
 
 // historyOf returns the upgrades of a cluster that have ended, the latest first: from records, and from rollouts that have none yet.
 func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv1.RolloutRecord) (history []pastUpgrade) {
-	same := func(cluster fleetv1.ObjectRef) bool {
-		return c.Object == nil || c.Object.Spec.Cluster.UID == cluster.UID
-	}
+	same := func(uid types.UID) bool { return c.Object == nil || c.Object.Spec.Cluster.UID == uid }
 	heads, recorded := map[fleetv1.LocalRef]*fleetv1.RolloutRecordSpec{}, map[string]bool{}
 	for _, part := range records {
 		if part.Spec.Part == 1 {
@@ -224,7 +223,7 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 	}
 	for _, part := range records {
 		for _, entry := range part.Spec.Clusters {
-			if name := part.Spec.Rollout.Name; entry.Name == c.Path && same(fleetv1.ObjectRef{UID: entry.UID}) {
+			if name := part.Spec.Rollout.Name; entry.Name == c.Path && same(entry.UID) {
 				head := cmp.Or(heads[part.Spec.Rollout], &part.Spec)
 				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, head.EndedAt}), true
 			}
@@ -232,7 +231,7 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 	}
 	for _, cu := range upgrades {
 		name, status := cu.Spec.Rollout.Name, &cu.Status
-		if recorded[name] || !same(cu.Spec.Cluster) || status.EndedAt == nil || len(cu.Spec.Owners) == 0 {
+		if recorded[name] || !same(cu.Spec.Cluster.UID) || status.EndedAt == nil || len(cu.Spec.Owners) == 0 {
 			continue
 		}
 		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{

@@ -168,16 +168,16 @@ func withoutDryRun(steps []advice.Step) []advice.Step {
 	return steps
 }
 
-// actions is the page of all required actions.
-type actions struct {
-	List  []requiredAction
+// listPage is the page of all required actions, or of all Rollouts.
+type listPage[T requiredAction | *fleetv1.Rollout] struct {
+	List  []T
 	Pager pager
 }
 
 func (b *board) actionsPage(r *http.Request, s *hubView) (string, any, error) {
 	const size, causes = 12, 5
 	needs, p, err := paged(r, s.report.Required, size)
-	return "Required actions", actions{s.requiredActions(needs, causes), p}, err
+	return "Required actions", listPage[requiredAction]{s.requiredActions(needs, causes), p}, err
 }
 
 // rolloutSummary is a rollout in a list.
@@ -221,17 +221,11 @@ func progressBar(clusters []*cluster) []share {
 	return slices.DeleteFunc(sharesOf(clusters, byProgress, nil), func(s share) bool { return s.value == string(stateIneligible) })
 }
 
-// rollouts is the page of all Rollouts.
-type rollouts struct {
-	List  []*fleetv1.Rollout
-	Pager pager
-}
-
 func (b *board) rolloutsPage(r *http.Request, s *hubView) (string, any, error) {
 	all := slices.Clone(s.Rollouts)
 	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {
 		return cmp.Or(compareBools(a.Status.EndedAt != nil, b.Status.EndedAt != nil), b.CreationTimestamp.Compare(a.CreationTimestamp.Time), byName(a, b))
 	})
 	list, p, err := paged(r, all, pageSize)
-	return "Rollouts", rollouts{list, p}, err
+	return "Rollouts", listPage[*fleetv1.Rollout]{list, p}, err
 }

@@ -24,7 +24,7 @@ func (b *board) moment(t time.Time) *moment {
 	if t.IsZero() {
 		return nil
 	}
-	return &moment{t.UTC().Format(time.RFC3339), t.In(b.Zone).Format(exactLayout), relative(t.Sub(b.Now()))}
+	return &moment{t.UTC().Format(time.RFC3339), b.exact(t), relative(t.Sub(b.Now()))}
 }
 
 // relative describes a time by its distance from now, such as "in 3 hours" or "2 days ago".

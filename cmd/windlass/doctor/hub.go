@@ -27,7 +27,7 @@ const maxClockSkew = time.Minute
 // installed reports whether the cluster is a hub at all.
 func (d *Diagnosis) installed(s Seen, own []apiextensionsv1.CustomResourceDefinition, install string) bool {
 	if s.Fleet != nil || s.CRDs != nil && slices.ContainsFunc(own, func(want apiextensionsv1.CustomResourceDefinition) bool {
-		return s.crd(want.Name) != nil
+		return slices.ContainsFunc(s.CRDs.Items, func(got apiextensionsv1.CustomResourceDefinition) bool { return got.Name == want.Name })
 	}) {
 		return true
 	}
@@ -82,16 +82,6 @@ func (d *Diagnosis) admission(differences installation.Differences, install stri
 	if len(missing)+len(changed) == 0 {
 		d.fine("its %d admission policies are enforced", len(installation.Own().Policies))
 	}
-}
-
-// crd finds a CRD of the hub; nil if there is none.
-func (s Seen) crd(name string) *apiextensionsv1.CustomResourceDefinition {
-	for i := range s.CRDs.Items {
-		if s.CRDs.Items[i].Name == name {
-			return &s.CRDs.Items[i]
-		}
-	}
-	return nil
 }
 
 // leader reports a hub that is running. One that is not has the first item, and needs an installation if it has no Deployment.

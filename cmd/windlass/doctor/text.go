@@ -35,29 +35,26 @@ func (d Diagnosis) Text(w io.Writer) error {
 			b.WriteString("\n" + text + "\n")
 		}
 	}
+	section := func(name string, texts []string) {
+		title(name, len(texts))
+		for _, text := range texts {
+			say(text, "")
+		}
+	}
 	b.WriteString(d.Summary() + "\n")
 	title("ACTION REQUIRED", len(d.ToDo))
 	for _, f := range d.ToDo {
 		say(f.Message, "")
 		b.WriteString(cmp.Or(f.Steps, format.Command("      ", f.Command)))
 	}
-	title("WARNINGS", len(d.Warnings))
-	for _, text := range d.Warnings {
-		say(text, "")
-	}
+	section("WARNINGS", d.Warnings)
 	title("CLUSTERS THAT NO POLICY UPGRADES", len(d.NotUpgraded))
 	for _, c := range d.NotUpgraded {
 		const shown = 3
 		say(fmt.Sprintf("%s, %s: %s (%s)", format.Plural(len(c.Clusters), "cluster"), c.Reason, c.Message, abbreviateNames(c.Clusters, shown)), c.Command)
 	}
-	title("PASSED", len(d.Fine))
-	for _, text := range d.Fine {
-		say(text, "")
-	}
-	title("NOT CHECKED", len(d.NotLookedAt))
-	for _, text := range d.NotLookedAt {
-		say(text, "")
-	}
+	section("PASSED", d.Fine)
+	section("NOT CHECKED", d.NotLookedAt)
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -35,7 +35,7 @@ const style = `text{font-family:system-ui,sans-serif;font-size:11px;fill:#24292f
 // SVG writes the chart as an SVG image.
 func (c Chart) SVG(w io.Writer) error {
 	d := &drawing{Chart: c, row: c.rowHeight()}
-	d.zone = cmp.Or(c.Zone, time.UTC)
+	d.Zone = cmp.Or(c.Zone, time.UTC)
 	height := float64(top + bottom)
 	for _, g := range c.Groups {
 		height += d.heightOf(g) + gap
@@ -62,9 +62,8 @@ func (c Chart) SVG(w io.Writer) error {
 // drawing holds the state for rendering a chart.
 type drawing struct {
 	Chart
-	out  bytes.Buffer
-	row  float64
-	zone *time.Location
+	out bytes.Buffer
+	row float64
 }
 
 func (d *drawing) printf(format string, args ...any) { fmt.Fprintf(&d.out, format, args...) }
@@ -171,8 +170,8 @@ func (d *drawing) hours(open []window.Span, y, height float64) {
 // tooltip returns the text that a browser shows for a bar.
 func (d *drawing) tooltip(row Row, bar Bar) string {
 	const clock = "Mon 2 Jan 2006 15:04"
-	return fmt.Sprintf("%s: %s – %s, %s", row.Label, bar.Span.Start.In(d.zone).Format(clock),
-		bar.Span.End.In(d.zone).Format(clock), bar.Kind)
+	return fmt.Sprintf("%s: %s – %s, %s", row.Label, bar.Span.Start.In(d.Zone).Format(clock),
+		bar.Span.End.In(d.Zone).Format(clock), bar.Kind)
 }
 
 func (d *drawing) freezes(end float64) {
@@ -186,8 +185,8 @@ func (d *drawing) freezes(end float64) {
 
 // days draws a line at every midnight; if there are many, only on Mondays or on the first of a month.
 func (d *drawing) days(end float64) {
-	first := d.Span.Start.In(d.zone)
-	day := time.Date(first.Year(), first.Month(), first.Day(), 0, 0, 0, 0, d.zone)
+	first := d.Span.Start.In(d.Zone)
+	day := time.Date(first.Year(), first.Month(), first.Day(), 0, 0, 0, 0, d.Zone)
 	count := int(d.Span.End.Sub(d.Span.Start).Hours() / 24)
 	const daily, weekly = 16, 120
 	for ; day.Before(d.Span.End); day = day.AddDate(0, 0, 1) {

@@ -239,7 +239,7 @@ func (h Hub) awaitAdmission(ctx context.Context) error {
 func (h Hub) awaitLeader(ctx context.Context) error {
 	var first *metav1.MicroTime
 	lease := &coordinationv1.Lease{}
-	err := wait.PollUntilContextTimeout(ctx, 250*time.Millisecond, h.Timeout, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, pollInterval, h.Timeout, true, func(ctx context.Context) (bool, error) {
 		if err := h.Client.Get(ctx, hubKey, lease); err != nil || ptr.Deref(lease.Spec.HolderIdentity, "") == "" {
 			return false, client.IgnoreNotFound(err)
 		}

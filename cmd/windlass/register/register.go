@@ -117,7 +117,7 @@ func (p *Registrar) applyHubObjects(ctx context.Context, old *fleetv1.Management
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, kubeconfig)
 	if o.HubOut != "" {
 		state{Account: r.Identity.account()}.writeTo(mc)
-		if err := write(o.HubOut, secret, mc); err != nil {
+		if err := write[client.Object](o.HubOut, secret, mc); err != nil {
 			return p.incompleteError(r.Name, err)
 		}
 		p.printf("%s contains the hub's objects, with a token in clear text that expires on %s: encrypt the Secret before you commit it.",
@@ -235,11 +235,7 @@ func (p *Registrar) applyMemberObjects(ctx context.Context, r Registration, file
 	if err != nil {
 		return err
 	}
-	all := make([]any, len(objects))
-	for i, o := range objects {
-		all[i] = o
-	}
-	if err := write(file, all...); err != nil {
+	if err := write(file, objects...); err != nil {
 		return err
 	}
 	p.printf("%s contains the management cluster's objects.", file)
@@ -253,7 +249,7 @@ func (p *Registrar) incompleteError(name string, err error) error {
 }
 
 // write writes objects to a file that only its owner may read.
-func write(file string, objects ...any) error {
+func write[T client.Object](file string, objects ...T) error {
 	var all bytes.Buffer
 	for i, o := range objects {
 		text, err := yaml.Marshal(o)

@@ -12,26 +12,21 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // summarize summarizes a ready management cluster: its inventory, any warnings and the next step.
 func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1.WorkloadCluster, expires time.Time, program string) []string {
 	s := &mc.Status
-	count := func(n *int32) int {
-		if n == nil {
-			return 0
-		}
-		return int(*n)
-	}
 	lines := []string{
-		fmt.Sprintf("%s is registered: Kubernetes %s, %s, %s%s.", mc.Name, s.ServerVersion, format.Plural(count(s.Clusters), "cluster"),
-			format.Plural(count(s.Machines), "machine"), kubelets(clusters)),
+		fmt.Sprintf("%s is registered: Kubernetes %s, %s, %s%s.", mc.Name, s.ServerVersion, text.Count(ptr.Deref(s.Clusters, 0), "cluster"),
+			text.Count(ptr.Deref(s.Machines, 0), "machine"), kubelets(clusters)),
 	}
-	if n := count(s.Clusters); len(clusters) < n {
+	if n := int(ptr.Deref(s.Clusters, 0)); len(clusters) < n {
 		lines = append(lines, fmt.Sprintf("The hub has read %d of the %d clusters so far.", len(clusters), n))
 	}
 	inPlace := slices.ContainsFunc(clusters, func(wc fleetv1.WorkloadCluster) bool { return observe.SupportsInPlace(&wc) })

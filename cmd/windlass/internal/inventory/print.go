@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -26,13 +27,7 @@ func Print(out io.Writer, output string, objects *files.Objects) error {
 		APIVersion string          `json:"apiVersion"`
 		Kind       string          `json:"kind"`
 		Items      []client.Object `json:"items"`
-	}{APIVersion: "v1", Kind: "List"}
-	for _, mc := range objects.Members {
-		list.Items = append(list.Items, mc)
-	}
-	for _, wc := range objects.Clusters {
-		list.Items = append(list.Items, wc)
-	}
+	}{APIVersion: "v1", Kind: "List", Items: memory.Append(memory.Append(nil, objects.Members), objects.Clusters)}
 	return format.Print(out, output, list, func(out io.Writer) error {
 		_, err := io.WriteString(out, table(objects))
 		return err

@@ -10,21 +10,18 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // environment is the objects that events change.
-type environment struct {
-	members  []*fleetv1.ManagementCluster
-	clusters []*fleetv1.WorkloadCluster
-	freezes  []*fleetv1.Freeze
-}
+type environment files.Objects
 
 // environmentAt returns copies of the inventory after the events up to an instant.
 func (r *Replay) environmentAt(at time.Time) *environment {
-	env := &environment{copies(r.Inventory.Members), copies(r.Inventory.Clusters), copies(r.Inventory.Freezes)}
-	for _, mc := range env.members {
+	env := &environment{Members: copies(r.Inventory.Members), Clusters: copies(r.Inventory.Clusters), Freezes: copies(r.Inventory.Freezes)}
+	for _, mc := range env.Members {
 		conditions := &mc.Status.Conditions
 		if meta.FindStatusCondition(*conditions, fleetv1.ReachableCondition) == nil && meta.IsStatusConditionTrue(*conditions, fleetv1.ReadyCondition) {
 			setCondition(conditions, fleetv1.ReachableCondition, metav1.ConditionTrue, fleetv1.AvailableReason, simulate.Event{At: r.From})
@@ -59,16 +56,16 @@ func (env *environment) apply(e simulate.Event) {
 	case simulate.ClusterWell:
 		env.setHealth(e, metav1.ConditionTrue)
 	case simulate.ClusterLeaves:
-		env.clusters = slices.DeleteFunc(env.clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == e.Cluster })
+		env.Clusters = slices.DeleteFunc(env.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Path() == e.Cluster })
 	case simulate.Frozen:
 		f := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Name: e.Name, CreationTimestamp: metav1.NewTime(e.At)}}
 		f.Spec = fleetv1.FreezeSpec{Reason: e.Text, By: e.By, From: fleetv1.WholeSeconds(e.From), Until: fleetv1.WholeSeconds(e.Until)}
 		if f.Spec.Scope.All = new(true); e.Cluster != "" {
 			f.Spec.Scope = fleetv1.FreezeScope{Clusters: []string{e.Cluster}}
 		}
-		env.freezes = append(env.freezes, f)
+		env.Freezes = append(env.Freezes, f)
 	case simulate.Thawed:
-		for _, f := range env.freezes {
+		for _, f := range env.Freezes {
 			if f.Name == e.Name && (f.Spec.Until == nil || f.Spec.Until.After(e.At)) {
 				f.Spec.Until = fleetv1.WholeSeconds(e.At)
 			}
@@ -77,7 +74,7 @@ func (env *environment) apply(e simulate.Event) {
 }
 
 func (env *environment) setReachable(e simulate.Event, status metav1.ConditionStatus, reason string) {
-	for _, mc := range env.members {
+	for _, mc := range env.Members {
 		if mc.Name == e.Member {
 			setCondition(&mc.Status.Conditions, fleetv1.ReachableCondition, status, reason, e)
 			setCondition(&mc.Status.Conditions, fleetv1.ReadyCondition, status, reason, e)
@@ -86,7 +83,7 @@ func (env *environment) setReachable(e simulate.Event, status metav1.ConditionSt
 }
 
 func (env *environment) setHealth(e simulate.Event, status metav1.ConditionStatus) {
-	for _, wc := range env.clusters {
+	for _, wc := range env.Clusters {
 		if wc.Path() == e.Cluster {
 			setCondition(&wc.Status.Conditions, fleetv1.HealthyCondition, status, "Simulated", e)
 		}

@@ -79,8 +79,8 @@ type State struct {
 func (r *Replay) At(at time.Time) State {
 	env, current := r.environmentAt(at), r.policies.at(at)
 	s := State{Namespace: cmp.Or(r.Namespace, config.FleetNamespace), Fleets: map[string]policy.Fleet{}}
-	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.clusters))
-	for _, wc := range env.clusters {
+	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.Clusters))
+	for _, wc := range env.Clusters {
 		byName[wc.Name] = wc
 	}
 	for _, recording := range r.Recordings {
@@ -103,7 +103,7 @@ func (r *Replay) At(at time.Time) State {
 		}
 		s.Fleets[h.Rollout.Name], s.Objects = f, memory.Append(append(s.Objects, h.Rollout), h.Upgrades)
 	}
-	s.Objects = slices.Concat(s.Objects, memory.Append(nil, env.members), memory.Append(nil, env.clusters), memory.Append(nil, env.freezes),
+	s.Objects = slices.Concat(s.Objects, memory.Append(nil, env.Members), memory.Append(nil, env.Clusters), memory.Append(nil, env.Freezes),
 		memory.Append(nil, copies(r.Inventory.Calendars)), memory.Append(nil, copies(r.Inventory.Checks)),
 		memory.Append(nil, copies(current.Policies)), memory.Append(nil, copies(current.Catalogs)))
 	for _, o := range s.Objects {

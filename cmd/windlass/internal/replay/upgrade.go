@@ -37,7 +37,7 @@ func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1
 		cu.Status.StartedAt, cu.Status.Attempts = fleetv1.WholeSeconds(batches[0].At), 1
 	}
 	if wc != nil && (cu.Status.StartedAt != nil || c.Phase == policy.Succeeded) {
-		p := progress{at: at, cu: &cu, version: r.version(), failsAt: -1}
+		p := progress{at: at, cu: &cu, version: r.hub.Rollout.Spec.Target.Version, failsAt: -1}
 		planned := machinesOf(r.planned.Clusters[i].Work)
 		if final.Phase == policy.Failed && len(final.Work) > 0 {
 			p.failsAt = planned - machinesOf(final.Work)
@@ -46,9 +46,6 @@ func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1
 	}
 	return &cu
 }
-
-// version is the kubelet version of upgraded machines.
-func (r *Recording) version() string { return r.hub.Rollout.Spec.Target.Version }
 
 func machinesOf(work []policy.Work) (n int) {
 	for _, w := range work {
@@ -59,8 +56,9 @@ func machinesOf(work []policy.Work) (n int) {
 
 // progress derives the state of a cluster's machines from the batches in which they were upgraded.
 type progress struct {
-	at      time.Time
-	cu      *fleetv1.ClusterUpgrade
+	at time.Time
+	cu *fleetv1.ClusterUpgrade
+	// version is the kubelet version of upgraded machines.
 	version string
 	// failsAt is the index of the first machine that is never upgraded, because the cluster fails; -1 if there is none.
 	failsAt int
