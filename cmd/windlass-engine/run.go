@@ -34,7 +34,12 @@ func run(ctx context.Context, o options) error {
 	incluster.BypassProxy(cfg)
 	cfg.QPS, cfg.Burst = o.qps, o.burst
 	cfg.Wrap(watchdog.Timeouts(10 * time.Second))
-	mgr, err := ctrl.NewManager(cfg, managerOptions(o))
+	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
+		Scheme:                 clientgoscheme.Scheme,
+		Cache:                  cache.Options{DefaultTransform: capi.Trim},
+		Metrics:                metricsserver.Options{BindAddress: o.metricsAddress, SecureServing: true, FilterProvider: filters.WithAuthenticationAndAuthorization},
+		HealthProbeBindAddress: o.healthAddress,
+	})
 	if err != nil {
 		return fmt.Errorf("preparing the connection: %w", err)
 	}
@@ -47,18 +52,4 @@ func run(ctx context.Context, o options) error {
 		return err
 	}
 	return mgr.Start(ctx)
-}
-
-func managerOptions(o options) ctrl.Options {
-	metrics := metricsserver.Options{BindAddress: o.metricsAddress}
-	if o.metricsAddress != "0" {
-		metrics.SecureServing = true
-		metrics.FilterProvider = filters.WithAuthenticationAndAuthorization
-	}
-	return ctrl.Options{
-		Scheme:                 clientgoscheme.Scheme,
-		Cache:                  cache.Options{DefaultTransform: capi.Trim},
-		Metrics:                metrics,
-		HealthProbeBindAddress: o.healthAddress,
-	}
 }

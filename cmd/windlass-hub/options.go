@@ -37,6 +37,7 @@ type options struct {
 	memberBurst    int
 	maxClusters    int
 	controlPlanes  []string
+	kinds          []schema.GroupKind
 	keepRecords    time.Duration
 	snapFolders    []string
 	outbound       outbound.Rules
@@ -54,7 +55,7 @@ func command() *cobra.Command {
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := o.validate(); err != nil {
+			if err := o.complete(); err != nil {
 				return err
 			}
 			ctrl.SetLogger(newLogger(&o.log))
@@ -93,7 +94,8 @@ func command() *cobra.Command {
 	return c
 }
 
-func (o options) validate() error {
+// complete validates the flags and parses --control-plane-kinds.
+func (o *options) complete() error {
 	if o.hubID == "" {
 		return errors.New("--hub-id is required: it identifies this hub in its claims on clusters, for example hub-eu-1")
 	}
@@ -113,19 +115,12 @@ func (o options) validate() error {
 	if _, err := protocol.ParseSnapFolders(o.snapFolders); err != nil {
 		return fmt.Errorf("--snap-folders %w", err)
 	}
-	_, err := o.kinds()
-	return err
-}
-
-// kinds parses --control-plane-kinds.
-func (o options) kinds() ([]schema.GroupKind, error) {
-	kinds := make([]schema.GroupKind, 0, len(o.controlPlanes))
 	for _, text := range o.controlPlanes {
 		kind, group, found := strings.Cut(text, ".")
 		if !found || kind == "" || group == "" {
-			return nil, fmt.Errorf("--control-plane-kinds %q must be a kind with its group, for example CK8sControlPlane.controlplane.cluster.x-k8s.io", text)
+			return fmt.Errorf("--control-plane-kinds %q must be a kind with its group, for example CK8sControlPlane.controlplane.cluster.x-k8s.io", text)
 		}
-		kinds = append(kinds, schema.GroupKind{Group: group, Kind: kind})
+		o.kinds = append(o.kinds, schema.GroupKind{Group: group, Kind: kind})
 	}
-	return kinds, nil
+	return nil
 }

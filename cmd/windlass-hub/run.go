@@ -76,17 +76,13 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
-	kinds, err := o.kinds()
-	if err != nil {
-		return err
-	}
 	installed, err := awaitInstallation(ctx, cfg, o.healthAddress)
 	if err != nil {
 		return err
 	}
 	mayWrite := func() error { return cmp.Or(lock.MayWrite(), installed.MayWrite()) }
 	members := member.NewProvider(member.Options{
-		Scheme: clientgoscheme.Scheme, ControlPlanes: kinds, QPS: o.memberQPS, Burst: o.memberBurst, Clock: clock.RealClock{},
+		Scheme: clientgoscheme.Scheme, ControlPlanes: o.kinds, QPS: o.memberQPS, Burst: o.memberBurst, Clock: clock.RealClock{},
 	})
 	settings := managerOptions(o, lock, mayWrite)
 	settings.BaseContext = func() context.Context { return dog.Into(context.WithoutCancel(ctx)) }
@@ -167,10 +163,9 @@ func leaderLease(cfg *rest.Config, o options, dog *watchdog.Watchdog) (*lease.Lo
 	if err != nil {
 		return nil, fmt.Errorf("reading the host name: %w", err)
 	}
-	lock, err := resourcelock.New(resourcelock.LeasesResourceLock, o.leaseNamespace, leaseName, nil, leases,
-		resourcelock.ResourceLockConfig{Identity: host + "_" + string(uuid.NewUUID())})
-	if err != nil {
-		return nil, err
+	lock := &resourcelock.LeaseLock{
+		LeaseMeta: ctrl.ObjectMeta{Namespace: o.leaseNamespace, Name: leaseName}, Client: leases,
+		LockConfig: resourcelock.ResourceLockConfig{Identity: host + "_" + string(uuid.NewUUID())},
 	}
 	return lease.NewLock(liveLock{lock, dog}, o.renewDeadline, clock.RealClock{}), nil
 }
@@ -183,7 +178,7 @@ func managerOptions(o options, lock *lease.Lock, mayWrite func() error) mcmanage
 	for _, many := range []client.Object{&fleetv1.WorkloadCluster{}, &fleetv1.ClusterUpgrade{}, &fleetv1.CheckRun{}} {
 		cached[many] = cache.ByObject{Transform: cache.TransformStripManagedFields()}
 	}
-	options := mcmanager.Options{
+	return mcmanager.Options{
 		Scheme:                              scheme,
 		Logger:                              ctrl.Log,
 		Cache:                               cache.Options{ByObject: cached},
@@ -197,11 +192,6 @@ func managerOptions(o options, lock *lease.Lock, mayWrite func() error) mcmanage
 		RenewDeadline:                       &o.renewDeadline,
 		RetryPeriod:                         &o.retryPeriod,
 		HealthProbeBindAddress:              o.healthAddress,
-		Metrics:                             metricsserver.Options{BindAddress: o.metricsAddress},
+		Metrics:                             metricsserver.Options{BindAddress: o.metricsAddress, SecureServing: true, FilterProvider: filters.WithAuthenticationAndAuthorization},
 	}
-	if o.metricsAddress != "0" {
-		options.Metrics.SecureServing = true
-		options.Metrics.FilterProvider = filters.WithAuthenticationAndAuthorization
-	}
-	return options
 }
