@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 
@@ -39,7 +40,7 @@ func (r Rules) Config(kubeconfig []byte) (*rest.Config, error) {
 	}
 	cfg.Dial, cfg.DisableCompression = r.Dial, true
 	cfg.ContentType = runtime.ContentTypeJSON // the response limits assume JSON
-	cfg.Wrap(limitResponses)
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return limitedTransport{next} })
 	if r.Management != nil {
 		inheritProxy(cfg, r.Management)
 	}

@@ -44,10 +44,6 @@ const notKubernetes = "content that is not from a Kubernetes API"
 // not follow redirects.
 type limitedTransport struct{ http.RoundTripper }
 
-func limitResponses(connection http.RoundTripper) http.RoundTripper {
-	return limitedTransport{connection}
-}
-
 // WrappedRoundTripper lets client-go find the transport, to close its idle connections.
 func (l limitedTransport) WrappedRoundTripper() http.RoundTripper { return l.RoundTripper }
 
@@ -178,6 +174,18 @@ func certificateProblem(err error) string {
 		return "it has expired, or is not valid yet"
 	}
 	return "it is not signed by certificate-authority-data"
+}
+
+// ReadBody reads the body of a response up to a limit in bytes. Its errors reveal no more than those of Describe.
+func ReadBody(response *http.Response, limit int) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(response.Body, int64(limit)+1))
+	switch {
+	case err != nil:
+		return nil, Describe(err)
+	case len(data) > limit:
+		return nil, fmt.Errorf("the response exceeds %d MiB", limit>>20)
+	}
+	return data, nil
 }
 
 // Cause returns the original message of a redacted error, for logging. It returns an empty string for other errors.

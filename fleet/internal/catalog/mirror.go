@@ -4,6 +4,7 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,10 +30,7 @@ func (r *Reconciler) readMirror(ctx context.Context, c *fleetv1.VersionCatalog) 
 	if c.Spec.SecretRef == nil {
 		return mirror{}, nil
 	}
-	reader := r.Live
-	if reader == nil {
-		reader = r.Hub
-	}
+	reader := cmp.Or[client.Reader](r.Live, r.Hub)
 	secret, key := &corev1.Secret{}, client.ObjectKey{Namespace: c.Namespace, Name: c.Spec.SecretRef.Name}
 	if err := reader.Get(ctx, key, secret); err != nil {
 		return mirror{}, fmt.Errorf("reading Secret %s: %w", key, err)

@@ -69,18 +69,17 @@ func nextRead(c *fleetv1.VersionCatalog, policies []*fleetv1.RolloutPolicy, now 
 	case s.ObservedGeneration != c.Generation:
 		return now
 	case c.Spec.Source == "" || c.Spec.WhyUnknown() != "" || s.Failures > 0:
+		return fleetv1.Instant(s.NextReadAt)
 	case s.ReadAt == nil: // an earlier release has written the status
 		return now
-	default:
-		next := fleetv1.Instant(s.NextReadAt)
-		for _, p := range policies {
-			if age := maxAge(p); age < interval && p.Spec.Target.Follow.Catalog == c.Name {
-				next = policy.Earlier(next, s.ReadAt.Add(age))
-			}
-		}
-		return next
 	}
-	return fleetv1.Instant(s.NextReadAt)
+	next := fleetv1.Instant(s.NextReadAt)
+	for _, p := range policies {
+		if age := maxAge(p); age < interval && p.Spec.Target.Follow.Catalog == c.Name {
+			next = policy.Earlier(next, s.ReadAt.Add(age))
+		}
+	}
+	return next
 }
 
 // maxAge returns how old the last read of a policy's catalog may be. A withdrawal matters most just before and during a rollout.

@@ -10,7 +10,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"regexp"
@@ -102,14 +101,7 @@ func (f fetcher) get(ctx context.Context, url string) ([]byte, error) {
 		seconds, _ := strconv.ParseInt(res.Header.Get("Retry-After"), 10, 32)
 		return nil, &statusError{res.StatusCode, time.Duration(seconds) * time.Second}
 	}
-	data, err := io.ReadAll(io.LimitReader(res.Body, maxResponse+1))
-	switch {
-	case err != nil:
-		return nil, outbound.Describe(err)
-	case len(data) > maxResponse:
-		return nil, fmt.Errorf("the response exceeds %d MiB", maxResponse>>20)
-	}
-	return data, nil
+	return outbound.ReadBody(res, maxResponse)
 }
 
 func getJSON[T any](ctx context.Context, f fetcher, url string) (value T, err error) {

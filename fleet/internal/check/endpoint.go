@@ -8,8 +8,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -56,12 +54,6 @@ func (e endpoint) post(ctx context.Context, to *url.URL, contentType, body strin
 		return 0, nil, outbound.Describe(err)
 	}
 	defer func() { _ = res.Body.Close() }()
-	data, err := io.ReadAll(io.LimitReader(res.Body, maxResponse+1))
-	switch {
-	case err != nil:
-		return 0, nil, outbound.Describe(err)
-	case len(data) > maxResponse:
-		return 0, nil, fmt.Errorf("the response exceeds %d MiB", maxResponse>>20)
-	}
-	return res.StatusCode, data, nil
+	data, err := outbound.ReadBody(res, maxResponse)
+	return res.StatusCode, data, err
 }

@@ -8,7 +8,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -79,7 +78,6 @@ func checkJob(ctx context.Context, c client.Client, s subject, now time.Time) (b
 		if err := c.Create(ctx, newJob(cron, key, s)); err != nil {
 			return builtin.Result{}, fmt.Errorf("creating Job %s: %w", key, err)
 		}
-		return running(created, "Job %s has started", key), nil
 	case err != nil:
 		return builtin.Result{}, fmt.Errorf("reading Job %s: %w", key, err)
 	case job.Labels[runLabel] != string(s.run.UID):
@@ -129,11 +127,8 @@ func newJob(cron *batchv1.CronJob, key client.ObjectKey, s subject) *batchv1.Job
 		Spec:       template.Spec,
 	}
 	spec, pod := &job.Spec, &job.Spec.Template
-	for _, labels := range []*map[string]string{&job.Labels, &pod.Labels} {
-		all := map[string]string{}
-		maps.Copy(all, *labels)
-		all[runLabel], *labels = string(s.run.UID), all
-	}
+	metav1.SetMetaDataLabel(&job.ObjectMeta, runLabel, string(s.run.UID))
+	metav1.SetMetaDataLabel(&pod.ObjectMeta, runLabel, string(s.run.UID))
 	deadline := int64(s.spec.TimeoutOrDefault() / time.Second)
 	spec.ActiveDeadlineSeconds = new(min(deadline, *cmp.Or(spec.ActiveDeadlineSeconds, &deadline)))
 	// A shorter TTL could delete the result before it is read, and OnFailure deletes the Pod that proves a failure.

@@ -68,7 +68,7 @@ func (s subject) path() string {
 	if s.cluster == nil {
 		return ""
 	}
-	return fleetv1.ClusterPath(s.cluster.Spec.ManagementCluster, s.cluster.Spec.Cluster)
+	return s.cluster.Path()
 }
 
 // variable returns the value of a placeholder. An empty one would match the series that lack a label.

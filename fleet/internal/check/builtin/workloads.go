@@ -6,7 +6,6 @@ package builtin
 import (
 	"context"
 	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,8 +39,7 @@ type subject struct {
 }
 
 func (s subject) hash() string {
-	sum := sha256.Sum256([]byte(s.Object))
-	return hex.EncodeToString(sum[:8])
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(s.Object)))
 }
 
 func workloads(ctx context.Context, c *Cluster, r Request) (Result, error) {
