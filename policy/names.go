@@ -5,7 +5,8 @@ package policy
 
 import (
 	"fmt"
-	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // maxNamed is how many clusters a message names.
@@ -14,8 +15,7 @@ const maxNamed = 10
 // JoinNames joins up to ten names, and adds the total if there are more.
 func JoinNames(names []string) string {
 	if len(names) <= maxNamed {
-		return strings.Join(names, ", ")
+		return text.List(names)
 	}
-	first := strings.Join(names[:maxNamed], ", ")
-	return fmt.Sprintf("%s and %d more (%d in total)", first, len(names)-maxNamed, len(names))
+	return fmt.Sprintf("%s (%d in total)", text.Abbreviate(names, maxNamed), len(names))
 }

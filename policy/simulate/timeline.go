@@ -84,7 +84,7 @@ const maxNames = 6
 // joinNames lists the first clusters and counts the others.
 func joinNames(names []string) string {
 	if len(names) > maxNames {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNames], ", "), len(names)-maxNames)
+		return text.Abbreviate(names, maxNames)
 	}
 	last := len(names) - 1
 	return strings.Join(names[:last], ", ") + " and " + names[last]

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package text formats counts and durations for messages. It is shared by the hub, the engine and the CLI, and is not a
+// Package text formats counts, lists and durations for messages. It is shared by the hub, the engine and the CLI, and is not a
 // stable API.
 package text
 
@@ -54,4 +54,21 @@ func Truncate(text string, limit int, ellipsis string) string {
 		return text
 	}
 	return strings.ToValidUTF8(text[:limit-len(ellipsis)], "") + ellipsis
+}
+
+// List joins words with commas.
+func List[T ~string](words []T) string {
+	texts := make([]string, len(words))
+	for i, word := range words {
+		texts[i] = string(word)
+	}
+	return strings.Join(texts, ", ")
+}
+
+// Abbreviate lists the first names and counts the rest: "a, b and 3 more".
+func Abbreviate(names []string, shown int) string {
+	if len(names) <= shown {
+		return List(names)
+	}
+	return fmt.Sprintf("%s and %d more", List(names[:shown]), len(names)-shown)
 }

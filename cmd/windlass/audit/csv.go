@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // CSV writes a row for each cluster, under a header with the names of the fields.
@@ -24,9 +25,9 @@ func (r Report) CSV(w io.Writer) error {
 	}}
 	for _, c := range r.Clusters {
 		row := []string{
-			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, list(c.From), list(c.To),
+			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(c.From), text.List(c.To),
 			stamp(c.StartedAt), stamp(c.EndedAt), fmt.Sprint(c.Attempts), fmt.Sprint(c.Windows), c.OutsideWindow, c.Action,
-			list(c.Bypass), c.Message,
+			text.List(c.Bypass), c.Message,
 		}
 		for i := range row {
 			row[i] = cell(row[i])
@@ -51,12 +52,4 @@ func stamp(t *metav1.Time) string {
 		return ""
 	}
 	return t.UTC().Format(time.RFC3339)
-}
-
-func list[T ~string](words []T) string {
-	texts := make([]string, len(words))
-	for i, word := range words {
-		texts[i] = string(word)
-	}
-	return strings.Join(texts, ", ")
 }

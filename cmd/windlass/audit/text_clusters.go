@@ -60,7 +60,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, "in "+format.Plural(int(c.Windows), "period"))
 	}
 	if len(c.Bypass) > 0 {
-		notes = append(notes, "bypassed: "+list(c.Bypass))
+		notes = append(notes, "bypassed: "+text.List(c.Bypass))
 	}
 	for _, check := range c.Checks {
 		notes = append(notes, strings.TrimSuffix(fmt.Sprintf("check %s at %s %s: %s", check.Name, check.At, check.Result, check.Message), ": "))

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // requestError is a client error with its HTTP status code.
@@ -35,11 +37,7 @@ func oneOf[T ~string](q url.Values, name string, accepted []T) (T, error) {
 	if value == "" || slices.Contains(accepted, value) {
 		return value, nil
 	}
-	names := make([]string, len(accepted))
-	for i, one := range accepted {
-		names[i] = string(one)
-	}
-	return "", badParameter(name, string(value), "one of "+strings.Join(names, ", "))
+	return "", badParameter(name, string(value), "one of "+text.List(accepted))
 }
 
 // link returns a path with a query, in which pairs of name and value are changed. Empty values and the secret are omitted.

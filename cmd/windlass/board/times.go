@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // exactLayout formats the exact time, which appears on hover and focus.
@@ -89,9 +90,5 @@ func (b *board) phrases(most int, message string) (all []phrase) {
 
 // clip returns text as a single line, truncated to the given length.
 func clip(text string, most int) string {
-	line := []rune(format.Line(text))
-	if len(line) <= most {
-		return string(line)
-	}
-	return string(line[:most-1]) + "…"
+	return fleetv1.BoundTo(most, format.Line(text))
 }

@@ -4,7 +4,6 @@
 package doctor
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -60,7 +59,7 @@ func (d *Diagnosis) crds(differences installation.Differences, install string) {
 		d.toDo(install, "CRD %s does not exist", name)
 	}
 	for _, name := range slices.Sorted(maps.Keys(differences.MissingFields)) {
-		d.toDo(install, "CRD %s is older than this CLI, and lacks %s", name, abbreviateNames(differences.MissingFields[name], 1))
+		d.toDo(install, "CRD %s is older than this CLI, and lacks %s", name, text.Abbreviate(differences.MissingFields[name], 1))
 	}
 	if len(differences.ChangedCRDs) > 0 {
 		d.toDo(install, "these CRDs are older than this CLI, or were modified: %s", strings.Join(differences.ChangedCRDs, ", "))
@@ -140,13 +139,4 @@ func (d *Diagnosis) clock(hubs, now time.Time) {
 	default:
 		d.fine("the clocks of the hub's API server and of this machine agree")
 	}
-}
-
-// abbreviateNames lists the first names and counts the rest.
-func abbreviateNames(names []string, shown int) string {
-	text := strings.Join(names[:min(len(names), shown)], ", ")
-	if n := len(names) - shown; n > 0 {
-		text += fmt.Sprintf(" and %d more", n)
-	}
-	return text
 }

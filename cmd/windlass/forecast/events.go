@@ -21,6 +21,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -193,11 +194,8 @@ func (r *Rollout) validateEvent(h eventFields) error {
 	case h.Kind == "":
 		return errors.New("kind is missing; write, for example, MachineFails")
 	case !known:
-		var names []string
-		for _, kind := range slices.Sorted(maps.Keys(requiredFields())) {
-			names = append(names, string(kind))
-		}
-		return fmt.Errorf("kind %q is not known; use one of %s", h.Kind, strings.Join(names, ", "))
+		kinds := slices.Sorted(maps.Keys(requiredFields()))
+		return fmt.Errorf("kind %q is not known; use one of %s", h.Kind, text.List(kinds))
 	case missing >= 0:
 		return fmt.Errorf("%s is missing: %s needs it", needs[missing], h.Kind)
 	case unused >= 0:

@@ -11,7 +11,6 @@ import (
 	"os"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -24,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // width is the column at which output is wrapped.
@@ -214,13 +214,9 @@ func (p *Registrar) refuseWhileUpgrading(ctx context.Context, name, because stri
 		return err
 	}
 	const shown = 3
-	more := ""
-	if n := len(clusters) - shown; n > 0 {
-		more = fmt.Sprintf(" and %d more", n)
-	}
-	return fmt.Errorf("%s of %s being upgraded (%s%s), with annotations that only the hub removes: %s. Wait until the upgrades "+
+	return fmt.Errorf("%s of %s being upgraded (%s), with annotations that only the hub removes: %s. Wait until the upgrades "+
 		"finish, or cancel their rollouts with %s cancel <rollout> -n %s", format.Plural(len(clusters), "cluster"), name,
-		strings.Join(clusters[:min(len(clusters), shown)], ", "), more, because, p.Program, p.Hub.Namespace)
+		text.Abbreviate(clusters, shown), because, p.Program, p.Hub.Namespace)
 }
 
 // applyMemberObjects applies the management cluster's objects, or writes them to a file.

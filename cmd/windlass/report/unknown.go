@@ -7,9 +7,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // namesShown is the number of names that an error lists.
@@ -30,23 +30,15 @@ func (e *UnknownPolicyError) Error() string {
 		where = fmt.Sprintf("in namespace %q", e.Namespace)
 		elsewhere = "choose another namespace with --namespace, or --all-namespaces"
 	}
-	text := fmt.Sprintf("there is no RolloutPolicy %q %s", e.Policy, where)
+	problem := fmt.Sprintf("there is no RolloutPolicy %q %s", e.Policy, where)
 	names := e.closest()
 	switch {
 	case len(names) == 0:
-		return text + "; " + elsewhere
+		return problem + "; " + elsewhere
 	case spelling.Distance(e.Policy, names[0]) <= max(2, len(e.Policy)/3):
-		return fmt.Sprintf("%s; did you mean %q? Available: %s", text, names[0], e.list(names))
+		return fmt.Sprintf("%s; did you mean %q? Available: %s", problem, names[0], text.Abbreviate(names, namesShown))
 	}
-	return fmt.Sprintf("%s; available: %s", text, e.list(names))
-}
-
-func (e *UnknownPolicyError) list(names []string) string {
-	shown := strings.Join(names[:min(len(names), namesShown)], ", ")
-	if more := len(names) - namesShown; more > 0 {
-		shown += fmt.Sprintf(" and %d more", more)
-	}
-	return shown
+	return fmt.Sprintf("%s; available: %s", problem, text.Abbreviate(names, namesShown))
 }
 
 func (e *UnknownPolicyError) closest() []string {
