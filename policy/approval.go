@@ -86,23 +86,12 @@ func (f *Fleet) latestApprovals(wave string, m *decisionTime) []Approval {
 		}
 	}
 	slices.SortStableFunc(all, func(x, y Approval) int {
-		return cmp.Or(strings.Compare(x.By, y.By), y.At.Compare(x.At), compareRejected(x, y), strings.Compare(x.Name, y.Name))
+		// A rejection sorts before an approval with the same timestamp.
+		return cmp.Or(strings.Compare(x.By, y.By), y.At.Compare(x.At), CompareBools(y.Rejected, x.Rejected), strings.Compare(x.Name, y.Name))
 	})
 	all = slices.CompactFunc(all, func(x, y Approval) bool { return x.By == y.By })
 	return slices.DeleteFunc(all, func(a Approval) bool {
 		m.recheckAt(a.ExpiresAt)
 		return !a.ExpiresAt.IsZero() && !m.now.Before(a.ExpiresAt) || !a.Rejected && f.requesterMissing()
 	})
-}
-
-// compareRejected sorts a rejection before an approval with the same timestamp.
-func compareRejected(x, y Approval) int {
-	switch {
-	case x.Rejected == y.Rejected:
-		return 0
-	case x.Rejected:
-		return -1
-	default:
-		return 1
-	}
 }

@@ -56,7 +56,8 @@ func Explain(f Fleet, id string, now time.Time) []Condition {
 // sortApprovalsFirst moves missing approvals to the front, because Decide reports them before any other reason.
 func (status state) sortApprovalsFirst(conditions []Condition) {
 	if status.phase == PhaseAwaitingApproval {
-		slices.SortStableFunc(conditions, func(a, b Condition) int { return a.order(status.reason) - b.order(status.reason) })
+		hasReason := func(c Condition) bool { return c.Waiting != nil && c.Waiting.Reason == status.reason }
+		slices.SortStableFunc(conditions, func(a, b Condition) int { return CompareBools(hasReason(b), hasReason(a)) })
 	}
 }
 
@@ -85,14 +86,6 @@ func (s *rolloutSnapshot) currentWaveConditions(i int, status state) []Condition
 		}
 	}
 	return all
-}
-
-// order returns a sort key that puts conditions with the given reason first.
-func (c Condition) order(reason string) int {
-	if c.Waiting != nil && c.Waiting.Reason == reason {
-		return 0
-	}
-	return 1
 }
 
 // laterWaveConditions returns the wave conditions of a cluster that is not in the current wave.

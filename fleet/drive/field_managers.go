@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // LastWriter describes the other client that last wrote to a cluster or its node groups, or returns an empty
@@ -42,19 +43,16 @@ func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owne
 
 // compareEntries puts those that hold an annotation of ours after the others, then compares their times.
 func compareEntries(a, b metav1.ManagedFieldsEntry) int {
-	return cmp.Or(ownsWindlassAnnotation(a)-ownsWindlassAnnotation(b), fleetv1.Instant(a.Time).Compare(fleetv1.Instant(b.Time)))
+	return cmp.Or(policy.CompareBools(ownsWindlassAnnotation(a), ownsWindlassAnnotation(b)), fleetv1.Instant(a.Time).Compare(fleetv1.Instant(b.Time)))
 }
 
-// ownsWindlassAnnotation is 1 if a manager has written an annotation that only Windlass writes, else 0.
-func ownsWindlassAnnotation(e metav1.ManagedFieldsEntry) int {
+// ownsWindlassAnnotation reports whether a manager has written an annotation that only Windlass writes.
+func ownsWindlassAnnotation(e metav1.ManagedFieldsEntry) bool {
 	if e.FieldsV1 == nil {
-		return 0
+		return false
 	}
 	fields := e.FieldsV1.GetRawString()
-	if strings.Contains(fields, `"f:windlass.dev/`) || strings.Contains(fields, `"f:`+ClaimKey) {
-		return 1
-	}
-	return 0
+	return strings.Contains(fields, `"f:windlass.dev/`) || strings.Contains(fields, `"f:`+ClaimKey)
 }
 
 // FieldManagers returns the managers other than Windlass that own a field of an object. A reference may be owned as a whole.

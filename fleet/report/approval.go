@@ -177,13 +177,8 @@ func (g *Gate) newer(a *fleetv1.Approval) *fleetv1.Approval {
 // takesPrecedence orders the Approvals of one author: the newest first, and a rejection first if two were created in the
 // same second.
 func takesPrecedence(a, b *fleetv1.Approval) bool {
-	rejects := func(a *fleetv1.Approval) int {
-		if a.Spec.Decision != fleetv1.DecisionApproved {
-			return 0
-		}
-		return 1
-	}
-	return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(rejects(a), rejects(b)),
+	approves := func(a *fleetv1.Approval) bool { return a.Spec.Decision == fleetv1.DecisionApproved }
+	return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), policy.CompareBools(approves(a), approves(b)),
 		strings.Compare(a.Name, b.Name)) < 0
 }
 

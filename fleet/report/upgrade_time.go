@@ -170,18 +170,12 @@ func wasUnreachable(s fleetv1.ClusterUpgradeStatus) bool {
 // then the finished ones. The last ten finished machines are always listed.
 func limitMachines(unfinished, done []fleetv1.MachineProgress) []fleetv1.MachineProgress {
 	const lastDone = 10
-	slices.SortStableFunc(unfinished, func(a, b fleetv1.MachineProgress) int { return notStarted(a) - notStarted(b) })
+	slices.SortStableFunc(unfinished, func(a, b fleetv1.MachineProgress) int {
+		return policy.CompareBools(a.StartedAt == nil, b.StartedAt == nil)
+	})
 	slices.SortStableFunc(done, func(a, b fleetv1.MachineProgress) int { return endTime(b).Compare(endTime(a)) })
 	unfinished = unfinished[:min(len(unfinished), fleetv1.MaxMachines-min(len(done), lastDone))]
 	return append(unfinished, done[:min(len(done), fleetv1.MaxMachines-len(unfinished))]...)
-}
-
-// notStarted returns 1 for a machine that has not started, else 0.
-func notStarted(m fleetv1.MachineProgress) int {
-	if m.StartedAt == nil {
-		return 1
-	}
-	return 0
 }
 
 // endTime returns when a machine ended, or zero if it was never seen to start.

@@ -211,20 +211,13 @@ func strictestLimits(limits []LimitSettings) []LimitSettings {
 func effectiveCalendars(calendars []CalendarSettings) []CalendarSettings {
 	sorted := append(make([]CalendarSettings, 0, len(calendars)), calendars...)
 	slices.SortFunc(sorted, func(a, b CalendarSettings) int {
-		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Hash, b.Hash), cmp.Compare(a.order(), b.order()))
+		// Calendars that select clusters sort before those that the policy names.
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Hash, b.Hash), policy.CompareBools(b.BySelector, a.BySelector))
 	})
 	sorted = slices.Compact(sorted)
 	return slices.DeleteFunc(slices.Clone(sorted), func(c CalendarSettings) bool {
 		return slices.ContainsFunc(sorted, func(other CalendarSettings) bool { return other != c && other.restricts(c) })
 	})
-}
-
-// order sorts calendars that select clusters before those that the policy names.
-func (c CalendarSettings) order() int {
-	if c.BySelector {
-		return 0
-	}
-	return 1
 }
 
 // restricts reports whether c is closed whenever other is, for at least the same clusters.

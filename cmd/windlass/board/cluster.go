@@ -197,19 +197,8 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun) (all []finding) {
 			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b finding) int { return compareBools(a.Warning, b.Warning) })
+	slices.SortStableFunc(all, func(a, b finding) int { return policy.CompareBools(a.Warning, b.Warning) })
 	return all
-}
-
-// compareBools sorts false first.
-func compareBools(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case b:
-		return -1
-	}
-	return 1
 }
 
 // historyOf returns the upgrades of a cluster that have ended, the latest first: from records, and from rollouts that have none yet.

@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -144,7 +145,7 @@ func (f *fleet) rankVersions() {
 func newestFirst(a, b string) int {
 	_, errA := version.Parse(a)
 	_, errB := version.Parse(b)
-	return cmp.Or(compareBools(errA != nil, errB != nil), version.CompareReleases(b, a), cmp.Compare(a, b))
+	return cmp.Or(policy.CompareBools(errA != nil, errB != nil), version.CompareReleases(b, a), cmp.Compare(a, b))
 }
 
 // addReports attaches its report to each cluster. If a cluster is in several rollouts, the most relevant one is used.

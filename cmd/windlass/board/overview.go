@@ -224,7 +224,7 @@ func progressBar(clusters []*cluster) []share {
 func (b *board) rolloutsPage(r *http.Request, s *hubView) (string, any, error) {
 	all := slices.Clone(s.Rollouts)
 	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {
-		return cmp.Or(compareBools(a.Status.EndedAt != nil, b.Status.EndedAt != nil), b.CreationTimestamp.Compare(a.CreationTimestamp.Time), byName(a, b))
+		return cmp.Or(policy.CompareBools(a.Status.EndedAt != nil, b.Status.EndedAt != nil), b.CreationTimestamp.Compare(a.CreationTimestamp.Time), byName(a, b))
 	})
 	list, p, err := paged(r, all, pageSize)
 	return "Rollouts", listPage[*fleetv1.Rollout]{list, p}, err

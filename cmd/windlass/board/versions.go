@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -100,7 +101,7 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(groups), func(a, b key) int {
 		return cmp.Or(newestFirst(a.minor+".0", b.minor+".0"), cmp.Compare(a.namespace, b.namespace),
-			compareBools(a.catalog == "", b.catalog == ""), cmp.Compare(a.catalog, b.catalog), cmp.Compare(a.newest, b.newest))
+			policy.CompareBools(a.catalog == "", b.catalog == ""), cmp.Compare(a.catalog, b.catalog), cmp.Compare(a.newest, b.newest))
 	}) {
 		patches := groups[k]
 		m := minor{Name: k.minor, Catalog: k.catalog, Newest: k.newest, EndOfLife: patches[0].EndOfLife}
