@@ -158,7 +158,7 @@ func (h *schedule) recheckFreezes() {
 func (sc *scheduleCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 	h := sc.of(c)
 	freeze := h.stopAfter(h.now)
-	if freeze == nil || h.problem != nil || remainingMachines(c.Work) == 0 || h.finishes(c.Work, h.now, freeze.From) {
+	if freeze == nil || h.problem != nil || RemainingMachines(c.Work) == 0 || h.finishes(c.Work, h.now, freeze.From) {
 		return nil
 	}
 	next := nextUnit(c.Work)
@@ -167,7 +167,7 @@ func (sc *scheduleCache) unfinishedBeforeFreeze(c *Cluster) *Waiting {
 			return nil // No machine could start even without the Freeze.
 		}
 	}
-	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(remainingMachines(c.Work), "machine"), freeze.name(), formatTime(freeze.From))
+	why := wait(ReasonWouldNotFinishBeforeFreeze, "its %s would not finish in its maintenance windows before %s starts at %s", text.Count(RemainingMachines(c.Work), "machine"), freeze.name(), formatTime(freeze.From))
 	why.Until = h.earliestStart(c.Work, freeze.Until)
 	why.NeedsPerson = why.Until.IsZero()
 	return why
@@ -255,7 +255,7 @@ func (h *schedule) finishes(work []Work, start, by time.Time) bool {
 // the next Freeze. It skips the search if an earlier recheck is already scheduled.
 func (h *schedule) recheckBeforeFreeze(work []Work) {
 	freeze := h.stopAfter(h.now)
-	if freeze == nil || remainingMachines(work) == 0 {
+	if freeze == nil || RemainingMachines(work) == 0 {
 		return
 	}
 	if by := freeze.From; h.recheck.IsZero() || !h.recheck.Before(by) || !h.finishes(work, h.recheck, by) {
@@ -264,7 +264,8 @@ func (h *schedule) recheckBeforeFreeze(work []Work) {
 	}
 }
 
-func remainingMachines(work []Work) int {
+// RemainingMachines counts the machines that are still to be upgraded.
+func RemainingMachines(work []Work) int {
 	sum := 0
 	for _, w := range work {
 		sum += max(0, w.Machines)

@@ -110,7 +110,7 @@ func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation,
 	switch step.Action {
 	case Wait, Poll, Drain, Uncordon:
 		step.Recheck = earlier(step.Recheck, limit)
-		return recheck(step, r.now()), nil
+		return reconcile.Result{RequeueAfter: member.Until(step.Recheck, r.now())}, nil
 	case Write:
 		err = r.writeStep(ctx, seen, step)
 	case Send:
@@ -320,13 +320,6 @@ func (r *Reconciler) mayStart(m capi.Machine) bool {
 }
 
 func (r *Reconciler) now() time.Time { return r.Member.Clock.Now() }
-
-func recheck(s Step, now time.Time) reconcile.Result {
-	if s.Recheck.IsZero() {
-		return reconcile.Result{}
-	}
-	return reconcile.Result{RequeueAfter: max(s.Recheck.Sub(now), time.Millisecond)}
-}
 
 func clusterOf(m capi.Machine) types.NamespacedName {
 	return types.NamespacedName{Namespace: m.Namespace, Name: m.Cluster}

@@ -146,3 +146,11 @@ func RetryIfStale(err error) (time.Duration, error) {
 	}
 	return 0, err
 }
+
+// Until returns the requeue delay for a time. It is 0, which does not requeue, only for the zero time.
+func Until(at, now time.Time) time.Duration {
+	if at.IsZero() {
+		return 0
+	}
+	return max(at.Sub(now), time.Millisecond)
+}

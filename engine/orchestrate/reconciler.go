@@ -64,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req Request) (reconcile.Resu
 		}
 		if step.Action == Wait {
 			log.FromContext(ctx).V(1).Info("waiting", "reason", step.Reason, "message", step.Message)
-			return recheck(step, r.now()), nil
+			return reconcile.Result{RequeueAfter: member.Until(step.Recheck, r.now())}, nil
 		}
 		err = r.act(ctx, s, step)
 		if step.Action != Unlock || err != nil {
@@ -247,10 +247,3 @@ func (r *Reconciler) kind(gk schema.GroupKind) (Owner, schema.GroupVersionKind, 
 }
 
 func (r *Reconciler) now() time.Time { return r.Member.Clock.Now() }
-
-func recheck(s Step, now time.Time) reconcile.Result {
-	if s.Recheck.IsZero() {
-		return reconcile.Result{}
-	}
-	return reconcile.Result{RequeueAfter: max(s.Recheck.Sub(now), time.Millisecond)}
-}

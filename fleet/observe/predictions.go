@@ -57,15 +57,19 @@ func ETA(h Hub) *metav1.Time {
 func zonesOf(f policy.Fleet) map[string]*time.Location {
 	zones := make(map[string]*time.Location, len(f.Clusters))
 	for i := range f.Clusters {
-		zones[f.Clusters[i].ID] = time.UTC
-		for _, key := range f.Clusters[i].Calendars {
-			if hours := f.Calendars[key].Hours; hours != nil {
-				zones[f.Clusters[i].ID] = hours.Location()
-				break
-			}
-		}
+		zones[f.Clusters[i].ID] = FirstZone(&f, f.Clusters[i].Calendars)
 	}
 	return zones
+}
+
+// FirstZone returns the time zone of the first valid calendar, or UTC.
+func FirstZone(f *policy.Fleet, calendars []string) *time.Location {
+	for _, key := range calendars {
+		if hours := f.Calendars[key].Hours; hours != nil {
+			return hours.Location()
+		}
+	}
+	return time.UTC
 }
 
 // WindowText formats a maintenance window in local time, such as "Sat 2026-12-05 02:00 CET – 06:00 CET". It returns an

@@ -46,9 +46,5 @@ func maxDecisions(clusters int) int { return 100 + 2_000_000/max(1, clusters) }
 const MaxMachines = 10_000
 
 func tooLarge(c policy.Cluster) bool {
-	machines := 0
-	for _, w := range c.Work {
-		machines += max(0, w.Machines)
-	}
-	return machines > MaxMachines
+	return policy.RemainingMachines(c.Work) > MaxMachines
 }

@@ -105,20 +105,10 @@ func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewC
 	}
 	one.Start, one.End, one.Windows = c.Began, c.Ended, c.Windows
 	if !c.Window.Start.IsZero() && !c.Window.End.IsZero() {
-		zone := r.zoneOf(calendars)
+		zone := observe.FirstZone(&r.Fleet, calendars)
 		one.WindowStart, one.WindowEnd = new(c.Window.Start.In(zone)), new(c.Window.End.In(zone))
 	}
 	return one
-}
-
-// zoneOf returns the time zone of the first valid calendar, or UTC.
-func (r *Rollout) zoneOf(calendars []string) *time.Location {
-	for _, key := range calendars {
-		if hours := r.Fleet.Calendars[key].Hours; hours != nil {
-			return hours.Location()
-		}
-	}
-	return time.UTC
 }
 
 // owners returns the node groups of a cluster in the order in which they are upgraded.
