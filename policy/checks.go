@@ -121,8 +121,11 @@ func (s *rolloutSnapshot) uncheckedWave(c *Cluster) *Waiting {
 	}
 	w := &s.waves[c.Wave]
 	checks := s.WaveChecks[w.Name]
-	if w.startedInWave > 0 || !w.ClosedAt.IsZero() {
+	if w.startedInWave > 0 {
 		return nil
+	}
+	if !w.ClosedAt.IsZero() { // All its clusters were deferred, and they catch up independently.
+		checks = slices.DeleteFunc(slices.Clone(checks), func(k Check) bool { return cmp.Or(k.Cluster, c.Path) != c.Path })
 	}
 	s.request(checks, BeforeWave)
 	check, found := Unpassed(checks, BeforeWave)

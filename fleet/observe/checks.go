@@ -171,12 +171,13 @@ func (c Checks) afterEnd(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) 
 	return runs
 }
 
-// beforeWaves returns the runs before the waves that are not closed: one for the wave, or one for each of its clusters.
+// beforeWaves returns the runs before the waves: one for the wave, or one for each of its clusters. Those of a closed wave are
+// still required for its deferred clusters.
 func (c Checks) beforeWaves(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
 	for _, rule := range c.Rules {
 		for i := range c.Rollout.Status.Waves {
 			w := &c.Rollout.Status.Waves[i]
-			if rule.At != fleetv1.BeforeWave || !rule.AppliesTo(w.Name) || w.ClosedAt != nil || w.Name == fleetv1.WaveCatchUp {
+			if rule.At != fleetv1.BeforeWave || !rule.AppliesTo(w.Name) || w.Name == fleetv1.WaveCatchUp {
 				continue
 			}
 			if spec := c.Specs[rule.Name]; spec == nil || !spec.NeedsCluster() {
@@ -184,13 +185,17 @@ func (c Checks) beforeWaves(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv1
 				continue
 			}
 			for _, cu := range upgrades {
-				if cu.Spec.Wave == w.Name && !cu.Spec.Skip && cu.Status.Phase != fleetv1.UpgradeRemoved {
+				if needsWaveCheck(cu, w) {
 					runs = append(runs, c.newRun(rule, w.Name, cu, ""))
 				}
 			}
 		}
 	}
 	return runs
+}
+
+func needsWaveCheck(cu *fleetv1.ClusterUpgrade, w *fleetv1.WaveStatus) bool {
+	return cu.Spec.Wave == w.Name && !cu.Spec.Skip && cu.Status.Phase != fleetv1.UpgradeRemoved && (w.ClosedAt == nil || cu.Status.EndedAt == nil)
 }
 
 // State returns the state of a run, which need not exist. Users may create runs, so one with another spec does not count.

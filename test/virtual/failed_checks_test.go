@@ -303,3 +303,22 @@ func TestAClusterContinuesWhenAManualRunNoLongerHasTheNameOfItsRun(t *testing.T)
 	f.Create(&fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Name: passed.Name}, Spec: fleetv1.CheckRunSpec{Check: "workloads", At: fleetv1.Manual}})
 	f.wantCleanEnd()
 }
+
+func TestCatchUpRequiresTheChecksOfAWaveThatNeverStarted(t *testing.T) {
+	for _, name := range []string{"workloads", "absent"} { // with a run for each cluster, and with one for the wave
+		t.Run(name, func(t *testing.T) {
+			f := checkedFleet(t, inPlace(), fleetv1.PolicyCheck{Name: name, At: fleetv1.BeforeWave, Waves: []string{"rest"}})
+			f.SetWorkloads(mgmt, "rest", virtual.WorkloadsBroken)
+			f.Owner(mgmt, "rest").SetPaused(true)
+			f.Run(2 * time.Hour)
+			if phase := f.rollout().Status.Phase; phase != fleetv1.RolloutCatchingUp {
+				t.Fatalf("the rollout is %s", phase)
+			}
+			f.Owner(mgmt, "rest").SetPaused(false)
+			f.Run(time.Hour)
+			f.wantState("after the deferral", "CatchingUp WaitingForCheck!, Succeeded, Pending")
+			f.bypassChecks("rest")
+			f.wantCleanEnd()
+		})
+	}
+}
