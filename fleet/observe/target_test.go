@@ -158,7 +158,7 @@ func TestAClusterThatWasNotObservedIsUnknown(t *testing.T) {
 func TestPlanInputConvertsAClusterToACandidate(t *testing.T) {
 	wc := at(owner("cp", already, map[string]int32{"v1.33.9": 3}), owner("md", already, map[string]int32{"v1.33.9": 1}),
 		func(wc *fleetv1.WorkloadCluster) {
-			wc.Status.Pools[0].ByArchitecture = []fleetv1.VersionCount{{Name: "arm64", Count: 1}}
+			wc.Status.Pools[0].Replicas, wc.Status.Pools[0].ByArchitecture = 1, []fleetv1.VersionCount{{Name: "arm64", Count: 1}}
 		})
 	want := plan.Candidate{
 		ID: "wc-a1", Path: "mgmt-a/shop/a1", Member: "mgmt-a", AtTarget: true, Known: true,
@@ -347,7 +347,7 @@ func TestOneClusterNeverKeepsOthersFromBeingPlanned(t *testing.T) {
 			counts[kubelet]++
 		}
 		o := owner("o", nil, counts)
-		o.Version = spec
+		o.Version, o.Replicas = spec, int32(max(1, len(kubelets)))
 		return o
 	}
 	outdated := of(r2, "v1.33.4")
