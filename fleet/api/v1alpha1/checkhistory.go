@@ -5,8 +5,9 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// UncheckedAnnotation is on a WorkloadCluster from the start of an upgrade until the checks after it have passed. Its value is the name
-// of the CheckRun that has the cluster's baseline, or empty.
+// UncheckedAnnotation holds the name of the CheckRun with the cluster's baseline, or nothing, from the start of an upgrade until the
+// checks after it have passed.
+// +windlass:annotation=Windlass;WorkloadCluster
 const UncheckedAnnotation = "fleet.windlass.dev/unchecked"
 
 // MaxCheckHistory bounds the edits and the failures of a CheckHistory.

@@ -148,7 +148,7 @@ type RolloutPolicySpec struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 100`,message="spec.historyLimit: must be 0 to 100, for example 5"
 	HistoryLimit *int32 `json:"historyLimit,omitempty"`
-	// paused suspends the policy: nothing is planned or started. Default: false.
+	// paused suspends the policy: no cluster or machine starts. Default: false.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 

@@ -575,7 +575,7 @@ spec:
                     max: 3}]; omit it for no limits'
                   rule: size(self) > 0
               paused:
-                description: 'paused suspends the policy: nothing is planned or started.
+                description: 'paused suspends the policy: no cluster or machine starts.
                   Default: false.'
                 type: boolean
               priority:
