@@ -55,6 +55,9 @@ func (s *rolloutSnapshot) stoppedWait(status state) *Waiting {
 	if hold := s.CatalogHold; hold != nil && status.reason == ReasonRetrying {
 		return wait(hold.Reason, "%s", hold.Message)
 	}
+	if s.incomplete != nil && status.reason == ReasonRetrying { // no retry can start
+		return s.incomplete
+	}
 	w := wait(status.reason, "%s", status.message)
 	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked())
 	return w

@@ -322,3 +322,17 @@ func TestCatchUpRequiresTheChecksOfAWaveThatNeverStarted(t *testing.T) {
 		})
 	}
 }
+
+func TestARetryRequiresActionIfAnUpgradeOfThePlanWasDeleted(t *testing.T) {
+	f := checkedFleet(t, inPlace(), at(fleetv1.AfterCluster, "smoke"))
+	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsBroken)
+	f.await(2*time.Hour, "canary", "^Failed")
+	f.Delete(f.upgrade("rest"))
+	f.Run(time.Minute)
+	f.request("again", fleetv1.VerbRetry, "canary")
+	f.Run(time.Hour)
+	s := f.rollout().Status
+	if diff := cmp.Diff([]string{"Halted", "PlanIncomplete", fleetv1.UntilAct}, []string{string(s.Phase), s.Waiting.Reason, s.Until}); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
