@@ -154,14 +154,8 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 	var unfinished, done []fleetv1.MachineProgress
 	var changes machineChanges
 	for _, o := range in.Owners {
-		p := fleetv1.OwnerProgress{
-			Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
-			GrantedAt: owners[o.ID()].GrantedAt, ClearedAt: owners[o.ID()].ClearedAt, TemplateSince: owners[o.ID()].TemplateSince,
-			PreviousRelease: previous[o.ID()].PreviousRelease, Written: owners[o.ID()].Written || o.Replacement.Marked,
-		}
-		if evidence := in.Evidence[o.ID()]; len(evidence) > 0 {
-			p.Evidence = &evidence
-		}
+		p := groupProgress(o, owners[o.ID()], in.Evidence[o.ID()])
+		p.PreviousRelease = previous[o.ID()].PreviousRelease
 		delete(previous, o.ID())
 		if o.Gone {
 			proven -= int(owners[o.ID()].Done)
@@ -195,6 +189,18 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 	}
 	s.Machines = limitMachines(unfinished, done)
 	return changes
+}
+
+// groupProgress starts the new status of a node group with the history from its last one.
+func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleetv1.Evidence) fleetv1.OwnerProgress {
+	p := fleetv1.OwnerProgress{
+		Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
+		GrantedAt: last.GrantedAt, ClearedAt: last.ClearedAt, TemplateSince: last.TemplateSince, Written: last.Written || o.Replacement.Marked,
+	}
+	if len(evidence) > 0 {
+		p.Evidence = &evidence
+	}
+	return p
 }
 
 // recordGrant records an upgrade request before it is written. It forgets one that never took effect when the claim is

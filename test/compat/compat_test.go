@@ -156,7 +156,7 @@ func Sum[N int | int64](N) {}
 		"added slice field":               {"{ Key }", "{ Key; Tags []string }", 1},
 		"unexported map in a nested type": {"id int", "id int; tags map[int]int", 2},
 		"receiver becomes a pointer":      {"(Key) Text", "(*Key) Text", 1},
-		"field is no longer embedded":     {"{ Key }", "{ Key Key }", 1},
+		"field is no longer embedded":     {"{ Key }", "{ Key Key }", 1}, //nolint:dupword // a field and its type
 		"removed promoted method":         {"; base }", " }", 1},
 		"unexported interface method":     {"Do()", "Do(); seal()", 1},
 		"embedded interface":              {"Do()", "Do(); error", 1},

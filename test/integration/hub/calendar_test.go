@@ -68,7 +68,7 @@ func policyWithCalendars(spec string, calendars ...string) *fleetv1.RolloutPolic
 	return p
 }
 
-// waits waits until the newest rollout of a policy reports a wait reason, and returns the rollout.
+// waits polls until the newest rollout of a policy reports a wait reason, and returns the rollout.
 func waits(ctx context.Context, g Gomega, policy, reason string) fleetv1.Rollout {
 	GinkgoHelper()
 	var ro fleetv1.Rollout
