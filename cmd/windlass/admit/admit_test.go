@@ -51,7 +51,7 @@ func TestErrorsMatchTheAPIServer(t *testing.T) {
 	}{
 		"nothing is wrong": {"RolloutPolicy", "p", policy, `{}`, nil},
 		"a value of no type": {"RolloutPolicy", "p", policy, `{paused: sometimes}`, []string{`spec.paused: Invalid value: "string": spec.paused in body must be of type boolean: "string"; ` +
-			`paused suspends the policy: nothing is planned or started`}},
+			`paused suspends the policy: no cluster or machine starts`}},
 		"a required field":     {"ManagementCluster", "m", `{}`, `{}`, []string{"spec.kubeconfigSecretRef: Required value"}},
 		"not a value allowed":  {"ManagementCluster", "m", member, `{engine: Robot}`, []string{`spec.engine: Unsupported value: "Robot": supported values: "Hub", "Agent", "Provider"`}},
 		"a rule":               {"RolloutPolicy", "p", policy, `{historyLimit: 101}`, []string{"spec.historyLimit: Invalid value: 101: spec.historyLimit: must be 0 to 100, for example 5"}},
