@@ -52,7 +52,7 @@ func (s *State) IsCurrent(ro *fleetv1.Rollout) bool {
 // Relevant returns the current rollouts, and older ones that are still active, sorted by policy and newest first.
 func (s *State) Relevant() []*fleetv1.Rollout {
 	all := slices.DeleteFunc(slices.Clone(s.Rollouts), func(ro *fleetv1.Rollout) bool {
-		over := report.Ended(ro.Status.Phase) || ro.Status.Phase == fleetv1.RolloutHalted
+		over := report.Ended(ro.Status.Phase) || ro.Status.Phase == fleetv1.RolloutHalted && s.Latest(ro.Namespace, ro.Spec.Policy.Name) != nil
 		return over && ro.Status.Active == 0 && !s.IsCurrent(ro)
 	})
 	slices.SortFunc(all, func(a, b *fleetv1.Rollout) int {

@@ -24,3 +24,12 @@ func TestARestartedStepIsCurrentWhileItsPolicyListsTheOldRollout(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestAHaltedRolloutStaysRelevantWhileItsRecreatedPolicyHasNone(t *testing.T) {
+	recreated, halted := &fleetv1.RolloutPolicy{}, &fleetv1.Rollout{}
+	recreated.UID, halted.Spec.Policy.UID, halted.Status.Phase = "new", "old", fleetv1.RolloutHalted
+	s := &hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{recreated}, Rollouts: []*fleetv1.Rollout{halted}}}
+	if diff := cmp.Diff(s.Rollouts, s.Relevant()); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
