@@ -64,6 +64,14 @@ func (f *randomFleet) catalogForbids(ro knownRollout, version string, seen func(
 	return ""
 }
 
+// catalogLacks reports whether the catalog has lost the version of a rollout, or never had it
+// because the policy began to follow the catalog during the rollout.
+func (f *randomFleet) catalogLacks(ro *fleetv1.Rollout) bool {
+	follows := slices.ContainsFunc(f.followers(), func(p *fleetv1.RolloutPolicy) bool { return p.Name == ro.Spec.Policy.Name })
+	return !f.stops.catalog.removedAt[ro.Spec.Target.Version].IsZero() ||
+		follows && len(virtual.List[*fleetv1.VersionCatalog](f.Env)) > 0 && !slices.Contains(f.listed(), ro.Spec.Target.Version)
+}
+
 func (f *randomFleet) catalogEvents() []fleetEvent {
 	if len(virtual.List[*fleetv1.VersionCatalog](f.Env)) == 0 {
 		return []fleetEvent{{"create the catalog again", min(len(f.stops.catalog.deleted), 1) * 20, f.createCatalog}}

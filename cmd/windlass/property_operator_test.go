@@ -146,7 +146,7 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonPlanIncomplete:
 		return false
 	case cu.Status.Reason == policy.ReasonVersionWithdrawn:
-		return f.stops.catalog.removedAt[ro.Spec.Target.Version].IsZero()
+		return !f.catalogLacks(ro)
 	}
 	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && cu.Status.Reason != policy.ReasonCanaryDeferred
 }

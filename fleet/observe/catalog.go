@@ -238,5 +238,5 @@ func (h Hub) catalogHold() *policy.Waiting {
 	case c.Status.Failures > 0:
 		return hold(policy.ReasonVersionWithdrawn, name+" does not have "+own+", and its last read has failed")
 	}
-	return hold(policy.ReasonVersionWithdrawn, name+" no longer has "+own)
+	return hold(policy.ReasonVersionWithdrawn, name+" does not have "+own)
 }
