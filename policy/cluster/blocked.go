@@ -61,7 +61,8 @@ func (s clusterSnapshot) isBlocked(step Step) bool {
 	case !s.Access && s.StartBefore.After(s.now): // An engine in the management cluster may continue until then.
 		return false
 	}
-	return s.all.inFlight() == ""
+	// Before the checks, a machine in progress is from an earlier upgrade, and no progress deadline would end the wait for it.
+	return s.all.inFlight() == "" || s.awaitsChecksBefore()
 }
 
 // deferring reports whether deferBlockedAfter expired in an earlier reconcile, so that the clock is stopped and cleanup is

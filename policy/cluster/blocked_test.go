@@ -278,3 +278,16 @@ func TestMachineBeingPreparedIsReported(t *testing.T) {
 		t.Errorf("%v: %s", step, step.Message)
 	}
 }
+
+// Checks do not run in an unhealthy cluster, and the progress deadline does not count before they have passed.
+func TestStuckMachineOfAnEarlierUpgradeBlocksAClusterBeforeItsChecks(t *testing.T) {
+	o := idle()
+	for _, edit := range []edit{claimed, replaced, health(cluster.False)} {
+		edit(&o)
+	}
+	find(&o, "cp").Machines[0].InFlight = true
+	o.Checks = []policy.Check{{Name: "backup", At: policy.BeforeCluster}}
+	if step := cluster.Next(o, noon); step.WorkAllowed || !step.Blocked {
+		t.Errorf("%v: WorkAllowed is %t and Blocked is %t, want only Blocked", step, step.WorkAllowed, step.Blocked)
+	}
+}

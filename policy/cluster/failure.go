@@ -31,10 +31,16 @@ func (s clusterSnapshot) failure() (Step, bool) {
 func (s clusterSnapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honored(s.now)
-	if _, checking := policy.Unpassed(s.Checks, policy.BeforeCluster); checking && !slices.ContainsFunc(s.all, Owner.InProgress) {
+	if s.awaitsChecksBefore() {
 		return false // Checks have their own timeouts.
 	}
 	return s.Intent == policy.Run && s.started && !Final(s.Phase) && seen && !stopped
+}
+
+// awaitsChecksBefore reports whether a BeforeCluster check has not passed, and this upgrade has no node group in progress.
+func (s clusterSnapshot) awaitsChecksBefore() bool {
+	_, checking := policy.Unpassed(s.Checks, policy.BeforeCluster)
+	return checking && !slices.ContainsFunc(s.all, Owner.InProgress)
 }
 
 // recovered moves a failed cluster to Succeeded once it is at the target, regardless of who upgraded it. This also takes two
