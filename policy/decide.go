@@ -29,7 +29,7 @@ func Decide(f Fleet, now time.Time) Decision {
 		clusters := s.clusterWaits(waits, begins)
 		switch {
 		case !begins:
-			d.Waiting = s.stoppedWait(status)
+			d.Waiting = s.stoppedWait(status, waits)
 		case d.Waiting == nil && len(starts) == 0:
 			d.Waiting = s.stuck(clusters)
 		}
@@ -51,7 +51,7 @@ func Decide(f Fleet, now time.Time) Decision {
 }
 
 // stoppedWait is the wait of a rollout that starts no cluster. A halt requires action, unless a retry may end it.
-func (s *rolloutSnapshot) stoppedWait(status state) *Waiting {
+func (s *rolloutSnapshot) stoppedWait(status state, waits map[int]*Waiting) *Waiting {
 	if hold := s.CatalogHold; hold != nil && status.reason == ReasonRetrying {
 		return wait(hold.Reason, "%s", hold.Message)
 	}
@@ -59,7 +59,7 @@ func (s *rolloutSnapshot) stoppedWait(status state) *Waiting {
 		return s.incomplete
 	}
 	w := wait(status.reason, "%s", status.message)
-	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked())
+	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked(waits))
 	return w
 }
 

@@ -90,12 +90,15 @@ func (s *rolloutSnapshot) retrying() *state {
 const retryBlockedTimeout = 10 * time.Minute
 
 // retryBlocked reports whether a retried cluster is blocked indefinitely, in which case the halted rollout would wait
-// forever.
-func (s *rolloutSnapshot) retryBlocked() bool {
+// forever. waits are the reasons for which the rollout holds clusters, by their index.
+func (s *rolloutSnapshot) retryBlocked(waits map[int]*Waiting) bool {
 	blocked := false
 	for i := range s.Clusters {
-		c := &s.Clusters[i]
-		if c.Retries > 0 && (c.blocked() || c.Phase == Deferred) && c.blockedIndefinitely(s.reported(c)) {
+		switch c := &s.Clusters[i]; {
+		case c.Retries == 0:
+		case !c.blocked() && c.Phase != Deferred:
+			blocked = blocked || waits[i] != nil && waits[i].NeedsPerson
+		case c.blockedIndefinitely(s.reported(c)):
 			s.recheckAt(c.Since.Add(retryBlockedTimeout))
 			blocked = blocked || !s.now.Before(c.Since.Add(retryBlockedTimeout))
 		}

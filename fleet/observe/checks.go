@@ -195,7 +195,8 @@ func (c Checks) beforeWaves(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv1
 }
 
 func needsWaveCheck(cu *fleetv1.ClusterUpgrade, w *fleetv1.WaveStatus) bool {
-	return cu.Spec.Wave == w.Name && !cu.Spec.Skip && cu.Status.Phase != fleetv1.UpgradeRemoved && (w.ClosedAt == nil || cu.Status.EndedAt == nil)
+	leftOut := cu.Spec.Skip || cu.Status.Phase == fleetv1.UpgradeRemoved || cu.Status.Phase == fleetv1.UpgradeIneligible
+	return cu.Spec.Wave == w.Name && !leftOut && (w.ClosedAt == nil || cu.Status.EndedAt == nil)
 }
 
 // State returns the state of a run, which need not exist. Users may create runs, so one with another spec does not count.

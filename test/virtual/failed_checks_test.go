@@ -336,3 +336,36 @@ func TestARetryRequiresActionIfAnUpgradeOfThePlanWasDeleted(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestARetryThatWaitsForAFailedWaveCheckRequiresAction(t *testing.T) {
+	t.Parallel()
+	f := checkedFleet(t, inPlace(), at(fleetv1.AfterCluster, "smoke"))
+	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsBroken)
+	f.Run(30 * time.Minute)
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks = append(s.Checks, at(fleetv1.BeforeWave, "smoke")) })
+	f.request("retry", fleetv1.VerbRetry, "canary")
+	f.Run(30 * time.Minute)
+	f.wantState("after the retry", "Halted Retrying!, Pending WaitingForCheck, Pending")
+}
+
+func TestAClusterThatBecameIneligibleNeedsNoWaveCheck(t *testing.T) {
+	t.Parallel()
+	cluster := func(name string) virtual.Cluster {
+		return virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1}
+	}
+	f := newFixture(t, virtual.ManagementCluster{}, cluster("canary"), cluster("rest"), cluster("ahead"))
+	f.SetWorkloads(mgmt, "canary", virtual.WorkloadsAvailable)
+	f.SetWorkloads(mgmt, "rest", virtual.WorkloadsAvailable)
+	f.SetWorkloads(mgmt, "ahead", virtual.WorkloadsBroken)
+	f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+	f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) { s.Checks = append(s.Checks, at(fleetv1.BeforeWave, "workloads")) })
+	f.Run(10 * time.Second)
+	if err := f.Owner(mgmt, "ahead").Upgrade("v1.34.5"); err != nil {
+		t.Fatal(err)
+	}
+	f.Run(time.Hour)
+	want := []fleetv1.UpgradePhase{fleetv1.UpgradeIneligible, fleetv1.UpgradeSucceeded}
+	if diff := cmp.Diff(want, []fleetv1.UpgradePhase{f.upgrade("ahead").Status.Phase, f.upgrade("rest").Status.Phase}); diff != "" {
+		t.Errorf("the phases (-want +got):\n%s", diff)
+	}
+}
