@@ -107,6 +107,15 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		}
 		s.expect(2 * time.Hour)
 	},
+	"missing-check": func(s *session, e *virtual.Env) {
+		s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.9}]}}")
+		s.startRollout(virtual.Kubeadm, "target: {clusterAPI: {}, follow: {catalog: upstream}}", withCanary, "anyTime: true, checks: [{name: absent, at: AfterCluster}]")
+		e.Run(time.Hour)
+		virtual.Edit(e, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].Blocked = true })
+		s.expect(time.Minute, "VersionBlocked: cancel edit", "CheckUnknown: get edit")
+		virtual.Edit(e, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Checks = nil })
+		s.expect(time.Hour, "VersionBlocked: cancel edit")
+	},
 	"half-upgraded": func(s *session, e *virtual.Env) {
 		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
 		e.Run(time.Minute)

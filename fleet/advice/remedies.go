@@ -167,6 +167,12 @@ func checkRuns(s subject) []Step {
 	return kubectl("fix the cause. See all results", "get", []string{"checkruns"}, "-l", observe.RolloutLabel+"="+s.rollout)
 }
 
+// editChecks takes the place of bypassChecks where the hub refuses upgrade-now, as in a halted rollout.
+func editChecks(s subject) []Step {
+	return stepsIf(s.policyName != "" && len(s.offer(nil, bypassChecks)) == 0,
+		kubectl("correct or remove the check in the policy", "edit", []string{"rolloutpolicy", s.policyName})...)
+}
+
 // repeatChecks deletes the runs that the hub does not repeat by itself, such as those of Jobs.
 func repeatChecks(s subject) []Step {
 	args := []string{"checkrun"}

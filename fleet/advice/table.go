@@ -73,8 +73,8 @@ var table = byReason(
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(retry, skip),
 	on(poolHeld).offer(retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
-	on(policy.ReasonWaitingForCheck).offer(checkRuns, repeatChecks, bypassChecks),
-	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, skip),
+	on(policy.ReasonWaitingForCheck).offer(checkRuns, repeatChecks, bypassChecks, editChecks),
+	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
 	on(policy.ReasonVersionRefused, policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer).offer(
 		edit, editCluster, skip),
