@@ -17,12 +17,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/kubernetes/scheme"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/windlass-dev/windlass/engine/drain"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func (p *testNode) drained(c *drain.Client) []machine.Pod {
@@ -177,7 +176,7 @@ func TestAClusterIsReachedByItsKubeconfigSecretIfThatIsComplete(t *testing.T) {
 		"none":              {"", "no kubeconfig"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			secrets := fake.NewClientBuilder().WithScheme(scheme.Scheme).WithObjects(&corev1.Secret{
+			secrets := fakeapi.NewBuilder().WithObjects(&corev1.Secret{
 				ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "eu-kubeconfig"},
 				Data:       map[string][]byte{"value": []byte(c.kubeconfig)},
 			}).Build()

@@ -30,7 +30,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"k8s.io/cri-streaming/pkg/streaming/portforward"
@@ -38,10 +37,10 @@ import (
 	"k8s.io/streaming/pkg/httpstream/spdy"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 const token = "0123456789abcdef0123456789abcdef"
@@ -109,7 +108,7 @@ func newFixture(t testing.TB, names ...string) *fixture {
 	w.api.StartTLS()
 	t.Cleanup(w.api.Close)
 	t.Cleanup(w.api.CloseClientConnections)
-	w.secrets = fake.NewClientBuilder().WithScheme(scheme.Scheme).WithObjects(
+	w.secrets = fakeapi.NewBuilder().WithObjects(
 		secret("eu-kubeconfig", "value", w.kubeconfig(func(*clientcmdapi.Config) {})),
 		secret("eu-token", "node-token-m0", []byte(token)),
 	).Build()

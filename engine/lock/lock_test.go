@@ -13,10 +13,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/kubernetes/scheme"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -42,7 +40,7 @@ type fixture struct {
 
 func locked(t *testing.T, funcs interceptor.Funcs, data map[string]string) *fixture {
 	t.Helper()
-	b := fake.NewClientBuilder().WithScheme(scheme.Scheme).WithInterceptorFuncs(funcs)
+	b := fakeapi.NewBuilder().WithInterceptorFuncs(funcs)
 	for _, name := range []string{"m0", "m1", "m2"} {
 		m := fakeapi.Object(kinds.Machine, name)
 		m.SetLabels(map[string]string{capi.ClusterNameLabel: "eu"})

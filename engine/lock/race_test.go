@@ -12,14 +12,9 @@ import (
 	"testing"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/kubernetes/scheme"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -94,13 +89,13 @@ func (s *section) wake(some int) {
 
 func TestLockIsExclusiveAcrossReplicasAndMachines(t *testing.T) {
 	const machines = 200
-	b := fake.NewClientBuilder().WithScheme(scheme.Scheme)
+	b := fakeapi.NewBuilder()
 	for i := range machines {
 		o := fakeapi.Object(kinds.Machine, numbered(i).Name)
 		o.SetLabels(map[string]string{capi.ClusterNameLabel: "eu"})
 		b = b.WithObjects(o)
 	}
-	c := withUIDs(b.Build())
+	c := b.Build()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	s := &section{turns: make(chan struct{}, 4*machines)}
@@ -117,42 +112,6 @@ func TestLockIsExclusiveAcrossReplicasAndMachines(t *testing.T) {
 	all.Wait()
 	same(t, "inside at once, at most", 1, s.most)
 	same(t, "the lock at the end", map[string]string(nil), (&fixture{t: t, client: c}).data())
-}
-
-// withUIDs makes the fake client set a UID on each object and check it in writes, like an API server. The fake's
-// resourceVersions start again with each new object, so they cannot distinguish a lock from an earlier one.
-func withUIDs(c client.WithWatch) client.WithWatch {
-	var mu sync.Mutex
-	made := 0
-	check := func(ctx context.Context, o client.Object, uid types.UID) error {
-		stored := &corev1.ConfigMap{}
-		if err := c.Get(ctx, client.ObjectKeyFromObject(o), stored); err != nil {
-			return err
-		}
-		if stored.UID != uid {
-			return apierrors.NewConflict(schema.GroupResource{Resource: "configmaps"}, o.GetName(), errors.New("another UID"))
-		}
-		return nil
-	}
-	return interceptor.NewClient(c, interceptor.Funcs{
-		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-			mu.Lock()
-			defer mu.Unlock()
-			made++
-			o.SetUID(types.UID(fmt.Sprint(made)))
-			return c.Create(ctx, o, opts...)
-		},
-		Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
-			mu.Lock()
-			defer mu.Unlock()
-			options := client.DeleteOptions{}
-			options.ApplyOptions(opts)
-			if err := check(ctx, o, *options.Preconditions.UID); err != nil {
-				return err
-			}
-			return c.Delete(ctx, o, opts...)
-		},
-	})
 }
 
 func replica(c client.WithWatch) lock.Lock {

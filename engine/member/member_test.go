@@ -16,10 +16,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -43,7 +41,7 @@ func same(t *testing.T, what string, want, got any) {
 
 func TestPatchContainsItsKeysAndPreconditions(t *testing.T) {
 	var body string
-	c := fake.NewClientBuilder().WithScheme(scheme.Scheme).
+	c := fakeapi.NewBuilder().
 		WithObjects(machine(map[string]string{"stays": "1", "goes": "2", "changes": "3"})).
 		WithInterceptorFuncs(interceptor.Funcs{Patch: func(
 			ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption,
@@ -84,7 +82,7 @@ func TestPatchContainsItsKeysAndPreconditions(t *testing.T) {
 
 func TestTheGateStopsEveryKindOfWrite(t *testing.T) {
 	lost := errors.New("this process does not lead any more")
-	c := fake.NewClientBuilder().WithScheme(scheme.Scheme).Build()
+	c := fakeapi.NewBuilder().Build()
 	open, shut := member.Gate(c, func() error { return nil }), member.Gate(c, func() error { return lost })
 	config := func() *corev1.ConfigMap {
 		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "c"}}

@@ -6,7 +6,6 @@ package provider_test
 import (
 	"context"
 	"errors"
-	"slices"
 	"strconv"
 	"testing"
 	"time"
@@ -15,10 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/machine"
@@ -74,27 +70,9 @@ func newFixture(t *testing.T, annotations map[string]string) *fixture {
 // restart makes a new engine, which remembers nothing.
 func (w *fixture) restart() {
 	m := w.Member()
-	m.Live = interceptor.NewClient(w.Controller, interceptor.Funcs{List: listEvents})
 	w.upgrader = &machine.Reconciler{
 		Member: m, Refresher: provider.Refresher{Member: m}, Pace: &machine.Pace{Jitter: func() float64 { return 0 }},
 	}
-}
-
-// listEvents selects by several fields, which the fake client cannot.
-func listEvents(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-	all, ok := list.(*corev1.EventList)
-	if !ok {
-		return c.List(ctx, list, opts...)
-	}
-	options := client.ListOptions{}
-	options.ApplyOptions(opts)
-	err := c.List(ctx, all, client.InNamespace(options.Namespace))
-	all.Items = slices.DeleteFunc(all.Items, func(e corev1.Event) bool {
-		return !options.FieldSelector.Matches(fields.Set{
-			"involvedObject.uid": string(e.InvolvedObject.UID), "reason": e.Reason,
-		})
-	})
-	return err
 }
 
 func (w *fixture) machine() *unstructured.Unstructured {

@@ -42,7 +42,7 @@ type fixture struct {
 
 func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	t.Helper()
-	hub := fakeapi.Hub(t, objects...).WithReturnManagedFields().Build()
+	hub := fakeapi.Hub(t, objects...).Build()
 	w := &fixture{t: t, hub: hub, cache: hub, clock: clocktesting.NewFakeClock(noon)}
 	w.restart()
 	return w

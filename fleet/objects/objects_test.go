@@ -9,13 +9,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func freeze(name string, uid types.UID) *fleetv1.Freeze {
@@ -24,12 +23,7 @@ func freeze(name string, uid types.UID) *fleetv1.Freeze {
 
 func hub(t *testing.T, has ...client.Object) client.Client {
 	t.Helper()
-	scheme := runtime.NewScheme()
-	if err := fleetv1.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
-	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&fleetv1.Freeze{})
-	return b.WithObjects(has...).Build()
+	return fakeapi.Hub(t, has...).Build()
 }
 
 // names returns the names of all Freezes.

@@ -60,8 +60,8 @@ func newHub(t *testing.T, objects ...client.Object) *hub {
 		t: t, clock: clocktesting.NewFakeClock(time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC)),
 		events: events.NewFakeRecorder(100), verified: true, atWrite: func() error { return nil },
 	}
-	live := interceptor.NewClient(fakeapi.Hub(t, objects...).Build(), interceptor.Funcs{Create: h.create})
-	h.live = live
+	live := interceptor.NewClient(fakeapi.Hub(t, objects...).WithClock(h.clock).Build(), interceptor.Funcs{Create: h.create})
+	h.live = interceptor.NewClient(live, interceptor.Funcs{Create: fakeapi.CreateWithStatus})
 	h.cache = interceptor.NewClient(live, interceptor.Funcs{
 		Get: func(
 			ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption,
@@ -111,7 +111,7 @@ func (h *hub) reader(c client.Reader, of runtime.Object) client.Reader {
 	return c
 }
 
-// create sets a UID and a generation, as a real API server does.
+// create numbers the UIDs, and lets a test refuse an object.
 func (h *hub) create(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
 	if h.refuse != nil {
 		if err := h.refuse(o); err != nil {
@@ -119,7 +119,6 @@ func (h *hub) create(ctx context.Context, c client.WithWatch, o client.Object, o
 		}
 	}
 	o.SetUID(types.UID(fmt.Sprintf("made-%d", h.made.Add(1))))
-	o.SetGeneration(1)
 	return c.Create(ctx, o, opts...)
 }
 

@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fakeapi configures controller-runtime's fake client for controller unit tests. Server simulates a management
-// cluster, and Hub simulates the hub.
+// Package fakeapi is the in-memory API server of unit tests and of test/virtual. Client serves requests from a Storage. For unit
+// tests, New simulates a management cluster, Hub the hub, and NewBuilder any other cluster.
+//
+// It replaces controller-runtime's fake client, which serializes objects on every request and is too slow for the property test.
 package fakeapi
 
 import (
@@ -10,7 +12,6 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
-	"sync"
 	"testing"
 	"time"
 
@@ -20,13 +21,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/managedfields"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/kube-openapi/pkg/validation/spec"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/engine/member"
@@ -71,30 +68,10 @@ func New(t testing.TB, objects ...client.Object) *Server {
 		t: t, Clock: clocktesting.NewFakeClock(Start), Events: events.NewFakeRecorder(10_000),
 		AtWrite: func() error { return nil }, Accepted: func(_, _ client.Object) {},
 	}
-	s.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).
-		WithTypeConverters(TypeConverter(), managedfields.NewDeducedTypeConverter()).Build()
+	s.Client = NewBuilder().WithScheme(scheme).WithClock(s.Clock).WithObjects(objects...).Build()
 	s.Controller = interceptor.NewClient(s.Client, interceptor.Funcs{Create: s.create, Patch: s.patch, Delete: s.delete})
 	return s
 }
-
-// TypeConverter provides the schema for server-side apply, in which the pools of a Cluster are merged by name. The fake
-// client needs one type for all kinds that are applied.
-var TypeConverter = sync.OnceValue(func() managedfields.TypeConverter {
-	var cluster spec.Schema
-	const byName = `{"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"],
-		"items": {"type": "object", "properties": {"name": {"type": "string"}}}}`
-	err := json.Unmarshal([]byte(`{"type": "object",
-		"x-kubernetes-group-version-kind": [{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "Cluster"},
-		{"group": "cluster.x-k8s.io", "version": "v1beta2", "kind": "MachineDeployment"},
-		{"group": "controlplane.cluster.x-k8s.io", "version": "v1beta2", "kind": "KubeadmControlPlane"},
-		{"group": "controlplane.cluster.x-k8s.io", "version": "v1beta2", "kind": "CK8sControlPlane"}],
-		"properties": {"spec": {"type": "object", "properties": {"topology": {"type": "object", "properties": {"workers": {"type": "object",
-		"properties": {"machineDeployments": `+byName+`, "machinePools": `+byName+`}}}}}}}}`), &cluster)
-	utilruntime.Must(err)
-	converter, err := managedfields.NewTypeConverter(map[string]*spec.Schema{"Cluster": &cluster}, true)
-	utilruntime.Must(err)
-	return converter
-})
 
 // Member returns the engine's clients for this server.
 func (s *Server) Member() member.Member {

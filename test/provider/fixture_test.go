@@ -22,13 +22,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/test/build"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/provider"
 )
 
@@ -68,6 +68,8 @@ type fixture struct {
 	due         []work
 	events      recorder
 	states      map[types.NamespacedName][]state // by kind and name
+	// synced are the objects in the cache.
+	synced []client.Object
 }
 
 // work is an object that a controller reconciles at some time.
@@ -94,14 +96,14 @@ func given(t *testing.T, with func(build.ClusterSpec) build.ClusterSpec) *fixtur
 	scheme := runtime.NewScheme()
 	w.must(corev1.AddToScheme(scheme))
 	w.must(coordinationv1.AddToScheme(scheme))
-	w.cached = fake.NewClientBuilder().WithScheme(scheme).Build()
-	w.stored = fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(capi.Object(machineGVK)).
+	w.cached = fakeapi.NewBuilder().WithScheme(scheme).Build()
+	w.stored = fakeapi.NewBuilder().WithScheme(scheme).WithStatusSubresource(capi.Object(machineGVK)).
 		WithInterceptorFuncs(w.recording()).Build()
 	kinds := capi.Kinds{
 		Cluster: core("Cluster"), Machine: machineGVK, MachineSet: setGVK, MachineDeployment: poolGVK,
 		ControlPlanes: []schema.GroupVersionKind{controlPlane},
 	}
-	w.controllers = provider.Controllers(manager{w.stored, w.cached}, w.nodes, kinds, w.clock, w.events)
+	w.controllers = provider.Controllers(manager{w.stored, func() client.Reader { return w.cached }}, w.nodes, kinds, w.clock, w.events)
 	for _, o := range objects(t, with(build.Cluster(namespace, "eu").ControlPlane(0))) {
 		w.must(w.stored.Create(t.Context(), o))
 	}
@@ -143,22 +145,22 @@ func meta(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: n
 // manager writes to the API server and reads from the cache, as the client of a manager does.
 type manager struct {
 	client.WithWatch
-	cache client.Reader
+	cache func() client.Reader
 }
 
 func (m manager) Get(ctx context.Context, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
-	return m.cache.Get(ctx, key, o, opts...)
+	return m.cache().Get(ctx, key, o, opts...)
 }
 
 func (m manager) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	return m.cache.List(ctx, list, opts...)
+	return m.cache().List(ctx, list, opts...)
 }
 
 // recording notes each object that was written.
 func (w *fixture) recording() interceptor.Funcs {
 	return interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.CreateOption) error {
-			return w.written(o, c.Create(ctx, o, opts...))
+			return w.written(o, fakeapi.CreateWithStatus(ctx, c, o, opts...))
 		},
 		Delete: func(ctx context.Context, c client.WithWatch, o client.Object, opts ...client.DeleteOption) error {
 			err := c.Delete(ctx, o, opts...)
@@ -224,11 +226,13 @@ func (w *fixture) ready() bool {
 
 // syncCache copies a written object to the cache, and enqueues it for its watchers.
 func (w *fixture) syncCache(o client.Object) {
-	o.SetResourceVersion("")
-	w.must(client.IgnoreNotFound(w.cached.Delete(w.Context(), o.DeepCopyObject().(client.Object))))
+	w.synced = slices.DeleteFunc(w.synced, func(old client.Object) bool {
+		return fakeapi.KindOf(old) == fakeapi.KindOf(o) && old.GetName() == o.GetName()
+	})
 	if o.GetDeletionTimestamp() == nil {
-		w.must(w.cached.Create(w.Context(), o))
+		w.synced = append(w.synced, o)
 	}
+	w.cached = fakeapi.NewBuilder().WithObjects(w.synced...).Build() // keeps their resourceVersions
 	gvk, owner := o.GetObjectKind().GroupVersionKind(), metav1.GetControllerOf(o)
 	for i, c := range w.controllers {
 		switch {

@@ -11,6 +11,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,8 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
-// admit applies the permissions of Windlass and the webhook of Cluster API to a write. after is nil for a deletion.
-func (c *apiClient) admit(ctx context.Context, before, after client.Object) error {
+// Admit applies the permissions of Windlass and the webhook of Cluster API to a write. after is nil for a deletion.
+func (c *hooks) Admit(ctx context.Context, before, after client.Object) error {
 	old, is := before.(*unstructured.Unstructured)
 	if !is {
 		return nil
@@ -28,7 +29,8 @@ func (c *apiClient) admit(ctx context.Context, before, after client.Object) erro
 	next, _ := after.(*unstructured.Unstructured)
 	k := keyOf(c.server, old)
 	if c.process != nil && !permitted(c.env.members[c.server], old, next) {
-		return apierrors.NewForbidden(resourceOf(k), k.name, errors.New("Windlass may not make this change")) //nolint:staticcheck // a name
+		return apierrors.NewForbidden(schema.GroupResource{Resource: k.kind}, k.name,
+			errors.New("Windlass may not make this change")) //nolint:staticcheck // a name
 	}
 	if next == nil || text(next, "spec", "topology", "version") == "" {
 		return nil

@@ -4,28 +4,20 @@
 package virtual
 
 import (
-	"context"
 	"errors"
-	"reflect"
-	"slices"
-	"strconv"
-	"strings"
 	"sync"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // hubServer is the name of the hub's API server. The API server of a management cluster is named after that cluster.
@@ -33,13 +25,8 @@ const hubServer = ""
 
 var errKilled = errors.New("the process was killed")
 
-// apiClient is a client of one API server. Methods that no controller uses are not implemented.
-//
-// It does not build on the fake client of controller-runtime, which test/fakeapi configures. That client serializes objects
-// on every request, which is too slow for the property test, whereas this store is immutable and cheap to fork.
-type apiClient struct {
-	client.Client
-
+// hooks connect a client of one API server to its process, its cache and the judge.
+type hooks struct {
 	env    *Env
 	server string
 	// cache is read instead of the API server, if it is set.
@@ -48,8 +35,16 @@ type apiClient struct {
 	process *Process
 }
 
+func newClient(h hooks) *fakeapi.Client {
+	c := &fakeapi.Client{Storage: h.env.storage(h.server), Hooks: &h, Types: scheme(), Mapper: restMapper(), Indexes: indexes, TrackSpecOnly: true}
+	if h.process != nil {
+		c.StatusKinds = statusKinds()
+	}
+	return c
+}
+
 // connect returns an error if the client cannot reach its API server.
-func (c *apiClient) connect() error {
+func (c *hooks) connect() error {
 	if c.process == nil {
 		return nil
 	}
@@ -62,106 +57,58 @@ func (c *apiClient) connect() error {
 	return nil
 }
 
-func (c *apiClient) source() (store, error) {
-	if c.cache != nil {
-		return c.cache, nil
+// Read implements fakeapi.Hooks. It records the query, so that a change of its result triggers the running task again.
+func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
+	from := c.cache
+	if from == nil {
+		if err := c.connect(); err != nil {
+			return nil, 0, err
+		}
+		from = c.env.objects
 	}
-	return c.env.objects, c.connect()
+	c.env.tasks.read(queried(c.server, q))
+	return from[c.server][q.Kind], c.env.version, nil
 }
 
-// assign gives an object the content of another one.
-func assign(o client.Object, from runtime.Object) {
-	if partial, is := o.(*metav1.PartialObjectMetadata); is {
-		partial.ObjectMeta = meta.AsPartialObjectMetadata(from.(client.Object)).ObjectMeta
-		return
+// Write implements fakeapi.Hooks. It makes a write between two points at which a process can be killed.
+func (c *hooks) Write(r fakeapi.Request, do func(client.Object) error) error {
+	o, k := r.Object, keyOf(c.server, r.Object)
+	if c.server == hubServer {
+		c.env.writing.Lock() // the hub creates and deletes in parallel
+		defer c.env.writing.Unlock()
 	}
-	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(from).Elem())
-}
-
-func shared(o client.Object, unsafe *bool) runtime.Object {
-	if unsafe != nil && *unsafe {
-		return o
+	if c.process == nil {
+		return do(o)
 	}
-	return o.DeepCopyObject()
-}
-
-func resourceOf(k key) schema.GroupResource { return schema.GroupResource{Resource: k.kind} }
-
-// Get implements client.Reader.
-func (c *apiClient) Get(_ context.Context, name client.ObjectKey, into client.Object, opts ...client.GetOption) error {
-	from, err := c.source()
-	if err != nil {
+	if err := c.connect(); err != nil {
 		return err
 	}
-	k := key{c.server, kindOf(into), name.Namespace, name.Name}
-	c.env.tasks.read(k)
-	found := from.get(k)
-	if found == nil {
-		return apierrors.NewNotFound(resourceOf(k), k.name)
+	if r.DryRun && r.Patch != nil {
+		return do(o)
 	}
-	assign(into, shared(found, (&client.GetOptions{}).ApplyOptions(opts).UnsafeDisableDeepCopy))
-	return nil
-}
-
-// List implements client.Reader.
-func (c *apiClient) List(_ context.Context, into client.ObjectList, opts ...client.ListOption) error {
-	from, err := c.source()
-	if err != nil {
+	return c.process.effect(r.Verb+" "+k.kind, k.name, func() error {
+		if t, found := c.env.takeTimeout(c.server, Write{r.Verb, k.kind, k.name, string(r.Patch)}); found {
+			sent := o.DeepCopyObject().(client.Object)
+			return c.env.timeOut(t, func() { _ = c.env.judged(k, t.Delay > 0, func() error { return do(sent) }) })
+		}
+		err := c.env.judged(k, false, func() error { return do(o) })
+		if apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) {
+			c.env.Conflicts++
+		}
 		return err
-	}
-	o := (&client.ListOptions{}).ApplyOptions(opts)
-	list, values := key{server: c.server, kind: strings.TrimSuffix(kindOf(into), "List")}, indexValues(o)
-	if len(values) > 0 {
-		c.env.tasks.read(list.index(values[0]))
-	} else {
-		c.env.tasks.read(list)
-	}
-	_, partial := into.(*metav1.PartialObjectMetadataList)
-	var found []runtime.Object
-	for _, one := range from[list] {
-		switch {
-		case !matches(one, o, values):
-		case partial:
-			found = append(found, meta.AsPartialObjectMetadata(one))
-		default:
-			found = append(found, shared(one, o.UnsafeDisableDeepCopy))
-		}
-	}
-	into.SetResourceVersion(strconv.Itoa(c.env.version))
-	return meta.SetList(into, found)
+	})
 }
 
-func indexValues(o *client.ListOptions) []string {
-	var values []string
-	if o.FieldSelector != nil {
-		for _, r := range o.FieldSelector.Requirements() {
-			values = append(values, r.Value)
-		}
+// statusKinds are the kinds of Cluster API, whose status Windlass cannot change by writing the object.
+var statusKinds = sync.OnceValue(func() (names []string) {
+	for _, kind := range Kinds.All() {
+		names = append(names, kind.Kind)
 	}
-	if o.LabelSelector != nil {
-		if name, found := o.LabelSelector.RequiresExactMatch(capi.ClusterNameLabel); found {
-			values = append(values, name)
-		}
-	}
-	return values
-}
+	return names
+})
 
-func matches(one client.Object, o *client.ListOptions, values []string) bool {
-	missing := func(value string) bool { return !slices.Contains(indexed(one), value) }
-	return (o.Namespace == "" || one.GetNamespace() == o.Namespace) && !slices.ContainsFunc(values, missing) &&
-		(o.LabelSelector == nil || o.LabelSelector.Matches(labels.Set(one.GetLabels())))
-}
-
-// Scheme implements client.Client.
-func (*apiClient) Scheme() *runtime.Scheme { return scheme() }
-
-// GroupVersionKindFor implements client.Client.
-func (*apiClient) GroupVersionKindFor(o runtime.Object) (schema.GroupVersionKind, error) {
-	return apiutil.GVKForObject(o, scheme())
-}
-
-// RESTMapper maps the kinds that the hub looks up.
-func (*apiClient) RESTMapper() meta.RESTMapper {
+// restMapper maps the kinds that the hub looks up.
+var restMapper = sync.OnceValue(func() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{templateKind.GroupVersion(), configKind.GroupVersion()})
 	for _, kind := range bootstrapKinds {
 		mapper.Add(configKind.GroupVersion().WithKind(kind), meta.RESTScopeNamespace)
@@ -169,7 +116,7 @@ func (*apiClient) RESTMapper() meta.RESTMapper {
 	mapper.Add(templateKind.GroupVersion().WithKind("AzureASOManagedMachinePool"), meta.RESTScopeNamespace)
 	mapper.Add(templateKind, meta.RESTScopeNamespace)
 	return mapper
-}
+})
 
 var scheme = sync.OnceValue(func() *runtime.Scheme {
 	s := runtime.NewScheme()

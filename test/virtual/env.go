@@ -14,7 +14,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
 	"sync"
 	"time"
 
@@ -23,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // Namespaces of the fleet on the hub, and of clusters in management clusters.
@@ -85,6 +85,7 @@ type Env struct {
 	t T
 	// objects are those of the API servers, and cached the trimmed copies of Cluster API objects that the hub reads.
 	objects, cached store
+	storages        map[string]*fakeapi.Storage
 	version         int
 	incarnations    map[key]int
 	members         map[string]ManagementCluster
@@ -111,7 +112,7 @@ func New(t T, now time.Time) *Env {
 		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
-		repeats: map[string]repeat{}, responses: map[string]response{},
+		repeats: map[string]repeat{}, responses: map[string]response{}, storages: map[string]*fakeapi.Storage{},
 	}
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
@@ -123,7 +124,8 @@ func New(t T, now time.Time) *Env {
 func (e *Env) Fork(t T) *Env {
 	c := New(t, e.Clock.Now())
 	c.Settings, c.version, c.Created = e.Settings, e.version, slices.Clone(e.Created)
-	c.objects, c.cached, c.incarnations = maps.Clone(e.objects), maps.Clone(e.cached), maps.Clone(e.incarnations)
+	c.objects, c.cached, c.incarnations = e.objects.snapshot(), e.cached.snapshot(), maps.Clone(e.incarnations)
+	clear(c.storages) // they refer to the objects that New created
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
 	c.responses = maps.Clone(e.responses)
 	c.objects.each(c.triggerModels)
@@ -133,14 +135,10 @@ func (e *Env) Fork(t T) *Env {
 // Revision changes with each write and each refresh.
 func (e *Env) Revision() int { return e.version }
 
-// put stores or removes an object, and triggers the controllers.
-func (e *Env) put(k key, o client.Object) {
-	before := e.objects.get(k)
-	if e.version++; o != nil {
-		o.SetResourceVersion(strconv.Itoa(e.version))
-	}
-	e.objects.set(k, o)
+// changed updates the caches and triggers the controllers after a write. o is nil if the object was removed.
+func (e *Env) changed(server string, before, o client.Object) {
 	known := cmp.Or(o, before)
+	k := keyOf(server, known)
 	if _, is := known.(*unstructured.Unstructured); is {
 		var trimmed client.Object
 		if o != nil {
@@ -152,11 +150,7 @@ func (e *Env) put(k key, o client.Object) {
 			engine.notify(k, trimmed)
 		}
 	}
-	keys := []key{k, k.list()}
-	for _, value := range indexed(known) {
-		keys = append(keys, k.index(value))
-	}
-	e.tasks.wake(keys...)
+	e.tasks.wake(affected(k, known)...)
 	e.triggerModels(k, known)
 	if e.Hub != nil {
 		e.Hub.trigger(k, known)

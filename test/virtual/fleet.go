@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -224,8 +223,8 @@ var bootstrapKinds = []string{configKind.Kind, "K0sWorkerConfigTemplate", "KThre
 // RemoveCluster deletes a cluster with all its objects at once.
 func (e *Env) RemoveCluster(managementCluster, name string) {
 	e.put(key{managementCluster, "Cluster", ClusterNamespace, name}, nil)
-	maps.DeleteFunc(e.objects, func(k key, _ []client.Object) bool { return k.server == managementCluster+"/"+name })
-	for _, o := range e.objects[key{server: managementCluster, kind: "ConfigMap"}] {
+	clear(e.objects[managementCluster+"/"+name])
+	for _, o := range e.objects[managementCluster]["ConfigMap"] {
 		if slices.ContainsFunc(o.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.Name == name }) {
 			e.put(keyOf(managementCluster, o), nil)
 		}
@@ -249,7 +248,7 @@ func (e *Env) RemoveObject(managementCluster, kind, name string) {
 // Objects returns the Cluster API objects of a kind in a management cluster. They must not be modified.
 func (e *Env) Objects(managementCluster, kind string) []*unstructured.Unstructured {
 	var all []*unstructured.Unstructured
-	for _, o := range e.objects[key{server: managementCluster, kind: kind}] {
+	for _, o := range e.objects[managementCluster][kind] {
 		all = append(all, o.(*unstructured.Unstructured))
 	}
 	return all

@@ -53,7 +53,7 @@ type Hub struct {
 func (e *Env) StartHub() *Hub {
 	e.StopHub()
 	h := &Hub{Process: e.newProcess()}
-	c, clock := &apiClient{env: e, process: h.Process}, e.Clock
+	c, clock := newClient(hooks{env: e, process: h.Process}), e.Clock
 	limit := func() *ratelimit.Limiter[types.UID] { return &ratelimit.Limiter[types.UID]{Clock: clock} }
 	authors := &approval.Authors{Hub: c, Live: c}
 	const own = "windlass-system"
@@ -165,10 +165,10 @@ func (h *Hub) startEngines() (started bool) {
 func (h *Hub) Member(name multicluster.ClusterName) (member.Member, bool) {
 	server := member.Key(name).Name
 	_, found := h.env.members[server]
-	live := apiClient{env: h.env, server: server, process: h.Process}
+	live := hooks{env: h.env, server: server, process: h.Process}
 	cached := live
 	cached.cache = h.env.cached
-	return member.Member{Name: name, Cluster: connection{cached: &cached, live: &live}, Kinds: Kinds}, found
+	return member.Member{Name: name, Cluster: connection{cached: newClient(cached), live: newClient(live)}, Kinds: Kinds}, found
 }
 
 // Health implements member.Members.
@@ -184,7 +184,7 @@ func (h *Hub) Health(name multicluster.ClusterName) member.Health {
 type connection struct {
 	cluster.Cluster
 
-	cached, live *apiClient
+	cached, live client.Client
 }
 
 // GetClient implements cluster.Cluster.

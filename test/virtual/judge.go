@@ -154,7 +154,7 @@ func (e *Env) Leftovers(managementCluster string) []string {
 			}
 		}
 	}
-	for _, lock := range e.objects[key{server: managementCluster, kind: "ConfigMap"}] {
+	for _, lock := range e.objects[managementCluster]["ConfigMap"] {
 		add("ConfigMap", lock.GetName(), "lock")
 	}
 	slices.Sort(all)

@@ -23,7 +23,7 @@ import (
 func (o Owner) Move(to string, interval time.Duration) (time.Duration, error) {
 	e, from, parts := o.env, o.cluster.server, o.parts()
 	for _, part := range parts {
-		if kind := kindOf(part); part.GetDeletionTimestamp() != nil || kind == "Machine" && e.NodeState(part.GetName()).Kubelet == "" {
+		if kind := keyOf(from, part).kind; part.GetDeletionTimestamp() != nil || kind == "Machine" && e.NodeState(part.GetName()).Kubelet == "" {
 			return 0, fmt.Errorf("cannot move while %s %s is being created or deleted", kind, part.GetName())
 		}
 	}
@@ -52,7 +52,7 @@ func (o Owner) parts() []client.Object {
 	for _, g := range groups {
 		parts = append(parts, g.object)
 	}
-	for _, lock := range o.env.objects[key{server: o.cluster.server, kind: "ConfigMap"}] {
+	for _, lock := range o.env.objects[o.cluster.server]["ConfigMap"] {
 		if slices.ContainsFunc(lock.GetOwnerReferences(), func(r metav1.OwnerReference) bool { return r.Name == o.cluster.name }) {
 			parts = append(parts, lock)
 		}

@@ -26,14 +26,18 @@ import (
 )
 
 // Operator returns a user's client of the hub. Objects that it creates are validated and defaulted by their CRDs.
-func (e *Env) Operator() client.WithWatch { return operator{&apiClient{env: e}} }
+func (e *Env) Operator() client.WithWatch { return operator{newClient(hooks{env: e}), e} }
 
 // Client returns a client of a management cluster that is not part of Windlass.
 func (e *Env) Client(managementCluster string) client.Client {
-	return &apiClient{env: e, server: managementCluster}
+	return newClient(hooks{env: e, server: managementCluster})
 }
 
-type operator struct{ *apiClient }
+type operator struct {
+	client.Client
+
+	env *Env
+}
 
 // Watch sends no events. The watch of a single object returns when the hub has reacted to it.
 func (c operator) Watch(_ context.Context, _ client.ObjectList, opts ...client.ListOption) (watch.Interface, error) {
@@ -51,7 +55,7 @@ func (c operator) List(ctx context.Context, into client.ObjectList, opts ...clie
 	if _, is := into.(*fleetv1.CheckRunList); is && strings.HasPrefix(fmt.Sprint((&client.ListOptions{}).ApplyOptions(opts).LabelSelector), "fleet.windlass.dev/trial=") {
 		c.env.Settle()
 	}
-	return c.apiClient.List(ctx, into, opts...)
+	return c.Client.List(ctx, into, opts...)
 }
 
 // Get fails for the same kinds as List. The hub's Lease exists while a hub is running.
@@ -66,7 +70,7 @@ func (c operator) Get(ctx context.Context, name client.ObjectKey, into client.Ob
 	if _, err := c.GroupVersionKindFor(into); err != nil {
 		return err
 	}
-	return c.apiClient.Get(ctx, name, into, opts...)
+	return c.Client.Get(ctx, name, into, opts...)
 }
 
 // Create implements client.Writer.
@@ -91,7 +95,7 @@ func (c operator) Create(ctx context.Context, o client.Object, opts ...client.Cr
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, o); err != nil { // with the defaults
 		return err
 	}
-	return c.apiClient.Create(ctx, o, opts...)
+	return c.Client.Create(ctx, o, opts...)
 }
 
 // Create creates objects in the fleet's namespace, as an operator does.
@@ -112,7 +116,7 @@ func (e *Env) Delete(o client.Object) {
 // List returns the objects of a kind on the hub. They must not be modified.
 func List[P client.Object](e *Env) []P {
 	var all []P
-	for _, o := range e.objects[key{kind: reflect.TypeFor[P]().Elem().Name()}] {
+	for _, o := range e.objects[hubServer][reflect.TypeFor[P]().Elem().Name()] {
 		all = append(all, o.(P))
 	}
 	return all

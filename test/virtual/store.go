@@ -4,32 +4,25 @@
 package virtual
 
 import (
+	"fmt"
 	"maps"
-	"reflect"
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // key identifies an object. Without a name it stands for a list.
 type key struct{ server, kind, namespace, name string }
 
 func keyOf(server string, o client.Object) key {
-	return key{server, kindOf(o), o.GetNamespace(), o.GetName()}
-}
-
-func kindOf(o runtime.Object) string {
-	if kind := o.GetObjectKind().GroupVersionKind().Kind; kind != "" {
-		return kind
-	}
-	return reflect.TypeOf(o).Elem().Name()
+	return key{server, fakeapi.KindOf(o), o.GetNamespace(), o.GetName()}
 }
 
 // list is the key of all objects of the same kind on the same server.
@@ -38,59 +31,111 @@ func (k key) list() key { return key{server: k.server, kind: k.kind} }
 // index is the key of the objects of that kind which an index finds by a value.
 func (k key) index(value string) key { return key{k.server, k.kind, "", "=" + value} }
 
-// indexed returns the values by which controllers look for an object, whatever the names of their indexes are.
-func indexed(o client.Object) []string {
-	switch o := o.(type) {
-	case *fleetv1.WorkloadCluster:
-		return []string{o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()}
-	case *fleetv1.ClusterUpgrade:
-		return []string{string(o.UID), string(o.Spec.Cluster.UID), o.Spec.ManagementCluster, member.RequestFor(o).String()}
-	case *fleetv1.CheckRun:
-		return []string{o.Spec.ClusterUpgrade}
-	case *corev1.Event:
-		return []string{string(o.InvolvedObject.UID), o.Reason}
-	}
-	return []string{o.GetLabels()[capi.ClusterNameLabel]}
+func (k key) objectKey() client.ObjectKey {
+	return client.ObjectKey{Namespace: k.namespace, Name: k.name}
 }
 
-// store holds sorted objects by kind. Neither objects nor slices are ever modified, so a copy of the map is a snapshot.
-type store map[key][]client.Object
+// indexes are the fields that reconcilers select by.
+var indexes = append([]fakeapi.Index{
+	fakeapi.IndexOf("place", func(o *fleetv1.WorkloadCluster) string {
+		return o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()
+	}),
+	fakeapi.IndexOf("uid", func(o *fleetv1.ClusterUpgrade) string { return string(o.UID) }),
+	fakeapi.IndexOf("cluster", func(o *fleetv1.ClusterUpgrade) string { return string(o.Spec.Cluster.UID) }),
+	fakeapi.IndexOf("member", func(o *fleetv1.ClusterUpgrade) string { return o.Spec.ManagementCluster }),
+	fakeapi.IndexOf("place", func(o *fleetv1.ClusterUpgrade) string { return member.RequestFor(o).String() }),
+	fakeapi.IndexOf("clusterUpgrade", func(o *fleetv1.CheckRun) string { return o.Spec.ClusterUpgrade }),
+}, fakeapi.EventFields...)
 
-func (s store) find(k key) (int, bool) {
-	return slices.BinarySearchFunc(s[k.list()], k, func(o client.Object, k key) int {
-		if order := strings.Compare(o.GetName(), k.name); order != 0 {
-			return order
+// affected returns the keys of the queries that can find an object.
+func affected(k key, o client.Object) []key {
+	keys := []key{k, k.list(), k.index(o.GetLabels()[capi.ClusterNameLabel])}
+	for _, i := range indexes {
+		if i.Kind == k.kind {
+			keys = append(keys, k.index(i.Values(o)[0]))
 		}
-		return strings.Compare(o.GetNamespace(), k.namespace)
-	})
+	}
+	return keys
 }
 
-func (s store) get(k key) client.Object {
-	if i, found := s.find(k); found {
-		return s[k.list()][i]
+// queried returns the key of a query.
+func queried(server string, q fakeapi.Query) key {
+	k := key{server, q.Kind, q.Name.Namespace, q.Name.Name}
+	if q.Options == nil {
+		return k
 	}
-	return nil
+	if q.Options.FieldSelector != nil {
+		for _, r := range q.Options.FieldSelector.Requirements() {
+			if !strings.HasPrefix(r.Field, "metadata.") {
+				return k.index(r.Value)
+			}
+		}
+	}
+	if q.Options.LabelSelector != nil {
+		if name, found := q.Options.LabelSelector.RequiresExactMatch(capi.ClusterNameLabel); found {
+			return k.index(name)
+		}
+	}
+	return k
 }
+
+// store holds the objects of each API server.
+type store map[string]fakeapi.Store
+
+func (s store) of(server string) fakeapi.Store {
+	if s[server] == nil {
+		s[server] = fakeapi.Store{}
+	}
+	return s[server]
+}
+
+func (s store) get(k key) client.Object { return s[k.server][k.kind].Get(k.objectKey()) }
 
 // set stores an object; nil removes it.
-func (s store) set(k key, o client.Object) {
-	i, found := s.find(k)
-	all := slices.Clone(s[k.list()])
-	if found {
-		all = slices.Delete(all, i, i+1)
+func (s store) set(k key, o client.Object) { s.of(k.server).Set(k.kind, k.objectKey(), o) }
+
+func (s store) snapshot() store {
+	c := store{}
+	for server, objects := range s {
+		c[server] = maps.Clone(objects)
 	}
-	if o != nil {
-		all = slices.Insert(all, i, o)
-	}
-	s[k.list()] = all
+	return c
 }
 
 // each calls a function for all objects, in a fixed order.
 func (s store) each(do func(key, client.Object)) {
-	byName := func(a, b key) int { return strings.Compare(a.server+"/"+a.kind, b.server+"/"+b.kind) }
-	for _, list := range slices.SortedFunc(maps.Keys(s), byName) {
-		for _, o := range s[list] {
-			do(keyOf(list.server, o), o)
+	for _, server := range slices.Sorted(maps.Keys(s)) {
+		for _, kind := range slices.Sorted(maps.Keys(s[server])) {
+			for _, o := range s[server][kind] {
+				do(keyOf(server, o), o)
+			}
 		}
 	}
 }
+
+// storage returns the storage of an API server. The models write to it directly.
+func (e *Env) storage(server string) *fakeapi.Storage {
+	if e.storages[server] == nil {
+		e.storages[server] = &fakeapi.Storage{
+			Objects: e.objects.of(server), Clock: e.Clock, Revision: &e.version,
+			Creating: func(o client.Object) types.UID {
+				k := keyOf(server, o)
+				e.judgeCreation(k, o)
+				e.incarnations[k]++
+				return types.UID(fmt.Sprintf("%s-%s-%d", k.kind, k.name, e.incarnations[k]))
+			},
+			Changed: func(before, after client.Object) { e.changed(server, before, after) },
+		}
+	}
+	return e.storages[server]
+}
+
+func (e *Env) put(k key, o client.Object) { e.storage(k.server).Put(k.kind, k.objectKey(), o) }
+
+func (e *Env) create(server string, o client.Object) { e.storage(server).Create(o) }
+
+func (e *Env) update(server string, before, after client.Object) {
+	e.storage(server).Update(before, after)
+}
+
+func (e *Env) delete(server string, o client.Object) { e.storage(server).Delete(o) }

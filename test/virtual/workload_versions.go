@@ -58,7 +58,7 @@ func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedClust
 			}
 		}
 	}
-	for _, o := range e.objects[key{server: server, kind: "Node"}] {
+	for _, o := range e.objects[server]["Node"] {
 		reported := o.(*corev1.Node)
 		switch i := slices.IndexFunc(nodes.items, func(n corev1.Node) bool { return n.Name == reported.Name }); {
 		case reported.Name == APIServer:

@@ -75,7 +75,7 @@ func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, in fleetv1.CheckLoca
 	} else if h.env.workloadsOn(server) == WorkloadsUnreachable {
 		return nil, errors.New("the workload cluster is unreachable")
 	}
-	return &upgrade.CheckedCluster{Client: &apiClient{env: h.env, server: server, process: h.Process}, Close: func() {}}, nil
+	return &upgrade.CheckedCluster{Client: newClient(hooks{env: h.env, server: server, process: h.Process}), Close: func() {}}, nil
 }
 
 // triggerJobs is the model of the Job and TTL controllers, the garbage collector and a kubelet.

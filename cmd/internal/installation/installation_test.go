@@ -26,11 +26,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/cmd/internal/installation"
 	"github.com/windlass-dev/windlass/config"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -141,12 +141,19 @@ func TestCompareFindsMissingAndChangedObjects(t *testing.T) {
 
 func reader(t *testing.T, change func(*installation.Objects), fails error) client.Reader {
 	t.Helper()
-	o, b := chart(t), fake.NewClientBuilder().WithScheme(newScheme(t))
+	o, b := chart(t), fakeapi.NewBuilder().WithScheme(newScheme(t))
 	if change != nil {
 		change(&o)
 	}
-	b.WithLists(&apiextensionsv1.CustomResourceDefinitionList{Items: o.CRDs}, &admissionv1.ValidatingAdmissionPolicyList{Items: o.Policies},
-		&admissionv1.ValidatingAdmissionPolicyBindingList{Items: o.Bindings})
+	for i := range o.CRDs {
+		b.WithObjects(&o.CRDs[i])
+	}
+	for i := range o.Policies {
+		b.WithObjects(&o.Policies[i])
+	}
+	for i := range o.Bindings {
+		b.WithObjects(&o.Bindings[i])
+	}
 	if fails != nil {
 		b.WithInterceptorFuncs(interceptor.Funcs{
 			Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {

@@ -23,7 +23,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/yaml"
 
@@ -31,6 +30,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -178,7 +178,7 @@ func (w *fixture) diagnose(t *testing.T) doctor.Diagnosis {
 	for i := range w.crds {
 		objects = append(objects, &w.crds[i])
 	}
-	hub := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{List: w.list, Get: w.get}).Build()
+	hub := fakeapi.NewBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{List: w.list, Get: w.get}).Build()
 	seen, err := doctor.Collect(t.Context(), hub, "fleet")
 	if err != nil {
 		t.Fatal(err)

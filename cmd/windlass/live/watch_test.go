@@ -19,14 +19,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/jedib0t/go-pretty/v6/text"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func now() time.Time { return time.Date(2026, 7, 1, 2, 30, 0, 0, time.UTC) }
@@ -103,11 +103,7 @@ type fakeHub struct {
 
 func hub(t *testing.T, objects ...client.Object) *fakeHub {
 	t.Helper()
-	scheme := runtime.NewScheme()
-	if err := fleetv1.AddToScheme(scheme); err != nil {
-		t.Fatal(err)
-	}
-	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithStatusSubresource(objects...).Build()
+	c := fakeapi.Hub(t, objects...).WithInterceptorFuncs(interceptor.Funcs{Create: fakeapi.CreateWithStatus}).Build()
 	return &fakeHub{WithWatch: c, watched: map[reflect.Type]bool{}, all: make(chan struct{})}
 }
 

@@ -24,10 +24,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
@@ -77,14 +75,17 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		t.Fatal(err)
 	}
 	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: "cluster"}}
-	w.member = fake.NewClientBuilder().WithScheme(scheme).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).
-		WithTypeConverters(managedfields.NewDeducedTypeConverter()).Build() // the default ones cannot apply a NetworkPolicy
+	w.member = fakeapi.NewBuilder().WithScheme(scheme).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
 	return w
 }
 
 // issue returns a token whose expiry is chosen by the API server.
-func issue(ctx context.Context, c client.Client, kind string, o, request client.Object, opts ...client.SubResourceCreateOption) error {
-	err := c.SubResource(kind).Create(ctx, o, request, opts...)
+func issue(ctx context.Context, c client.Client, kind string, o, request client.Object, _ ...client.SubResourceCreateOption) error {
+	if _, is := o.(*corev1.ServiceAccount); !is || kind != "token" {
+		return c.SubResource(kind).Create(ctx, o, request)
+	}
+	err := c.Get(ctx, client.ObjectKeyFromObject(o), o)
+	request.(*authenticationv1.TokenRequest).Status.Token = "fake-token"
 	request.(*authenticationv1.TokenRequest).Status.ExpirationTimestamp = metav1.Date(2027, 12, 1, 9, 30, 0, 0, time.UTC)
 	return err
 }
@@ -94,6 +95,9 @@ func (w *fixture) get(ctx context.Context, c client.WithWatch, key client.Object
 	err := c.Get(ctx, key, o, opts...)
 	if mc, is := o.(*fleetv1.ManagementCluster); is && err == nil {
 		mc.Status = *w.finds.DeepCopy()
+		for i := range mc.Status.Conditions {
+			mc.Status.Conditions[i].ObservedGeneration = mc.Generation
+		}
 		mc.UID = "uid"
 	}
 	return err
@@ -103,6 +107,9 @@ func (w *fixture) create(ctx context.Context, c client.WithWatch, o client.Objec
 	given := client.CreateOptions{}
 	if err := w.denied(o, given.ApplyOptions(opts).DryRun); err != nil {
 		return err
+	}
+	if _, is := o.(*fleetv1.ManagementCluster); is {
+		o.SetUID("uid")
 	}
 	if err := c.Create(ctx, o, opts...); err != nil {
 		return err

@@ -22,12 +22,12 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes/scheme"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func describe(result builtin.Result, err error) string {
@@ -181,7 +181,7 @@ func TestObjectsCheckEvaluatesItsExpression(t *testing.T) {
 	config := func(name string, data map[string]string) *corev1.ConfigMap {
 		return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name}, Data: data}
 	}
-	cluster := fake.NewClientBuilder().WithRESTMapper(testrestmapper.TestOnlyStaticRESTMapper(scheme.Scheme)).
+	cluster := fakeapi.NewBuilder().WithRESTMapper(testrestmapper.TestOnlyStaticRESTMapper(scheme.Scheme)).
 		WithObjects(config("a", map[string]string{"key": "private"}), config("b", map[string]string{"other": "x"})).Build()
 	expensive := "true"
 	for range 7 {

@@ -12,10 +12,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // A run that is not started is not reconciled, so it reads no Secret.
@@ -54,7 +54,7 @@ func TestATargetThatHangsDelaysNoOther(t *testing.T) {
 				requests, loadOf[req] = append(requests, req), n
 			}
 		}
-		r := &Reconciler{Hub: fake.NewClientBuilder().WithScheme(scheme).WithObjects(stored...).Build()}
+		r := &Reconciler{Hub: fakeapi.NewBuilder().WithScheme(scheme).WithObjects(stored...).Build()}
 		synctest.Test(t, func(t *testing.T) {
 			options := r.controllerOptions()
 			q, started, hanging := options.NewQueue("", options.RateLimiter), make(chan int, 2*len(requests)), make(chan struct{})

@@ -9,7 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func TestASharedManagementClusterRequiresNamespaces(t *testing.T) {
@@ -21,7 +22,7 @@ func TestASharedManagementClusterRequiresNamespaces(t *testing.T) {
 		"two, with all":         {shared, []string{"*"}, []string{""}},
 		"a trailing comma":      {shared, []string{"shop", ""}, nil},
 	} {
-		member := fake.NewClientBuilder()
+		member := fakeapi.NewBuilder()
 		for _, account := range c.accounts {
 			member.WithObjects(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "windlass-system", Name: account}})
 		}

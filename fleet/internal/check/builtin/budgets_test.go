@@ -14,8 +14,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
+
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 func TestDisruptionBudgets(t *testing.T) {
@@ -61,7 +62,7 @@ func TestDisruptionBudgets(t *testing.T) {
 		"stale beside a warning":          {all{web, budget("web", "app: web", one, ""), postgres, primary}, "shop/pg-*", "^Unknown"},
 		"stale beside a failure":          {all{web, budget("web", "app: web", one, ""), postgres, primary}, "", "^Failed.*shop/web has a status that is not up to date"},
 	} {
-		cluster := &Cluster{Client: fake.NewClientBuilder().WithObjects(c.objects...).Build()}
+		cluster := &Cluster{Client: fakeapi.NewBuilder().WithObjects(c.objects...).Build()}
 		result, err := disruptionBudgets(t.Context(), cluster, Request{ExemptBudgets: strings.Fields(c.exempt)})
 		if err != nil {
 			result = Unknown(err)

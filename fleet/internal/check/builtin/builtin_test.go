@@ -22,9 +22,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 var start = time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC)
@@ -73,7 +73,7 @@ func TestWorkloads(t *testing.T) {
 	} {
 		evaluate := func(objects all, r Request) Result {
 			r.Spec.Builtin = fleetv1.BuiltinWorkloads
-			result, err := Evaluate(t.Context(), &Cluster{Client: fake.NewClientBuilder().WithObjects(objects...).Build()}, r)
+			result, err := Evaluate(t.Context(), &Cluster{Client: fakeapi.NewBuilder().WithObjects(objects...).Build()}, r)
 			if err != nil {
 				t.Fatal(name, err)
 			}
@@ -91,7 +91,7 @@ func TestTheServiceOfAWebhookNeedsAReadyEndpoint(t *testing.T) {
 		endpoints := &discoveryv1.EndpointSlice{ObjectMeta: named("hook-1"), Endpoints: []discoveryv1.Endpoint{{Conditions: discoveryv1.EndpointConditions{Ready: &ready}}}}
 		endpoints.Labels = map[string]string{discoveryv1.LabelServiceName: "hook"}
 		service := &corev1.Service{ObjectMeta: named("hook")}
-		got, err := serviceProblem(t.Context(), fake.NewClientBuilder().WithObjects(service, endpoints).Build(), client.ObjectKeyFromObject(service))
+		got, err := serviceProblem(t.Context(), fakeapi.NewBuilder().WithObjects(service, endpoints).Build(), client.ObjectKeyFromObject(service))
 		if got != want || err != nil {
 			t.Errorf("ready %t: %q, %v; want %q", ready, got, err, want)
 		}

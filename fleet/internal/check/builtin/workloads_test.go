@@ -14,9 +14,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
 // evaluateWorkload evaluates a cluster with one workload such as "DaemonSet 9/10", or none. The suffix " new" means that it was reinstalled.
@@ -39,7 +39,7 @@ func evaluateWorkload(t *testing.T, state string, r Request, others ...client.Ob
 	case "Deployment":
 		others = append(others, &appsv1.Deployment{ObjectMeta: m, Spec: appsv1.DeploymentSpec{Replicas: &desired}, Status: appsv1.DeploymentStatus{AvailableReplicas: available}})
 	}
-	result, err := workloads(t.Context(), &Cluster{Client: fake.NewClientBuilder().WithObjects(others...).Build()}, r)
+	result, err := workloads(t.Context(), &Cluster{Client: fakeapi.NewBuilder().WithObjects(others...).Build()}, r)
 	if err != nil {
 		t.Fatal(err)
 	}
