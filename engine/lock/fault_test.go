@@ -127,6 +127,16 @@ func TestTheLockOfADeletedMachineIsFreeOnceTheMachineIsGone(t *testing.T) {
 	same(t, "holder", "m1", f.holder().Name)
 }
 
+// recreate replaces a Machine with one of the same name.
+func (f *fixture) recreate(next capi.Machine) {
+	f.t.Helper()
+	m := fakeapi.Object(kinds.Machine, next.Name)
+	m.SetLabels(map[string]string{capi.ClusterNameLabel: "eu"})
+	m.SetUID(next.UID)
+	same(f.t, "error", nil, f.client.Delete(f.t.Context(), m))
+	same(f.t, "error", nil, f.client.Create(f.t.Context(), m))
+}
+
 func (f *fixture) change(name string, change func(m client.Object)) {
 	f.t.Helper()
 	m := capi.Object(kinds.Machine)
@@ -144,7 +154,7 @@ func TestAMachineThatWasReplacedUnderItsNameHoldsNothing(t *testing.T) {
 	f.acquire("m0")
 	before, after := machine("m0"), machine("m0")
 	after.UID = "uid-after"
-	f.change("m0", func(m client.Object) { m.SetUID(after.UID) })
+	f.recreate(after)
 	same(t, "the one before is gone", true, f.holder().Gone)
 	same(t, "held by another", true, f.acquire("m1"))
 	f.release("m1")
@@ -162,7 +172,7 @@ func TestReleaseForAReplacedMachineKeepsTheLockOfItsSuccessor(t *testing.T) {
 	f.acquire("m0")
 	before, after := machine("m0"), machine("m0")
 	after.UID = "uid-after"
-	f.change("m0", func(m client.Object) { m.SetUID(after.UID) })
+	f.recreate(after)
 	held, err := f.Acquire(t.Context(), cluster, after)
 	same(t, "error", nil, err)
 	same(t, "held by the one that is there", true, held)

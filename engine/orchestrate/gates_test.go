@@ -180,7 +180,7 @@ func TestNoMachineStartsWhileAGateBlocksIt(t *testing.T) {
 			w.deleting("a-0")
 		}},
 		"the pool's new spec is not observed yet": {"a", orchestrate.RolloutRunning, func(w *fixture) {
-			w.set("a", int64(1), "metadata", "generation")
+			w.set("a", "v1.33.1", "spec", "template", "spec", "version")
 			w.set("a", int64(0), "status", "observedGeneration")
 		}},
 		"the pool reports a rollout": {"a", orchestrate.RolloutRunning, func(w *fixture) {

@@ -46,7 +46,7 @@ func TestATargetCreatesOneRollout(t *testing.T) {
 	h.reconcilePolicy()
 	want := []fleetv1.Rollout{{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: rollout.Name(newPolicy("k8s"), first, 1), UID: "made-1", Generation: 1,
+			Namespace: namespace, Name: rollout.Name(newPolicy("k8s"), first, 1), UID: "made-1", Generation: 1, CreationTimestamp: metav1.NewTime(h.clock.Now()),
 			Labels:      map[string]string{observe.PolicyLabel: "k8s"},
 			Annotations: map[string]string{"argocd.argoproj.io/sync-options": "Prune=false"},
 			Finalizers:  []string{"fleet.windlass.dev/rollout"},

@@ -66,7 +66,6 @@ func TestAnEditUpdatesPredictionsWithinAMinute(t *testing.T) {
 		if cu.Annotations[observe.PredictionAnnotation] == "" {
 			t.Errorf("%s does not say that nothing but its prediction was written", cu.Name)
 		}
-		cu.Generation++ // A real API server does this.
 		if observe.InFlight(&cu) {
 			t.Errorf("%s holds a slot", cu.Name)
 		}

@@ -166,6 +166,8 @@ func TestAWaveIsClosedBeforeTheNextStarts(t *testing.T) {
 		s.Phase, s.Reason = fleetv1.UpgradeDeferred, "ClusterPaused"
 	})
 	h.settle(name)
+	h.setStatus(name+"-b", func(*fleetv1.ClusterUpgradeStatus) {}) // It observes its new intent.
+	h.settle(name)
 	h.patchErr = errNotLeader
 	h.setStatus(name+"-b", func(s *fleetv1.ClusterUpgradeStatus) { s.Phase, s.Reason = fleetv1.UpgradePending, "" })
 	_, _ = h.reconcile(name)

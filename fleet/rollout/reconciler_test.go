@@ -412,11 +412,16 @@ func TestDeletingARolloutCancelsIt(t *testing.T) {
 	}
 }
 
-// One finalizer is added after the Rollout was read.
+// One finalizer is removed after the Rollout was read.
 func TestDeletingKeepsOtherFinalizers(t *testing.T) {
 	h, rollout := started(t)
 	ro := &fleetv1.Rollout{}
 	h.get(rollout, ro)
+	const others, done = "example.com/keep", "example.com/done"
+	ro.Finalizers = append(ro.Finalizers, others, done)
+	if err := h.live.Update(t.Context(), ro); err != nil {
+		t.Fatal(err)
+	}
 	if err := h.live.Delete(t.Context(), ro); err != nil {
 		t.Fatal(err)
 	}
@@ -426,15 +431,14 @@ func TestDeletingKeepsOtherFinalizers(t *testing.T) {
 		}
 	}
 	h.reportWithdrawn()
-	const others = "example.com/keep"
-	added := false
+	removed := false
 	h.rollouts.Hub = interceptor.NewClient(h.cache.(client.WithWatch), interceptor.Funcs{Patch: func(
 		ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption,
 	) error {
-		if _, is := o.(*fleetv1.Rollout); is && !added {
-			added = true
+		if _, is := o.(*fleetv1.Rollout); is && !removed {
+			removed = true
 			h.get(rollout, ro)
-			ro.Finalizers = append(ro.Finalizers, others)
+			ro.Finalizers = slices.DeleteFunc(ro.Finalizers, func(f string) bool { return f == done })
 			if err := h.live.Update(ctx, ro); err != nil {
 				return err
 			}
@@ -443,7 +447,7 @@ func TestDeletingKeepsOtherFinalizers(t *testing.T) {
 	}})
 	h.settle(rollout)
 	h.get(rollout, ro)
-	if diff := cmp.Diff([]string{others}, ro.Finalizers); diff != "" || !added || len(h.upgrades()) != 0 {
+	if diff := cmp.Diff([]string{others}, ro.Finalizers); diff != "" || !removed || len(h.upgrades()) != 0 {
 		t.Errorf("%d ClusterUpgrades are left; finalizers (-want +got):\n%s", len(h.upgrades()), diff)
 	}
 }
