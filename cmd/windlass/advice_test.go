@@ -116,6 +116,15 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		virtual.Edit(e, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Checks = nil })
 		s.expect(time.Hour, "VersionBlocked: cancel edit")
 	},
+	"retry-waits-for-job": func(s *session, e *virtual.Env) {
+		s.create(&fleetv1.Check{}, "{metadata: {name: smoke}, spec: {job: {cronJob: "+virtual.CronJob+"}}}")
+		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true, checks: [{name: smoke, at: AfterCluster}]")
+		e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
+		e.Run(time.Hour)
+		virtual.Edit(e, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Checks[0].At = fleetv1.BeforeWave })
+		s.windlass("retry prod eu-1 --reason=test")
+		s.expect(time.Hour, "Retrying: get delete edit cancel")
+	},
 	"half-upgraded": func(s *session, e *virtual.Env) {
 		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
 		e.Run(time.Minute)

@@ -111,9 +111,16 @@ func (r *reader) readHubFreezes(ctx context.Context, namespace string) {
 
 func (s *State) stoppedWithChecks() bool {
 	reasons := []string{policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonCheckBlocked, policy.ReasonCheckUnknown}
-	return slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool {
-		return ro.Status.Until == fleetv1.UntilAct && ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason)
-	}) || slices.ContainsFunc(s.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.Until == fleetv1.UntilAct && slices.Contains(reasons, cu.Status.Reason)
+	stopped := map[string]bool{} // Such a rollout may take its steps from a cluster that does not require action itself.
+	for _, ro := range s.Rollouts {
+		if ro.Status.Until != fleetv1.UntilAct {
+			continue
+		}
+		if stopped[ro.Name] = true; ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(s.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+		return (cu.Status.Until == fleetv1.UntilAct || stopped[cu.Spec.Rollout.Name]) && slices.Contains(reasons, cu.Status.Reason)
 	})
 }
