@@ -22,6 +22,15 @@ func calendar(events ...string) string {
 	return strings.NewReplacer(" ", "\r\n", "_", " ").Replace(text + "END:VCALENDAR ")
 }
 
+// withZone defines Central European Time under the name "Bern, Rome".
+func withZone(file string) string {
+	const zone = `BEGIN:VTIMEZONE TZID:Bern\,_Rome ` +
+		"BEGIN:DAYLIGHT DTSTART:16010325T020000 RRULE:FREQ=YEARLY;BYMONTH=3;BYDAY=-1SU TZOFFSETFROM:+0100 TZOFFSETTO:+0200 END:DAYLIGHT " +
+		"BEGIN:STANDARD DTSTART:19810927T030000 RRULE:FREQ=YEARLY;BYMONTH=9;BYDAY=-1SU;UNTIL=19950924T010000Z TZOFFSETFROM:+0200 TZOFFSETTO:+0100 END:STANDARD " +
+		"BEGIN:STANDARD DTSTART:19961027T030000 RRULE:FREQ=YEARLY;BYMONTH=10;BYDAY=-1SU TZOFFSETFROM:+0200 TZOFFSETTO:+0100 END:STANDARD END:VTIMEZONE "
+	return strings.Replace(file, "BEGIN:VEVENT", strings.NewReplacer(" ", "\r\n", "_", " ").Replace(zone)+"BEGIN:VEVENT", 1)
+}
+
 func describe(r holidays.Result) []string {
 	var lines []string
 	for _, e := range r.Exclusions {
@@ -42,6 +51,7 @@ func TestImport(t *testing.T) {
 	}
 	tests := map[string]struct {
 		file, zone string
+		until      time.Time
 		want       []string
 	}{
 		"the end of all-day events is exclusive": {file: calendar(christmas), want: []string{"2026-12-24 to 2026-12-26 Christmas"}},
@@ -58,7 +68,7 @@ func TestImport(t *testing.T) {
 			file: calendar("UID:a DTSTART;VALUE=DATE:20200501 RRULE:FREQ=YEARLY EXDATE;VALUE=DATE:20280501 SUMMARY:May",
 				"UID:a RECURRENCE-ID;VALUE=DATE:20270501 DTSTART;VALUE=DATE:20270503"),
 			want: []string{
-				"[DTSTART;VALUE=DATE:20200501 RRULE:FREQ=YEARLY EXDATE;VALUE=DATE:20280501 EXDATE;VALUE=DATE:20270501] 24h May",
+				"[DTSTART;VALUE=DATE:20200501 RRULE:FREQ=YEARLY EXDATE;VALUE=DATE:20270501 EXDATE;VALUE=DATE:20280501] 24h May",
 				"2027-05-03 to 2027-05-03",
 			},
 		},
@@ -81,17 +91,81 @@ func TestImport(t *testing.T) {
 		},
 		"events that cannot be converted do not stop the others": {
 			file: calendar("SUMMARY:a", "DTSTART:20270101T090000 DURATION:PT1H", "DTSTART:20270101T090000Z", "DTSTART;TZID=Mars:20270101T090000",
-				"DTSTART;TZID=Asia/Tokyo:20270101T090000 DURATION:PT1H RRULE:FREQ=DAILY", "DTSTART:20270101 RDATE:20270102", christmas),
+				"DTSTART;TZID=Asia/Tokyo:20270101T090000 DURATION:PT1H RRULE:FREQ=DAILY", "DTSTART:20270101 EXRULE:FREQ=DAILY", christmas),
 			want: []string{
 				"2026-12-24 to 2026-12-26 Christmas",
 				`event 1 ("a") cannot be converted: it has no DTSTART`,
 				`event 2 (20270101T090000) cannot be converted: DTSTART has no time zone; specify one with --zone`,
 				`event 3 (20270101T090000Z) cannot be converted: it has no duration; it needs a DTEND after its DTSTART`,
 				`event 4 (20270101T090000) cannot be converted: the time zone "Mars" of DTSTART is not known`,
-				`event 5 (20270101T090000) cannot be converted: it repeats in the time zone Asia/Tokyo, so the calendar needs that zone and ` +
-					"--zone Asia/Tokyo",
-				`event 6 (20270101) cannot be converted: RDATE without RRULE is not supported`,
+				`event 5 (20270101T090000) cannot be converted: it repeats in the time zone Asia/Tokyo, so the calendar and --zone need a zone ` +
+					"with the same offsets; to convert each occurrence separately, select at most 100 with --until",
+				`event 6 (20270101) cannot be converted: EXRULE is not supported`,
 			},
+		},
+		"an all-day series ends on the author's date": {
+			file: calendar("DTSTART:20270705 RRULE:FREQ=DAILY;UNTIL=20270708T150000Z", "DTSTART:20270706 RRULE:FREQ=DAILY;UNTIL=20270708T120000Z"),
+			want: []string{
+				"[DTSTART;VALUE=DATE:20270705 RRULE:FREQ=DAILY;UNTIL=20270709] 24h", "[DTSTART;VALUE=DATE:20270706 RRULE:FREQ=DAILY;UNTIL=20270709] 24h",
+				"event 2 (20270706) has the ambiguous UNTIL 20270708T120000Z, which was read as 2027-07-09",
+			},
+		},
+		"the calendar's zone decides at the date line": {
+			file: calendar("DTSTART:20270705 RRULE:FREQ=DAILY;UNTIL=20270708T100000Z"), zone: "Pacific/Kiritimati",
+			want: []string{"[DTSTART;VALUE=DATE:20270705 RRULE:FREQ=DAILY;UNTIL=20270709] 24h"},
+		},
+		"an all-day event written as midnights": {
+			file: calendar("DTSTART;TZID=Asia/Tokyo:20270105T000000 DTEND;TZID=Asia/Tokyo:20270107T000000 X-MICROSOFT-CDO-ALLDAYEVENT:TRUE"),
+			want: []string{"2027-01-05 to 2027-01-06"},
+		},
+		"empty properties and needless rule parts": {
+			file: calendar("DTSTART:20270105 DTEND: RRULE: EXDATE: EXRULE:", "DTSTART:20270106 RRULE:freq=yearly;BYHOUR=9;UNTIL=99991231;"),
+			want: []string{"2027-01-05 to 2027-01-05", "[DTSTART;VALUE=DATE:20270106 RRULE:FREQ=YEARLY] 24h"},
+		},
+		"skipped and repeated times in a zone of the file": {
+			file: withZone(calendar(`DTSTART;TZID="Bern,_Rome":20270328T023000 DURATION:PT1H RDATE;VALUE=DATE:20271031`)),
+			want: []string{"2027-03-28T03:30:00+02:00 to 2027-03-28T04:30:00+02:00", "2027-10-31T02:30:00+02:00 to 2027-10-31T02:30:00+01:00"},
+		},
+		"an invalid zone of the file": {
+			file: strings.Replace(withZone(calendar(`DTSTART;TZID="Bern,_Rome":20270328T023000`)), "+0200", "2", 1),
+			want: []string{`event 1 (20270328T023000) cannot be converted: VTIMEZONE "Bern, Rome": TZOFFSETTO "2" is not an offset such as +0100`},
+		},
+		"periods have their own length": {
+			file: calendar("DTSTART:20200101T090000Z DURATION:PT1H RDATE;VALUE=PERIOD:20270101T090000Z/PT2H,20270102T090000Z/20270102T120000Z"),
+			want: []string{"2027-01-01T09:00:00Z to 2027-01-01T11:00:00Z", "2027-01-02T09:00:00Z to 2027-01-02T12:00:00Z"},
+		},
+		"past events need not be convertible": {
+			file: calendar("DTSTART:20100301 RRULE:FREQ=MONTHLY;COUNT=9", "DTSTART:20210101T090000Z", "DTSTART;TZID=Mars:20210101T090000",
+				"DTSTART:20210101T090000 RRULE:FREQ=HOURLY;UNTIL=20210201"),
+			want: []string{"skipped 4 events before --from or after --until"},
+		},
+		"a long season is split": {
+			file: calendar("DTSTART:20261126 DURATION:P40D RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=4TH", "DTSTART:20270210 DURATION:P32D RRULE:FREQ=YEARLY"),
+			want: []string{
+				"[DTSTART;VALUE=DATE:20261126 RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=4TH] 744h",
+				"[DTSTART;VALUE=DATE:20261227 RRULE:FREQ=YEARLY;BYYEARDAY=-3,-4,-5,-6,-7,-8,-9;BYDAY=SU] 216h",
+				"[DTSTART;VALUE=DATE:20270210 RRULE:FREQ=YEARLY] 744h", "[DTSTART;VALUE=DATE:20270313 RRULE:FREQ=YEARLY;BYYEARDAY=72] 24h",
+			},
+		},
+		"a series in another zone is listed until a date": {
+			file: calendar("DTSTART;TZID=Asia/Tokyo:20270101T090000 DURATION:PT1H RRULE:FREQ=YEARLY"), zone: "UTC", until: now.AddDate(1, 0, 0),
+			want: []string{
+				"2027-01-01T09:00:00+09:00 to 2027-01-01T10:00:00+09:00",
+				"event 1 (20270101T090000) repeats after --until, but only its earlier occurrences were converted",
+			},
+		},
+		"short and frequent occurrences": {
+			file: calendar("DTSTART:20270101T090000Z DURATION:PT5M RRULE:FREQ=YEARLY", "DTSTART:20270101T090000Z DURATION:PT5M RRULE:FREQ=DAILY;BYMINUTE=0,10"),
+			zone: "UTC",
+			want: []string{
+				"[DTSTART:20270101T090000 RRULE:FREQ=YEARLY] 15m",
+				"event 1 (20270101T090000Z) has occurrences that were extended to 15m, since a recurring exclusion has one duration of at least 15m",
+				"event 2 (20270101T090000Z) cannot be converted: starts within 15 minutes of each other are not supported; use one longer event",
+			},
+		},
+		"a task": {
+			file: strings.Replace(calendar("DTSTART:20270101", christmas), "VEVENT", "VTODO", 2),
+			want: []string{"2026-12-24 to 2026-12-26 Christmas", "skipped 1 component other than VEVENT, such as tasks"},
 		},
 		"more events than a calendar holds": {
 			file: calendar(many...),
@@ -102,7 +176,7 @@ func TestImport(t *testing.T) {
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			scope := holidays.Scope{From: now}
+			scope := holidays.Scope{From: now, Until: tt.until}
 			if tt.zone != "" {
 				scope.Zone, _ = time.LoadLocation(tt.zone)
 			}
