@@ -53,7 +53,9 @@ func (f *file) movedFrom(e entry) []*ics.IANAProperty {
 }
 
 var (
-	calendarStart = regexp.MustCompile(`(?mi)^BEGIN:VCALENDAR`)
+	calendarStart = regexp.MustCompile(`(?m)^BEGIN:VCALENDAR`)
+	// names are those of components and properties, which are case-insensitive.
+	names = regexp.MustCompile(`(?mi)^(?:BEGIN:|END:)?[a-z-]+`)
 	// trailingSpace is at the end of a line that is not continued.
 	trailingSpace = regexp.MustCompile(`[ \t]+(\r?\n[^ \t])`)
 )
@@ -69,7 +71,7 @@ func parse(data []byte) (*file, error) {
 	if err != nil {
 		return nil, err
 	}
-	data = trailingSpace.ReplaceAll(data, []byte("$1"))
+	data = names.ReplaceAllFunc(trailingSpace.ReplaceAll(data, []byte("$1")), bytes.ToUpper)
 	starts := calendarStart.FindAllIndex(data, -1)
 	if len(starts) == 0 {
 		return nil, errors.New("it is not an iCalendar file: BEGIN:VCALENDAR is missing")
@@ -81,7 +83,7 @@ func parse(data []byte) (*file, error) {
 			end = starts[i+1][0]
 		}
 		one := bytes.TrimSpace(data[start[0]:end])
-		if !bytes.HasSuffix(bytes.ToUpper(one), []byte("END:VCALENDAR")) {
+		if !bytes.HasSuffix(one, []byte("END:VCALENDAR")) {
 			return nil, errors.New("the file is incomplete: it must end with END:VCALENDAR")
 		}
 		calendar, err := ics.ParseCalendar(bytes.NewReader(one))

@@ -163,6 +163,10 @@ func TestImport(t *testing.T) {
 				"event 2 (20270101T090000Z) cannot be converted: starts within 15 minutes of each other are not supported; use one longer event",
 			},
 		},
+		"names in lower case": {
+			file: strings.ReplaceAll(calendar("DtStart;tzid=Asia/Tokyo:20270101T090000 duration:PT1H rrule:FREQ=DAILY;COUNT=2"), "VEVENT", "vevent"),
+			want: []string{"2027-01-01T09:00:00+09:00 to 2027-01-01T10:00:00+09:00", "2027-01-02T09:00:00+09:00 to 2027-01-02T10:00:00+09:00"},
+		},
 		"a task": {
 			file: strings.Replace(calendar("DTSTART:20270101", christmas), "VEVENT", "VTODO", 2),
 			want: []string{"2026-12-24 to 2026-12-26 Christmas", "skipped 1 component other than VEVENT, such as tasks"},

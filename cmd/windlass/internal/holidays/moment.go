@@ -43,7 +43,12 @@ func readerIn(z *zone) *reader {
 }
 
 func parameter(p *ics.IANAProperty, name string) string {
-	return strings.Join(p.ICalParameters[name], ",")
+	for key, values := range p.ICalParameters {
+		if strings.EqualFold(key, name) {
+			return strings.Join(values, ",")
+		}
+	}
+	return ""
 }
 
 // moment reads one value of a property.

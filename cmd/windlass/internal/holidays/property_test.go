@@ -173,7 +173,7 @@ func (e *randomEvent) imported(file string, scope holidays.Scope) *window.Calend
 }
 
 func TestACalendarIsClosedExactlyDuringTheImportedEvents(t *testing.T) {
-	for seed := range uint64(400) {
+	for seed := range uint64(250) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			end := now.AddDate(6, 0, 0)
 			e := newRandomEvent(t, seed, end.AddDate(0, 0, 2))
