@@ -16,49 +16,117 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// versionsOptions holds the options of the versions command.
+type versionsOptions struct {
+	*options
+
+	output, catalog, kubeconfig string
+	paths, contexts, namespaces []string
+}
+
 func versionsCommand(o *options) *cobra.Command {
-	var output, catalog string
+	v := &versionsOptions{options: o}
 	command := &cobra.Command{
 		Use: "versions", Short: "List the fleet by version, with patches behind and end of life",
 		Long: "versions groups clusters by their oldest kubelet, and compares each version with the first VersionCatalog that has\n" +
-			"releases of its minor version and distribution. Blocked releases do not count as newer.",
-		Example: "  windlass versions\n  windlass versions --catalog upstream -o json",
-		Args:    flagsOnly,
-		RunE: func(c *cobra.Command, _ []string) error {
-			hub, namespace, err := o.oneNamespace(c)
-			if err != nil {
-				return err
-			}
-			s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
-			if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
-				return withAdvice(err)
-			}
-			catalogs := slices.DeleteFunc(s.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(catalog, vc.Name) != vc.Name })
-			if catalog != "" && len(catalogs) == 0 {
-				return errors.New("--catalog " + catalog + " does not exist; " +
-					hint.ForHub("kubectl get", hubFlags(c)) + " versioncatalogs -n " + namespace + " lists them")
-			}
-			warn(c.ErrOrStderr(), catalogWarnings(catalogs))
-			all := struct {
-				Versions []observe.FleetVersion `json:"versions"`
-			}{observe.FleetVersions(s.WorkloadClusters, catalogs)}
-			return format.Print(c.OutOrStdout(), output, all, func(out io.Writer) error {
-				_, err := io.WriteString(out, versionsTable(all.Versions, o.now()))
-				return err
-			})
-		},
+			"releases of its minor version and distribution. Blocked releases do not count as newer.\n" +
+			"With --member-context, or files that contain an inventory, no hub is used. If a management cluster cannot be read,\n" +
+			"it prints the others and exits with code 1.",
+		Example: "  windlass versions\n  windlass versions --catalog upstream -o json\n" +
+			"  windlass versions -f fleet.yaml -f catalog.yaml\n  windlass versions --member-context mgmt-eu -f catalog.yaml",
+		Args: flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error { return v.run(c) },
 	}
-	command.Flags().StringVar(&catalog, "catalog", "", "Compare with this VersionCatalog only")
-	outputFlag(command, &output, "table")
+	flags := command.Flags()
+	flags.StringVar(&v.catalog, "catalog", "", "Compare with this VersionCatalog only")
+	flags.StringSliceVarP(&v.paths, "filename", "f", nil, "File or directory with VersionCatalogs or an inventory, or - for standard input; can be repeated")
+	flags.StringArrayVar(&v.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
+	flags.StringVar(&v.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
+	flags.StringSliceVar(&v.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
+	outputFlag(command, &v.output, "table")
 	return command
+}
+
+func (v *versionsOptions) run(c *cobra.Command) error {
+	if len(v.contexts) == 0 && (len(v.namespaces) > 0 || v.kubeconfig != "") {
+		return errors.New("--namespaces and --member-kubeconfig require --member-context")
+	}
+	objects, err := files.Read(c.InOrStdin(), v.paths...)
+	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
+		return err
+	}
+	namespace, err := inventory.Namespace(objects, *v.flags.Namespace)
+	switch {
+	case err != nil:
+		return err
+	case len(v.contexts)+len(objects.Clusters)+len(objects.Members) > 0:
+		return v.direct(c, objects, cmp.Or(namespace, config.FleetNamespace))
+	case len(v.paths) > 0 && len(objects.Catalogs) == 0:
+		return errors.New("the files have no WorkloadCluster and no VersionCatalog; create an inventory with windlass inventory -o yaml")
+	}
+	return v.throughHub(c, objects, namespace)
+}
+
+func (v *versionsOptions) throughHub(c *cobra.Command, objects *files.Objects, namespace string) error {
+	hub, given, err := v.oneNamespace(c)
+	if err != nil {
+		return err
+	}
+	namespace = cmp.Or(namespace, given)
+	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
+	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
+		return withAdvice(err)
+	}
+	warn(c.ErrOrStderr(), inventory.Restrict(objects, namespace))
+	inventory.ApplyCatalogs(objects, s.Catalogs, v.now())
+	objects.Clusters = s.WorkloadClusters
+	return v.print(c, objects, hint.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
+}
+
+func (v *versionsOptions) direct(c *cobra.Command, fromFiles *files.Objects, namespace string) error {
+	var sources []inventory.Source
+	for i, name := range v.contexts {
+		if !slices.Contains(v.contexts[:i], name) {
+			sources = append(sources, inventory.Context(name, v.namespaces, v.connectTo(memberFlags{context: name, kubeconfig: v.kubeconfig})))
+		}
+	}
+	progress := progressOn(c.ErrOrStderr())
+	progress("Reading management clusters")
+	objects, unread := inventory.Collect(c.Context(), sources, namespace, v.now())
+	progress("")
+	warn(c.ErrOrStderr(), append(objects.Notes, inventory.Restrict(fromFiles, namespace)...))
+	if objects.Merge(fromFiles); unread != nil && len(objects.Clusters) == 0 {
+		return unread
+	}
+	inventory.ApplyCatalogs(objects, nil, v.now())
+	return errors.Join(v.print(c, objects, "specify its file with -f"), unread)
+}
+
+// print prints the comparison. ifMissing is the next step if --catalog does not exist.
+func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, ifMissing string) error {
+	catalogs := slices.DeleteFunc(objects.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(v.catalog, vc.Name) != vc.Name })
+	if v.catalog != "" && len(catalogs) == 0 {
+		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
+	}
+	warn(c.ErrOrStderr(), catalogWarnings(catalogs))
+	all := struct {
+		Versions []observe.FleetVersion `json:"versions"`
+	}{observe.FleetVersions(objects.Clusters, catalogs)}
+	return format.Print(c.OutOrStdout(), v.output, all, func(out io.Writer) error {
+		_, err := io.WriteString(out, versionsTable(all.Versions, v.now()))
+		return err
+	})
 }
 
 func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
@@ -68,6 +136,13 @@ func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 	for _, c := range catalogs {
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
 			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s may be out of date since %s: %s", c.Name, fleetv1.UntilText(&ready.LastTransitionTime), ready.Message))
+			continue
+		}
+		if c.Spec.Source != "" && !slices.ContainsFunc(c.Status.Versions, func(v fleetv1.SeenVersion) bool { return v.Published }) {
+			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s has no releases from source %s, which only a hub reads; only spec.versions is used", c.Name, c.Spec.Source))
+		}
+		if c.Spec.EndOfLifeURL != "" && len(c.Status.Minors) == 0 {
+			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s has no dates from endOfLifeURL, which only a hub reads; only spec.minors is used", c.Name))
 		}
 	}
 	return warnings
