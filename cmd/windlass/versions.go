@@ -106,6 +106,11 @@ func (v *versionsOptions) direct(c *cobra.Command, fromFiles *files.Objects, nam
 	objects, unread := inventory.Collect(c.Context(), sources, namespace, v.now())
 	progress("")
 	warn(c.ErrOrStderr(), append(objects.Notes, inventory.Restrict(fromFiles, namespace)...))
+	live := map[string]bool{}
+	for _, wc := range objects.Clusters {
+		live[wc.Path()] = true
+	}
+	fromFiles.Clusters = slices.DeleteFunc(fromFiles.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return live[wc.Path()] })
 	if objects.Merge(fromFiles); unread != nil && len(objects.Clusters) == 0 {
 		return unread
 	}
@@ -139,7 +144,8 @@ func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 			continue
 		}
 		if c.Spec.Source != "" && !slices.ContainsFunc(c.Status.Versions, func(v fleetv1.SeenVersion) bool { return v.Published }) {
-			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s has no releases from source %s, which only a hub reads; only spec.versions is used", c.Name, c.Spec.Source))
+			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s has no releases from source %s, which only a hub reads; only spec.versions is used",
+				c.Name, c.Spec.Source))
 		}
 		if c.Spec.EndOfLifeURL != "" && len(c.Status.Minors) == 0 {
 			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s has no dates from endOfLifeURL, which only a hub reads; only spec.minors is used", c.Name))
