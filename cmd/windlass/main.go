@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command windlass plans, monitors and controls the upgrades of a fleet. It uses the hub's API and files; only inventory,
-// preflight, register, unregister and cleanup can connect to a management cluster. Installed as kubectl-windlass, it is a
+// versions, preflight, register, unregister and cleanup can connect to a management cluster. Installed as kubectl-windlass, it is a
 // kubectl plugin.
 package main
 
