@@ -39,7 +39,7 @@ type EventKind string
 
 // These are the kinds of events. Each comment names the fields that the kind uses besides At and Text.
 const (
-	// MachineFails fails all attempts on the current machine of Cluster, or on the next one if none is in progress.
+	// MachineFails fails all attempts on the current machine of Cluster, or on the next one if none is in progress. Text is the error.
 	MachineFails EventKind = "MachineFails"
 	// ClusterSlow sets the duration of each later machine of Cluster to Takes. The hub's estimates do not change.
 	ClusterSlow EventKind = "ClusterSlow"

@@ -26,8 +26,16 @@ type Input struct {
 	From, Until time.Time
 	// Events can be in any order. Those before From have already happened.
 	Events []Event
-	// Versions are the versions of upgraded clusters, by architecture. The default is v1.33.9 on amd64.
+	// Versions are the versions of upgraded clusters, by architecture. The default is the version that the canaries have verified or
+	// reached, or else Target. If there is none, upgraded clusters report no version.
 	Versions map[string]string
+	Target   string
+	// Details complement the clusters of Fleet, by ID. They are optional.
+	Details map[string]Details
+	// MaxAttempts is how often a machine that fails is refreshed. The default is 3.
+	MaxAttempts int
+	// MaxDeferral is how long a cluster owner's deferral is honored. The default is one year.
+	MaxDeferral time.Duration
 	// Approved gives every approval as soon as it is needed.
 	Approved bool
 	// BeforeStart determines how a cluster is handled if its management cluster is unreachable before the upgrade starts.
@@ -51,6 +59,17 @@ type Input struct {
 	Progress func(done, total int)
 	// Quiet turns the log off, and allows incremental steps.
 	Quiet bool
+}
+
+// Details is the state of a cluster at Input.From that no decision about the rollout depends on.
+type Details struct {
+	// Architectures are those of its machines.
+	Architectures []string
+	// StartedAt is when its upgrade started, or zero.
+	StartedAt time.Time
+	// Running counts the machines in progress. RunningSince is when the last of them started.
+	Running      int
+	RunningSince time.Time
 }
 
 // Step is one step of a rollout, as passed to Input.Watch.

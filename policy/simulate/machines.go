@@ -16,6 +16,11 @@ func (rc *rolloutCluster) startMachines() {
 	if !rc.mayStartMachine() {
 		return
 	}
+	rc.runBatch(rc.now, rc.work[0].AtOnce)
+}
+
+// runBatch runs a number of machines that start now, or that started before the simulation.
+func (rc *rolloutCluster) runBatch(start time.Time, machines int) {
 	now := rc.now
 	next := rc.work[0]
 	machineDuration := next.Each
@@ -23,7 +28,7 @@ func (rc *rolloutCluster) startMachines() {
 		machineDuration = rc.machineDuration
 	}
 	rc.running = &Batch{
-		At: now, Until: now.Add(machineDuration), ID: rc.result.ID, Work: rc.workIndex, Count: min(max(1, next.AtOnce), next.Machines),
+		At: start, Until: policy.Later(now, start.Add(machineDuration)), ID: rc.result.ID, Work: rc.workIndex, Count: min(max(1, machines), next.Machines),
 		Claimed: rc.holder == rc, LastContact: rc.lastContact(),
 	}
 	rc.stored.Blocked = policy.Clock{} // the controller observes the machine's start
@@ -32,7 +37,7 @@ func (rc *rolloutCluster) startMachines() {
 	if rc.result.Began.IsZero() {
 		rc.result.Began = now
 	}
-	rc.countWindow()
+	rc.countWindow(start)
 	rc.logMachines()
 	rc.queue.schedule(rc.running.Until, rc.reconcile)
 }
@@ -99,9 +104,9 @@ func (rc *rolloutCluster) recordSpan(batch Batch) {
 }
 
 // countWindow counts the windows in which machines started.
-func (rc *rolloutCluster) countWindow() {
+func (rc *rolloutCluster) countWindow(start time.Time) {
 	set := rc.windowSet(rc.fleet.Clusters[rc.index])
-	_, lastWindow, open := set.Fits(rc.now, 0)
+	_, lastWindow, open := set.Fits(start, 0)
 	if set.Always() || !open || lastWindow == rc.lastWindow {
 		return
 	}

@@ -31,6 +31,9 @@ func (r *rollout) model() machineModel {
 // engine upgrades machines in place while it has the hub's permission, and gives up on a machine after some attempts.
 type engine struct{}
 
+// defaultMaxAttempts matches the default of a RolloutPolicy.
+const defaultMaxAttempts = 3
+
 func (engine) mayStart(rc *rolloutCluster) bool { return rc.now.Before(rc.startBefore) }
 
 func (engine) describe(rc *rolloutCluster, index int, o *cluster.Owner) {
@@ -40,14 +43,16 @@ func (engine) describe(rc *rolloutCluster, index int, o *cluster.Owner) {
 	}
 	for i := range o.Machines {
 		if m := &o.Machines[i]; m.LastError != "" {
-			m.Quarantined, m.Attempts = true, 3
+			m.Quarantined, m.Attempts = true, cmp.Or(rc.in.MaxAttempts, defaultMaxAttempts)
 		}
 	}
 }
 
 func (engine) stop(rc *rolloutCluster) { rc.granted, rc.upgrading = rc.granted-1, false }
 
-func (engine) fail(rc *rolloutCluster, _ Batch) { rc.failure = "refresh refused by snapd" }
+func (engine) fail(rc *rolloutCluster, _ Batch) {
+	rc.failure = cmp.Or(rc.failureText(), "simulated failure")
+}
 
 // clusterAPI replaces the machines of a node group until the hub holds it, also while the hub is down. It never gives up, so a machine
 // that does not start fails its cluster only after the timeout.
@@ -76,7 +81,23 @@ func (clusterAPI) stop(rc *rolloutCluster) { rc.held = true }
 
 func (clusterAPI) fail(rc *rolloutCluster, batch Batch) {
 	rc.failure = "machine " + rc.nextMachine() + " has no Node"
+	if text := rc.failureText(); text != "" {
+		rc.failure += ": " + text
+	}
 	o := &rc.stored
 	o.ProgressDeadline, o.Worked = cmp.Or(rc.in.MachineTimeout, defaultMachineTimeout), policy.Clock{Since: batch.At}
 	o.Replacement.Blocker = cluster.Blocker{Cause: rc.failure, Advice: "Check its node image", Machine: rc.nextMachine(), Routine: true}
+}
+
+// failureText returns the text of the latest MachineFails event of the cluster.
+func (rc *rolloutCluster) failureText() string {
+	var latest Event
+	for _, r := range rc.rollouts {
+		for _, e := range r.in.Events {
+			if e.Kind == MachineFails && rc.isNamed(e.Cluster) && !e.At.After(rc.now) && !e.At.Before(latest.At) {
+				latest = e
+			}
+		}
+	}
+	return latest.Text
 }

@@ -24,6 +24,8 @@ type Result struct {
 	EndedAt time.Time
 	// Stopped is the reason why the rollout does not end. It is empty if the rollout ended.
 	Stopped string
+	// Proven is the version that the canaries verified, by architecture.
+	Proven map[string]string
 	// Peak is the highest number of clusters in progress. Decisions is how often policy.Decide ran.
 	Peak, Decisions int
 }
@@ -39,6 +41,8 @@ type ClusterResult struct {
 	// Phase, Reason and Message are the final status of the cluster.
 	Phase           policy.ClusterPhase
 	Reason, Message string
+	// Version is the oldest version that the cluster runs after a successful upgrade, if that is known.
+	Version string
 	// Window is the maintenance window in which the first machine started, or zero if no calendar applies. Windows is the number of windows used.
 	Window  window.Span
 	Windows int

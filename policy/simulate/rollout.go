@@ -22,8 +22,9 @@ type rollout struct {
 	byID, byPath map[string]*rolloutCluster
 	// activeElsewhere counts clusters in progress that are not part of this simulation.
 	activeElsewhere map[string]int
-	versions        map[string]string
-	windowSets      map[string]window.Set
+	// versions are set by the input and by events. defaultVersions apply if there is neither such a version nor a verified one.
+	versions, defaultVersions map[string]string
+	windowSets                map[string]window.Set
 
 	// needsDecision is set when something changed since the last decision. recheck is when to decide again anyway.
 	needsDecision bool
@@ -57,13 +58,13 @@ func (s *simulation) addRollout(in Input) {
 	r := &rollout{
 		simulation: s, in: in, fleet: clone(in.Fleet), byID: map[string]*rolloutCluster{},
 		byPath: map[string]*rolloutCluster{}, needsDecision: true, windowSets: map[string]window.Set{},
-		activeElsewhere: map[string]int{}, versions: maps.Clone(in.Versions),
+		activeElsewhere: map[string]int{}, versions: maps.Clone(in.Versions), defaultVersions: defaultVersions(in),
 	}
 	if r.versions == nil {
-		r.versions = map[string]string{"amd64": "v1.33.9"}
+		r.versions = map[string]string{}
 	}
-	for i := range r.fleet.Waves {
-		r.waves = append(r.waves, WaveResult{Name: r.fleet.Waves[i].Name})
+	for i, w := range r.fleet.Waves {
+		r.waves = append(r.waves, WaveResult{Name: w.Name, Began: w.StartedAt, Complete: w.ClosedAt, SoakedUntil: w.ClosedAt})
 		if in.Approved {
 			r.fleet.Waves[i].Approvals, r.fleet.Waves[i].MinApprovals = 0, 0
 		}
@@ -84,6 +85,9 @@ func (s *simulation) addRollout(in Input) {
 // addCluster adds the cluster with this index in the fleet.
 func (r *rollout) addCluster(i int) {
 	c := &r.fleet.Clusters[i]
+	if r.unhealthyFromUpgrade(c) {
+		c.Health, c.HealthSince = policy.Healthy, r.now
+	}
 	shared := r.sharedClusters[c.Path]
 	if shared == nil {
 		shared = newSharedCluster(*c, r.now)
@@ -94,6 +98,12 @@ func (r *rollout) addCluster(i int) {
 	r.clusters = append(r.clusters, rc)
 	r.byID[c.ID], r.byPath[c.Path] = rc, rc
 	r.queue.schedule(r.now, rc.reconcile)
+}
+
+// unhealthyFromUpgrade reports whether a cluster is unhealthy because a machine is being upgraded, which clears without an event.
+func (r *rollout) unhealthyFromUpgrade(c *policy.Cluster) bool {
+	working := c.Phase == policy.Progressing || c.Phase == policy.Verifying || c.Phase == policy.Holding && r.in.Details[c.ID].Running > 0
+	return c.Health == policy.Unhealthy && working && c.Reason != policy.ReasonClusterUnhealthy && !c.NeedsPerson
 }
 
 // clone copies the parts that a simulation changes.

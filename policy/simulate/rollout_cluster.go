@@ -63,7 +63,7 @@ type instructions struct {
 	intent     policy.Intent
 	notAfter   time.Time
 	// notAfterFor is the role that notAfter was calculated for.
-	notAfterFor cluster.Role
+	notAfterFor groupRole
 	hold        policy.Waiting
 	// waveOpen is only set for a cluster whose wait depends on it.
 	waveOpen bool
@@ -104,7 +104,30 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 	if c.Wave >= 0 && c.Wave < len(r.fleet.Waves) {
 		rc.result.Wave = r.fleet.Waves[c.Wave].Name
 	}
+	rc.restoreProgress(c)
 	return rc
+}
+
+// restoreProgress continues an upgrade that started before the simulation. Without details, the machines in progress start again.
+func (rc *rolloutCluster) restoreProgress(c policy.Cluster) {
+	d := rc.in.Details[c.ID]
+	if cluster.Final(c.Phase) {
+		rc.result.Ended, rc.result.Version = c.EndedAt, oldestVersion(c.Versions)
+	}
+	if d.StartedAt.IsZero() {
+		return
+	}
+	rc.result.Began = d.StartedAt
+	rc.countWindow(d.StartedAt)
+	switch {
+	case !rc.upgrading:
+	case len(c.Work) == 0 || len(rc.work) == 0: // only the verification is left
+		rc.work, rc.workIndex, rc.upgrading = nil, len(rc.planned), false
+	case d.Running == 0:
+		rc.granted, rc.upgrading = rc.workIndex, false
+	default:
+		rc.runBatch(policy.Earlier(d.RunningSince, rc.now), d.Running)
+	}
 }
 
 // maxSteps is how many steps a controller may take at one instant. The longest sequence needs ten.
@@ -169,7 +192,8 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 			rc.in.Progress(rc.finalClusters, len(rc.clusters))
 		}
 		if status.Phase == policy.Succeeded {
-			status.Versions = rc.versions
+			status.Versions = rc.reachedVersions()
+			rc.result.Version = oldestVersion(status.Versions)
 		}
 	}
 	if status.Phase != was.Phase || status.Reason != was.Reason {
