@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
@@ -28,14 +29,14 @@ func planCommand(o *options) *cobra.Command {
 		Long: "plan prints which clusters a policy selects, in which wave and order, and when each is expected to be upgraded.\n" +
 			"It reads the inventory from the hub, or from the files if they contain one. Nothing is created.\n" +
 			"If the files contain several policies and none is named, it prints the plan of each.\n" +
-			"Upgrades of other rollouts that are in progress are not counted.",
+			"A running rollout of the policy is continued. Upgrades of other policies are not counted.",
 		Example: "  windlass plan k8s-1-33\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			attach(c, &p.Common)
 			p.Policy = cmp.Or(strings.Join(args, ""), p.Policy)
 			return p.Run(c.OutOrStdout(), o.now(), func(namespace string) (*files.Objects, error) {
-				return o.inventory(c.Context(), c.ErrOrStderr(), namespace, p.HubNamespace)
+				return o.inventoryWith(c.Context(), c.ErrOrStderr(), namespace, p.HubNamespace, hubstate.Rollouts)
 			})
 		},
 	}
@@ -45,12 +46,20 @@ func planCommand(o *options) *cobra.Command {
 
 // inventory reads the objects of a namespace, and the Freezes of the hub's own namespace.
 func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, hubNamespace string) (*files.Objects, error) {
+	return o.inventoryWith(ctx, warnings, namespace, hubNamespace, 0)
+}
+
+// inventoryWith also reads optional kinds, if the user may list them.
+func (o *options) inventoryWith(ctx context.Context, warnings io.Writer, namespace, hubNamespace string, with hubstate.Kinds) (*files.Objects, error) {
 	hub, given, err := o.hub()
 	if err != nil {
 		return nil, err
 	}
 	namespace = cmp.Or(namespace, given)
-	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace})
+	s, err := hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: with})
+	if with != 0 && apierrors.IsForbidden(err) { // the forecast warns if it lacks a Rollout
+		s, err = hubstate.Read(ctx, hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace})
+	}
 	if err = cmp.Or(err, s.Unread["MaintenanceCalendar"], s.Unread["Freeze"]); err != nil {
 		return nil, withAdvice(fmt.Errorf("reading namespace %q: %w", namespace, err))
 	}
@@ -65,5 +74,6 @@ func (o *options) inventory(ctx context.Context, warnings io.Writer, namespace, 
 	}
 	return &files.Objects{
 		Policies: s.Policies, Members: s.ManagementClusters, Clusters: s.WorkloadClusters, Calendars: s.Calendars, Checks: s.Checks, Catalogs: s.Catalogs, Freezes: s.Freezes,
+		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades, Approvals: s.Approvals,
 	}, err
 }

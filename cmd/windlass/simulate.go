@@ -21,7 +21,8 @@ func simulateCommand() *cobra.Command {
 		Short: "Simulate a rollout day by day, with optional failures",
 		Long: "simulate runs a RolloutPolicy in virtual time, with the same code as the hub, and prints what happens on which\n" +
 			"day, which clusters wait and why, and when the rollout ends. It only reads files: the policy, and the output of\n" +
-			"windlass inventory -o yaml or of kubectl get mc,wc,cal,fz,vc,checks -n fleet -o yaml. No cluster is read or changed.",
+			"windlass inventory -o yaml or of kubectl get mc,wc,cal,fz,vc,checks -n fleet -o yaml. No cluster is read or changed.\n" +
+			"To continue a running rollout, also export rollouts, clusterupgrades and approvals.",
 		Example: "  windlass simulate -f policy.yaml -f inventory.yaml --from 2026-12-01 --approve\n" +
 			"  windlass simulate -f fleet/ --events events.yaml --svg rollout.svg\n" +
 			"  windlass simulate -f fleet/ --approve --board\n" +
@@ -44,7 +45,7 @@ func simulateCommand() *cobra.Command {
 	flags.StringVar(&s.Until, "until", "", "When the simulation stops at the latest. Default: one year after --from")
 	flags.BoolVar(&s.Approve, "approve", false, "Approve every wave automatically")
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")
-	flags.BoolVar(&s.MustSucceed, "must-succeed", false, "Exit with code 2 unless the rollout ends in Succeeded")
+	flags.BoolVar(&s.MustSucceed, "must-succeed", false, "Exit with code 2 unless all rollouts start and succeed, and their Checks exist")
 	flags.BoolVar(&s.Log, "log", false, "Print every change before the summary")
 	flags.BoolVar(&serve, "board", false, "Then show the simulation in a read-only dashboard, until Ctrl-C")
 	flags.IntVar(&port, "port", defaultBoardPort, "Port of --board on this machine; 0 chooses a free one")

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 )
 
@@ -70,20 +69,6 @@ func (c Common) read() (*files.Objects, error) {
 		c.warn("ManagementCluster "+mc.Name+": ", mc.Spec.Deprecations())
 	}
 	return objects, nil
-}
-
-// forecast plans the policy. fromFiles are the objects for which it prints a note if they have no effect.
-func (c Common) forecast(objects, fromFiles *files.Objects, from time.Time) (*forecast.Rollout, error) {
-	c.progress("Planning")
-	r, err := forecast.New(objects, c.Policy, c.HubNamespace, from)
-	if err != nil {
-		c.progress("")
-		return nil, err
-	}
-	c.warn("", r.Unused(fromFiles, c.HubNamespace))
-	r.HubFlags = c.HubFlags
-	r.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
-	return r, nil
 }
 
 func (c Common) warn(prefix string, notes []string) {

@@ -114,7 +114,7 @@ func TestInvalidEventsAreRejectedWithTheirPosition(t *testing.T) {
 		"a misspelt field":    {"- {att: x}\n", "event 1: unknown field att; did you mean at? (known fields: architecture, at, by, "},
 		"no event":            {"- MachineFails\n", "event 1: a string is not an event; write, for example, {at: "},
 		"a number for a text": {"- {at: 5}\n", "event 1: at must be a string, not a number"},
-		"a day":               {"- {at: 2026-12-29, kind: HubDown}\n", `event 1: at: "2026-12-29" is not a time; write, for example, 2026-12-07T18:00:00Z`},
+		"an invalid time":     {"- {at: tomorrow, kind: HubDown}\n", `event 1: at: "tomorrow" is neither a date nor a time; write, for example, 2026-12-01`},
 		"an invalid duration": {
 			`- {at: "2026-12-29T10:00:00Z", kind: ClusterSlow, cluster: mgmt-a/shop/a-3, takes: long}`,
 			`event 1: takes: "long" is not a duration; write, for example, 45m or 2h30m`,

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -73,18 +71,10 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 }
 
 func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) error {
-	if forecast.HasSteps(objects, p.Policy) {
-		o, err := p.series(objects, simulate.Input{From: from, Approved: true, Quiet: true}, "", zone, nil)
-		if err != nil {
-			return err
-		}
-		return p.printSeries(out, o, zone)
-	}
-	r, err := p.forecast(objects, fromFiles, from)
+	r := request{objects: objects, fromFiles: fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone}
+	o, err := p.forecast(r)
 	if err != nil {
 		return err
 	}
-	preview := r.Preview()
-	p.progress("")
-	return format.Print(out, p.Output, preview, func(out io.Writer) error { return preview.Text(out, zone) })
+	return p.printForecast(out, r, o)
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/board"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/gantt"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -69,22 +69,12 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 		return err
 	}
 	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: !s.Log}
-	if forecast.HasSteps(objects, s.Policy) {
-		return s.runSeries(out, objects, in, zone)
-	}
-	r, err := s.forecast(objects, objects, from)
+	r := request{objects: objects, fromFiles: objects, in: in, zone: zone, events: s.Events, recording: s.recording}
+	o, err := s.forecast(r)
 	if err != nil {
 		return err
 	}
-	if s.Events != "" {
-		if in.Events, err = r.ReadEvents(s.Events); err != nil {
-			return err
-		}
-	}
-	if s.recording == nil {
-		return s.report(out, r, r.Simulate(in, zone), zone)
-	}
-	return s.report(out, r, r.Replay(objects, in, zone, s.recording), zone)
+	return s.report(out, r, o)
 }
 
 // Serve calls Run, and then shows the simulation in the dashboard until the context ends. Port 0 means any free one.
@@ -108,29 +98,28 @@ func (s Simulation) Serve(ctx context.Context, out io.Writer, now time.Time, por
 	return board.ServeSimulation(ctx, board.Options{Port: port, Out: out, Zone: zone}, s.recording)
 }
 
-func (s Simulation) report(out io.Writer, r *forecast.Rollout, t *forecast.Simulation, zone *time.Location) error {
-	s.progress("")
+func (s Simulation) report(out io.Writer, r request, o forecast.SeriesSummary) error {
 	if s.SVG != "" {
-		if err := writeSVG(s.SVG, r, t); err != nil {
+		if err := writeSVG(s.SVG, o.Chart(r.zone)); err != nil {
 			return err
 		}
 	}
-	if s.Log {
-		if err := printLog(out, "", t, zone); err != nil {
+	for i := 0; s.Log && i < len(o.Steps); i++ {
+		step, prefix := o.Steps[i], ""
+		if forecast.HasSteps(r.objects, s.Policy) {
+			prefix = fmt.Sprintf("%s %s: ", step.Name, step.Version)
+		}
+		if err := printLog(out, prefix, step.Result, r.zone); err != nil {
 			return err
 		}
 	}
-	o := r.Summary(t)
-	if err := format.Print(out, s.Output, o, func(out io.Writer) error { return o.Text(out, zone) }); err != nil {
+	if err := s.printForecast(out, r, o); err != nil {
 		return err
 	}
-	switch {
-	case !s.MustSucceed || o.Phase == string(fleetv1.RolloutSucceeded):
-		return nil
-	case o.EndedAt.IsZero():
-		return &UnsuccessfulError{"unfinished", cmp.Or(o.Stopped, o.Message)}
+	if phase, message := o.Failure(); s.MustSucceed && phase != "" {
+		return &UnsuccessfulError{phase, message}
 	}
-	return &UnsuccessfulError{o.Phase, o.Message}
+	return nil
 }
 
 func printLog(out io.Writer, prefix string, t *forecast.Simulation, zone *time.Location) error {
@@ -146,10 +135,10 @@ func printLog(out io.Writer, prefix string, t *forecast.Simulation, zone *time.L
 	return nil
 }
 
-func writeSVG(name string, r *forecast.Rollout, t *forecast.Simulation) error {
+func writeSVG(name string, chart gantt.Chart) error {
 	file, err := os.Create(name)
 	if err != nil {
 		return fmt.Errorf("--svg: %w", err)
 	}
-	return errors.Join(r.Chart(t).SVG(file), file.Close())
+	return errors.Join(chart.SVG(file), file.Close())
 }

@@ -20,17 +20,56 @@ import (
 
 // Chart returns the timeline of a simulation: a row for each cluster, by wave, then by management cluster.
 func (r *Rollout) Chart(t *Simulation) gantt.Chart {
+	return r.chart(t, window.Span{Start: t.from, End: t.lastMachineEnd().Add(chartMargin)})
+}
+
+// chartMargin is the time that a chart shows after the last machine.
+const chartMargin = 12 * time.Hour
+
+// Chart returns the timeline of all rollouts, one below the other.
+func (o SeriesSummary) Chart(zone *time.Location) gantt.Chart {
+	if len(o.Steps) == 1 {
+		return o.Steps[0].Rollout.Chart(o.Steps[0].Result)
+	}
+	end := o.From
+	for _, step := range o.Steps {
+		end = policy.Later(end, step.Result.lastMachineEnd())
+	}
+	chart := gantt.Chart{
+		Title: o.Policy, Subtitle: fmt.Sprintf("%s (times are %s)", text.Count(len(o.Steps), "rollout"), zone), Zone: zone,
+		Span: window.Span{Start: o.From, End: end.Add(chartMargin)},
+	}
+	for i, step := range o.Steps {
+		one := step.Rollout.chart(step.Result, chart.Span)
+		for _, group := range one.Groups {
+			group.Name = fmt.Sprintf("%d. %s %s", i+1, step.Version, group.Name)
+			chart.Groups = append(chart.Groups, group)
+		}
+		for _, f := range one.Freezes {
+			if !slices.Contains(chart.Freezes, f) {
+				chart.Freezes = append(chart.Freezes, f)
+			}
+		}
+	}
+	return chart
+}
+
+func (t *Simulation) lastMachineEnd() time.Time {
 	end := t.from
 	for _, c := range t.Clusters {
 		for _, s := range c.Spans {
 			end = policy.Later(end, s.End)
 		}
 	}
+	return end
+}
+
+func (r *Rollout) chart(t *Simulation, span window.Span) gantt.Chart {
 	chart := gantt.Chart{
 		Title: fmt.Sprintf("%s: %s", r.Policy.Name, observe.Text(r.Hub.Rollout.Spec.Target)), Zone: t.zone,
 		Subtitle: fmt.Sprintf("%s in %s, %s: %s (times are %s)", text.Count(len(t.Clusters), "cluster"), text.Count(r.members(), "management cluster"), t.Phase,
 			t.Message, t.zone),
-		Span: window.Span{Start: t.from, End: end.Add(12 * time.Hour)},
+		Span: span,
 	}
 	// Clusters with the same calendars have the same key, and so the same hours.
 	keys, hours := map[string]string{}, map[string][]window.Span{}

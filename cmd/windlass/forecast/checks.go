@@ -22,7 +22,7 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 	for _, rule := range r.Policy.Spec.Checks {
 		spec, lacking := specs[rule.Name], map[string]bool{}
 		if spec == nil {
-			warnings = append(warnings, fmt.Sprintf("Check %s does not exist, so the rollout would wait for it", rule.Name))
+			warnings = append(warnings, missingCheck(rule.Name))
 			continue
 		}
 		needs := spec.NeedsAccess()
@@ -37,6 +37,25 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(warnings)))
+}
+
+func missingCheck(name string) string {
+	return fmt.Sprintf("Check %s does not exist, so the rollout would wait for it", name)
+}
+
+// unusableChecks names the checks of the policies that cannot pass, although a simulation assumes that they do.
+func (s *Series) unusableChecks() (problems []string) {
+	checks := inNamespaces(s.objects.Checks, s.chosen().Namespace)
+	for _, p := range s.policies {
+		for _, rule := range p.Spec.Checks {
+			if check := findByName(checks, rule.Name); check == nil {
+				problems = append(problems, missingCheck(rule.Name))
+			} else {
+				problems = append(problems, invalidChecks([]*fleetv1.Check{check})...)
+			}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(problems)))
 }
 
 func invalidChecks(checks []*fleetv1.Check) (warnings []string) {

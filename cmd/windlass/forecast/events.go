@@ -16,6 +16,7 @@ import (
 
 	kjson "sigs.k8s.io/json"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"github.com/windlass-dev/windlass/cmd/windlass/spelling"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -117,22 +118,15 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 		Kind: h.Kind, Cluster: h.Cluster, Member: h.Member, Wave: h.Wave, Name: h.Name, By: h.By, Text: h.Text,
 		NewClustersOnly: h.NewClusters, Version: h.Version, Architecture: h.Architecture,
 	}
-	err = errors.Join(parseTime(&e.At, "at", h.At), parseTime(&e.From, "from", h.From), parseTime(&e.Until, "until", h.Until),
+	err = errors.Join(r.parseTime(&e.At, "at", h.At), r.parseTime(&e.From, "from", h.From), r.parseTime(&e.Until, "until", h.Until),
 		parseDuration(&e.Takes, "takes", h.Takes), r.validateEvent(h))
 	return e, err
 }
 
-// parseTime parses an RFC 3339 time. An empty field leaves it zero.
-func parseTime(into *time.Time, field, text string) error {
-	if text == "" {
-		return nil
-	}
-	t, err := time.Parse(time.RFC3339, text)
-	if err != nil {
-		return fmt.Errorf("%s: %q is not a time; write, for example, 2026-12-07T18:00:00Z", field, text)
-	}
-	*into = t.UTC()
-	return nil
+// parseTime parses a date or a time, as for --from. An empty field leaves it zero.
+func (r *Rollout) parseTime(into *time.Time, field, text string) (err error) {
+	*into, err = format.Instant(field+":", text, cmp.Or(r.zone, time.UTC), time.Time{})
+	return err
 }
 
 func parseDuration(into *time.Duration, field, text string) error {

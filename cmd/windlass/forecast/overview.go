@@ -23,6 +23,8 @@ type Overview struct {
 	Namespace string `json:"namespace,omitempty"`
 	Target    string `json:"target"`
 	Version   string `json:"version"`
+	// Continues is the name of the running Rollout that the forecast continues, if any.
+	Continues string `json:"continues,omitempty"`
 	// Members and Selected count the management clusters and clusters that the policy selects. The others break the selected
 	// clusters down by their planning result.
 	Members    int `json:"members"`
@@ -113,6 +115,9 @@ func (r *Rollout) Overview() Overview {
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Policy.Spec.Checks, ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
 		Templates: r.templateChanges(),
+	}
+	if r.continued {
+		h.Continues, h.AtTarget = r.Hub.Rollout.Name, int(r.Hub.Rollout.Status.Plan.AtTarget)
 	}
 	for i, w := range r.Plan.Waves {
 		rules := r.Fleet.Waves[i] // the fleet has the waves of the plan, and then catch-up

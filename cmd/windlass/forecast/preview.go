@@ -5,6 +5,7 @@ package forecast
 
 import (
 	"cmp"
+	"fmt"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -73,14 +74,17 @@ func (r *Rollout) Preview() Preview {
 
 func (r *Rollout) previewOf(t *Simulation) Preview {
 	p := Preview{Overview: r.Overview(), From: r.At, Stopped: t.Stopped, AtTarget: r.Plan.AtTarget}
-	recorded := map[string]*fleetv1.WorkloadCluster{}
-	for _, wc := range r.Hub.WorkloadClusters {
-		recorded[wc.Name] = wc
+	if t.Stopped == "" && t.Phase == policy.PhaseHalted {
+		p.Stopped = fmt.Sprintf("%s(%s): %s", t.Phase, t.Reason, t.Message)
 	}
-	i := 0 // the upgrades, the fleet and the simulation all list clusters in plan order
+	recorded, index := observe.ByName(r.Hub.WorkloadClusters), make(map[string]int, len(t.Clusters))
+	for i, cu := range r.Hub.Upgrades { // the upgrades, the fleet and the simulation all list clusters in plan order
+		index[cu.Spec.WorkloadCluster.Name] = i
+	}
 	for _, w := range r.Plan.Waves {
 		wave := PreviewWave{Name: w.Name}
 		for _, placed := range w.Clusters {
+			i := index[placed.ID]
 			c := r.preview(t.Clusters[i], r.Fleet.Clusters[i].Calendars)
 			c.Position, c.Owners = placed.Position, owners(r.Hub.Upgrades[i], recorded[placed.ID])
 			if c.End.IsZero() {
@@ -88,7 +92,6 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 			}
 			wave.Begins, wave.Ends = policy.Earlier(wave.Begins, c.Start), policy.Later(wave.Ends, c.End)
 			wave.Clusters = append(wave.Clusters, c)
-			i++
 		}
 		p.EndsAt = policy.Later(p.EndsAt, wave.Ends)
 		p.Waves = append(p.Waves, wave)
@@ -114,10 +117,9 @@ func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewC
 // owners returns the node groups of a cluster in the order in which they are upgraded.
 func owners(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []Owner {
 	list := make([]Owner, 0, len(cu.Spec.Owners))
-	for i, counted := range observe.OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order)) {
-		o := cu.Spec.Owners[i] // made from the same list
+	for _, o := range cu.Spec.Owners {
 		list = append(list, Owner{
-			Kind: o.Kind, Name: o.Name, Role: o.Role, Machines: counted.Replicas, Target: o.Target, Version: o.Version,
+			Kind: o.Kind, Name: o.Name, Role: o.Role, Machines: nodeGroup(wc, o).Replicas, Target: o.Target, Version: o.Version,
 		})
 	}
 	return list

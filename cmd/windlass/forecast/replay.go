@@ -6,8 +6,6 @@ package forecast
 import (
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -23,10 +21,7 @@ func (r *Rollout) Replay(objects *files.Objects, in simulate.Input, zone *time.L
 	*dst = newReplay(objects, r.Policy.Namespace, in)
 	dst.Inventory.Freezes, dst.Recordings = r.Hub.Freezes, []*replay.Recording{t.recording}
 	p := r.Policy.DeepCopy()
-	p.Status = fleetv1.RolloutPolicyStatus{
-		ObservedGeneration: p.Generation, Rollout: r.Hub.Rollout.Name,
-		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
-	}
+	p.Status = versionStatus(p, []*fleetv1.Rollout{r.Hub.Rollout})
 	dst.SetPolicies(in.From, []*fleetv1.RolloutPolicy{p}, catalogsAt(objects, p.Namespace, in.From))
 	return t
 }
@@ -37,11 +32,15 @@ func (s *Series) Replay(in simulate.Input, zone *time.Location, dst *replay.Repl
 	in.From, s.recording = s.now, dst
 	*dst = newReplay(s.objects, namespace, in)
 	dst.Inventory.Freezes = inNamespaces(s.objects.Freezes, namespace, s.hubNamespace)
+	dst.Ended = s.ended
 	o, err := s.Simulate(in, zone)
+	if err != nil {
+		return o, err
+	}
 	for _, step := range s.steps {
 		dst.Recordings = append(dst.Recordings, step.simulation.recording)
 	}
-	return o, err
+	return o, nil
 }
 
 func newReplay(objects *files.Objects, namespace string, in simulate.Input) replay.Replay {

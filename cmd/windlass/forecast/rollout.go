@@ -27,7 +27,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// Rollout is a rollout that is planned and has not started.
+// Rollout is a rollout that is planned, or that a hub is running.
 type Rollout struct {
 	// Policy and Plan define the rollout. Hub holds the objects that the hub would have after committing the plan.
 	Policy *fleetv1.RolloutPolicy
@@ -44,6 +44,10 @@ type Rollout struct {
 	// HubFlags select the hub in the commands of warnings. They may be empty.
 	HubFlags string
 
+	// continued means that Hub has the objects of a hub, and At is when the forecast continues them.
+	continued bool
+	// zone is that of event times without an offset; nil means UTC.
+	zone *time.Location
 	// catalogs are those that events may name.
 	catalogs []*fleetv1.VersionCatalog
 }
@@ -54,25 +58,23 @@ type Missing struct {
 	Message           string `json:"message"`
 }
 
-// New plans the rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
+// New plans a new rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
 // of hubNamespace apply to all namespaces. The errors are those that the hub would show on the policy.
 func New(objects *files.Objects, name, hubNamespace string, at time.Time) (*Rollout, error) {
-	p, err := policyIn(objects, name)
+	s, err := NewSeries(withoutRollouts(objects), name, hubNamespace, at)
 	if err != nil {
 		return nil, err
 	}
-	if p.Spec.Target.HasSteps() {
+	if p := s.chosen(); p.Spec.Target.HasSteps() {
 		return nil, fmt.Errorf("RolloutPolicy %s has several versions, and so several rollouts", p.Name)
 	}
-	target, err := observe.Resolve(p.Spec.Target)
-	if err != nil {
-		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
-	}
-	inv := inventory(objects, p.Namespace)
-	if err := checkInventory(inv); err != nil {
-		return nil, err
-	}
-	return planned(hubOf(objects, p, target, hubNamespace), inv, at)
+	return s.steps[0].Rollout, nil
+}
+
+func withoutRollouts(objects *files.Objects) *files.Objects {
+	others := *objects
+	others.Rollouts, others.Upgrades = nil, nil
+	return &others
 }
 
 // planned makes and commits the plan of the Rollout of a hub.
@@ -94,8 +96,30 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	}
 	hub.Upgrades = nil
 	hub = observe.Committed(hub, inv, made, report.Committed(hub.Rollout.Status, made, at))
+	makeNamesUnique(hub.Upgrades)
+	r := newRollout(hub, at)
+	r.Plan = made
+	return r, nil
+}
+
+func newRollout(hub observe.Hub, at time.Time) *Rollout {
 	fleet := observe.Fleet(hub)
-	return &Rollout{Policy: p, Plan: made, Hub: hub, Missing: assumeUpgradeAccess(fleet.Members, hub), Fleet: fleet, At: at}, nil
+	return &Rollout{Policy: hub.Policy, Hub: hub, Missing: assumeUpgradeAccess(fleet.Members, hub), Fleet: fleet, At: at}
+}
+
+// makeNamesUnique renames ClusterUpgrades if two have the same name. The hub names them after the hash that ends the name of a
+// WorkloadCluster, which a handwritten one does not have.
+func makeNamesUnique(upgrades []*fleetv1.ClusterUpgrade) {
+	names := make(map[string]bool, len(upgrades))
+	for _, cu := range upgrades {
+		names[cu.Name] = true
+	}
+	if len(names) == len(upgrades) {
+		return
+	}
+	for _, cu := range upgrades {
+		cu.Name = cu.Spec.Rollout.Name + "-" + cu.Spec.WorkloadCluster.Name
+	}
 }
 
 // assumeUpgradeAccess marks every management cluster as upgradable, so that users can preview a policy before they grant access. It returns
@@ -115,20 +139,6 @@ func assumeUpgradeAccess(members map[string]policy.Member, hub observe.Hub) []Mi
 		members[name] = m
 	}
 	return missing
-}
-
-// hubOf returns the objects that the hub would have for the rollout.
-func hubOf(objects *files.Objects, p *fleetv1.RolloutPolicy, target fleetv1.Target, hubNamespace string) observe.Hub {
-	return observe.Hub{
-		Rollout: &fleetv1.Rollout{
-			ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-1", UID: "simulated"},
-			Spec: fleetv1.RolloutSpec{
-				Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: p.Status.Number + 1,
-			},
-		},
-		Policy: p, Calendars: inNamespaces(objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
-		Freezes: inNamespaces(objects.Freezes, p.Namespace, hubNamespace), Checks: inNamespaces(objects.Checks, p.Namespace),
-	}
 }
 
 // policyIn returns the chosen policy in the namespace of the inventory. A policy without a namespace gets the one of the
@@ -188,7 +198,9 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	if !in.Quiet {
 		in.Watch = t.waits.watch
 	}
-	in.MachineTimeout = r.Policy.Spec.Settings().Machine.Timeout.Duration
+	settings := r.Policy.Spec.Settings()
+	in.MachineTimeout, in.MaxAttempts = settings.Machine.Timeout.Duration, int(settings.Machine.MaxAttempts)
+	in.Target, in.Details, in.MaxDeferral = r.Hub.Rollout.Spec.Target.Version, r.details(), settings.DeferralMax.Duration
 	if u := r.Policy.Spec.Unreachable; u != nil {
 		in.BeforeStart = cluster.BeforeStart(u.BeforeStart)
 	}

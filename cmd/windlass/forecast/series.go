@@ -21,10 +21,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// Series simulates a policy with several versions, and the policies that it follows. The hub's own code decides which rollout starts.
+// Series simulates the rollouts of a policy, and of the policies that it follows. The hub's own code decides which rollout starts.
 type Series struct {
-	// HubFlags are those of each Rollout.
+	// HubFlags and Progress are those of each Rollout.
 	HubFlags string
+	Progress func(done, total int)
+	// Zone is the time zone in which ReadEvents reads times without an offset; nil means UTC.
+	Zone *time.Location
 
 	objects      *files.Objects
 	hubNamespace string
@@ -32,7 +35,12 @@ type Series struct {
 	policies []*fleetv1.RolloutPolicy
 	catalogs []*fleetv1.VersionCatalog
 	inv      observe.Inventory
+	// rollouts are all Rollouts of the policies: those that had ended before the simulation, and those of the steps.
+	rollouts []*fleetv1.Rollout
+	ended    []observe.Hub
 	steps    []*seriesStep
+	// notes are warnings about the input.
+	notes []string
 	// overlapping are the steps since the last instant at which none was running. They are simulated together.
 	overlapping []*seriesStep
 	in          simulate.Input
@@ -42,13 +50,14 @@ type Series struct {
 	recording *replay.Replay
 }
 
+// seriesStep is one simulated Rollout.
 type seriesStep struct {
 	*Rollout
 
+	// simulation is nil until the step is simulated. finished means that its result is recorded.
 	simulation *Simulation
+	finished   bool
 }
-
-func (s *seriesStep) ended() bool { return s.Hub.Rollout.Status.EndedAt != nil }
 
 // HasSteps reports whether the chosen policy has several versions.
 func HasSteps(objects *files.Objects, name string) bool {
@@ -56,7 +65,7 @@ func HasSteps(objects *files.Objects, name string) bool {
 	return err == nil && p.Spec.Target.HasSteps()
 }
 
-// NewSeries prepares the simulation of a policy for which HasSteps is true. It starts without rollouts, regardless of those on the hub.
+// NewSeries prepares the simulation of a policy with one version or several. It continues the Rollouts among the objects.
 func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) (*Series, error) {
 	p, err := policyIn(objects, name)
 	if err != nil {
@@ -65,21 +74,37 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 	s := &Series{objects: objects, hubNamespace: hubNamespace, inv: inventory(objects, p.Namespace), now: at}
 	for namespace := p.Namespace; p != nil && s.policy(p.Name) == nil; {
 		own := p.DeepCopy()
-		own.Namespace, own.UID, own.Status = namespace, types.UID(p.Name), fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified}
+		own.Namespace = namespace
 		s.policies = slices.Insert(s.policies, 0, own)
 		p = findByName(inNamespaces(objects.Policies, namespace), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
 	}
 	s.catalogs = catalogsAt(objects, s.policies[0].Namespace, at)
-	return s, checkInventory(s.inv)
+	if err := checkInventory(s.inv); err != nil {
+		return nil, err
+	}
+	for _, p := range s.policies {
+		if err := s.restore(p, storedOf(p, objects.Rollouts, objects.Upgrades)); err != nil {
+			return nil, err
+		}
+		if err := s.startVersion(p); err != nil && p == s.chosen() {
+			return nil, err
+		} else if err != nil {
+			s.notes = append(s.notes, err.Error())
+		}
+	}
+	return s, nil
 }
 
-// Rollouts returns the rollouts of a policy, which has one unless it has several versions.
+// chosen returns the policy that the forecast is about.
+func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.policies[len(s.policies)-1] }
+
+// Rollouts returns the rollouts of a policy, which has one unless it has several versions. Like New, it ignores running rollouts.
 func Rollouts(objects *files.Objects, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
 	if !HasSteps(objects, name) {
 		r, err := New(objects, name, hubNamespace, at)
 		return []*Rollout{r}, err
 	}
-	s, err := NewSeries(objects, name, hubNamespace, at)
+	s, err := NewSeries(withoutRollouts(objects), name, hubNamespace, at)
 	if err != nil {
 		return nil, err
 	}
@@ -104,9 +129,9 @@ func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
 	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, f.Catalog), After: s.policy(f.After), Inventory: s.inv}
-	for _, step := range s.steps {
-		if step.Policy == p {
-			series.Rollouts = append(series.Rollouts, step.Hub.Rollout)
+	for _, ro := range s.rollouts {
+		if ro.Spec.Policy.Name == p.Name {
+			series.Rollouts = append(series.Rollouts, ro)
 		}
 	}
 	return series
@@ -126,6 +151,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		if err != nil {
 			return SeriesSummary{}, err
 		}
+		s.simulateOverlapping()
 		if s.recording != nil {
 			s.recording.SetPolicies(s.now, s.policies, s.catalogs)
 		}
@@ -133,7 +159,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 			next = policy.Earlier(next, events[0].At)
 		}
 		for _, step := range s.overlapping {
-			if !step.ended() {
+			if !step.finished {
 				next = policy.Earlier(next, step.simulation.EndedAt)
 			}
 		}
@@ -159,6 +185,9 @@ func (s *Series) applyToCatalogs(e simulate.Event) {
 // startSteps starts the rollouts that are due, and returns when a policy changes next without an event.
 func (s *Series) startSteps() (next time.Time, err error) {
 	for _, p := range s.policies {
+		if !p.Spec.Target.HasSteps() {
+			p.Status = versionStatus(p, s.seriesOf(p).Rollouts)
+		}
 		for p.Spec.Target.HasSteps() {
 			series := s.seriesOf(p)
 			d := observe.NextSteps(series, s.now)
@@ -171,42 +200,93 @@ func (s *Series) startSteps() (next time.Time, err error) {
 				}
 				break
 			}
-			if err := s.start(series, *d.Start); err != nil {
-				return next, err
+			if err := s.start(p, rolloutOf(p, *d.Start)); err != nil {
+				return next, fmt.Errorf("the step to %s: %w", d.Start.Target.Version, err)
 			}
 		}
 	}
 	return next, nil
 }
 
-func (s *Series) start(series observe.Series, spec fleetv1.RolloutSpec) error {
-	hub := hubOf(s.objects, series.Policy, spec.Target, s.hubNamespace)
-	name := fmt.Sprintf("%s-%d", series.Policy.Name, spec.Number)
-	hub.Rollout.Name, hub.Rollout.UID, hub.Rollout.Spec = name, types.UID(name), spec
-	hub.Catalog, hub.Rollouts, hub.Upgrades = series.Catalog, series.Rollouts, s.inv.Upgrades
-	r, err := planned(hub, s.inv, s.now)
+// startVersion starts the rollout of a policy with one version, unless that is running. If it has ended, the forecast for the
+// chosen policy is that of a restart.
+func (s *Series) startVersion(p *fleetv1.RolloutPolicy) error {
+	if p.Spec.Target.HasSteps() || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
+		return nil
+	}
+	target, err := observe.Resolve(p.Spec.Target)
 	if err != nil {
-		return fmt.Errorf("the step to %s: %w", spec.Target.Version, err)
+		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
-	s.inv.Upgrades = slices.Concat(s.inv.Upgrades, r.Hub.Upgrades)
-	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.ended() }) {
-		s.overlapping = nil
+	earlier := s.seriesOf(p).Rollouts
+	if n := len(earlier); n > 0 && observe.Wants(p, earlier[n-1].Spec) {
+		if p != s.chosen() {
+			return nil
+		}
+		s.notes = append(s.notes, fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", earlier[n-1].Name, earlier[n-1].Status.Phase))
 	}
-	r.HubFlags = s.HubFlags
-	step := &seriesStep{Rollout: r}
-	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
-	s.simulateOverlapping()
-	return nil
+	return s.start(p, rolloutOf(p, fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, earlier)}))
 }
 
-// simulateOverlapping repeats the simulation with one more step, which changes nothing before its start.
+// versionStatus returns the status of a policy with one version.
+func versionStatus(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) fleetv1.RolloutPolicyStatus {
+	if len(rollouts) == 0 {
+		return p.Status
+	}
+	return fleetv1.RolloutPolicyStatus{
+		ObservedGeneration: p.Generation, Rollout: rollouts[len(rollouts)-1].Name,
+		Verified: observe.Verified(p, rollouts), Unverified: observe.Unverified(p, rollouts),
+		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
+	}
+}
+
+// rolloutOf returns a new Rollout of a policy.
+func rolloutOf(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
+	name := fmt.Sprintf("%s-%d", p.Name, spec.Number)
+	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
+	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: name, UID: types.UID(name)}, Spec: spec}
+}
+
+// hub returns the objects that the hub would have for a Rollout.
+func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) observe.Hub {
+	series := s.seriesOf(p)
+	return observe.Hub{
+		Rollout: ro, Policy: p, Catalog: series.Catalog, Rollouts: series.Rollouts, Upgrades: s.inv.Upgrades,
+		Calendars: inNamespaces(s.objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
+		Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace), Checks: inNamespaces(s.objects.Checks, p.Namespace),
+	}
+}
+
+// start plans a Rollout and adds it as a step.
+func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
+	r, err := planned(s.hub(p, ro), s.inv, s.now)
+	if err == nil {
+		s.addStep(r)
+	}
+	return err
+}
+
+func (s *Series) addStep(r *Rollout) {
+	s.rollouts, s.inv.Upgrades = append(s.rollouts, r.Hub.Rollout), slices.Concat(s.inv.Upgrades, r.Hub.Upgrades)
+	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.finished }) {
+		s.overlapping = nil
+	}
+	step := &seriesStep{Rollout: r}
+	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
+}
+
+// simulateOverlapping repeats the simulation if there are new steps, which change nothing before their start.
 func (s *Series) simulateOverlapping() {
+	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return step.simulation == nil }) {
+		return
+	}
 	var inputs []simulate.Input
 	for i, step := range s.overlapping {
 		in := s.in
+		step.HubFlags, step.Progress = s.HubFlags, s.Progress
 		if in.From, in.Events = step.At, nil; i == 0 {
 			in.Events = slices.DeleteFunc(slices.Clone(s.in.Events), func(e simulate.Event) bool {
-				return e.Kind == simulate.ReleasePublished || e.At.Before(step.At) && !e.Lasts()
+				return e.Kind == simulate.ReleasePublished || step.At.After(s.in.From) && e.At.Before(step.At) && !e.Lasts()
 			})
 		}
 		if step.simulation, in = step.prepare(in, s.zone); s.recording != nil {
@@ -215,60 +295,19 @@ func (s *Series) simulateOverlapping() {
 		inputs = append(inputs, in)
 	}
 	for i, result := range simulate.RunAll(inputs) {
-		s.overlapping[i].simulation.finish(result)
+		step := s.overlapping[i]
+		step.simulation.finish(result)
+		step.simulation.EndedAt = s.endsAt(step)
 	}
-}
-
-// finishSteps records the steps that have ended, as the hub would.
-func (s *Series) finishSteps() {
-	for _, step := range s.overlapping {
-		t, ro := step.simulation, step.Hub.Rollout
-		if step.ended() || t.EndedAt.IsZero() || t.EndedAt.After(s.now) {
-			continue
-		}
-		ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutPhase(t.Phase), fleetv1.WholeSeconds(t.EndedAt)
-		upgraded := map[string]bool{}
-		for i, c := range t.Clusters {
-			cu := step.Hub.Upgrades[i]
-			if cu.Status.Phase, cu.Status.Settled = fleetv1.UpgradePhase(c.Phase), true; c.Phase == policy.Succeeded {
-				upgraded[cu.Spec.WorkloadCluster.Name], ro.Status.Done = true, ro.Status.Done+1
-			}
-		}
-		s.inv.Clusters = slices.Clone(s.inv.Clusters)
-		for i, wc := range s.inv.Clusters {
-			if upgraded[wc.Name] {
-				s.inv.Clusters[i] = atTarget(wc, ro.Spec.Target, policy.Order(step.Policy.Spec.Settings().Order))
-			}
-		}
-	}
-}
-
-// atTarget returns a cluster as it is after its upgrade.
-func atTarget(before *fleetv1.WorkloadCluster, target fleetv1.Target, order policy.Order) *fleetv1.WorkloadCluster {
-	wc, t := before.DeepCopy(), observe.Target(target)
-	upgrade := func(o *fleetv1.OwnerStatus) {
-		o.MachineTemplate = cmp.Or(observe.NewTemplate(&before.Status, *o, t), o.MachineTemplate)
-		if o.ByKubelet, o.Outdated = []fleetv1.VersionCount{{Name: t.Version, Count: o.Replicas}}, 0; t.Traits().WritesVersion {
-			o.Version = t.Version
-		} else {
-			o.ByRelease = []fleetv1.VersionCount{{Name: t.Text, Count: o.Replicas}}
-		}
-	}
-	if order != policy.WorkersOnly {
-		upgrade(wc.Status.ControlPlane)
-	}
-	for i := 0; order != policy.ControlPlaneOnly && i < len(wc.Status.Pools); i++ {
-		upgrade(&wc.Status.Pools[i])
-	}
-	if wc.Status.ClusterClass != "" {
-		wc.Status.ClusterClass = cmp.Or(t.ClusterClass, wc.Status.ClusterClass)
-	}
-	return wc
 }
 
 // ReadEvents is Rollout.ReadEvents for all steps.
 func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
-	all := &Rollout{Policy: &fleetv1.RolloutPolicy{}, catalogs: s.catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
+	if !s.chosen().Spec.Target.HasSteps() { // the plan is known, so names are checked against it
+		s.steps[0].zone = s.Zone
+		return s.steps[0].ReadEvents(path)
+	}
+	all := &Rollout{zone: s.Zone, Policy: &fleetv1.RolloutPolicy{}, catalogs: s.catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
 	for _, wc := range s.inv.Clusters {
 		all.Fleet.Clusters, all.Fleet.Members[wc.Spec.ManagementCluster] = append(all.Fleet.Clusters, policy.Cluster{Path: wc.Path()}), policy.Member{}
 	}

@@ -30,10 +30,17 @@ type SeriesSummary struct {
 	Ineligible []string `json:"ineligible,omitempty"`
 	// Versions counts the clusters of the inventory at the end.
 	Versions map[string]int `json:"versions"`
+	// Warnings name the checks that cannot pass. The times assume that they do.
+	Warnings []string `json:"warnings,omitempty"`
+
+	// blocked is why the policy does not start the rollout of its next version.
+	blocked string
 }
 
 // StepSummary is one rollout of a Series. plan sets Plan, and simulate Simulation.
 type StepSummary struct {
+	// Name is that of the Rollout, which identifies the step. The hub gives a new Rollout another name.
+	Name       string    `json:"rollout"`
 	Policy     string    `json:"policy"`
 	Version    string    `json:"version"`
 	Planned    int       `json:"planned"`
@@ -51,12 +58,15 @@ type StepSummary struct {
 }
 
 func (s *Series) summary() SeriesSummary {
-	o := SeriesSummary{Policy: s.policies[len(s.policies)-1].Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
+	o := SeriesSummary{Policy: s.chosen().Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
 	for _, step := range s.steps {
+		if !step.finished {
+			s.updateInventory(step)
+		}
 		t := step.simulation
 		one := StepSummary{
 			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
-			EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
+			Name: step.Hub.Rollout.Name, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
 		}
 		for _, c := range t.Clusters {
 			if c.Phase == policy.Succeeded {
@@ -70,6 +80,7 @@ func (s *Series) summary() SeriesSummary {
 		}
 		o.Steps = append(o.Steps, one)
 	}
+	o.Warnings = s.unusableChecks()
 	for _, p := range s.policies {
 		o.addStatus(p)
 	}
@@ -79,13 +90,16 @@ func (s *Series) summary() SeriesSummary {
 	return o
 }
 
+// addStatus adds the reasons for which a policy starts no further rollout.
 func (o *SeriesSummary) addStatus(p *fleetv1.RolloutPolicy) {
-	if !p.Spec.Target.HasSteps() {
-		o.Waiting = append(o.Waiting, fmt.Sprintf("%s has one version and is not simulated; only what it has already verified counts", p.Name))
-	}
 	for _, step := range p.Status.Steps {
-		if step.Next != "" || step.Reason == policy.ReasonStepCancelled {
-			o.Waiting = append(o.Waiting, fmt.Sprintf("%s, %s: %s: %s", p.Name, cmp.Or(step.Next, step.Minor), step.Reason, step.Message))
+		line := fmt.Sprintf("%s, %s: %s: %s", p.Name, cmp.Or(step.Next, step.Minor), step.Reason, step.Message)
+		pending := step.Next != "" || step.Reason == policy.ReasonStepCancelled
+		if pending || step.Rollout == "" && step.Reason != policy.ReasonNoVersion || !o.hasRollout(p.Name) {
+			o.Waiting = append(o.Waiting, line)
+		}
+		if pending && p.Name == o.Policy {
+			o.blocked = cmp.Or(o.blocked, line)
 		}
 	}
 	if all := p.Status.Ineligible; all != nil {
@@ -94,6 +108,10 @@ func (o *SeriesSummary) addStatus(p *fleetv1.RolloutPolicy) {
 			o.Ineligible = append(o.Ineligible, fmt.Sprintf("and %d more of policy %s", more, p.Name))
 		}
 	}
+}
+
+func (o SeriesSummary) hasRollout(policyName string) bool {
+	return slices.ContainsFunc(o.Steps, func(s StepSummary) bool { return s.Policy == policyName })
 }
 
 // Unsuccessful returns the first step that has not succeeded.
@@ -105,16 +123,47 @@ func (o SeriesSummary) Unsuccessful() (StepSummary, bool) {
 	return o.Steps[i], true
 }
 
-// Text writes the plans of the steps, if there are any, and then one line for each step.
+// Failure returns the phase in which the policy stops short of its target, and the cause. Both are empty if it succeeds.
+func (o SeriesSummary) Failure() (phase, message string) {
+	const unfinished = "unfinished"
+	step, found := o.Unsuccessful()
+	if found && step.Rollout.Hub.Rollout.Spec.Step {
+		step.Message = step.Version + ": " + step.Message
+	}
+	switch {
+	case found && step.EndedAt.IsZero():
+		return unfinished, step.Message
+	case found:
+		return step.Phase, step.Message
+	case len(o.Warnings) > 0:
+		return unfinished, o.Warnings[0]
+	case !o.hasRollout(o.Policy):
+		return unfinished, "no rollout starts: " + strings.Join(slices.Concat(o.Waiting, o.Ineligible), "; ")
+	case o.blocked != "":
+		return unfinished, o.blocked
+	}
+	return "", ""
+}
+
+// Text writes the plan or the simulation of a step.
+func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
+	switch {
+	case s.Plan != nil:
+		return s.Plan.Text(w, zone)
+	case s.Simulation != nil:
+		return s.Simulation.Text(w, zone)
+	}
+	return nil
+}
+
+// Text writes the plan or the simulation of each step, and then one line for each step.
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
 		rows = append(rows, []any{i + 1, s.Policy, s.Version, fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
-		if s.Plan != nil {
-			p.line("STEP %d: %s", i+1, s.Version)
-			_ = s.Plan.Text(&p.b, zone) // writing to a strings.Builder does not fail
-			p.line("")
-		}
+		p.line("STEP %d: %s", i+1, s.Version)
+		_ = s.Text(&p.b, zone) // writing to a strings.Builder does not fail
+		p.line("")
 	}
 	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
 	if len(o.Steps) > 0 {
@@ -127,7 +176,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 			failures = append(failures, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
 	}
-	p.list("WARNINGS", o.simulatedWarnings())
+	p.list("WARNINGS", o.Warnings)
 	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)
@@ -138,16 +187,6 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
 	_, err := io.WriteString(w, p.b.String())
 	return err
-}
-
-// simulatedWarnings returns the warnings about the checks of the steps whose plan is not printed, each once.
-func (o SeriesSummary) simulatedWarnings() (all []string) {
-	for _, s := range o.Steps {
-		if s.Plan == nil && s.Rollout != nil {
-			all = append(all, s.Rollout.checkWarnings()...)
-		}
-	}
-	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
 func (p *printer) list(title string, lines []string) {

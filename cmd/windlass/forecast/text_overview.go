@@ -19,6 +19,9 @@ func (p *printer) overview(h Overview) {
 	p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, h.Target, h.Version)
 	p.wrapped("", "  ", fmt.Sprintf("It selects %s in %s: %d to upgrade (%d patch, %d minor), %d at the target, %d ineligible.",
 		format.Plural(h.Selected, "cluster"), format.Plural(h.Members, "management cluster"), h.Planned, h.Patch, h.Minor, h.AtTarget, h.Ineligible))
+	if h.Continues != "" {
+		p.line("The forecast continues Rollout %s with its committed plan.", format.Line(h.Continues))
+	}
 	rows := make([][]any, 0, len(h.Terms))
 	for _, t := range h.Terms {
 		rows = append(rows, []any{"  " + t.Name, format.Plural(t.Planned, "cluster"), t})

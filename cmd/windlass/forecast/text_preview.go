@@ -18,9 +18,13 @@ import (
 func (v Preview) Text(w io.Writer, zone *time.Location) error {
 	p := &printer{zone: zone}
 	p.overview(v.Overview)
-	p.wrapped("", "  ", fmt.Sprintf("Expected times, if the rollout starts on %s, nothing fails and every wave is approved "+
+	verb := "starts"
+	if v.Continues != "" {
+		verb = "continues"
+	}
+	p.wrapped("", "  ", fmt.Sprintf("Expected times, if the rollout %s on %s, nothing fails and every wave is approved "+
 		"immediately. START and END are in %s. WINDOW is the maintenance window in which the upgrade starts, in the time zone of its "+
-		"calendar; (+1) means that one more window is needed.", p.formatTime(v.From), zone))
+		"calendar; (+1) means that one more window is needed.", verb, p.formatTime(v.From), zone))
 	for _, wave := range v.Waves {
 		p.line("")
 		p.previewWave(wave)
@@ -64,7 +68,7 @@ func (p *printer) previewWave(wave PreviewWave) {
 	for _, c := range wave.Clusters {
 		rows = append(rows, []any{
 			fmt.Sprintf("  %d", c.Position), c.Path, c.machines(), p.formatTime(c.Start), p.formatTime(c.End),
-			cmp.Or(c.Reason, c.window()),
+			cmp.Or(format.Line(c.Reason), c.window()),
 		})
 	}
 	p.table(rows)

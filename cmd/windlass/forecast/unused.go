@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -37,17 +38,33 @@ func checkInventory(inv observe.Inventory) error {
 
 // Unused returns a note for each object of the files that was read and has no effect on the rollout.
 func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
+	return unused(r.Policy, []*seriesStep{{Rollout: r}}, objects, hubNamespace)
+}
+
+// Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
+func (s *Series) Notes(fromFiles *files.Objects) []string {
+	notes := slices.Concat(s.notes, unused(s.chosen(), s.steps, fromFiles, s.hubNamespace))
+	for _, c := range inNamespaces(s.objects.Catalogs, s.chosen().Namespace) {
+		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
+			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
+		}
+	}
+	return notes
+}
+
+func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *files.Objects, hubNamespace string) []string {
 	var notes []string
-	namespace := r.Policy.Namespace
+	namespace := p.Namespace
 	for _, f := range objects.Freezes {
 		scope := f.Spec.Scope
 		switch {
 		case !slices.Contains([]string{"", namespace, hubNamespace}, f.Namespace):
 			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: it is in namespace %s, and the policy is in %s", f.Name, f.Namespace, namespace))
-		case len(scope.Policies) > 0 && !slices.Contains(scope.Policies, r.Policy.Name):
+		case slices.ContainsFunc(steps, func(s *seriesStep) bool { return s.covered(f.Name, f.Namespace+"/"+f.Name) }):
+		case len(scope.Policies) > 0 && !slices.Contains(scope.Policies, p.Name):
 			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope.policies has %s, and the policy is named %s",
-				f.Name, policy.JoinNames(scope.Policies), r.Policy.Name))
-		case !r.covered(f.Name, f.Namespace+"/"+f.Name):
+				f.Name, policy.JoinNames(scope.Policies), p.Name))
+		case len(steps) > 0:
 			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope matches no cluster of the plan", f.Name))
 		}
 	}
@@ -60,7 +77,7 @@ func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
 	if others := len(objects.Clusters) - len(inNamespaces(objects.Clusters, namespace)); others > 0 {
 		notes = append(notes, fmt.Sprintf("the policy in namespace %s cannot select the WorkloadClusters of other namespaces (%d)", namespace, others))
 	}
-	if len(objects.Approvals) > 0 {
+	if len(objects.Approvals) > 0 && !slices.ContainsFunc(steps, func(s *seriesStep) bool { return s.continued }) {
 		notes = append(notes, "Approvals in files have no effect: plan assumes all approvals, and simulate takes --approve or events")
 	}
 	return notes

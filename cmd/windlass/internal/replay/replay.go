@@ -28,6 +28,8 @@ type Replay struct {
 	// Until is zero if the simulation had no limit.
 	From, Until time.Time
 	Events      []simulate.Event
+	// Ended has the Rollouts that had ended at From, with their ClusterUpgrades.
+	Ended []observe.Hub
 	// Recordings are in the order of their start.
 	Recordings []*Recording
 
@@ -63,7 +65,7 @@ func (r *Replay) Middle() time.Time {
 		return r.From
 	}
 	slices.SortFunc(starts, time.Time.Compare)
-	return starts[(len(starts)-1)/2]
+	return policy.Later(r.From, starts[(len(starts)-1)/2])
 }
 
 // State is a hub at one instant.
@@ -82,6 +84,9 @@ func (r *Replay) At(at time.Time) State {
 	byName := make(map[string]*fleetv1.WorkloadCluster, len(env.Clusters))
 	for _, wc := range env.Clusters {
 		byName[wc.Name] = wc
+	}
+	for _, h := range r.Ended {
+		s.Objects = memory.Append(append(s.Objects, h.Rollout.DeepCopy()), copies(h.Upgrades))
 	}
 	for _, recording := range r.Recordings {
 		if recording.start.After(at) {

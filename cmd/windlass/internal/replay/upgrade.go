@@ -36,8 +36,9 @@ func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1
 	if len(batches) > 0 && !batches[0].At.After(at) {
 		cu.Status.StartedAt, cu.Status.Attempts = fleetv1.WholeSeconds(batches[0].At), 1
 	}
+	cu.Status.StartedAt = cmp.Or(r.hub.Upgrades[i].Status.StartedAt, cu.Status.StartedAt) // it may have started before the simulation
 	if wc != nil && (cu.Status.StartedAt != nil || c.Phase == policy.Succeeded) {
-		p := progress{at: at, cu: &cu, version: r.hub.Rollout.Spec.Target.Version, failsAt: -1}
+		p := progress{at: at, cu: &cu, versions: final.Versions, target: r.hub.Rollout.Spec.Target.Version, failsAt: -1}
 		planned := machinesOf(r.planned.Clusters[i].Work)
 		if final.Phase == policy.Failed && len(final.Work) > 0 {
 			p.failsAt = planned - machinesOf(final.Work)
@@ -58,10 +59,19 @@ func machinesOf(work []policy.Work) (n int) {
 type progress struct {
 	at time.Time
 	cu *fleetv1.ClusterUpgrade
-	// version is the kubelet version of upgraded machines.
-	version string
+	// versions are the kubelet versions of upgraded machines, by architecture. They default to target.
+	versions map[string]string
+	target   string
 	// failsAt is the index of the first machine that is never upgraded, because the cluster fails; -1 if there is none.
 	failsAt int
+}
+
+// version returns the kubelet version of the upgraded machines of a node group.
+func (p progress) version(group *fleetv1.OwnerStatus) string {
+	if len(group.ByArchitecture) == 0 {
+		return p.target
+	}
+	return cmp.Or(p.versions[group.ByArchitecture[0].Name], p.target)
 }
 
 // apply assigns the planned machines to the node groups in order. Machines beyond that number were at the target before.
@@ -85,9 +95,9 @@ func (p progress) apply(wc *fleetv1.WorkloadCluster, batches []simulate.Batch, p
 			next++
 		}
 		p.cu.Status.Owners = append(p.cu.Status.Owners, fleetv1.OwnerProgress{Kind: o.Kind, Name: o.Name, Role: o.Role, Total: group.Replicas, Done: done})
-		group.ByKubelet, group.ByRelease = move(group.ByKubelet, p.version, done), move(group.ByRelease, o.Target, done)
+		group.ByKubelet, group.ByRelease = move(group.ByKubelet, p.version(group), done), move(group.ByRelease, o.Target, done)
 		if done == group.Replicas {
-			group.Version, group.Outdated = p.version, 0
+			group.Version, group.Outdated = p.version(group), 0
 		}
 	}
 }
@@ -103,7 +113,7 @@ func (p progress) addMachine(n int, starts []simulate.Batch, o fleetv1.UpgradeOw
 		m.StartedAt, m.Attempts = fleetv1.WholeSeconds(starts[n].At), 1
 		switch failed := s.Phase == fleetv1.UpgradeFailed; {
 		case !starts[n].Until.After(p.at) && (p.failsAt < 0 || n < p.failsAt):
-			m.EndedAt, m.Release, m.Kubelet, done = fleetv1.WholeSeconds(starts[n].Until), o.Target, p.version, true
+			m.EndedAt, m.Release, m.Kubelet, done = fleetv1.WholeSeconds(starts[n].Until), o.Target, p.version(group), true
 		case failed && n == p.failsAt:
 			m.EndedAt, m.LastError, m.Attempts, s.CurrentMachine = s.EndedAt, s.LastError, p.cu.Spec.Upgrade.Machine.MaxAttempts, m.Name
 		case failed:

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package dryrun
+
+import (
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/policy/simulate"
+)
+
+// request describes one forecast.
+type request struct {
+	// objects are the input. fromFiles are those for which a note is printed if they have no effect.
+	objects, fromFiles *files.Objects
+	in                 simulate.Input
+	zone               *time.Location
+	// events is a file, and recording receives the simulation. Both are optional.
+	events    string
+	recording *replay.Replay
+}
+
+// forecast simulates all rollouts of the policy.
+func (c Common) forecast(r request) (o forecast.SeriesSummary, err error) {
+	c.progress("Planning")
+	defer c.progress("")
+	s, err := forecast.NewSeries(r.objects, c.Policy, c.HubNamespace, r.in.From)
+	if err != nil {
+		return o, err
+	}
+	defer func() { c.warn("", s.Notes(r.fromFiles)) }()
+	s.HubFlags, s.Zone = c.HubFlags, r.zone
+	s.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
+	if r.events != "" {
+		if r.in.Events, err = s.ReadEvents(r.events); err != nil {
+			return o, err
+		}
+	}
+	if r.recording == nil {
+		return s.Simulate(r.in, r.zone)
+	}
+	return s.Replay(r.in, r.zone, r.recording)
+}
+
+// printForecast prints the result. For a policy with one version, that is its only step.
+func (c Common) printForecast(out io.Writer, r request, o forecast.SeriesSummary) error {
+	if forecast.HasSteps(r.objects, c.Policy) {
+		return format.Print(out, c.Output, o, func(out io.Writer) error { return o.Text(out, r.zone) })
+	}
+	step := o.Steps[0]
+	asText := func(out io.Writer) error { return step.Text(out, r.zone) }
+	if step.Plan != nil {
+		return format.Print(out, c.Output, step.Plan, asText)
+	}
+	return format.Print(out, c.Output, step.Simulation, asText)
+}

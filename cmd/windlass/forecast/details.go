@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	fleetinventory "github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/simulate"
+)
+
+// details returns the state of the clusters that the simulator needs in addition to the fleet.
+func (r *Rollout) details() map[string]simulate.Details {
+	all, clusters := make(map[string]simulate.Details, len(r.Hub.Upgrades)), observe.ByName(r.Hub.WorkloadClusters)
+	for i := range r.Fleet.Clusters {
+		cu, work := r.Hub.Upgrades[i], r.Fleet.Clusters[i].Work
+		d := simulate.Details{StartedAt: fleetv1.Instant(cu.Status.StartedAt)}
+		d.Running, d.RunningSince = machinesInProgress(cu)
+		if at := groupStartedAt(cu); d.Running == 0 && len(work) > 0 && work[0].Whole && !at.IsZero() { // it continues, with or without Machines
+			d.Running, d.RunningSince = 1, policy.Later(at, fleetv1.Instant(cu.Status.LastProgressAt))
+		}
+		for _, o := range cu.Spec.Owners {
+			for _, architecture := range nodeGroup(clusters[cu.Spec.WorkloadCluster.Name], o).ByArchitecture {
+				if architecture.Name != fleetinventory.Unknown && !slices.Contains(d.Architectures, architecture.Name) {
+					d.Architectures = append(d.Architectures, architecture.Name)
+				}
+			}
+		}
+		all[cu.Name] = d
+	}
+	return all
+}
+
+// machinesInProgress counts the machines that are being upgraded, and returns when the last of them started.
+func machinesInProgress(cu *fleetv1.ClusterUpgrade) (count int, since time.Time) {
+	for _, m := range cu.Status.Machines {
+		if m.StartedAt != nil && m.EndedAt == nil {
+			count, since = count+1, policy.Later(since, m.StartedAt.Time)
+		}
+	}
+	return count, since
+}
+
+// groupStartedAt returns when the first unfinished node group was given the target, or zero if it was not.
+func groupStartedAt(cu *fleetv1.ClusterUpgrade) time.Time {
+	for _, o := range cu.Status.Owners {
+		if o.Done < o.Total {
+			return fleetv1.Instant(o.GrantedAt)
+		}
+	}
+	return time.Time{}
+}
+
+// nodeGroup returns the status of a node group, or an empty one if the group or its cluster was deleted.
+func nodeGroup(wc *fleetv1.WorkloadCluster, o fleetv1.UpgradeOwner) *fleetv1.OwnerStatus {
+	if wc == nil {
+		return &fleetv1.OwnerStatus{}
+	}
+	if o.Role == fleetv1.RoleControlPlane && wc.Status.ControlPlane != nil {
+		return wc.Status.ControlPlane
+	}
+	for i := range wc.Status.Pools {
+		if pool := &wc.Status.Pools[i]; pool.Kind == o.Kind && pool.Name == o.Name {
+			return pool
+		}
+	}
+	return &fleetv1.OwnerStatus{}
+}

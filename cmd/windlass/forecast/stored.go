@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// stored holds the Rollouts of a hub, oldest first, and their ClusterUpgrades by the name of the Rollout.
+type stored struct {
+	rollouts []*fleetv1.Rollout
+	upgrades map[string][]*fleetv1.ClusterUpgrade
+}
+
+// storedOf returns copies of the objects that belong to a policy. A policy without a UID is identified by its name.
+func storedOf(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) stored {
+	own := stored{upgrades: map[string][]*fleetv1.ClusterUpgrade{}}
+	for _, ro := range inNamespaces(rollouts, p.Namespace) {
+		if ro.Spec.Policy.Name == p.Name && (p.UID == "" || ro.Spec.Policy.UID == p.UID) {
+			own.rollouts = append(own.rollouts, ro.DeepCopy())
+		}
+	}
+	slices.SortFunc(own.rollouts, func(a, b *fleetv1.Rollout) int {
+		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number))
+	})
+	for _, cu := range inNamespaces(upgrades, p.Namespace) {
+		if ro := findByName(own.rollouts, cu.Spec.Rollout.Name); ro != nil && ro.UID == cu.Spec.Rollout.UID {
+			own.upgrades[ro.Name] = append(own.upgrades[ro.Name], cu.DeepCopy())
+		}
+	}
+	return own
+}
+
+// missing names an object without which the rollouts of a policy cannot be continued, or returns an empty string.
+func (own stored) missing(p *fleetv1.RolloutPolicy, inv observe.Inventory) string {
+	if len(own.rollouts) == 0 && p.Status.Rollout != "" {
+		return "Rollout " + p.Status.Rollout
+	}
+	for _, ro := range own.rollouts {
+		if ro.Status.EndedAt != nil || ro.Status.Plan == nil {
+			continue
+		}
+		if len(own.upgrades[ro.Name]) < int(ro.Status.Plan.Total) {
+			return "a ClusterUpgrade of Rollout " + ro.Name
+		}
+		for _, cu := range own.upgrades[ro.Name] {
+			if inv.Members[cu.Spec.ManagementCluster] == nil {
+				return "ManagementCluster " + cu.Spec.ManagementCluster
+			}
+		}
+	}
+	return ""
+}
+
+// restore adds the stored Rollouts of a policy. Those that are running become steps.
+func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
+	if missing := own.missing(p, s.inv); missing != "" {
+		own = stored{}
+		s.notes = append(s.notes, fmt.Sprintf("%s is missing, so RolloutPolicy %s is forecast as if it had no rollout yet; "+
+			"an export needs rollouts and clusterupgrades to continue one", missing, p.Name))
+	}
+	if len(own.rollouts) == 0 {
+		p.UID = cmp.Or(p.UID, types.UID(p.Name))
+		p.Status = fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified, Unverified: p.Status.Unverified}
+		return nil
+	}
+	p.UID = own.rollouts[len(own.rollouts)-1].Spec.Policy.UID
+	for _, ro := range own.rollouts {
+		hub := observe.Hub{Rollout: ro, Rollouts: own.rollouts, Policies: []*fleetv1.RolloutPolicy{p}}
+		switch hub.Relate(); {
+		case ro.Spec.Policy.UID != p.UID:
+		case ro.Status.EndedAt != nil:
+			s.addEnded(ro, own.upgrades[ro.Name])
+		case hub.Superseded || !observe.Wants(p, ro.Spec):
+			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
+			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
+			s.addEnded(ro, nil)
+		case ro.Status.Plan != nil:
+			s.addStep(s.continued(p, ro, own.upgrades[ro.Name]))
+		default:
+			if err := s.start(p, ro); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Series) addEnded(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) {
+	s.rollouts, s.inv.Upgrades = append(s.rollouts, ro), append(s.inv.Upgrades, upgrades...)
+	s.ended = append(s.ended, observe.Hub{Rollout: ro, Upgrades: upgrades})
+}
+
+// continued returns a rollout whose plan the hub has committed.
+func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) *Rollout {
+	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int { // ineligible clusters have the last positions
+		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
+	})
+	hub := s.hub(p, ro)
+	hub.Upgrades, hub.Members, hub.WorkloadClusters = upgrades, s.inv.Members, s.inv.Clusters
+	hub.Approvals, hub.AuthorsVerified = inNamespaces(s.objects.Approvals, p.Namespace), func(*fleetv1.Approval) bool { return true }
+	r := newRollout(hub, s.now)
+	r.continued, r.Plan = true, r.committedPlan(s.inv)
+	return r
+}
+
+// committedPlan reconstructs the plan from the objects of the hub.
+func (r *Rollout) committedPlan(inv observe.Inventory) plan.Plan {
+	counts := r.Hub.Rollout.Status.Plan
+	made := plan.Plan{Hash: counts.Hash, Patch: int(counts.Patch), Minor: int(counts.Minor), Total: int(counts.Total + counts.AtTarget + counts.Ineligible)}
+	byWave, inPlan := map[string][]plan.Cluster{}, map[string]bool{}
+	for _, cu := range r.Hub.Upgrades {
+		id := cu.Spec.WorkloadCluster.Name
+		inPlan[cu.Path()] = true
+		if why := cu.Spec.Ineligible; why != nil {
+			made.Ineligible = append(made.Ineligible, plan.Ineligible{ID: id, Path: cu.Path(), Reason: why.Reason, Message: why.Message})
+		} else {
+			byWave[cu.Spec.Wave] = append(byWave[cu.Spec.Wave], plan.Cluster{ID: id, Path: cu.Path(), Position: int(cu.Spec.Position)})
+		}
+	}
+	for _, w := range r.Fleet.Waves {
+		if clusters := byWave[w.Name]; !w.CatchUp || len(clusters) > 0 {
+			made.Waves = append(made.Waves, plan.Wave{
+				Name: w.Name, Canary: w.Canary, Clusters: clusters, Planned: len(clusters), Selected: len(clusters),
+				MaxConcurrency: w.MaxConcurrency, MaxFailures: w.MaxFailures,
+			})
+		}
+	}
+	// The hub only counts the clusters that were at the target. They stay unnamed if the policy can no longer be planned.
+	if in, err := r.Hub.PlanInput(inv); err == nil {
+		current, _ := plan.Make(in)
+		made.AtTarget = slices.DeleteFunc(current.AtTarget, func(path string) bool { return inPlan[path] })
+	}
+	return made
+}
