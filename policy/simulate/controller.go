@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -16,14 +17,14 @@ const (
 	// target and kubelet are placeholders for the release and version of an upgraded machine. Real values are not needed, because
 	// the fleet contains only eligible clusters.
 	target, kubelet = "target", "v1.0"
-	// deferralMax is how long a cluster owner's deferral is honored.
+	// deferralMax is the default of Input.MaxDeferral.
 	deferralMax = 365 * 24 * time.Hour
 )
 
 // observe builds the input of cluster.Next from the simulated state.
 func (rc *rolloutCluster) observe() cluster.Observation {
 	o, m := rc.stored, rc.fleet.Members[rc.member]
-	o.Intent, o.NotAfter, o.NotAfterFor, o.Hold = rc.read.intent, rc.read.notAfter, rc.read.notAfterFor, rc.read.hold
+	o.Intent, o.NotAfter, o.NotAfterFor, o.Hold = rc.read.intent, rc.read.notAfter, rc.notAfterRole(), rc.read.hold
 	o.BeforeStart, o.WaveOpen, o.AllowSingleControlPlane = rc.in.BeforeStart, rc.read.waveOpen, true
 	o.Reachable, o.Access, o.Present, o.Paused = m.Ready, m.Upgrade, !rc.deleted, rc.paused
 	if !m.Ready {
@@ -37,7 +38,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	case rc.claimedBy != "":
 		o.Claim = cluster.Claim{State: cluster.ClaimOther, By: rc.claimedBy}
 	}
-	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, deferralMax
+	o.Deferral.OwnerRequest, o.Deferral.Max = rc.ownerRequest, cmp.Or(rc.in.MaxDeferral, deferralMax)
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
 	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.upgradeChecks()
@@ -56,19 +57,6 @@ func (rc *rolloutCluster) waveOpen() bool {
 	return d.Phase == policy.PhaseCatchingUp
 }
 
-// role returns the role of the node group with the given index in the planned work.
-func role(owner int) cluster.Role {
-	if owner == 0 {
-		return cluster.ControlPlane
-	}
-	return cluster.Workers
-}
-
-// nextRole returns the role of the next machine, according to the status on the hub.
-func (rc *rolloutCluster) nextRole(c policy.Cluster) cluster.Role {
-	return role(len(rc.planned) - len(c.Work))
-}
-
 // owners returns the node groups of the cluster with their machines. They are valid until the next call for any cluster.
 func (rc *rolloutCluster) owners() []cluster.Owner {
 	owners := slices.Grow(rc.simulation.owners[:0], len(rc.planned))[:len(rc.planned)]
@@ -78,7 +66,7 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 	for i, work := range rc.planned {
 		o := &owners[i]
 		*o = cluster.Owner{
-			Kind: "NodeGroup", Name: strconv.Itoa(i + 1), Role: role(i), Target: target, Present: true,
+			Kind: "NodeGroup", Name: strconv.Itoa(i + 1), Role: rc.role(i), Target: target, Present: true,
 			GrantedAt: rc.grantedAt(i), Replicas: work.Machines, Machines: machines[:work.Machines],
 			Health: cluster.Verdict{Status: cluster.Status(rc.health), Message: "it is not healthy"},
 		}

@@ -29,7 +29,7 @@ func (r *rollout) result() Result {
 	d := r.lastDecision
 	result := Result{
 		Waves: r.waves, Log: r.log, Phase: d.Phase, Reason: d.Reason, Message: d.Message, Stopped: r.stopped(),
-		Peak: r.peak, Decisions: r.decisions,
+		Peak: r.peak, Decisions: r.decisions, Proven: d.Proven,
 	}
 	if result.Stopped == "" {
 		result.EndedAt = r.endedAt

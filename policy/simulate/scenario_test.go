@@ -32,7 +32,7 @@ type scenario struct{ simulate.Input }
 // newScenario starts in the evening of the first day. By default, every management cluster is reachable, and every cluster is
 // healthy and has three control plane machines and two workers that take 20 minutes each.
 func newScenario() *scenario {
-	return &scenario{simulate.Input{From: at("01 20:00"), Fleet: policy.Fleet{
+	return &scenario{simulate.Input{From: at("01 20:00"), Target: "v1.33.9", Fleet: policy.Fleet{
 		Committed: true, OnMovedHalt: true, Digest: "plan-1", Members: map[string]policy.Member{},
 		Calendars: map[string]policy.Calendar{},
 	}}}

@@ -31,6 +31,9 @@ type Objects struct {
 	Checks    []*fleetv1.Check
 	Catalogs  []*fleetv1.VersionCatalog
 	Approvals []*fleetv1.Approval
+	// Rollouts and Upgrades are those of a hub, which a forecast continues.
+	Rollouts []*fleetv1.Rollout
+	Upgrades []*fleetv1.ClusterUpgrade
 	// Notes name the files and objects that were skipped.
 	Notes []string
 }
@@ -74,6 +77,8 @@ func (o *Objects) Merge(other *Objects) {
 	o.Checks = merge(o.Checks, other.Checks)
 	o.Catalogs = merge(o.Catalogs, other.Catalogs)
 	o.Approvals = merge(o.Approvals, other.Approvals)
+	o.Rollouts = merge(o.Rollouts, other.Rollouts)
+	o.Upgrades = merge(o.Upgrades, other.Upgrades)
 }
 
 func merge[T metav1.Object](kept, added []T) []T {

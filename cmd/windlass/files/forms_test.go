@@ -49,7 +49,7 @@ func asList(indent string, documents ...string) string {
 
 // padding is an object that is ignored, and makes a list large enough to be read item by item if it occurs twice.
 func padding(name string) string {
-	return header + "kind: Rollout\nmetadata: {name: " + name + "}\ntext: " + strings.Repeat("x", manifest.MaxObjectBytes*2/3) + "\n"
+	return header + "kind: RolloutRecord\nmetadata: {name: " + name + "}\ntext: " + strings.Repeat("x", manifest.MaxObjectBytes*2/3) + "\n"
 }
 
 // forms are equivalent spellings of one policy, one calendar and one Freeze.

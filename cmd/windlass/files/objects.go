@@ -88,8 +88,12 @@ func (c *collector) addKind(kind string, d manifest.Document, values map[string]
 		return readValidated(&c.Catalogs, func(o *fleetv1.VersionCatalog) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
 		return readUnvalidated(&c.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
-	case "Rollout", "ClusterUpgrade", "RolloutAction", "RolloutRecord", "CheckRun":
-		return nil // a simulation starts a new rollout; those of the hub are not needed
+	case "Rollout":
+		return readUnvalidated(&c.Rollouts, func(*fleetv1.Rollout) []string { return nil }, d, values)
+	case "ClusterUpgrade":
+		return readUnvalidated(&c.Upgrades, func(*fleetv1.ClusterUpgrade) []string { return nil }, d, values)
+	case "RolloutAction", "RolloutRecord", "CheckRun":
+		return nil // a forecast does not depend on them
 	}
 	return fmt.Errorf("%s: kind %q is not known; use one of %s", d.Place, kind, kinds)
 }

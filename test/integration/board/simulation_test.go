@@ -57,7 +57,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 	It("has further accessible pages", func() {
 		inspect("500-by-version", "/?color=version&group=wave", someScreens, "v1.33.4 251", "europe 143")
 		inspect("500-clusters", "/clusters", someScreens, "1–50 of 500")
-		inspect("500-cluster", failedCluster, someScreens, "refresh refused by snapd")
+		inspect("500-cluster", failedCluster, someScreens, "the store is unreachable from there")
 		inspect("500-versions", "/versions", someScreens, "Past end of life", "2027-02-28")
 		inspect("500-fleet", "/fleet", someScreens, "weeknights in Europe/Berlin")
 	})
