@@ -20,7 +20,7 @@ const (
 
 // deferBlocked defers a partially upgraded cluster that stays blocked. The hub first cleans up, between two machines
 // (invariant "Fixed membership").
-func (s clusterSnapshot) deferBlocked(step Step) Step {
+func (s *clusterSnapshot) deferBlocked(step Step) Step {
 	driven := s.started && s.Reachable && (s.Intent == policy.Run || s.Intent == policy.Hold)
 	switch {
 	case !driven, step.Phase != policy.Holding && step.Phase != policy.Progressing:
@@ -43,7 +43,7 @@ func (s clusterSnapshot) deferBlocked(step Step) Step {
 }
 
 // cleanUpAndDefer cleans up and then defers the cluster. If the hub may not write to it, the cleanup is postponed.
-func (s clusterSnapshot) cleanUpAndDefer(reason, message string) Step {
+func (s *clusterSnapshot) cleanUpAndDefer(reason, message string) Step {
 	end := Step{Phase: policy.Deferred, Reason: reason, Message: message}
 	if !s.Access || s.Claim.State == ClaimOther {
 		return end
@@ -52,7 +52,7 @@ func (s clusterSnapshot) cleanUpAndDefer(reason, message string) Step {
 }
 
 // isBlocked reports whether a cluster-specific reason prevents machines from starting although the rollout allows work.
-func (s clusterSnapshot) isBlocked(step Step) bool {
+func (s *clusterSnapshot) isBlocked(step Step) bool {
 	switch {
 	case s.Intent != policy.Run, s.windowEnded(), !defers(step.Reason):
 		return false
@@ -67,7 +67,7 @@ func (s clusterSnapshot) isBlocked(step Step) bool {
 
 // deferring reports whether deferBlockedAfter expired in an earlier reconcile, so that the clock is stopped and cleanup is
 // in progress.
-func (s clusterSnapshot) deferring() bool {
+func (s *clusterSnapshot) deferring() bool {
 	return s.Phase == policy.Holding && defers(s.Reason) && s.Blocked.Since.IsZero() && s.Blocked.Elapsed >= deferBlockedAfter
 }
 
@@ -78,7 +78,7 @@ func defers(reason string) bool {
 }
 
 // retryBackoff returns the wait before the next attempt on a cluster that was deferred for a policy.ShowsAtWork reason.
-func (s clusterSnapshot) retryBackoff() policy.Waiting {
+func (s *clusterSnapshot) retryBackoff() policy.Waiting {
 	again := s.Since.Add(retryDeferredAfter)
 	if s.Phase != policy.Deferred || !policy.ReasonIs(s.Reason, policy.ShowsAtWork) || !s.now.Before(again) {
 		return policy.Waiting{}

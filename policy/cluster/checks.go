@@ -15,7 +15,7 @@ import (
 const checksValidFor = time.Hour
 
 // checkBefore returns the step of a cluster that must pass its checks before a node group starts. They run under the claim.
-func (s clusterSnapshot) checkBefore() (Step, bool) {
+func (s *clusterSnapshot) checkBefore() (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.BeforeCluster)
 	if !unpassed {
 		restart := Step{Phase: policy.Pending, Reason: policy.ReasonWaiting, Message: "its checks have expired, and run again"}
@@ -36,12 +36,12 @@ func (s clusterSnapshot) checkBefore() (Step, bool) {
 	return step, true
 }
 
-func (s clusterSnapshot) checksExpired() bool {
+func (s *clusterSnapshot) checksExpired() bool {
 	started := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours || !o.GrantedAt.Before(s.StartedAt) })
 	return s.Claim.State == ClaimOurs && !started && s.isChecked(policy.BeforeCluster) && s.now.Sub(s.lastCheckedAt()) > checksValidFor
 }
 
-func (s clusterSnapshot) lastCheckedAt() (last time.Time) {
+func (s *clusterSnapshot) lastCheckedAt() (last time.Time) {
 	for _, c := range s.Checks {
 		last = policy.Later(last, c.ObservedAt)
 	}
@@ -49,7 +49,7 @@ func (s clusterSnapshot) lastCheckedAt() (last time.Time) {
 }
 
 // stillBlockedByCheck is the wait of a cluster that was deferred by a check, until that passes. A Job gets a new run after a while.
-func (s clusterSnapshot) stillBlockedByCheck() policy.Waiting {
+func (s *clusterSnapshot) stillBlockedByCheck() policy.Waiting {
 	if s.Phase != policy.Deferred || s.Reason != policy.ReasonCheckBlocked {
 		return policy.Waiting{}
 	}
@@ -61,7 +61,7 @@ func (s clusterSnapshot) stillBlockedByCheck() policy.Waiting {
 }
 
 // awaitChecks keeps a verified cluster from succeeding until its checks have passed. The caller ends the wait if one has failed.
-func awaitChecks(s clusterSnapshot) (Step, bool) {
+func awaitChecks(s *clusterSnapshot) (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster)
 	step := Step{
 		Phase: policy.Verifying, Reason: policy.ReasonChecking, Message: "after the upgrade: " + check.Explain(), AllProven: true,
@@ -75,14 +75,16 @@ func awaitChecks(s clusterSnapshot) (Step, bool) {
 
 // failedCheck returns the Failed step if an AfterCluster check has failed permanently. It requires ProvenSince: after a read
 // in which a machine was not verified, the stored status still names the runs from before that machine.
-func (s clusterSnapshot) failedCheck() (Step, bool) {
+func (s *clusterSnapshot) failedCheck() (Step, bool) {
 	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
-	failed := check.Result == policy.CheckFailed && check.Done && !s.ProvenSince.IsZero()
-	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, failed
+	if check.Result != policy.CheckFailed || !check.Done || s.ProvenSince.IsZero() {
+		return Step{}, false
+	}
+	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, true
 }
 
 // isChecked reports whether the cluster has a check at a point.
-func (s clusterSnapshot) isChecked(at policy.CheckPoint) bool {
+func (s *clusterSnapshot) isChecked(at policy.CheckPoint) bool {
 	return slices.ContainsFunc(s.Checks, func(c policy.Check) bool { return c.At == at })
 }
 

@@ -11,7 +11,7 @@ import (
 
 // cleanUp removes the method's annotations and then the claim (invariant "Nothing is left behind"). It returns the step
 // during until cleanup is complete, and the step end afterward.
-func (s clusterSnapshot) cleanUp(during, end Step) Step {
+func (s *clusterSnapshot) cleanUp(during, end Step) Step {
 	if !s.annotated {
 		if step, found := s.rules().awaitUnstoppable(s, during); found && s.Intent == policy.Withdraw && !Final(during.Phase) {
 			return step
@@ -48,6 +48,6 @@ func withdrawn() Step {
 }
 
 // takenOver reports whether another upgrade has claimed the cluster, and nothing of this one is left there.
-func (s clusterSnapshot) takenOver() bool {
+func (s *clusterSnapshot) takenOver() bool {
 	return s.Reachable && s.Claim.State == ClaimOther && !s.annotated
 }

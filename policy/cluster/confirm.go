@@ -15,7 +15,7 @@ import (
 const ConfirmAfter = 10 * time.Second
 
 // confirmRules apply, in this order, to a cluster whose node groups are all done. It has succeeded when none returns a step.
-var confirmRules = [...]func(clusterSnapshot) (Step, bool){
+var confirmRules = [...]func(*clusterSnapshot) (Step, bool){
 	awaitTopology,
 	awaitSecondRead,
 	awaitChecks,
@@ -23,11 +23,11 @@ var confirmRules = [...]func(clusterSnapshot) (Step, bool){
 
 // awaitTopology waits until Cluster API has applied the topology, and its lifecycle hooks have passed. Before that, node groups look done
 // with their old ClusterClass.
-func awaitTopology(s clusterSnapshot) (Step, bool) {
+func awaitTopology(s *clusterSnapshot) (Step, bool) {
 	return s.Replacement.awaitTopology(), s.Replacement.TopologyPending
 }
 
-func awaitSecondRead(s clusterSnapshot) (Step, bool) {
+func awaitSecondRead(s *clusterSnapshot) (Step, bool) {
 	step := Step{
 		Phase: policy.Verifying, Reason: policy.ReasonConfirming, Message: "every machine is verified; waiting for a second read to confirm",
 		AllProven: true, Recheck: s.now,
@@ -41,7 +41,7 @@ func awaitSecondRead(s clusterSnapshot) (Step, bool) {
 }
 
 // unconfirmed returns the step of the first rule that applies.
-func (s clusterSnapshot) unconfirmed() (Step, bool) {
+func (s *clusterSnapshot) unconfirmed() (Step, bool) {
 	for _, rule := range confirmRules {
 		if step, applies := rule(s); applies {
 			return step, true
@@ -51,7 +51,7 @@ func (s clusterSnapshot) unconfirmed() (Step, bool) {
 }
 
 // confirm applies the rules, then cleans up.
-func (s clusterSnapshot) confirm() Step {
+func (s *clusterSnapshot) confirm() Step {
 	if step, found := s.unconfirmed(); found {
 		return step
 	}
@@ -72,7 +72,7 @@ func (s clusterSnapshot) confirm() Step {
 }
 
 // verified is the message of a cluster that has succeeded.
-func (s clusterSnapshot) verified() string {
+func (s *clusterSnapshot) verified() string {
 	if s.Evidence == "" {
 		return "every machine was verified in two reads"
 	}

@@ -9,13 +9,13 @@ import (
 )
 
 // nothingPlanned reports whether the order excludes every node group. It is false if all pools were deleted after planning.
-func (s clusterSnapshot) nothingPlanned() bool {
+func (s *clusterSnapshot) nothingPlanned() bool {
 	return len(s.planned) == 0 && !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Gone })
 }
 
 // releaseDeletedGroup returns the write that removes a hold or an upgrade request from a node group that is being deleted. The hold would block the
 // deletion, and the request would keep other node groups waiting.
-func (s clusterSnapshot) releaseDeletedGroup(during Step) (Step, bool) {
+func (s *clusterSnapshot) releaseDeletedGroup(during Step) (Step, bool) {
 	for _, o := range s.all {
 		switch {
 		case o.HoldBlocksDeletion(s.Deleting):
@@ -35,7 +35,7 @@ func (o Owner) HoldBlocksDeletion(clusterDeleting bool) bool {
 }
 
 // disownPools lets the cluster owner delete a deferred pool. It never delays another write.
-func (s clusterSnapshot) disownPools(step Step) Step {
+func (s *clusterSnapshot) disownPools(step Step) Step {
 	if cmp.Or(step.Action, None) == None && s.Replacement.PoolsCoOwned && s.Access && s.Claim.State == ClaimOurs && !s.Paused {
 		step.Action = DisownPools
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // failure returns the step for a cluster that has failed.
-func (s clusterSnapshot) failure() (Step, bool) {
+func (s *clusterSnapshot) failure() (Step, bool) {
 	if step, failed := s.failedCheck(); failed {
 		return step, true
 	}
@@ -28,7 +28,7 @@ func (s clusterSnapshot) failure() (Step, bool) {
 
 // workAllowed reports whether work on the cluster is allowed, so that time counts toward the progress deadline
 // (invariant "Every level has a deadline"). All other waits count too, because the deadline exists to bound them.
-func (s clusterSnapshot) workAllowed() bool {
+func (s *clusterSnapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honored(s.now)
 	if s.awaitsChecksBefore() {
@@ -38,14 +38,14 @@ func (s clusterSnapshot) workAllowed() bool {
 }
 
 // awaitsChecksBefore reports whether a BeforeCluster check has not passed, and this upgrade has no node group in progress.
-func (s clusterSnapshot) awaitsChecksBefore() bool {
+func (s *clusterSnapshot) awaitsChecksBefore() bool {
 	_, checking := policy.Unpassed(s.Checks, policy.BeforeCluster)
 	return checking && !slices.ContainsFunc(s.all, Owner.InProgress)
 }
 
 // recovered moves a failed cluster to Succeeded once it is at the target, regardless of who upgraded it. This also takes two
 // reads (invariant "Unknown is never success"). A cluster with AfterCluster checks needs a retry, which runs them.
-func (s clusterSnapshot) recovered() Step {
+func (s *clusterSnapshot) recovered() Step {
 	step := s.stored(true)
 	unfinished := slices.ContainsFunc(s.planned, func(o Owner) bool { return !o.done() })
 	if !s.Reachable || !s.Present || s.nothingPlanned() || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {

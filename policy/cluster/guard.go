@@ -20,7 +20,8 @@ import (
 // Guard returns why a node group must not get its target now, or "" if it may. Next applies the same rules. A caller that
 // has decided on cached objects calls Guard with live ones immediately before the write.
 func (o Observation) Guard(id string, now time.Time) string {
-	s := newClusterSnapshot(o, now)
+	var s clusterSnapshot
+	s.load(&o, now)
 	next, found := find(s.planned, func(o Owner) bool { return o.ID() == id })
 	if !found {
 		return id + " is no longer part of the upgrade"
@@ -30,7 +31,7 @@ func (o Observation) Guard(id string, now time.Time) string {
 }
 
 // wouldDowngrade returns the final step of an upgrade that would downgrade a node group.
-func (s clusterSnapshot) wouldDowngrade() (Step, bool) {
+func (s *clusterSnapshot) wouldDowngrade() (Step, bool) {
 	for _, o := range s.planned {
 		if newer := s.newerThanTarget(o); newer != "" && s.awaitsWrite(o) {
 			return Step{
@@ -42,12 +43,15 @@ func (s clusterSnapshot) wouldDowngrade() (Step, bool) {
 	return Step{}, false
 }
 
-func (s clusterSnapshot) awaitsWrite(o Owner) bool {
+func (s *clusterSnapshot) awaitsWrite(o Owner) bool {
 	return o.Present && !o.done() && s.rules().awaitsWrite(s, o)
 }
 
 // newerThanTarget describes the part of a node group that its target would downgrade; empty if there is none.
-func (s clusterSnapshot) newerThanTarget(o Owner) string {
+func (s *clusterSnapshot) newerThanTarget(o Owner) string {
+	if o.Version == "" {
+		return ""
+	}
 	newer := func(current string) bool {
 		return version.LaterMinor(current, o.Version) || !o.AnyPatch && version.Downgrades(current, o.Version)
 	}
@@ -66,14 +70,17 @@ func (s clusterSnapshot) newerThanTarget(o Owner) string {
 }
 
 // versionSkew is the wait of a cluster whose next node group would skip a minor version, or get too far from the others.
-func (s clusterSnapshot) versionSkew() policy.Waiting {
+func (s *clusterSnapshot) versionSkew() policy.Waiting {
 	next, _ := s.planned.next()
 	w := s.skewOf(next)
 	w.NeedsPerson = w.Reason == policy.ReasonSkewTooWide && s.Phase == policy.Deferred
 	return w
 }
 
-func (s clusterSnapshot) skewOf(next Owner) policy.Waiting {
+func (s *clusterSnapshot) skewOf(next Owner) policy.Waiting {
+	if next.Version == "" { // Avoid the cost of the error.
+		return policy.Waiting{}
+	}
 	target, err := version.Parse(next.Version)
 	switch {
 	case err != nil:
@@ -117,7 +124,7 @@ func passesControlPlane(workers Owner, target version.Version, controlPlane []st
 }
 
 // versionsOf returns the versions of all nodes of a role, including those that are not upgraded.
-func (s clusterSnapshot) versionsOf(role Role) []string {
+func (s *clusterSnapshot) versionsOf(role Role) []string {
 	versions := slices.Clone(s.OtherKubelets[role])
 	for _, o := range s.all {
 		if o.Role == role {

@@ -20,9 +20,9 @@ const Permission = time.Hour
 // inPlace has the rules of in-place upgrades. The engine upgrades a node group that has a target, while the cluster has a permission.
 type inPlace struct{}
 
-func (inPlace) prioritize(nodeGroups) {}
+func (inPlace) prioritize(planned nodeGroups) nodeGroups { return planned }
 
-func (inPlace) conflict(s clusterSnapshot) policy.Waiting {
+func (inPlace) conflict(s *clusterSnapshot) policy.Waiting {
 	for _, o := range s.planned {
 		if machine, busy := o.inFlight(); busy && !o.Ours {
 			return upgradedByOthers(machine.Name)
@@ -31,7 +31,7 @@ func (inPlace) conflict(s clusterSnapshot) policy.Waiting {
 	return upgradedByOthers(s.ForeignMachine)
 }
 
-func (inPlace) methodBlocker(s clusterSnapshot) policy.Waiting {
+func (inPlace) methodBlocker(s *clusterSnapshot) policy.Waiting {
 	switch {
 	case s.ProviderAbsent:
 		return waiting(policy.ReasonProviderAbsent,
@@ -43,9 +43,9 @@ func (inPlace) methodBlocker(s clusterSnapshot) policy.Waiting {
 	return policy.Waiting{}
 }
 
-func (inPlace) health(s clusterSnapshot) Verdict { return s.Health }
+func (inPlace) health(s *clusterSnapshot) Verdict { return s.Health }
 
-func (inPlace) start(s clusterSnapshot, o Owner) Step {
+func (inPlace) start(s *clusterSnapshot, o Owner) Step {
 	if w := cmp.Or(o.awaitRunningRefresh(), upgradedByOthers(s.ForeignMachine)); w.Reason != "" {
 		return s.wait(w)
 	}
@@ -89,7 +89,7 @@ func (o Owner) awaitRunningRefresh() policy.Waiting {
 
 // prepare removes the annotations that the provider's orchestrators act on, and renews the permission for an hour or until
 // NotAfter.
-func (inPlace) prepare(s clusterSnapshot, step Step) Step {
+func (inPlace) prepare(s *clusterSnapshot, step Step) Step {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.present); found {
 		return orders.retire(step)
 	}
@@ -110,7 +110,7 @@ func (inPlace) prepare(s clusterSnapshot, step Step) Step {
 	return step
 }
 
-func (inPlace) failure(s clusterSnapshot, timedOut bool) (Step, bool) {
+func (inPlace) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	if m, found := s.planned.quarantined(); found {
 		why := cmp.Or(m.LastError, "no error was reported")
 		return Step{
@@ -129,7 +129,7 @@ func (inPlace) failure(s clusterSnapshot, timedOut bool) (Step, bool) {
 
 func (inPlace) maxRewrites() int { return MaxRewrites }
 
-func (r inPlace) explainStop(s clusterSnapshot, stop policy.Waiting) policy.Waiting {
+func (r inPlace) explainStop(s *clusterSnapshot, stop policy.Waiting) policy.Waiting {
 	if stop.Reason == "" && s.started {
 		return r.methodBlocker(s)
 	}
@@ -139,14 +139,14 @@ func (r inPlace) explainStop(s clusterSnapshot, stop policy.Waiting) policy.Wait
 	return stop
 }
 
-func (inPlace) suspend(s clusterSnapshot, during Step) (Step, bool) {
+func (inPlace) suspend(s *clusterSnapshot, during Step) (Step, bool) {
 	during.Action, during.Until = SetPermission, s.now.Truncate(time.Second)
 	return during, s.StartBefore.After(s.now)
 }
 
 // withdraw returns the next write that prevents machines from starting. It revokes the requests on node groups, in reverse
 // order, before it ends the permission.
-func (r inPlace) withdraw(s clusterSnapshot, during Step) (Step, bool) {
+func (r inPlace) withdraw(s *clusterSnapshot, during Step) (Step, bool) {
 	if orders, found := find(s.ProviderOrders, ProviderOrders.stale); found {
 		return orders.retire(during), true
 	}
@@ -162,7 +162,7 @@ func (r inPlace) withdraw(s clusterSnapshot, during Step) (Step, bool) {
 	return Step{}, false
 }
 
-func (r inPlace) cleanUp(s clusterSnapshot, during, end Step) (Step, bool) {
+func (r inPlace) cleanUp(s *clusterSnapshot, during, end Step) (Step, bool) {
 	if step, found := r.withdraw(s, during); found {
 		return step, true
 	}
@@ -185,7 +185,7 @@ func (r inPlace) cleanUp(s clusterSnapshot, during, end Step) (Step, bool) {
 
 // unfinishedText warns about the limitations of Canonical Kubernetes between the refresh of the first control plane node and that
 // of the last node.
-func (inPlace) unfinishedText(s clusterSnapshot) string {
+func (inPlace) unfinishedText(s *clusterSnapshot) string {
 	refreshed := func(o Owner) bool { return o.Role == ControlPlane && o.Verified() > 0 }
 	behind := func(o Owner) bool { return o.Present && o.Verified() < len(o.Machines) }
 	if s.Brief || !slices.ContainsFunc(s.all, refreshed) || !slices.ContainsFunc(s.all, behind) && s.Order != policy.ControlPlaneOnly {
@@ -194,16 +194,16 @@ func (inPlace) unfinishedText(s clusterSnapshot) string {
 	return "; " + policy.PartialUpgradeWarning
 }
 
-func (inPlace) nextMachine(s clusterSnapshot) string { return s.planned.nextMachine() }
+func (inPlace) nextMachine(s *clusterSnapshot) string { return s.planned.nextMachine() }
 
-func (inPlace) awaitUnstoppable(clusterSnapshot, Step) (Step, bool) { return Step{}, false }
+func (inPlace) awaitUnstoppable(*clusterSnapshot, Step) (Step, bool) { return Step{}, false }
 
-func (inPlace) stopped(s clusterSnapshot) bool { return !s.StartBefore.After(s.now) }
+func (inPlace) stopped(s *clusterSnapshot) bool { return !s.StartBefore.After(s.now) }
 
-func (inPlace) awaitsWrite(_ clusterSnapshot, o Owner) bool { return o.needsRefresh() }
+func (inPlace) awaitsWrite(_ *clusterSnapshot, o Owner) bool { return o.needsRefresh() }
 
 // mayBeFromTarget allows for a channel, whose latest release may be newer than the version of the plan.
-func (inPlace) mayBeFromTarget(s clusterSnapshot, o Owner, m Machine) bool {
+func (inPlace) mayBeFromTarget(s *clusterSnapshot, o Owner, m Machine) bool {
 	if version.LaterMinor(m.Kubelet, o.Version) {
 		return false
 	}

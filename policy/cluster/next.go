@@ -30,6 +30,7 @@ package cluster
 import (
 	"cmp"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -38,7 +39,9 @@ import (
 // Next returns the next action for a cluster and the status to report. The caller applies the action, reads the cluster and
 // calls Next again.
 func Next(o Observation, now time.Time) Step {
-	s := newClusterSnapshot(o, now)
+	s := unusedSnapshot()
+	defer snapshots.Put(s)
+	s.load(&o, now)
 	step := s.disownPools(s.deferBlocked(s.limitRewrites(s.next())))
 	step.Action = cmp.Or(step.Action, None)
 	if !Final(step.Phase) {
@@ -76,10 +79,21 @@ type clusterSnapshot struct {
 	annotated, started bool
 }
 
-func newClusterSnapshot(o Observation, now time.Time) clusterSnapshot {
+// snapshots are reused, because they are large and a simulation calls Next some thirty times for each cluster.
+var snapshots sync.Pool
+
+func unusedSnapshot() *clusterSnapshot {
+	if s, found := snapshots.Get().(*clusterSnapshot); found {
+		return s
+	}
+	return new(clusterSnapshot)
+}
+
+// load overwrites every field of the snapshot.
+func (s *clusterSnapshot) load(o *Observation, now time.Time) {
 	o.Owners = nodeGroups(o.Owners).endOverdue(now)
-	s := clusterSnapshot{Observation: o, now: now, all: o.Owners, planned: nodeGroups(o.Owners).inOrder(o.Order)}
-	s.rules().prioritize(s.planned)
+	s.Observation = *o
+	s.now, s.all, s.planned = now, o.Owners, s.rules().prioritize(nodeGroups(o.Owners).inOrder(o.Order))
 	// If another upgrade took the claim before any node group was requested, this upgrade has left nothing there.
 	s.started = !o.StartedAt.IsZero() && (o.Claim.State != ClaimOther || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || !o.GrantedAt.IsZero()
@@ -90,10 +104,9 @@ func newClusterSnapshot(o Observation, now time.Time) clusterSnapshot {
 		return o.Ours || o.Replacement.Marked || s.started && o.anyMachine(func(m Machine) bool { return m.Leftovers })
 	})
 	s.started = s.started || s.annotated
-	return s
 }
 
-func (s clusterSnapshot) next() Step {
+func (s *clusterSnapshot) next() Step {
 	ended := Final(s.Phase)
 	switch {
 	case s.Phase == policy.Failed && s.Settled:
@@ -119,7 +132,7 @@ func (s clusterSnapshot) next() Step {
 }
 
 // followIntent is the step of an upgrade that has neither ended nor failed.
-func (s clusterSnapshot) followIntent() Step {
+func (s *clusterSnapshot) followIntent() Step {
 	during := Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: "stopping the upgrade"}
 	switch s.Intent {
 	case policy.Run, policy.Hold:
@@ -132,7 +145,7 @@ func (s clusterSnapshot) followIntent() Step {
 }
 
 // upgrade returns the step for the intents Run and Hold. In a stopped cluster, only the machines in progress finish.
-func (s clusterSnapshot) upgrade() Step {
+func (s *clusterSnapshot) upgrade() Step {
 	stop := s.stopReason()
 	if s.annotated && s.Claim.State == ClaimNone {
 		return Step{
@@ -158,12 +171,12 @@ func (s clusterSnapshot) upgrade() Step {
 }
 
 // stopped is the value of Step.Stopped.
-func (s clusterSnapshot) stopped() bool {
+func (s *clusterSnapshot) stopped() bool {
 	return s.Intent != policy.Run && s.Intent != policy.Wait && (!s.started || s.Reachable && s.rules().stopped(s))
 }
 
 // stored returns a step that repeats the stored result.
-func (s clusterSnapshot) stored(settled bool) Step {
+func (s *clusterSnapshot) stored(settled bool) Step {
 	step := Step{Phase: s.Phase, Reason: s.Reason, Message: s.Message, LastError: s.LastError, Settled: settled}
 	if s.Phase == policy.Succeeded {
 		step.Versions = s.planned.versions()
@@ -173,7 +186,7 @@ func (s clusterSnapshot) stored(settled bool) Step {
 
 // wait returns the step of a waiting cluster: Pending or Deferred before the start, and Holding after it. A partially
 // upgraded cluster that was deferred without cleanup stays Deferred.
-func (s clusterSnapshot) wait(w policy.Waiting) Step {
+func (s *clusterSnapshot) wait(w policy.Waiting) Step {
 	step := Step{Phase: policy.Pending, Reason: w.Reason, Message: w.Message, WaitUntil: w.Until, NeedsPerson: w.NeedsPerson}
 	deferred := s.deferredAt(w)
 	switch {
@@ -194,8 +207,8 @@ func (s clusterSnapshot) wait(w policy.Waiting) Step {
 }
 
 // recheck returns the earlier of first and the next time at which the step may change without an event.
-func (s clusterSnapshot) recheck(first time.Time) time.Time {
-	times := []time.Time{s.Deferral.end(), s.Deferral.DeferUntil}
+func (s *clusterSnapshot) recheck(first time.Time) time.Time {
+	times := append(make([]time.Time, 0, 8), s.Deferral.end(), s.Deferral.DeferUntil)
 	if s.Intent == policy.Run {
 		times = append(times, s.NotAfter)
 	}

@@ -139,14 +139,20 @@ type Machine struct {
 
 // next returns the node group to upgrade next. A pool that only lacks machines yields to the others.
 func (all nodeGroups) next() (Owner, bool) {
-	unfinished := func(o Owner) bool { return !o.done() }
-	first, found := find(all, unfinished)
-	if found && first.lacksMachines() {
-		if o, more := find(all, func(o Owner) bool { return unfinished(o) && !o.lacksMachines() }); more {
-			return o, true
+	first := -1
+	for i := range all {
+		switch {
+		case all[i].done():
+		case !all[i].lacksMachines():
+			return all[i], true
+		case first < 0:
+			first = i
 		}
 	}
-	return first, found
+	if first < 0 {
+		return Owner{}, false
+	}
+	return all[first], true
 }
 
 // nextMachine returns the machine to report while none is in progress: one that failed, or else the first unverified one. It
@@ -231,23 +237,30 @@ type nodeGroups []Owner
 // inOrder returns the node groups to upgrade: the control plane, then MachineDeployments, then MachinePools, each sorted by
 // name.
 func (all nodeGroups) inOrder(order policy.Order) nodeGroups {
-	planned := make(nodeGroups, 0, len(all))
-	for _, o := range all {
-		leftOut := policy.ControlPlaneOnly
+	leftOut := func(o Owner) bool {
 		if o.Role == ControlPlane {
-			leftOut = policy.WorkersOnly
+			return o.Gone || order == policy.WorkersOnly
 		}
-		if order != leftOut && !o.Gone {
-			planned = append(planned, o)
-		}
+		return o.Gone || order == policy.ControlPlaneOnly
+	}
+	if slices.ContainsFunc(all, leftOut) {
+		all = slices.DeleteFunc(slices.Clone(all), leftOut)
 	}
 	workers := func(o Owner) int {
 		return slices.Index([]bool{o.Role == ControlPlane, !o.machinePool(), true}, true)
 	}
-	slices.SortStableFunc(planned, func(a, b Owner) int {
+	return all.sorted(func(a, b Owner) int {
 		return cmp.Or(workers(a)-workers(b), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 	})
-	return planned
+}
+
+// sorted returns a sorted copy, or the node groups themselves if they are in order.
+func (all nodeGroups) sorted(compare func(a, b Owner) int) nodeGroups {
+	if !slices.IsSortedFunc(all, compare) {
+		all = slices.Clone(all)
+		slices.SortStableFunc(all, compare)
+	}
+	return all
 }
 
 // inFlight returns the name of the first machine in progress, if any.
@@ -274,8 +287,11 @@ func (all nodeGroups) lastError() string {
 }
 
 func (all nodeGroups) findInRequestedGroups(is func(Machine) bool) (Machine, bool) {
-	for _, o := range all {
-		if m, found := find(o.Machines, is); found && o.Ours {
+	for i := range all {
+		if !all[i].Ours {
+			continue
+		}
+		if m, found := find(all[i].Machines, is); found {
 			return m, true
 		}
 	}

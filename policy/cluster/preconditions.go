@@ -11,7 +11,7 @@ import (
 )
 
 // startBlocker returns the first reason why the cluster cannot start. It needs no write, so a blocked cluster occupies no slot.
-func (s clusterSnapshot) startBlocker() policy.Waiting {
+func (s *clusterSnapshot) startBlocker() policy.Waiting {
 	return cmp.Or(
 		s.deletedOrPaused(),
 		s.Deferral.wait(s.now, s.WaveOpen),
@@ -29,7 +29,7 @@ func (s clusterSnapshot) startBlocker() policy.Waiting {
 
 // deferredAt returns when a blocked cluster becomes Deferred. It is zero if the wait does not defer the cluster or is not
 // stored yet. The cluster stays deferred until nothing blocks it.
-func (s clusterSnapshot) deferredAt(w policy.Waiting) time.Time {
+func (s *clusterSnapshot) deferredAt(w policy.Waiting) time.Time {
 	switch {
 	case !policy.ReasonIs(w.Reason, policy.ReleasesSlot), !s.Reachable, s.Since.IsZero():
 		return time.Time{}
@@ -42,7 +42,8 @@ func (s clusterSnapshot) deferredAt(w policy.Waiting) time.Time {
 }
 
 // waitForTurn returns the step for the intent Wait. It reports in advance anything that would block the start.
-func (s clusterSnapshot) waitForTurn() Step {
+func (s *clusterSnapshot) waitForTurn() Step {
+	defer func(started bool) { s.started = started }(s.started)
 	s.started = false // The slot was released.
 	turn := waiting(policy.ReasonWaiting, "waiting for its turn in the wave%s", s.Deferral.ignored(s.now))
 	return s.wait(cmp.Or(s.startBlocker(), s.nothingToRefresh(), s.Hold, turn))
@@ -50,7 +51,7 @@ func (s clusterSnapshot) waitForTurn() Step {
 
 // nothingToRefresh returns a wait if the next node group is unfinished but needs no refresh, because a machine is missing or
 // not verified.
-func (s clusterSnapshot) nothingToRefresh() policy.Waiting {
+func (s *clusterSnapshot) nothingToRefresh() policy.Waiting {
 	o, found := s.planned.next()
 	if !found || o.hasPendingWork() || o.needsRefresh() {
 		return policy.Waiting{}
@@ -67,7 +68,7 @@ func (o Owner) notStarted() policy.Waiting {
 	return policy.Waiting{Reason: step.Reason, Message: step.Message}
 }
 
-func (s clusterSnapshot) deletedOrPaused() policy.Waiting {
+func (s *clusterSnapshot) deletedOrPaused() policy.Waiting {
 	switch {
 	case s.Deleting:
 		return waiting(policy.ReasonClusterDeleting, "the cluster is being deleted")
@@ -78,7 +79,7 @@ func (s clusterSnapshot) deletedOrPaused() policy.Waiting {
 }
 
 // awaitRefreshedAfter returns a wait until refreshedAfter, because a machine that is refreshed earlier would need another refresh.
-func (s clusterSnapshot) awaitRefreshedAfter() policy.Waiting {
+func (s *clusterSnapshot) awaitRefreshedAfter() policy.Waiting {
 	if s.started || !s.now.Before(s.NotBefore) {
 		return policy.Waiting{}
 	}
@@ -134,7 +135,7 @@ func upgradedByOthers(machine string) policy.Waiting {
 }
 
 // notHealthy returns a wait unless the cluster is known to be healthy.
-func (s clusterSnapshot) notHealthy() policy.Waiting {
+func (s *clusterSnapshot) notHealthy() policy.Waiting {
 	health := s.rules().health(s)
 	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
 	switch health.Status {

@@ -14,7 +14,7 @@ import (
 // Quiet is how long a requested node group may make no progress before that is reported.
 const Quiet = time.Minute
 
-func (inPlace) progress(s clusterSnapshot, o Owner) Step {
+func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
 	machine, busy := o.inFlight()
 	preparing, prepares := find(o.Machines, func(m Machine) bool { return m.Preparing })
 	switch {

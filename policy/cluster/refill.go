@@ -34,7 +34,7 @@ func (o Owner) rollsOutTarget() bool {
 func (o Owner) needsRefill() bool { return o.rollsOutTarget() && o.Replacement.Gap.safeToFill() }
 
 // refill returns the step that removes the hold of a pool that needs a refill.
-func (s clusterSnapshot) refill(during Step) (Step, bool) {
+func (s *clusterSnapshot) refill(during Step) (Step, bool) {
 	o, found := find(s.planned, func(o Owner) bool { return o.Held && o.needsRefill() })
 	during.Action, during.Owner = RefillPool, o.ID()
 	during.Message += "; " + o.ID() + " continues until its deleted machine is replaced"
@@ -42,7 +42,7 @@ func (s clusterSnapshot) refill(during Step) (Step, bool) {
 }
 
 // awaitRefill keeps the claim of a permanently stopped upgrade until its deleted machines are replaced.
-func (s clusterSnapshot) awaitRefill(during Step) (Step, bool) {
+func (s *clusterSnapshot) awaitRefill(during Step) (Step, bool) {
 	o, found := find(s.planned, func(o Owner) bool { return o.needsRefill() || o.rollsOutTarget() && o.Replacement.Gap.Draining > 0 })
 	during.Message += "; " + o.ID() + " has maxSurge 0, and its machine in progress is replaced first"
 	during.Recheck = s.stopDeadline()
@@ -51,13 +51,13 @@ func (s clusterSnapshot) awaitRefill(during Step) (Step, bool) {
 
 // mayRefill reports whether cleanup still waits for deleted machines to be replaced. A failed upgrade does not, because they
 // may be the cause.
-func (s clusterSnapshot) mayRefill(during Step) bool {
+func (s *clusterSnapshot) mayRefill(during Step) bool {
 	deadline := s.stopDeadline()
 	return !Final(during.Phase) && (deadline.IsZero() || s.now.Before(deadline))
 }
 
 // explainGap names a held pool that stays short.
-func (s clusterSnapshot) explainGap(stop policy.Waiting) policy.Waiting {
+func (s *clusterSnapshot) explainGap(stop policy.Waiting) policy.Waiting {
 	short := func(o Owner) bool {
 		return o.Held && o.rollsOutTarget() && o.Replacement.Gap.Missing > 0 && !o.needsRefill()
 	}

@@ -18,11 +18,11 @@ import (
 type replacement struct{}
 
 // prioritize sorts the pools: those that cannot wait, those that Cluster API is replacing, then the rest.
-func (replacement) prioritize(planned nodeGroups) {
+func (replacement) prioritize(planned nodeGroups) nodeGroups {
 	rank := func(o Owner) int {
 		return slices.Index([]bool{o.Role == ControlPlane, o.cannotWait(), o.running() && o.HasVersion, o.running(), true}, true)
 	}
-	slices.SortStableFunc(planned, func(a, b Owner) int { return rank(a) - rank(b) })
+	return planned.sorted(func(a, b Owner) int { return rank(a) - rank(b) })
 }
 
 // running reports whether Cluster API continues with a node group for this upgrade unless it is held.
@@ -35,7 +35,7 @@ func (o Owner) cannotWait() bool {
 }
 
 // holdable reports whether a hold would keep a node group from being upgraded.
-func (s clusterSnapshot) holdable(o Owner) bool {
+func (s *clusterSnapshot) holdable(o Owner) bool {
 	return o.Role == Workers && o.Present && !o.Deleting && !s.Deleting && !o.Released && (o.Summary == nil || s.Together && !o.HasVersion)
 }
 
@@ -43,7 +43,7 @@ func (m Machine) unhealthy() bool { return m.LastError != "" }
 
 // conflict waits for a rollout that Windlass did not start. One to the same version is continued, and one that is stuck is taken over,
 // since the new target may be its fix.
-func (replacement) conflict(s clusterSnapshot) policy.Waiting {
+func (replacement) conflict(s *clusterSnapshot) policy.Waiting {
 	if slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() }) {
 		return policy.Waiting{} // Pools may depend on getting the version of the control plane.
 	}
@@ -62,14 +62,14 @@ func (replacement) conflict(s clusterSnapshot) policy.Waiting {
 	return policy.Waiting{}
 }
 
-func (replacement) methodBlocker(s clusterSnapshot) policy.Waiting {
+func (replacement) methodBlocker(s *clusterSnapshot) policy.Waiting {
 	if s.Refused == "" {
 		return policy.Waiting{}
 	}
 	return waiting(policy.ReasonVersionRefused, "%s", s.Refused)
 }
 
-func (replacement) health(s clusterSnapshot) Verdict {
+func (replacement) health(s *clusterSnapshot) Verdict {
 	if next, found := s.planned.next(); found && next.Role == Workers {
 		// Cluster API remediates no worker until its pool has the version of the control plane.
 		return Verdict{Status: True}
@@ -80,7 +80,7 @@ func (replacement) health(s clusterSnapshot) Verdict {
 	return s.Health
 }
 
-func (r replacement) start(s clusterSnapshot, o Owner) Step {
+func (r replacement) start(s *clusterSnapshot, o Owner) Step {
 	if w := r.methodBlocker(s); w.Reason != "" {
 		return s.wait(w)
 	}
@@ -97,7 +97,7 @@ func (r replacement) start(s clusterSnapshot, o Owner) Step {
 }
 
 // prepare holds the pools before the control plane starts, where Cluster API would continue with them by itself.
-func (replacement) prepare(s clusterSnapshot, step Step) Step {
+func (replacement) prepare(s *clusterSnapshot, step Step) Step {
 	next, _ := s.planned.next()
 	if step.Action != GrantOwner || next.Role != ControlPlane || !s.Together {
 		return step
@@ -110,7 +110,7 @@ func (replacement) prepare(s clusterSnapshot, step Step) Step {
 	return step
 }
 
-func (replacement) progress(s clusterSnapshot, o Owner) Step {
+func (replacement) progress(s *clusterSnapshot, o Owner) Step {
 	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is replacing its machines, %d of %d done", o.ID(), o.Verified(), o.Replicas)
 	if o.Summary != nil {
 		step.Message = cmp.Or(o.Summary.Verdict.Message, o.ID()+" is being upgraded") + "; waiting for its provider"
@@ -139,7 +139,7 @@ func (b Blocker) explain(step Step) Step {
 
 // failure ends an upgrade that Cluster API would keep trying forever, and one that another client has reverted: each further write
 // would replace the machines again.
-func (replacement) failure(s clusterSnapshot, timedOut bool) (Step, bool) {
+func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	if id := s.Replacement.Reverted; id != "" && (s.Intent == policy.Run || s.Intent == policy.Hold) {
 		return Step{
 			Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
@@ -175,7 +175,7 @@ func (replacement) failure(s clusterSnapshot, timedOut bool) (Step, bool) {
 func (replacement) maxRewrites() int { return 1 }
 
 // explainStop names an unhealthy machine that Cluster API does not remediate while its pool waits.
-func (replacement) explainStop(s clusterSnapshot, stop policy.Waiting) policy.Waiting {
+func (replacement) explainStop(s *clusterSnapshot, stop policy.Waiting) policy.Waiting {
 	for _, o := range s.all {
 		if m, found := find(o.Machines, Machine.unhealthy); found && s.started && s.Intent == policy.Hold {
 			stop.Message += fmt.Sprintf("; %s, and may not be remediated until %s continues: an upgrade-now action allows that", m.LastError, o.ID())
@@ -186,7 +186,7 @@ func (replacement) explainStop(s clusterSnapshot, stop policy.Waiting) policy.Wa
 }
 
 // suspend holds the pools that are being replaced, except while they replace a machine that is already deleted.
-func (replacement) suspend(s clusterSnapshot, during Step) (Step, bool) {
+func (replacement) suspend(s *clusterSnapshot, during Step) (Step, bool) {
 	if step, found := s.holdPool(during, true); found {
 		return step, true
 	}
@@ -195,7 +195,7 @@ func (replacement) suspend(s clusterSnapshot, during Step) (Step, bool) {
 
 // holdPool returns the step that holds the next pool. It skips a pool whose hold another client has removed
 // (invariant "Other clients are respected").
-func (s clusterSnapshot) holdPool(during Step, refills bool) (Step, bool) {
+func (s *clusterSnapshot) holdPool(during Step, refills bool) (Step, bool) {
 	for _, o := range slices.Backward(s.planned) {
 		if s.holdable(o) && o.running() && !o.Replacement.Idle && !(refills && o.needsRefill()) {
 			during.Action, during.Owner = WithdrawOwner, o.ID()
@@ -205,7 +205,7 @@ func (s clusterSnapshot) holdPool(during Step, refills bool) (Step, bool) {
 	return Step{}, false
 }
 
-func (replacement) cleanUp(s clusterSnapshot, during, _ Step) (Step, bool) {
+func (replacement) cleanUp(s *clusterSnapshot, during, _ Step) (Step, bool) {
 	refills := s.mayRefill(during)
 	if step, found := s.holdPool(during, refills); found {
 		return step, true
@@ -227,7 +227,7 @@ func (o Owner) HasObsoleteHold() bool {
 }
 
 // awaitUnstoppable keeps the slot while Cluster API finishes work that cannot be stopped, as long as it makes progress.
-func (replacement) awaitUnstoppable(s clusterSnapshot, during Step) (Step, bool) {
+func (replacement) awaitUnstoppable(s *clusterSnapshot, during Step) (Step, bool) {
 	if b := s.Replacement.Blocker; b.Cause != "" && !b.Routine && b.Machine == "" {
 		return Step{}, false // No machine is being replaced.
 	}
@@ -250,7 +250,7 @@ func (replacement) awaitUnstoppable(s clusterSnapshot, during Step) (Step, bool)
 }
 
 // stopDeadline returns when a stopped upgrade gives up waiting for machines in progress. Zero means never.
-func (s clusterSnapshot) stopDeadline() time.Time {
+func (s *clusterSnapshot) stopDeadline() time.Time {
 	if s.ProgressDeadline <= 0 {
 		return time.Time{}
 	}
@@ -261,7 +261,7 @@ func (s clusterSnapshot) stopDeadline() time.Time {
 	return last.Add(s.ProgressDeadline)
 }
 
-func (replacement) unfinishedText(s clusterSnapshot) string {
+func (replacement) unfinishedText(s *clusterSnapshot) string {
 	var text string
 	var behind []string
 	for _, o := range s.planned {
@@ -283,23 +283,23 @@ func (replacement) unfinishedText(s clusterSnapshot) string {
 }
 
 // nextMachine names only the node group, since Cluster API chooses among its machines.
-func (replacement) nextMachine(s clusterSnapshot) string {
+func (replacement) nextMachine(s *clusterSnapshot) string {
 	if o, found := s.planned.next(); found {
 		return o.ID()
 	}
 	return ""
 }
 
-func (replacement) stopped(s clusterSnapshot) bool {
+func (replacement) stopped(s *clusterSnapshot) bool {
 	return !slices.ContainsFunc(s.all, func(o Owner) bool {
 		return (o.Ours || !o.GrantedAt.IsZero()) && o.hasTarget() && !o.Held && !o.Replacement.Idle
 	})
 }
 
 // awaitsWrite lets an upgrade that has started follow a pool to which another client has given a newer patch.
-func (replacement) awaitsWrite(s clusterSnapshot, o Owner) bool {
+func (replacement) awaitsWrite(s *clusterSnapshot, o Owner) bool {
 	started := slices.ContainsFunc(s.all, func(o Owner) bool { return !o.GrantedAt.IsZero() })
 	return o.Replacement.Spec == SpecOutdated || !o.requested() && (o.hasPendingWork() || o.needsRefresh()) && (o.Held || !started)
 }
 
-func (replacement) mayBeFromTarget(clusterSnapshot, Owner, Machine) bool { return false }
+func (replacement) mayBeFromTarget(*clusterSnapshot, Owner, Machine) bool { return false }

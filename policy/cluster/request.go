@@ -11,7 +11,7 @@ import (
 )
 
 // upgradeNodeGroup returns the next step for the first unfinished node group.
-func (s clusterSnapshot) upgradeNodeGroup(o Owner) Step {
+func (s *clusterSnapshot) upgradeNodeGroup(o Owner) Step {
 	w := o.notReady()
 	if !slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours }) {
 		w = s.startBlocker()
@@ -45,7 +45,7 @@ func (s clusterSnapshot) upgradeNodeGroup(o Owner) Step {
 
 // deadlineCovers reports whether NotAfter was computed for the node group's next unit of work, and so leaves enough time for
 // it.
-func (s clusterSnapshot) deadlineCovers(o Owner) bool {
+func (s *clusterSnapshot) deadlineCovers(o Owner) bool {
 	starts := o.needsRefresh() || o.Summary != nil && o.hasPendingWork() && o.Verified() < o.Replicas
 	if !starts || s.NotAfter.IsZero() || s.NotAfterFor == "" {
 		return true
@@ -71,7 +71,7 @@ func (o Owner) waitFor(other Owner, machine string) Step {
 func (o Owner) busy() bool { return o.Ours && o.HasTo || o.anyMachine(Machine.inFlight) }
 
 // prepare returns the prerequisites of a step before the step itself: the claim, then the writes that the method needs.
-func (s clusterSnapshot) prepare(step Step) Step {
+func (s *clusterSnapshot) prepare(step Step) Step {
 	claimed := s.Claim.State == ClaimOurs
 	switch {
 	case step.Checks != "", step.Reason == policy.ReasonCleaningUp, step.Action == "" && (step.Phase != policy.Progressing || !claimed):

@@ -19,7 +19,7 @@ func (o Observation) MayRewrite() bool { return o.Rewrites < o.rules().maxRewrit
 
 // limitRewrites stops repeating a write that another client keeps reverting, and reports that client
 // (invariant "Other clients are respected").
-func (s clusterSnapshot) limitRewrites(step Step) Step {
+func (s *clusterSnapshot) limitRewrites(step Step) Step {
 	if s.Intent != policy.Run && s.Intent != policy.Hold || Final(step.Phase) || !s.rewrites(step) {
 		return step
 	}
@@ -33,7 +33,7 @@ func (s clusterSnapshot) limitRewrites(step Step) Step {
 }
 
 // rewrites reports whether the action of a step repeats a write that was reverted.
-func (s clusterSnapshot) rewrites(step Step) bool {
+func (s *clusterSnapshot) rewrites(step Step) bool {
 	requested := func(o Owner) bool { return !o.GrantedAt.IsZero() && !o.GrantedAt.Before(s.StartedAt) }
 	switch step.Action {
 	case TakeClaim:

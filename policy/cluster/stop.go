@@ -11,7 +11,7 @@ import (
 )
 
 // stopReason returns why no further machine may start, or the zero value if machines may start.
-func (s clusterSnapshot) stopReason() policy.Waiting {
+func (s *clusterSnapshot) stopReason() policy.Waiting {
 	var w policy.Waiting
 	switch {
 	case s.Intent == policy.Hold && s.Hold.Reason != "":
@@ -29,7 +29,7 @@ func (s clusterSnapshot) stopReason() policy.Waiting {
 
 // firstWrite returns a write that precedes every wait: one that stops machines, or that releases a node group that is being
 // deleted.
-func (s clusterSnapshot) firstWrite(stop policy.Waiting) (Step, bool) {
+func (s *clusterSnapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 	if s.Claim.State != ClaimOurs {
 		return Step{}, false
 	}
@@ -46,4 +46,6 @@ func (s clusterSnapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 }
 
 // windowEnded reports whether the start deadline for machines has passed.
-func (s clusterSnapshot) windowEnded() bool { return !s.NotAfter.IsZero() && !s.now.Before(s.NotAfter) }
+func (s *clusterSnapshot) windowEnded() bool {
+	return !s.NotAfter.IsZero() && !s.now.Before(s.NotAfter)
+}

@@ -32,7 +32,7 @@ const (
 )
 
 // unavailable returns the step of a cluster that is unreachable, read-only, deleted or claimed by another upgrade.
-func (s clusterSnapshot) unavailable() (Step, bool) {
+func (s *clusterSnapshot) unavailable() (Step, bool) {
 	ended := Final(s.Phase)
 	var w policy.Waiting
 	switch {
@@ -59,7 +59,7 @@ func (s clusterSnapshot) unavailable() (Step, bool) {
 
 // unreachable returns the step of a cluster whose management cluster is unreachable. An upgrade in progress neither fails
 // nor is deferred (invariant "Isolated outages").
-func (s clusterSnapshot) unreachable() Step {
+func (s *clusterSnapshot) unreachable() Step {
 	w := waiting(policy.ReasonMemberUnreachable, "%s", cmp.Or(s.ReachMessage, "the management cluster is unreachable"))
 	fails, limit := s.BeforeStart == BeforeStartFail, s.SilentSince.Add(DeferAfter)
 	if fails {
