@@ -87,7 +87,7 @@ func (c *collector) addKind(kind string, d manifest.Document, values map[string]
 	case "VersionCatalog":
 		return readValidated(&c.Catalogs, func(o *fleetv1.VersionCatalog) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
-		return readUnvalidated(&c.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
+		return c.addCluster(d, values)
 	case "Rollout":
 		return readUnvalidated(&c.Rollouts, func(*fleetv1.Rollout) []string { return nil }, d, values)
 	case "ClusterUpgrade":
@@ -96,6 +96,27 @@ func (c *collector) addKind(kind string, d manifest.Document, values map[string]
 		return nil // a forecast does not depend on them
 	}
 	return fmt.Errorf("%s: kind %q is not known; use one of %s", d.Place, kind, kinds)
+}
+
+// addCluster reads a WorkloadCluster. An inventory has thousands, so one without problems is decoded in a single pass.
+func (c *collector) addCluster(d manifest.Document, values map[string]any) error {
+	type ( // without their lenient UnmarshalJSON
+		spec   fleetv1.WorkloadClusterSpec
+		status fleetv1.WorkloadClusterStatus
+	)
+	wc := &fleetv1.WorkloadCluster{}
+	strict := struct {
+		*fleetv1.WorkloadCluster
+		Spec   *spec   `json:"spec"`
+		Status *status `json:"status"`
+	}{wc, (*spec)(&wc.Spec), (*status)(&wc.Status)}
+	if data, err := json.Marshal(values); err == nil {
+		if unknown, err := kjson.UnmarshalStrict(data, &strict, kjson.DisallowUnknownFields); err == nil && len(unknown) == 0 {
+			c.Clusters = append(c.Clusters, wc)
+			return nil
+		}
+	}
+	return readUnvalidated(&c.Clusters, func(*fleetv1.WorkloadCluster) []string { return nil }, d, values)
 }
 
 // readValidated reads an object of a kind that users write. It sets the defaults and validates the object as the API server
