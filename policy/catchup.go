@@ -28,7 +28,7 @@ func (s *rolloutSnapshot) moveToCatchUp() {
 			s.assignment.wave[i] = s.catchUp
 			w.moved++
 		}
-		s.addTo(&s.waves[s.assignment.wave[i]], c)
+		s.addTo(&s.waves[s.assignment.wave[i]].counts, c)
 	}
 }
 

@@ -10,6 +10,12 @@ type decisionTime struct {
 	now time.Time
 	// recheck is the earliest known time at which the decision may change without an event, or zero.
 	recheck time.Time
+	// poll is like recheck, for the rules that an Incremental evaluates in each step.
+	poll time.Time
+}
+
+func (m *decisionTime) pollNextMinute() {
+	m.poll = Earlier(m.poll, m.now.Truncate(time.Minute).Add(time.Minute))
 }
 
 // recheckAt records times at which the decision may change without an event. It ignores times that are not in the future.

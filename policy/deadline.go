@@ -42,9 +42,7 @@ func (w *wave) measureDeadline(sc *scheduleCache) deadlineClock {
 		}
 		t, now := sc.workTime(c)
 		runs = runs || now
-		if !slices.Contains(times, t) {
-			times = append(times, t)
-		}
+		times = t.mergeInto(times)
 	}
 	if since.IsZero() || len(times) == 0 {
 		return deadlineClock{runs: runs}
@@ -69,8 +67,7 @@ type workTime struct {
 // management cluster, open calendars, no Freeze and no pause.
 func (sc *scheduleCache) workTime(c *Cluster) (t workTime, now bool) {
 	h, m := sc.of(c), sc.fleet.Members[c.Member]
-	h.recheckFreezes()
-	h.recheckAt(h.closes, h.next.Start)
+	h.recheckBoundaries()
 	t = workTime{schedule: h, isNew: c.notStarted()}
 	switch {
 	case c.Phase.Ended():
@@ -86,6 +83,18 @@ func (sc *scheduleCache) workTime(c *Cluster) (t workTime, now bool) {
 		now = m.Upgrade && h.open && (h.noStart == nil || !t.isNew)
 	}
 	return t, now
+}
+
+// mergeInto adds t to times. Of the entries that differ only in their end, it keeps the one that ends last.
+func (t workTime) mergeInto(times []workTime) []workTime {
+	i := slices.IndexFunc(times, func(o workTime) bool { return o.schedule == t.schedule && o.isNew == t.isNew })
+	if i < 0 {
+		return append(times, t)
+	}
+	if end := times[i].end; !end.IsZero() && (t.end.IsZero() || t.end.After(end)) {
+		times[i] = t
+	}
+	return times
 }
 
 // allowed returns the past and future periods in which calendars and Freezes allow work.

@@ -10,12 +10,8 @@ import "time"
 func Decide(f Fleet, now time.Time) Decision {
 	s := newRolloutSnapshot(f, now)
 	status := s.state()
-	d := Decision{Phase: status.phase, Reason: status.reason, Message: status.message, Proven: s.verified, Waves: s.waveStates(status.phase)}
-	if s.current < len(f.Waves) {
-		d.Current = f.Waves[s.current].Name
-	}
+	d := s.decision(status)
 	d.Message += s.finalChecksText(status.phase)
-	d.AwaitsHealthOf = s.awaitedHealth()
 	status = s.effectiveState(status)
 	starts, waits := map[int]bool{}, map[int]*Waiting{}
 	s.startOutsideWave(status, starts, waits)
@@ -41,12 +37,22 @@ func Decide(f Fleet, now time.Time) Decision {
 		d.Waves[s.current].Waiting = d.Waiting
 	}
 	if d.Current != "" && (d.Phase.continues() || d.Phase == PhasePaused) {
-		d.Missed = s.missed()
+		d.Missed = s.missed(s.waitingSchedules(), (*wave).used)
 	}
 	checking := s.requestChecks(status.phase)
 	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking
 	d.CheckRuns = s.runs
-	d.Recheck = s.recheck
+	d.Recheck = Earlier(s.recheck, s.poll)
+	return d
+}
+
+// decision returns a Decision with the state of the rollout and of its waves.
+func (s *rolloutSnapshot) decision(status state) Decision {
+	d := Decision{Phase: status.phase, Reason: status.reason, Message: status.message, Proven: s.verified, Waves: s.waveStates(status.phase)}
+	if w := s.wave(); w != nil {
+		d.Current = w.Name
+	}
+	d.AwaitsHealthOf = s.awaitedHealth()
 	return d
 }
 

@@ -5,69 +5,87 @@ package policy
 
 import (
 	"maps"
-	"math/bits"
 	"slices"
 	"time"
 )
 
-// Incremental returns the intents of Decide at a cost that depends on the changed clusters rather than on the fleet. It covers
-// the common case of a simulation, in which clusters of the current wave progress, finish and free their slots, and uses the
-// same checks as Decide. Anything else ends it, and the caller then uses Decide.
+// Incremental returns the decisions of Decide at a cost that depends on the changed clusters rather than on the fleet. It keeps
+// the snapshot of a decision up to date, and applies the same rules to it. The result for a cluster is reused until the cluster
+// or the cause of its wait changes. A window boundary, a failure, or a change of the phase or wave ends the Incremental, and
+// the caller then uses Decide.
 type Incremental struct {
-	s *rolloutSnapshot
-	// inFlight records which clusters are counted in the slots, and changed lists those that must be recounted.
-	inFlight []bool
-	changed  []int
-	// earlier counts the clusters in progress that belong to other waves.
-	earlier int
-	// candidates has a bit for each pending cluster that may be able to start. Those that wait for a slot are in parked until one
-	// is freed. Those that wait for anything else are dropped: only Recheck or a change of the cluster ends such a wait.
-	candidates []uint64
-	parked     map[slotKey][]int
-}
-
-// slotKey identifies a group of one of Fleet.Limits, or with the limit -1 a management cluster.
-type slotKey struct {
-	limit int
-	group string
+	s     *rolloutSnapshot
+	phase Phase
+	// changed lists the clusters that must be recounted.
+	changed []int
+	tally   *tally
+	queue   *startQueue
+	// holds are the waits of started clusters for their schedules. reporting has these clusters and those that report a wait
+	// themselves. listed is a buffer for clusterWaits.
+	holds             map[int]*Waiting
+	reporting, listed indexSet
+	finalChecks       string
+	// windows is nil until Missed is called.
+	windows *windowUse
 }
 
 // NewIncremental continues after a decision whose intents have been applied to the fleet. It returns nil if the state of the
-// rollout requires Decide. The caller modifies nothing but the elements of f.Clusters, and calls Changed for each.
+// rollout requires Decide. The caller modifies nothing but the elements of f.Clusters, and calls Changed for each. Their checks,
+// and the health of those that have succeeded, must stay the same. For the changes of other rollouts, see ChangedElsewhere.
 func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
-	if d.Phase != PhaseProgressing || f.ReserveBudget || slices.ContainsFunc(f.Clusters, func(c Cluster) bool { return len(c.Checks) > 0 }) {
+	if d.Phase != PhaseProgressing && d.Phase != PhaseCatchingUp {
 		return nil
 	}
 	s := newRolloutSnapshot(f, now)
-	w := s.wave()
-	if w == nil || w.Name != d.Current || w.Canary || w.isCatchUp || w.Deadline > 0 || w.verified == 0 || s.slots.unreachable > 0 || s.waveWaits() != nil {
+	if w := s.wave(); w == nil || w.Name != d.Current || s.isolated != nil || s.incomplete != nil {
 		return nil
 	}
-	s.recheckAt(d.Recheck)
 	n := &Incremental{
-		s: s, inFlight: make([]bool, len(f.Clusters)), candidates: make([]uint64, (len(f.Clusters)+63)/64), parked: map[slotKey][]int{},
+		s: s, phase: d.Phase, tally: newTally(s), queue: newStartQueue(s), holds: map[int]*Waiting{},
+		reporting: newIndexSet(len(f.Clusters)), listed: newIndexSet(len(f.Clusters)), finalChecks: s.finalChecksText(d.Phase),
 	}
-	n.earlier = s.slots.taken - w.active
 	for i := range f.Clusters {
-		if f.Clusters[i].Urgent != nil {
+		c := &f.Clusters[i]
+		if c.Urgent != nil {
 			return nil
 		}
-		n.inFlight[i] = f.Clusters[i].InFlight()
-		n.consider(i)
+		if c.InFlight() || s.reportsWait(i, true) {
+			n.Changed(i)
+		}
 	}
+	s.waitingSchedules() // A window that they miss ends the Incremental, too.
 	s.Members = maps.Clone(s.Members)
 	for name, m := range s.Members { // From here on, only byMember is updated.
 		s.slots.byMember[name], m.Active = s.slots.inMember(name), 0
 		s.Members[name] = m
 	}
+	s.schedules.recheckAll()
 	return n
 }
 
 // Changed records that the cluster with this index was modified.
 func (n *Incremental) Changed(i int) { n.changed = append(n.changed, i) }
 
+// ChangedElsewhere records that a cluster of another rollout has taken (1) or released (-1) its slots. The caller updates
+// Limit.Elsewhere before the next step, and passes the new Fleet.BesideActive.
+func (n *Incremental) ChangedElsewhere(c *Cluster, slots, besideActive int) {
+	n.s.slots.byMember[c.Member] += slots
+	n.s.BesideActive = besideActive
+	n.queue.freed = append(n.queue.freed, slotKey{memberLimit, c.Member})
+	for k := range n.s.Limits {
+		for _, group := range c.Groups { // The other rollout may order its limits differently.
+			n.queue.freed = append(n.queue.freed, slotKey{k, group})
+		}
+	}
+}
+
 // InFlight returns how many clusters are in progress, including those that the last step started.
 func (n *Incremental) InFlight() int { return n.s.slots.taken }
+
+// Expired reports whether time alone has ended the Incremental.
+func (n *Incremental) Expired(now time.Time) bool {
+	return !n.s.recheck.IsZero() && !now.Before(n.s.recheck)
+}
 
 // Increment is the part of a Decision that concerns changed and starting clusters.
 type Increment struct {
@@ -76,113 +94,118 @@ type Increment struct {
 	Intents  []IntentChange
 	Held     []ClusterWait
 	Recheck  time.Time
-	// Unusual is set if one of them waits for a reason that is not Routine.
+	// Unusual is set if the wave or a cluster waits for a reason that is not Routine.
 	Unusual bool
 }
 
-// Next returns the next step. If it returns false, the Incremental must not be used again.
+// Next is like Decide, but returns only the intents.
 func (n *Incremental) Next(now time.Time) (Increment, bool) {
+	d, clusters, ok := n.Decide(now)
+	unusual := d.Waiting != nil && !ReasonIs(d.Waiting.Reason, Routine) ||
+		slices.ContainsFunc(d.ClusterWaits, func(w ClusterWait) bool { return !ReasonIs(w.Waiting.Reason, Routine) })
+	return Increment{Clusters: clusters, Intents: d.Intents, Held: d.Held, Recheck: d.Recheck, Unusual: unusual}, ok
+}
+
+// Decide returns the next decision, and the indexes of the changed and starting clusters in ascending order. Held may omit
+// other clusters, CheckRuns and Missed are empty, and Recheck may be early. If Decide returns false, the
+// Incremental must not be used again.
+func (n *Incremental) Decide(now time.Time) (d Decision, clusters []int, ok bool) {
 	s := n.s
-	if !s.recheck.IsZero() && !now.Before(s.recheck) {
-		return Increment{}, false
+	if n.Expired(now) {
+		return d, nil, false
 	}
-	s.now, s.schedules.found = now, nil
-	step := Increment{Clusters: n.changed}
-	n.changed = nil
-	for _, i := range step.Clusters {
-		if !n.recount(i) {
-			return Increment{}, false
+	s.now, s.poll, s.runs, s.slots.starting = now, time.Time{}, nil, 0
+	slices.Sort(n.changed)
+	clusters, n.changed = slices.Clone(slices.Compact(n.changed)), n.changed[:0]
+	status, ok := n.update(clusters)
+	if !ok {
+		return d, nil, false
+	}
+	d = s.decision(status)
+	d.Message += n.finalChecks
+	starts := map[int]bool{}
+	d.Waiting = n.queue.start(starts)
+	d.Begins = s.waveStarts(starts)
+	for i := range starts {
+		n.tally.slotted.set(i, true)
+		clusters = append(clusters, i)
+	}
+	slices.Sort(clusters)
+	clusters = slices.Compact(clusters)
+	for _, i := range clusters {
+		why := s.intentOf(status, i, starts[i], &d.Intents, &d.Held)
+		if delete(n.holds, i); why != nil {
+			n.holds[i] = why
+		}
+		n.reporting.set(i, why != nil || s.reportsWait(i, true))
+		s.recheckAt(n.reportedUntil(i))
+	}
+	if slices.ContainsFunc(clusters, n.queue.holds) {
+		d.Held = append(d.Held, n.queue.held()...)
+	}
+	d.ClusterWaits, d.MoreClusterWaits = n.clusterWaits()
+	if d.Waiting == nil && len(starts) == 0 {
+		d.Waiting = s.stuck(d.ClusterWaits)
+	}
+	s.schedules.recheckAll()
+	d.Waves[s.current].Waiting, d.Recheck = d.Waiting, Earlier(s.recheck, s.poll)
+	return d, clusters, true
+}
+
+// update applies the changes of clusters to the snapshot. It returns false if the phase or the current wave may be different.
+func (n *Incremental) update(clusters []int) (state, bool) {
+	s := n.s
+	for _, i := range clusters {
+		if !n.tally.recount(i) {
+			return state{}, false
+		}
+		if n.tally.updateSlots(i) {
+			n.queue.release(&s.Clusters[i])
+		}
+		n.queue.reset(i)
+		if n.windows != nil {
+			n.windows.update(i)
 		}
 	}
-	starts, ok := n.start(&step)
-	if !ok || s.slots.taken == n.earlier { // The wave may be complete.
-		return Increment{}, false
+	// Each step measures the soaks again, so their ends do not expire the snapshot.
+	expires := s.recheck
+	s.measureSoaks()
+	s.poll, s.recheck = s.recheck, expires
+	if n.tally.deadlineChanged() || s.complete() {
+		return state{}, false
 	}
-	slices.Sort(step.Clusters)
-	step.Clusters = slices.Compact(step.Clusters)
-	for _, i := range step.Clusters {
-		why := s.intentOf(state{phase: PhaseProgressing}, i, starts[i], &step.Intents, &step.Held)
-		step.Unusual = step.Unusual || why != nil && !ReasonIs(why.Reason, Routine)
-	}
-	step.Recheck = s.recheck
-	return step, true
-}
-
-// recount updates the slots for a changed cluster, and reports whether the change leaves the state of the rollout as it is.
-func (n *Incremental) recount(i int) bool {
-	s, c := n.s, &n.s.Clusters[i]
-	progresses := c.pending() && !c.blocked() || c.Phase == Progressing || c.Phase == Holding || c.Phase == Verifying
-	verified := c.Phase == Succeeded && (!s.HasCanaries || !s.OnMovedHalt || maps.Equal(c.Versions, s.verified))
-	if !progresses && !verified || s.assignment.wave[i] != s.current || !s.Members[c.Member].Ready {
-		return false
-	}
-	n.consider(i)
-	if n.inFlight[i] == c.InFlight() {
-		return true
-	}
-	if n.inFlight[i] = !n.inFlight[i]; n.inFlight[i] {
-		s.slots.take(c, s.decisionTime)
-		return true
-	}
-	s.slots.taken--
-	s.slots.byMember[c.Member]--
-	n.unpark(slotKey{-1, c.Member})
-	for k := range s.Limits {
-		s.slots.byGroup[k][s.slots.group(c, k)]--
-		n.unpark(slotKey{k, s.slots.group(c, k)})
-	}
-	return true
-}
-
-// consider makes a cluster a candidate if it waits for its start.
-func (n *Incremental) consider(i int) {
-	if n.s.assignment.wave[i] == n.s.current && n.s.Clusters[i].awaitsStart() {
-		n.candidates[i/64] |= 1 << (i % 64)
-	}
-}
-
-func (n *Incremental) unpark(key slotKey) {
-	for _, i := range n.parked[key] {
-		n.consider(i)
-	}
-	delete(n.parked, key)
-}
-
-// start is the equivalent of rolloutSnapshot.start, restricted to the candidates.
-func (n *Incremental) start(step *Increment) (starts map[int]bool, ok bool) {
-	s, checks := n.s, n.s.startChecks()
-	starts = map[int]bool{}
-	for word := range n.candidates {
-		for ; n.candidates[word] != 0; n.candidates[word] &= n.candidates[word] - 1 {
-			i := word*64 + bits.TrailingZeros64(n.candidates[word])
-			c := &s.Clusters[i]
-			if !c.awaitsStart() {
-				continue
-			}
-			switch why, blocks := firstWait(checks, c); {
-			case why == nil:
-				starts[i], n.inFlight[i], step.Clusters = true, true, append(step.Clusters, i)
-				s.slots.start(c)
-			case blocks == wholeWave:
-				return starts, true
-			case why.Reason == ReasonWorkersTooLate: // This wait may end before its Until.
-				return nil, false
-			case why.Reason == ReasonMaxConcurrency:
-				n.park(i)
-			default:
-				step.Unusual = step.Unusual || !ReasonIs(why.Reason, Routine)
-			}
+	// The other rules of rolloutSnapshot.state depend on changes that recount rejects.
+	for _, rule := range []func(*rolloutSnapshot) *state{canaryTimedOut, soakCheckFailed, deadlineExceeded, nothingProven} {
+		if rule(s) != nil {
+			return state{}, false
 		}
 	}
-	return starts, true
+	status := s.progress()
+	return status, status.phase == n.phase
 }
 
-// park sets a cluster aside until the first limit that blocks it has a free slot.
-func (n *Incremental) park(i int) {
-	c := &n.s.Clusters[i]
-	key := slotKey{-1, c.Member}
-	if k := n.s.slots.fullLimit(c); k >= 0 {
-		key = slotKey{k, n.s.slots.group(c, k)}
+// reportedUntil returns when the wait that a cluster reports expires, or zero.
+func (n *Incremental) reportedUntil(i int) time.Time {
+	if n.holds[i] != nil || !n.reporting.has(i) {
+		return time.Time{}
 	}
-	n.parked[key] = append(n.parked[key], i)
+	return n.s.Clusters[i].Until
+}
+
+// clusterWaits returns the first entries of rolloutSnapshot.clusterWaits, and the number of the others.
+func (n *Incremental) clusterWaits() (waits []ClusterWait, more int) {
+	more = n.listed.union(n.reporting, n.queue.individual, n.queue.stoppedAt)
+	waits = slices.Grow(waits, min(more, MaxClusterWaits))
+	for i := -1; more > 0 && len(waits) < MaxClusterWaits; more-- {
+		i = n.listed.next(i + 1)
+		c, why := &n.s.Clusters[i], n.holds[i]
+		if why == nil && i < n.queue.stoppedAt {
+			why = n.queue.individualWaits[i]
+		}
+		if why == nil {
+			why = n.s.reported(c)
+		}
+		waits = append(waits, ClusterWait{c.ID, c.Path, *why})
+	}
+	return waits, more
 }

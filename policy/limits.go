@@ -5,7 +5,7 @@ package policy
 
 import (
 	"fmt"
-	"strconv"
+	"iter"
 
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -26,6 +26,49 @@ type slots struct {
 	byGroup []map[string]int
 	// starting counts the clusters that start with this decision.
 	starting int
+	// groupWaits caches the results of groupFull, which most waiting clusters reach in every decision.
+	groupWaits map[slotUse]*Waiting
+}
+
+// slotKey identifies a group of one of Fleet.Limits, or with memberLimit a management cluster.
+type slotKey struct {
+	limit int
+	group string
+}
+
+const memberLimit = -1
+
+type slotUse struct {
+	slotKey
+	active int
+}
+
+func (s *slots) key(c *Cluster, limit int) slotKey {
+	if limit == memberLimit {
+		return slotKey{limit, c.Member}
+	}
+	return slotKey{limit, s.group(c, limit)}
+}
+
+// keys iterates over the groups in which a cluster needs a slot.
+func (s *slots) keys(c *Cluster) iter.Seq[slotKey] {
+	return func(yield func(slotKey) bool) {
+		for k := memberLimit; k < len(s.fleet.Limits); k++ {
+			if !yield(s.key(c, k)) {
+				return
+			}
+		}
+	}
+}
+
+// full reports whether a group has no free slot. All rollouts count.
+func (s *slots) full(key slotKey) bool {
+	if key.limit == memberLimit {
+		most := s.fleet.Members[key.group].MaxConcurrentClusters
+		return most > 0 && s.inMember(key.group) >= most
+	}
+	limit := &s.fleet.Limits[key.limit]
+	return s.byGroup[key.limit][key.group]+limit.Elsewhere[key.group] >= max(1, limit.Max)
 }
 
 // take counts a cluster that is already in progress.
@@ -35,6 +78,18 @@ func (s *slots) take(c *Cluster, m *decisionTime) {
 	s.takeGroups(c)
 	if s.fleet.Members[c.Member].unreachableBeyondGrace(s.fleet.Unreachable.Grace, m) {
 		s.unreachable++
+	}
+}
+
+// release reverses take.
+func (s *slots) release(c *Cluster, m *decisionTime) {
+	s.taken--
+	s.byMember[c.Member]--
+	for k := range s.byGroup {
+		s.byGroup[k][s.group(c, k)]--
+	}
+	if s.fleet.Members[c.Member].unreachableBeyondGrace(s.fleet.Unreachable.Grace, m) {
+		s.unreachable--
 	}
 }
 
@@ -110,32 +165,39 @@ func (s *slots) budgetReserved(*Cluster) *Waiting {
 		text.Count(w.MaxFailures, "failure"), w.failed, atRisk)
 }
 
+// waveHasRoom reports whether the slots and the failure budget of the wave allow another start.
+func (s *slots) waveHasRoom() bool { return s.waveFull(nil) == nil && s.budgetReserved(nil) == nil }
+
 // memberFull returns a wait if the management cluster has reached maxConcurrentClusters, across all policies.
 func (s *slots) memberFull(c *Cluster) *Waiting {
-	most, active := s.fleet.Members[c.Member].MaxConcurrentClusters, s.inMember(c.Member)
-	if most <= 0 || active < most {
+	if !s.full(s.key(c, memberLimit)) {
 		return nil
 	}
+	most, active := s.fleet.Members[c.Member].MaxConcurrentClusters, s.inMember(c.Member)
 	return wait(ReasonMaxConcurrency, "%d of %d slots of management cluster %s are taken", active, most, c.Member)
 }
 
-// fullLimit returns the index of the first of Fleet.Limits that has no slot for a cluster, or -1. All rollouts count.
+// fullLimit returns the index of the first of Fleet.Limits that has no slot for a cluster, or else memberLimit.
 func (s *slots) fullLimit(c *Cluster) int {
-	for k, limit := range s.fleet.Limits {
-		if group := s.group(c, k); s.byGroup[k][group]+limit.Elsewhere[group] >= max(1, limit.Max) {
+	for k := range s.fleet.Limits {
+		if s.full(s.key(c, k)) {
 			return k
 		}
 	}
-	return -1
+	return memberLimit
 }
 
 // groupFull returns a wait if one of Fleet.Limits is reached.
 func (s *slots) groupFull(c *Cluster) *Waiting {
 	k := s.fullLimit(c)
-	if k < 0 {
+	if k == memberLimit {
 		return nil
 	}
 	limit, group := s.fleet.Limits[k], s.group(c, k)
+	use := slotUse{slotKey{k, group}, s.byGroup[k][group] + limit.Elsewhere[group]}
+	if why := s.groupWaits[use]; why != nil {
+		return why
+	}
 	where := "with " + limit.Label + "=" + group
 	switch {
 	case limit.Label == "":
@@ -143,10 +205,6 @@ func (s *slots) groupFull(c *Cluster) *Waiting {
 	case group == "":
 		where = "without label " + limit.Label
 	}
-	active := s.byGroup[k][group] + limit.Elsewhere[group]
-	// Avoid fmt, because most waiting clusters reach this line in every decision.
-	return &Waiting{
-		Reason:  ReasonMaxConcurrency,
-		Message: strconv.Itoa(active) + " of at most " + text.Count(max(1, limit.Max), "cluster") + " " + where + " in progress",
-	}
+	s.groupWaits[use] = wait(ReasonMaxConcurrency, "%d of at most %s %s in progress", use.active, text.Count(max(1, limit.Max), "cluster"), where)
+	return s.groupWaits[use]
 }

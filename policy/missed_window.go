@@ -13,9 +13,9 @@ import (
 // missed returns the last maintenance window in which a wave had waiting clusters but could start no machine. The reason is
 // taken from the last reported wait. If that wait was for this same window, the hub was not running. If several waves missed
 // the window, the first is reported.
-func (s *rolloutSnapshot) missed() *Missed {
+func (s *rolloutSnapshot) missed(schedules [][]*schedule, used func(*wave, window.Span) bool) *Missed {
 	var last *Missed
-	for i, waiting := range s.waitingSchedules() {
+	for i, waiting := range schedules {
 		if len(waiting) == 0 {
 			continue
 		}
@@ -24,7 +24,7 @@ func (s *rolloutSnapshot) missed() *Missed {
 			continue
 		}
 		h, span := lastClosedWindow(waiting, reported)
-		if h != nil && (last == nil || span.End.After(last.Span.End)) && !s.waves[i].used(span) {
+		if h != nil && (last == nil || span.End.After(last.Span.End)) && !used(&s.waves[i], span) {
 			last = h.missed(span, s.waves[i].Name, reported)
 		}
 	}
@@ -36,7 +36,7 @@ func (s *rolloutSnapshot) waitingSchedules() [][]*schedule {
 	waiting := make([][]*schedule, len(s.waves))
 	for i := range s.Clusters {
 		c, wave := &s.Clusters[i], s.assignment.wave[i]
-		if len(c.Calendars) == 0 || wave < s.current || !c.notStarted() {
+		if !s.awaitsWindow(i) {
 			continue
 		}
 		if h := s.schedules.of(c); !slices.Contains(waiting[wave], h) {
@@ -44,6 +44,11 @@ func (s *rolloutSnapshot) waitingSchedules() [][]*schedule {
 		}
 	}
 	return waiting
+}
+
+// awaitsWindow reports whether a cluster of an incomplete wave has calendars and has not started.
+func (s *rolloutSnapshot) awaitsWindow(i int) bool {
+	return len(s.Clusters[i].Calendars) > 0 && s.assignment.wave[i] >= s.current && s.Clusters[i].notStarted()
 }
 
 // lastWaiting returns the last reported wait of a wave. For the current wave, that is the rollout's wait. Later waves have
@@ -68,11 +73,15 @@ func (s *rolloutSnapshot) lastWaiting(wave int) *Waiting {
 // used reports whether a started cluster of the wave was allowed to start machines during a window.
 func (w *wave) used(span window.Span) bool {
 	for _, c := range w.all() {
-		if !c.pending() && !c.NotAfter.IsZero() && !c.NotAfter.Before(span.Start) && !c.NotAfter.After(span.End) {
+		if c.used(span) {
 			return true
 		}
 	}
 	return false
+}
+
+func (c *Cluster) used(span window.Span) bool {
+	return !c.pending() && !c.NotAfter.IsZero() && !c.NotAfter.Before(span.Start) && !c.NotAfter.After(span.End)
 }
 
 // lastClosedWindow returns the last window that has closed since a wait was reported, and the schedule that it belongs to. The

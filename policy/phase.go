@@ -117,7 +117,10 @@ func finished(s *rolloutSnapshot) *state {
 
 // skippedText returns a message suffix that lists the clusters that were skipped or are newer than the target, if any.
 func (s *rolloutSnapshot) skippedText() string {
-	return s.listed(Skipped, "skipped") + s.listed(Ineligible, "already newer than the target")
+	if s.skipped == nil {
+		s.skipped = new(s.listed(Skipped, "skipped") + s.listed(Ineligible, "already newer than the target"))
+	}
+	return *s.skipped
 }
 
 func (s *rolloutSnapshot) listed(phase ClusterPhase, label string) string {

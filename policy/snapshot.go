@@ -31,6 +31,8 @@ type rolloutSnapshot struct {
 	verified map[string]string
 	// runs are the names of the requested CheckRuns.
 	runs []string
+	// skipped caches skippedText.
+	skipped *string
 }
 
 // waveAssignment records the wave in which each cluster is counted.
@@ -50,6 +52,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	s.schedules = &scheduleCache{decisionTime: m, fleet: &s.Fleet}
 	s.slots = slots{
 		fleet: &s.Fleet, byMember: make(map[string]int, len(f.Members)), byGroup: make([]map[string]int, len(f.Limits)),
+		groupWaits: map[slotUse]*Waiting{},
 	}
 	for i := range f.Waves {
 		s.waves[i] = wave{Wave: &f.Waves[i], index: i, assignment: &s.assignment}
@@ -96,19 +99,30 @@ func (s *rolloutSnapshot) count(i int) {
 	if c.Wave < 0 || c.Wave >= len(s.waves) {
 		return
 	}
-	in := c.Wave
-	own := &s.waves[in]
+	in, own := s.waveOf(c), &s.waves[c.Wave]
 	own.seen++
-	if own.Soak > 0 || len(c.Checks) > 0 {
-		own.health.add(c)
-		own.health.addSource(c, s.HealthAsOf)
-	}
-	if s.catchUp >= 0 && in != s.catchUp && c.belongsToCatchUp(own.ClosedAt) {
-		in = s.catchUp
+	s.addHealth(c)
+	if in != c.Wave {
 		own.moved++
 	}
 	s.assignment.wave[i] = in
-	s.addTo(&s.waves[in], c)
+	s.addTo(&s.waves[in].counts, c)
+}
+
+// waveOf returns the index of the wave in which a cluster is counted, given the stored state of its planned wave.
+func (s *rolloutSnapshot) waveOf(c *Cluster) int {
+	if s.catchUp >= 0 && c.belongsToCatchUp(s.waves[c.Wave].ClosedAt) {
+		return s.catchUp
+	}
+	return c.Wave
+}
+
+// addHealth adds a cluster to the soak of its planned wave.
+func (s *rolloutSnapshot) addHealth(c *Cluster) {
+	if own := &s.waves[c.Wave]; own.Soak > 0 || len(c.Checks) > 0 {
+		own.health.add(c)
+		own.health.addSource(c, s.HealthAsOf)
+	}
 }
 
 // all iterates over the clusters of the wave and their indexes, in plan order.
@@ -133,7 +147,12 @@ func (w *wave) paths(which func(*Cluster) bool) string {
 	return JoinNames(paths)
 }
 
-func (c *Cluster) intent() Intent { return cmp.Or(c.Intent, Wait) }
+func (c *Cluster) intent() Intent {
+	if c.Intent == "" {
+		return Wait
+	}
+	return c.Intent
+}
 
 // toSkip reports whether a user skipped the cluster and it has not finished yet.
 func (c *Cluster) toSkip() bool { return c.Skip && !c.final() }

@@ -28,9 +28,9 @@ func (s *rolloutSnapshot) start(starts map[int]bool, waits map[int]*Waiting) *Wa
 			return why
 		case blocks == thisCluster:
 			waits[i] = why
-			sum.add(why.withCluster(c.Path))
+			sum.add(why.withCluster(c.Path), 1)
 		default:
-			sum.add(why)
+			sum.add(why, 1)
 		}
 	}
 	return sum.waiting()

@@ -41,8 +41,7 @@ func (s *rolloutSnapshot) clusterWaits(found map[int]*Waiting, pending bool) []C
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		why := found[i]
-		cannotStart := pending && s.assignment.wave[i] == s.current && (c.Phase == Deferred || c.blocked())
-		if why == nil && (cannotStart || c.Phase == Holding) {
+		if why == nil && s.reportsWait(i, pending) {
 			why = s.reported(c)
 		}
 		if why != nil {
@@ -50,6 +49,12 @@ func (s *rolloutSnapshot) clusterWaits(found map[int]*Waiting, pending bool) []C
 		}
 	}
 	return waits
+}
+
+// reportsWait reports whether clusterWaits lists the wait that the upgrade controller reports for a cluster.
+func (s *rolloutSnapshot) reportsWait(i int, pending bool) bool {
+	c := &s.Clusters[i]
+	return c.Phase == Holding || pending && s.assignment.wave[i] == s.current && (c.Phase == Deferred || c.blocked())
 }
 
 // pendingClusterWaits returns the cluster-specific waits of pending clusters, except those that the upgrade controller reports itself.
@@ -69,7 +74,7 @@ func (s *rolloutSnapshot) pendingClusterWaits(found map[int]*Waiting) []ClusterW
 
 // blocked reports whether the upgrade controller has found that a pending cluster cannot start.
 func (c *Cluster) blocked() bool {
-	return c.Reason != "" && c.pending() && ReasonIs(c.Reason, ReleasesSlot)
+	return c.Reason != "" && c.Reason != ReasonWaiting && c.pending() && ReasonIs(c.Reason, ReleasesSlot)
 }
 
 // delayed returns a wait if a soak, a deferred canary or the end of the catch-up period blocks the current wave.
@@ -155,7 +160,8 @@ type waitSummary struct {
 	total   int
 }
 
-func (s *waitSummary) add(why *Waiting) {
+// add records the wait of a number of clusters.
+func (s *waitSummary) add(why *Waiting, clusters int) {
 	if s.first == nil {
 		s.first, s.counts = why, map[string]int{}
 	}
@@ -165,8 +171,8 @@ func (s *waitSummary) add(why *Waiting) {
 	if s.counts[why.Reason] == 0 {
 		s.reasons = append(s.reasons, why.Reason)
 	}
-	s.counts[why.Reason]++
-	s.total++
+	s.counts[why.Reason] += clusters
+	s.total += clusters
 }
 
 // waiting returns the wait to report for the wave: the one that expires first, or else the first in plan order. If the

@@ -18,11 +18,12 @@ type wave struct {
 	seen, moved int
 	health      waveHealth
 	soak        soak
-	// deadline is computed on first use.
+	// deadline, and the number of pending clusters that are individually frozen, are computed on first use.
 	deadline *deadlineClock
+	frozen   *int
 }
 
-// counts holds the number of a wave's clusters in each state.
+// counts holds the number of a wave's clusters in each state. A new field must be added to counts.fields.
 type counts struct {
 	clusters, succeeded, failed, active, pending, deferred, settled int
 	// atRisk counts the clusters in progress that can still fail.
@@ -41,7 +42,7 @@ type counts struct {
 	startedInWave int
 }
 
-func (s *rolloutSnapshot) addTo(w *wave, c *Cluster) {
+func (s *rolloutSnapshot) addTo(w *counts, c *Cluster) {
 	w.add(c, c.InFlight(), s.endedBeforeResume(c))
 	if s.countsAsEvidence(c) {
 		w.verified++
@@ -195,12 +196,15 @@ func (w *wave) ended(sc *scheduleCache) bool {
 	if left == 0 || len(sc.fleet.Freezes) == 0 {
 		return left == 0
 	}
-	for _, c := range w.all() {
-		if c.notStarted() && sc.frozenIndividually(c.ID) {
-			left--
+	if w.frozen == nil {
+		w.frozen = new(int)
+		for _, c := range w.all() {
+			if c.notStarted() && sc.frozenIndividually(c.ID) {
+				*w.frozen++
+			}
 		}
 	}
-	return left == 0
+	return left == *w.frozen
 }
 
 func (s *rolloutSnapshot) waveStates(phase Phase) []WaveState {

@@ -22,6 +22,8 @@ type scheduleCache struct {
 	// found is keyed by calendars and Freezes. key is a reusable buffer for lookups.
 	found map[string]*schedule
 	key   []byte
+	// added are the schedules that were computed since recheckAll.
+	added []*schedule
 }
 
 // schedule describes when the machines of a cluster may start: while all its calendars are open and no Freeze stops machines.
@@ -43,6 +45,8 @@ type schedule struct {
 	verdicts map[workUnit]startVerdict
 	// longest is the length of the longest window within a year. It is computed on first use.
 	longest time.Duration
+	// rechecked is set by recheckBoundaries.
+	rechecked bool
 }
 
 // workUnit is work that cannot be interrupted: a machine, or a control plane or MachinePool that Cluster API replaces.
@@ -98,7 +102,7 @@ func (sc *scheduleCache) of(c *Cluster) *schedule {
 	if sc.found == nil {
 		sc.found = map[string]*schedule{}
 	}
-	sc.found[string(key)] = h
+	sc.found[string(key)], sc.added = h, append(sc.added, h)
 	return h
 }
 
@@ -123,6 +127,23 @@ func (sc *scheduleCache) make(id string, calendars []string, freezes []Freeze) *
 	return h
 }
 
+// recheckAll schedules a recheck for the time at which the first cached schedule is out of date.
+func (sc *scheduleCache) recheckAll() {
+	for _, h := range sc.added {
+		h.recheckBoundaries()
+	}
+	sc.added = nil
+}
+
+// recheckBoundaries schedules a recheck for the next start or end of a window or Freeze.
+func (h *schedule) recheckBoundaries() {
+	if !h.rechecked {
+		h.rechecked = true
+		h.recheckFreezes()
+		h.recheckAt(h.closes, h.next.Start)
+	}
+}
+
 // calendar looks up a calendar, and returns a wait if it is missing or unusable (invariant "Windows before each start").
 func (sc *scheduleCache) calendar(key string) (Calendar, *Waiting) {
 	calendar, found := sc.fleet.Calendars[key]
@@ -144,7 +165,7 @@ func (sc *scheduleCache) closed(c *Cluster) *Waiting {
 	case why == nil:
 		h.recheckBeforeFreeze(c.Work)
 		return h.waitForWorkers(c.Work)
-	case why.Until.IsZero():
+	case why.Until.IsZero(), len(h.freezes) == 0 && !limitsWorkers(c.Work):
 		return why
 	}
 	return h.extendToEarliestStart(*why, c.Work)

@@ -10,11 +10,14 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// limitsWorkers reports whether WorkersWithin applies to the work.
+func limitsWorkers(work []Work) bool { return len(work) >= 2 && work[0].WorkersWithin > 0 }
+
 // workersFollow returns the first time, from the given one, at which a control plane may start so that its workers wait no
 // longer than WorkersWithin. It returns zero if there is none. Cluster API remediates no worker until its pool has the
 // version of the control plane.
 func (h *schedule) workersFollow(work []Work, begin time.Time) time.Time {
-	if len(work) < 2 || work[0].WorkersWithin <= 0 {
+	if !limitsWorkers(work) {
 		return begin
 	}
 	if !work[0].Whole {
@@ -64,11 +67,11 @@ func (h *schedule) waitForWorkers(work []Work) *Waiting {
 // recheckWorkers schedules a recheck for the time at which the workers could no longer follow in the same window. None is
 // needed if they already wait for a later window, because that wait only gets shorter.
 func (h *schedule) recheckWorkers(work []Work) {
-	if len(work) < 2 || work[0].WorkersWithin <= 0 || h.set.Always() {
+	if !limitsWorkers(work) || h.set.Always() {
 		return
 	}
 	if !work[0].Whole {
-		h.recheckAt(h.now.Truncate(time.Minute).Add(time.Minute))
+		h.pollNextMinute()
 		return
 	}
 	end, room := h.now.Add(nextUnit(work).takes), requiredWindow(nextUnit(work[1:]).takes)

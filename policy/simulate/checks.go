@@ -60,7 +60,7 @@ func (rc *rolloutCluster) wakeAt(deadline time.Time) {
 	}
 	rc.checkDeadlines = append(rc.checkDeadlines, deadline)
 	rc.queue.schedule(deadline, func() {
-		rc.needsDecision = true
+		rc.needsDecision, rc.incremental = true, nil
 		rc.reconcile()
 	})
 }

@@ -6,12 +6,9 @@ package simulate
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // maxDecisionsNow is how many decisions may be made at one instant, in addition to one for each cluster. More than
@@ -22,11 +19,14 @@ func (r *rollout) decisionDue() bool {
 	if r.abortReason != "" || r.limitReached() || r.now.Before(r.in.From) {
 		return false
 	}
-	if len(r.rollouts) > 1 {
-		r.countActiveElsewhere()
+	r.countActiveElsewhere()
+	if !r.needsDecision && r.recheckDue() {
+		r.confirmRecheck()
 	}
-	return r.needsDecision || !r.recheck.IsZero() && !r.recheck.After(r.now)
+	return r.needsDecision || r.recheckDue()
 }
+
+func (r *rollout) recheckDue() bool { return !r.recheck.IsZero() && !r.recheck.After(r.now) }
 
 func (r *rollout) limitReached() bool { return r.in.Decisions > 0 && r.decisions >= r.in.Decisions }
 
@@ -37,22 +37,33 @@ func (r *rollout) decide() {
 	}
 	r.incremental, r.outdated = nil, false
 	r.updateChecks()
-	r.countActiveElsewhere()
 	before := r.fleetForWatcher()
 	d := policy.Decide(r.fleet, r.now)
 	r.decisions++
+	stateChanged := r.apply(d)
+	active := inFlight(r.fleet)
+	if !stateChanged && (active > 0 || len(r.rollouts) > 1) { // Otherwise few steps follow before the next window boundary.
+		r.startIncremental()
+	}
+	r.peak = max(r.peak, active)
+	r.finishStep(Step{Before: before, Decision: d, Decided: true}, r.clusters)
+}
+
+// apply stores a decision and writes its intents. It reports whether a clock, a wave or a final phase has changed.
+func (r *rollout) apply(d policy.Decision) bool {
 	r.idleDecisions++
 	r.lastDecision, r.recheck = d, d.Recheck
 	stateChanged := r.store(d)
 	r.needsDecision = r.setWaiting(d.Waiting) || stateChanged
 	r.writeIntents(d)
-	changed := r.writeInstructions(d, r.clusters)
-	if !stateChanged {
-		r.startIncremental()
-	}
-	r.peak = max(r.peak, inFlight(r.fleet))
-	r.notifyWatcher(Step{Before: before, Decision: d, Decided: true})
-	r.detectLoop(d)
+	return stateChanged
+}
+
+// finishStep passes a decision to the watcher, and to the controllers of the clusters that it may concern.
+func (r *rollout) finishStep(step Step, clusters []*rolloutCluster) {
+	changed := r.writeInstructions(step.Decision, clusters)
+	r.notifyWatcher(step)
+	r.detectLoop(step.Decision)
 	for _, rc := range changed {
 		r.afterLag(rc.reconcile)
 	}
@@ -129,7 +140,9 @@ func (r *rollout) writeIntents(d policy.Decision) {
 		c := &r.fleet.Clusters[rc.index]
 		r.needsDecision = true
 		r.changed(rc.index)
-		r.logIntent(*c, change)
+		if r.logsAll() {
+			r.logIntent(*c, change)
+		}
 		if c.Wave >= 0 && c.Wave < len(r.waves) && change.Intent == policy.Run && r.waves[c.Wave].Began.IsZero() {
 			r.waves[c.Wave].Began = r.now
 			r.fleet.Waves[c.Wave].StartedAt = r.now
@@ -149,8 +162,8 @@ func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluste
 	var changed []*rolloutCluster
 	for _, rc := range clusters {
 		c := &r.fleet.Clusters[rc.index]
-		open := policy.ReasonIs(c.Reason, policy.ReleasesSlot) && rc.waveOpen()
-		idle := c.Intent == policy.Wait || c.Intent == ""
+		open := c.Reason != policy.ReasonWaiting && policy.ReasonIs(c.Reason, policy.ReleasesSlot) && rc.waveOpen()
+		idle := c.Intent == policy.Wait || c.Intent == "" || c.Phase == policy.Succeeded && c.Settled
 		if idle && rc.written.intent == c.Intent && rc.written.waveOpen == open {
 			continue
 		}
@@ -162,97 +175,6 @@ func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluste
 		}
 	}
 	return changed
-}
-
-// countActiveElsewhere updates the fleet's view of other rollouts: their clusters in progress per management cluster and per
-// limit, and their precedence on shared clusters.
-func (r *rollout) countActiveElsewhere() {
-	active := maps.Clone(r.activeElsewhere)
-	for _, other := range r.rollouts {
-		for i := range other.fleet.Clusters {
-			if other.fleet.Clusters[i].InFlight() {
-				active[other.fleet.Clusters[i].Member]++
-			}
-		}
-	}
-	for name, m := range r.fleet.Members {
-		r.needsDecision = r.needsDecision || m.Active != active[name] && len(r.rollouts) > 1
-		m.Active = active[name]
-		r.fleet.Members[name] = m
-	}
-	if len(r.rollouts) > 1 {
-		r.countOtherRollouts()
-	}
-}
-
-// countOtherRollouts updates limits and competing rollouts. It is needed only when several rollouts run.
-func (r *rollout) countOtherRollouts() {
-	inOtherSteps := 0
-	for _, other := range r.rollouts {
-		if other != r && r.in.Step != "" && other.in.Name == r.in.Name {
-			inOtherSteps += inFlight(other.fleet)
-		}
-	}
-	r.needsDecision, r.fleet.BesideActive = r.needsDecision || inOtherSteps != r.fleet.BesideActive, inOtherSteps
-	for i := range r.fleet.Limits {
-		limit := &r.fleet.Limits[i]
-		others := r.activeInOtherRollouts(i, limit.Label)
-		r.needsDecision = r.needsDecision || !maps.Equal(others, limit.Elsewhere)
-		limit.Elsewhere = others
-	}
-	for i := range r.fleet.Clusters {
-		c := &r.fleet.Clusters[i]
-		competingRollout := r.competingRollout(c.Path)
-		r.needsDecision = r.needsDecision || (competingRollout == nil) != (c.Rival == nil)
-		c.Rival = competingRollout
-	}
-}
-
-// activeInOtherRollouts counts, by group, the clusters that other rollouts have in progress under the limit with this label.
-func (r *rollout) activeInOtherRollouts(limit int, label string) map[string]int {
-	counts := map[string]int{}
-	maps.Copy(counts, r.in.Fleet.Limits[limit].Elsewhere)
-	for _, other := range r.rollouts {
-		i := slices.IndexFunc(other.fleet.Limits, func(l policy.Limit) bool { return l.Label == label })
-		if other == r || i < 0 || r.in.Step != "" && other.in.Name != r.in.Name {
-			continue
-		}
-		for _, c := range other.fleet.Clusters {
-			if c.InFlight() && i < len(c.Groups) {
-				counts[c.Groups[i]]++
-			}
-		}
-	}
-	return counts
-}
-
-// competingRollout returns a rollout with precedence that is about to upgrade the same cluster, or nil.
-func (r *rollout) competingRollout(path string) *policy.Rival {
-	for _, other := range r.rollouts {
-		rc := other.byPath[path]
-		if other != r && rc != nil && hasPrecedence(other, r) && other.isAboutToUpgrade(rc) {
-			return &policy.Rival{Rollout: other.in.Name, Priority: other.in.Priority}
-		}
-	}
-	return nil
-}
-
-// hasPrecedence reports whether r has precedence over other, by priority and then by input order.
-func hasPrecedence(r, other *rollout) bool {
-	if r.in.Priority != other.in.Priority {
-		return r.in.Priority > other.in.Priority
-	}
-	return slices.Index(r.rollouts, r) < slices.Index(r.rollouts, other)
-}
-
-// isAboutToUpgrade reports whether the rollout is at the wave of this cluster, and the cluster is not done.
-func (r *rollout) isAboutToUpgrade(rc *rolloutCluster) bool {
-	c := r.fleet.Clusters[rc.index]
-	phase := r.lastDecision.Phase
-	if phase != policy.PhaseProgressing && phase != policy.PhaseCatchingUp || cluster.Final(c.Phase) {
-		return false
-	}
-	return c.Wave >= 0 && c.Wave < len(r.fleet.Waves) && r.fleet.Waves[c.Wave].Name == r.lastDecision.Current
 }
 
 func inFlight(f policy.Fleet) int {
@@ -270,12 +192,15 @@ func (r *rollout) ended() bool {
 	switch r.lastDecision.Phase {
 	case policy.PhaseSucceeded, policy.PhaseCompletedWithFailures, policy.PhaseHalted, policy.PhaseCancelled,
 		policy.PhaseSuperseded:
-		return (!r.needsDecision || r.hubDown()) && inFlight(r.fleet) == 0
+		return (!r.needsDecision || r.hubDown()) && r.idle()
 	case policy.PhasePlanning, policy.PhaseAwaitingApproval, policy.PhaseProgressing, policy.PhasePaused,
 		policy.PhaseCatchingUp:
 	}
 	return false
 }
+
+// idle reports whether no cluster is in progress. None starts after the rollout has ended.
+func (r *rollout) idle() bool { return !r.endedAt.IsZero() || inFlight(r.fleet) == 0 }
 
 // fleetForWatcher copies the fleet for Input.Watch.
 func (r *rollout) fleetForWatcher() policy.Fleet {
@@ -287,10 +212,11 @@ func (r *rollout) fleetForWatcher() policy.Fleet {
 
 func (r *rollout) notifyWatcher(step Step) {
 	step.Rollout, step.At, step.After, step.Began = r.in.Name, r.now, r.fleet, r.newBatches
-	r.newBatches = nil
 	if r.in.Watch == nil {
+		r.newBatches = r.newBatches[:0]
 		return
 	}
+	r.newBatches = nil
 	if !r.in.Brief {
 		step.After = clone(r.fleet)
 	}

@@ -19,9 +19,12 @@ type loggedState struct {
 	clusterWaits        map[string]string
 }
 
+// logsAll reports whether the log has more than events.
+func (r *rollout) logsAll() bool { return !r.in.Quiet && !r.in.Brief }
+
 // addEntry adds an entry. The cluster may be empty.
 func (r *rollout) addEntry(kind EntryKind, cluster, format string, args ...any) {
-	if r.in.Quiet || r.in.Brief && kind != EventEntry {
+	if r.in.Quiet || !r.logsAll() && kind != EventEntry {
 		return
 	}
 	r.log = append(r.log, Entry{At: r.now, Kind: kind, Cluster: cluster, Text: fmt.Sprintf(format, args...)})
@@ -62,6 +65,9 @@ func (r *rollout) logIntent(c policy.Cluster, change policy.IntentChange) {
 
 // logPhase logs a new phase of a cluster.
 func (rc *rolloutCluster) logPhase(c policy.Cluster) {
+	if !rc.logsAll() {
+		return
+	}
 	progress := fmt.Sprintf("%d of %d machines", rc.done, rc.total)
 	switch c.Phase {
 	case policy.Succeeded:
@@ -113,7 +119,7 @@ func (r *rollout) logChanges() {
 	case r.endedAt.IsZero():
 		r.endedAt = r.now
 	}
-	if r.decisions == 0 || r.in.Quiet || r.in.Brief {
+	if r.decisions == 0 || !r.logsAll() {
 		return
 	}
 	d := r.lastDecision

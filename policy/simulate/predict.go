@@ -21,7 +21,7 @@ type Prediction struct {
 
 // Predict returns, by ID, when the remaining clusters will be upgraded. It assumes that approvals are given at once and that
 // the state of the management clusters does not change. There is no prediction for a cluster that cannot be reached or does not
-// finish within a year. The number of decisions is limited, so in a large fleet the last clusters may have no prediction.
+// finish within a year. The number of decisions is limited, so in a large fleet with many windows the last clusters may have none.
 func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
 	if slices.ContainsFunc(fleet.Clusters, tooLarge) {
 		return nil
@@ -39,8 +39,9 @@ func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
 	return predictions
 }
 
-// maxDecisions keeps a prediction within a few seconds: the decisions evaluate about two million clusters in total.
-func maxDecisions(clusters int) int { return 100 + 2_000_000/max(1, clusters) }
+// maxDecisions keeps a prediction within a few seconds: whole decisions evaluate about ten million clusters in total. They are
+// needed at window boundaries. The incremental steps between them do not count.
+func maxDecisions(clusters int) int { return 100 + 10_000_000/max(1, clusters) }
 
 // MaxMachines is the largest cluster that can be simulated: twice the number of nodes that Kubernetes supports.
 const MaxMachines = 10_000

@@ -108,13 +108,15 @@ func BenchmarkSimulate500(b *testing.B) {
 	}
 }
 
-// BenchmarkPredict10k predicts 10,000 clusters until the limit of decisions.
+// BenchmarkPredict10k predicts all of 10,000 clusters.
 func BenchmarkPredict10k(b *testing.B) {
 	s := newScenario().wave(policy.Wave{Name: "all", MaxConcurrency: 100}, clusterPaths(10_000, 50)...).catchUp().
 		calendar("nights", nightly("Europe/Berlin", 4*time.Hour))
 	b.ReportAllocs()
 	for b.Loop() {
-		simulate.Predict(s.Fleet, s.From)
+		if got := len(simulate.Predict(s.Fleet, s.From)); got != len(s.Fleet.Clusters) {
+			b.Fatalf("only %d predictions", got)
+		}
 	}
 }
 

@@ -24,7 +24,8 @@ type item struct {
 // schedule adds an action.
 func (q *queue) schedule(at time.Time, run func()) {
 	q.count++
-	heap.Push(q, item{at, q.count, run})
+	q.items = append(q.items, item{at, q.count, run})
+	heap.Fix(q, len(q.items)-1) // heap.Push would allocate.
 }
 
 // next returns the time of the next action. It returns false if there is none.

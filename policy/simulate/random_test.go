@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
@@ -57,28 +56,6 @@ func TestOnlyOneRolloutUpgradesAClusterAtATime(t *testing.T) {
 				t.Fatalf("seed %d, rollout %d:\n%s\n%s", seed, i+1, strings.Join(found, "\n"), r.Timeline())
 			}
 		}
-	}
-}
-
-// TestIncrementalStepsGiveTheResultOfWholeDecisions compares each cluster's times, and the end of the rollout.
-func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
-	t.Parallel()
-	steps := 0
-	for seed := range uint64(runs / 5) {
-		s := randomScenarioOf(seed, 30)
-		want := simulate.Run(s.Input)
-		s.Brief, s.Quiet = true, seed%2 == 0
-		s.Watch = func(step simulate.Step) {
-			if step.Incremental {
-				steps++
-			}
-		}
-		if diff := cmp.Diff(want, simulate.Run(s.Input), cmpopts.IgnoreFields(simulate.Result{}, "Log", "Decisions")); diff != "" {
-			t.Fatalf("seed %d (-whole +incremental):\n%s", seed, diff)
-		}
-	}
-	if steps < runs {
-		t.Errorf("only %d steps were incremental", steps)
 	}
 }
 

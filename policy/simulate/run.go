@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -34,6 +35,7 @@ func (r *rollout) result() Result {
 	if result.Stopped == "" {
 		result.EndedAt = r.endedAt
 	}
+	result.Clusters = slices.Grow(result.Clusters, len(r.clusters))
 	for _, rc := range r.clusters {
 		result.Clusters = append(result.Clusters, rc.result)
 	}

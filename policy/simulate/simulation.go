@@ -20,6 +20,8 @@ type simulation struct {
 	now, until    time.Time
 	queue         queue
 	rollouts      []*rollout
+	// views has an entry for each of rollouts.
+	views []*view
 	// sharedClusters are stored by path.
 	sharedClusters map[string]*sharedCluster
 	// hubDownSince is when the hub stopped. It is zero while the hub runs.
@@ -47,6 +49,9 @@ func newSimulation(ins []Input) *simulation {
 	}
 	for i := range ins {
 		s.addRollout(ins[i])
+	}
+	for _, r := range s.rollouts {
+		s.views = append(s.views, r.newView())
 	}
 	for _, in := range ins {
 		s.scheduleEvents(in.Events)
@@ -88,7 +93,6 @@ func (s *simulation) run() {
 		s.now = at
 	}
 	for _, r := range s.rollouts {
-		r.finishIncremental()
 		r.notifyRemaining()
 	}
 }
@@ -149,20 +153,22 @@ func (s *simulation) finished() bool {
 // stepping through each of those windows would change nothing.
 func (r *rollout) noWindowFits() bool {
 	d := &r.lastDecision
-	if r.needsDecision || r.outdated || d.Phase != policy.PhaseProgressing || d.Waiting == nil || r.until.Sub(r.now) > window.Horizon {
+	if r.needsDecision || d.Phase != policy.PhaseProgressing || d.Waiting == nil || r.until.Sub(r.now) > window.Horizon {
 		return false
 	}
 	held := r.heldByShortWindows()
 	waits := d.Waiting.Reason == policy.ReasonWindowTooShort || d.Waiting.Reason == policy.ReasonMaxConcurrency && held > 0
 	hasDeadline := slices.ContainsFunc(r.fleet.Waves, func(w policy.Wave) bool { return w.Name == d.Current && w.Deadline > 0 })
-	return waits && len(r.rollouts) == 1 && len(d.Held) == held && len(d.ClusterWaits) == held && held == inFlight(r.fleet) && !hasDeadline
+	return waits && len(r.rollouts) == 1 && d.MoreClusterWaits == 0 && len(d.ClusterWaits) == held && held == inFlight(r.fleet) && !hasDeadline
 }
 
 // heldByShortWindows counts the idle clusters in progress whose next machine fits no window.
 func (r *rollout) heldByShortWindows() (held int) {
-	for _, h := range r.lastDecision.Held {
-		rc := r.byID[h.ID]
-		if h.Waiting.Reason == policy.ReasonWindowTooShort && rc.running == nil && r.fleet.Clusters[rc.index].Phase == policy.Holding {
+	for _, h := range r.lastDecision.ClusterWaits {
+		if h.Waiting.Reason != policy.ReasonWindowTooShort {
+			continue
+		}
+		if rc := r.byID[h.ID]; rc.running == nil && r.fleet.Clusters[rc.index].Phase == policy.Holding {
 			held++
 		}
 	}

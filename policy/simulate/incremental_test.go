@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulate_test
+
+import (
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/method"
+	"github.com/windlass-dev/windlass/policy/simulate"
+)
+
+// situations must each occur in incremental steps.
+var situations = map[string]func(simulate.Step) bool{
+	"canary wave":         func(s simulate.Step) bool { return s.After.Waves[0].Canary && !s.Decision.Waves[0].Closed },
+	"catch-up wave":       func(s simulate.Step) bool { return s.Decision.Phase == policy.PhaseCatchingUp },
+	"deadline":            func(s simulate.Step) bool { return s.Decision.Waves[1].DeadlineRuns },
+	"checks":              func(s simulate.Step) bool { return len(s.After.WaveChecks) > 0 },
+	"other version":       func(s simulate.Step) bool { return s.After.BesideActive > 0 },
+	"more waits than fit": func(s simulate.Step) bool { return s.Decision.MoreClusterWaits > 0 },
+	"reserved budget":     waitsFor(policy.ReasonBudgetReserved),
+	"higher priority":     waitsFor(policy.ReasonHigherPriorityRollout),
+	"unreachable":         waitsFor(policy.ReasonMemberUnreachable),
+	"workersWithin":       waitsFor(policy.ReasonWorkersTooLate),
+	"freeze is too close": waitsFor(policy.ReasonWouldNotFinishBeforeFreeze),
+}
+
+func waitsFor(reason string) func(simulate.Step) bool {
+	return func(s simulate.Step) bool { return s.Decision.Waiting != nil && s.Decision.Waiting.Reason == reason }
+}
+
+// The results, the logs and each decision are compared. A watcher without Brief or Quiet gets only whole decisions.
+func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
+	t.Parallel()
+	seen := map[string]int{}
+	for seed := range uint64(runs / 5) {
+		var whole, incremental []decided
+		ins := randomRollouts(seed)
+		want := runWith(ins, func(in *simulate.Input) { in.Watch = func(s simulate.Step) { whole = appendDecided(whole, s) } })
+		requireSame(t, seed, "with the log", want, runWith(ins, func(*simulate.Input) {}))
+		runWith(ins, func(in *simulate.Input) {
+			in.Brief, in.Watch = true, func(s simulate.Step) {
+				incremental = appendDecided(incremental, s)
+				for name, occurs := range situations {
+					if s.Incremental && occurs(s) {
+						seen[name]++
+					}
+				}
+			}
+		})
+		requireSame(t, seed, "decisions", whole, incremental)
+		for i := range want {
+			want[i].Log = nil
+		}
+		requireSame(t, seed, "quiet", want, runWith(ins, func(in *simulate.Input) { in.Quiet = true }))
+	}
+	for name := range situations {
+		if seen[name] < 50 {
+			t.Errorf("%s: only %d steps were incremental", name, seen[name])
+		}
+	}
+}
+
+func requireSame[T decided | simulate.Result](t *testing.T, seed uint64, what string, want, got []T) {
+	t.Helper()
+	for i := range min(len(want), len(got)) {
+		if !reflect.DeepEqual(want[i], got[i]) { // much faster than cmp
+			t.Fatalf("seed %d, %s, entry %d (-whole +incremental):\n%s", seed, what, i, cmp.Diff(want[i], got[i]))
+		}
+	}
+	if len(want) != len(got) {
+		t.Fatalf("seed %d, %s: %d entries, want %d", seed, what, len(got), len(want))
+	}
+}
+
+type decided struct {
+	At       time.Time
+	Decision policy.Decision
+}
+
+// appendDecided appends the fields that policy.Incremental reproduces.
+func appendDecided(all []decided, s simulate.Step) []decided {
+	d := s.Decision
+	d.Held, d.CheckRuns, d.Missed, d.Recheck = nil, nil, nil, time.Time{}
+	return append(all, decided{s.At, d})
+}
+
+func runWith(ins []simulate.Input, change func(*simulate.Input)) []simulate.Result {
+	ins = slices.Clone(ins)
+	for i := range ins {
+		change(&ins[i])
+	}
+	results := simulate.RunAll(ins)
+	for i := range results {
+		results[i].Decisions = 0
+	}
+	return results
+}
+
+// randomRollouts returns one rollout, two of different policies, or two versions of one policy.
+func randomRollouts(seed uint64) []simulate.Input {
+	one := variedScenario(seed)
+	if seed%5 > 0 {
+		return []simulate.Input{one}
+	}
+	two := variedScenario(seed + 1_000_000)
+	one.Name, two.Name, one.Priority, two.Priority = "one", "two", int(seed%3), 1
+	if seed%2 == 0 {
+		two.Name, one.Step, two.Step = one.Name, "v1.32.1", "v1.33.1"
+	}
+	return []simulate.Input{one, two}
+}
+
+// variedScenario adds workersWithin, checks, a large canary wave or a long outage to some random scenarios.
+func variedScenario(seed uint64) simulate.Input {
+	s, rng := randomScenarioOf(seed, 30), rand.New(rand.NewPCG(seed, 7))
+	f := &s.Fleet
+	within := func(minutes int) time.Time { return s.From.Add(time.Duration(rng.IntN(minutes)) * time.Minute) }
+	switch rng.IntN(8) {
+	case 0:
+		limit := time.Duration(19*60+rng.IntN(240)) * time.Minute // about the gap between two nightly windows
+		s.each(func(c *policy.Cluster) { c.Work[0].WorkersWithin = limit })
+	case 1:
+		f.Method = method.Replace
+		limit := time.Duration(1+rng.IntN(23)) * time.Hour
+		s.each(func(c *policy.Cluster) { c.Work[0].Machines, c.Work[0].Whole, c.Work[0].WorkersWithin = 1, true, limit })
+	case 2:
+		points := []policy.CheckPoint{policy.BeforeWave, policy.BeforeCluster, policy.AfterCluster, policy.DuringSoak, policy.Finally}
+		for _, point := range points[:min(len(points), len(f.Clusters))] {
+			f.CheckRules = append(f.CheckRules, policy.CheckRule{Name: string(point), At: point, Timeout: time.Hour})
+			path := f.Clusters[rng.IntN(len(f.Clusters))].Path
+			s.events(simulate.Event{At: within(600), Kind: simulate.CheckFails, Name: string(point), Cluster: path},
+				simulate.Event{At: within(3000), Kind: simulate.CheckPasses, Name: string(point), Cluster: path})
+		}
+	case 3:
+		f.HasCanaries, f.Waves[0].Canary, f.Waves[0].DeadlineContinue = true, true, false
+	case 4:
+		s.events(simulate.Event{At: within(600), Kind: simulate.MemberSilent, Member: "us"},
+			simulate.Event{At: within(6000), Kind: simulate.MemberBack, Member: "us"})
+	}
+	return s.Input
+}

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package simulate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// view is the state of all rollouts that the fleet of one rollout reflects.
+type view struct {
+	// active are the clusters that are counted as in progress, and changed those that must be recounted.
+	active  map[*rolloutCluster]bool
+	changed []*rolloutCluster
+	// waves has the wave in which each other rollout starts clusters.
+	waves map[*rollout]string
+}
+
+// newView resets the counts of the fleet to the clusters that are not part of the simulation.
+func (r *rollout) newView() *view {
+	v := &view{active: map[*rolloutCluster]bool{}, waves: map[*rollout]string{}}
+	for name, m := range r.fleet.Members {
+		m.Active = r.activeElsewhere[name]
+		r.fleet.Members[name] = m
+	}
+	for _, other := range r.rollouts {
+		v.changed = append(v.changed, other.clusters...)
+	}
+	if len(r.rollouts) > 1 {
+		r.fleet.BesideActive = 0
+	}
+	return v
+}
+
+// countActiveElsewhere updates the fleet's view of other rollouts: their clusters in progress per management cluster and per
+// limit, and their precedence on shared clusters.
+func (r *rollout) countActiveElsewhere() {
+	v := r.views[slices.Index(r.rollouts, r)]
+	for _, other := range r.rollouts {
+		if other != r && v.waves[other] != other.startingWave() {
+			v.waves[other], v.changed = other.startingWave(), append(v.changed, other.clusters...)
+		}
+	}
+	if len(v.changed) == 0 {
+		return
+	}
+	limits, beside, byMember := slices.Clone(r.fleet.Limits), r.fleet.BesideActive, map[string]int{}
+	for _, rc := range v.changed {
+		r.updateRival(rc.path)
+		if slots := v.recount(rc); slots != 0 {
+			byMember[rc.member] += slots
+			r.countOtherRollout(rc, slots)
+		}
+	}
+	v.changed = v.changed[:0]
+	differs := r.addActive(byMember) || beside != r.fleet.BesideActive || len(byMember) > 0 &&
+		!slices.EqualFunc(limits, r.fleet.Limits, func(a, b policy.Limit) bool { return maps.Equal(a.Elsewhere, b.Elsewhere) })
+	r.needsDecision = r.needsDecision || differs && len(r.rollouts) > 1
+}
+
+// recount returns 1 if a cluster has taken its slots, -1 if it has released them, and otherwise 0.
+func (v *view) recount(rc *rolloutCluster) int {
+	switch active := rc.fleet.Clusters[rc.index].InFlight(); {
+	case active == v.active[rc]:
+		return 0
+	case active:
+		v.active[rc] = true
+		return 1
+	}
+	delete(v.active, rc)
+	return -1
+}
+
+// addActive adds to the clusters in progress of each management cluster, and reports whether a count has changed.
+func (r *rollout) addActive(byMember map[string]int) (changed bool) {
+	for name, slots := range byMember {
+		if m, known := r.fleet.Members[name]; known && slots != 0 {
+			m.Active += slots
+			r.fleet.Members[name], changed = m, true
+		}
+	}
+	return changed
+}
+
+// countOtherRollout adds the slots of another rollout's cluster to the limits that both rollouts share.
+func (r *rollout) countOtherRollout(rc *rolloutCluster, slots int) {
+	if rc.rollout == r {
+		return
+	}
+	c, otherStep := &rc.fleet.Clusters[rc.index], r.in.Step != "" && rc.in.Name == r.in.Name
+	if otherStep {
+		r.fleet.BesideActive += slots
+	}
+	for k, limit := range r.fleet.Limits {
+		i := slices.IndexFunc(rc.fleet.Limits, func(l policy.Limit) bool { return l.Label == limit.Label })
+		if i >= 0 && i < len(c.Groups) && (otherStep || r.in.Step == "") {
+			r.fleet.Limits[k].Elsewhere = withAdded(limit.Elsewhere, c.Groups[i], slots)
+		}
+	}
+	if r.incremental != nil {
+		r.incremental.ChangedElsewhere(c, slots, r.fleet.BesideActive)
+	}
+}
+
+// withAdded returns a changed copy of counts, which the input and the watcher may share.
+func withAdded(counts map[string]int, group string, slots int) map[string]int {
+	if counts = maps.Clone(counts); counts == nil {
+		counts = map[string]int{}
+	}
+	if counts[group] += slots; counts[group] == 0 {
+		delete(counts, group)
+	}
+	return counts
+}
+
+// updateRival updates the rollout that has precedence on the cluster with this path.
+func (r *rollout) updateRival(path string) {
+	if len(r.rollouts) == 1 || r.byPath[path] == nil {
+		return
+	}
+	i, rival := r.byPath[path].index, r.competingRollout(path)
+	c := &r.fleet.Clusters[i]
+	r.needsDecision = r.needsDecision || (rival == nil) != (c.Rival == nil)
+	if r.incremental != nil && rival != c.Rival {
+		r.incremental.Changed(i)
+	}
+	c.Rival = rival
+}
+
+// competingRollout returns a rollout with precedence that is about to upgrade the same cluster, or nil.
+func (r *rollout) competingRollout(path string) *policy.Rival {
+	for _, other := range r.rollouts {
+		rc := other.byPath[path]
+		if other != r && rc != nil && hasPrecedence(other, r) && other.isAboutToUpgrade(rc) {
+			return &policy.Rival{Rollout: other.in.Name, Priority: other.in.Priority}
+		}
+	}
+	return nil
+}
+
+// hasPrecedence reports whether r has precedence over other, by priority and then by input order.
+func hasPrecedence(r, other *rollout) bool {
+	if r.in.Priority != other.in.Priority {
+		return r.in.Priority > other.in.Priority
+	}
+	return slices.Index(r.rollouts, r) < slices.Index(r.rollouts, other)
+}
+
+// isAboutToUpgrade reports whether the rollout is at the wave of this cluster, and the cluster is not done.
+func (r *rollout) isAboutToUpgrade(rc *rolloutCluster) bool {
+	c, wave := &r.fleet.Clusters[rc.index], r.startingWave()
+	return wave != "" && !cluster.Final(c.Phase) && c.Wave >= 0 && c.Wave < len(r.fleet.Waves) && r.fleet.Waves[c.Wave].Name == wave
+}
+
+// startingWave returns the name of the current wave, or an empty string if the rollout starts no clusters.
+func (r *rollout) startingWave() string {
+	if d := &r.lastDecision; d.Phase == policy.PhaseProgressing || d.Phase == policy.PhaseCatchingUp {
+		return d.Current
+	}
+	return ""
+}
