@@ -137,13 +137,12 @@ func upgradedByOthers(machine string) policy.Waiting {
 // notHealthy returns a wait unless the cluster is known to be healthy.
 func (s *clusterSnapshot) notHealthy() policy.Waiting {
 	health := s.rules().health(s)
-	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
-	switch health.Status {
-	case True:
+	if health.Status == True {
 		return policy.Waiting{}
-	case False:
+	}
+	w := waiting(policy.ReasonHealthUnknown, "%s", cmp.Or(health.Message, "the health of the cluster is not known"))
+	if health.Status == False {
 		w = waiting(policy.ReasonClusterUnhealthy, "%s", cmp.Or(health.Message, "the cluster is not healthy"))
-	case Unknown:
 	}
 	w.NeedsPerson = s.HealthNeedsAction && s.Phase == policy.Deferred
 	return w

@@ -38,7 +38,9 @@ func (s *clusterSnapshot) firstWrite(stop policy.Waiting) (Step, bool) {
 			return step, true
 		}
 	}
-	during := progressing(policy.ReasonStarting, "removing upgrade annotations from a node group that is being deleted")
+	during := Step{
+		Phase: policy.Progressing, Reason: policy.ReasonStarting, Message: "removing upgrade annotations from a node group that is being deleted",
+	}
 	if w := cmp.Or(stop, s.deletedOrPaused()); w.Reason != "" {
 		during = s.wait(w)
 	}

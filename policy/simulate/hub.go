@@ -207,7 +207,9 @@ func (r *rollout) fleetForWatcher() policy.Fleet {
 	if r.in.Watch == nil || r.in.Brief {
 		return policy.Fleet{}
 	}
-	return clone(r.fleet)
+	f := clone(r.fleet)
+	f.Limits = cloneLimits(f.Limits)
+	return f
 }
 
 func (r *rollout) notifyWatcher(step Step) {
@@ -218,7 +220,7 @@ func (r *rollout) notifyWatcher(step Step) {
 	}
 	r.newBatches = nil
 	if !r.in.Brief {
-		step.After = clone(r.fleet)
+		step.After = r.fleetForWatcher()
 	}
 	r.in.Watch(step)
 }

@@ -3,11 +3,7 @@
 
 package simulate
 
-import (
-	"slices"
-
-	"github.com/windlass-dev/windlass/policy"
-)
+import "github.com/windlass-dev/windlass/policy"
 
 // startIncremental lets the steps after a decision be incremental, unless the watcher needs a copy of the fleet for each.
 func (r *rollout) startIncremental() {
@@ -65,8 +61,7 @@ func (r *rollout) confirmRecheck() {
 	if !r.outdated || r.incremental != nil && !r.incremental.Expired(r.now) {
 		return
 	}
-	limitsWorkers := func(rc *rolloutCluster) bool { return rc.planned[0].WorkersWithin > 0 }
-	if !r.in.Quiet || slices.ContainsFunc(r.clusters, limitsWorkers) {
+	if !r.in.Quiet || r.limitsWorkers {
 		r.updateChecks()
 		r.recheck, r.incremental, r.outdated = policy.Decide(r.fleet, r.decisionsNowAt).Recheck, nil, false
 	}

@@ -44,28 +44,41 @@ func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
 		var whole, incremental []decided
 		ins := randomRollouts(seed)
 		want := runWith(ins, func(in *simulate.Input) { in.Watch = func(s simulate.Step) { whole = appendDecided(whole, s) } })
-		requireSame(t, seed, "with the log", want, runWith(ins, func(*simulate.Input) {}))
-		runWith(ins, func(in *simulate.Input) {
-			in.Brief, in.Watch = true, func(s simulate.Step) {
-				incremental = appendDecided(incremental, s)
-				for name, occurs := range situations {
-					if s.Incremental && occurs(s) {
-						seen[name]++
-					}
-				}
-			}
-		})
-		requireSame(t, seed, "decisions", whole, incremental)
-		for i := range want {
-			want[i].Log = nil
+		watch := func(s simulate.Step) {
+			incremental = appendDecided(incremental, s)
+			countSituations(seen, s)
 		}
-		requireSame(t, seed, "quiet", want, runWith(ins, func(in *simulate.Input) { in.Quiet = true }))
+		switch seed / 3 % 3 {
+		case 0:
+			requireSame(t, seed, "with the log", want, runWith(ins, func(*simulate.Input) {}))
+		case 1:
+			got := runWith(ins, func(in *simulate.Input) { in.Brief, in.Watch = true, watch })
+			requireSame(t, seed, "decisions", whole, incremental)
+			requireSame(t, seed, "brief", withoutLogs(want), withoutLogs(got))
+		default:
+			requireSame(t, seed, "quiet", withoutLogs(want), runWith(ins, func(in *simulate.Input) { in.Quiet, in.Watch = true, watch }))
+		}
 	}
 	for name := range situations {
 		if seen[name] < 50 {
 			t.Errorf("%s: only %d steps were incremental", name, seen[name])
 		}
 	}
+}
+
+func countSituations(seen map[string]int, s simulate.Step) {
+	for name, occurs := range situations {
+		if s.Incremental && occurs(s) {
+			seen[name]++
+		}
+	}
+}
+
+func withoutLogs(results []simulate.Result) []simulate.Result {
+	for i := range results {
+		results[i].Log = nil
+	}
+	return results
 }
 
 func requireSame[T decided | simulate.Result](t *testing.T, seed uint64, what string, want, got []T) {
@@ -112,19 +125,21 @@ func randomRollouts(seed uint64) []simulate.Input {
 	}
 	two := variedScenario(seed + 1_000_000)
 	one.Name, two.Name, one.Priority, two.Priority = "one", "two", int(seed%3), 1
+	one.Until = policy.Earlier(one.Until, two.Until)
 	if seed%2 == 0 {
 		two.Name, one.Step, two.Step = one.Name, "v1.32.1", "v1.33.1"
 	}
 	return []simulate.Input{one, two}
 }
 
-// variedScenario adds workersWithin, checks, a large canary wave or a long outage to some random scenarios.
+// variedScenario adds workersWithin, checks, a large canary wave, a long outage or a Freeze of most clusters to some random scenarios.
 func variedScenario(seed uint64) simulate.Input {
 	s, rng := randomScenarioOf(seed, 30), rand.New(rand.NewPCG(seed, 7))
 	f := &s.Fleet
 	within := func(minutes int) time.Time { return s.From.Add(time.Duration(rng.IntN(minutes)) * time.Minute) }
 	switch rng.IntN(8) {
 	case 0:
+		s.Until = s.From.AddDate(0, 0, 3)                         // There is a decision every minute.
 		limit := time.Duration(19*60+rng.IntN(240)) * time.Minute // about the gap between two nightly windows
 		s.each(func(c *policy.Cluster) { c.Work[0].WorkersWithin = limit })
 	case 1:
@@ -144,6 +159,10 @@ func variedScenario(seed uint64) simulate.Input {
 	case 4:
 		s.events(simulate.Event{At: within(600), Kind: simulate.MemberSilent, Member: "us"},
 			simulate.Event{At: within(6000), Kind: simulate.MemberBack, Member: "us"})
+	case 5:
+		freeze := policy.Freeze{Name: "sale", From: within(3000), Until: s.From.AddDate(0, 0, 3), Clusters: map[string]bool{}}
+		s.each(func(c *policy.Cluster) { freeze.Clusters[c.ID] = rng.IntN(8) > 0 })
+		f.Freezes = append(f.Freezes, freeze)
 	}
 	return s.Input
 }

@@ -31,9 +31,18 @@ func (r *rollout) newView() *view {
 		v.changed = append(v.changed, other.clusters...)
 	}
 	if len(r.rollouts) > 1 {
-		r.fleet.BesideActive = 0
+		r.fleet.BesideActive, r.fleet.Limits = 0, cloneLimits(r.fleet.Limits)
 	}
 	return v
+}
+
+func cloneLimits(limits []policy.Limit) []policy.Limit {
+	limits = slices.Clone(limits)
+	for k, limit := range limits {
+		limits[k].Elsewhere = map[string]int{}
+		maps.Copy(limits[k].Elsewhere, limit.Elsewhere)
+	}
+	return limits
 }
 
 // countActiveElsewhere updates the fleet's view of other rollouts: their clusters in progress per management cluster and per
@@ -48,19 +57,26 @@ func (r *rollout) countActiveElsewhere() {
 	if len(v.changed) == 0 {
 		return
 	}
-	limits, beside, byMember := slices.Clone(r.fleet.Limits), r.fleet.BesideActive, map[string]int{}
+	beside, net := r.fleet.BesideActive, map[slotGroup]int{}
 	for _, rc := range v.changed {
 		r.updateRival(rc.path)
 		if slots := v.recount(rc); slots != 0 {
-			byMember[rc.member] += slots
-			r.countOtherRollout(rc, slots)
+			net[slotGroup{perMember, rc.member}] += slots
+			r.countOtherRollout(rc, slots, net)
 		}
 	}
 	v.changed = v.changed[:0]
-	differs := r.addActive(byMember) || beside != r.fleet.BesideActive || len(byMember) > 0 &&
-		!slices.EqualFunc(limits, r.fleet.Limits, func(a, b policy.Limit) bool { return maps.Equal(a.Elsewhere, b.Elsewhere) })
+	differs := r.addActive(net) || beside != r.fleet.BesideActive
 	r.needsDecision = r.needsDecision || differs && len(r.rollouts) > 1
 }
+
+// slotGroup is a group of one of Fleet.Limits, or with perMember a management cluster.
+type slotGroup struct {
+	limit int
+	name  string
+}
+
+const perMember = -1
 
 // recount returns 1 if a cluster has taken its slots, -1 if it has released them, and otherwise 0.
 func (v *view) recount(rc *rolloutCluster) int {
@@ -75,19 +91,24 @@ func (v *view) recount(rc *rolloutCluster) int {
 	return -1
 }
 
-// addActive adds to the clusters in progress of each management cluster, and reports whether a count has changed.
-func (r *rollout) addActive(byMember map[string]int) (changed bool) {
-	for name, slots := range byMember {
-		if m, known := r.fleet.Members[name]; known && slots != 0 {
+// addActive adds to the clusters in progress of each group, and reports whether a count has changed.
+func (r *rollout) addActive(net map[slotGroup]int) (changed bool) {
+	for group, slots := range net {
+		switch m, known := r.fleet.Members[group.name]; {
+		case slots == 0:
+		case group.limit != perMember:
+			r.fleet.Limits[group.limit].Elsewhere[group.name] += slots
+			changed = true
+		case known:
 			m.Active += slots
-			r.fleet.Members[name], changed = m, true
+			r.fleet.Members[group.name], changed = m, true
 		}
 	}
 	return changed
 }
 
-// countOtherRollout adds the slots of another rollout's cluster to the limits that both rollouts share.
-func (r *rollout) countOtherRollout(rc *rolloutCluster, slots int) {
+// countOtherRollout adds the slots of another rollout's cluster to net, for the limits that both rollouts share.
+func (r *rollout) countOtherRollout(rc *rolloutCluster, slots int, net map[slotGroup]int) {
 	if rc.rollout == r {
 		return
 	}
@@ -98,23 +119,12 @@ func (r *rollout) countOtherRollout(rc *rolloutCluster, slots int) {
 	for k, limit := range r.fleet.Limits {
 		i := slices.IndexFunc(rc.fleet.Limits, func(l policy.Limit) bool { return l.Label == limit.Label })
 		if i >= 0 && i < len(c.Groups) && (otherStep || r.in.Step == "") {
-			r.fleet.Limits[k].Elsewhere = withAdded(limit.Elsewhere, c.Groups[i], slots)
+			net[slotGroup{k, c.Groups[i]}] += slots
 		}
 	}
 	if r.incremental != nil {
 		r.incremental.ChangedElsewhere(c, slots, r.fleet.BesideActive)
 	}
-}
-
-// withAdded returns a changed copy of counts, which the input and the watcher may share.
-func withAdded(counts map[string]int, group string, slots int) map[string]int {
-	if counts = maps.Clone(counts); counts == nil {
-		counts = map[string]int{}
-	}
-	if counts[group] += slots; counts[group] == 0 {
-		delete(counts, group)
-	}
-	return counts
 }
 
 // updateRival updates the rollout that has precedence on the cluster with this path.

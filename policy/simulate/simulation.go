@@ -17,6 +17,8 @@ import (
 type simulation struct {
 	// checksChanged means that an event has changed the result of a check.
 	checksChanged bool
+	// limitsWorkers means that a cluster has workersWithin.
+	limitsWorkers bool
 	now, until    time.Time
 	queue         queue
 	rollouts      []*rollout
@@ -52,6 +54,7 @@ func newSimulation(ins []Input) *simulation {
 	}
 	for _, r := range s.rollouts {
 		s.views = append(s.views, r.newView())
+		s.limitsWorkers = s.limitsWorkers || slices.ContainsFunc(r.clusters, func(rc *rolloutCluster) bool { return rc.planned[0].WorkersWithin > 0 })
 	}
 	for _, in := range ins {
 		s.scheduleEvents(in.Events)
