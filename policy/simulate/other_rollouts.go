@@ -18,11 +18,14 @@ type view struct {
 	changed []*rolloutCluster
 	// waves has the wave in which each other rollout starts clusters.
 	waves map[*rollout]string
+	// outsideWaves means that the rollout has urgent or retried clusters, which may start in other phases.
+	outsideWaves bool
 }
 
 // newView resets the counts of the fleet to the clusters that are not part of the simulation.
 func (r *rollout) newView() *view {
 	v := &view{active: map[*rolloutCluster]bool{}, waves: map[*rollout]string{}}
+	v.outsideWaves = slices.ContainsFunc(r.fleet.Clusters, func(c policy.Cluster) bool { return c.Urgent != nil || c.Retries > 0 })
 	for name, m := range r.fleet.Members {
 		m.Active = r.activeElsewhere[name]
 		r.fleet.Members[name] = m
@@ -54,20 +57,24 @@ func (r *rollout) countActiveElsewhere() {
 			v.waves[other], v.changed = other.startingWave(), append(v.changed, other.clusters...)
 		}
 	}
-	if len(v.changed) == 0 {
-		return
+	// Other rollouts only affect which clusters start.
+	if len(v.changed) > 0 && r.applyChanges(v) && len(r.rollouts) > 1 && (r.startingWave() != "" || v.outsideWaves) {
+		r.needsDecision = true
 	}
+}
+
+// applyChanges updates the fleet for the changed clusters of a view, and reports whether it differs.
+func (r *rollout) applyChanges(v *view) (differs bool) {
 	beside, net := r.fleet.BesideActive, map[slotGroup]int{}
 	for _, rc := range v.changed {
-		r.updateRival(rc.path)
+		differs = r.updateRival(rc.path) || differs
 		if slots := v.recount(rc); slots != 0 {
 			net[slotGroup{perMember, rc.member}] += slots
 			r.countOtherRollout(rc, slots, net)
 		}
 	}
 	v.changed = v.changed[:0]
-	differs := r.addActive(net) || beside != r.fleet.BesideActive
-	r.needsDecision = r.needsDecision || differs && len(r.rollouts) > 1
+	return r.addActive(net) || differs || beside != r.fleet.BesideActive
 }
 
 // slotGroup is a group of one of Fleet.Limits, or with perMember a management cluster.
@@ -127,18 +134,19 @@ func (r *rollout) countOtherRollout(rc *rolloutCluster, slots int, net map[slotG
 	}
 }
 
-// updateRival updates the rollout that has precedence on the cluster with this path.
-func (r *rollout) updateRival(path string) {
+// updateRival updates the rollout that has precedence on the cluster with this path. It reports whether that starts or ends a wait.
+func (r *rollout) updateRival(path string) bool {
 	if len(r.rollouts) == 1 || r.byPath[path] == nil {
-		return
+		return false
 	}
 	i, rival := r.byPath[path].index, r.competingRollout(path)
 	c := &r.fleet.Clusters[i]
-	r.needsDecision = r.needsDecision || (rival == nil) != (c.Rival == nil)
+	differs := (rival == nil) != (c.Rival == nil)
 	if r.incremental != nil && rival != c.Rival {
 		r.incremental.Changed(i)
 	}
 	c.Rival = rival
+	return differs
 }
 
 // competingRollout returns a rollout with precedence that is about to upgrade the same cluster, or nil.
