@@ -79,7 +79,7 @@ type clusterSnapshot struct {
 	annotated, started bool
 }
 
-// snapshots are reused, because they are large and a simulation calls Next some thirty times for each cluster.
+// snapshots are reused, because they are large and a simulation calls Next dozens of times for each cluster.
 var snapshots sync.Pool
 
 func unusedSnapshot() *clusterSnapshot {
