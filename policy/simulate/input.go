@@ -48,13 +48,13 @@ type Input struct {
 	// change; Seed makes them repeatable. The hub always sees its own writes at once (invariant "Intent before effect").
 	Lag  time.Duration
 	Seed uint64
-	// Decisions limits the number of decisions. Zero means no limit.
+	// Decisions limits the number of whole decisions. Zero means no limit.
 	Decisions int
 	// Watch is called after every step, if it is set.
 	Watch func(Step)
-	// Brief logs only events, and allows incremental steps while all waits are routine. Step.Before is then empty, and Step.After
+	// Brief logs only events unless FullLog is set, and allows incremental steps with Watch. Step.Before is then empty, and Step.After
 	// is valid only during the call of Watch.
-	Brief bool
+	Brief, FullLog bool
 	// Progress, if set, is called whenever a cluster has reached a final phase.
 	Progress func(done, total int)
 	// Quiet turns the log off, and allows incremental steps.
@@ -82,7 +82,7 @@ type Step struct {
 	// Decision is valid only if Decided is true. Otherwise the step only reports machines that started.
 	Decision policy.Decision
 	Decided  bool
-	// Incremental means that Decision has only its phase, wave and intents, and that only the clusters at the indexes Changed
+	// Incremental means that Decision comes from policy.Incremental, and that only the clusters at the indexes Changed
 	// differ from the last step.
 	Incremental bool
 	Changed     []int

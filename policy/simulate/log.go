@@ -20,7 +20,7 @@ type loggedState struct {
 }
 
 // logsAll reports whether the log has more than events.
-func (r *rollout) logsAll() bool { return !r.in.Quiet && !r.in.Brief }
+func (r *rollout) logsAll() bool { return !r.in.Quiet && (!r.in.Brief || r.in.FullLog) }
 
 // addEntry adds an entry. The cluster may be empty.
 func (r *rollout) addEntry(kind EntryKind, cluster, format string, args ...any) {

@@ -35,9 +35,8 @@ type rollout struct {
 	decisionsNowAt time.Time
 	abortReason    string
 
-	// incremental replaces decisions while it can. steps counts its steps, and outdated is set if one followed lastDecision.
+	// incremental replaces decisions while it can. outdated is set if lastDecision is one of its steps.
 	incremental *policy.Incremental
-	steps       int
 	outdated    bool
 
 	lastDecision policy.Decision

@@ -206,7 +206,12 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	rc.reportNumber++
 	reportNumber, read := rc.reportNumber, rc.read
 	released := rc.holder != rc && (read.intent == policy.Wait || read.intent == "")
-	rc.afterLag(func() { rc.receive(status, reportNumber, released && read == rc.written) })
+	if rc.lag <= 0 { // The closure would move each status to the heap.
+		rc.receive(status, reportNumber, released && read == rc.written)
+		return
+	}
+	delayed, seen := status, read
+	rc.afterLag(func() { rc.receive(delayed, reportNumber, released && seen == rc.written) })
 }
 
 // receive stores a status in the hub, unless the hub is down or already has a newer one.

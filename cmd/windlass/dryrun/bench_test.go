@@ -102,7 +102,6 @@ func BenchmarkCommands(b *testing.B) {
 	}
 }
 
-// With the log, a simulation makes each decision for the whole fleet.
 func TestTheSummaryIsTheSameWithAndWithoutTheLog(t *testing.T) {
 	const banks = `---
 apiVersion: fleet.windlass.dev/v1alpha1

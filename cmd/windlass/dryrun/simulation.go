@@ -68,7 +68,7 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: !s.Log}
+	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: true, FullLog: s.Log}
 	r := request{objects: objects, fromFiles: objects, in: in, zone: zone, events: s.Events, recording: s.recording}
 	o, err := s.forecast(r)
 	if err != nil {

@@ -180,7 +180,7 @@ type Simulation struct {
 	recording *replay.Recording
 }
 
-// Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, Brief and Quiet of the input are used; the rollout
+// Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, Brief, FullLog and Quiet of the input are used; the rollout
 // gives the rest. Times in the texts of the result are in the time zone.
 func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
 	t, in := r.prepare(in, zone)

@@ -137,7 +137,7 @@ func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	return series
 }
 
-// Simulate runs until nothing more happens. Only Until, Events, Approved, Brief and Quiet of the input are used.
+// Simulate runs until nothing more happens. Only Until, Events, Approved, Brief, FullLog and Quiet of the input are used.
 func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary, error) {
 	in.From, in.Until = s.now, cmp.Or(in.Until, s.now.AddDate(1, 0, 0))
 	s.in, s.zone = in, zone

@@ -61,7 +61,7 @@ func (r *Recording) Watch(step simulate.Step) {
 	for _, i := range step.Changed {
 		r.recordCluster(step.At, i, &step.After.Clusters[i])
 	}
-	if step.Incremental {
+	if step.Incremental && !r.needsStatus(&step) {
 		return
 	}
 	for i := range step.After.Clusters {
@@ -71,7 +71,24 @@ func (r *Recording) Watch(step simulate.Step) {
 	ro.Status = r.decisions.last().status
 	status, f := report.Rollout(&ro, step.After, step.Decision, step.At), step.After
 	f.Clusters, f.Waves, f.Members, f.Limits = nil, slices.Clone(f.Waves), maps.Clone(f.Members), slices.Clone(f.Limits)
+	for k := range f.Limits {
+		f.Limits[k].Elsewhere = maps.Clone(f.Limits[k].Elsewhere)
+	}
 	r.decisions.set(step.At, decision{f, status})
+}
+
+// needsStatus reports whether an incremental step has state that rolloutAt cannot derive from the clusters: the start or end of an
+// unusual wait, or the slots of other rollouts.
+func (r *Recording) needsStatus(step *simulate.Step) bool {
+	unusual := func(w *policy.Waiting) string {
+		if w == nil || policy.ReasonIs(w.Reason, policy.Routine) {
+			return ""
+		}
+		return w.Reason
+	}
+	was, is := r.decisions.last().fleet, &step.After
+	return unusual(was.LastWaiting) != unusual(is.LastWaiting) || was.BesideActive != is.BesideActive ||
+		!slices.EqualFunc(was.Limits, is.Limits, func(a, b policy.Limit) bool { return maps.Equal(a.Elsewhere, b.Elsewhere) })
 }
 
 // recordCluster records a cluster unless only its progress has changed, which the batches show.
