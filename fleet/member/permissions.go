@@ -195,10 +195,11 @@ func allowed(ctx context.Context, c client.Client, r permission, namespaces []st
 		err := c.Create(ctx, review)
 		return review.Status.Allowed, err
 	}
-	// Most registrations use a ClusterRoleBinding, so one review covers any number of namespaces.
-	ok, err = ask(metav1.NamespaceAll)
-	if ok || err != nil || r.everywhere {
-		return "", ok, err
+	// Most registrations use a ClusterRoleBinding, so one review covers any number of namespaces. A single namespace needs only its own.
+	if len(namespaces) != 1 || r.everywhere {
+		if ok, err = ask(metav1.NamespaceAll); ok || err != nil || r.everywhere {
+			return "", ok, err
+		}
 	}
 	for _, namespace := range namespaces {
 		if ok, err = ask(namespace); !ok || err != nil {

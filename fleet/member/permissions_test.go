@@ -127,3 +127,17 @@ func TestPermissionsAreRecheckedRarely(t *testing.T) {
 		t.Errorf("%d questions after the registration was changed", again)
 	}
 }
+
+func TestASingleNamespaceNeedsOneReviewForEachPermission(t *testing.T) {
+	reviews := func(denied ...string) int32 {
+		s := serve(t, nil)
+		s.deny(denied...)
+		h := newHub(t, kubeconfigFor(s))
+		h.serves([]string{"shop"})
+		h.reconcile()
+		return s.reviews.Load()
+	}
+	if clusterWide, local := reviews(), reviews("list machines.cluster.x-k8s.io in "); local != clusterWide {
+		t.Errorf("%d reviews with a RoleBinding, %d with a ClusterRoleBinding", local, clusterWide)
+	}
+}

@@ -195,6 +195,10 @@ func TestEngineStatus(t *testing.T) {
 			namespaces: []string{"shop", "lab"}, secrets: []string{"lab", "shop"}, want: fleetv1.EngineStatus{Drain: true},
 		},
 		"Secrets are readable in one of two namespaces": {namespaces: []string{"shop", "lab"}, secrets: []string{"shop"}},
+		"Secrets are readable in the only watched namespace": {
+			namespaces: []string{"shop"}, secrets: []string{"shop"}, want: fleetv1.EngineStatus{Drain: true},
+		},
+		"Secrets are readable only in another namespace": {namespaces: []string{"shop"}, secrets: []string{"lab"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHub(t, kubeconfigFor(serve(t, func(s *server) {

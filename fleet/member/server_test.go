@@ -216,7 +216,7 @@ func (s *server) review(w http.ResponseWriter, r *http.Request) {
 	about := asked.Spec.ResourceAttributes
 	permission := about.Verb + " " + schema.GroupResource{Group: about.Group, Resource: about.Resource}.String()
 	if permission == "get secrets" {
-		asked.Status.Allowed = slices.Contains(s.secrets, about.Namespace)
+		asked.Status.Allowed = slices.Contains(s.secrets, about.Namespace) || slices.Contains(s.secrets, "")
 	} else {
 		s.reviews.Add(1)
 		denied := s.denied.Load()
