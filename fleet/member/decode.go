@@ -41,9 +41,14 @@ func (d eventDecoder) Decode(text []byte, kind *schema.GroupVersionKind, into ru
 		return into, kind, json.Unmarshal(text, into)
 	case nil:
 		u := &unstructured.Unstructured{}
-		if json.Unmarshal(text, &u.Object) == nil && u.GetName() != "" {
+		if json.Unmarshal(text, &u.Object) == nil && (u.GetName() != "" || isBookmark(u)) {
 			return u, new(u.GroupVersionKind()), nil
 		}
 	}
 	return d.Serializer.Decode(text, kind, into)
+}
+
+// isBookmark reports whether an object without a name is that of a bookmark, which an idle watch receives every minute.
+func isBookmark(u *unstructured.Unstructured) bool {
+	return u.GetResourceVersion() != "" && u.GetKind() != "" && u.GetKind() != "Status" && !u.IsList()
 }

@@ -30,8 +30,11 @@ func TestWatchReturnsTheSameEventsAsClientGo(t *testing.T) {
 		"a change":   {http.StatusOK, event("MODIFIED", fmt.Sprintf(machine, `{"name":"a","generation":9007199254740993}`))},
 		"a bookmark": {http.StatusOK, event("BOOKMARK", fmt.Sprintf(machine, `{"resourceVersion":"7"}`))},
 		"an error":   {http.StatusOK, event("ERROR", expired)},
-		"no object":  {http.StatusOK, event("ADDED", "[]")},
-		"a refusal":  {http.StatusGone, expired},
+		"an error with a resourceVersion": {
+			http.StatusOK, event("ERROR", `{"apiVersion":"v1","kind":"Status","metadata":{"resourceVersion":"7"},"code":410}`),
+		},
+		"no object": {http.StatusOK, event("ADDED", "[]")},
+		"a refusal": {http.StatusGone, expired},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
