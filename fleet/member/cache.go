@@ -44,7 +44,7 @@ func newObjectCache(kinds []schema.GroupVersionKind, namespaces []string, from o
 	for _, gvk := range kinds {
 		k := &kindCache{
 			synced: make(chan struct{}), unlisted: len(namespaces), handlers: map[*registration]toolscache.ResourceEventHandler{},
-			objects: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, toolscache.Indexers{clusterIndex: clusterOf}),
+			objects: toolscache.NewIndexer(keyOf, toolscache.Indexers{clusterIndex: clusterOf}),
 		}
 		for _, namespace := range namespaces {
 			k.watches = append(k.watches, &kindWatch{kindCache: k, origin: from, gvk: gvk, namespace: namespace})
@@ -58,10 +58,11 @@ func newObjectCache(kinds []schema.GroupVersionKind, namespaces []string, from o
 // scan the machines of all clusters in its namespace.
 const clusterIndex = "cluster"
 
+func keyOf(o any) (string, error) { return o.(*cachedObject).key, nil }
+
 func clusterOf(o any) ([]string, error) {
-	u, _ := o.(*unstructured.Unstructured)
-	if name := capi.Label(u, capi.ClusterNameLabel); name != "" {
-		return []string{u.GetNamespace() + "/" + name}, nil
+	if cluster := o.(*cachedObject).cluster; cluster != "" {
+		return []string{cluster}, nil
 	}
 	return nil, nil
 }
@@ -116,11 +117,10 @@ func (c objectCache) List(_ context.Context, out client.ObjectList, opts ...clie
 }
 
 func read(object any, shared *bool) *unstructured.Unstructured {
-	u := object.(*unstructured.Unstructured)
 	if shared != nil && *shared {
-		return u
+		return object.(*cachedObject).shared()
 	}
-	return u.DeepCopy()
+	return object.(*cachedObject).unpack()
 }
 
 // GetInformer returns the informer of a kind. It does not wait until that has synced.
@@ -172,7 +172,7 @@ func (c objectCache) WaitForCacheSync(ctx context.Context) bool {
 
 // kindCache holds the objects and the event handlers of one kind.
 type kindCache struct {
-	objects toolscache.Indexer
+	objects toolscache.Indexer // of *cachedObject
 	watches []*kindWatch
 	synced  chan struct{}
 	stopped atomic.Bool
@@ -185,6 +185,16 @@ type kindCache struct {
 
 // registration identifies a handler, which has received all cached objects by the time it is registered.
 type registration struct{ *kindCache }
+
+// all returns the objects without unpacking them.
+func (k *kindCache) all() []*cachedObject {
+	stored := k.objects.List()
+	all := make([]*cachedObject, len(stored))
+	for i, o := range stored {
+		all[i] = o.(*cachedObject)
+	}
+	return all
+}
 
 // find returns the objects that match the options.
 func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
@@ -200,9 +210,8 @@ func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 	}
 	var selected []any
 	for _, one := range all() {
-		u := one.(*unstructured.Unstructured)
-		if (o.Namespace == "" || u.GetNamespace() == o.Namespace) &&
-			(o.LabelSelector == nil || o.LabelSelector.Matches(labels.Set(u.GetLabels()))) {
+		c := one.(*cachedObject)
+		if c.isIn(o.Namespace) && (o.LabelSelector == nil || o.LabelSelector.Matches(labels.Set(c.shared().GetLabels()))) {
 			selected = append(selected, one)
 		}
 	}
@@ -214,8 +223,8 @@ func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 func (k *kindCache) AddEventHandler(h toolscache.ResourceEventHandler) (toolscache.ResourceEventHandlerRegistration, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	for _, o := range k.objects.List() {
-		h.OnAdd(o, true)
+	for _, o := range k.all() {
+		h.OnAdd(o.shared(), true)
 	}
 	r := &registration{k}
 	k.handlers[r] = h

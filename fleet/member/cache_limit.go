@@ -4,12 +4,10 @@
 package member
 
 import (
-	"context"
 	"errors"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 )
@@ -32,18 +30,14 @@ func (p *Provider) transformFor(e *entry) toolscache.TransformFunc {
 
 // measure resets cachedBytes to the actual size of the cache once it reaches half of the limit. The count
 // overestimates the size, because most received objects replace an earlier version.
-func (p *Provider) measure(ctx context.Context, e *entry) {
+func (p *Provider) measure(e *entry) {
 	if e.cachedBytes.Load() < p.opts.MaxCached/2 {
 		return
 	}
 	var held int64
-	for _, gvk := range e.Kinds.All() {
-		list := capi.List(gvk)
-		if err := e.Cluster.GetClient().List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
-			return
-		}
-		for i := range list.Items {
-			held += sizeOf(list.Items[i].Object)
+	for _, k := range e.cache.kinds {
+		for _, o := range k.all() {
+			held += o.size
 		}
 	}
 	e.cachedBytes.Store(held)

@@ -77,7 +77,7 @@ func (p *Provider) Probe(ctx context.Context, name multicluster.ClusterName) Hea
 		p.recordFailure(name, err)
 	} else {
 		p.recordSuccess(name, version)
-		p.measure(ctx, e)
+		p.measure(e)
 	}
 	return p.Health(name)
 }

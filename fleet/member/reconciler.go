@@ -14,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/events"
@@ -271,20 +270,18 @@ func (r *Reconciler) readDetails(
 	if f.confined, err = e.writeConfined(ctx, now); err != nil {
 		return err
 	}
-	return r.countObjects(ctx, e.Member, mc, f)
+	return r.countObjects(ctx, e, mc, f)
 }
 
 // countObjects counts clusters and machines, and checks whether another ManagementCluster is a duplicate.
-func (r *Reconciler) countObjects(ctx context.Context, m Member, mc *fleetv1.ManagementCluster, f *findings) error {
-	for kind, n := range map[schema.GroupVersionKind]*int32{m.Kinds.Cluster: &f.clusters, m.Kinds.Machine: &f.machines} {
-		list := capi.List(kind)
-		if err := m.Cluster.GetClient().List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
+func (r *Reconciler) countObjects(ctx context.Context, e *entry, mc *fleetv1.ManagementCluster, f *findings) error {
+	f.clusters, f.machines = int32(len(e.cache.kinds[e.Kinds.Cluster].all())), int32(len(e.cache.kinds[e.Kinds.Machine].all()))
+	if r.MaxClusters > 0 && int(f.clusters) > r.MaxClusters {
+		list := capi.List(e.Kinds.Cluster)
+		if err := e.cache.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
 			return err
 		}
-		*n = int32(len(list.Items))
-		if kind == m.Kinds.Cluster {
-			f.limitClusters(list.Items, r.MaxClusters)
-		}
+		f.limitClusters(list.Items, r.MaxClusters)
 	}
 	others, err := objects.List[fleetv1.ManagementCluster](ctx, r.Hub, client.MatchingFields{clusterIDField: f.clusterID},
 		client.UnsafeDisableDeepCopy)

@@ -9,10 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
-
-	"github.com/windlass-dev/windlass/engine/capi"
 )
 
 const (
@@ -33,7 +30,7 @@ func (p *Provider) outdated(ctx context.Context, e *entry) bool {
 		return true
 	}
 	age := p.opts.Clock.Since(e.discovered)
-	if age < unknownKindInterval || age < discoveryInterval && !e.hasUnknownControlPlane(ctx) || p.Health(e.Name).State != Ready {
+	if age < unknownKindInterval || age < discoveryInterval && !e.hasUnknownControlPlane() || p.Health(e.Name).State != Ready {
 		return false
 	}
 	e.discovered = p.opts.Clock.Now()
@@ -41,21 +38,12 @@ func (p *Provider) outdated(ctx context.Context, e *entry) bool {
 	return err == nil && !slices.Equal(kinds.All(), e.Kinds.All())
 }
 
-func (e *entry) hasUnknownControlPlane(ctx context.Context) bool {
-	clusters := capi.List(e.Kinds.Cluster)
-	if e.cache.List(ctx, clusters, client.UnsafeDisableDeepCopy) != nil {
-		return false
-	}
+func (e *entry) hasUnknownControlPlane() bool {
 	known := map[string]bool{"": true}
 	for _, gvk := range e.Kinds.All() {
 		known[gvk.Kind] = true
 	}
-	for i := range clusters.Items {
-		if !known[capi.ParseCluster(&clusters.Items[i]).ControlPlaneRef.Kind] {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(e.cache.kinds[e.Kinds.Cluster].all(), func(c *cachedObject) bool { return !known[c.controlPlaneKind] })
 }
 
 // ConfirmedAt returns when a management cluster last answered Confirm while all its watches worked; zero if it has not.

@@ -148,26 +148,30 @@ func (w *kindWatch) apply(e watch.Event) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if e.Type == watch.Deleted {
-		return w.drop(o, o)
+		return w.drop(toolscache.MetaObjectToName(o.(*unstructured.Unstructured)).String(), o)
 	}
-	return w.put(o, false)
+	return w.put(o.(*unstructured.Unstructured), false)
 }
 
 // put stores a trimmed object and calls the handlers, unless a list returned the object unchanged.
-func (w *kindWatch) put(o any, fromList bool) error {
-	before, known, err := w.objects.Get(o)
+func (w *kindWatch) put(o *unstructured.Unstructured, fromList bool) error {
+	cached, err := newCachedObject(o)
 	if err != nil {
 		return err
 	}
-	if err := w.objects.Add(o); err != nil {
+	before, known, err := w.objects.Get(cached)
+	if err != nil {
 		return err
 	}
-	if fromList && known && before.(*unstructured.Unstructured).GetResourceVersion() == o.(*unstructured.Unstructured).GetResourceVersion() {
+	if err := w.objects.Add(cached); err != nil {
+		return err
+	}
+	if fromList && known && before.(*cachedObject).shared().GetResourceVersion() == o.GetResourceVersion() {
 		return nil
 	}
 	for _, h := range w.handlers {
 		if known {
-			h.OnUpdate(before, o)
+			h.OnUpdate(before.(*cachedObject).shared(), o)
 		} else {
 			h.OnAdd(o, w.unlisted > 0)
 		}
@@ -176,8 +180,8 @@ func (w *kindWatch) put(o any, fromList bool) error {
 }
 
 // drop removes an object from the cache and passes lastState to the handlers.
-func (w *kindWatch) drop(o, lastState any) error {
-	if err := w.objects.Delete(o); err != nil {
+func (w *kindWatch) drop(key string, lastState any) error {
+	if err := w.objects.Delete(&cachedObject{key: key}); err != nil {
 		return err
 	}
 	for _, h := range w.handlers {
@@ -193,16 +197,15 @@ func (w *kindWatch) replace(all []any) error {
 	present := map[string]bool{}
 	for _, o := range all {
 		present[toolscache.MetaObjectToName(o.(*unstructured.Unstructured)).String()] = true
-		if err := w.put(o, true); err != nil {
+		if err := w.put(o.(*unstructured.Unstructured), true); err != nil {
 			return err
 		}
 	}
-	for _, o := range w.objects.List() {
-		name := toolscache.MetaObjectToName(o.(*unstructured.Unstructured))
-		if present[name.String()] || w.namespace != "" && w.namespace != name.Namespace {
+	for _, o := range w.all() {
+		if present[o.key] || !o.isIn(w.namespace) {
 			continue
 		}
-		if err := w.drop(o, toolscache.DeletedFinalStateUnknown{Key: name.String(), Obj: o}); err != nil {
+		if err := w.drop(o.key, toolscache.DeletedFinalStateUnknown{Key: o.key, Obj: o.shared()}); err != nil {
 			return err
 		}
 	}
