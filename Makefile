@@ -144,9 +144,15 @@ bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the 
 	go test -run '^$$' -bench . ./cmd/windlass/board
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
 
+# BENCH selects the parts of bench-scale, as go test -bench does.
+BENCH := Members|ChangedMachine|Freeze|Plan
 .PHONY: bench-scale
 bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: 45 minutes (docs/scale.md).
-	go test -run '^$$' -bench . -benchtime 1x -timeout 2h ./test/integration/scale/
+	go test -run '^$$' -bench '$(BENCH)' -benchtime 1x -timeout 2h ./test/integration/scale/
+
+.PHONY: bench-idle
+bench-idle: apiservers ## Measure the CPU and memory of an idle hub, beside the binaries in WINDLASS_BENCH_HUBS: some minutes (docs/scale.md).
+	go test -run '^$$' -bench Idle -benchtime 1x -timeout 1h -v ./test/integration/scale/
 
 # fuzz and search look for new inputs that break a test. They are for people and not part of CI, since two runs may differ.
 # What they find is written to testdata: commit it, and make test tries it every time.

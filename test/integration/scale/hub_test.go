@@ -10,6 +10,8 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -49,12 +51,20 @@ type hub struct {
 	*fleet.Fleet
 
 	tb      testing.TB
-	api     *env.Management
+	api     managementServer
+	process *env.Program
 	members []*env.Proxy
 	metrics string // address
 	flags   []string
 	// peak is the most memory that it was seen to use.
 	peak float64
+}
+
+// managementServer is the API server of all management clusters. Several hubs may share it.
+type managementServer struct {
+	*env.Management
+
+	world *env.World
 }
 
 func TestMain(m *testing.M) {
@@ -83,13 +93,27 @@ func clusterName(cluster int) string { return fmt.Sprintf("wc-%04d", cluster) }
 // start makes namespaces with healthy clusters, and starts a hub that knows none of them.
 func start(tb testing.TB, namespaces, clusters int, flags ...string) *hub {
 	tb.Helper()
-	ctx := tb.Context()
-	f, err := fleet.Start(ctx, io.Discard)
+	h := newHub(tb, flags...)
+	h.createClusters(namespaces, clusters)
+	h.run(h.StartHub)
+	return h
+}
+
+// newHub starts the API server of a hub.
+func newHub(tb testing.TB, flags ...string) *hub {
+	tb.Helper()
+	f, err := fleet.Start(tb.Context(), io.Discard)
 	must(tb, err)
 	tb.Cleanup(func() { _ = f.Close() })
-	h := &hub{Fleet: f, tb: tb, flags: flags}
-	h.api, err = f.World.Management(ctx, "members")
+	return &hub{Fleet: f, tb: tb, flags: flags}
+}
+
+// createClusters starts the API server of the management clusters, and waits until its clusters are healthy.
+func (h *hub) createClusters(namespaces, clusters int) {
+	tb, ctx := h.tb, h.tb.Context()
+	server, err := h.World.Management(ctx, "members")
 	must(tb, err)
+	h.api = managementServer{server, h.World}
 	must(tb, h.api.Client.Create(ctx, &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: protocol.ProviderLeases()[0]},
 		Spec:       coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(time.Now().AddDate(1, 0, 0)))},
@@ -111,18 +135,36 @@ func start(tb testing.TB, namespaces, clusters int, flags ...string) *hub {
 	}
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config}
 	must(tb, admin.Allow(ctx, register.Registration{Name: "members", Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade}}))
-	h.run(h.StartHub)
-	return h
 }
 
-// run starts a hub, which is measured from then on.
+// run starts a hub of this build, which is measured from then on.
 func (h *hub) run(start func(flags ...string) error) {
+	must(h.tb, start(h.nextFlags()...))
+	h.process = h.RunningHub()
+	h.usageAfter(0) // it has its port before a management cluster can take it
+}
+
+// runBinary is like run for another build.
+func (h *hub) runBinary(path string) {
+	account, err := fleet.HubsAccount(h.tb.Context(), h.Server)
+	must(h.tb, err)
+	kubeconfig := filepath.Join(h.World.Dir(), "hub.kubeconfig")
+	must(h.tb, os.WriteFile(kubeconfig, account, 0o600))
+	h.process, err = h.World.Run("windlass-hub", path, append([]string{
+		"--kubeconfig=" + kubeconfig, "--hub-id=hub", "--allow-member-addresses=127.0.0.0/8", "--health-probe-bind-address=0",
+		"--leader-election-lease-duration=2m", "--leader-election-renew-deadline=1m",
+	}, h.nextFlags()...)...)
+	must(h.tb, err)
+	h.usageAfter(0)
+}
+
+// nextFlags chooses the metrics address of the next process, and returns its flags. The probe interval is the default.
+func (h *hub) nextFlags() []string {
 	free, err := (&net.ListenConfig{}).Listen(h.tb.Context(), "tcp", "127.0.0.1:0")
 	must(h.tb, err)
 	h.metrics = free.Addr().String()
 	must(h.tb, free.Close())
-	must(h.tb, start(append([]string{"--metrics-bind-address=" + h.metrics, "--probe-interval=30s"}, h.flags...)...)) // the default
-	h.usageAfter(0)                                                                                                   // it has its port before a management cluster can take it
+	return append([]string{"--metrics-bind-address=" + h.metrics, "--probe-interval=30s"}, h.flags...)
 }
 
 // fill copies the first namespace or cluster until there are want of them.
@@ -139,7 +181,7 @@ func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	ctx := h.tb.Context()
 	// Copied objects have no Namespace, and without one the API server refuses the write that the hub tries until it is confined.
 	must(h.tb, client.IgnoreAlreadyExists(h.api.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})))
-	proxy, err := h.World.Proxy(h.api.Server, name(len(h.members)))
+	proxy, err := h.api.world.Proxy(h.api.Server, name(len(h.members)))
 	must(h.tb, err)
 	h.members = append(h.members, proxy)
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config, Server: proxy.Config.Host}
@@ -200,7 +242,7 @@ func (h *hub) usageAfter(pause time.Duration) usage {
 	time.Sleep(pause)
 	var u usage
 	until(h.tb, time.Second, func() bool {
-		must(h.tb, h.RunningHub().Ended())
+		must(h.tb, h.process.Ended())
 		var err error
 		u, err = h.readMetrics(h.tb.Context())
 		return err == nil
