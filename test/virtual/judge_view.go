@@ -172,7 +172,7 @@ func specVersion(o *unstructured.Unstructured) string {
 func (w judgedWrite) starts() (versions []string) {
 	before, after := w.was.goals(), w.is.goals()
 	for _, name := range slices.Sorted(maps.Keys(after)) {
-		if after[name] != before[name] {
+		if _, moved := before[name]; after[name] != before[name] && !(moved && w.defers(name)) {
 			versions = append(versions, after[name].version)
 		}
 	}
@@ -180,4 +180,10 @@ func (w judgedWrite) starts() (versions []string) {
 		versions = append(versions, w.is.env.Releases[target])
 	}
 	return slices.Compact(slices.DeleteFunc(versions, func(v string) bool { return v == "" }))
+}
+
+// defers reports whether a write defers a pool, which then only finishes the replacement that its own spec had started.
+func (w judgedWrite) defers(pool string) bool {
+	entry := strings.TrimPrefix(pool, w.was.name+"-")
+	return deferrals(w.before)[entry] == nil && deferrals(w.after)[entry] != nil
 }
