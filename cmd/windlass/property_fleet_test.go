@@ -47,6 +47,8 @@ type randomFleet struct {
 	repairedAt        time.Time
 	// starts counts the machines and node groups that Windlass has started, and addedPools the pools that owners have added.
 	starts, addedPools int
+	// deletedUpgrades are the ClusterUpgrades that no longer exist, in their last state.
+	deletedUpgrades []*fleetv1.ClusterUpgrade
 }
 
 type knownRollout struct {

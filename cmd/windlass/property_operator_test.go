@@ -123,7 +123,7 @@ func (f *randomFleet) needlessStops() (all []*fleetv1.ClusterUpgrade) {
 // that another rollout has written since it failed, or whether a pool that its owner has added gets the template of the others.
 func (f *randomFleet) asksOperator(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Status.Reason == policy.ReasonChangedByOther {
-		return cu.Status.Retries > 0 && slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(other *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Retries > 0 && slices.ContainsFunc(slices.Concat(virtual.List[*fleetv1.ClusterUpgrade](f.Env), f.deletedUpgrades), func(other *fleetv1.ClusterUpgrade) bool {
 			return other.UID != cu.UID && other.Spec.Cluster == cu.Spec.Cluster && slices.ContainsFunc(other.Status.Owners, func(o fleetv1.OwnerProgress) bool {
 				return slices.ContainsFunc(cu.Status.Owners, func(own fleetv1.OwnerProgress) bool { return own.GrantedAt.Before(o.GrantedAt) })
 			})

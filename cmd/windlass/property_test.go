@@ -69,6 +69,9 @@ func (f *randomFleet) violates(invariant, format string, args ...any) {
 func (f *randomFleet) observe(before, after client.Object) {
 	switch o := after.(type) {
 	case nil:
+		if cu, is := before.(*fleetv1.ClusterUpgrade); is {
+			f.deletedUpgrades = append(f.deletedUpgrades, cu)
+		}
 		return
 	case *fleetv1.Rollout:
 		if before == nil {
