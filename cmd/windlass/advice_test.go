@@ -125,6 +125,17 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.windlass("retry prod eu-1 --reason=test")
 		s.expect(time.Hour, "Retrying: get delete edit cancel")
 	},
+	"wave-check-of-deferred": func(s *session, e *virtual.Env) {
+		s.create(&fleetv1.Check{}, "{metadata: {name: smoke}, spec: {job: {cronJob: "+virtual.CronJob+"}}}")
+		s.startRollout(virtual.Kubeadm, replaceTarget, "clusters: {all: true}", oneWave, "checks: [{name: smoke, at: BeforeWave}]")
+		e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
+		e.Run(5 * time.Minute)
+		e.SetField(mgmt, "Cluster", "eu-1", true, "spec", "paused")
+		bypass := s.expect(time.Hour, "WaitingForCheck: get delete upgrade-now cancel", "ClusterPaused: edit skip")["upgrade-now"]
+		if diff := cmp.Diff([]string{"mgmt/shop/eu-2"}, bypass.Clusters); diff != "" {
+			s.t.Errorf("the cluster that can start (-want +got):\n%s", diff)
+		}
+	},
 	"half-upgraded": func(s *session, e *virtual.Env) {
 		s.startRollout(virtual.Canonical, inPlaceTarget, withCanary, "anyTime: true")
 		e.Run(time.Minute)

@@ -177,13 +177,24 @@ func editChecks(s subject) []Step {
 func repeatChecks(s subject) []Step {
 	args := []string{"checkrun"}
 	for _, cu := range s.clusters[:min(1, len(s.clusters))] {
-		for _, run := range observe.Latest(s.Rollout(s.namespace, s.rollout).Status.Checks, s.CheckRuns, cu) {
+		for _, run := range append(observe.Latest(s.Rollout(s.namespace, s.rollout).Status.Checks, s.CheckRuns, cu), s.otherWaveRuns(cu)...) {
 			if run.Status.Done && run.Status.Result != fleetv1.CheckPassed {
 				args = append(args, run.Name)
 			}
 		}
 	}
 	return stepsIf(len(args) > 1, kubectl("Then run the check again", "delete", args)...)
+}
+
+// otherWaveRuns returns the BeforeWave runs of the other clusters in the wave of a pending cluster, which hold it too.
+func (s subject) otherWaveRuns(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
+	for _, run := range s.CheckRuns {
+		inWave := run.Spec.At == fleetv1.BeforeWave && run.Spec.Rollout != nil && *run.Spec.Rollout == cu.Spec.Rollout && run.Spec.Wave == cu.Spec.Wave
+		if inWave && cu.Status.Phase == fleetv1.UpgradePending && cmp.Or(run.Spec.ClusterUpgrade, cu.Name) != cu.Name {
+			runs = append(runs, run)
+		}
+	}
+	return runs
 }
 
 // approve names the digest, so that it covers only the plan that was reviewed. During catch-up, windlass approve finds the wave.

@@ -111,6 +111,9 @@ func (a advisor) blockers(ro *fleetv1.Rollout, reason string) []*fleetv1.Cluster
 	}
 	for _, is := range []func(*fleetv1.ClusterUpgrade) bool{
 		func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason },
+		func(cu *fleetv1.ClusterUpgrade) bool { // The checks of a wave hold the clusters that could start.
+			return reason == policy.ReasonWaitingForCheck && cu.Status.Phase == fleetv1.UpgradePending && !policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot)
+		},
 		func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeDeferred },
 		waits,
 		func(cu *fleetv1.ClusterUpgrade) bool { return !policy.ClusterPhase(cu.Status.Phase).Ended() },
