@@ -84,6 +84,9 @@ var _ = Describe("The in-memory API server", func() {
 		noFinalizer = "metadata: {finalizers: null}"
 		stale       = "{metadata: {resourceVersion: FIRST}, spec: {paused: true}, status: {observedGeneration: 7}}"
 		otherUID    = "{metadata: {uid: other}, status: {observedGeneration: 7}}"
+		// Each has one change that is ignored and one that is not. Whether a write of only ignored changes is stored depends on the version.
+		labelAndStatus = label + "\nstatus: {observedGeneration: 6}"
+		labelNoStatus  = label + "\nstatus: null"
 	)
 	post := func(change string, opts ...client.CreateOption) apiRequest {
 		return func(ctx context.Context, x *exchange) error {
@@ -173,14 +176,14 @@ var _ = Describe("The in-memory API server", func() {
 		Entry("create with a resourceVersion", "Error", remove(), post("metadata: {resourceVersion: '1'}")),
 		Entry("write a missing object", "NotFound", remove(), remove(), patch(both), patchStatus(both), put("metadata: {uid: null}")),
 		Entry("update", "OK", put(label), put(both)),
-		Entry("update the status", "OK", putStatus(label), putStatus(both), put("status: null")),
+		Entry("update the status", "OK", putStatus(labelAndStatus), putStatus(both), put(labelNoStatus)),
 		Entry("update generated metadata", "OK", put("metadata: {generation: 9, uid: null, creationTimestamp: null}")),
 		Entry("update a stale object", "Conflict", put(label), put("metadata: {resourceVersion: '1'}"), putStatus("metadata: {resourceVersion: '1'}")),
 		Entry("update without a resourceVersion", "Invalid", put("metadata: {resourceVersion: null}")),
 		Entry("update another UID", "Conflict", put(otherUID), putStatus(otherUID)),
 		Entry("write without a change", "OK: written=false", put(""), patch("{}"), patch(label), patch(label)),
 		Entry("merge patch", "OK", patch(label), patch(both), patch("spec: {paused: null}")),
-		Entry("patch the status", "OK", patchStatus(label), patchStatus(both), patch("status: null")),
+		Entry("patch the status", "OK", patchStatus(labelAndStatus), patchStatus(both), patch(labelNoStatus)),
 		Entry("patch a stale object", "Conflict", patch(label), patch(stale), patchStatus(stale)),
 		Entry("patch another UID", "Invalid", patchStatus(otherUID), patch(otherUID)),
 		Entry("patch the deletionTimestamp", "Invalid", patch("metadata: {deletionTimestamp: '2026-09-01T12:00:00Z'}")),
