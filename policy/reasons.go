@@ -177,6 +177,8 @@ var (
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
 		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it", Idle)
+	ReasonValueMissing = declare(OfRollout, "ValueMissing", ByPerson,
+		"not started: the release lacks a value for some clusters; add it with `windlass catalog add`", Idle)
 	ReasonCatalogUnavailable = declare(OfRollout, "CatalogUnavailable", ByPerson,
 		"paused: the VersionCatalog is missing or cannot be decoded; apply it again, or cancel the rollout", Idle)
 	ReasonCatalogNotRead  = declare(OfRollout, "CatalogNotRead", ByEvent, "paused: the hub has not read the new or edited VersionCatalog yet", Idle)
@@ -286,6 +288,8 @@ var (
 		"a field of its configuration takes precedence over the version, or conflicts with it; the message names the field")
 	ReasonTemplatesDiffer = declare(OfIneligible, "TemplatesDiffer", ByPerson,
 		"its MachineDeployments have different machine templates and would get the same one: use `${pool}` or `mergePools`")
+	ReasonVariableRefused = declare(OfIneligible, "VariableRefused", ByPerson,
+		"the target's variables would leave an old value in the cluster, or give different pools the same one")
 	ReasonOtherArchitecture = declare(OfIneligible, "OtherArchitecture", NoWait,
 		"the target is of another architecture than all or some of its machines")
 	ReasonMinorUpgradeNotAllowed = declare(OfIneligible, string(version.MinorNotAllowed), NoWait,

@@ -180,6 +180,21 @@ spec:
                   renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
                   permission to create its own tokens, so a stolen token can be renewed too. Default: false.
                 type: boolean
+              variables:
+                description: |-
+                  variables are the strings in the variables of Clusters that policies may change, such as amiID or node.image.name.
+                  windlass register --variables also writes them into the admission policy there. Default: none.
+                items:
+                  maxLength: 128
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'spec.variables: each must be the name of a variable,
+                      followed by up to three keys inside it, for example amiID or
+                      node.image.name'
+                    rule: self.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,3}$')
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: set
               workloadAccess:
                 description: |-
                   workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or

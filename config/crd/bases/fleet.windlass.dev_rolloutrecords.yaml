@@ -450,6 +450,44 @@ spec:
                       description: uid of the Cluster. A new UID is a new cluster.
                       maxLength: 64
                       type: string
+                    variables:
+                      description: variables are the first planned changes of its
+                        variables, such as the node image.
+                      items:
+                        description: VariableChange is the change of a string in the
+                          variables of a Cluster.
+                        properties:
+                          from:
+                            description: from is the previous value.
+                            maxLength: 253
+                            type: string
+                          name:
+                            description: name of the variable, such as amiID.
+                            maxLength: 256
+                            minLength: 1
+                            type: string
+                          path:
+                            description: 'path of a string inside an object variable,
+                              such as image.name. Default: the variable is a string.'
+                            maxLength: 128
+                            type: string
+                          pool:
+                            description: 'pool selects one override: the name of a
+                              pool in spec.topology.workers, or control-plane. Default:
+                              the variable of the Cluster.'
+                            maxLength: 63
+                            type: string
+                          to:
+                            description: to is the new value.
+                            maxLength: 253
+                            type: string
+                        required:
+                        - name
+                        - to
+                        type: object
+                      maxItems: 4
+                      type: array
+                      x-kubernetes-list-type: atomic
                     wave:
                       description: wave that it was in.
                       maxLength: 63
@@ -675,6 +713,77 @@ spec:
                   as channel=1.33-classic/stable.
                 maxLength: 330
                 type: string
+              values:
+                description: values are those of the release that the rollout used.
+                items:
+                  description: ReleaseValue is a name that belongs to a release and
+                    cannot be derived from its version, such as the ID of a node image.
+                  properties:
+                    clusters:
+                      description: 'clusters matches labels of WorkloadClusters. Default:
+                        all clusters.'
+                      properties:
+                        matchExpressions:
+                          description: matchExpressions is a list of label selector
+                            requirements. The requirements are ANDed.
+                          items:
+                            description: |-
+                              A label selector requirement is a selector that contains values, a key, and an operator that
+                              relates the key and values.
+                            properties:
+                              key:
+                                description: key is the label key that the selector
+                                  applies to.
+                                type: string
+                              operator:
+                                description: |-
+                                  operator represents a key's relationship to a set of values.
+                                  Valid operators are In, NotIn, Exists and DoesNotExist.
+                                type: string
+                              values:
+                                description: |-
+                                  values is an array of string values. If the operator is In or NotIn,
+                                  the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                  the values array must be empty. This array is replaced during a strategic
+                                  merge patch.
+                                items:
+                                  type: string
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            required:
+                            - key
+                            - operator
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        matchLabels:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                            map is equivalent to an element of matchExpressions, whose key field is "key", the
+                            operator is "In", and the values array contains only "value". The requirements are ANDed.
+                          type: object
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    name:
+                      description: name is used in a policy as ${values.NAME}.
+                      maxLength: 32
+                      pattern: ^[A-Za-z][A-Za-z0-9]*$
+                      type: string
+                    value:
+                      description: 'value consists of letters, digits and the characters
+                        - . _ : / @ +, such as ami-0a1b2c3d.'
+                      maxLength: 253
+                      pattern: ^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$
+                      type: string
+                  required:
+                  - name
+                  - value
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               version:
                 description: version was the minimum kubelet version, such as v1.33.9.
                 maxLength: 64

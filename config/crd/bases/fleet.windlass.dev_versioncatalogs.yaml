@@ -151,6 +151,83 @@ spec:
                       description: blocked keeps policies from following it, and halts
                         its rollouts. A version without a build blocks all its builds.
                       type: boolean
+                    values:
+                      description: values of the release, such as its node images.
+                        For each name, a cluster gets the first entry that matches
+                        it.
+                      items:
+                        description: ReleaseValue is a name that belongs to a release
+                          and cannot be derived from its version, such as the ID of
+                          a node image.
+                        properties:
+                          clusters:
+                            description: 'clusters matches labels of WorkloadClusters.
+                              Default: all clusters.'
+                            properties:
+                              matchExpressions:
+                                description: matchExpressions is a list of label selector
+                                  requirements. The requirements are ANDed.
+                                items:
+                                  description: |-
+                                    A label selector requirement is a selector that contains values, a key, and an operator that
+                                    relates the key and values.
+                                  properties:
+                                    key:
+                                      description: key is the label key that the selector
+                                        applies to.
+                                      type: string
+                                    operator:
+                                      description: |-
+                                        operator represents a key's relationship to a set of values.
+                                        Valid operators are In, NotIn, Exists and DoesNotExist.
+                                      type: string
+                                    values:
+                                      description: |-
+                                        values is an array of string values. If the operator is In or NotIn,
+                                        the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                        the values array must be empty. This array is replaced during a strategic
+                                        merge patch.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                  - key
+                                  - operator
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              matchLabels:
+                                additionalProperties:
+                                  type: string
+                                description: |-
+                                  matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                  map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                  operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                type: object
+                            type: object
+                            x-kubernetes-map-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
+                          name:
+                            description: name is used in a policy as ${values.NAME}.
+                            maxLength: 32
+                            pattern: ^[A-Za-z][A-Za-z0-9]*$
+                            type: string
+                          value:
+                            description: 'value consists of letters, digits and the
+                              characters - . _ : / @ +, such as ami-0a1b2c3d.'
+                            maxLength: 253
+                            pattern: ^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$
+                            type: string
+                        required:
+                        - name
+                        - value
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
                     version:
                       description: version, such as v1.34.2.
                       maxLength: 64
@@ -320,6 +397,29 @@ spec:
                       description: published is true if the source has had it, and
                         false if it is only listed.
                       type: boolean
+                    values:
+                      description: values has the age of its current values.
+                      items:
+                        description: SeenValue is the age of all entries of a release
+                          that have one name.
+                        properties:
+                          fingerprint:
+                            description: fingerprint is the name and a hash of its
+                              entries.
+                            maxLength: 64
+                            type: string
+                          since:
+                            description: since is when the hub saw these entries replace
+                              the previous ones.
+                            format: date-time
+                            type: string
+                        required:
+                        - fingerprint
+                        - since
+                        type: object
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: atomic
                     version:
                       description: version, such as v1.34.2.
                       maxLength: 64

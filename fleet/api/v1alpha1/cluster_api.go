@@ -11,29 +11,38 @@ type ClusterAPITarget struct {
 	// the namespace of the current one. For clusters without a ClusterClass, use templates. Default: unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.clusterClass: must be the name of a ClusterClass, for example quick-start-v2"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')`,message="target.clusterAPI.clusterClass: must be the name of a ClusterClass, for example quick-start-v2"
 	ClusterClass string `json:"clusterClass,omitempty"`
 	// templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
 	// to change the node image. Default: unchanged.
 	// +optional
 	Templates MachineTemplates `json:"templates,omitempty,omitzero"`
+	// variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in
+	// spec.variables of the ManagementCluster. Default: unchanged.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:XValidation:rule=`self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')`,message="target.clusterAPI.variables[].value: must be a plain name, for example ami-0a1b2c3d, 'ubuntu-${version}' or '${values.image}'"
+	// +kubebuilder:validation:items:XValidation:rule=`self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path) || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))`,message="target.clusterAPI.variables: name must be that of a variable, and path up to three keys inside it, for example {name: node, path: image.name}"
+	Variables *[]ClusterVariable `json:"variables,omitempty"`
 }
 
 // MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.
-// ${version} in a name is replaced by the version, and ${minor} by its minor version, such as 1.34; likewise in clusterClass. Hosted control planes and MachinePools have no machine template.
+// ${version} in a name is replaced by the version, ${minor} by its minor version, such as 1.34, and ${values.NAME} by a value of the release; likewise in clusterClass. Hosted control planes and MachinePools have no machine template.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.controlPlane) || has(self.workers)`,message="target.clusterAPI.templates: must name a template for controlPlane, workers or both, for example {workers: 'ubuntu-${version}'}; omit it to keep the templates"
 type MachineTemplates struct {
 	// controlPlane is the template of control plane machines, such as ubuntu-${version}. Default: unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.controlPlane: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')`,message="target.clusterAPI.templates.controlPlane: must be the name of a machine template, for example ubuntu-v1.34.2 or 'ubuntu-${version}'"
 	ControlPlane string `json:"controlPlane,omitempty"`
 	// workers is the template of the machines of every MachineDeployment, such as ubuntu-${version}. ${pool} is replaced by the
 	// name of the MachineDeployment. Default: unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2, 'ubuntu-${version}' or '${pool}-${version}'"
+	// +kubebuilder:validation:XValidation:rule=`self.replace('${version}', 'v1').replace('${minor}', '1').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')`,message="target.clusterAPI.templates.workers: must be the name of a machine template, for example ubuntu-v1.34.2, 'ubuntu-${version}' or '${pool}-${version}'"
 	Workers string `json:"workers,omitempty"`
 	// mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
 	// cluster is ineligible. Default: false.
@@ -49,16 +58,28 @@ func (t MachineTemplates) ForPool(name string) string {
 // SharedByPools reports whether all MachineDeployments get the same template.
 func (t MachineTemplates) SharedByPools() bool { return t.Workers != "" && t.ForPool("") == t.Workers }
 
-// ForVersion returns a copy with a version filled into the names of the ClusterClass and the templates; nil for nil.
+// ForVersion returns a copy with a version filled into the ClusterClass, the templates and the variables; nil for nil.
 func (t *ClusterAPITarget) ForVersion(version string) *ClusterAPITarget {
 	if t == nil {
 		return nil
 	}
 	t = t.DeepCopy()
-	for _, name := range [...]*string{&t.ClusterClass, &t.Templates.ControlPlane, &t.Templates.Workers} {
+	for _, name := range t.expandable() {
 		*name = withVersion(*name, version)
 	}
 	return t
+}
+
+// expandable returns the fields that can refer to the version and to values.
+func (t *ClusterAPITarget) expandable() []*string {
+	if t == nil {
+		return nil
+	}
+	all, variables := []*string{&t.ClusterClass, &t.Templates.ControlPlane, &t.Templates.Workers}, t.VariableList()
+	for i := range variables {
+		all = append(all, &variables[i].Value)
+	}
+	return all
 }
 
 // Text returns the target in the format of statuses and annotations, such as channel=1.33-classic/stable.

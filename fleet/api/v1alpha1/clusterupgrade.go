@@ -177,6 +177,11 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
+	// variables are the changes of variables that were planned.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	Variables []VariableChange `json:"variables,omitempty"`
 	// intent is the state that the rollout requests for the cluster.
 	// +required
 	Intent Intent `json:"intent"`

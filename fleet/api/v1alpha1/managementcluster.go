@@ -4,6 +4,9 @@
 package v1alpha1
 
 import (
+	"slices"
+	"strings"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -94,6 +97,16 @@ func (mc *ManagementCluster) WhyReadOnly(replaced *ClusterAPITarget) string {
 		return "spec.clusterAPI is not true; run windlass register " + mc.Name + " -n " + mc.Namespace +
 			" --member-context=… --cluster-api to allow machine replacement"
 	}
+	needed := slices.Clip(mc.Spec.Variables)
+	for _, v := range replaced.VariableList() {
+		if !slices.Contains(needed, v.Field()) {
+			needed = append(needed, v.Field())
+		}
+	}
+	if missing := needed[len(mc.Spec.Variables):]; len(missing) > 0 {
+		return "spec.variables lacks " + strings.Join(missing, ", ") + "; run windlass register " + mc.Name + " -n " + mc.Namespace +
+			" --member-context=… --variables=" + strings.Join(needed, ",") + " to allow that change"
+	}
 	return ""
 }
 
@@ -154,6 +167,14 @@ type ManagementClusterSpec struct {
 	// clusterAPI allows policies with target.clusterAPI to have Cluster API replace machines there. Default: false.
 	// +optional
 	ClusterAPI bool `json:"clusterAPI,omitempty"`
+	// variables are the strings in the variables of Clusters that policies may change, such as amiID or node.image.name.
+	// windlass register --variables also writes them into the admission policy there. Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=128
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,3}$')`,message="spec.variables: each must be the name of a variable, followed by up to three keys inside it, for example amiID or node.image.name"
+	Variables []string `json:"variables,omitempty"`
 	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
 	// RunJobs.
 	// +optional

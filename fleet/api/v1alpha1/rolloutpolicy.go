@@ -76,6 +76,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || self.waves.exists(w, w.name == name)))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
+// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.values)`,message="target.values: cannot be set in a policy; list the values in a VersionCatalog, and write, for example, valuesFrom: upstream",fieldPath=".target.values",reason=FieldValueForbidden
 type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional
@@ -197,6 +198,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`has(self.versions) || has(self.follow) || !has(self.channel) || !self.channel.contains('${')`,message="target.channel: ${minor} and ${version} require versions or follow; otherwise write the channel, for example 1.33-classic/stable",fieldPath=".channel"
 // +kubebuilder:validation:XValidation:rule=`!has(self.follow) || has(self.follow.upTo) == (has(self.minorUpgrade) && self.minorUpgrade == 'Allow')`,message="target.follow.upTo: must be set together with minorUpgrade: Allow, for example upTo: v1.35",fieldPath=".follow"
 // +kubebuilder:validation:XValidation:rule=`!has(self.versions) || !has(self.minorUpgrade) || self.minorUpgrade != 'Allow' || self.versions.exists(v, !v.matches('^v1[.][0-9]{1,3}[.]')) || self.versions.map(v, int(v.split('.')[1])).max() - self.versions.map(v, int(v.split('.')[1])).min() < size(self.versions)`,message="target.versions: must not skip a minor version with minorUpgrade: Allow, for example [v1.32.11, v1.33.7, v1.34.2]",fieldPath=".versions"
+// +kubebuilder:validation:XValidation:rule=`!has(self.valuesFrom) || has(self.clusterAPI) && !has(self.follow)`,message="target.valuesFrom: requires clusterAPI, and cannot be combined with follow, whose catalog has the values",fieldPath=".valuesFrom"
 type Target struct {
 	// channel of the snap, such as 1.33-classic/stable, or ${minor}-classic/stable with versions or follow.
 	// +optional
@@ -237,6 +239,16 @@ type Target struct {
 	// follow takes the versions from a VersionCatalog, instead of version.
 	// +optional
 	Follow *Follow `json:"follow,omitempty"`
+	// valuesFrom names the VersionCatalog that has the values of version or versions. With follow, they come from its catalog.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.valuesFrom: must be the name of a VersionCatalog, for example upstream"
+	ValuesFrom string `json:"valuesFrom,omitempty"`
+	// values is a Rollout's copy of the values that it uses. A policy cannot set it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Values []ReleaseValue `json:"values,omitempty"`
 	// refreshedAfter requires each machine to be refreshed after this time, regardless of its version.
 	// +optional
 	// +kubebuilder:validation:Schemaless

@@ -103,6 +103,11 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
+	// values are those of the release that the rollout used.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Values []ReleaseValue `json:"values,omitempty"`
 	// version was the minimum kubelet version, such as v1.33.9.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -298,6 +303,11 @@ type RecordedCluster struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
+	// variables are the first planned changes of its variables, such as the node image.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	Variables []VariableChange `json:"variables,omitempty"`
 	// to lists the kubelet versions at the end. It is absent if the cluster did not start.
 	// +optional
 	// +listType=atomic

@@ -72,6 +72,10 @@ type PolicyStep struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Version string `json:"version,omitempty"`
+	// values has the fingerprints of the values of that Rollout, separated by commas.
+	// +optional
+	// +kubebuilder:validation:MaxLength=4096
+	Values string `json:"values,omitempty"`
 	// phase of that Rollout.
 	// +optional
 	Phase RolloutPhase `json:"phase,omitempty"`
@@ -111,6 +115,10 @@ type VerifiedVersion struct {
 	// at is when the Rollout ended.
 	// +required
 	At metav1.Time `json:"at"`
+	// values has the fingerprints of the values that were verified with it, separated by commas.
+	// +optional
+	// +kubebuilder:validation:MaxLength=4096
+	Values string `json:"values,omitempty"`
 	// rollout is the name of that Rollout, if there is a caveat.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

@@ -117,6 +117,11 @@ type ListedVersion struct {
 	// accepted allows it although the source has withdrawn it, or a deleted catalog has blocked it. blocked takes precedence.
 	// +optional
 	Accepted bool `json:"accepted,omitempty"`
+	// values of the release, such as its node images. For each name, a cluster gets the first entry that matches it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Values *[]ReleaseValue `json:"values,omitempty"`
 }
 
 // CatalogMinor is the end of life of a minor version. It is reported, and forces nothing.
@@ -193,6 +198,11 @@ type SeenVersion struct {
 	// withdrawn is true if the source went back to an older release, and has not offered this one since.
 	// +optional
 	Withdrawn bool `json:"withdrawn,omitempty"`
+	// values has the age of its current values.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Values *[]SeenValue `json:"values,omitempty"`
 }
 
 // Reasons of the condition Ready of a VersionCatalog.

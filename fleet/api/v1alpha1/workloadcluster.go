@@ -145,6 +145,12 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ClusterClass string `json:"clusterClass,omitempty"`
+	// variables are the strings in the variables and overrides of the Cluster that its ManagementCluster allows to change, and
+	// the plain names that look like a node image. Others are omitted, because they may be secret.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	Variables []ClusterVariable `json:"variables,omitempty"`
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`

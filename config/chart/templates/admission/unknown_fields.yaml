@@ -285,7 +285,7 @@ spec:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
       access, clusterAPI, engine, grant, kubeconfigSecretRef, maxConcurrentClusters,
-      minApprovals, namespaces, policiesFrom, refresh, renewToken, workloadAccess"'
+      minApprovals, namespaces, policiesFrom, refresh, renewToken, variables, workloadAccess"'
   - expression: variables.spec_kubeconfigSecretRef == ""
     messageExpression: '"spec.kubeconfigSecretRef: unknown field " + variables.spec_kubeconfigSecretRef
       + "; known fields: name"'
@@ -295,8 +295,8 @@ spec:
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "engine",
       "grant", "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals", "namespaces",
-      "policiesFrom", "refresh", "renewToken", "workloadAccess"]), "\"" + k + "\"").join(",
-      ")
+      "policiesFrom", "refresh", "renewToken", "variables", "workloadAccess"]), "\""
+      + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'
@@ -428,16 +428,30 @@ spec:
   - expression: variables.spec_target == ""
     messageExpression: '"spec.target: unknown field " + variables.spec_target + ";
       known fields: architecture, channel, clusterAPI, follow, localPath, minorUpgrade,
-      onMoved, refreshedAfter, revision, version, versions"'
+      onMoved, refreshedAfter, revision, values, valuesFrom, version, versions"'
   - expression: variables.spec_target_clusterAPI == ""
     messageExpression: '"spec.target.clusterAPI: unknown field " + variables.spec_target_clusterAPI
-      + "; known fields: clusterClass, templates"'
+      + "; known fields: clusterClass, templates, variables"'
   - expression: variables.spec_target_clusterAPI_templates == ""
     messageExpression: '"spec.target.clusterAPI.templates: unknown field " + variables.spec_target_clusterAPI_templates
       + "; known fields: controlPlane, mergePools, workers"'
+  - expression: variables.spec_target_clusterAPI_variables_each == ""
+    messageExpression: '"spec.target.clusterAPI.variables[]: unknown field " + variables.spec_target_clusterAPI_variables_each
+      + "; known fields: name, path, pool, value"'
   - expression: variables.spec_target_follow == ""
     messageExpression: '"spec.target.follow: unknown field " + variables.spec_target_follow
       + "; known fields: after, catalog, minAge, upTo"'
+  - expression: variables.spec_target_values_each == ""
+    messageExpression: '"spec.target.values[]: unknown field " + variables.spec_target_values_each
+      + "; known fields: clusters, name, value"'
+  - expression: variables.spec_target_values_each_clusters == ""
+    messageExpression: '"spec.target.values[].clusters: unknown field " + variables.spec_target_values_each_clusters
+      + "; known fields: matchExpressions, matchLabels"'
+  - expression: variables.spec_target_values_each_clusters_matchExpressions_each ==
+      ""
+    messageExpression: '"spec.target.values[].clusters.matchExpressions[]: unknown
+      field " + variables.spec_target_values_each_clusters_matchExpressions_each +
+      "; known fields: key, operator, values"'
   - expression: variables.spec_unreachable == ""
     messageExpression: '"spec.unreachable: unknown field " + variables.spec_unreachable
       + "; known fields: beforeStart, grace, maxUnknown"'
@@ -530,20 +544,40 @@ spec:
     name: spec_limits_each
   - expression: 'has(object.spec.target) ? dyn(object.spec.target).map(k, !(k in ["architecture",
       "channel", "clusterAPI", "follow", "localPath", "minorUpgrade", "onMoved", "refreshedAfter",
-      "revision", "version", "versions"]), "\"" + k + "\"").join(", ") : ""'
+      "revision", "values", "valuesFrom", "version", "versions"]), "\"" + k + "\"").join(",
+      ") : ""'
     name: spec_target
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) ? dyn(object.spec.target.clusterAPI).map(k,
-      !(k in ["clusterClass", "templates"]), "\"" + k + "\"").join(", ") : ""'
+      !(k in ["clusterClass", "templates", "variables"]), "\"" + k + "\"").join(",
+      ") : ""'
     name: spec_target_clusterAPI
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) &&
       has(object.spec.target.clusterAPI.templates) ? dyn(object.spec.target.clusterAPI.templates).map(k,
       !(k in ["controlPlane", "mergePools", "workers"]), "\"" + k + "\"").join(",
       ") : ""'
     name: spec_target_clusterAPI_templates
+  - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) &&
+      has(object.spec.target.clusterAPI.variables) ? object.spec.target.clusterAPI.variables.map(e0,
+      dyn(e0).map(k, !(k in ["name", "path", "pool", "value"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : ""'
+    name: spec_target_clusterAPI_variables_each
   - expression: 'has(object.spec.target) && has(object.spec.target.follow) ? dyn(object.spec.target.follow).map(k,
       !(k in ["after", "catalog", "minAge", "upTo"]), "\"" + k + "\"").join(", ")
       : ""'
     name: spec_target_follow
+  - expression: 'has(object.spec.target) && has(object.spec.target.values) ? object.spec.target.values.map(e0,
+      dyn(e0).map(k, !(k in ["clusters", "name", "value"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : ""'
+    name: spec_target_values_each
+  - expression: 'has(object.spec.target) && has(object.spec.target.values) ? object.spec.target.values.map(e0,
+      has(e0.clusters) ? dyn(e0.clusters).map(k, !(k in ["matchExpressions", "matchLabels"]),
+      "\"" + k + "\"").join(", ") : "").filter(s, s != "").join(", ") : ""'
+    name: spec_target_values_each_clusters
+  - expression: 'has(object.spec.target) && has(object.spec.target.values) ? object.spec.target.values.map(e0,
+      has(e0.clusters) && has(e0.clusters.matchExpressions) ? e0.clusters.matchExpressions.map(e1,
+      dyn(e1).map(k, !(k in ["key", "operator", "values"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : "").filter(s, s != "").join(", ") : ""'
+    name: spec_target_values_each_clusters_matchExpressions_each
   - expression: 'has(object.spec.unreachable) ? dyn(object.spec.unreachable).map(k,
       !(k in ["beforeStart", "grace", "maxUnknown"]), "\"" + k + "\"").join(", ")
       : ""'
@@ -620,7 +654,18 @@ spec:
       + "; known fields: name"'
   - expression: variables.spec_versions_each == ""
     messageExpression: '"spec.versions[]: unknown field " + variables.spec_versions_each
-      + "; known fields: accepted, blocked, version"'
+      + "; known fields: accepted, blocked, values, version"'
+  - expression: variables.spec_versions_each_values_each == ""
+    messageExpression: '"spec.versions[].values[]: unknown field " + variables.spec_versions_each_values_each
+      + "; known fields: clusters, name, value"'
+  - expression: variables.spec_versions_each_values_each_clusters == ""
+    messageExpression: '"spec.versions[].values[].clusters: unknown field " + variables.spec_versions_each_values_each_clusters
+      + "; known fields: matchExpressions, matchLabels"'
+  - expression: variables.spec_versions_each_values_each_clusters_matchExpressions_each
+      == ""
+    messageExpression: '"spec.versions[].values[].clusters.matchExpressions[]: unknown
+      field " + variables.spec_versions_each_values_each_clusters_matchExpressions_each
+      + "; known fields: key, operator, values"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "minors", "secretRef",
       "source", "url", "versions"]), "\"" + k + "\"").join(", ")
@@ -633,9 +678,25 @@ spec:
       in ["name"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_secretRef
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, dyn(e0).map(k,
-      !(k in ["accepted", "blocked", "version"]), "\"" + k + "\"").join(", ")).filter(s,
-      s != "").join(", ") : ""'
+      !(k in ["accepted", "blocked", "values", "version"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : ""'
     name: spec_versions_each
+  - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, has(e0.values)
+      ? e0.values.map(e1, dyn(e1).map(k, !(k in ["clusters", "name", "value"]), "\""
+      + k + "\"").join(", ")).filter(s, s != "").join(", ") : "").filter(s, s != "").join(",
+      ") : ""'
+    name: spec_versions_each_values_each
+  - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, has(e0.values)
+      ? e0.values.map(e1, has(e1.clusters) ? dyn(e1.clusters).map(k, !(k in ["matchExpressions",
+      "matchLabels"]), "\"" + k + "\"").join(", ") : "").filter(s, s != "").join(",
+      ") : "").filter(s, s != "").join(", ") : ""'
+    name: spec_versions_each_values_each_clusters
+  - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, has(e0.values)
+      ? e0.values.map(e1, has(e1.clusters) && has(e1.clusters.matchExpressions) ?
+      e1.clusters.matchExpressions.map(e2, dyn(e2).map(k, !(k in ["key", "operator",
+      "values"]), "\"" + k + "\"").join(", ")).filter(s, s != "").join(", ") : "").filter(s,
+      s != "").join(", ") : "").filter(s, s != "").join(", ") : ""'
+    name: spec_versions_each_values_each_clusters_matchExpressions_each
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

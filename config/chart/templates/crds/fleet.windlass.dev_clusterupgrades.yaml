@@ -130,7 +130,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI.clusterClass: must be the name of
                         a ClusterClass, for example quick-start-v2'
-                      rule: self.replace('${version}', 'v1').replace('${minor}', '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      rule: self.replace('${version}', 'v1').replace('${minor}', '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                   templates:
                     description: |-
                       templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
@@ -146,7 +146,7 @@ spec:
                             be the name of a machine template, for example ubuntu-v1.34.2
                             or ''ubuntu-${version}'''
                           rule: self.replace('${version}', 'v1').replace('${minor}',
-                            '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                            '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                       mergePools:
                         description: |-
                           mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
@@ -163,13 +163,60 @@ spec:
                             name of a machine template, for example ubuntu-v1.34.2,
                             ''ubuntu-${version}'' or ''${pool}-${version}'''
                           rule: self.replace('${version}', 'v1').replace('${minor}',
-                            '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                            '1').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                     type: object
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI.templates: must name a template
                         for controlPlane, workers or both, for example {workers: ''ubuntu-${version}''};
                         omit it to keep the templates'
                       rule: has(self.controlPlane) || has(self.workers)
+                  variables:
+                    description: |-
+                      variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in
+                      spec.variables of the ManagementCluster. Default: unchanged.
+                    items:
+                      description: ClusterVariable is a string in the variables of
+                        a Cluster.
+                      properties:
+                        name:
+                          description: name of the variable, such as amiID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        path:
+                          description: 'path of a string inside an object variable,
+                            such as image.name. Default: the variable is a string.'
+                          maxLength: 128
+                          type: string
+                        pool:
+                          description: 'pool selects one override: the name of a pool
+                            in spec.topology.workers, or control-plane. Default: the
+                            variable of the Cluster.'
+                          maxLength: 63
+                          type: string
+                        value:
+                          description: value of the string. In a policy it can contain
+                            ${version}, ${minor}, ${pool} and ${values.NAME}.
+                          maxLength: 253
+                          type: string
+                      required:
+                      - name
+                      - value
+                      type: object
+                      x-kubernetes-validations:
+                      - message: 'target.clusterAPI.variables[].value: must be a plain
+                          name, for example ami-0a1b2c3d, ''ubuntu-${version}'' or
+                          ''${values.image}'''
+                        rule: self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
+                      - message: 'target.clusterAPI.variables: name must be that of
+                          a variable, and path up to three keys inside it, for example
+                          {name: node, path: image.name}'
+                        rule: self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path)
+                          || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))
+                    maxItems: 16
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               from:
                 description: from are the kubelet versions that its machines had at
@@ -254,7 +301,7 @@ spec:
                       - message: 'target.clusterAPI.clusterClass: must be the name
                           of a ClusterClass, for example quick-start-v2'
                         rule: self.replace('${version}', 'v1').replace('${minor}',
-                          '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                          '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                     templates:
                       description: |-
                         templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
@@ -270,7 +317,7 @@ spec:
                               be the name of a machine template, for example ubuntu-v1.34.2
                               or ''ubuntu-${version}'''
                             rule: self.replace('${version}', 'v1').replace('${minor}',
-                              '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                         mergePools:
                           description: |-
                             mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
@@ -287,13 +334,60 @@ spec:
                               the name of a machine template, for example ubuntu-v1.34.2,
                               ''ubuntu-${version}'' or ''${pool}-${version}'''
                             rule: self.replace('${version}', 'v1').replace('${minor}',
-                              '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                              '1').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                       type: object
                       x-kubernetes-validations:
                       - message: 'target.clusterAPI.templates: must name a template
                           for controlPlane, workers or both, for example {workers:
                           ''ubuntu-${version}''}; omit it to keep the templates'
                         rule: has(self.controlPlane) || has(self.workers)
+                    variables:
+                      description: |-
+                        variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in
+                        spec.variables of the ManagementCluster. Default: unchanged.
+                      items:
+                        description: ClusterVariable is a string in the variables
+                          of a Cluster.
+                        properties:
+                          name:
+                            description: name of the variable, such as amiID.
+                            maxLength: 256
+                            minLength: 1
+                            type: string
+                          path:
+                            description: 'path of a string inside an object variable,
+                              such as image.name. Default: the variable is a string.'
+                            maxLength: 128
+                            type: string
+                          pool:
+                            description: 'pool selects one override: the name of a
+                              pool in spec.topology.workers, or control-plane. Default:
+                              the variable of the Cluster.'
+                            maxLength: 63
+                            type: string
+                          value:
+                            description: value of the string. In a policy it can contain
+                              ${version}, ${minor}, ${pool} and ${values.NAME}.
+                            maxLength: 253
+                            type: string
+                        required:
+                        - name
+                        - value
+                        type: object
+                        x-kubernetes-validations:
+                        - message: 'target.clusterAPI.variables[].value: must be a
+                            plain name, for example ami-0a1b2c3d, ''ubuntu-${version}''
+                            or ''${values.image}'''
+                          rule: self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
+                        - message: 'target.clusterAPI.variables: name must be that
+                            of a variable, and path up to three keys inside it, for
+                            example {name: node, path: image.name}'
+                          rule: self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path)
+                            || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))
+                      maxItems: 16
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: atomic
                   type: object
                 maxItems: 7
                 type: array
@@ -559,6 +653,43 @@ spec:
                 required:
                 - until
                 type: object
+              variables:
+                description: variables are the changes of variables that were planned.
+                items:
+                  description: VariableChange is the change of a string in the variables
+                    of a Cluster.
+                  properties:
+                    from:
+                      description: from is the previous value.
+                      maxLength: 253
+                      type: string
+                    name:
+                      description: name of the variable, such as amiID.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    path:
+                      description: 'path of a string inside an object variable, such
+                        as image.name. Default: the variable is a string.'
+                      maxLength: 128
+                      type: string
+                    pool:
+                      description: 'pool selects one override: the name of a pool
+                        in spec.topology.workers, or control-plane. Default: the variable
+                        of the Cluster.'
+                      maxLength: 63
+                      type: string
+                    to:
+                      description: to is the new value.
+                      maxLength: 253
+                      type: string
+                  required:
+                  - name
+                  - to
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               wave:
                 description: wave is the wave to which the plan assigns the cluster.
                 maxLength: 63

@@ -154,7 +154,7 @@ spec:
                         - message: 'target.clusterAPI.clusterClass: must be the name
                             of a ClusterClass, for example quick-start-v2'
                           rule: self.replace('${version}', 'v1').replace('${minor}',
-                            '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                            '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                       templates:
                         description: |-
                           templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
@@ -171,7 +171,7 @@ spec:
                                 must be the name of a machine template, for example
                                 ubuntu-v1.34.2 or ''ubuntu-${version}'''
                               rule: self.replace('${version}', 'v1').replace('${minor}',
-                                '1').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                           mergePools:
                             description: |-
                               mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
@@ -188,13 +188,60 @@ spec:
                                 be the name of a machine template, for example ubuntu-v1.34.2,
                                 ''ubuntu-${version}'' or ''${pool}-${version}'''
                               rule: self.replace('${version}', 'v1').replace('${minor}',
-                                '1').replace('${pool}', 'p').matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                                '1').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                         type: object
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
                             ''ubuntu-${version}''}; omit it to keep the templates'
                           rule: has(self.controlPlane) || has(self.workers)
+                      variables:
+                        description: |-
+                          variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in
+                          spec.variables of the ManagementCluster. Default: unchanged.
+                        items:
+                          description: ClusterVariable is a string in the variables
+                            of a Cluster.
+                          properties:
+                            name:
+                              description: name of the variable, such as amiID.
+                              maxLength: 256
+                              minLength: 1
+                              type: string
+                            path:
+                              description: 'path of a string inside an object variable,
+                                such as image.name. Default: the variable is a string.'
+                              maxLength: 128
+                              type: string
+                            pool:
+                              description: 'pool selects one override: the name of
+                                a pool in spec.topology.workers, or control-plane.
+                                Default: the variable of the Cluster.'
+                              maxLength: 63
+                              type: string
+                            value:
+                              description: value of the string. In a policy it can
+                                contain ${version}, ${minor}, ${pool} and ${values.NAME}.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - name
+                          - value
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'target.clusterAPI.variables[].value: must be
+                              a plain name, for example ami-0a1b2c3d, ''ubuntu-${version}''
+                              or ''${values.image}'''
+                            rule: self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
+                          - message: 'target.clusterAPI.variables: name must be that
+                              of a variable, and path up to three keys inside it,
+                              for example {name: node, path: image.name}'
+                            rule: self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path)
+                              || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))
+                        maxItems: 16
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   follow:
                     description: follow takes the versions from a VersionCatalog,
@@ -284,6 +331,89 @@ spec:
                     - message: 'target.revision: must be the number of a snap revision,
                         in quotes, for example ''640'''
                       rule: self.matches('^[1-9][0-9]*$')
+                  values:
+                    description: values is a Rollout's copy of the values that it
+                      uses. A policy cannot set it.
+                    items:
+                      description: ReleaseValue is a name that belongs to a release
+                        and cannot be derived from its version, such as the ID of
+                        a node image.
+                      properties:
+                        clusters:
+                          description: 'clusters matches labels of WorkloadClusters.
+                            Default: all clusters.'
+                          properties:
+                            matchExpressions:
+                              description: matchExpressions is a list of label selector
+                                requirements. The requirements are ANDed.
+                              items:
+                                description: |-
+                                  A label selector requirement is a selector that contains values, a key, and an operator that
+                                  relates the key and values.
+                                properties:
+                                  key:
+                                    description: key is the label key that the selector
+                                      applies to.
+                                    type: string
+                                  operator:
+                                    description: |-
+                                      operator represents a key's relationship to a set of values.
+                                      Valid operators are In, NotIn, Exists and DoesNotExist.
+                                    type: string
+                                  values:
+                                    description: |-
+                                      values is an array of string values. If the operator is In or NotIn,
+                                      the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                      the values array must be empty. This array is replaced during a strategic
+                                      merge patch.
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              description: |-
+                                matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                operator is "In", and the values array contains only "value". The requirements are ANDed.
+                              type: object
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        name:
+                          description: name is used in a policy as ${values.NAME}.
+                          maxLength: 32
+                          pattern: ^[A-Za-z][A-Za-z0-9]*$
+                          type: string
+                        value:
+                          description: 'value consists of letters, digits and the
+                            characters - . _ : / @ +, such as ami-0a1b2c3d.'
+                          maxLength: 253
+                          pattern: ^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$
+                          type: string
+                      required:
+                      - name
+                      - value
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  valuesFrom:
+                    description: valuesFrom names the VersionCatalog that has the
+                      values of version or versions. With follow, they come from its
+                      catalog.
+                    maxLength: 253
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'target.valuesFrom: must be the name of a VersionCatalog,
+                        for example upstream'
+                      rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                   version:
                     description: |-
                       version is the minimum kubelet version within a minor version, such as v1.33.9. With clusterAPI it is the exact version to
@@ -393,6 +523,10 @@ spec:
                     != ''Allow'' || self.versions.exists(v, !v.matches(''^v1[.][0-9]{1,3}[.]''))
                     || self.versions.map(v, int(v.split(''.'')[1])).max() - self.versions.map(v,
                     int(v.split(''.'')[1])).min() < size(self.versions)'
+                - fieldPath: .valuesFrom
+                  message: 'target.valuesFrom: requires clusterAPI, and cannot be
+                    combined with follow, whose catalog has the values'
+                  rule: '!has(self.valuesFrom) || has(self.clusterAPI) && !has(self.follow)'
             required:
             - number
             - policy

@@ -690,6 +690,41 @@ spec:
                   such as machines without a known node group.
                 maxLength: 1024
                 type: string
+              variables:
+                description: |-
+                  variables are the strings in the variables and overrides of the Cluster that its ManagementCluster allows to change, and
+                  the plain names that look like a node image. Others are omitted, because they may be secret.
+                items:
+                  description: ClusterVariable is a string in the variables of a Cluster.
+                  properties:
+                    name:
+                      description: name of the variable, such as amiID.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    path:
+                      description: 'path of a string inside an object variable, such
+                        as image.name. Default: the variable is a string.'
+                      maxLength: 128
+                      type: string
+                    pool:
+                      description: 'pool selects one override: the name of a pool
+                        in spec.topology.workers, or control-plane. Default: the variable
+                        of the Cluster.'
+                      maxLength: 63
+                      type: string
+                    value:
+                      description: value of the string. In a policy it can contain
+                        ${version}, ${minor}, ${pool} and ${values.NAME}.
+                      maxLength: 253
+                      type: string
+                  required:
+                  - name
+                  - value
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
             x-kubernetes-map-type: atomic
         required:

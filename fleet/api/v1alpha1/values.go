@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+)
+
+// ReleaseValue is a name that belongs to a release and cannot be derived from its version, such as the ID of a node image.
+type ReleaseValue struct {
+	// name is used in a policy as ${values.NAME}.
+	// +required
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:Pattern=`^[A-Za-z][A-Za-z0-9]*$`
+	Name string `json:"name"`
+	// value consists of letters, digits and the characters - . _ : / @ +, such as ami-0a1b2c3d.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$`
+	Value string `json:"value"`
+	// clusters matches labels of WorkloadClusters. Default: all clusters.
+	// +optional
+	Clusters *metav1.LabelSelector `json:"clusters,omitempty"`
+}
+
+// SeenValue is the age of all entries of a release that have one name.
+type SeenValue struct {
+	// fingerprint is the name and a hash of its entries.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Fingerprint string `json:"fingerprint"`
+	// since is when the hub saw these entries replace the previous ones.
+	// +required
+	Since metav1.Time `json:"since"`
+}
+
+var (
+	plainName      = regexp.MustCompile(`^[A-Za-z0-9/][-A-Za-z0-9._:/@+]{0,252}$`)
+	valueReference = regexp.MustCompile(`\$\{values\.([A-Za-z][A-Za-z0-9]*)\}`)
+)
+
+// IsPlainName reports whether a string may be the value of a release or of a variable. It excludes the syntax of shells and templates.
+func IsPlainName(value string) bool { return plainName.MatchString(value) }
+
+// Fingerprints returns "NAME=HASH" for each name among the values, sorted. The hash covers all entries of that name, in their order.
+func Fingerprints(values []ReleaseValue) (all []string) {
+	entries := map[string][]byte{}
+	for _, v := range values {
+		selector, _ := v.selector().Marshal() // It cannot fail, and sorts the labels.
+		entries[v.Name] = fmt.Appendf(entries[v.Name], "%q %q\n", v.Value, selector)
+	}
+	for name, text := range entries {
+		sum := sha256.Sum256(text)
+		all = append(all, name+"="+hex.EncodeToString(sum[:15]))
+	}
+	slices.Sort(all)
+	return all
+}
+
+func (v ReleaseValue) selector() *metav1.LabelSelector {
+	if v.Clusters == nil {
+		return &metav1.LabelSelector{}
+	}
+	return v.Clusters
+}
+
+// ValueFor returns the first entry of a name that matches the labels of a cluster. An invalid entry ends the search, so that
+// its clusters do not get a later, more general one.
+func ValueFor(values []ReleaseValue, name string, cluster map[string]string) (value string, found bool) {
+	for _, v := range values {
+		if v.Name != name {
+			continue
+		}
+		selector, err := metav1.LabelSelectorAsSelector(v.selector())
+		if err != nil || !IsPlainName(v.Value) {
+			return "", false
+		}
+		if selector.Matches(labels.Set(cluster)) {
+			return v.Value, true
+		}
+	}
+	return "", false
+}
+
+// ValuesOf returns the values that the catalog lists for a version.
+func (c *VersionCatalog) ValuesOf(version string) []ReleaseValue {
+	for _, v := range c.Spec.Versions {
+		if v.Version == version && v.Values != nil {
+			return *v.Values
+		}
+	}
+	return nil
+}
+
+// Catalog returns the name of the VersionCatalog from which a target takes its versions or its values; empty if there is none.
+func (t Target) Catalog() string {
+	if t.Follow != nil {
+		return t.Follow.Catalog
+	}
+	return t.ValuesFrom
+}
+
+// ValueNames returns the sorted names of the values that a target uses.
+func (t *ClusterAPITarget) ValueNames() (names []string) {
+	for _, text := range t.expandable() {
+		for _, match := range valueReference.FindAllStringSubmatch(*text, -1) {
+			names = append(names, match[1])
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// WithValues returns the target of a Rollout, which has a copy of the values of its release that it uses.
+func (t Target) WithValues(release []ReleaseValue) Target {
+	t.ValuesFrom, t.Values = "", nil
+	for _, name := range t.ClusterAPI.ValueNames() {
+		for i := range release {
+			if release[i].Name == name {
+				t.Values = append(t.Values, *release[i].DeepCopy())
+			}
+		}
+	}
+	return t
+}
+
+// ForCluster fills in the values that match the labels of a cluster, and returns the names of those that are missing.
+func (t Target) ForCluster(cluster map[string]string) (filled Target, missing []string) {
+	names := t.ClusterAPI.ValueNames()
+	if len(names) > 0 {
+		t.ClusterAPI = t.ClusterAPI.DeepCopy()
+	}
+	for _, name := range names {
+		value, found := ValueFor(t.Values, name, cluster)
+		if !found {
+			missing = append(missing, name)
+			continue
+		}
+		for _, text := range t.ClusterAPI.expandable() {
+			*text = strings.ReplaceAll(*text, "${values."+name+"}", value)
+		}
+	}
+	return t, missing
+}
