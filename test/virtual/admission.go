@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -41,9 +42,17 @@ func (c *hooks) Admit(ctx context.Context, before, after client.Object) error {
 	return nil
 }
 
+var plainName = regexp.MustCompile(`^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$`)
+
 func permitted(mc ManagementCluster, before, after *unstructured.Unstructured) bool {
 	if after == nil {
 		return !mc.OldPermissions && text(before, "status", "nodeRef", "name") == ""
+	}
+	was, is := variablesOf(before), variablesOf(after)
+	for _, at := range changedVariables(was, is) {
+		if _, existed := was[at]; !existed || !slices.Contains(mc.Variables, at.field) || !plainName.MatchString(is[at]) {
+			return false
+		}
 	}
 	return !mc.OldPermissions || before.GetAnnotations()[capi.PausedAnnotation] == after.GetAnnotations()[capi.PausedAnnotation]
 }

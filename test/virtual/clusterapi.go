@@ -114,7 +114,7 @@ func condition(kind string, is bool, reason, message string) fields {
 	return c
 }
 
-// reconcileTopology propagates version and class, and returns the reason and message of the condition TopologyReconciled.
+// reconcileTopology propagates version, class and variables, and returns the reason and message of the condition TopologyReconciled.
 func (e *Env) reconcileTopology(cluster *unstructured.Unstructured, groups []*group) (reason, message string) {
 	version, class, cp := text(cluster, "spec", "topology", "version"), text(cluster, "spec", "topology", "classRef", "name"), groups[0]
 	if flag(e.Object(cp.cluster.server, classKind.Kind, class), "spec", "broken") {
@@ -133,7 +133,7 @@ func (e *Env) reconcileTopology(cluster *unstructured.Unstructured, groups []*gr
 		deferred := g.deferred(cluster)
 		if g.version() == version || !busy && !deferred {
 			busy = busy || g.version() != version
-			g.setSpec(version, class)
+			g.setSpec(version, g.topologyTemplate(cluster))
 		} else if deferred {
 			reason, message = "MachineDeploymentsUpgradeDeferred", upgrading
 		}

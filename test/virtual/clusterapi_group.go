@@ -30,6 +30,9 @@ func (g *group) paths() (version, template []string) {
 	if g.isControlPlane() {
 		return []string{"spec", "version"}, strings.Split("spec."+providerModels[g.object.GetKind()].template+".name", ".")
 	}
+	if text(g.object, "spec", "instanceTemplate") != "" { // The infrastructure of a MachinePool is patched in place, and keeps its name.
+		return []string{"spec", "template", "spec", "version"}, []string{"spec", "instanceTemplate"}
+	}
 	return []string{"spec", "template", "spec", "version"}, []string{"spec", "template", "spec", "infrastructureRef", "name"}
 }
 
@@ -167,7 +170,8 @@ func (g *group) addMachine(created time.Time) string {
 	e, counter := g.env, key{g.cluster.server, "machines", "", g.object.GetName()}
 	e.incarnations[counter]++
 	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), e.Object(g.cluster.server, templateKind.Kind, g.template())
-	n := Node{cluster: g.cluster, Image: g.template(), kubelet: cmp.Or(text(image, "spec", "kubelet"), g.version())}
+	n := Node{cluster: g.cluster, template: g.template(), kubelet: cmp.Or(text(image, "spec", "kubelet"), g.version())}
+	n.Image = e.imageOf(g.cluster.server, n.template)
 	if g.object.GetKind() == K0s {
 		n.kubelet = g.version() // it stands for k0s itself, which is downloaded
 	}

@@ -49,6 +49,8 @@ type ManagementCluster struct {
 	// OldPermissions is a registration whose role and admission policy allow neither to annotate a MachineDeployment as paused nor to
 	// delete a Machine.
 	OldPermissions bool
+	// Variables are those that Windlass may change, such as amiID or node.image.name.
+	Variables []string
 	// Unreachable is the error of all requests from the hub; empty while it is reachable.
 	Unreachable string
 
@@ -64,6 +66,7 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
+			Variables: mc.Variables,
 		},
 	})
 	e.AddImage(name, InitialImage, Image{})
@@ -130,6 +133,14 @@ type Cluster struct {
 	// MachinePools are the sizes of <name>-mp, <name>-mp2 and so on. They have Machine objects only with PoolMachines.
 	MachinePools []int
 	PoolMachines bool
+	// Labels of the Cluster.
+	Labels map[string]string
+	// ImageVariable gives it a ClusterClass whose node image is that variable, such as amiID or node.image.name. It is InitialImage.
+	ImageVariable string
+	// Overrides are its other values by the name in the topology, such as md2 or control-plane.
+	Overrides map[string]string
+	// IgnoresVariable gives it the variables, but a class with a fixed image.
+	IgnoresVariable bool
 }
 
 func initialTemplate() fields {
@@ -138,7 +149,7 @@ func initialTemplate() fields {
 
 // AddCluster creates a healthy cluster.
 func (e *Env) AddCluster(managementCluster string, c Cluster) {
-	c.Version = cmp.Or(c.Version, InitialVersion)
+	c.Version, c.Class = cmp.Or(c.Version, InitialVersion), c.Class || c.ImageVariable != ""
 	kind := controlPlaneKind(cmp.Or(c.Kind, Canonical))
 	cp := object(kind, c.Name+"-cp", map[string]string{capi.ClusterNameLabel: c.Name}, fields{"version": c.Version})
 	model := providerModels[kind.Kind]
@@ -152,7 +163,7 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 		e.must(unstructured.SetNestedField(cp.Object, "Recreate", "spec", "updateStrategy"))
 		e.SetWorkloads(managementCluster, c.Name, WorkloadsAvailable)
 	}
-	e.addGroup(managementCluster, c.Name, cp)
+	e.addGroup(managementCluster, c, cp)
 	workers := fields{}
 	for _, of := range []struct {
 		kind                schema.GroupVersionKind
@@ -170,14 +181,17 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 				e.must(unstructured.SetNestedField(pool.Object, name, "metadata", "labels", of.label))
 			}
 			workers[of.list] = entries
-			e.addGroup(managementCluster, c.Name, pool)
+			e.addGroup(managementCluster, c, pool)
 		}
 	}
 	spec := fields{"controlPlaneRef": fields{"apiGroup": kind.Group, "kind": kind.Kind, "name": cp.GetName()}}
 	if c.Class {
 		spec["topology"] = fields{"classRef": fields{"name": InitialImage}, "version": c.Version, "workers": workers}
 	}
-	cluster := object(Kinds.Cluster, c.Name, nil, spec)
+	cluster := object(Kinds.Cluster, c.Name, c.Labels, spec)
+	if c.ImageVariable != "" {
+		e.addVariables(managementCluster, c, cluster)
+	}
 	cluster.Object["status"] = fields{"conditions": []any{connected()}}
 	e.create(managementCluster, cluster)
 	e.SettleModels()
@@ -194,16 +208,21 @@ func (c Cluster) pool(kind schema.GroupVersionKind, name string, replicas int) *
 	return object(kind, name, map[string]string{capi.ClusterNameLabel: c.Name}, spec)
 }
 
-func (e *Env) addGroup(managementCluster, cluster string, o *unstructured.Unstructured) {
+func (e *Env) addGroup(managementCluster string, c Cluster, o *unstructured.Unstructured) {
+	g := &group{env: e, cluster: key{managementCluster, "Cluster", ClusterNamespace, c.Name}, object: o}
+	if c.ImageVariable != "" && !c.IgnoresVariable {
+		g.startWithImage(cmp.Or(c.Overrides[topologyName(c.Name, o.GetName())], InitialImage))
+	}
 	e.create(managementCluster, o)
-	for g := (&group{env: e, cluster: key{managementCluster, "Cluster", ClusterNamespace, cluster}, object: o}); len(g.machines) < g.replicas(); {
+	for len(g.machines) < g.replicas() {
 		g.addMachine(e.Clock.Now().Add(-24 * time.Hour))
 	}
 }
 
 // AddMachinePool adds a MachinePool of InitialVersion to a cluster without a ClusterClass.
 func (e *Env) AddMachinePool(managementCluster, cluster, name string, replicas int) {
-	e.addGroup(managementCluster, cluster, Cluster{Name: cluster, Version: InitialVersion}.pool(Kinds.MachinePool, name, replicas))
+	c := Cluster{Name: cluster, Version: InitialVersion}
+	e.addGroup(managementCluster, c, c.pool(Kinds.MachinePool, name, replicas))
 }
 
 // PinWorkers gives a MachineDeployment a CK8sConfigTemplate of its name that selects a snap.

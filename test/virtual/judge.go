@@ -18,12 +18,12 @@ import (
 // NotAtTarget returns the differences between a cluster and a target. It reads only the management cluster and the nodes, and uses
 // none of the code with which Windlass verifies an upgrade. The version of the target must be complete.
 func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target) []string {
-	k := key{managementCluster, "Cluster", ClusterNamespace, name}
-	cluster := e.Object(managementCluster, "Cluster", name)
+	c := e.view(managementCluster, name)
+	cluster := c.object
 	if cluster == nil {
 		return []string{"the cluster does not exist"}
 	}
-	var problems []string
+	problems := c.oldVariables(target)
 	want := func(object, what, got, want string) {
 		if want != "" && got != want {
 			problems = append(problems, fmt.Sprintf("%s has %s %q instead of %q", object, what, got, want))
@@ -37,7 +37,7 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 			want(object, what, got, target.Version)
 		}
 	}
-	for _, g := range e.groupsOf(k) {
+	for _, g := range c.groups {
 		if _, listed := deferrals(cluster)[strings.TrimPrefix(g.object.GetName(), name+"-")]; deleting(g.object) ||
 			!listed && !g.isControlPlane() && specVersion(cluster) != "" {
 			continue // its owner has deleted it
@@ -51,7 +51,7 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 				continue
 			}
 			atLeast(g.object.GetName(), "version", g.version())
-			want(m.GetName(), "image", e.nodes[m.GetName()].Image, wantedImage(cluster, g, target.ClusterAPI))
+			want(m.GetName(), "image", e.nodes[m.GetName()].Image, c.wantedImage(g, target))
 		}
 	}
 	return problems
@@ -85,15 +85,15 @@ func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) st
 			return g.object.GetName() + " " + problem
 		}
 	}
-	return ""
+	return c.variableObstacle(target)
 }
 
 func (c clusterView) obstacleIn(g *group, target fleetv1.Target) string {
 	images := []string{g.template(), text(c.object, "spec", "topology", "classRef", "name")}
 	if target.ClusterAPI != nil {
-		images = append(images, wantedImage(c.object, g, target.ClusterAPI))
+		images = append(images, c.wantedImage(g, target))
 		if specVersion(c.object) != "" {
-			images = append(images, target.ClusterAPI.ClusterClass)
+			images = append(images, c.fill(target.ClusterAPI.ClusterClass, target))
 		}
 	}
 	for _, m := range g.machines {
@@ -104,6 +104,8 @@ func (c clusterView) obstacleIn(g *group, target fleetv1.Target) string {
 		return "cannot be upgraded in place"
 	case slices.ContainsFunc(g.machines, func(m *unstructured.Unstructured) bool { return !g.ready(m) }):
 		return "has a node that is not ready"
+	case strings.Contains(strings.Join(images, " "), "${values."):
+		return "lacks a value"
 	case slices.ContainsFunc(images, c.isBadImage):
 		return "has or would get a bad image"
 	}
@@ -114,18 +116,6 @@ func (c clusterView) isBadImage(name string) bool {
 	template, class := c.env.Object(c.server, templateKind.Kind, name), c.env.Object(c.server, classKind.Kind, name)
 	return template != nil && (flag(template, "spec", "neverBoots") || text(template, "spec", "kubelet") != "") ||
 		class != nil && specVersion(c.object) != "" && flag(class, "spec", "broken")
-}
-
-func wantedImage(cluster *unstructured.Unstructured, g *group, t *fleetv1.ClusterAPITarget) string {
-	switch {
-	case g.isHosted(), g.isMachinePool(): // the target says nothing about their images
-		return ""
-	case text(cluster, "spec", "topology", "version") != "":
-		return t.ClusterClass
-	case g.isControlPlane():
-		return t.Templates.ControlPlane
-	}
-	return strings.ReplaceAll(t.Templates.Workers, "${pool}", g.object.GetName())
 }
 
 // Leftovers returns what Windlass has written to a management cluster or for checks that still has an effect, each as "<kind> <name>: <what>".

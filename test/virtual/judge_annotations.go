@@ -80,7 +80,9 @@ func (w judgedWrite) additions() string {
 func specWithoutHolds(o *unstructured.Unstructured) fields {
 	spec, _, _ := unstructured.NestedMap(o.Object, "spec")
 	unstructured.RemoveNestedField(spec, "topology", "workers")
-	if o.GetKind() != "Cluster" {
+	if o.GetKind() == "Cluster" {
+		spec["variables"] = variablesOf(o) // including the overrides of workers
+	} else {
 		delete(spec, "paused")
 	}
 	return spec

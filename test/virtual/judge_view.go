@@ -105,7 +105,7 @@ func (c clusterView) goals() map[string]goal {
 	}
 	for _, node := range c.nodes() {
 		name, n := groupOf(node), c.env.nodes[node]
-		has := goal{n.kubelet, n.Image}
+		has := goal{n.kubelet, n.template}
 		if m := c.machine(node); m != nil {
 			has.version = text(m, "spec", "version")
 		}
@@ -126,9 +126,9 @@ func (c clusterView) goalOf(name string, ifMissing goal) (goal, bool) {
 		}
 		own, hosted = goal{g.version(), g.template()}, g.isHosted()
 	}
-	topology := goal{specVersion(c.object), text(c.object, "spec", "topology", "classRef", "name")}
-	if hosted {
-		topology.template = own.template
+	topology := goal{specVersion(c.object), own.template}
+	if image, _ := c.env.topologyImage(c.server, c.object, name); !hosted && image != c.env.imageOf(c.server, own.template) {
+		topology.template = image
 	}
 	deferral, listed := deferrals(c.object)[strings.TrimPrefix(name, c.name+"-")]
 	switch {

@@ -31,7 +31,7 @@ const (
 )
 
 // Judge checks the invariants of docs/laws.md at each write of Windlass to one management cluster, and at each refresh of its nodes. It
-// reads that cluster and the nodes, and of the hub only the retries that users have requested.
+// reads that cluster and the nodes, and of the hub only the targets of Rollouts, the registered variables and requested retries.
 type Judge struct {
 	// Closed returns what forbids a start at this instant, such as a closed window or a Freeze; empty if nothing does.
 	Closed func(Start) string
@@ -42,6 +42,9 @@ type Judge struct {
 	server string
 	// written is the last version that Windlass has written to each object.
 	written map[types.UID]writtenVersion
+	// variables has when each was last written, and started the last start of each node group in a rollout with variables.
+	variables map[writtenVariable]time.Time
+	started   map[string]startedGroup
 }
 
 // Start is a write or a refresh with which Windlass makes a machine start its upgrade.
@@ -60,6 +63,7 @@ type writtenVersion struct {
 // StartJudge starts the judge of a management cluster. It wraps OnRefresh. A fork needs a judge of its own.
 func (e *Env) StartJudge(managementCluster string) *Judge {
 	j := &Judge{env: e, server: managementCluster, Closed: func(Start) string { return "" }, written: map[types.UID]writtenVersion{}}
+	j.variables, j.started = map[writtenVariable]time.Time{}, map[string]startedGroup{}
 	mc, next := e.members[managementCluster], e.OnRefresh
 	mc.judge = j
 	e.members[managementCluster] = mc
@@ -109,11 +113,12 @@ func (j *Judge) report(effect string, all ...finding) {
 func (j *Judge) write(w judgedWrite, late bool) {
 	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
 	j.report(effect, finding{19, w.lowersSpec()}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
+	j.report(effect, finding{16, j.rewritesVariable(w)})
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
 	}
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
-		finding{11, w.changesRunningRefresh()})
+		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}
@@ -165,9 +170,16 @@ func (e *Env) judgeCreation(k key, o client.Object) {
 	wanted, replaces := c.goals()[pool.GetName()]
 	replicas, _, _ := unstructured.NestedInt64(pool.Object, "spec", "replicas")
 	last := cmp.Or(j.written[c.object.GetUID()], j.written[pool.GetUID()])
-	if surge := len(c.nodesOf(pool.GetName())) > int(replicas); surge && replaces && last.version == wanted.version && last.holder == holder.String() {
+	own := replaces && last.version == wanted.version && last.holder == holder.String() || j.replacing(c, pool.GetName())
+	if surge := len(c.nodesOf(pool.GetName())) > int(replicas); surge && own {
 		j.report("Cluster API creates "+k.name, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: wanted.version, Unheld: true})})
 	}
+}
+
+func (j *Judge) retriedSince(at time.Time) bool {
+	return slices.ContainsFunc(List[*fleetv1.RolloutAction](j.env), func(a *fleetv1.RolloutAction) bool {
+		return a.Spec.Verb == fleetv1.VerbRetry && !a.CreationTimestamp.Time.Before(at.Truncate(time.Second))
+	})
 }
 
 // rewritesVersion finds an upgrade that writes its version again after another client has reverted it.
@@ -178,11 +190,8 @@ func (j *Judge) rewritesVersion(w judgedWrite) string {
 	}
 	holder, _ := w.was.claim()
 	last := j.written[w.before.GetUID()]
-	j.written[w.before.GetUID()] = writtenVersion{version, holder.String(), j.env.Clock.Now().Truncate(time.Second)}
-	retried := slices.ContainsFunc(List[*fleetv1.RolloutAction](j.env), func(a *fleetv1.RolloutAction) bool {
-		return a.Spec.Verb == fleetv1.VerbRetry && !a.CreationTimestamp.Time.Before(last.at)
-	})
-	if last.version != version || last.holder != holder.String() || retried {
+	j.written[w.before.GetUID()] = writtenVersion{version, holder.String(), j.env.Clock.Now()}
+	if last.version != version || last.holder != holder.String() || j.retriedSince(last.at) {
 		return ""
 	}
 	return "another client has reverted " + version + ", and it is written again without a retry"

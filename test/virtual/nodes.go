@@ -63,12 +63,13 @@ type Node struct {
 	NotReady         bool
 	DisruptionBudget string
 
-	// Image is the machine template that it was created from.
+	// Image is the machine template that it was created from, or the value of the variable in that template.
 	Image string
 	// Requests are the refreshes that it has received.
 	Requests []Request
 
-	cluster key
+	cluster  key
+	template string
 	// bootedAt is zero if it never boots.
 	bootedAt time.Time
 	kubelet  string

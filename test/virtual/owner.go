@@ -200,6 +200,9 @@ func (o Owner) createFromTopology(kind string, controlPlane *group) (pending boo
 		o.env.must(unstructured.SetNestedField(pool.Object, entry["name"], "metadata", "labels", poolKinds[kind].label))
 		class := text(o.object(), "spec", "topology", "classRef", "name")
 		o.env.must(unstructured.SetNestedField(pool.Object, class, "spec", "template", "spec", "infrastructureRef", "name"))
+		if image, patched := o.env.topologyImage(o.cluster.server, o.object(), name); patched {
+			(&group{env: o.env, cluster: o.cluster, object: pool}).startWithImage(image)
+		}
 		o.env.create(o.cluster.server, pool)
 	}
 	return false
