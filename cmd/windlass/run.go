@@ -109,7 +109,7 @@ func root(name string, w dependencies) *cobra.Command {
 	flags.BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Read every namespace of the hub")
 	command.SetFlagErrorFunc(explainFlag)
 	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(), preflightCommand(o),
-		policyCommand(o), calendarCommand(o), checkCommand(o))
+		policyCommand(o), versionCatalogCommand(o), calendarCommand(o), checkCommand(o))
 	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o),
 		versionsCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",

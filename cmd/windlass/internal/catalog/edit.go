@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package catalog
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Edit changes the entry of a release, and describes each change.
+type Edit func(*fleetv1.ListedVersion) []string
+
+// Block is the Edit that blocks a release.
+func Block(v *fleetv1.ListedVersion) []string {
+	v.Blocked = true
+	return nil
+}
+
+var valueName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,31}$`)
+
+// SetValues returns the Edit for values of the form NAME=VALUE and a label selector, which may be empty.
+func SetValues(pairs []string, selector string) (Edit, error) {
+	clusters, err := parseSelector(selector)
+	if err != nil {
+		return nil, err
+	}
+	if clusters != nil && len(pairs) == 0 {
+		return nil, errors.New("--selector requires --value, for example --value image=ami-0a1b2c3d")
+	}
+	var values []fleetv1.ReleaseValue
+	for _, pair := range pairs {
+		name, value, _ := strings.Cut(pair, "=")
+		switch {
+		case !valueName.MatchString(name):
+			return nil, fmt.Errorf("--value %q must start with a name of up to 32 letters and digits, for example image=ami-0a1b2c3d", pair)
+		case !fleetv1.IsPlainName(value):
+			return nil, fmt.Errorf("--value %q must end in a plain name of up to 253 letters, digits and - . _ : / @ +, for example image=ami-0a1b2c3d", pair)
+		case slices.ContainsFunc(values, func(v fleetv1.ReleaseValue) bool { return v.Name == name }):
+			return nil, fmt.Errorf("--value %q repeats the name %s; run the command once for each --selector", pair, name)
+		}
+		values = append(values, fleetv1.ReleaseValue{Name: name, Value: value, Clusters: clusters})
+	}
+	return func(v *fleetv1.ListedVersion) (lines []string) {
+		for _, value := range values {
+			all, from := set(ptr.Deref(v.Values, nil), value)
+			v.Values, lines = &all, append(lines, describe(value, from))
+		}
+		return lines
+	}, nil
+}
+
+// set replaces the entry with the same name and selector, or adds one. Either goes before the entries that would hide it.
+func set(all []fleetv1.ReleaseValue, value fleetv1.ReleaseValue) (result []fleetv1.ReleaseValue, from string) {
+	hides := func(v fleetv1.ReleaseValue) bool { return v.Name == value.Name && covers(v.Clusters, value.Clusters) }
+	same := func(v fleetv1.ReleaseValue) bool { return hides(v) && covers(value.Clusters, v.Clusters) }
+	first := slices.IndexFunc(all, hides)
+	if first < 0 {
+		return append(all, value), "(none)"
+	}
+	from = all[first].Value
+	if same(all[first]) {
+		all[first].Value = value.Value
+		return all, from
+	}
+	return slices.Insert(slices.DeleteFunc(all, same), first, value), from + " (from a more general entry)"
+}
+
+func describe(v fleetv1.ReleaseValue, from string) string {
+	name := v.Name
+	if v.Clusters != nil {
+		name += " for " + metav1.FormatLabelSelector(v.Clusters)
+	}
+	if from == v.Value {
+		return name + ": " + from + " (unchanged)"
+	}
+	return name + ": " + from + " → " + v.Value
+}

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package catalog edits one release of a VersionCatalog, and keeps the rest.
+package catalog
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Release is a version in a VersionCatalog, which need not list it yet.
+type Release struct {
+	Catalog client.ObjectKey
+	Version string
+}
+
+// conflicts has more attempts than a release has values, so that one pipeline for each value can run at the same time.
+var conflicts = wait.Backoff{Steps: 100, Duration: 10 * time.Millisecond, Jitter: 20}
+
+// Apply edits the release on the hub, and returns a report. After a concurrent change it starts again.
+func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun bool) (report string, err error) {
+	note := ""
+	if dryRun {
+		hub, note = client.NewDryRunClient(hub), "Dry run: nothing was changed.\n"
+	}
+	err = retry.RetryOnConflict(conflicts, func() error {
+		var old fleetv1.VersionCatalog
+		if err := hub.Get(ctx, r.Catalog, &old); err != nil {
+			return err
+		}
+		if len(old.Spec.Unknown) > 0 { // the patch would drop them
+			return fmt.Errorf("it has unknown fields (%s); correct them, or use the CLI of the hub's release", strings.Join(old.Spec.Unknown, ", "))
+		}
+		c, lines := r.edited(&old, edit)
+		if equality.Semantic.DeepEqual(old.Spec, c.Spec) {
+			report = r.report("unchanged", lines)
+			return nil
+		}
+		report = r.report("updated", lines)
+		return hub.Patch(ctx, c, client.MergeFromWithOptions(&old, client.MergeFromWithOptimisticLock{}),
+			client.FieldOwner("windlass-catalog"), client.FieldValidation(metav1.FieldValidationStrict))
+	})
+	switch {
+	case apierrors.IsNotFound(err):
+		return "", fmt.Errorf("there is no VersionCatalog %q in namespace %s; create it, or choose another namespace with -n", r.Catalog.Name, r.Catalog.Namespace)
+	case err != nil:
+		return "", fmt.Errorf("changing %s in VersionCatalog %s: %w", r.Version, r.Catalog, err)
+	}
+	return report + note, nil
+}
+
+// edited returns a copy of the catalog with the edit, and describes the result.
+func (r Release) edited(old *fleetv1.VersionCatalog, edit Edit) (c *fleetv1.VersionCatalog, lines []string) {
+	c = old.DeepCopy()
+	i := slices.IndexFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Version == r.Version })
+	if i < 0 {
+		i, c.Spec.Versions = len(c.Spec.Versions), append(c.Spec.Versions, fleetv1.ListedVersion{Version: r.Version})
+		lines = append(lines, "added to spec.versions")
+	}
+	lines = append(lines, edit(&c.Spec.Versions[i])...)
+	switch {
+	case old.Blocks(r.Version):
+		lines = append(lines, "blocked: true (unchanged)")
+	case c.Blocks(r.Version):
+		lines = append(lines, "blocked: false → true")
+	}
+	return c, lines
+}
+
+func (r Release) report(result string, lines []string) string {
+	return strings.Join(append([]string{fmt.Sprintf("%s in VersionCatalog %s: %s", r.Version, r.Catalog, result)}, lines...), "\n  ") + "\n"
+}
