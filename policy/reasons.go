@@ -290,6 +290,8 @@ var (
 		"its MachineDeployments have different machine templates and would get the same one: use `${pool}` or `mergePools`")
 	ReasonVariableRefused = declare(OfIneligible, "VariableRefused", ByPerson,
 		"the target's variables would leave an old value in the cluster, or give different pools the same one")
+	ReasonValueInvalid = declare(OfIneligible, "ValueInvalid", ByPerson,
+		"a value of the release does not result in a valid name; correct it in the VersionCatalog")
 	ReasonOtherArchitecture = declare(OfIneligible, "OtherArchitecture", NoWait,
 		"the target is of another architecture than all or some of its machines")
 	ReasonMinorUpgradeNotAllowed = declare(OfIneligible, string(version.MinorNotAllowed), NoWait,

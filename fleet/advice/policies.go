@@ -19,15 +19,27 @@ func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 	s := a.subjectOf(p)
 	s.policyName = p.Name
 	name, why := "policy "+s.label(), conditionProblem(p.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
-	switch catalog, ro := s.follow().Catalog, a.Latest(p.Namespace, p.Name); {
+	switch catalog, ro := s.catalogName(), a.Latest(p.Namespace, p.Name); {
 	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && a.Unread["VersionCatalog"] == nil:
 		return []Item{s.item(policy.ReasonCatalogUnavailable, name+" starts nothing, because VersionCatalog "+catalog+" does not exist")}
 	case why == nil || !policy.RequiresAction(why.Reason):
 	case why.Reason == policy.ReasonCatalogNotReady:
 		items = s.itemsFor(why, name+" gets no new releases")
+	case withheld(why.Reason) && (ro == nil || ro.Status.EndedAt != nil):
+		s.version = p.Spec.Target.Version
+		return s.itemsFor(why, name+" does not start "+s.version)
 	case ro == nil || waitOf(ro).Reason != why.Reason: // Otherwise the rollout has the item.
 		return s.itemsFor(why, name+" is not reconciled") // The steps in its status are stale.
 	}
+	return append(items, s.nextVersions(p)...)
+}
+
+// withheld reports whether a reason means that the catalog keeps a version from starting.
+func withheld(reason string) bool {
+	return reason == policy.ReasonValueMissing || reason == policy.ReasonVersionBlocked
+}
+
+func (s subject) nextVersions(p *fleetv1.RolloutPolicy) (items []Item) {
 	cancelled := ""
 	for _, step := range p.Status.Steps {
 		items = append(items, s.nextVersion(step, cancelled)...)
@@ -48,15 +60,20 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		}
 		items = s.itemsFor(why, what+s.version)
 	}
+	s.version = step.Next
 	switch after := s.Policy(s.namespace, s.follow().After); {
+	case step.Next == "":
+		return items
 	case step.Reason == policy.ReasonStepCancelled && s.restartable(s.namespace, cancelled):
 		s.rollout = cancelled
 	case step.Reason == policy.ReasonVersionNotVerified && after != nil && !s.runs(after, step.Next):
-		if i := slices.IndexFunc(after.Status.Unverified, func(v fleetv1.VerifiedVersion) bool { return v.Version == step.Next }); i >= 0 {
-			s.rollout = after.Status.Unverified[i].Rollout
+		own := s.Series(s.Policy(s.namespace, s.policyName))
+		i := slices.IndexFunc(after.Status.Unverified, matches(own.Target(step.Next)))
+		if i < 0 {
+			return append(items, s.unverifiableValues(own, s.Series(after))...)
 		}
-	}
-	if s.rollout == "" || step.Next == "" {
+		s.rollout = after.Status.Unverified[i].Rollout
+	case !withheld(step.Reason):
 		return items
 	}
 	return append(items, s.itemsFor(action(step.Reason, step.Message, nil), what+step.Next)...)
@@ -72,6 +89,11 @@ func (a advisor) runs(p *fleetv1.RolloutPolicy, v string) bool {
 // follow returns target.follow of the subject's policy, or the zero value.
 func (s subject) follow() fleetv1.Follow {
 	return ptr.Deref(cmp.Or(s.Policy(s.namespace, s.policyName), &fleetv1.RolloutPolicy{}).Spec.Target.Follow, fleetv1.Follow{})
+}
+
+// catalogName returns the name of the catalog of the subject's policy, if it has one.
+func (s subject) catalogName() string {
+	return cmp.Or(s.Policy(s.namespace, s.policyName), &fleetv1.RolloutPolicy{}).Spec.Target.Catalog()
 }
 
 func (a advisor) catalog(c *fleetv1.VersionCatalog) []Item {

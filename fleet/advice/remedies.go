@@ -24,7 +24,6 @@ var (
 	retry          = onClusters(math.MaxInt, "fix the cause, then retry", "retry")
 	skip           = onClusters(1, "skip the cluster", "skip")
 	promote        = act("end the soak without the check", "promote")
-	cancelForNext  = act("cancel it, and the policy continues with the next release", "cancel")
 	bypassChecks   = bypass("checks", "continue without its checks")
 	bypassCalendar = bypass("calendar", "upgrade a cluster outside its maintenance windows")
 	renew          = register("renew the registration")
@@ -82,6 +81,26 @@ func register(when string, flags ...string) remedy {
 	}
 }
 
+// grantAccess names all variables if the registration lacks one of the target's, because the flag replaces the list.
+func grantAccess(s subject) []Step {
+	flags := []string{"--access=Upgrade"}
+	if mc, ro := s.ManagementCluster(s.namespace, s.member), s.Rollout(s.namespace, s.rollout); mc != nil && ro != nil {
+		if needed := neededVariables(mc, ro.Spec.Target); len(needed) > len(mc.Spec.Variables) {
+			flags = append(flags, "--cluster-api", "--variables="+strings.Join(needed, ","))
+		}
+	}
+	return register("grant the hub the access that the message names", flags...)(s)
+}
+
+func neededVariables(mc *fleetv1.ManagementCluster, t fleetv1.Target) []string {
+	all := slices.Clone(mc.Spec.Variables)
+	for _, v := range t.ClusterAPI.VariableList() {
+		all = append(all, v.Field())
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
 func pods(subject) []Step { return kubectl("check its pods", "get", []string{"pods"}) }
 
 func diagnose(s subject) []Step {
@@ -121,21 +140,28 @@ func unpause(s subject) []Step {
 	return kubectl("unpause it", "patch", []string{"rp", s.policyName}, "--type=merge", "-p", `{"spec":{"paused":false}}`)
 }
 
+func cancelForNext(s subject) []Step {
+	return stepsIf(s.follow().Catalog != "", act("cancel it, and the policy continues with the next release", "cancel")(s)...)
+}
+
 func restartOrNewPolicy(s subject) []Step {
 	if s.restartable(s.namespace, s.rollout) {
 		return act("upgrade the remaining clusters in a new rollout", "restart")(s)
+	}
+	if s.valuesReplaced(s.Rollout(s.namespace, s.rollout)) {
+		return []Step{{When: "the catalog has new values, whose rollout includes these clusters. See its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true}}
 	}
 	return []Step{{When: "it cannot be restarted. Draft a policy for the remaining clusters", Verb: "policy new"}}
 }
 
 func editCatalog(when string) remedy {
 	return func(s subject) []Step {
-		return stepsIf(s.follow().Catalog != "", kubectl(when, "edit", []string{"versioncatalog", s.follow().Catalog})...)
+		return stepsIf(s.catalogName() != "", kubectl(when, "edit", []string{"versioncatalog", s.catalogName()})...)
 	}
 }
 
 func applyCatalog(s subject) []Step {
-	return kubectl("apply a valid manifest of VersionCatalog "+s.follow().Catalog, "apply", nil, "-f", "…")
+	return kubectl("apply a valid manifest of VersionCatalog "+s.catalogName(), "apply", nil, "-f", "…")
 }
 
 // setInCatalog uses server-side apply with a field manager for each version, which keeps all other entries of spec.versions.
@@ -143,7 +169,7 @@ func setInCatalog(when, field string) remedy {
 	return func(s subject) []Step {
 		steps := kubectl(when, "apply", nil, "--server-side", "--force-conflicts", "--field-manager=windlass-"+s.version)
 		steps[0].Input = fmt.Sprintf(`{"apiVersion":%q,"kind":"VersionCatalog","metadata":{"name":%q},"spec":{"versions":[{"version":%q,%q:true}]}}`,
-			fleetv1.GroupVersion, s.follow().Catalog, s.version, field)
+			fleetv1.GroupVersion, s.catalogName(), s.version, field)
 		return steps
 	}
 }

@@ -123,7 +123,7 @@ func (a advisor) restartable(namespace, name string) bool {
 	}
 	p := a.Policy(namespace, ro.Spec.Policy.Name)
 	return p != nil && p.DeletionTimestamp.IsZero() && report.Ended(ro.Status.Phase) && (a.IsCurrent(ro) || p.WaitsForRestart()) &&
-		observe.Wants(p, ro.Spec) && (p.Spec.Target.Follow == nil || a.Fleet(ro).Blocked == "")
+		observe.Wants(p, ro.Spec) && (p.Spec.Target.Catalog() == "" || a.Fleet(ro).Blocked == "" && !a.valuesReplaced(ro))
 }
 
 // steps returns the accepted steps of a reason. A newer hub may report one that has no row.

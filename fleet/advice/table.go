@@ -17,6 +17,7 @@ const (
 	clusterFailed     = "ClusterFailed"
 	leftBehind        = "LeftBehind"
 	partiallyUpgraded = "PartiallyUpgraded"
+	valuesNotVerified = "ValuesNotVerified"
 )
 
 var (
@@ -37,7 +38,7 @@ var table = byReason(
 	on(fleetv1.MigrationRequiredReason).offer(migrate),
 	on(fleetv1.TooManyClustersReason, fleetv1.NotAManagementClusterReason, fleetv1.DuplicateReason, fleetv1.IdentityChangedReason, fleetv1.NotObservedReason).offer(describe),
 	on(policy.ReasonProviderAbsent).offer(register("start the providers, or let the hub call k8sd directly", "--refresh=K8sd", "--namespaces=…"), skip),
-	on(policy.ReasonAccessReadOnly).offer(register("grant the hub the access that the message names", "--access=Upgrade"), skip),
+	on(policy.ReasonAccessReadOnly).offer(grantAccess, skip),
 	on(policy.ReasonDrainNotPermitted).offer(register("allow drains", "--drain", "--namespaces=…"), edit),
 
 	// Policies, catalogs and Checks.
@@ -49,6 +50,9 @@ var table = byReason(
 	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
 	on(policy.ReasonVersionWithdrawn).offer(setInCatalog("block it", "blocked"), setInCatalog("accept it, if it can still be installed", "accepted")),
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the checks of the earlier policy", "restart"), edit),
+	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), editEarlierPolicy, edit),
+	on(policy.ReasonValueMissing).offer(addValues, edit),
+	on(policy.ReasonValueInvalid).offer(editCatalog("correct the value"), edit),
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
 	// Rollouts. A stop also offers cancel, unless it is routine.
@@ -76,8 +80,8 @@ var table = byReason(
 	on(policy.ReasonWaitingForCheck).offer(checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
-	on(policy.ReasonVersionRefused, policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer).offer(
-		edit, editCluster, skip),
+	on(policy.ReasonVersionRefused, policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer,
+		policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonClusterPaused).offer(editCluster, skip),
 	on(policy.ReasonOwnerMissing, policy.ReasonOwnerPaused, policy.ReasonOwnerScaling, policy.ReasonWaitingForOwner, policy.ReasonChangedByOther,
 		policy.ReasonVersionPinned, policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown, policy.ReasonClusterDeleting, policy.ReasonControlPlaneBehind,

@@ -110,3 +110,19 @@ func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) b
 	selection, err := observe.PlanInput(&p.Spec, p.Spec.Target, inv)
 	return err == nil && len(selection.Candidates) > 0
 }
+
+// Series returns the objects that the next Rollout of a policy depends on.
+func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
+	series := observe.Series{
+		Policy: p, Catalog: s.Catalog(p.Namespace, p.Spec.Target.Catalog()),
+		Rollouts: slices.DeleteFunc(in(s.Rollouts, p.Namespace), func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }),
+		Inventory: observe.Inventory{
+			Members:  observe.ByName(in(s.ManagementClusters, p.Namespace)),
+			Clusters: in(s.WorkloadClusters, p.Namespace), Upgrades: in(s.ClusterUpgrades, p.Namespace),
+		},
+	}
+	if f := p.Spec.Target.Follow; f != nil {
+		series.After = s.Policy(p.Namespace, f.After)
+	}
+	return series
+}

@@ -36,7 +36,7 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !c.Known })
+	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !c.Known || lacksValues(c) })
 	in.NoCanaries, in.AbsentCanaries, in.AbsentNames = true, nil, nil
 	in.Waves = []plan.WaveSpec{{Name: fleetv1.WaveCatchUp, Rest: true}}
 	p, err := plan.Make(in)
@@ -51,6 +51,9 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	}
 	return paths, err
 }
+
+// lacksValues reports whether only a Rollout with other values can upgrade a cluster. Its policy reports that as ValueMissing.
+func lacksValues(c plan.Candidate) bool { return len(c.MissingValues) > 0 }
 
 // Input returns the planner's input for the Rollout.
 func (h Hub) Input(inv Inventory) (plan.Input, error) {
@@ -86,6 +89,7 @@ func (h Hub) behindInput(inv Inventory) (plan.Input, error) {
 	last := in.Waves[len(in.Waves)-1]
 	last.Percent, last.Rest = 0, true
 	in.Waves = []plan.WaveSpec{last}
+	in.Candidates = slices.DeleteFunc(in.Candidates, lacksValues)
 	failed := h.failedBefore()
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
@@ -135,7 +139,7 @@ func needsUpgrade(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade, h Hub
 	target := h.Rollout.Spec.Target
 	t, order := Target(target), policy.Order(h.Policy.Spec.Upgrade.Settings().Order)
 	again := target.RefreshedAfter != nil && (cu == nil || cu.Status.Phase != fleetv1.UpgradeSucceeded)
-	return again || !hasTemplates(wc, t) || slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
+	return again || !HasImages(target, wc) || slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
 		return !hasRelease(o, t) ||
 			!all(o.ByKubelet, func(kubelet string) bool { return version.Fits(kubelet, target.Version) })
 	})
@@ -146,7 +150,7 @@ func needsUpgrade(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade, h Hub
 func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 	a, b := &before.Status, &after.Status
 	return !maps.Equal(before.Labels, after.Labels) || a.TimeZone != b.TimeZone || a.Unsupported != b.Unsupported ||
-		a.ClusterClass != b.ClusterClass ||
+		a.ClusterClass != b.ClusterClass || !slices.Equal(a.Variables, b.Variables) ||
 		(a.ObservedTime == nil) != (b.ObservedTime == nil) ||
 		healthOf(before) != healthOf(after) ||
 		!equality.Semantic.DeepEqual(a.ControlPlane, b.ControlPlane) ||

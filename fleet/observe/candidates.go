@@ -71,6 +71,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		AllowManagedTopology:    settings.ManagedTopology == fleetv1.ManagedTopologyAllow || traits.SupportsClusterClass,
 		NoCanaries:              value(spec.Canaries.None),
 	}
+	in.Target.Values = valuesHash(target)
 	for i := range spec.Waves {
 		w, err := waveSpec(i, &spec.Waves[i])
 		if err != nil {
@@ -85,7 +86,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 			continue
 		}
 		selected[path] = true
-		c := candidate(wc, in.Target, in.Order)
+		c, own := candidateFor(wc, mc, target, in.Order)
 		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)
 		if at, found := started[wc.Name]; found && !fleetv1.Instant(wc.Status.ObservedTime).After(at) {
 			c.AtTarget, c.Kubelets = false, nil
@@ -93,7 +94,7 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		c.AtTarget = c.AtTarget && !contradicted[wc.Name]
 		c.Unchecked = unchecked(wc, spec.Checks)
 		if c.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed); !c.AllowSingleControlPlane {
-			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, in.Target))
+			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, own))
 		}
 		c.DrainNotPermitted = settings.Drain != nil && !canDrain(mc)
 		in.Candidates = append(in.Candidates, c)
@@ -101,6 +102,14 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	in.AbsentNames = absentNames(spec, selected)
 	return in, nil
+}
+
+// valuesHash returns plan.Target.Values, through which an approval covers the variables and the values.
+func valuesHash(t fleetv1.Target) string {
+	if len(t.Values)+len(t.ClusterAPI.VariableList()) == 0 {
+		return ""
+	}
+	return plan.ContentHash(fleetv1.Target{ClusterAPI: t.ClusterAPI, Values: t.Values})
 }
 
 // unchecked reports whether a cluster has not passed the checks after its last upgrade, and a policy has such checks.

@@ -44,7 +44,7 @@ func (f followedCatalog) inherited(v string, blocked bool) bool {
 
 // blocked returns why a version is blocked, or an empty string if it is not.
 func (f followedCatalog) blocked(v string) string {
-	switch name := f.policy.Spec.Target.Follow.Catalog; {
+	switch name := f.policy.Spec.Target.Catalog(); {
 	case f.catalog != nil && f.catalog.Blocks(v):
 		return fmt.Sprintf("VersionCatalog %s blocks %s", name, v)
 	case f.inherited(v, true):
@@ -152,7 +152,7 @@ func (f followedCatalog) newestUnblocked(minor int, last string) (v, why string)
 
 // explainExclusion reports a release that a step would start, also for clusters that are behind, if a user accepted it.
 func (s Series) explainExclusion(one *step) {
-	if s.Catalog == nil {
+	if s.Policy.Spec.Target.Follow == nil {
 		return
 	}
 	v, why := followedCatalog{s.Policy, s.Catalog}.newestUnblocked(one.minor, one.Version)
@@ -194,11 +194,11 @@ func (s Series) Excluded() []fleetv1.ExcludedVersion {
 	return all[:min(len(all), fleetv1.MaxCatalogVersions)]
 }
 
-func (h Hub) follows() bool { return h.Policy != nil && h.Policy.Spec.Target.Follow != nil }
+func (h Hub) usesCatalog() bool { return h.Policy != nil && h.Policy.Spec.Target.Catalog() != "" }
 
 // blocked returns why the version of the Rollout is blocked, which halts it, or an empty string if it is not.
 func (h Hub) blocked() string {
-	if !h.follows() {
+	if !h.usesCatalog() {
 		return ""
 	}
 	f, own := followedCatalog{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version
@@ -215,17 +215,17 @@ func (h Hub) blocked() string {
 
 // catalogHold returns why the catalog does not offer the version of the Rollout, which pauses it, or nil if it does.
 func (h Hub) catalogHold() *policy.Waiting {
-	if !h.follows() {
+	if !h.usesCatalog() {
 		return nil
 	}
-	f, own, name := followedCatalog{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version, "VersionCatalog "+h.Policy.Spec.Target.Follow.Catalog
+	f, own, name := followedCatalog{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version, "VersionCatalog "+h.Policy.Spec.Target.Catalog()
 	hold := func(reason, why string) *policy.Waiting {
 		return &policy.Waiting{Reason: reason, Message: why + "; no further machine starts"}
 	}
 	switch c := h.Catalog; {
 	case f.unavailable() != "":
 		return hold(policy.ReasonCatalogUnavailable, name+" "+f.unavailable())
-	case c.Accepts(own):
+	case c.Accepts(own), h.Policy.Spec.Target.Follow == nil:
 		return nil
 	case f.withdrawn(own) != "":
 		return hold(policy.ReasonVersionWithdrawn, f.withdrawn(own))

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -86,7 +85,7 @@ func (h *Hub) Relate() {
 
 func (h *Hub) findCatalog() {
 	for _, c := range h.Catalogs {
-		if h.follows() && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Follow.Catalog {
+		if h.usesCatalog() && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Catalog() {
 			h.Catalog = c
 		}
 	}
@@ -157,7 +156,7 @@ func applySettings(f *policy.Fleet, s *fleetv1.RolloutPolicySpec) {
 func requesters(h Hub) []string {
 	all := slices.Clone(h.Rollout.Status.RequestedBy)
 	for _, ro := range h.Rollouts {
-		if !h.Siblings[ro.UID] || !equality.Semantic.DeepEqual(ro.Spec.Target, h.Rollout.Spec.Target) {
+		if !h.Siblings[ro.UID] || !sameExceptValues(ro.Spec.Target, h.Rollout.Spec.Target) {
 			continue
 		}
 		for _, by := range ro.Status.RequestedBy {

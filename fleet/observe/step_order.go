@@ -21,6 +21,9 @@ func (s Series) choose(steps []*step) (start *fleetv1.RolloutSpec) {
 		first = steps[i]
 	}
 	for _, one := range s.inStartOrder(steps) {
+		if sequential && s.withheld(one) {
+			first = cmp.Or(first, one)
+		}
 		// A step that no cluster needs yet will receive the clusters that are upgraded from lower minor versions.
 		pending := one.ready != nil || one.Next != "" && one.Reason == policy.ReasonNoNewerVersion
 		if !pending || !s.mayStart(one, first, steps) {
@@ -34,11 +37,16 @@ func (s Series) choose(steps []*step) (start *fleetv1.RolloutSpec) {
 	return start
 }
 
+// withheld reports whether the catalog keeps a listed version from its first Rollout. Its clusters would miss the later steps if those started.
+func (s Series) withheld(one *step) bool {
+	return s.Policy.Spec.Target.Follow == nil && one.Rollout == "" && (one.Reason == policy.ReasonValueMissing || one.Reason == policy.ReasonVersionBlocked)
+}
+
 // mayStart reports whether a step starts now, and otherwise sets its wait reason.
 func (s Series) mayStart(one, first *step, steps []*step) bool {
 	cancelled := slices.IndexFunc(steps, func(l *step) bool { return l.minor < one.minor && l.needed && l.Phase == fleetv1.RolloutCancelled })
 	switch minorUpgrade := s.allowsMinorUpgradeTo(one.minor); {
-	case first != nil && (one.ready != nil || one.minor > first.minor && minorUpgrade):
+	case first != nil && (first != one || one.busy()) && (one.ready != nil || one.minor > first.minor && minorUpgrade):
 		one.wait(policy.ReasonWaitingForStep, "the step to %s must end first", first.Minor)
 	case cancelled >= 0 && minorUpgrade:
 		one.wait(policy.ReasonStepCancelled, "rollout %s of an earlier step was cancelled; windlass restart %[1]s -n %s continues",

@@ -31,23 +31,24 @@ func minorNumber(text string) int {
 
 func minorName(number int) string { return fmt.Sprint("v1.", number) }
 
-// StepTarget returns the target of the Rollout for one version of a policy.
+// StepTarget returns the target of the Rollout for one version of a policy, without values.
 func StepTarget(t fleetv1.Target, v string) fleetv1.Target {
 	if t.Follow != nil && minorNumber(v) > minorNumber(t.Follow.UpTo) {
 		t.MinorUpgrade = ""
 	}
 	resolved, _ := Resolve(t.ForVersion(v)) // Resolve fails only without a version.
-	return resolved
+	return resolved.WithValues(nil)
 }
 
-// Wants reports whether the target of a policy is, or includes, that of a Rollout.
+// Wants reports whether the target of a policy is, or includes, that of a Rollout. It ignores values, so that editing
+// the catalog supersedes nothing.
 func Wants(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) bool {
 	t, v := p.Spec.Target, spec.Target.Version
 	if !t.HasSteps() {
 		resolved, err := Resolve(t)
-		return err == nil && !spec.Step && equality.Semantic.DeepEqual(resolved, spec.Target)
+		return err == nil && !spec.Step && sameExceptValues(resolved, spec.Target)
 	}
-	return spec.Step && (t.Follow != nil || slices.Contains(t.Versions, v)) && equality.Semantic.DeepEqual(StepTarget(t, v), spec.Target)
+	return spec.Step && (t.Follow != nil || slices.Contains(t.Versions, v)) && sameExceptValues(StepTarget(t, v), spec.Target)
 }
 
 // Supersedes reports whether a Rollout takes the place of another one of the same policy.
@@ -128,13 +129,13 @@ func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
 	}
 }
 
-// laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout.
-func laterSteps(h Hub) (later []fleetv1.ClusterAPITarget) {
-	t, own := h.Policy.Spec.Target, h.Rollout.Spec.Target
+// laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout, if their values are known.
+func laterSteps(h Hub, wc *fleetv1.WorkloadCluster, own fleetv1.Target) (later []fleetv1.ClusterAPITarget) {
+	t := h.Policy.Spec.Target
 	for _, v := range t.Versions {
-		next := t.ClusterAPI.ForVersion(v)
-		if own.MinorUpgrade == fleetv1.MinorUpgradeAllow && version.LaterMinor(v, own.Version) && !equality.Semantic.DeepEqual(next, own.ClusterAPI) {
-			later = append(later, *next)
+		next, known := storableTarget(withValues(t.ForVersion(v), h.Catalog), wc)
+		if known && own.MinorUpgrade == fleetv1.MinorUpgradeAllow && version.LaterMinor(v, own.Version) && !equality.Semantic.DeepEqual(next.ClusterAPI, own.ClusterAPI) {
+			later = append(later, *next.ClusterAPI)
 		}
 	}
 	return later

@@ -14,10 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Series is everything that the next Rollout of a policy with several versions depends on.
+// Series is everything that the next Rollout of a policy with several versions, or with a catalog, depends on.
 type Series struct {
 	Policy *fleetv1.RolloutPolicy
-	// Catalog and After are the objects that target.follow references. Each is nil if it does not exist.
+	// Catalog and After are the objects that the target references. Each is nil if it does not exist.
 	Catalog *fleetv1.VersionCatalog
 	After   *fleetv1.RolloutPolicy
 	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
@@ -56,9 +56,14 @@ type step struct {
 	// open means that the step has a version, so that clusters can be upgraded through it. needed means that a cluster
 	// runs its minor version or will be upgraded to it.
 	open, needed bool
+	// newValues means that the catalog has replaced the values of its last Rollout.
+	newValues bool
 }
 
 func (s *step) running() bool { return s.last != nil && s.last.Status.EndedAt == nil }
+
+// busy reports whether the last Rollout must end before another one starts. New values replace one that has no plan, which may be for lack of them.
+func (s *step) busy() bool { return s.running() && (s.last.Status.Plan != nil || !s.newValues) }
 
 func (s *step) wait(reason, format string, args ...any) {
 	s.Reason, s.Message = reason, fleetv1.Bound(fmt.Sprintf(format, args...))
@@ -67,7 +72,7 @@ func (s *step) wait(reason, format string, args ...any) {
 // NextSteps decides which version of a policy is next in each minor version, and which Rollout starts now.
 func NextSteps(s Series, now time.Time) Steps {
 	in, err := PlanInput(&s.Policy.Spec, StepTarget(s.Policy.Spec.Target, "v1.0.0"), s.Inventory)
-	problem := s.problem(in, err)
+	problem := s.problem(in, cmp.Or(err, checkValues(s.Policy.Spec.Target, s.Catalog)))
 	if problem.Reason != "" {
 		return Steps{Steps: s.Policy.Status.Steps, Problem: problem}
 	}
@@ -75,6 +80,7 @@ func NextSteps(s Series, now time.Time) Steps {
 	d := Steps{Selected: len(in.Candidates)}
 	for _, minor := range s.minors(in.Candidates) {
 		one := s.newStep(minor)
+		one.newValues = s.hasNewValues(one)
 		s.decide(one, now)
 		one.needed = one.running() || slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return s.reaches(c, minor, steps) })
 		steps = append(steps, one)
@@ -85,7 +91,8 @@ func NextSteps(s Series, now time.Time) Steps {
 			one.wait(policy.ReasonNoNewerVersion, "no cluster needs it")
 		}
 		s.explainExclusion(one)
-		if listed := one.needed || one.Rollout != "" && s.Catalog == nil; listed && len(d.Steps) < fleetv1.MaxSteps {
+		s.explainMissing(one)
+		if listed := one.needed || one.Rollout != "" && s.Policy.Spec.Target.Follow == nil; listed && len(d.Steps) < fleetv1.MaxSteps {
 			d.Steps, d.Recheck = append(d.Steps, one.PolicyStep), policy.Earlier(d.Recheck, fleetv1.Instant(one.NotBefore))
 		}
 	}
@@ -156,7 +163,7 @@ func (s Series) newStep(minor int) *step {
 		replaced := last != nil && last.Spec.Number > s.Policy.Status.Number
 		wanted := s.Policy.Spec.Target.Follow != nil || slices.Contains(s.Policy.Spec.Target.Versions, was.Version)
 		if was.Minor == one.Minor && was.Rollout != "" && !exists && !replaced && wanted {
-			if one.Rollout, one.Version, one.Phase = was.Rollout, was.Version, was.Phase; !completed(was.Phase) {
+			if one.Rollout, one.Version, one.Values, one.Phase = was.Rollout, was.Version, was.Values, was.Phase; !completed(was.Phase) {
 				one.Phase = fleetv1.RolloutCancelled
 			}
 			return one
@@ -164,6 +171,7 @@ func (s Series) newStep(minor int) *step {
 	}
 	if last != nil && Wants(s.Policy, last.Spec) && last.Status.Phase != fleetv1.RolloutSuperseded {
 		one.last, one.Rollout, one.Version, one.Phase = last, last.Name, last.Spec.Target.Version, cmp.Or(last.Status.Phase, fleetv1.RolloutPlanning)
+		one.Values = Fingerprint(last.Spec.Target)
 	}
 	return one
 }
@@ -176,19 +184,19 @@ func completed(p fleetv1.RolloutPhase) bool {
 func (s Series) next(one *step, now time.Time) (string, policy.Waiting) {
 	t := s.Policy.Spec.Target
 	if t.Follow == nil {
-		i := slices.IndexFunc(t.Versions, func(v string) bool { return minorNumber(v) == one.minor })
-		return map[bool]string{true: t.Versions[i]}[one.Version == ""], policy.Waiting{}
+		return s.nextListed(one)
 	}
 	after := &cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status
 	releases := followedCatalog{s.Policy, s.Catalog}.releases(one.minor)
 	for i, r := range releases {
-		releases[i].Verified = findVersion(after.Verified, r.Version).At.Time
+		releases[i].Verified = findTarget(after.Verified, s.Target(r.Version)).At.Time
 	}
 	if len(releases) == 0 {
 		return "", policy.Waiting{Reason: policy.ReasonNoVersion, Message: fmt.Sprintf("VersionCatalog %s has no release of %s", t.Follow.Catalog, one.Minor)}
 	}
+	releases = s.withValueState(one, releases, now)
 	next, why := plan.Following{After: t.Follow.After, MinAge: value(t.Follow.MinAge).Duration, OnlyNewest: onlyNewest(t)}.Next(releases, one.Version, now)
-	if v := findVersion(after.Unverified, next); v.Caveat != "" && why.Reason == policy.ReasonVersionNotVerified {
+	if v := findTarget(after.Unverified, s.Target(next)); v.Caveat != "" && why.Reason == policy.ReasonVersionNotVerified {
 		why.Message += fmt.Sprintf(": %s. To check it again, run windlass restart %s -n %s", v.Caveat, v.Rollout, s.Policy.Namespace)
 	}
 	return next, why
@@ -201,16 +209,16 @@ func (s Series) decide(one *step, now time.Time) {
 	one.open, one.Behind = why.Reason != policy.ReasonNoVersion, s.behind(one.last)
 	cancelled := one.Phase == fleetv1.RolloutCancelled
 	switch {
-	case one.running() && next != "" && why.Reason == "":
+	case one.busy() && next != "" && why.Reason == "":
 		one.wait(policy.ReasonWaitingForStep, "rollout %s must end first", one.Rollout)
-	case one.running():
+	case one.busy():
 	case next != "" && why.Reason == "":
-		s.prepare(one, next, false)
+		s.prepare(one, s.Target(next), false)
 	case cancelled && next == "":
 		one.wait(policy.ReasonStepCancelled, "rollout %s was cancelled; windlass restart %[1]s -n %s upgrades to %s again", one.Rollout, s.Policy.Namespace, one.Version)
 	case s.upgradesBehind(one, now):
 		waiting := one.PolicyStep
-		s.prepare(one, one.Version, true)
+		s.prepare(one, one.last.Spec.Target, true)
 		one.PolicyStep = waiting
 	}
 	if one.Next == "" && one.Reason == "" && !one.running() {
@@ -229,7 +237,7 @@ func (s Series) behind(last *fleetv1.Rollout) *fleetv1.ClustersBehind {
 func (s Series) upgradesBehind(one *step, now time.Time) bool {
 	enabled := s.Policy.Spec.CatchUp != nil && s.Policy.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
 	return enabled && one.last != nil && completed(one.Phase) && now.Sub(one.last.Status.EndedAt.Time) >= BehindPause && s.hub(one.last).blocked() == "" &&
-		s.hub(one.last).catalogHold() == nil
+		s.hub(one.last).catalogHold() == nil && !one.newValues
 }
 
 func (s Series) hub(ro *fleetv1.Rollout) Hub {
@@ -237,19 +245,21 @@ func (s Series) hub(ro *fleetv1.Rollout) Hub {
 }
 
 // prepare makes a step ready if a Rollout of a version would have something to do or to report.
-func (s Series) prepare(one *step, v string, behind bool) {
+func (s Series) prepare(one *step, target fleetv1.Target, behind bool) {
 	p := s.Policy
 	ro := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{
-		Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: StepTarget(p.Spec.Target, v), Number: NextNumber(p, s.Rollouts), Step: true, Behind: behind,
+		Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: NextNumber(p, s.Rollouts), Step: true, Behind: behind,
 	}}
 	in, _ := s.hub(ro).Input(s.Inventory) // The policy has been validated.
 	made, err := plan.Make(in)
-	if made.Patch+made.Minor > 0 || err != nil && len(in.Candidates) > 0 && !behind {
+	// New values get a Rollout even if the clusters have them, so that going back ends a cancellation.
+	replaces := one.newValues && len(made.AtTarget) > 0 && made.CheckUseful() == nil
+	if made.Patch+made.Minor > 0 || replaces || err != nil && len(in.Candidates) > 0 && !behind {
 		one.ready = &ro.Spec
 		return
 	}
 	one.ineligible = made.Ineligible
-	one.wait(policy.ReasonNoNewerVersion, "no cluster needs %s", v)
+	one.wait(policy.ReasonNoNewerVersion, "no cluster needs %s", target.Version)
 }
 
 // NextNumber returns the number of the next Rollout of a policy.

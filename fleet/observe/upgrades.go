@@ -72,6 +72,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 // upgradeOf returns the ClusterUpgrade of a cluster in a wave.
 func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
 	ro, settings := h.Rollout, h.Policy.Spec.Settings()
+	target, _ := storableTarget(ro.Spec.Target, wc) // Only an ineligible cluster lacks valid values.
 	cu := &fleetv1.ClusterUpgrade{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
@@ -84,7 +85,8 @@ func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *
 			Rollout:           fleetv1.LocalRef{Name: ro.Name, UID: ro.UID},
 			WorkloadCluster:   fleetv1.LocalRef{Name: wc.Name, UID: wc.UID},
 			ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster,
-			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: ro.Spec.Target.ClusterAPI, LaterSteps: laterSteps(h),
+			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: target.ClusterAPI, LaterSteps: laterSteps(h, wc, target),
+			Variables: VariableChanges(target, wc),
 		},
 	}
 	if zone := Zone(wc, inv.Members[wc.Spec.ManagementCluster]); len(zone) <= maxZoneLength {
@@ -97,8 +99,8 @@ func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *
 		if i == 0 && settings.Order != fleetv1.OrderWorkersOnly {
 			role = fleetv1.RoleControlPlane
 		}
-		planned := fleetv1.UpgradeOwner{Kind: o.Kind, Name: o.Name, Role: role, Target: Text(ro.Spec.Target), Version: ro.Spec.Target.Version}
-		if NewTemplate(&wc.Status, o, Target(ro.Spec.Target)) != "" {
+		planned := fleetv1.UpgradeOwner{Kind: o.Kind, Name: o.Name, Role: role, Target: Text(target), Version: target.Version}
+		if NewTemplate(&wc.Status, o, Target(target)) != "" {
 			planned.PreviousTemplate = o.MachineTemplate
 		}
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)

@@ -18,8 +18,8 @@ import (
 func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
 	verified := slices.Clone(p.Status.Verified)
 	for _, ro := range succeeded(p, rollouts) {
-		overridden := ro.Spec.Behind && findVersion(p.Status.Unverified, reachedVersion(ro)).Version != "" // A catch-up does not repeat those checks.
-		if h := &ro.Status.CheckHistory; !overridden && history.Unverified(h, "") == "" && findVersion(verified, reachedVersion(ro)).Version == "" {
+		overridden := ro.Spec.Behind && findReached(p.Status.Unverified, ro).Version != "" // A catch-up does not repeat those checks.
+		if h := &ro.Status.CheckHistory; !overridden && history.Unverified(h, "") == "" && findReached(verified, ro).Version == "" {
 			verified = append(verified, verification(ro, history.Caveat(h)))
 		}
 	}
@@ -31,9 +31,11 @@ func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1
 	const kept = 10
 	all, verified := slices.Clone(p.Status.Unverified), Verified(p, rollouts)
 	for _, ro := range succeeded(p, rollouts) {
-		why := cmp.Or(history.Unverified(&ro.Status.CheckHistory, ""), findVersion(all, reachedVersion(ro)).Caveat)
-		all = slices.DeleteFunc(all, func(v fleetv1.VerifiedVersion) bool { return v.Version == reachedVersion(ro) })
-		if why != "" && findVersion(verified, reachedVersion(ro)).Version == "" {
+		why := cmp.Or(history.Unverified(&ro.Status.CheckHistory, ""), findReached(all, ro).Caveat)
+		all = slices.DeleteFunc(all, func(v fleetv1.VerifiedVersion) bool {
+			return v.Version == reachedVersion(ro) && v.Values == Fingerprint(ro.Spec.Target)
+		})
+		if why != "" && findReached(verified, ro).Version == "" {
 			all = append(all, verification(ro, why))
 		}
 	}
@@ -45,8 +47,14 @@ func succeeded(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []*fleetv1
 	sorted := slices.SortedFunc(slices.Values(rollouts), func(a, b *fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 	return slices.DeleteFunc(sorted, func(ro *fleetv1.Rollout) bool {
 		s := &ro.Status
-		return ro.Spec.Policy.UID != p.UID || s.Phase != fleetv1.RolloutSucceeded || s.EndedAt == nil || s.Done == 0 || version.OnlyMinor(reachedVersion(ro))
+		return ro.Spec.Policy.UID != p.UID || s.Phase != fleetv1.RolloutSucceeded || s.EndedAt == nil || s.Done == 0 && !acceptsValues(p, ro) || version.OnlyMinor(reachedVersion(ro))
 	})
+}
+
+// acceptsValues reports whether a user has restarted a verified version with values that no cluster of the policy needs.
+func acceptsValues(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
+	return ro.Spec.Action != "" && len(ro.Spec.Target.Values) > 0 && ro.Status.Plan != nil && ro.Status.Plan.Total == 0 &&
+		findTarget(p.Status.Verified, ro.Spec.Target.WithValues(nil)).Version != "" && findReached(p.Status.Unverified, ro).Version == ""
 }
 
 // reachedVersion returns the target version of a Rollout, or the newer one that its channel has installed.
@@ -59,15 +67,23 @@ func reachedVersion(ro *fleetv1.Rollout) string {
 }
 
 func verification(ro *fleetv1.Rollout, caveat string) fleetv1.VerifiedVersion {
-	v := fleetv1.VerifiedVersion{Version: reachedVersion(ro), At: *ro.Status.EndedAt}
+	v := fleetv1.VerifiedVersion{Version: reachedVersion(ro), At: *ro.Status.EndedAt, Values: Fingerprint(ro.Spec.Target)}
+	if ro.Status.Done == 0 {
+		caveat = cmp.Or(caveat, "a restart accepted its values without upgrading a cluster")
+	}
 	if caveat != "" {
 		v.Rollout, v.Caveat = ro.Name, fleetv1.BoundTo(fleetv1.MaxText, caveat)
 	}
 	return v
 }
 
-func findVersion(all []fleetv1.VerifiedVersion, v string) fleetv1.VerifiedVersion {
-	if i := slices.IndexFunc(all, func(other fleetv1.VerifiedVersion) bool { return other.Version == v }); i >= 0 {
+func findReached(all []fleetv1.VerifiedVersion, ro *fleetv1.Rollout) fleetv1.VerifiedVersion {
+	return findTarget(all, fleetv1.Target{Version: reachedVersion(ro), Values: ro.Spec.Target.Values})
+}
+
+// findTarget returns the first entry that has the version of a target together with all its values, or the zero value.
+func findTarget(all []fleetv1.VerifiedVersion, t fleetv1.Target) fleetv1.VerifiedVersion {
+	if i := slices.IndexFunc(all, func(other fleetv1.VerifiedVersion) bool { return other.Version == t.Version && Covers(other.Values, t) }); i >= 0 {
 		return all[i]
 	}
 	return fleetv1.VerifiedVersion{}
@@ -79,7 +95,7 @@ func (h Hub) caveat() string {
 		return h.Rollout.Status.Caveat
 	}
 	for _, p := range h.Policies {
-		if v := findVersion(p.Status.Verified, h.Rollout.Spec.Target.Version); p.Name == h.Policy.Spec.Target.Follow.After && v.Caveat != "" {
+		if v := findTarget(p.Status.Verified, h.Rollout.Spec.Target); p.Name == h.Policy.Spec.Target.Follow.After && v.Caveat != "" {
 			return fleetv1.BoundTo(fleetv1.MaxText, fmt.Sprintf("when policy %s verified %s, %s", p.Name, v.Version, v.Caveat))
 		}
 	}

@@ -75,7 +75,8 @@ func minorUpgradeRunning(s observe.Series) bool {
 
 // stalled returns why a valid policy does not keep its clusters up to date.
 func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
-	if s.Catalog != nil {
+	follows := s.Policy.Spec.Target.Follow != nil
+	if follows && s.Catalog != nil {
 		c := meta.FindStatusCondition(s.Catalog.Status.Conditions, fleetv1.ReadyCondition)
 		if failing(s.Catalog, c) && (now.Sub(c.LastTransitionTime.Time) >= catalogGrace || len(s.Catalog.Status.Versions) == 0) {
 			return policy.Waiting{Reason: policy.ReasonCatalogNotReady, Message: fmt.Sprintf("VersionCatalog %s: %s", s.Catalog.Name, c.Message)}
@@ -88,14 +89,15 @@ func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 		return policy.Waiting{Reason: policy.ReasonNoClusters, Message: "no version can be applied to any selected cluster: " + d.Ineligible[0]}
 	}
 	for _, step := range d.Steps {
-		if step.Reason == policy.ReasonStepCancelled && s.Catalog == nil {
+		if step.Reason == policy.ReasonStepCancelled && !follows {
 			return policy.Waiting{Reason: string(fleetv1.RolloutCancelled), Message: step.Message}
 		}
 	}
 	return policy.Waiting{}
 }
 
-// failing reports whether a catalog has stopped receiving releases. A withdrawal alone does not stop it.
+// failing reports whether a catalog has stopped receiving releases. A withdrawal or an invalid value alone does not stop it.
 func failing(c *fleetv1.VersionCatalog, ready *metav1.Condition) bool {
-	return ready != nil && ready.Status == metav1.ConditionFalse && (ready.Reason != fleetv1.SourceWentBackwardsReason || c.Status.Failures > 0)
+	return ready != nil && ready.Status == metav1.ConditionFalse && ready.Reason != policy.ReasonInvalid &&
+		(ready.Reason != fleetv1.SourceWentBackwardsReason || c.Status.Failures > 0)
 }

@@ -96,7 +96,7 @@ func (r actionRunner) applyOrRefuse(ctx context.Context, h observe.Hub, a *fleet
 	log.FromContext(ctx).Info("applying an action", "action", a.Name, "verb", a.Spec.Verb, "by", a.Spec.By,
 		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
-		o.Message, err = r.createRestarted(ctx, policyByName(h), h.Rollout.Spec.Target, restartNumber(h, a), a)
+		o.Message, err = r.restart(ctx, h, a)
 	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
 		failures, remark := overrideChecks(h, f, a, o, now)
 		o.Message += remark
@@ -104,8 +104,8 @@ func (r actionRunner) applyOrRefuse(ctx context.Context, h observe.Hub, a *fleet
 		status.CheckHistory.Failures = failures
 		err = r.writer.writeStatus(ctx, h.Rollout, status)
 	}
-	if taken, is := errors.AsType[*restartedError](err); is {
-		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, taken.Error(), now)
+	if refused, is := errors.AsType[refusedError](err); is {
+		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, refused.Error(), now)
 	}
 	return &fleetv1.RecordedAction{Message: o.Message, At: metav1.NewTime(now)}, err
 }
@@ -239,14 +239,18 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	for _, other := range h.Rollouts {
 		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID && !other.Spec.Step || observe.Supersedes(other, h.Rollout)
 		if other.Spec.Policy.UID == p.UID && newer && !createdFor(other, a) {
-			return (&restartedError{other}).Error()
+			return alreadyRestarted(other)
 		}
 	}
 	if !observe.Wants(p, h.Rollout.Spec) {
 		return fmt.Sprintf("RolloutPolicy %s has a new target: its rollout starts automatically", p.Name)
 	}
 	if c := h.Catalog; c != nil && c.Blocks(h.Rollout.Spec.Target.Version) {
-		return fmt.Sprintf("VersionCatalog %s blocks %s: the policy continues with the next release", c.Name, h.Rollout.Spec.Target.Version)
+		next := "the policy continues with the next release"
+		if p.Spec.Target.Follow == nil {
+			next = "unblock it, or change the version in the policy"
+		}
+		return fmt.Sprintf("VersionCatalog %s blocks %s: %s", c.Name, h.Rollout.Spec.Target.Version, next)
 	}
 	return ""
 }

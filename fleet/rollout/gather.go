@@ -85,8 +85,8 @@ func (in inputs) readControls(ctx context.Context, h *observe.Hub) (err error) {
 	if err == nil && in.hubNamespace != "" && in.hubNamespace != namespace {
 		err = appendCopies(ctx, in.hub, in.hubNamespace, &h.Freezes)
 	}
-	if h.Relate(); err == nil && h.Policy != nil && h.Policy.Spec.Target.Follow != nil {
-		h.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, in.hub, namespace, h.Policy.Spec.Target.Follow.Catalog)
+	if h.Relate(); err == nil && h.Policy != nil {
+		h.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, in.hub, namespace, h.Policy.Spec.Target.Catalog())
 	}
 	return err
 }

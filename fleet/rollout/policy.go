@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -52,7 +53,7 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	if why := p.Spec.WhyUnknown(); why != "" {
-		return reconcile.Result{}, r.report(ctx, p, nil, &notReady{fleetv1.UnknownFieldReason, why}, nil)
+		return reconcile.Result{}, r.report(ctx, observe.Series{Policy: p}, nil, &notReady{fleetv1.UnknownFieldReason, why}, nil)
 	}
 	if p.Spec.Target.HasSteps() {
 		return r.reconcileSteps(ctx, p)
@@ -62,43 +63,58 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 
 // reconcileVersion compares the target of a single-version policy with that of its newest Rollout.
 func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
-	target, err := observe.Resolve(p.Spec.Target)
+	s, err := readValues(ctx, r.Hub, p)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	target, err := observe.PolicyTarget(p.Spec.Target, s.Catalog)
 	if err == nil {
 		err = r.checkInstallable(target)
 	}
 	if err != nil {
-		return reconcile.Result{}, r.report(ctx, p, nil, &notReady{policy.ReasonInvalid, err.Error()}, nil)
+		return reconcile.Result{}, r.report(ctx, s, nil, &notReady{policy.ReasonInvalid, err.Error()}, nil)
 	}
 	newest, err := newestOf(ctx, r.Hub, p)
-	if err == nil && !current(p, newest, target) {
+	if err == nil && !keepsRollout(s, newest) {
 		// The cache may lack the Rollout that was created last, so read from the API server before creating another.
 		newest, err = r.readLive(ctx, p)
 	}
 	if err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	var why *notReady
-	if !current(p, newest, target) {
-		newest, why, err = r.next(ctx, p, newest, target)
+	if keepsRollout(s, newest) {
+		return r.reconcileCurrent(ctx, s, newest)
 	}
+	if why := withheld(s, newest); why != nil { // The labels of clusters can end this wait, and cause no event.
+		return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, s, nil, why, nil)
+	}
+	newest, why, err := r.next(ctx, p, newest, target)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
 	if newest == nil {
-		return reconcile.Result{}, r.report(ctx, p, nil, why, nil)
+		return reconcile.Result{}, r.report(ctx, s, nil, why, nil)
 	}
-	why, err = r.calendars(ctx, p)
+	return r.reconcileCurrent(ctx, s, newest)
+}
+
+// reconcileCurrent reports the current Rollout of a single-version policy, and upgrades the clusters that it has left behind.
+func (r *PolicyReconciler) reconcileCurrent(ctx context.Context, s observe.Series, ro *fleetv1.Rollout) (reconcile.Result, error) {
+	why, err := r.calendars(ctx, s.Policy)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	if newest, err = r.upgradeBehind(ctx, p, newest); err != nil {
-		return reconcile.Result{}, err
+	held := withheld(s, ro)
+	if held == nil || held.reason == policy.ReasonValueMissing && !s.ValuesChanged(ro.Spec.Target) {
+		if ro, err = r.upgradeBehind(ctx, s.Policy, ro); err != nil {
+			return reconcile.Result{}, err
+		}
 	}
-	behind, err := r.behind(ctx, p, newest)
+	behind, err := r.behind(ctx, s.Policy, ro)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, p, newest, why, behind)
+	return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, s, ro, cmp.Or(why, held), behind)
 }
 
 // checkInstallable returns an error if the hub's configuration forbids a target, regardless of the policy's author.
@@ -153,12 +169,6 @@ func (r *PolicyReconciler) readLive(ctx context.Context, p *fleetv1.RolloutPolic
 	}
 	p.Status = live.Status
 	return newestOf(ctx, r.Live, p)
-}
-
-// current reports whether the newest Rollout has this target and no later one was created.
-func current(p *fleetv1.RolloutPolicy, newest *fleetv1.Rollout, target fleetv1.Target) bool {
-	return newest != nil && !newest.Spec.Step && newest.Spec.Number >= p.Status.Number &&
-		sameTarget(newest.Spec.Target, target)
 }
 
 // cancelled reports whether the last Rollout had this target and was deleted. That cancels it: only a Restart or a new
@@ -222,10 +232,11 @@ func newestOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) (n
 
 // report updates the policy status with whether it is accepted and planned. Progress is reported on the Rollout.
 func (r *PolicyReconciler) report(
-	ctx context.Context, p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, why *notReady, behind *fleetv1.ClustersBehind,
+	ctx context.Context, series observe.Series, ro *fleetv1.Rollout, why *notReady, behind *fleetv1.ClustersBehind,
 ) error {
+	p := series.Policy
 	s := *p.Status.DeepCopy()
-	s.ObservedGeneration = p.Generation
+	s.ObservedGeneration, s.Excluded = p.Generation, series.Excluded()
 	c := metav1.Condition{
 		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason,
 		ObservedGeneration: p.Generation, LastTransitionTime: metav1.NewTime(r.Clock.Now()),
@@ -257,8 +268,9 @@ func (r *PolicyReconciler) report(
 	meta.SetStatusCondition(&s.Conditions, c)
 	if ro != nil {
 		setEffectiveValues(&s, ro)
-		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, observe.Verified(p, []*fleetv1.Rollout{ro})
-		s.Unverified = observe.Unverified(p, []*fleetv1.Rollout{ro})
+		all := append(slices.Clip(series.Rollouts), ro) // New values may have followed a Rollout before its success was reported.
+		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, observe.Verified(p, all)
+		s.Unverified = observe.Unverified(p, all)
 	}
 	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, s)
 	return client.IgnoreNotFound(err)

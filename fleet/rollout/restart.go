@@ -16,6 +16,22 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
+// restart creates the successor of a Rollout that has ended.
+func (r actionRunner) restart(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction) (message string, err error) {
+	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) && ro.UID != h.Rollout.UID }); i >= 0 {
+		return restarted(h.Rollouts[i]), nil // An earlier attempt created it, and the values may have changed since.
+	}
+	s, err := readValues(ctx, r.hub, policyByName(h))
+	if err != nil {
+		return "", err
+	}
+	target, whyNot := s.RestartTarget(h.Rollout.Spec.Target)
+	if whyNot != "" {
+		return "", refusedError(whyNot)
+	}
+	return r.createRestarted(ctx, s.Policy, target, restartNumber(h), a)
+}
+
 // createRestarted creates the Rollout for a Restart. Its name follows from its number, so that a retry creates no
 // duplicate.
 func (r actionRunner) createRestarted(
@@ -26,7 +42,7 @@ func (r actionRunner) createRestarted(
 	if err = r.hub.Create(ctx, ro); apierrors.IsAlreadyExists(err) {
 		existing := &fleetv1.Rollout{}
 		if err = r.live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {
-			return "", &restartedError{existing}
+			return "", refusedError(alreadyRestarted(existing))
 		}
 	}
 	if err != nil {
@@ -35,13 +51,10 @@ func (r actionRunner) createRestarted(
 	return restarted(ro), nil
 }
 
-// restartNumber returns the number of the Rollout that a Restart creates. It is stable across retries.
-func restartNumber(h observe.Hub, a *fleetv1.RolloutAction) int64 {
+// restartNumber returns the number of the Rollout that a Restart creates.
+func restartNumber(h observe.Hub) int64 {
 	if !h.Rollout.Spec.Step {
 		return h.Rollout.Spec.Number + 1
-	}
-	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) }); i >= 0 {
-		return h.Rollouts[i].Spec.Number
 	}
 	return max(observe.NextNumber(policyByName(h), h.Rollouts), h.Rollout.Spec.Number+1)
 }
@@ -72,17 +85,35 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 		return "", "", err
 	}
 	for _, p := range policies {
-		if target, found := restartableStep(p, a.Spec.Rollout); found && p.Spec.Target.HasSteps() {
-			return r.restartStep(ctx, p, target, rollouts, a)
-		}
-		target, invalid := observe.Resolve(p.Spec.Target)
-		newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID && ro.Spec.Number > p.Status.Number }
-		if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
-			message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)
-			return fleetv1.ActionDone, message, err
+		if result, message, err := r.restartDeleted(ctx, p, rollouts, a); result != "" || err != nil {
+			return result, message, err
 		}
 	}
 	return fleetv1.ActionRefused, missing, nil
+}
+
+// restartDeleted restarts the deleted Rollout of a policy. The result is empty if the action is not about this policy.
+func (r actionRunner) restartDeleted(
+	ctx context.Context, p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
+) (fleetv1.ActionResult, string, error) {
+	catalog, err := getOptional[fleetv1.VersionCatalog](ctx, r.live, p.Namespace, p.Spec.Target.Catalog())
+	if err != nil {
+		return "", "", err
+	}
+	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
+		target := observe.Series{Policy: p, Catalog: catalog}.Target(p.Status.Steps[i].Version)
+		if observe.Fingerprint(target) != p.Status.Steps[i].Values {
+			return fleetv1.ActionRefused, observe.ValuesReplaced(p, target.Version), nil
+		}
+		return r.restartStep(ctx, p, target, rollouts, a)
+	}
+	target, invalid := observe.PolicyTarget(p.Spec.Target, catalog)
+	newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID && ro.Spec.Number > p.Status.Number }
+	if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
+		message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)
+		return fleetv1.ActionDone, message, err
+	}
+	return "", "", nil
 }
 
 // restartStep restarts a step without a Rollout, unless one was created since the status of its policy was written.
@@ -91,7 +122,7 @@ func (r actionRunner) restartStep(
 ) (fleetv1.ActionResult, string, error) {
 	for _, ro := range rollouts {
 		if ro.Spec.Policy.UID == p.UID && observe.Supersedes(ro, newRollout(p, target, p.Status.Number)) && ro.Spec.Number > p.Status.Number {
-			return fleetv1.ActionRefused, (&restartedError{ro}).Error(), nil
+			return fleetv1.ActionRefused, alreadyRestarted(ro), nil
 		}
 	}
 	message, err := r.createRestarted(ctx, p, target, observe.NextNumber(p, rollouts), a)
@@ -108,9 +139,11 @@ func createdFor(ro *fleetv1.Rollout, a *fleetv1.RolloutAction) bool {
 	return ro.Spec.Action == a.Name && !ro.CreationTimestamp.Before(&a.CreationTimestamp)
 }
 
-// restartedError means that another action has restarted the rollout first.
-type restartedError struct{ next *fleetv1.Rollout }
+// refusedError is the reason why a Restart creates no Rollout.
+type refusedError string
 
-func (e *restartedError) Error() string {
-	return fmt.Sprintf("RolloutPolicy %s has a newer rollout: %s", e.next.Spec.Policy.Name, e.next.Name)
+func (e refusedError) Error() string { return string(e) }
+
+func alreadyRestarted(next *fleetv1.Rollout) string {
+	return fmt.Sprintf("RolloutPolicy %s has a newer rollout: %s", next.Spec.Policy.Name, next.Name)
 }

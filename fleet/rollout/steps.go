@@ -26,7 +26,7 @@ type Catalogs = catalog.Reconciler
 
 // reconcileSteps creates the next Rollout of a policy with several versions, or else reports its steps.
 func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
-	s, err := r.readSeries(ctx, p)
+	s, err := readSeries(ctx, r.Hub, p)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -51,19 +51,19 @@ func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.Rollou
 	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(d.Recheck, now))}, client.IgnoreNotFound(err)
 }
 
-func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPolicy) (s observe.Series, err error) {
+func readSeries(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy) (s observe.Series, err error) {
 	s.Policy = p
-	s.Inventory, err = inventory(ctx, r.Hub, p.Namespace)
-	if err := cmp.Or(err, readAll(ctx, r.Hub, p.Namespace, &s.Inventory.Upgrades)); err != nil {
+	s.Inventory, err = inventory(ctx, hub, p.Namespace)
+	if err := cmp.Or(err, readAll(ctx, hub, p.Namespace, &s.Inventory.Upgrades)); err != nil {
 		return s, err
 	}
-	if s.Rollouts, err = rolloutsOf(ctx, r.Hub, p); err != nil || p.Spec.Target.Follow == nil {
+	if s.Rollouts, err = rolloutsOf(ctx, hub, p); err != nil {
 		return s, err
 	}
-	if s.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.Catalog); err != nil {
+	if s.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, hub, p.Namespace, p.Spec.Target.Catalog()); err != nil || p.Spec.Target.Follow == nil {
 		return s, err
 	}
-	s.After, err = getOptional[fleetv1.RolloutPolicy](ctx, r.Hub, p.Namespace, p.Spec.Target.Follow.After)
+	s.After, err = getOptional[fleetv1.RolloutPolicy](ctx, hub, p.Namespace, p.Spec.Target.Follow.After)
 	return s, err
 }
 
@@ -92,6 +92,7 @@ func (r *PolicyReconciler) inheritCancellation(ctx context.Context, s observe.Se
 		return false, err
 	}
 	d.Steps[i].Rollout, d.Steps[i].Version, d.Steps[i].Phase = last.Spec.Rollout.Name, target.Version, fleetv1.RolloutCancelled
+	d.Steps[i].Values = observe.Fingerprint(target)
 	d.Recheck = r.Clock.Now().Add(staleCacheDelay)
 	return true, nil
 }
@@ -115,20 +116,10 @@ func (r *PolicyReconciler) startStep(ctx context.Context, s observe.Series, now 
 	return objects.Create(ctx, r.Hub, ro)
 }
 
-// followers returns requests for the policies that follow a catalog or another policy.
+// followers returns requests for the policies that use a catalog or follow another policy.
 func (r *PolicyReconciler) followers(ctx context.Context, o client.Object) []reconcile.Request {
 	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(p *fleetv1.RolloutPolicy) bool {
 		f := p.Spec.Target.Follow
-		return f != nil && (f.Catalog == o.GetName() || f.After == o.GetName())
+		return p.Spec.Target.Catalog() == o.GetName() || f != nil && f.After == o.GetName()
 	})
-}
-
-// restartableStep returns the target of the policy step whose Rollout, now deleted, had the given name.
-func restartableStep(p *fleetv1.RolloutPolicy, name string) (fleetv1.Target, bool) {
-	for _, step := range p.Status.Steps {
-		if step.Rollout == name {
-			return observe.StepTarget(p.Spec.Target, step.Version), true
-		}
-	}
-	return fleetv1.Target{}, false
 }

@@ -24,6 +24,24 @@ type Release struct {
 	Confirmed time.Time
 	// Ahead means that only some architectures have it. It is never a target, but a channel installs it on those.
 	Ahead bool
+	// Missing describes the values that it lacks, and ValuesSince is when its values last changed.
+	Missing     string
+	ValuesSince time.Time
+	// NewValues means that the last rollout had this version with other values. Restored means that an earlier one has verified
+	// the current ones, so that going back to them does not wait.
+	NewValues, Restored bool
+}
+
+// follows reports whether the release is a new target after a rollout of a version.
+func (r Release) follows(last string) bool {
+	return last == "" || r.NewValues || version.CompareReleases(r.Version, last) > 0
+}
+
+func (r Release) label() string {
+	if r.ValuesSince.IsZero() {
+		return r.Version
+	}
+	return r.Version + " with its current values"
 }
 
 // Following holds the rules by which a policy selects its next release.
@@ -46,7 +64,7 @@ func (f Following) Next(releases []Release, last string, now time.Time) (next st
 		releases, ahead = releases[:min(1, len(releases))], slices.DeleteFunc(all, func(r Release) bool { return !r.Ahead })
 	}
 	for _, r := range releases {
-		if last != "" && version.CompareReleases(r.Version, last) <= 0 {
+		if !r.follows(last) {
 			break
 		}
 		switch w := f.waitForAll(r, ahead, now); {
@@ -54,11 +72,19 @@ func (f Following) Next(releases []Release, last string, now time.Time) (next st
 			return r.Version, w
 		case r.Blocked && why.Reason == "":
 			why = w
-		case !r.Blocked && (next == "" || !w.Until.IsZero() && policy.Earlier(why.Until, w.Until).Equal(w.Until) && !w.Until.Equal(why.Until)):
+		case !r.Blocked && (next == "" || endsSooner(w, why)):
 			next, why = r.Version, w
 		}
 	}
 	return next, why
+}
+
+// endsSooner reports whether one wait is expected to end before another one. Missing values may never be added.
+func endsSooner(a, b policy.Waiting) bool {
+	if b.Reason == policy.ReasonValueMissing {
+		return a.Reason != b.Reason
+	}
+	return !a.Until.IsZero() && (b.Until.IsZero() || a.Until.Before(b.Until))
 }
 
 // waitForAll returns the longest wait of a release and of those that its channel installs on other architectures.
@@ -80,11 +106,17 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 	if f.After != "" {
 		since, event = policy.Later(r.FirstSeen, r.Verified), "was verified by policy "+f.After
 	}
+	if f.MinAge > 0 && r.ValuesSince.After(since) {
+		since, event = r.ValuesSince, "got its current values"
+	}
 	switch until := since.Add(f.MinAge); {
 	case r.Blocked:
 		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.Version + " is blocked, and there is no newer release"}
+	case r.Missing != "":
+		return policy.Waiting{Reason: policy.ReasonValueMissing, Message: r.Missing}
+	case r.Restored:
 	case f.After != "" && r.Verified.IsZero():
-		return policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: fmt.Sprintf("policy %s has not verified %s", f.After, r.Version)}
+		return policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: fmt.Sprintf("policy %s has not verified %s", f.After, r.label())}
 	case now.Before(until):
 		return policy.Waiting{
 			Reason: policy.ReasonVersionTooNew, Until: until, Message: fmt.Sprintf("%s %s less than %s ago (minAge)", r.Version, event, text.Duration(f.MinAge)),

@@ -44,6 +44,8 @@ type Candidate struct {
 	Unsupported string
 	// Refusal has a reason if the cluster's provider cannot apply this target.
 	Refusal policy.Waiting
+	// MissingValues names the values that the release lacks for this cluster. If it is eligible, the whole plan waits.
+	MissingValues []string
 	// FailedBefore excludes a cluster that failed or was skipped in an earlier rollout of this target.
 	FailedBefore bool
 	// ClusterClass is the name of the cluster's ClusterClass, if it has one.
@@ -97,6 +99,8 @@ type Target struct {
 	WorkerTemplate       string `json:",omitzero"`
 	// MergePools allows pools with different templates to get the same one.
 	MergePools bool `json:",omitzero"`
+	// Values is a hash of the variables and of the values of the release, if there are any.
+	Values string `json:",omitzero"`
 }
 
 // Input is everything that a plan depends on.

@@ -104,6 +104,9 @@ func Make(in Input) (Plan, error) {
 	if err := in.checkCandidates(all); err != nil {
 		return Plan{}, err
 	}
+	if _, why := in.MissingValues(); why.Reason != "" {
+		return Plan{}, &Error{Reason: why.Reason, Message: why.Message}
+	}
 	p := planner{in: in}
 	canaries, others := partition(all, func(e *entry) bool { return e.CanaryMatch && !in.NoCanaries })
 	if !in.NoCanaries {

@@ -15,6 +15,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -80,8 +81,23 @@ func (read readResult) reason(c *fleetv1.VersionCatalog, versions []fleetv1.Seen
 			fmt.Sprintf("source %s has withdrawn %s; list it in spec.versions with blocked: true or accepted: true", c.Spec.Source, versions[undecided].Version)
 	case read.minorsErr != nil:
 		return fleetv1.SourceUnavailableReason, fmt.Sprintf("reading endOfLifeURL: %v", read.minorsErr)
+	case invalidSelector(c) != "":
+		return policy.ReasonInvalid, fleetv1.Bound(invalidSelector(c))
 	}
 	return fleetv1.AvailableReason, ""
+}
+
+// invalidSelector describes the first value whose clusters cannot be determined; empty if there is none.
+func invalidSelector(c *fleetv1.VersionCatalog) string {
+	for i, listed := range c.Spec.Versions {
+		for j, v := range c.ValuesOf(listed.Version) {
+			if _, err := metav1.LabelSelectorAsSelector(v.Clusters); err != nil {
+				return fmt.Sprintf("spec.versions[%d].values[%d].clusters: %v; value %q of %s needs a selector such as {matchLabels: {region: eu}}",
+					i, j, err, v.Name, listed.Version)
+			}
+		}
+	}
+	return ""
 }
 
 // backoff doubles with each failure up to the normal interval. A longer Retry-After takes precedence.

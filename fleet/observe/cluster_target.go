@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// ClusterTarget fills the values of a cluster into the target of a Rollout, and returns the names of those that are missing. A cluster needs
+// no value for a field that does not apply to it.
+func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv1.Target, missing []string) {
+	if filled, missing = t.ForCluster(wc.Labels); len(missing) > 0 {
+		if wc.Status.ClusterClass != "" {
+			t.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: t.ClusterAPI.ClusterClass, Variables: t.ClusterAPI.Variables}
+		} else if namesTemplates(t.ClusterAPI) {
+			t.ClusterAPI = &fleetv1.ClusterAPITarget{Templates: t.ClusterAPI.Templates}
+		}
+		filled, missing = t.ForCluster(wc.Labels)
+	}
+	filled.Values = nil
+	return filled, missing
+}
+
+func namesTemplates(t *fleetv1.ClusterAPITarget) bool {
+	return t.Templates != fleetv1.MachineTemplates{}
+}
+
+// VariableChanges returns the changes that the target of a Rollout makes to the variables of a cluster. It returns none if a value is
+// missing, the cluster is refused, or the inventory lacks a variable.
+func VariableChanges(t fleetv1.Target, wc *fleetv1.WorkloadCluster) []fleetv1.VariableChange {
+	filled, _ := ClusterTarget(t, wc)
+	changes, _ := filled.ClusterAPI.VariableChanges(wc.Status.Variables)
+	return changes
+}
+
+// HasImages reports whether the inventory shows a cluster with the ClusterClass, the templates and the variables of a Rollout's target.
+func HasImages(t fleetv1.Target, wc *fleetv1.WorkloadCluster) bool {
+	filled, missing := ClusterTarget(t, wc)
+	return len(missing) == 0 && hasTemplates(wc, Target(filled)) && hasVariables(wc, filled.ClusterAPI)
+}
+
+func hasVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) bool {
+	if len(t.VariableList()) == 0 || wc.Status.ClusterClass == "" && namesTemplates(t) {
+		return true
+	}
+	changes, err := t.VariableChanges(wc.Status.Variables)
+	return err == nil && len(changes) == 0
+}
+
+// candidateFor converts a selected cluster, and returns the target with its values.
+func candidateFor(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, t fleetv1.Target, order policy.Order) (plan.Candidate, plan.Target) {
+	filled, missing := ClusterTarget(t, wc)
+	own := Target(filled)
+	c := candidate(wc, own, order)
+	if !c.Known || t.ClusterAPI == nil {
+		return c, own
+	}
+	hidden := unregistered(wc, mc, filled.ClusterAPI)
+	c.MissingValues, c.Refusal = missing, cmp.Or(c.Refusal, withoutClass(wc, t.ClusterAPI))
+	if len(missing) == 0 {
+		c.Refusal = cmp.Or(c.Refusal, variableRefusal(wc, filled.ClusterAPI, hidden))
+	}
+	if len(missing) == 0 && len(t.Values) > 0 {
+		c.Refusal = cmp.Or(c.Refusal, invalidName(filled.ClusterAPI))
+	}
+	if len(missing)+len(hidden) > 0 || !hasVariables(wc, filled.ClusterAPI) {
+		c.AtTarget, c.Kubelets = false, nil
+	}
+	return c, own
+}
+
+// unregistered returns the variables of a target that the registration lacks. The inventory may omit them, or their overrides.
+func unregistered(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, t *fleetv1.ClusterAPITarget) (fields []string) {
+	for _, v := range t.VariableList() {
+		if wc.Status.ClusterClass != "" && !slices.Contains(mc.Spec.Variables, v.Field()) {
+			fields = append(fields, v.Field())
+		}
+	}
+	return fields
+}
+
+func withoutClass(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) policy.Waiting {
+	if wc.Status.ClusterClass != "" || len(t.VariableList()) == 0 || namesTemplates(t) {
+		return policy.Waiting{}
+	}
+	return refusal(policy.ReasonVariableRefused, "it has no ClusterClass and therefore no variables, so it would keep its node image: set target.clusterAPI.templates")
+}
+
+// variableRefusal leaves the decision to the upgrade if a variable cannot be seen until it is registered.
+func variableRefusal(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget, hidden []string) policy.Waiting {
+	unseen := slices.ContainsFunc(hidden, func(field string) bool {
+		return !slices.ContainsFunc(wc.Status.Variables, func(v fleetv1.ClusterVariable) bool { return v.Field() == field })
+	})
+	if _, err := t.VariableChanges(wc.Status.Variables); err != nil && !unseen && wc.Status.ClusterClass != "" {
+		return refusal(policy.ReasonVariableRefused, "%v", err)
+	}
+	return policy.Waiting{}
+}
+
+// invalidName refuses a target whose values have resulted in a name that the API server would reject.
+func invalidName(t *fleetv1.ClusterAPITarget) policy.Waiting {
+	fields := [...]string{"clusterClass", "templates.controlPlane", "templates.workers"}
+	for i, name := range [...]string{t.ClusterClass, t.Templates.ControlPlane, t.Templates.Workers} {
+		if sample := (fleetv1.MachineTemplates{Workers: name}).ForPool("workers"); name != "" && len(validation.IsDNS1123Subdomain(sample)) > 0 {
+			return refusal(policy.ReasonValueInvalid, "target.clusterAPI.%s would be %q, which is not an object name such as ubuntu-v2: "+
+				"correct the value in the VersionCatalog", fields[i], name)
+		}
+	}
+	for _, v := range t.VariableList() {
+		if len(v.Value) > validation.DNS1123SubdomainMaxLength {
+			return refusal(policy.ReasonValueInvalid, "variable %s would be longer than 253 characters: correct the value in the VersionCatalog", v.Label())
+		}
+	}
+	return policy.Waiting{}
+}
+
+// storableTarget returns the target for a ClusterUpgrade. If its values are missing or invalid, it returns the original one and false.
+func storableTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (fleetv1.Target, bool) {
+	filled, missing := ClusterTarget(t, wc)
+	if len(missing) > 0 || len(t.Values) > 0 && invalidName(filled.ClusterAPI).Reason != "" {
+		return t, false
+	}
+	return filled, true
+}

@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// PolicyTarget returns the target of a new Rollout of a policy with one version, with the current values of its catalog. The catalog is
+// the one that Target.Catalog names, or nil.
+func PolicyTarget(t fleetv1.Target, c *fleetv1.VersionCatalog) (fleetv1.Target, error) {
+	resolved, err := Resolve(t)
+	return withValues(resolved, c), cmp.Or(err, checkValues(t, c))
+}
+
+func withValues(t fleetv1.Target, c *fleetv1.VersionCatalog) fleetv1.Target {
+	if c == nil {
+		return t.WithValues(nil)
+	}
+	return t.WithValues(c.ValuesOf(t.Version))
+}
+
+// checkValues validates the variables of a policy, and the source of its values.
+func checkValues(t fleetv1.Target, c *fleetv1.VersionCatalog) error {
+	variables := t.ClusterAPI.VariableList()
+	for i, v := range variables {
+		if slices.ContainsFunc(variables[:i], func(other fleetv1.ClusterVariable) bool { return other.VariableRef == v.VariableRef }) {
+			return fmt.Errorf("spec.target.clusterAPI.variables[%d]: %s is listed twice; remove one entry, or give it another pool", i, v.Label())
+		}
+	}
+	if used := t.ClusterAPI.ValueNames(); len(used) > 0 && t.Catalog() == "" {
+		return fmt.Errorf("spec.target.clusterAPI: ${values.%s} requires a VersionCatalog; set target.follow, or for example target.valuesFrom: upstream", used[0])
+	}
+	if why := (followedCatalog{catalog: c}).unavailable(); t.ValuesFrom != "" && why != "" {
+		return fmt.Errorf("spec.target.valuesFrom: VersionCatalog %s %s; apply it, or correct the name", t.ValuesFrom, why)
+	}
+	return nil
+}
+
+// Fingerprint identifies the values of a Rollout's target in the status of its policy. It is empty if there are none.
+func Fingerprint(t fleetv1.Target) string { return strings.Join(fleetv1.Fingerprints(t.Values), ",") }
+
+// Covers reports whether a Fingerprint includes all values of a target.
+func Covers(fingerprint string, t fleetv1.Target) bool {
+	return !slices.ContainsFunc(fleetv1.Fingerprints(t.Values), func(f string) bool { return !slices.Contains(strings.Split(fingerprint, ","), f) })
+}
+
+// sameExceptValues reports whether two resolved targets differ at most in their values.
+func sameExceptValues(a, b fleetv1.Target) bool {
+	return equality.Semantic.DeepEqual(a.WithValues(nil), b.WithValues(nil))
+}
+
+// seenValues returns the ages of the current values of a version. Those that the status of the catalog lacks start now.
+func seenValues(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1.SeenValue {
+	var ages []fleetv1.SeenValue
+	for _, fingerprint := range fleetv1.Fingerprints(c.ValuesOf(v)) {
+		age, old := fleetv1.SeenValue{Fingerprint: fingerprint, Since: *fleetv1.WholeSeconds(now)}, value(followedCatalog{catalog: c}.seen(v).Values)
+		if i := slices.IndexFunc(old, func(seen fleetv1.SeenValue) bool { return seen.Fingerprint == fingerprint }); i >= 0 {
+			age = old[i]
+		}
+		ages = append(ages, age)
+	}
+	if len(ages) == 0 {
+		return nil
+	}
+	return &ages
+}
+
+// Target returns the target of a new Rollout of a version, with the current values of the catalog.
+func (s Series) Target(v string) fleetv1.Target {
+	return withValues(StepTarget(s.Policy.Spec.Target, v), s.Catalog)
+}
+
+func (s Series) usesValues() bool { return len(s.Policy.Spec.Target.ClusterAPI.ValueNames()) > 0 }
+
+// input returns the planner's input for a new Rollout of a version. An invalid policy has no candidates.
+func (s Series) input(v string) plan.Input {
+	in, _ := s.hub(&fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: s.Target(v), Step: s.Policy.Spec.Target.HasSteps()}}).Input(s.Inventory)
+	return in
+}
+
+// Needs reports whether an eligible cluster of the policy lacks a version or its current values.
+func (s Series) Needs(v string) bool { return s.input(v).HasWork() }
+
+// MissingValues returns the names of the values that a version lacks for the clusters of the policy, and the resulting wait.
+func (s Series) MissingValues(v string) ([]string, policy.Waiting) {
+	if !s.usesValues() {
+		return nil, policy.Waiting{}
+	}
+	return s.input(v).MissingValues()
+}
+
+// ValuesChanged reports whether the catalog now gives a cluster of the policy other values than the target of a Rollout does. Entries for
+// other clusters do not count, so that they start no cancelled rollout again.
+func (s Series) ValuesChanged(last fleetv1.Target) bool {
+	current := withValues(last, s.Catalog)
+	if Fingerprint(current) == Fingerprint(last) {
+		return false
+	}
+	clusters := ByName(s.Inventory.Clusters)
+	return slices.ContainsFunc(s.input(last.Version).Candidates, func(c plan.Candidate) bool {
+		before, _ := ClusterTarget(last, clusters[c.ID])
+		after, _ := ClusterTarget(current, clusters[c.ID])
+		return !equality.Semantic.DeepEqual(before.ClusterAPI, after.ClusterAPI)
+	})
+}
+
+// WhyWithheld returns why the catalog in valuesFrom keeps a version from starting. The reason is empty if it does not.
+func (s Series) WhyWithheld(v string) policy.Waiting {
+	if s.Policy.Spec.Target.ValuesFrom == "" {
+		return policy.Waiting{}
+	}
+	if why := (followedCatalog{s.Policy, s.Catalog}).blocked(v); why != "" {
+		return refusal(policy.ReasonVersionBlocked, "%s", why)
+	}
+	_, why := s.MissingValues(v)
+	return why
+}
+
+// RestartTarget returns the target with which a Rollout is restarted, or else why it is not. A restart neither installs replaced values nor lets new
+// ones skip minAge and after. It adopts changes for other clusters, which is how a user accepts those for the policies that follow this one.
+func (s Series) RestartTarget(last fleetv1.Target) (target fleetv1.Target, whyNot string) {
+	current := withValues(last, s.Catalog)
+	switch {
+	case s.ValuesChanged(last):
+		return last, ValuesReplaced(s.Policy, last.Version)
+	case s.After != nil && findTarget(s.After.Status.Verified, current).Version == "":
+		return last, ""
+	}
+	return current, ""
+}
+
+// ValuesReplaced returns the message that refuses the restart of a Rollout with outdated values.
+func ValuesReplaced(p *fleetv1.RolloutPolicy, v string) string {
+	return fmt.Sprintf("VersionCatalog %s no longer has these values of %s: a rollout of the current ones starts automatically", p.Spec.Target.Catalog(), v)
+}
