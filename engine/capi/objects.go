@@ -59,6 +59,8 @@ type Cluster struct {
 	DesiredWorkers int32
 	// Pools are the MachineDeployments and then the MachinePools of spec.topology, in their order there.
 	Pools []TopologyPool
+	// Variables are those of spec.topology, and then the overrides of its node groups.
+	Variables []Variable
 	// PoolsCoOwned means that the field manager of Windlass owns entries of Pools, so that no other one can remove them by server-side apply.
 	PoolsCoOwned bool
 	// Topology is the condition TopologyReconciled.
@@ -239,8 +241,8 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 	machinePools := o.topologyPools(machinePoolsOfTopology, true)
 	_, coOwned := coOwnedPools(u)
 	return Cluster{
-		MachinePool: cmp.Or(machinePools...).Name,
-		Meta:        metaOf(u), SpecPaused: o.is(true, "spec", "paused"), ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
+		MachinePool: cmp.Or(machinePools...).Name, Variables: o.variables(),
+		Meta: metaOf(u), SpecPaused: o.is(true, "spec", "paused"), ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
 		Class: class, TopologyVersion: o.text("spec", "topology", "version"),
 		Pools:    append(o.topologyPools(poolsOfTopology, false), machinePools...),
 		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u), PoolsCoOwned: len(coOwned) > 0,

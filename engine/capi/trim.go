@@ -75,6 +75,8 @@ func Trim(obj any) (any, error) {
 	trimmed := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
 	o := object{u.Object}
 	keepSummaries(trimmed, u)
+	o.keepVariables(object{trimmed}, clusterVariables)
+	o.keepVariables(object{trimmed}, controlPlaneOverrides)
 	for _, path := range strategyFields {
 		if o.text(path...) == onDelete {
 			setField(trimmed, onDelete, path...)
@@ -193,7 +195,7 @@ func trimMetadata(u *unstructured.Unstructured) map[string]any {
 // keptOwners are the kinds of owners that are read.
 var keptOwners = []string{"Cluster", "MachineDeployment", MachinePoolKind, "MachineSet"}
 
-// trimPools keeps names, and the annotations that defer pools.
+// trimPools keeps names, overrides, and the annotations that defer pools.
 func trimPools(pools []any) []any {
 	trimmed := make([]any, 0, len(pools))
 	for _, p := range pools {
@@ -204,7 +206,9 @@ func trimPools(pools []any) []any {
 				annotations[key] = o.text("metadata", "annotations", key)
 			}
 		}
-		trimmed = append(trimmed, map[string]any{"name": o.text("name"), "metadata": map[string]any{"annotations": annotations}})
+		kept := map[string]any{"name": o.text("name"), "metadata": map[string]any{"annotations": annotations}}
+		o.keepVariables(object{kept}, poolOverrides)
+		trimmed = append(trimmed, kept)
 	}
 	return trimmed
 }

@@ -65,5 +65,7 @@ func (m Member) FieldManagers(ctx context.Context, of Owner, field []string) ([]
 	if len(managers) == 0 && field[len(field)-1] == "name" {
 		managers = capi.FieldManagers(o, field[:len(field)-1])
 	}
-	return slices.DeleteFunc(managers, func(name string) bool { return strings.HasPrefix(name, "windlass-") }), nil
+	return slices.DeleteFunc(managers, isOwnManager), nil
 }
+
+func isOwnManager(name string) bool { return strings.HasPrefix(name, "windlass-") }

@@ -27,6 +27,8 @@ type Version struct {
 	Class string
 	// PreviousTemplate is recorded on a MachineDeployment that gets another template, if it is not empty.
 	PreviousTemplate string
+	// Variables is nil for a target without variables, whose write removes the record of earlier ones.
+	Variables *Variables
 }
 
 // Replace makes Cluster API replace the machines of a node group with machines of the given version. With a
@@ -96,6 +98,8 @@ func (m Member) relevantWarning(ctx context.Context, seen capi.Cluster, o Owner,
 func (m Member) writeVersion(ctx context.Context, seen capi.Cluster, o Owner, v Version, options ...client.PatchOption) error {
 	kind, of, spec := o.GVK, o.Meta, object{"version": v.Version}
 	switch {
+	case v.Variables != nil && len(v.Variables.Changes) > 0:
+		return m.writeVariables(ctx, seen, v, options...)
 	case seen.Class != "":
 		kind, of = m.Kinds.Cluster, seen.Meta
 		if v.Class != "" {
@@ -108,6 +112,9 @@ func (m Member) writeVersion(ctx context.Context, seen capi.Cluster, o Owner, v 
 	annotations := set(workload.ReplacingKey, m.Holder.String())
 	if v.PreviousTemplate != "" && o.Template.Name != "" {
 		annotations[workload.PreviousTemplateKey] = new(v.PreviousTemplate + "," + o.Template.Name)
+	}
+	if v.Variables == nil && of.Annotations[workload.PreviousVariablesKey] != "" {
+		annotations[workload.PreviousVariablesKey] = nil
 	}
 	return m.merge(ctx, kind, of, annotations, withTemplate(spec, o.Template), options...)
 }

@@ -139,7 +139,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	if err != nil {
 		return false, 0, err
 	}
-	w.WorkloadAccess = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+	w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
 	status := Status(mc.Name, w)
 	if status.ClaimedBy == "" && wc.Status.ClaimedBy != "" && slices.ContainsFunc(upgrades, isEnding) {
 		return false, ratelimit.Interval, nil

@@ -82,6 +82,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 		NotInPlace:  fleetv1.Bound(w.NotInPlace()),
 
 		ClusterClass: fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Class),
+		Variables:    variables(&w),
 	}
 	if claim, found, err := drive.ClaimOf(w.Cluster); found || err != nil {
 		s.ClaimedBy = fleetv1.BoundTo(fleetv1.MaxText, claim.By())
@@ -162,13 +163,13 @@ func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 		kubelet[known(runs)] += n
 	}
 	for _, m := range w.MachinesOf(o) {
-		if o.Summary == nil && o.Outdated(m) {
+		if o.Summary == nil && (o.Outdated(m) || o.UnappliedVariable != "") {
 			outdated++
 		}
 		release[known(protocol.OnMachine.Read(m.Annotations).Release)]++
 		architecture[known(m.Architecture)]++
 	}
-	if evidence.Lagging(w, o) {
+	if evidence.Lagging(w, o) || o.UnappliedVariable != "" {
 		outdated = max(outdated, 1)
 	}
 	return fleetv1.OwnerStatus{

@@ -35,7 +35,7 @@ func Snapshot(
 			return nil, err
 		}
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
-		w.WorkloadAccess = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+		w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
 		store.findPins(w.Owners)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))

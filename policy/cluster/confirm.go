@@ -57,7 +57,7 @@ func (s *clusterSnapshot) confirm() Step {
 	}
 	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllProven: true}
 	done := Step{
-		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: s.verified(), AllProven: true,
+		Phase: policy.Succeeded, Reason: policy.ReasonProven, Message: s.verified() + s.Replacement.Kept, AllProven: true,
 		Versions: s.planned.versions(),
 	}
 	switch {

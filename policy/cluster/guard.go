@@ -26,6 +26,9 @@ func (o Observation) Guard(id string, now time.Time) string {
 	if !found {
 		return id + " is no longer part of the upgrade"
 	}
+	if first := s.planned[0]; next.Replacement.Queued && first.Role == ControlPlane && first.Replacement.RollsOut {
+		return first.ID() + " has machines to replace first"
+	}
 	end, _ := s.wouldDowngrade()
 	return cmp.Or(s.deletedOrPaused().Message, end.Message, s.skewOf(next).Message)
 }

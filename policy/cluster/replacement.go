@@ -31,7 +31,8 @@ func (o Owner) running() bool { return o.Ours && o.hasTarget() && !o.Held }
 // cannotWait reports whether a pool starts without waiting for another one. Either it has an unhealthy or missing machine, which is not
 // replaced until then, or it was held after it got the version, and Cluster API starts no other pool before it is done.
 func (o Owner) cannotWait() bool {
-	return o.Role == Workers && o.Summary == nil && !o.running() && (o.anyMachine(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion)
+	return o.Role == Workers && o.Summary == nil && !o.running() && !o.Replacement.AwaitsVersion &&
+		(o.anyMachine(Machine.unhealthy) || len(o.Machines) < o.Replicas || o.Held && o.HasVersion && !o.Replacement.Queued)
 }
 
 // holdable reports whether a hold would keep a node group from being upgraded.
@@ -90,6 +91,8 @@ func (r replacement) start(s *clusterSnapshot, o Owner) Step {
 		return s.Replacement.awaitTopology() // The control plane may be about to change.
 	case o.Role == Workers && found && !o.cannotWait():
 		return o.waitFor(other, s.all.inFlight())
+	case o.Ours && o.Replacement.AwaitsVersion:
+		return s.Replacement.awaitTopology()
 	case !o.Ours && unhealthy.Reason != "":
 		return s.wait(unhealthy)
 	}
@@ -217,7 +220,7 @@ func (replacement) cleanUp(s *clusterSnapshot, during, _ Step) (Step, bool) {
 		return step, true
 	}
 	during.Action = Settle
-	return during, slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.Marked || o.HasObsoleteHold() })
+	return during, s.Replacement.ObsoleteRecord || slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.Marked || o.HasObsoleteHold() })
 }
 
 // HasObsoleteHold reports whether Settle removes the hold of a pool. It stays where Cluster API would replace machines without it.

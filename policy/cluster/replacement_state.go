@@ -15,6 +15,10 @@ type Replacement struct {
 	// Reminder is added to messages once the version is written. It reminds the user to undo changes that only this write
 	// needed.
 	Reminder string
+	// Kept is added to the message of a success. It names the node groups on which the variables had no effect.
+	Kept string
+	// ObsoleteRecord means that Settle has to remove the record of the previous variables.
+	ObsoleteRecord bool
 	// StableHealth is the health of the cluster without machines that are being added or removed.
 	StableHealth Verdict
 	// Reverted is the ID of a node group whose version, template or class was changed after the hub wrote it.
@@ -52,6 +56,10 @@ type GroupReplacement struct {
 	RollsOut, ChangesVersion bool
 	// Idle means that Cluster API would replace no machine of it without a hold.
 	Idle bool
+	// Queued means that it is a paused pool for which Cluster API keeps no other pool waiting, since its machines have its version.
+	Queued bool
+	// AwaitsVersion means that it must stay paused until it has the version, or it would get the node image of an earlier upgrade.
+	AwaitsVersion bool
 	// ChangesTemplate means that the next write changes the machine template of a control plane.
 	ChangesTemplate bool
 	// TemplateSince is the earliest time at which a control plane can have got the template of the target; zero if it keeps its template.

@@ -30,7 +30,7 @@ type Subject struct {
 	Version string
 	// NewMachines means that Cluster API replaces its machines. Otherwise its spec and its status keep the old version.
 	NewMachines bool
-	// NewTemplate means that this upgrade changes its machine template, or names a ClusterClass.
+	// NewTemplate means that this upgrade changes its machine template, or names a ClusterClass or variables.
 	NewTemplate bool
 	// Workload is nil unless the workload cluster was read.
 	Workload *Workload

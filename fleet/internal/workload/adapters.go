@@ -60,6 +60,7 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 		}
 	}
 	w.correctStatus(&cp)
+	w.applyVariableRecord()
 	if cp.Name != "" && w.hasNoNodes(cp) {
 		w.summarizeControlPlane(cp)
 	} else if cp.Name != "" {
@@ -136,7 +137,7 @@ func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
 		Meta: md.Meta, GVK: o.GroupVersionKind(), Version: md.Version, Replicas: md.Replicas,
 		ReadyReplicas: md.ReadyReplicas, Health: capi.Verdict{Status: capi.True}, SpecPaused: md.SpecPaused, Template: md.Template,
 		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager, DeletesFirst: md.DeletesFirst,
-		Pending: pendingMachineDeployment(md), Configs: pinnable(md.Bootstrap),
+		Pending: pendingMachineDeployment(md), Configs: pinnable(md.Bootstrap), Bootstrap: md.Bootstrap.Name,
 	})
 }
 

@@ -57,7 +57,7 @@ func (w *ClusterState) HoldOn(g NodeGroup) Hold {
 
 // Idle reports whether Cluster API would replace no machine of a node group if it had no hold.
 func (w *ClusterState) Idle(g NodeGroup) bool {
-	if w.Cluster.Class != "" && w.Cluster.Topology.Pending() || !w.HasTopology(g) {
+	if w.Cluster.Class != "" && w.Cluster.Topology.Pending() || !w.HasTopology(g) || g.UnappliedVariable != "" && w.Cluster.Topology.Reason != "" {
 		return false
 	}
 	if g.Summary != nil {

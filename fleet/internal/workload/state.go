@@ -31,6 +31,8 @@ type ClusterState struct {
 	MachinePoolsUnread bool
 	// WorkloadAccess means that the hub may read the workload cluster.
 	WorkloadAccess bool
+	// RegisteredVariables are the fields of variables that the hub may change.
+	RegisteredVariables []string
 }
 
 // NodeGroup is a control plane, a MachineDeployment or a MachinePool.
@@ -47,6 +49,10 @@ type NodeGroup struct {
 	ReadyReplicas int32
 	// Template is the machine template.
 	Template capi.Template
+	// Bootstrap is the name of a MachineDeployment's bootstrap template.
+	Bootstrap string
+	// UnappliedVariable is a variable that Windlass has changed, and that has not changed any template yet; empty if there is none.
+	UnappliedVariable string
 	// SpecNotObserved means that its controller has not processed its latest spec yet.
 	SpecNotObserved bool
 	// Health of a MachineDeployment is always True: that of its machines counts.
@@ -97,6 +103,8 @@ type Summary struct {
 	FromNodes bool
 	// Oldest is when the oldest machine of a control plane was created; zero if it has none.
 	Oldest time.Time
+	// Machines are those of a control plane.
+	Machines []capi.Machine
 	// Nodes are the names of a MachinePool's Nodes.
 	Nodes []string
 	// Stalled means that the provider of a control plane reports that it is not upgrading it.

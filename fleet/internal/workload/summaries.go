@@ -29,8 +29,8 @@ func (w *ClusterState) hasNoNodes(cp capi.ControlPlane) bool {
 // summarizeControlPlane describes a control plane by its status. Its machines never get a Node, so they are left out of the state.
 func (w *ClusterState) summarizeControlPlane(cp capi.ControlPlane) {
 	g := &w.Owners[0]
-	s := &Summary{Versions: map[string]int32{cp.StatusVersion: 1}}
-	for _, m := range w.MachinesOf(*g) {
+	s := &Summary{Versions: map[string]int32{cp.StatusVersion: 1}, Machines: w.MachinesOf(*g)}
+	for _, m := range s.Machines {
 		if s.Oldest = policy.Earlier(s.Oldest, m.Created); m.Deleting || g.Outdated(m) {
 			g.Pending = "machine " + m.Name + " is not replaced yet"
 		}

@@ -70,6 +70,7 @@ func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now 
 	if len(into.Clusters) == 0 {
 		notes = append(notes, "it has no Cluster")
 	}
+	mc.Spec.Variables = variableFields(into.Clusters)
 	into.Members = append(into.Members, mc)
 	for _, note := range notes {
 		into.Notes = append(into.Notes, s.Label+": "+note)
@@ -87,6 +88,19 @@ func managementCluster(name, namespace string, now time.Time) *fleetv1.Managemen
 		Message: "read by windlass inventory",
 	}}
 	return mc
+}
+
+// variableFields returns the variables of the clusters, as many as a registration can allow.
+func variableFields(clusters []*fleetv1.WorkloadCluster) (fields []string) {
+	const most = 16
+	for _, wc := range clusters {
+		for _, v := range wc.Status.Variables {
+			if len(fields) < most && !slices.Contains(fields, v.Field()) {
+				fields = append(fields, v.Field())
+			}
+		}
+	}
+	return fields
 }
 
 var notInLabel = regexp.MustCompile(`[^a-z0-9]+`)

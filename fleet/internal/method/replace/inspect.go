@@ -13,6 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -67,6 +68,10 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 // unmetPrecondition repeats the checks of the plan before the first write, since the cluster may have changed. Before each write it reads the
 // configs of the node groups, which the inventory does not have.
 func unmetPrecondition(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
+	if why := u.State.VariableRefusal(u.Object.Spec.ClusterAPI); why != "" {
+		return why, nil
+	}
+	u.State.RegisteredVariables = workload.VariableFields(u.Object.Spec.ClusterAPI)
 	if !slices.ContainsFunc(u.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() }) {
 		target := observe.Target(fleetv1.Target{Version: u.Groups[0].Version, ClusterAPI: u.Object.Spec.ClusterAPI})
 		if w := observe.ReplacementRefusal(new(inventory.Status("", u.State.WithoutDeletedPools())), target); w.Reason != "" {
@@ -117,6 +122,8 @@ func describeRevert(ctx context.Context, u method.Upgrade, id string) (string, e
 	c := u.State.Cluster
 	object, field, value := g.writable(), capi.VersionField(g.GVK.Kind), g.Version
 	switch {
+	case c.Class != "" && g.versionWritten() && !variablesWritten(u):
+		return describeVariableRevert(ctx, u)
 	case c.Class != "" && g.versionWritten():
 		object, field, value = drive.Owner{Meta: c.Meta, GVK: u.Writer.Kinds.Cluster}, u.Writer.ClassField(), c.Class
 	case c.Class != "":
@@ -125,9 +132,13 @@ func describeRevert(ctx context.Context, u method.Upgrade, id string) (string, e
 		field, value = append(slices.Clone(g.Template.Field), "name"), g.Template.Name
 	}
 	managers, err := u.Writer.FieldManagers(ctx, object, field)
-	by := "another client"
-	if len(managers) > 0 {
-		by = fmt.Sprintf("field manager %q", managers[0])
-	}
+	by := clientName(managers)
 	return fmt.Sprintf("%s set %s of %s/%s to %s after the hub wrote the target", by, strings.Join(field, "."), object.GVK.Kind, object.Name, value), err
+}
+
+func clientName(managers []string) string {
+	if len(managers) == 0 {
+		return "another client"
+	}
+	return fmt.Sprintf("field manager %q", managers[0])
 }

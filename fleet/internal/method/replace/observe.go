@@ -29,6 +29,8 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o.Replacement = cluster.Replacement{
 		PoolsCoOwned:   c.PoolsCoOwned,
 		Reminder:       reminder(c),
+		Kept:           keptMachines(u),
+		ObsoleteRecord: u.State.VariableRecordIsObsolete(),
 		StableHealth:   method.Verdict(remaining.StableHealth()),
 		LastProgressAt: fleetv1.Instant(u.Object.Status.LastProgressAt),
 	}
@@ -100,28 +102,49 @@ func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
 		return g
 	}
 	o, hold, written := &g.observed, u.State.HoldOn(g.NodeGroup), g.versionWritten() && g.imageWritten()
-	o.Held, o.Released, o.Paused = hold.Paused || hold.Deferred, hold.Released, hold.Foreign
+	o.Held, o.Released, o.Paused = g.held(hold, written), hold.Released, hold.Foreign
 	o.HasVersion = g.specFits() && u.State.HasTopology(g.NodeGroup)
 	if o.Gone { // only its holds and annotations matter
 		o.Replacement.Marked = marks(u, g.target())
 		return g
 	}
+	applied := written && g.UnappliedVariable == ""
 	o.AnyPatch = u.State.Provider().ChoosesPatch
 	o.SpecVersions = slices.DeleteFunc([]string{g.Version, u.State.Cluster.TopologyVersion}, func(v string) bool { return v == "" })
 	if g.Summary == nil {
 		g.machines = u.State.MachinesOf(g.NodeGroup)
-	} else if o.Summary = g.summarize(written); o.Held && o.HasVersion {
+	} else if o.Summary = g.summarize(applied); o.Held && o.HasVersion {
 		o.Held, o.Released = false, true // the deferral came too late
 	}
 	for i := range g.machines {
 		if m := &g.machines[i]; m.SpecUpToDate == capi.Unknown && g.predatesTemplate(m.Created) {
 			m.SpecUpToDate = capi.False
 		}
-		o.Machines = append(o.Machines, g.observeMachine(g.machines[i], written))
+		o.Machines = append(o.Machines, g.observeMachine(g.machines[i], applied))
 	}
 	o.Replacement = g.observeRollout()
+	g.observeHold(hold, &o.Replacement)
 	o.Replacement.Spec, o.Ours = g.specState(written)
 	return g
+}
+
+// held reports whether a hold keeps the group from getting the target. A deferral does not keep a new image from a MachineDeployment
+// that has the version.
+func (g group) held(hold workload.Hold, written bool) bool {
+	onlyImage := !written && g.Summary == nil && g.versionWritten() && g.upgrade.State.HasTopology(g.NodeGroup)
+	return hold.Paused || hold.Deferred && !onlyImage
+}
+
+// observeHold describes a paused pool of a ClusterClass. Cluster API orders only changes of the version.
+func (g group) observeHold(hold workload.Hold, r *cluster.GroupReplacement) {
+	if !hold.Paused || g.upgrade.State.Cluster.Pool(g.Meta).Name == "" || r.ChangesVersion {
+		return
+	}
+	r.Queued = true
+	r.AwaitsVersion = !hold.Deferred && !g.upgrade.State.HasTopology(g.NodeGroup) && slices.ContainsFunc(g.machines, g.Outdated)
+	if g.observed.GrantedAt.IsZero() {
+		r.Gap = cluster.Gap{} // This upgrade has deleted none of its machines.
+	}
 }
 
 // specState also reports whether this upgrade has started the rollout that is in progress.
@@ -133,6 +156,7 @@ func (g group) specState(written bool) (state cluster.SpecState, ours bool) {
 	switch {
 	case !written:
 		return cluster.SpecOutdated, false
+	case g.UnappliedVariable != "":
 	case applied && verified(o) && g.contradiction() == "", !started && o.Replacement.Idle && !o.Held:
 		return cluster.SpecApplied, false
 	}
@@ -186,10 +210,10 @@ func (g group) templateSince() time.Time {
 	return g.upgrade.Object.CreationTimestamp.Time
 }
 
-// imageWritten reports whether the group has the ClusterClass or the machine template of the target.
+// imageWritten reports whether the group has the ClusterClass and the variables, or the machine template, of the target.
 func (g group) imageWritten() bool {
 	c, class := g.upgrade.State.Cluster, g.upgrade.Object.Spec.ClusterAPI.ClusterClass
-	return g.newTemplate().Name == "" && (c.Class == "" || class == "" || class == c.Class)
+	return g.newTemplate().Name == "" && (c.Class == "" || class == "" || class == c.Class) && variablesWritten(g.upgrade)
 }
 
 // newTemplate is the machine template that the group still has to get; it has no name if there is none. With a ClusterClass, templates

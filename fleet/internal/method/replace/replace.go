@@ -69,6 +69,9 @@ func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) 
 
 // Finish removes one obsolete hold, or one of the annotations that mark the upgrade's writes.
 func (Method) Finish(ctx context.Context, u method.Upgrade, _ cluster.Step) error {
+	if u.Observation.Replacement.ObsoleteRecord { // first, because removing a deferral makes the topology stale
+		return u.Writer.ForgetVariables(ctx, u.State.Cluster)
+	}
 	for _, o := range u.Observation.Owners {
 		if g, found := u.State.Group(o.ID()); found && (o.HasObsoleteHold() || o.HoldBlocksDeletion(u.State.Cluster.Deleting)) {
 			return release(ctx, u, g)
@@ -115,6 +118,9 @@ func marks(u method.Upgrade, o capi.Meta) bool {
 
 // unmark removes the upgrade's annotation from one object, and reports whether there was one.
 func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
+	if u.State.VariableRecordIsObsolete() {
+		return true, u.Writer.ForgetVariables(ctx, u.State.Cluster)
+	}
 	if g, found := u.State.ObsoleteTemplateRecord(); found {
 		return true, u.Writer.ForgetTemplate(ctx, u.State.Cluster, writable(g))
 	}
@@ -130,9 +136,9 @@ func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 	return false, nil
 }
 
-// release removes one hold from a pool.
+// release removes one hold from a pool. A pause outlasts a deferral, or the pool would continue with its previous spec.
 func release(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
-	if hold := u.State.HoldOn(g); hold.Paused || hold.Released {
+	if hold := u.State.HoldOn(g); hold.Paused && (!hold.Deferred || g.Deleting || u.State.Cluster.Deleting) || hold.Released {
 		return u.Writer.SetPaused(ctx, u.State.Cluster, writable(g), false)
 	}
 	return u.Writer.SetDeferred(ctx, u.State.Cluster, writable(g), false)
@@ -157,6 +163,7 @@ func (g group) writable() drive.Owner {
 // wanted returns the target to write. A version that is newer than the target stays, since none is ever lowered.
 func (g group) wanted() drive.Version {
 	v := drive.Version{Version: g.upgrade.State.Provider().Complete(g.observed.Version), Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
+	v.Variables = wantedVariables(g.upgrade)
 	if g.versionWritten() { // only the image changes
 		v.Version = cmp.Or(g.upgrade.State.Cluster.TopologyVersion, g.Version)
 	}
