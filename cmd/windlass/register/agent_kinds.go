@@ -70,7 +70,7 @@ func allowResource(o *unstructured.Unstructured, resource schema.GroupResource) 
 	case resource.Group == capi.ControlPlaneGroup: // the following objects cover this whole group
 	case name == "ClusterRole "+readRole:
 		return grant("list", "watch")
-	case name == "ValidatingAdmissionPolicy windlass-member-writes":
+	case name == "ValidatingAdmissionPolicy "+writesPolicy:
 		return edit(o, func(p *admissionv1.ValidatingAdmissionPolicy) {
 			rule := p.Spec.MatchConstraints.ResourceRules[0]
 			rule.APIGroups, rule.Resources = groups, resources

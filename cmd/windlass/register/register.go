@@ -187,8 +187,14 @@ func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r
 	if o.HubOut != "" {
 		return nil
 	}
+	if err := p.checkKeptVariables(ctx, r, o); err != nil {
+		return err
+	}
 	same, err := Settings{RenewToken: o.RenewToken}.Registration(old)
 	same.Spec.WorkloadAccess = r.Spec.WorkloadAccess // an upgrade may be waiting for it
+	if len(without(same.Spec.Variables, r.Spec.Variables)) == 0 {
+		same.Spec.Variables = r.Spec.Variables // likewise
+	}
 	dropsKind := slices.ContainsFunc(same.Agent.kinds(), func(kind string) bool { return !slices.Contains(r.Agent.kinds(), kind) })
 	if old.UID != "" && (err != nil || same.Drain != r.Drain || dropsKind || !reflect.DeepEqual(same.Spec, r.Spec)) {
 		if err := p.refuseWhileUpgrading(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {

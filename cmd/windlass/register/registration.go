@@ -75,7 +75,7 @@ func (r Registration) roles() []string {
 			roles = append(roles, "windlass-member-provider")
 		}
 	}
-	if r.Spec.ClusterAPI && r.Spec.Access == fleetv1.AccessUpgrade {
+	if r.replacesMachines() {
 		roles = append(roles, "windlass-member-cluster-api")
 	}
 	if r.callsK8sd() {
@@ -125,7 +125,7 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 	}
 	objects = slices.Concat(objects, bindings, agent)
 	for _, o := range objects {
-		if err := errors.Join(r.allowKinds(o), r.personalize(o)); err != nil {
+		if err := errors.Join(r.allowKinds(o), r.personalize(o), r.allowVariables(o)); err != nil {
 			return nil, err
 		}
 	}

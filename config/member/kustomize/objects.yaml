@@ -173,7 +173,15 @@ spec:
       "Windlass may not change the version from " + variables.versions[0] + " to "
       + variables.versions[1] + ", which cannot be compared"'
     reason: Invalid
+  - expression: request.resource.resource != "clusters" || [oldObject, object].exists(o,
+      !("spec" in o)) || object.spec == oldObject.spec || !variables.onlyVersions
+      || variables.sameVariables && variables.onlyRegistered && variables.onlyDefaults
+    message: Windlass may change only the variables that windlass register --variables
+      names, from a string to a plain name
+    reason: Invalid
   variables:
+  - expression: '[]'
+    name: registered
   - expression: '"annotations" in oldObject.metadata ? oldObject.metadata.annotations
       : {}'
     name: before
@@ -204,8 +212,8 @@ spec:
       : [o.spec])'
     name: levels
   - expression: 'request.resource.resource == "clusters" ? [["topology"], ["version",
-      "class", "classRef", "workers", "variables"]] : request.resource.resource ==
-      "machinedeployments" ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"],
+      "class", "classRef", "controlPlane", "workers", "variables"]] : request.resource.resource
+      == "machinedeployments" ? [["template", "paused"], ["spec"], ["version", "infrastructureRef"],
       ["name"]] : request.resource.resource == "machinepools" ? [["template"], ["spec"],
       ["version"]] : variables.levels[0].size() == 1 ? [["version"]] : variables.levels[0].size()
       == 2 ? [["version", "infrastructureTemplate"], ["name"]] : variables.levels[0].size()
@@ -218,22 +226,77 @@ spec:
     name: workers
   - expression: '[0, 1].all(o, variables.workers[o].all(list, list in variables.workers[1
       - o] && variables.workers[o][list].all(p, variables.workers[1 - o][list].exists(q,
-      p.name == q.name && p.all(k, k != "metadata" ? k in q && p[k] == q[k] : p[k].all(part,
-      p[k][part].all(key, part == "annotations" && key == "topology.cluster.x-k8s.io/defer-upgrade"
-      || k in q && part in q[k] && key in q[k][part] && p[k][part][key] == q[k][part][key])))))))'
+      p.name == q.name && p.all(k, k != "metadata" ? k in q && (k == "variables" ||
+      p[k] == q[k]) : p[k].all(part, p[k][part].all(key, part == "annotations" &&
+      key == "topology.cluster.x-k8s.io/defer-upgrade" || k in q && part in q[k] &&
+      key in q[k][part] && p[k][part][key] == q[k][part][key])))))))'
     name: onlyDeferred
   - expression: '[oldObject, object].map(o, "topology" in o.spec ? o.spec.topology
       : {})'
     name: topologies
-  - expression: 'variables.topologies.map(t, "variables" in t ? t.variables : [])'
-    name: values
-  - expression: variables.values[0] == variables.values[1] || ["class", "classRef"].exists(k,
-      k in variables.topologies[0] && k in variables.topologies[1] && variables.topologies[0][k]
-      != variables.topologies[1][k]) && variables.values[0].all(v, variables.values[1].exists(w,
-      v.name == w.name && (v.value == w.value || type(v.value) == map && type(w.value)
-      == map && v.value.all(k, k in w.value && v.value[k] == w.value[k]))))
+  - expression: 'variables.topologies.map(t, dyn("controlPlane" in t ? t.controlPlane
+      : {}))'
+    name: controlPlanes
+  - expression: '[0, 1].all(o, variables.controlPlanes[o].all(k, k in variables.controlPlanes[1
+      - o] && (k == "variables" || variables.controlPlanes[0][k] == variables.controlPlanes[1][k])))'
+    name: onlyOverrides
+  - expression: '["machineDeployments", "machinePools"].map(kind, dyn(kind in variables.workers[1]
+      ? variables.workers[1][kind] : []).map(q, "variables" in q, [variables.workers[0][kind].filter(p,
+      p.name == q.name)[0], q]))'
+    name: pools
+  - expression: ([variables.controlPlanes] + variables.pools[0] + variables.pools[1]).map(g,
+      "variables" in g[0] && g[0].variables != g[1].variables, g.map(side, side.variables))
+    name: overrides
+  - expression: '[variables.topologies.map(t, dyn("variables" in t ? t.variables :
+      []))] + variables.overrides.map(g, g.map(side, dyn("overrides" in side ? side.overrides
+      : [])))'
+    name: scopes
+  - expression: variables.scopes.map(s, s[1].map(w, !(w in s[0]), s[0].filter(v, v.name
+      == w.name) + [w]))
+    name: edits
+  - expression: variables.edits.map(s, s.filter(e, e.size() == 1 || e.all(v, type(v.value)
+      == map) && e[1].value.exists(k, !(k in e[0].value))))
+    name: additions
+  - expression: 'variables.scopes.all(s, s[0].all(v, v in s[1] || s[1].exists(w, w.name
+      == v.name && !(w in s[0])))) && variables.scopes[0][1].size() == variables.scopes[0][0].size()
+      + variables.edits[0].filter(e, e.size() == 1).size() && variables.overrides.all(g,
+      g.all(side, side.size() == 1 && "overrides" in side) && g[0].overrides.size()
+      == g[1].overrides.size()) && variables.additions.filter(s, s.size() > 0).size()
+      == (variables.additions[0].size() > 0 ? 1 : 0) && variables.edits.all(s, s.all(e,
+      e.size() == 1 || e.size() == 2 && e[0].size() == e[1].size() && e[0].all(k,
+      k in e[1] && (k == "value" || e[0][k] == e[1][k]))))'
+    name: sameVariables
+  - expression: variables.registered.map(field, dyn(string(field).split(".")))
+    name: paths
+  - expression: '"^[A-Za-z0-9/][-A-Za-z0-9._:/@+]{0,252}$"'
+    name: plainName
+  - expression: 'variables.edits.all(s, s.all(e, e.size() == 1 || [[e[0].value, e[1].value]].all(w,
+      type(w[0]) == type(w[1]) && (type(w[0]) == string ? [e[0].name] in variables.paths
+      && w[1].matches(variables.plainName) : type(w[0]) == map && w[0].all(a, a in
+      w[1] && (w[0][a] == w[1][a] || [[w[0][a], w[1][a]]].all(x, type(x[0]) == type(x[1])
+      && (type(x[0]) == string ? [e[0].name, a] in variables.paths && x[1].matches(variables.plainName)
+      : type(x[0]) == map && x[0].size() == x[1].size() && x[0].all(b, b in x[1] &&
+      (x[0][b] == x[1][b] || [[x[0][b], x[1][b]]].all(y, type(y[0]) == type(y[1])
+      && (type(y[0]) == string ? [e[0].name, a, b] in variables.paths && y[1].matches(variables.plainName)
+      : type(y[0]) == map && y[0].size() == y[1].size() && y[0].all(c, c in y[1] &&
+      (y[0][c] == y[1][c] || [[y[0][c], y[1][c]]].all(z, type(z[0]) == type(z[1])
+      && type(z[0]) == string && [e[0].name, a, b, c] in variables.paths && z[1].matches(variables.plainName)
+      )))))))))))))))'
+    name: onlyRegistered
+  - expression: '[oldObject, object].map(o, dyn("managedFields" in o.metadata ? o.metadata.managedFields
+      : []))'
+    name: managers
+  - expression: variables.managers[1].map(m, dyn(m[?"fieldsV1"][?"f:spec"][?"f:topology"][?"f:variables"].orValue({})))
+    name: managed
+  - expression: variables.additions[0].size() == 0 || ["class", "classRef"].exists(k,
+      variables.topologies.all(t, k in t) && variables.topologies[0][k] != variables.topologies[1][k])
+      && variables.managers[1].size() > 0 && variables.managers[0] != variables.managers[1]
+      && variables.additions[0].all(e, e[0].name.matches("^[-A-Za-z0-9_]+$") && ['k:{"name":"'
+      + string(e[0].name) + '"}'].all(id, variables.managed.all(m, !(id in m) || e.size()
+      == 2 && (!("f:value" in m[id]) || e[1].value.all(k, k in e[0].value || !(("f:"
+      + string(k)) in m[id]["f:value"]))))))
     name: onlyDefaults
-  - expression: variables.replaces && variables.onlyDeferred && variables.onlyDefaults
+  - expression: variables.replaces && variables.onlyDeferred && variables.onlyOverrides
       && variables.levels[0].size() > 0 && variables.levels[0].size() == variables.levels[1].size()
       && (variables.levels[0].size() != 3 || variables.changeable[1][0] in variables.levels[1][1])
       && [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,

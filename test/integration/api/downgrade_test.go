@@ -167,6 +167,8 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 		Entry("rejects a number that is too long to compare", "v1.34.2", "v1.34.100000000000000000003", "which cannot be compared"),
 	)
 
+	Describe("with registered variables", variableSpecs)
+
 	It("makes the hub report both versions, and no missing permission", func(ctx SpecContext) {
 		o := createVersioned(ctx, poolKind, "v1.34.2")
 		pool := drive.Owner{GVK: poolKind, Meta: capi.Meta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID(), ResourceVersion: o.GetResourceVersion()}}
