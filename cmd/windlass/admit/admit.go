@@ -79,9 +79,9 @@ func blocked(errs field.ErrorList) bool {
 	return slices.ContainsFunc(errs, func(e *field.Error) bool { return slices.Contains(blocking, e.Type) })
 }
 
-// Text formats an error as one line. For a value of the wrong type it adds the description of the field.
+// Text formats an error as one line. For a value of the wrong type, or of a field with a pattern, it adds the description of the field.
 func Text(object map[string]any, e *field.Error) string {
-	if description := describe(object, e.Field); e.Type == field.ErrorTypeTypeInvalid && description != "" {
+	if description, pattern := describe(object, e.Field); (pattern || e.Type == field.ErrorTypeTypeInvalid) && description != "" {
 		return e.Error() + "; " + description
 	}
 	return e.Error()

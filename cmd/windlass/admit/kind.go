@@ -96,17 +96,17 @@ func newKind(properties *apiextensionsv1.JSONSchemaProps) (*kind, error) {
 
 var index = regexp.MustCompile(`\[[^]]*\]`)
 
-// describe returns the first sentence of the description of a field, if its schema has one.
-func describe(object map[string]any, path string) string {
+// describe returns the first sentence of the description of a field, if its schema has one, and whether it has a pattern.
+func describe(object map[string]any, path string) (description string, pattern bool) {
 	k, err := kindOf(object)
 	if err != nil {
-		return ""
+		return "", false
 	}
 	at := k.schema
 	for step := range strings.SplitSeq(path, ".") {
 		next, known := at.Properties[index.ReplaceAllString(step, "")]
 		if !known {
-			return ""
+			return "", false
 		}
 		at = &next
 		if at.Items != nil && strings.HasSuffix(step, "]") {
@@ -114,5 +114,5 @@ func describe(object map[string]any, path string) string {
 		}
 	}
 	sentence, _, _ := strings.Cut(strings.Join(strings.Fields(at.Description), " "), ". ")
-	return strings.TrimSuffix(sentence, ".")
+	return strings.TrimSuffix(sentence, "."), at.ValueValidation != nil && at.ValueValidation.Pattern != ""
 }

@@ -710,12 +710,19 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.variables[].value: must be
-                              a plain name, for example ami-0a1b2c3d, ''ubuntu-${version}''
-                              or ''${values.image}'''
-                            rule: self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
+                              a plain name, for example ami-0a1b2c3d'
+                            messageExpression: '''target.clusterAPI.variables[].value:
+                              "'' + self.value + ''" must be a plain name, for example
+                              ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                            rule: self.value.matches('^[A-Za-z0-9/$]') && self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
                           - message: 'target.clusterAPI.variables: name must be that
                               of a variable, and path up to three keys inside it,
                               for example {name: node, path: image.name}'
+                            messageExpression: '''target.clusterAPI.variables: name
+                              "'' + self.name + ''" must be that of a variable, and
+                              path'' + (has(self.path) ? '' "'' + self.path + ''"''
+                              : '''') + '' up to three keys inside it, for example
+                              {name: node, path: image.name}'''
                             rule: self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path)
                               || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))
                         maxItems: 16
@@ -871,13 +878,14 @@ spec:
                           x-kubernetes-map-type: atomic
                           x-kubernetes-preserve-unknown-fields: true
                         name:
-                          description: name is used in a policy as ${values.NAME}.
+                          description: name consists of letters and digits, such as
+                            image, and is used in a policy as ${values.NAME}.
                           maxLength: 32
                           pattern: ^[A-Za-z][A-Za-z0-9]*$
                           type: string
                         value:
-                          description: 'value consists of letters, digits and the
-                            characters - . _ : / @ +, such as ami-0a1b2c3d.'
+                          description: value consists of letters, digits and the characters
+                            "-._:/@+", such as ami-0a1b2c3d.
                           maxLength: 253
                           pattern: ^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$
                           type: string

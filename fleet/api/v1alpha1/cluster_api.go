@@ -23,8 +23,8 @@ type ClusterAPITarget struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
-	// +kubebuilder:validation:items:XValidation:rule=`self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')`,message="target.clusterAPI.variables[].value: must be a plain name, for example ami-0a1b2c3d, 'ubuntu-${version}' or '${values.image}'"
-	// +kubebuilder:validation:items:XValidation:rule=`self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path) || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))`,message="target.clusterAPI.variables: name must be that of a variable, and path up to three keys inside it, for example {name: node, path: image.name}"
+	// +kubebuilder:validation:items:XValidation:rule=`self.value.matches('^[A-Za-z0-9/$]') && self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')`,message="target.clusterAPI.variables[].value: must be a plain name, for example ami-0a1b2c3d",messageExpression=`'target.clusterAPI.variables[].value: "' + self.value + '" must be a plain name, for example ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'`
+	// +kubebuilder:validation:items:XValidation:rule=`self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path) || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))`,message="target.clusterAPI.variables: name must be that of a variable, and path up to three keys inside it, for example {name: node, path: image.name}",messageExpression=`'target.clusterAPI.variables: name "' + self.name + '" must be that of a variable, and path' + (has(self.path) ? ' "' + self.path + '"' : '') + ' up to three keys inside it, for example {name: node, path: image.name}'`
 	Variables *[]ClusterVariable `json:"variables,omitempty"`
 }
 

@@ -17,12 +17,12 @@ import (
 
 // ReleaseValue is a name that belongs to a release and cannot be derived from its version, such as the ID of a node image.
 type ReleaseValue struct {
-	// name is used in a policy as ${values.NAME}.
+	// name consists of letters and digits, such as image, and is used in a policy as ${values.NAME}.
 	// +required
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:Pattern=`^[A-Za-z][A-Za-z0-9]*$`
 	Name string `json:"name"`
-	// value consists of letters, digits and the characters - . _ : / @ +, such as ami-0a1b2c3d.
+	// value consists of letters, digits and the characters "-._:/@+", such as ami-0a1b2c3d.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$`

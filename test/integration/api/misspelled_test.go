@@ -36,6 +36,8 @@ access: Upgrade
 namespaces: [shop]
 maxConcurrentClusters: 3
 minApprovals: 1
+clusterAPI: true
+variables: [amiID, node.image.name]
 policiesFrom: {from: Same}`},
 		"RolloutPolicy": {`
 target: {channel: 1.33-classic/stable, version: v1.33.9, minorUpgrade: Allow, onMoved: Halt, refreshedAfter: "2026-12-01T00:00:00Z"}
@@ -76,7 +78,20 @@ target: {localPath: /var/snaps/k8s.snap, version: v1.33.9}
 clusters: {all: true}
 canaries: {none: true}
 waves: [{name: half, percent: 50}, {name: rest, rest: true}]
+anyTime: true`, `
+target:
+  version: v1.34.2
+  valuesFrom: upstream
+  clusterAPI: {variables: [{name: node, path: image.name, pool: gpu, value: "${values.image}"}]}
+clusters: {all: true}
+canaries: {none: true}
+waves: [{name: rest, rest: true}]
 anyTime: true`},
+		"VersionCatalog": {`
+source: Kubernetes
+secretRef: {name: mirror}
+minors: [{minor: v1.34, endOfLife: "2026-10-27"}]
+versions: [{version: v1.34.2, blocked: true, accepted: true, values: [{name: image, value: ami-0a1b, clusters: ` + selector + `}]}]`},
 		"MaintenanceCalendar": {`
 timeZone: Europe/Berlin
 windows:
@@ -169,7 +184,11 @@ var _ = Describe("a misspelled field", func() {
 			// No valid object has this location, because its parent field is not supported yet and is itself rejected
 			// by name.
 			nowhere, _ := p.mutated(parsed(completeSpecs()[p.kind][0]), func(at map[string]any) { at["misspelt"] = "x" })
-			expectRejected(ctx, made(p.kind, nowhere), `unknown field "misspelt"`, p.name())
+			name := p.name()
+			if strings.HasPrefix(p.path(), "spec.target.values[]") { // Only a Rollout may have it.
+				name = "spec.target.values"
+			}
+			expectRejected(ctx, made(p.kind, nowhere), `unknown field "misspelt"`, name)
 		})
 	}
 

@@ -62,6 +62,8 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("a viewer to read freezes", "vera", accessRequest{"watch", "fleet.windlass.dev", "freezes", ""}),
 		Entry("a viewer to read approvals", "vera", accessRequest{"get", "fleet.windlass.dev", "approvals", ""}),
 		Entry("an editor to write calendars", "edith", accessRequest{"update", "fleet.windlass.dev", "maintenancecalendars", ""}),
+		Entry("an editor to read a catalog", "edith", accessRequest{"get", "fleet.windlass.dev", "versioncatalogs", ""}),
+		Entry("an editor to add and block releases", "edith", accessRequest{"patch", "fleet.windlass.dev", "versioncatalogs", ""}),
 		Entry("an editor to freeze", "edith", accessRequest{"create", "fleet.windlass.dev", "freezes", ""}),
 		Entry("an editor to remove their own freeze", "edith", accessRequest{"delete", "fleet.windlass.dev", "freezes", ""}),
 		Entry("the emergency role to lift a freeze", "erika", accessRequest{"lift", "fleet.windlass.dev", "freezes", ""}),

@@ -206,13 +206,14 @@ spec:
                             x-kubernetes-map-type: atomic
                             x-kubernetes-preserve-unknown-fields: true
                           name:
-                            description: name is used in a policy as ${values.NAME}.
+                            description: name consists of letters and digits, such
+                              as image, and is used in a policy as ${values.NAME}.
                             maxLength: 32
                             pattern: ^[A-Za-z][A-Za-z0-9]*$
                             type: string
                           value:
-                            description: 'value consists of letters, digits and the
-                              characters - . _ : / @ +, such as ami-0a1b2c3d.'
+                            description: value consists of letters, digits and the
+                              characters "-._:/@+", such as ami-0a1b2c3d.
                             maxLength: 253
                             pattern: ^[A-Za-z0-9/][-A-Za-z0-9._:/@+]*$
                             type: string

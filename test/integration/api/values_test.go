@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package api_test
+
+import (
+	"fmt"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// expectValidation expects that an object is accepted if refusal is empty.
+func expectValidation(ctx SpecContext, o *unstructured.Unstructured, refusal string) {
+	GinkgoHelper()
+	if refusal == "" {
+		Expect(dryRunCreate(ctx, strict, o)).To(Succeed())
+		return
+	}
+	expectRejected(ctx, o, refusal)
+}
+
+var _ = DescribeTable("a target with variables or values", func(ctx SpecContext, target, refusal string) {
+	expectValidation(ctx, object("RolloutPolicy", minimalPolicy, "target: {channel: null, "+target+"}"), refusal)
+},
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: amiID, value: ami-0a1b}]}`, ""),
+	Entry(nil, `follow: {catalog: a}, clusterAPI: {variables: [{name: node, path: a.b.c, value: "/vm/${pool}-${minor}-${version}-${values.osBuild}"}]}`, ""),
+	Entry(nil, `version: v1.34.2, valuesFrom: a, clusterAPI: {clusterClass: "${values.class}", templates: {workers: "${pool}-${values.image}"}}`, ""),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: a, value: "$(id)"}]}`, `value: "$(id)" must be a plain name, for example`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: a, value: "${value.image}"}]}`, `"${value.image}" must be a plain name`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: a, value: "-a"}]}`, `"-a" must be a plain name`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: a, value: ""}]}`, `"" must be a plain name`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: a, value: "a\nb"}]}`, `value: must be a plain name`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: node.image, value: a}]}`, `name "node.image" must be that of a variable`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: [{name: a, path: b.c.d.e, value: a}]}`, `path "b.c.d.e" up to three keys`),
+	Entry(nil, `version: v1.34.2, clusterAPI: {variables: []}`, "at least 1 items"),
+	Entry(nil, `version: v1.34.2, clusterAPI: {clusterClass: "${values.}"}`, "must be the name of a ClusterClass"),
+	Entry(nil, `version: v1.34.2, clusterAPI: {}, values: [{name: a, value: b}]`, "cannot be set in a policy"),
+	Entry(nil, `version: v1.34.2, clusterAPI: {}, valuesFrom: Upstream`, "must be the name of a VersionCatalog"),
+	Entry(nil, `follow: {catalog: a}, clusterAPI: {}, valuesFrom: b`, "cannot be combined with follow"),
+	Entry(nil, `version: v1.34.2, localPath: /var/snaps/k8s.snap, valuesFrom: a`, "valuesFrom: requires clusterAPI"),
+)
+
+var _ = DescribeTable("the values of a release", func(ctx SpecContext, values, refusal string) {
+	expectValidation(ctx, object("VersionCatalog", "versions: [{version: v1.34.2, values: ["+values+"]}]", ""), refusal)
+},
+	Entry(nil, `{name: image, value: /dc/vm/a_b, clusters: {matchLabels: {region: eu}}}, {name: image, value: "example.com/a:v1+b@c"}`, ""),
+	Entry(nil, `{name: image, value: "${version}"}`, `values[0].value: Invalid value: "${version}"`),
+	Entry(nil, `{name: image, value: "a b"}`, `values[0].value: Invalid value: "a b"`),
+	Entry(nil, `{name: node-image, value: a}`, `values[0].name: Invalid value: "node-image"`),
+	Entry(nil, `{name: image}`, "values[0].value: Required value"),
+	Entry(nil, `{name: image, value: a, clusters: {region: eu}}`, `values[].clusters: unknown field "region"`),
+)
+
+var _ = It("accepts a catalog with the values of 100 releases in 30 regions", func(ctx SpecContext) {
+	values := strings.Repeat("{name: image, value: ami-0a1b, clusters: {matchLabels: {region: eu}}}, ", 30)
+	var versions []string
+	for patch := range 100 {
+		versions = append(versions, fmt.Sprintf("{version: v1.34.%d, values: [%s]}", patch, values))
+	}
+	expectValidation(ctx, object("VersionCatalog", "versions: ["+strings.Join(versions, ", ")+"]", ""), "")
+})
+
+var _ = DescribeTable("the variables of a ManagementCluster", func(ctx SpecContext, variables, refusal string) {
+	expectValidation(ctx, object("ManagementCluster", minimalManagementCluster, "variables: "+variables), refusal)
+},
+	Entry(nil, `[amiID, node.image.ref.id]`, ""),
+	Entry(nil, `["node.*"]`, "for example amiID or node.image.name"),
+	Entry(nil, `[a.b.c.d.e]`, "up to three keys"),
+	Entry(nil, `[amiID, amiID]`, "Duplicate value"),
+)
