@@ -55,6 +55,22 @@ spec:
       infrastructure:
         templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: InstanceGroupTemplate, name: {{.Name}}}
     {{- end}}
+  {{- if .Image}}
+  variables:
+  - name: node
+    required: true
+    schema: {openAPIV3Schema: {type: object, properties: {image: {type: string}, size: {type: string}}}}
+  patches:
+  - name: node
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: DevMachineTemplate
+        matchResources: {controlPlane: true, machineDeploymentClass: {names: [worker]}}
+      jsonPatches:
+      - {op: add, path: /spec/template/metadata, value: {}}
+      - {op: add, path: /spec/template/metadata/annotations, valueFrom: {variable: node}}
+  {{- end}}
   {{- with .ClassVersions}}
   kubernetesVersions: [{{join . ", "}}]
   {{- end}}
@@ -67,11 +83,19 @@ spec:
   topology:
     classRef: {name: {{.Name}}}
     version: {{.Version}}
+    {{- with .Image}}
+    variables: [{name: node, value: {image: {{.}}, size: small}}]
+    {{- end}}
     controlPlane: {replicas: {{.ControlPlane}}}
     workers:
       machineDeployments:
       {{- with .MoreWorkers}}
-      - {class: worker, name: more, replicas: {{.}}}
+      - class: worker
+        name: more
+        replicas: {{.}}
+        {{- with $.MoreImage}}
+        variables: {overrides: [{name: node, value: {image: {{.}}, size: large}}]}
+        {{- end}}
       {{- end}}
       - {class: worker, name: md, replicas: {{.Workers}}}
       {{- with .PoolWorkers}}

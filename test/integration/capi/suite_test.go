@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package capi_test tests in-place upgrades alongside the real Cluster API controllers, whose concurrent changes
-// to node groups and machines must break neither an upgrade nor a cluster.
+// to node groups and machines must break neither an upgrade nor a cluster. It also tests how they roll out node images for a hub.
 package capi_test
 
 import (
@@ -41,6 +41,7 @@ const (
 	loss    = "loss"
 	rollout = "rollout"
 	sick    = "sick"
+	imaged  = "imaged"
 )
 
 func clusters() []capistack.ClusterSpec {
@@ -51,6 +52,10 @@ func clusters() []capistack.ClusterSpec {
 	}
 	return []capistack.ClusterSpec{
 		spec(whole, 3, 2), spec(grow, 1, 2), spec(shrink, 1, 3), spec(loss, 3, 0), spec(rollout, 1, 2), spec(sick, 1, 2),
+		{
+			Namespace: imaged, Name: imaged, Version: oldVersion, ControlPlane: 1, Workers: 1, MoreWorkers: 1,
+			ClusterClass: true, Image: "base-jan", MoreImage: "gpu-jan",
+		},
 	}
 }
 

@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package capi_test
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/rest"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/fleet"
+)
+
+var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
+	var hub imageHub
+	var log *machineLog
+	inOrder := []string{"control-plane created", "control-plane deleted", "md created", "md deleted", "more created", "more deleted"}
+
+	// The status only tells when to check: the cluster must be complete as soon as the hub reports success.
+	expectRollout := func(ctx context.Context, number int, build string) {
+		GinkgoHelper()
+		Eventually(ctx, hub.upgrades).WithTimeout(6 * time.Minute).Should(And(HaveLen(number), HaveEach(HavePrefix("Succeeded"))))
+		Expect(describeMachines(ctx, imaged)).To(ConsistOf(
+			"control-plane "+version+" small base-"+build, "md "+version+" small base-"+build, "more "+version+" large gpu-"+build))
+		Eventually(log.events).Should(ContainElements(inOrder))
+		Expect(log.events()).To(Equal(inOrder))
+		expectNoHoldsOrAnnotations(ctx, imaged)
+	}
+
+	BeforeAll(func(ctx SpecContext) { hub = startImageHub(ctx) })
+	BeforeEach(func() { log = logMachines(imaged) })
+
+	It("is the only part of the variable that the hub may change", func(ctx SpecContext) {
+		cfg := rest.CopyConfig(stack.Config)
+		cfg.Impersonate.UserName = "system:serviceaccount:windlass-system:windlass-member"
+		user, err := client.New(cfg, client.Options{Scheme: stack.Client.Scheme()})
+		Expect(err).NotTo(HaveOccurred())
+		try := func(path string) error {
+			change := client.RawPatch(types.JSONPatchType, fmt.Appendf(nil, `[{"op": "replace", "path": "/spec/topology/%s", "value": "other"}]`, path))
+			return user.Patch(ctx, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: imaged, Name: imaged}}, change, client.DryRunAll)
+		}
+		for _, list := range []string{"variables", "workers/machineDeployments/0/variables/overrides"} {
+			Expect(try(list + "/0/value/image")).To(Succeed())
+			Expect(try(list + "/0/value/size")).To(MatchError(ContainSubstring("ValidatingAdmissionPolicy")))
+		}
+	})
+
+	It("changes together with the version, so that each machine is replaced once", func(ctx SpecContext) {
+		hub.publish(ctx, "feb")
+		hub.follow(ctx)
+		expectRollout(ctx, 1, "feb")
+	})
+
+	It("changes without the version in the same order, and stops between the pools for a Freeze", func(ctx SpecContext) {
+		draining, unblock := blockDrain(ctx, imaged, "md")
+		hub.publish(ctx, "mar")
+		Eventually(ctx, draining).WithTimeout(6 * time.Minute).Should(BeTrue())
+
+		By("freezing while the first pool drains its last machine")
+		freeze := &fleetv1.Freeze{ObjectMeta: inHub(), Spec: fleetv1.FreezeSpec{
+			Scope: fleetv1.FreezeScope{Policies: []string{imaged}}, By: "admin", Reason: "test", Reference: "CHG1",
+		}}
+		Expect(hub.Hub.Create(ctx, freeze)).To(Succeed())
+		Eventually(ctx, hub.upgrades).WithTimeout(3 * time.Minute).Should(ContainElement(HavePrefix("Holding " + policy.ReasonFrozen)))
+		unblock()
+		Eventually(log.events).Should(ContainElement("md deleted"))
+		Consistently(log.events).WithTimeout(10 * time.Second).Should(Equal(inOrder[:4]))
+		Expect(describeMachines(ctx, imaged)).To(ConsistOf(HaveSuffix("base-mar"), HaveSuffix("base-mar"), HaveSuffix("gpu-feb")))
+
+		By("lifting the Freeze")
+		Expect(hub.Hub.Delete(ctx, freeze)).To(Succeed())
+		expectRollout(ctx, 2, "mar")
+	})
+
+	It("goes back to the previous image", func(ctx SpecContext) {
+		hub.publish(ctx, "feb")
+		expectRollout(ctx, 3, "feb")
+	})
+})
+
+// imageHub is a hub that manages only the cluster imaged. Its catalog and its policy have the same name.
+type imageHub struct{ *fleet.Fleet }
+
+func inHub() metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: env.HubNamespace, Name: imaged} }
+
+// startImageHub returns when the admission policies of the registration are in force.
+func startImageHub(ctx context.Context) imageHub {
+	GinkgoHelper()
+	hub, err := fleet.Start(ctx, GinkgoWriter)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(hub.Close)
+	Expect(hub.Register(ctx, stack.Server, fleetv1.ManagementClusterSpec{
+		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Namespaces: []string{imaged}, Variables: []string{"node.image"},
+		Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd, // The suite hosts the engine.
+	}, nil)).To(Succeed())
+	Expect(hub.StartHub()).To(Succeed())
+	Eventually(func(g Gomega) {
+		mc := &fleetv1.ManagementCluster{}
+		g.Expect(hub.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: stack.Name}, mc)).To(Succeed())
+		g.Expect(meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%v", mc.Status.Conditions)
+	}).Should(Succeed())
+	return imageHub{hub}
+}
+
+// publish sets the images of the catalog's only version.
+func (h imageHub) publish(ctx context.Context, build string) {
+	GinkgoHelper()
+	catalog := &fleetv1.VersionCatalog{ObjectMeta: inHub()}
+	Expect(controllerutil.CreateOrPatch(ctx, h.Hub, catalog, func() error {
+		values := []fleetv1.ReleaseValue{{Name: "image", Value: "base-" + build}, {Name: "gpuImage", Value: "gpu-" + build}}
+		catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: &values}}
+		return nil
+	})).Error().NotTo(HaveOccurred())
+}
+
+// follow creates the policy.
+func (h imageHub) follow(ctx context.Context) {
+	GinkgoHelper()
+	variables := []fleetv1.ClusterVariable{
+		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "${values.image}"},
+		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image", Pool: "more"}, Value: "${values.gpuImage}"},
+	}
+	Expect(h.Hub.Create(ctx, &fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
+		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: imaged}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
+		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
+		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+	}})).To(Succeed())
+}
+
+// upgrades returns each ClusterUpgrade as "<phase> <reason>: <message>".
+func (h imageHub) upgrades(ctx context.Context) (all []string, err error) {
+	var list fleetv1.ClusterUpgradeList
+	err = h.Hub.List(ctx, &list)
+	for _, cu := range list.Items {
+		all = append(all, fmt.Sprintf("%s %s: %s", cu.Status.Phase, cu.Status.Reason, cu.Status.Message))
+	}
+	return all, err
+}
