@@ -23,7 +23,6 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -41,6 +40,7 @@ func versionsCommand(o *options) *cobra.Command {
 		Use: "versions", Short: "List the fleet by version, with patches behind and end of life",
 		Long: "versions groups clusters by their oldest kubelet, and compares each version with the first VersionCatalog that has\n" +
 			"releases of its minor version and distribution. Blocked releases do not count as newer.\n" +
+			"A cluster is also behind if its node image is not the one that its policy, or else the value image, gives its version.\n" +
 			"With --member-context, or files that contain an inventory, no hub is used. If a management cluster cannot be read,\n" +
 			"it prints the others and exits with code 1.",
 		Example: "  windlass versions\n  windlass versions --catalog upstream -o json\n" +
@@ -91,6 +91,7 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *files.Objects, n
 	warn(c.ErrOrStderr(), inventory.Restrict(objects, namespace))
 	inventory.ApplyCatalogs(objects, s.Catalogs, v.now())
 	objects.Clusters = s.WorkloadClusters
+	objects.Merge(&files.Objects{Members: s.ManagementClusters, Policies: s.Policies})
 	return v.print(c, objects, hint.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
 }
 
@@ -125,11 +126,12 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, ifMiss
 		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
 	}
 	warn(c.ErrOrStderr(), catalogWarnings(catalogs))
+	objects.Catalogs = catalogs
 	all := struct {
-		Versions []observe.FleetVersion `json:"versions"`
-	}{observe.FleetVersions(objects.Clusters, catalogs)}
+		Versions []fleetVersion `json:"versions"`
+	}{fleetVersions(objects)}
 	return format.Print(c.OutOrStdout(), v.output, all, func(out io.Writer) error {
-		_, err := io.WriteString(out, versionsTable(all.Versions, v.now()))
+		_, err := io.WriteString(out, versionsTable(all.Versions, v.now())+imagesTable(all.Versions))
 		return err
 	})
 }
@@ -154,14 +156,11 @@ func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 	return warnings
 }
 
-func versionsTable(versions []observe.FleetVersion, now time.Time) string {
+func versionsTable(versions []fleetVersion, now time.Time) string {
 	var rows []format.Row
 	var blocked []string
 	for _, v := range versions {
-		behind, end := "unknown", "unknown"
-		if v.Newest != "" {
-			behind = strconv.Itoa(v.PatchesBehind)
-		}
+		end := "unknown"
 		switch days := int(v.EndOfLife.Sub(now.UTC().Truncate(24*time.Hour)).Hours() / 24); {
 		case v.EndOfLife.IsZero():
 		case days < 0:
@@ -172,7 +171,7 @@ func versionsTable(versions []observe.FleetVersion, now time.Time) string {
 		if v.Blocked {
 			blocked = append(blocked, v.Clusters...)
 		}
-		rows = append(rows, format.Row{Cells: []string{format.Line(v.Version), strconv.Itoa(len(v.Clusters)), cmp.Or(v.Newest, "-"), behind, end}})
+		rows = append(rows, format.Row{Cells: []string{format.Line(v.Version), strconv.Itoa(len(v.Clusters)), cmp.Or(v.Newest, "-"), v.behind(), end}})
 	}
 	text := format.Table("", "VERSION CLUSTERS NEWEST BEHIND END-OF-LIFE", rows)
 	if len(blocked) > 0 {

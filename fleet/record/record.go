@@ -25,7 +25,8 @@ import (
 // Parts returns the RolloutRecords of a Rollout that ends with this status, in order. Part 1 summarizes the whole
 // rollout; the others have its clusters.
 func Parts(h observe.Hub, s fleetv1.RolloutStatus) []*fleetv1.RolloutRecord {
-	all := slices.Collect(slices.Chunk(clusters(h), fleetv1.MaxRecordedClusters))
+	list := clusters(h)
+	all := slices.Collect(slices.Chunk(list, clustersPerPart(list)))
 	parts := []*fleetv1.RolloutRecord{part(h.Rollout, 1, len(all)+1)}
 	setSummary(&parts[0].Spec, h, s)
 	for i, some := range all {
@@ -106,6 +107,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
 		return c
 	}
+	c.Variables = boundVariables(cu.Spec.Variables)
 	if s.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
 		var kubelets []string
 		for _, m := range s.Machines {

@@ -32,6 +32,8 @@ type Event struct {
 	// Version is the version that clusters of this Architecture get from now on. The default architecture is amd64.
 	Version      string `json:"version,omitempty"`
 	Architecture string `json:"architecture,omitempty"`
+	// Values are those of a published release, by name. The pointer keeps Event comparable.
+	Values *map[string]string `json:"values,omitempty"`
 }
 
 // EventKind is the kind of an event.
@@ -60,7 +62,7 @@ const (
 	// CheckFails makes the check Name fail in Cluster. CheckPasses makes it pass again.
 	CheckFails  EventKind = "CheckFails"
 	CheckPasses EventKind = "CheckPasses"
-	// ReleasePublished adds Version to the catalog Name, or to all catalogs. ReleaseBlocked blocks Version, which halts its steps.
+	// ReleasePublished adds Version and its Values to the catalog Name, or to all catalogs. ReleaseBlocked blocks Version, which halts its steps.
 	ReleasePublished EventKind = "ReleasePublished"
 	ReleaseBlocked   EventKind = "ReleaseBlocked"
 	// LabelFlaps briefly deselects Cluster, which has no effect (invariant "Fixed membership").

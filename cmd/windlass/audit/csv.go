@@ -7,27 +7,38 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// CSV writes a row for each cluster, under a header with the names of the fields.
+// CSV writes a row for each cluster, under a header with the names of the fields. A rollout with values or variables has two more columns.
 func (r Report) CSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	rows := [][]string{{
 		"rollout", "cluster", "uid", "wave", "result", "reason", "from", "to", "startedAt", "endedAt", "attempts", "windows",
 		"outsideWindow", "action", "bypass", "message",
 	}}
+	values := strings.Join(images.Values(r.Values), ", ")
+	hasImages := values != "" || slices.ContainsFunc(r.Clusters, func(c fleetv1.RecordedCluster) bool { return len(c.Variables) > 0 })
+	if hasImages {
+		rows[0] = append(rows[0], "plannedVariables", "values")
+	}
 	for _, c := range r.Clusters {
 		row := []string{
 			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(c.From), text.List(c.To),
 			stamp(c.StartedAt), stamp(c.EndedAt), fmt.Sprint(c.Attempts), fmt.Sprint(c.Windows), c.OutsideWindow, c.Action,
 			text.List(c.Bypass), c.Message,
+		}
+		if hasImages {
+			row = append(row, images.Changes(c.Variables), values)
 		}
 		for i := range row {
 			row[i] = cell(row[i])

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -64,6 +65,7 @@ func (p *page) head(r Report) {
 	}
 	p.text.WriteString("\n")
 	p.row("target", r.Target+", minimum version "+r.Version)
+	p.row("values", strings.Join(images.Values(r.Values), ", "))
 	change := r.Reference
 	if r.RequestedBy != "" {
 		change = strings.TrimSpace(change + " requested by " + r.RequestedBy)

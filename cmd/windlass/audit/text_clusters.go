@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -83,10 +84,19 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	}
 }
 
-// versions describes the old and new version of a cluster. It returns "" if the upgrade never started.
+// versions describes the old and new version and variables of a cluster. It returns "" if the upgrade never started.
 func versions(c fleetv1.RecordedCluster) string {
 	if len(c.To) == 0 {
 		return ""
 	}
-	return "from " + strings.Join(c.From, " and ") + " to " + strings.Join(c.To, " and ")
+	change := "from " + strings.Join(c.From, " and ") + " to " + strings.Join(c.To, " and ")
+	switch {
+	case len(c.Variables) == 0:
+		return change
+	case c.Result != fleetv1.UpgradeSucceeded:
+		return change + ", planned: " + images.Changes(c.Variables)
+	case slices.Equal(c.From, c.To):
+		return images.Changes(c.Variables)
+	}
+	return change + ", " + images.Changes(c.Variables)
 }

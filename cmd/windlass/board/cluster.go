@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -56,7 +57,7 @@ type finding struct {
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
 	fleetv1.RecordedCluster
-	Rollout, Link, Version string
+	Rollout, Link, Version, Image string
 	// ended orders upgrades that never started.
 	ended *metav1.Time
 }
@@ -214,7 +215,8 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 		for _, entry := range part.Spec.Clusters {
 			if name := part.Spec.Rollout.Name; entry.Name == c.Path && same(entry.UID) {
 				head := cmp.Or(heads[part.Spec.Rollout], &part.Spec)
-				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, head.EndedAt}), true
+				image := cmp.Or(images.Changes(entry.Variables), images.Label(fleetv1.Target{Values: head.Values}))
+				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, image, head.EndedAt}), true
 			}
 		}
 	}
@@ -225,7 +227,7 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 		}
 		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{
 			Result: status.Phase, Reason: status.Reason, Message: status.Message, From: cu.Spec.From, StartedAt: status.StartedAt, EndedAt: status.EndedAt,
-		}})
+		}, Image: images.Changes(cu.Spec.Variables)})
 	}
 	slices.SortFunc(history, func(a, b pastUpgrade) int {
 		return cmp.Or(fleetv1.Instant(b.When()).Compare(fleetv1.Instant(a.When())), cmp.Compare(a.Rollout, b.Rollout))

@@ -119,12 +119,12 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	}), nil
 }
 
-// matches reports whether each word is part of the path, the version or the value of a label.
+// matches reports whether each word is part of the path, the version, the image or the value of a label.
 func (c *cluster) matches(words []string) bool {
 	if len(words) == 0 {
 		return true
 	}
-	text := strings.ToLower(strings.Join(slices.AppendSeq([]string{c.Path, c.Release.Version}, maps.Values(c.labels())), " "))
+	text := strings.ToLower(strings.Join(slices.AppendSeq([]string{c.Path, c.Release.Version, c.Image.Image}, maps.Values(c.labels())), " "))
 	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 }
 

@@ -13,6 +13,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -49,6 +51,7 @@ type cluster struct {
 	Health health
 	// Release has its oldest kubelet version, compared with the newest known release.
 	Release       *observe.FleetVersion
+	Image         images.Status
 	Patch         patchLevel
 	NearEndOfLife bool
 	// age is the index of its version in those of the fleet.
@@ -96,9 +99,10 @@ func newFleet(s *hubView, now time.Time) *fleet {
 	objects := s.WorkloadClusters
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
 	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts)
+	compared := images.Compare(&files.Objects{Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs})
 	for _, wc := range objects {
 		key := clusterKey{wc.Namespace, wc.Path()}
-		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key]}
+		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key], Image: compared[wc]}
 	}
 	f.addReports(&s.report)
 	hubRuns := s.report.Hub.Problem() == ""

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -28,6 +29,8 @@ func (b *board) functions() template.FuncMap {
 	return template.FuncMap{
 		"plural":    format.Plural,
 		"patches":   patches,
+		"image":     images.Label,
+		"values":    images.Values,
 		"number":    number,
 		"line":      format.Line,
 		"clip":      clip,

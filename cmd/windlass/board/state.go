@@ -145,9 +145,9 @@ func patchLevelOf(c *cluster, observed bool) patchLevel {
 	unfinished := !slices.Contains([]state{"", stateUpgraded, stateIneligible, stateRemoved}, c.Progress) && (!c.Report.AtTarget || c.Report.StartedAt != nil)
 	abandoned := c.Rollout != nil && isAbandoned(c.Rollout)
 	switch {
-	case c.Release.PatchesBehind > 0, c.Release.Blocked, unfinished && !abandoned:
+	case c.Release.PatchesBehind > 0, c.Release.Blocked, c.Image.Old, unfinished && !abandoned:
 		return behind
-	case observed && c.Release.Newest != "":
+	case observed && c.Release.Newest != "" && !c.Image.Unknown:
 		return upToDate
 	}
 	return patchUnknown

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -53,12 +54,14 @@ type minor struct {
 type patch struct {
 	observe.FleetVersion
 	Class, Link string
+	// OldImages counts its clusters with an old node image.
+	OldImages int
 }
 
 // nextVersion is the next step of a policy. A policy with several versions has one for each minor version.
 type nextVersion struct {
 	fleetv1.PolicyStep
-	Policy, Link string
+	Policy, Link, Image string
 }
 
 // catalog is the state of a VersionCatalog.
@@ -93,10 +96,11 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 func (s *hubView) minors(now time.Time) (all []minor) {
 	type key struct{ namespace, minor, catalog, newest string }
 	groups, seen, byVersion := map[key][]patch{}, map[*observe.FleetVersion]bool{}, s.fleet().byVersion()
+	old := s.fleet().oldImages()
 	for _, c := range s.fleet().clusters {
 		if v := c.Release; !seen[v] {
 			k := key{v.Namespace, cmp.Or(version.MinorOf(v.Version), v.Version), v.Catalog, v.Newest}
-			seen[v], groups[k] = true, append(groups[k], patch{*v, byVersion(c).Class, link("/clusters", nil, "version", v.Version)})
+			seen[v], groups[k] = true, append(groups[k], patch{*v, byVersion(c).Class, link("/clusters", nil, "version", v.Version), old[v]})
 		}
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(groups), func(a, b key) int {
@@ -123,6 +127,16 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 	return all
 }
 
+func (f *fleet) oldImages() map[*observe.FleetVersion]int {
+	counts := map[*observe.FleetVersion]int{}
+	for _, c := range f.clusters {
+		if c.Image.Old {
+			counts[c.Release]++
+		}
+	}
+	return counts
+}
+
 // nextVersions has a row for each step of a policy with several versions, and one for any other policy.
 func (s *hubView) nextVersions() (all []nextVersion) {
 	for _, p := range s.report.Policies {
@@ -133,7 +147,7 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 		for _, step := range steps {
 			next := nextVersion{PolicyStep: step, Policy: s.Qualify(p.Namespace, p.Name)}
 			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
-				next.Link, next.Phase = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase
+				next.Link, next.Phase, next.Image = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase, images.Label(ro.Spec.Target)
 			}
 			all = append(all, next)
 		}

@@ -44,6 +44,8 @@ type draft struct {
 	Minor         bool
 	// Version is the target for replacement by Cluster API. It is empty for an in-place upgrade.
 	Version string
+	// Variables are set together with Version.
+	Variables variables
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
 	Some, Canaries string
 	// Selection selects the clusters of one distribution. If it is empty, all are selected.
@@ -184,6 +186,7 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 	if d.Selection != "" {
 		prefix = strings.ToLower(provider.Name)
 	}
+	d.Variables = draftVariables(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported))
 	for later := range 2 {
 		if !inPlace { // the available patches are unknown, but every minor version has a .0 release
 			later, d.Version, d.Provider = 1, current.Minor(1)+".0"+provider.Build.First, provider

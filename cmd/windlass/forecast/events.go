@@ -42,6 +42,7 @@ type eventFields struct {
 	NewClusters  bool               `json:"newClustersOnly"`
 	Version      string             `json:"version"`
 	Architecture string             `json:"architecture"`
+	Values       map[string]string  `json:"values"`
 }
 
 // ReadEvents reads a list of events from a YAML file. The error names the event and the field, and suggests a valid value. A
@@ -118,6 +119,9 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 		Kind: h.Kind, Cluster: h.Cluster, Member: h.Member, Wave: h.Wave, Name: h.Name, By: h.By, Text: h.Text,
 		NewClustersOnly: h.NewClusters, Version: h.Version, Architecture: h.Architecture,
 	}
+	if len(h.Values) > 0 {
+		e.Values = &h.Values
+	}
 	err = errors.Join(r.parseTime(&e.At, "at", h.At), r.parseTime(&e.From, "from", h.From), r.parseTime(&e.Until, "until", h.Until),
 		parseDuration(&e.Takes, "takes", h.Takes), r.validateEvent(h))
 	return e, err
@@ -161,7 +165,7 @@ func requiredFields() map[simulate.EventKind][]string {
 func optionalFields(kind simulate.EventKind) []string {
 	return map[simulate.EventKind][]string{
 		simulate.Frozen: {"by", "cluster", "from", "until", "newClustersOnly"}, simulate.TargetMoves: {"architecture"},
-		simulate.Approved: {"name", "until"}, simulate.Rejected: {"name", "until"}, simulate.ReleasePublished: {"name"},
+		simulate.Approved: {"name", "until"}, simulate.Rejected: {"name", "until"}, simulate.ReleasePublished: {"name", "values"},
 		simulate.RolloutCancelled: {"version"},
 	}[kind]
 }
@@ -171,7 +175,7 @@ func (h eventFields) set() []string {
 	fields := map[string]bool{
 		"cluster": h.Cluster != "", "member": h.Member != "", "wave": h.Wave != "", "by": h.By != "", "name": h.Name != "",
 		"takes": h.Takes != "", "from": h.From != "", "until": h.Until != "", "version": h.Version != "",
-		"architecture": h.Architecture != "", "newClustersOnly": h.NewClusters,
+		"architecture": h.Architecture != "", "newClustersOnly": h.NewClusters, "values": len(h.Values) > 0,
 	}
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(fields)), func(name string) bool { return !fields[name] })
 }
@@ -195,7 +199,16 @@ func (r *Rollout) validateEvent(h eventFields) error {
 	case unused >= 0:
 		return fmt.Errorf("%s has no effect on %s, whose fields are %s", set[unused], h.Kind, strings.Join(used, ", "))
 	}
-	return cmp.Or(r.checkNames(h), r.checkRelease(h))
+	return cmp.Or(r.checkNames(h), r.checkRelease(h), checkValues(h.Values))
+}
+
+func checkValues(values map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		if !fleetv1.IsPlainName(values[name]) {
+			return fmt.Errorf("values.%s: %q must be a plain name, for example ami-0a1b2c3d", name, values[name])
+		}
+	}
+	return nil
 }
 
 // checkRelease rejects an event about a release that cannot have an effect.

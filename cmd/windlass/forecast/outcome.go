@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -69,17 +70,18 @@ func (s *seriesStep) finish() {
 
 // updateInventory replaces the WorkloadClusters that a step has upgraded. It is the only place where a simulation changes them.
 func (s *Series) updateInventory(step *seriesStep) {
-	target, reached := step.Hub.Rollout.Spec.Target, map[string]string{}
+	target, positions := step.Hub.Rollout.Spec.Target, map[string]int{}
 	for i, c := range step.simulation.Clusters {
 		if c.Phase == policy.Succeeded && step.Fleet.Clusters[i].Phase != policy.Succeeded {
-			reached[step.Hub.Upgrades[i].Spec.WorkloadCluster.Name] = cmp.Or(c.Version, target.Version)
+			positions[step.Hub.Upgrades[i].Spec.WorkloadCluster.Name] = i
 		}
 	}
 	t, order := observe.Target(target), policy.Order(step.Policy.Spec.Settings().Order)
 	s.inv.Clusters = slices.Clone(s.inv.Clusters)
 	for i, wc := range s.inv.Clusters {
-		if kubelet, upgraded := reached[wc.Name]; upgraded {
-			s.inv.Clusters[i] = atTarget(wc, t, kubelet, order)
+		if n, upgraded := positions[wc.Name]; upgraded {
+			s.inv.Clusters[i] = atTarget(wc, t, cmp.Or(step.simulation.Clusters[n].Version, target.Version), order)
+			images.Apply(step.Hub.Upgrades[n], s.inv.Clusters[i])
 			meta.SetStatusCondition(&s.inv.Clusters[i].Status.Conditions, metav1.Condition{ // an upgrade succeeds only in a healthy cluster
 				Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue, Reason: "Simulated", LastTransitionTime: metav1.NewTime(s.now),
 			})
@@ -87,11 +89,11 @@ func (s *Series) updateInventory(step *seriesStep) {
 	}
 }
 
-// atTarget returns a cluster as it is after its upgrade.
+// atTarget returns a cluster with the versions that it has after its upgrade.
 func atTarget(before *fleetv1.WorkloadCluster, t plan.Target, kubelet string, order policy.Order) *fleetv1.WorkloadCluster {
 	wc := before.DeepCopy()
 	upgrade := func(o *fleetv1.OwnerStatus) {
-		o.Ready, o.MachineTemplate = o.Replicas, cmp.Or(observe.NewTemplate(&before.Status, *o, t), o.MachineTemplate)
+		o.Ready = o.Replicas
 		if o.ByKubelet, o.Outdated = []fleetv1.VersionCount{{Name: kubelet, Count: o.Replicas}}, 0; t.Traits().WritesVersion {
 			o.Version = t.Version
 		} else {
@@ -103,9 +105,6 @@ func atTarget(before *fleetv1.WorkloadCluster, t plan.Target, kubelet string, or
 	}
 	for i := 0; order != policy.ControlPlaneOnly && i < len(wc.Status.Pools); i++ {
 		upgrade(&wc.Status.Pools[i])
-	}
-	if wc.Status.ClusterClass != "" {
-		wc.Status.ClusterClass = cmp.Or(t.ClusterClass, wc.Status.ClusterClass)
 	}
 	return wc
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -26,18 +27,31 @@ type TemplateChange struct {
 	Objects []string `json:"objects"`
 }
 
-// replaced returns the planned clusters whose machines Cluster API replaces.
-func (r *Rollout) replaced() []*fleetv1.WorkloadCluster {
-	planned := map[string]bool{}
+// replacement is a planned cluster whose machines Cluster API replaces. Its target has the values of that cluster.
+type replacement struct {
+	cluster *fleetv1.WorkloadCluster
+	upgrade *fleetv1.ClusterUpgrade
+	target  plan.Target
+}
+
+func (r *Rollout) replaced() (all []replacement) {
+	planned := map[string]*fleetv1.ClusterUpgrade{}
 	for _, cu := range r.Hub.Upgrades {
-		planned[cu.Spec.WorkloadCluster.Name] = cu.Spec.Ineligible == nil && observe.Traits(cu).WritesVersion
+		if cu.Spec.Ineligible == nil && observe.Traits(cu).WritesVersion {
+			planned[cu.Spec.WorkloadCluster.Name] = cu
+		}
 	}
-	return slices.DeleteFunc(slices.Clone(r.Hub.WorkloadClusters), func(wc *fleetv1.WorkloadCluster) bool { return !planned[wc.Name] })
+	for _, wc := range r.Hub.WorkloadClusters {
+		if cu := planned[wc.Name]; cu != nil {
+			all = append(all, replacement{wc, cu, images.Target(cu, r.Hub.Rollout.Spec.Target)})
+		}
+	}
+	return all
 }
 
 func (r *Rollout) templateChanges() []TemplateChange {
 	var all []TemplateChange
-	index, target := map[string]int{}, observe.Target(r.Hub.Rollout.Spec.Target)
+	index := map[string]int{}
 	add := func(c TemplateChange, object string) {
 		key := fmt.Sprint(c)
 		if _, found := index[key]; !found {
@@ -45,7 +59,8 @@ func (r *Rollout) templateChanges() []TemplateChange {
 		}
 		all[index[key]].Objects = append(all[index[key]].Objects, object)
 	}
-	for _, wc := range r.replaced() {
+	for _, one := range r.replaced() {
+		wc, target := one.cluster, one.target
 		if changesClass(wc, target) {
 			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
 		}
@@ -109,17 +124,18 @@ var replacementWarnings = [...]struct {
 }
 
 func (r *Rollout) warnings() []string {
-	all, clusters, target := append(r.checkWarnings(), r.partialUpgrades()...), r.replaced(), observe.Target(r.Hub.Rollout.Spec.Target)
-	for _, wc := range clusters {
-		if wc.Status.GitOpsManager != "" {
+	clusters := r.replaced()
+	all := slices.Concat(r.checkWarnings(), r.partialUpgrades(), unsetVariables(clusters))
+	for _, one := range clusters {
+		if wc := one.cluster; wc.Status.GitOpsManager != "" {
 			all = append(all, observe.GitOpsWarning(wc))
 		}
 	}
 	for _, w := range replacementWarnings {
 		var paths []string
-		for _, wc := range clusters {
-			if w.applies(wc, target) {
-				paths = append(paths, wc.Path())
+		for _, one := range clusters {
+			if w.applies(one.cluster, one.target) {
+				paths = append(paths, one.cluster.Path())
 			}
 		}
 		if len(paths) > 0 {

@@ -6,6 +6,7 @@ package forecast
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -128,7 +129,7 @@ func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(
 
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
-	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, f.Catalog), After: s.policy(f.After), Inventory: s.inv}
+	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, p.Spec.Target.Catalog()), After: s.policy(f.After), Inventory: s.inv}
 	for _, ro := range s.rollouts {
 		if ro.Spec.Policy.Name == p.Name {
 			series.Rollouts = append(series.Rollouts, ro)
@@ -175,10 +176,27 @@ func (s *Series) applyToCatalogs(e simulate.Event) {
 		switch {
 		case e.Name != "" && e.Name != c.Name:
 		case e.Kind == simulate.ReleasePublished:
+			publishValues(c, e)
 			c.Status.Versions = observe.WithListed(c, []string{e.Version}, e.At)
 		case e.Kind == simulate.ReleaseBlocked:
 			c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Blocked: true})
 		}
+	}
+}
+
+// publishValues gives a release the values of an event, for all clusters. It keeps the values of other names.
+func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
+	if e.Values == nil {
+		return
+	}
+	values := slices.DeleteFunc(slices.Clone(c.ValuesOf(e.Version)), func(v fleetv1.ReleaseValue) bool { return (*e.Values)[v.Name] != "" })
+	for _, name := range slices.Sorted(maps.Keys(*e.Values)) {
+		values = append(values, fleetv1.ReleaseValue{Name: name, Value: (*e.Values)[name]})
+	}
+	if i := slices.IndexFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Version == e.Version }); i >= 0 {
+		c.Spec.Versions[i].Values = &values
+	} else {
+		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Values: &values})
 	}
 }
 
@@ -211,19 +229,29 @@ func (s *Series) startSteps() (next time.Time, err error) {
 // startVersion starts the rollout of a policy with one version, unless that is running. If it has ended, the forecast for the
 // chosen policy is that of a restart.
 func (s *Series) startVersion(p *fleetv1.RolloutPolicy) error {
-	if p.Spec.Target.HasSteps() || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
+	if p.Spec.Target.HasSteps() {
 		return nil
 	}
-	target, err := observe.Resolve(p.Spec.Target)
+	series := s.seriesOf(p)
+	if i := slices.IndexFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }); i >= 0 {
+		if ro := s.steps[i].Hub.Rollout; series.ValuesChanged(ro.Spec.Target) {
+			s.notes = append(s.notes, fmt.Sprintf("Rollout %s keeps its values; the forecast omits the rollout of the new ones, which follows it", ro.Name))
+		}
+		return nil
+	}
+	target, err := observe.PolicyTarget(p.Spec.Target, series.Catalog)
 	if err != nil {
 		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
-	earlier := s.seriesOf(p).Rollouts
-	if n := len(earlier); n > 0 && observe.Wants(p, earlier[n-1].Spec) {
+	earlier := series.Rollouts
+	if n := len(earlier); n > 0 && observe.Wants(p, earlier[n-1].Spec) && !series.ValuesChanged(earlier[n-1].Spec.Target) {
 		if p != s.chosen() {
 			return nil
 		}
 		s.notes = append(s.notes, fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", earlier[n-1].Name, earlier[n-1].Status.Phase))
+	}
+	if why := series.WhyWithheld(target.Version); why.Reason != "" {
+		return fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %s", p.Name, why.Reason, why.Message)
 	}
 	return s.start(p, rolloutOf(p, fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, earlier)}))
 }

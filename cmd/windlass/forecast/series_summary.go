@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -52,6 +53,8 @@ type StepSummary struct {
 	Plan       *Preview  `json:"plan,omitempty"`
 	Simulation *Summary  `json:"simulation,omitempty"`
 
+	// Image distinguishes the steps of one version. It is empty for a target without values and variables.
+	Image string `json:"image,omitempty"`
 	// Rollout and Result are its input and its whole result.
 	Rollout *Rollout    `json:"-"`
 	Result  *Simulation `json:"-"`
@@ -67,6 +70,7 @@ func (s *Series) summary() SeriesSummary {
 		one := StepSummary{
 			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
 			Name: step.Hub.Rollout.Name, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
+			Image: images.Label(step.Hub.Rollout.Spec.Target),
 		}
 		for _, c := range t.Clusters {
 			if c.Phase == policy.Succeeded {
@@ -128,7 +132,7 @@ func (o SeriesSummary) Failure() (phase, message string) {
 	const unfinished = "unfinished"
 	step, found := o.Unsuccessful()
 	if found && step.Rollout.Hub.Rollout.Spec.Step {
-		step.Message = step.Version + ": " + step.Message
+		step.Message = step.release() + ": " + step.Message
 	}
 	switch {
 	case found && step.EndedAt.IsZero():
@@ -145,6 +149,8 @@ func (o SeriesSummary) Failure() (phase, message string) {
 	return "", ""
 }
 
+func (s StepSummary) release() string { return strings.TrimSpace(s.Version + " " + s.Image) }
+
 // Text writes the plan or the simulation of a step.
 func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 	switch {
@@ -160,8 +166,8 @@ func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
-		rows = append(rows, []any{i + 1, s.Policy, s.Version, fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
-		p.line("STEP %d: %s", i+1, s.Version)
+		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
+		p.line("STEP %d: %s", i+1, s.release())
 		_ = s.Text(&p.b, zone) // writing to a strings.Builder does not fail
 		p.line("")
 	}

@@ -80,7 +80,7 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		case ro.Spec.Policy.UID != p.UID:
 		case ro.Status.EndedAt != nil:
 			s.addEnded(ro, own.upgrades[ro.Name])
-		case hub.Superseded || !observe.Wants(p, ro.Spec):
+		case hub.Superseded || !observe.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
 			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
 			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
 			s.addEnded(ro, nil)

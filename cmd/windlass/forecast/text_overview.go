@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 )
 
 // overview prints the overview.
@@ -41,7 +42,11 @@ func (p *printer) overview(h Overview) {
 		p.freeze(f)
 	}
 	p.checks(h.Checks)
+	if len(h.Values) > 0 {
+		p.wrapped("  ", "    ", "The release has "+strings.Join(images.Values(h.Values), ", ")+".")
+	}
 	p.templates(h.Templates)
+	p.variables(h.Variables)
 	for _, text := range h.Warnings {
 		p.wrapped("  ", "    ", "Warning: "+text)
 	}

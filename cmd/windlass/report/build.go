@@ -70,7 +70,7 @@ func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*Clu
 	case "WorkloadCluster":
 		return slices.ContainsFunc(clusters, func(c *Cluster) bool { return c.Namespace == item.Namespace && c.Name == item.Name })
 	case "VersionCatalog":
-		return p.Spec.Target.Follow != nil && p.Spec.Target.Follow.Catalog == item.Name
+		return p.Spec.Target.Catalog() == item.Name
 	case "Check":
 		return slices.ContainsFunc(p.Spec.Checks, func(c fleetv1.PolicyCheck) bool { return c.Name == item.Name })
 	}
@@ -135,7 +135,7 @@ func policyOf(p *fleetv1.RolloutPolicy, current string) Policy {
 		Namespace: p.Namespace, Name: p.Name, Target: cmp.Or(p.Status.Target, observe.Text(p.Spec.Target)),
 		Ready: ready, Paused: p.Spec.Paused, Settled: p.Status.ObservedGeneration >= p.Generation, Why: why,
 		Rollout: current, Selected: int(p.Status.Selected), Canaries: int(p.Status.Canaries),
-		Steps: p.Status.Steps, Ineligible: p.Status.Ineligible, Catalog: ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).Catalog,
+		Steps: p.Status.Steps, Ineligible: p.Status.Ineligible, Catalog: p.Spec.Target.Catalog(),
 		Behind: int(behind.Count), BehindClusters: behind.Clusters,
 		UpgradesBehind: p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade,
 	}

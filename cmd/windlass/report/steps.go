@@ -56,8 +56,11 @@ func (p *page) nextVersions() {
 	}
 }
 
-// stepOf returns the text that distinguishes the rollouts of a policy with several versions.
+// stepOf returns the text that distinguishes the rollouts of a policy with several versions or images.
 func (p *page) stepOf(ro Rollout) string {
+	if ro.Image != "" {
+		return " " + ro.Version + " " + ro.Image
+	}
 	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {
 		return " " + ro.Version
 	}

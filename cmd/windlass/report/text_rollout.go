@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -26,6 +27,9 @@ func (p *page) rollout(ro Rollout) {
 		target = join(target, ro.Version)
 	}
 	about("target", target)
+	if ro.Image != "" {
+		about("values", cmp.Or(strings.Join(images.Values(ro.Values), ", "), ro.Image))
+	}
 	if plan := ro.Plan; plan != nil {
 		about("plan", fmt.Sprintf("%s (%d patch, %d minor), %d already at the target, %d ineligible",
 			format.Plural(plan.Total, "cluster"), plan.Patch, plan.Minor, plan.AtTarget, plan.Ineligible))

@@ -165,6 +165,9 @@ type Rollout struct {
 	// Target has the format of the upgrade annotation. Version is the version of an upgraded cluster.
 	Target  string `json:"target"`
 	Version string `json:"version,omitempty"`
+	// Image distinguishes the rollouts of one version, and Values are those of the release that the target uses.
+	Image  string                 `json:"image,omitempty"`
+	Values []fleetv1.ReleaseValue `json:"values,omitempty"`
 	// Digest identifies the plan that an approval covers.
 	Digest string `json:"digest,omitempty"`
 	// Phase is the phase of the rollout, and Wave is its current wave.

@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -79,6 +81,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
 		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst),
 	}
+	image := images.Compare(&files.Objects{Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs})[wc]
 	var selecting []string
 	for _, p := range s.Policies {
 		explained := func(in InRollout) bool {
@@ -88,7 +91,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 			c.Behind = append(c.Behind, p.Name)
 		}
 		if s.Selects(p, wc) {
-			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p)...)
+			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p, image)...)
 		}
 	}
 	c.required = slices.DeleteFunc(advice.Required(s, now), func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
@@ -101,13 +104,15 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(namespace) }
 
 // next describes the versions that a policy has yet to start for the cluster, and why they are waiting.
-func (c Cluster) next(p *fleetv1.RolloutPolicy) (lines []string) {
+func (c Cluster) next(p *fleetv1.RolloutPolicy, image images.Status) (lines []string) {
 	for _, step := range p.Status.Steps {
 		needs := func(kubelet string) bool {
 			return version.Newer(step.Next, kubelet) && (p.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow || !version.LaterMinor(step.Next, kubelet))
 		}
 		if step.Next != "" && slices.ContainsFunc(c.Kubelets, needs) {
 			lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", p.Name, step.Next, step.Reason, step.Message))
+		} else if image.Old && slices.ContainsFunc(c.Kubelets, func(kubelet string) bool { return version.Same(kubelet, step.Next) }) {
+			lines = append(lines, fmt.Sprintf("Policy %s has not started %s with %s. %s: %s", p.Name, step.Next, image.Newest, step.Reason, step.Message))
 		}
 	}
 	if len(lines)+len(c.Rollouts)+len(c.Behind) == 0 {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -99,6 +100,9 @@ func (p progress) apply(wc *fleetv1.WorkloadCluster, batches []simulate.Batch, p
 		if done == group.Replicas {
 			group.Version, group.Outdated = p.version(group), 0
 		}
+	}
+	if p.cu.Status.Phase == fleetv1.UpgradeSucceeded {
+		images.Apply(p.cu, wc)
 	}
 }
 

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// maxVariables is the limit of target.clusterAPI.variables.
+const maxVariables = 16
+
+// settable matches the fields that a policy can set. Their names are untrusted.
+var settable = regexp.MustCompile(`^[-\w]+(\.[-\w]+){0,3}$`)
+
+// variables is the draft of target.clusterAPI.variables.
+type variables struct {
+	// Derived are the entries whose values follow from the version. All adds those that need values from a catalog.
+	Derived, All []string
+	// Values are the flags of windlass catalog add, and Fields the value of windlass register --variables.
+	Values, Fields string
+}
+
+// draftVariables returns an entry for each variable that looks like a node image, and for each override with another value.
+func draftVariables(clusters []*fleetv1.WorkloadCluster) (d variables) {
+	refs, patterns := imagePatterns(clusters)
+	refs = refs[:min(len(refs), maxVariables)]
+	needsCatalog := map[string]bool{}
+	for _, ref := range refs {
+		lacks := func(wc *fleetv1.WorkloadCluster) bool { return !images.Has(wc.Status.Variables, ref.Field()) }
+		needsCatalog[ref.Field()] = needsCatalog[ref.Field()] || patterns[ref] == "" || slices.ContainsFunc(clusters, lacks)
+	}
+	var flags []string
+	for _, ref := range refs {
+		value := patterns[ref]
+		if !needsCatalog[ref.Field()] {
+			d.Derived = append(d.Derived, entry(ref, value))
+		} else {
+			name := images.DefaultValue
+			if len(flags) > 0 {
+				name += strconv.Itoa(len(flags) + 1)
+			}
+			value, flags = "${values."+name+"}", append(flags, "--value "+name+"=…")
+		}
+		d.All = append(d.All, entry(ref, value))
+	}
+	d.Values, d.Fields = strings.Join(flags, " "), strings.Join(slices.Sorted(maps.Keys(needsCatalog)), ",")
+	return d
+}
+
+// imagePatterns returns the variables that need an entry. A pattern is empty unless it gives the value of all clusters from their versions.
+func imagePatterns(clusters []*fleetv1.WorkloadCluster) (refs []fleetv1.VariableRef, patterns map[fleetv1.VariableRef]string) {
+	patterns = map[fleetv1.VariableRef]string{}
+	for _, wc := range clusters {
+		for _, v := range images.Variables(wc) {
+			pattern := versionPattern(wc, v.Value)
+			if earlier, found := patterns[v.VariableRef]; found && earlier != pattern {
+				pattern = ""
+			}
+			general := v
+			general.Pool, patterns[v.VariableRef] = "", pattern
+			if settable.MatchString(v.Field()) && (v.Pool == "" || !slices.Contains(wc.Status.Variables, general)) {
+				refs = append(refs, v.VariableRef)
+			}
+		}
+	}
+	slices.SortFunc(refs, func(a, b fleetv1.VariableRef) int { return cmp.Compare(a.Label(), b.Label()) })
+	return slices.Compact(refs), patterns
+}
+
+// versionPattern replaces the version of a cluster in a value by ${version}. It is empty if the value does not contain the version in that form.
+func versionPattern(wc *fleetv1.WorkloadCluster, value string) string {
+	pattern := strings.ReplaceAll(value, strings.ReplaceAll(images.Version(wc), "+", "-"), "${version}")
+	if pattern == value || !images.HasVersion(wc, value) {
+		return ""
+	}
+	return pattern
+}
+
+func entry(ref fleetv1.VariableRef, value string) string {
+	var fields []string
+	for _, f := range [][2]string{{"name", ref.Name}, {"path", ref.Path}, {"pool", ref.Pool}, {"value", value}} {
+		if f[1] != "" {
+			fields = append(fields, fmt.Sprintf("%s: %q", f[0], f[1]))
+		}
+	}
+	return "- {" + strings.Join(fields, ", ") + "}"
+}

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// VariableChange is the change of a variable in several clusters. From is empty if the inventory does not have the variable.
+type VariableChange struct {
+	fleetv1.VariableChange `json:",inline"`
+
+	// Clusters are their paths.
+	Clusters []string `json:"clusters"`
+}
+
+func (r *Rollout) variableChanges() (all []VariableChange) {
+	index := map[fleetv1.VariableChange]int{}
+	for _, one := range r.replaced() {
+		for _, c := range images.Planned(one.upgrade, one.cluster) {
+			if _, found := index[c]; !found {
+				index[c], all = len(all), append(all, VariableChange{VariableChange: c})
+			}
+			all[index[c]].Clusters = append(all[index[c]].Clusters, one.cluster.Path())
+		}
+	}
+	return all
+}
+
+func (p *printer) variables(changes []VariableChange) {
+	const maxListed = 20
+	for _, c := range changes[:min(len(changes), maxListed)] {
+		p.wrapped("  ", "    ", format.Line(fmt.Sprintf("Variable %s changes from %s to %s in %s.",
+			c.Label(), cmp.Or(c.From, "an unknown value"), c.To, policy.JoinNames(c.Clusters))))
+	}
+	if more := len(changes) - maxListed; more > 0 {
+		p.line("  Use -o json to see %s.", format.Plural(more, "more variable change"))
+	}
+}
+
+// unsetVariables warns about each variable that may keep an old node image.
+func unsetVariables(clusters []replacement) (warnings []string) {
+	paths := map[string][]string{}
+	for _, one := range clusters {
+		seen := slices.Clone(one.upgrade.Spec.ClusterAPI.VariableList())
+		for _, v := range images.Variables(one.cluster) {
+			if images.Has(seen, v.Field()) {
+				continue
+			}
+			finding := "variable " + v.Field() + " looks like a node image"
+			if images.HasVersion(one.cluster, v.Value) {
+				finding = "variable " + v.Field() + " contains the current version"
+			}
+			seen, paths[finding] = append(seen, v), append(paths[finding], one.cluster.Path())
+		}
+	}
+	for _, finding := range slices.Sorted(maps.Keys(paths)) {
+		warnings = append(warnings, format.Line(policy.JoinNames(paths[finding])+": "+finding+
+			", and the policy does not set it, so new machines may get the old image; add it to target.clusterAPI.variables"))
+	}
+	return warnings
+}

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package images
+
+import (
+	"cmp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// DefaultValue is the name of the value with which clusters are compared if no policy uses values or variables.
+const DefaultValue = "image"
+
+// Status compares the node images of a cluster with those of its version.
+type Status struct {
+	// Image lists the current images. Newest lists those of the release, and is empty if there are none to compare with.
+	Image  string `json:"image,omitempty"`
+	Newest string `json:"newest,omitempty"`
+	// Old means that some machines do not have Newest.
+	Old bool `json:"old,omitempty"`
+	// Unknown means that the inventory lacks a variable that a policy sets.
+	Unknown bool `json:"unknown,omitempty"`
+}
+
+// Compare returns the Status of each cluster. The policies that select a cluster define how it uses the values of a release.
+func Compare(o *files.Objects) map[*fleetv1.WorkloadCluster]Status {
+	all := map[*fleetv1.WorkloadCluster]Status{}
+	policies := slices.DeleteFunc(slices.Clone(o.Policies), func(p *fleetv1.RolloutPolicy) bool {
+		return len(p.Spec.Target.ClusterAPI.VariableList())+len(p.Spec.Target.ClusterAPI.ValueNames()) == 0
+	})
+	slices.SortFunc(policies, func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) })
+	for _, wc := range o.Clusters {
+		if slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return inNamespace(p, wc.Namespace) }) {
+			all[wc] = Status{Image: join(valuesOf(Variables(wc)))}
+		} else {
+			all[wc] = byCatalog(wc, o.Catalogs)
+		}
+	}
+	for _, p := range policies {
+		for _, wc := range selected(p, o) {
+			if t, found := targetOf(p, wc, o.Catalogs); found && !all[wc].Old {
+				all[wc] = byTarget(wc, t)
+			}
+		}
+	}
+	return all
+}
+
+// inNamespace reports whether an object is in a namespace. Files may omit either.
+func inNamespace(o metav1.Object, namespace string) bool {
+	return o.GetNamespace() == "" || namespace == "" || o.GetNamespace() == namespace
+}
+
+func selected(p *fleetv1.RolloutPolicy, o *files.Objects) (all []*fleetv1.WorkloadCluster) {
+	inv := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{}}
+	for _, mc := range o.Members {
+		if inNamespace(mc, p.Namespace) {
+			inv.Members[mc.Name] = mc
+		}
+	}
+	inv.Clusters = slices.DeleteFunc(slices.Clone(o.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return !inNamespace(wc, p.Namespace) })
+	in, _ := observe.PlanInput(&p.Spec, p.Spec.Target, inv) // An invalid policy selects nothing.
+	byName := observe.ByName(inv.Clusters)
+	for _, c := range in.Candidates {
+		all = append(all, byName[c.ID])
+	}
+	return all
+}
+
+// targetOf returns the target that a policy has for the current version of a cluster.
+func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (fleetv1.Target, bool) {
+	t, v := p.Spec.Target, Version(wc)
+	var values []fleetv1.ReleaseValue
+	for _, c := range catalogs {
+		if c.Name == t.Catalog() && inNamespace(c, wc.Namespace) {
+			values = c.ValuesOf(v)
+		}
+	}
+	filled, missing := observe.ClusterTarget(t.ForVersion(v).WithValues(values), wc)
+	return filled, v != "" && len(missing) == 0 && (t.Follow != nil || t.Version == v || slices.Contains(t.Versions, v))
+}
+
+func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
+	wanted, upgraded := t.ClusterAPI.VariableList(), wc.DeepCopy()
+	if wc.Status.ClusterClass == "" {
+		wanted = nil
+	}
+	Apply(&fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{ClusterAPI: t.ClusterAPI}}, upgraded)
+	before, after := namesIn(wc, t.ClusterAPI), namesIn(upgraded, t.ClusterAPI)
+	s := Status{Image: join(before), Newest: join(after)}
+	switch _, refusal := t.ClusterAPI.VariableChanges(wc.Status.Variables); {
+	case slices.ContainsFunc(wanted, func(v fleetv1.ClusterVariable) bool { return !Has(wc.Status.Variables, v.Field()) }):
+		s.Unknown = true
+	case len(wanted) > 0 && refusal != nil:
+		s.Newest, s.Old = join(valuesOf(wanted)), true
+	default:
+		s.Old = !slices.Equal(before, after) || len(after) > 0 && hasOldMachines(wc)
+	}
+	return s
+}
+
+// namesIn returns the current values of the variables, the ClusterClass and the machine templates that a target sets.
+func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []string) {
+	for _, v := range wc.Status.Variables {
+		if Has(t.VariableList(), v.Field()) {
+			names = append(names, v.Value)
+		}
+	}
+	switch {
+	case wc.Status.ClusterClass != "" && t.ClusterClass != "":
+		names = append(names, wc.Status.ClusterClass)
+	case wc.Status.ClusterClass == "" && t.Templates != fleetv1.MachineTemplates{}:
+		for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+			names = append(names, o.MachineTemplate)
+		}
+	}
+	return names
+}
+
+// byCatalog compares a cluster with the DefaultValue of each catalog. It is up to date if it has one of them.
+func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Status {
+	current := valuesOf(Variables(wc))
+	s := Status{Image: join(current)}
+	for _, c := range catalogs {
+		newest, found := fleetv1.ValueFor(c.ValuesOf(Version(wc)), DefaultValue, wc.Labels)
+		if found && len(current) > 0 && inNamespace(c, wc.Namespace) && (s.Newest == "" || s.Old) {
+			s.Newest, s.Old = newest, hasOldMachines(wc) || !slices.ContainsFunc(current, func(image string) bool { return contains(image, newest) })
+		}
+	}
+	return s
+}
+
+// hasOldMachines reports whether Cluster API has yet to replace some machines.
+func hasOldMachines(wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool { return o.Outdated > 0 })
+}
+
+func valuesOf(variables []fleetv1.ClusterVariable) (all []string) {
+	for _, v := range variables {
+		all = append(all, v.Value)
+	}
+	return all
+}

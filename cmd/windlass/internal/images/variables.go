@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package images finds the node images of clusters and targets, compares them, and formats them for the CLI and the dashboard.
+package images
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+var imageField = regexp.MustCompile(`(image|ami|template)(name|id|uuid|ref)?$`)
+
+// Variables returns the variables of a cluster that contain its version or are named like an image.
+func Variables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
+	return slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
+		named := imageField.MatchString(strings.ToLower(strings.ReplaceAll(v.Field(), ".", "")))
+		return !fleetv1.IsPlainName(v.Value) || !named && !HasVersion(wc, v.Value)
+	})
+}
+
+// Version returns the version that the control plane of a cluster specifies, or else that of its oldest kubelet.
+func Version(wc *fleetv1.WorkloadCluster) string {
+	if cp := wc.Status.ControlPlane; cp != nil && cp.Version != "" {
+		return cp.Version
+	}
+	return observe.OldestKubelet(wc)
+}
+
+// HasVersion reports whether a value contains the version number of a cluster.
+func HasVersion(wc *fleetv1.WorkloadCluster, value string) bool {
+	number, _, _ := strings.Cut(strings.TrimPrefix(Version(wc), "v"), "+")
+	return contains(value, number)
+}
+
+// contains is like strings.Contains, except that 1.33.10 does not contain 1.33.1.
+func contains(value, part string) bool {
+	_, rest, found := strings.Cut(value, part)
+	return found && part != "" && rest == strings.TrimLeft(rest, "0123456789")
+}
+
+// Has reports whether one of the variables has a name and path.
+func Has(variables []fleetv1.ClusterVariable, field string) bool {
+	return slices.ContainsFunc(variables, func(v fleetv1.ClusterVariable) bool { return v.Field() == field })
+}
+
+// Planned returns the changes of variables in an upgrade. From is empty for a variable that the inventory lacks, because it is not registered.
+func Planned(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []fleetv1.VariableChange {
+	if wc.Status.ClusterClass == "" {
+		return nil
+	}
+	changes, current := slices.Clone(cu.Spec.Variables), slices.Clone(wc.Status.Variables)
+	for _, v := range cu.Spec.ClusterAPI.VariableList() {
+		if !Has(current, v.Field()) {
+			current = append(current, fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: v.Name, Path: v.Path}})
+		}
+	}
+	remaining, _ := cu.Spec.ClusterAPI.VariableChanges(current) // The plan reports a refusal.
+	for _, c := range remaining {
+		if !slices.ContainsFunc(changes, func(known fleetv1.VariableChange) bool { return known.VariableRef == c.VariableRef }) {
+			changes = append(changes, c)
+		}
+	}
+	return changes
+}
+
+// Target returns the ClusterClass and the machine templates of an upgrade, with the values of its cluster.
+func Target(cu *fleetv1.ClusterUpgrade, of fleetv1.Target) plan.Target {
+	of.ClusterAPI = cmp.Or(cu.Spec.ClusterAPI, of.ClusterAPI)
+	return observe.Target(of)
+}
+
+// Apply gives a simulated cluster the variables, the ClusterClass and the machine templates of an upgrade.
+func Apply(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
+	s, t := &wc.Status, Target(cu, fleetv1.Target{})
+	s.Variables = slices.Clone(s.Variables)
+	for _, c := range Planned(cu, wc) {
+		if i := slices.IndexFunc(s.Variables, func(v fleetv1.ClusterVariable) bool { return v.VariableRef == c.VariableRef }); i >= 0 {
+			s.Variables[i].Value = c.To
+		} else {
+			s.Variables = append(s.Variables, fleetv1.ClusterVariable{VariableRef: c.VariableRef, Value: c.To})
+		}
+	}
+	if s.ClusterClass != "" {
+		s.ClusterClass = cmp.Or(t.ClusterClass, s.ClusterClass)
+	}
+	if cp := s.ControlPlane; cp != nil {
+		cp.MachineTemplate = cmp.Or(observe.NewTemplate(s, *cp, t), cp.MachineTemplate)
+	}
+	for i, o := range s.Pools {
+		s.Pools[i].MachineTemplate = cmp.Or(observe.NewTemplate(s, o, t), o.MachineTemplate)
+	}
+}
