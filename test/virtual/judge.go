@@ -119,7 +119,7 @@ func (c clusterView) isBadImage(name string) bool {
 }
 
 // Leftovers returns what Windlass has written to a management cluster or for checks that still has an effect, each as "<kind> <name>: <what>".
-// Annotations that only record the result of a refresh, or why pools have different templates, are not included.
+// Annotations that only record the result of a refresh, why pools have different templates, or that nodes have an old image, are not included.
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
@@ -131,7 +131,8 @@ func (e *Env) Leftovers(managementCluster string) []string {
 	for _, gvk := range Kinds.All() {
 		for _, o := range e.Objects(managementCluster, gvk.Kind) {
 			for key := range o.GetAnnotations() {
-				record := slices.Contains(records, key) || key == "windlass.dev/previous-template" && e.poolsDiffer(managementCluster, o)
+				record := slices.Contains(records, key) || key == "windlass.dev/previous-template" && e.poolsDiffer(managementCluster, o) ||
+					key == "windlass.dev/previous-variables" && e.view(managementCluster, o.GetName()).lagsBehindTopology()
 				if strings.Contains(key, "windlass.dev/") && !record || slices.Contains(effects, key) {
 					add(gvk.Kind, o.GetName(), key)
 				}

@@ -95,11 +95,29 @@ func (c clusterView) variableObstacle(t fleetv1.Target) string {
 			return "a variable is not registered"
 		case c.env.imageVariable(c.server, text(c.object, "spec", "topology", "classRef", "name")) == "":
 			return "its class ignores variables"
+		case value != want && c.reachesMachinePool(at):
+			return "the image of a MachinePool cannot be verified"
 		case value != want && value != all[general] && patternFor(t, at) == patternFor(t, general):
 			return "an override would lose its difference"
 		}
 	}
 	return ""
+}
+
+func (c clusterView) reachesMachinePool(at variableAt) bool {
+	return slices.ContainsFunc(c.groups, func(g *group) bool {
+		return g.isMachinePool() && effectiveVariable(c.object, topologyName(c.name, g.object.GetName()), at.field) == at
+	})
+}
+
+// lagsBehindTopology reports whether the version or the image variable of the Cluster has yet to reach a node group or a node.
+func (c clusterView) lagsBehindTopology() bool {
+	all, field := variablesOf(c.object), text(c.object, "spec", "imageVariable")
+	return slices.ContainsFunc(c.groups, func(g *group) bool {
+		image := all[effectiveVariable(c.object, topologyName(c.name, g.object.GetName()), field)]
+		return g.version() != specVersion(c.object) || slices.ContainsFunc(g.machines, g.outdated) ||
+			!g.isHosted() && image != c.env.imageOf(c.server, g.template())
+	})
 }
 
 // claimedTarget returns the target of the Rollout that has the claim, and false if there is none.
