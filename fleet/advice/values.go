@@ -52,7 +52,7 @@ func (s subject) unverifiableValues(own, after observe.Series) []Item {
 	case restartVerifies(after, last, target):
 		s.rollout = last.Name
 	}
-	why := fmt.Sprintf("policy %s does not verify its current values, because they change nothing in the clusters of that policy", after.Policy.Name)
+	why := fmt.Sprintf("policy %s will not verify the current values, because they change nothing in its clusters", after.Policy.Name)
 	return s.itemsFor(action(valuesNotVerified, why, nil), "policy "+s.label()+" does not start "+s.version)
 }
 

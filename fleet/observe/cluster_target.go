@@ -60,7 +60,7 @@ func candidateFor(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, t 
 	filled, missing := ClusterTarget(t, wc)
 	own := Target(filled)
 	c := candidate(wc, own, order)
-	if !c.Known || t.ClusterAPI == nil {
+	if !c.Known || !own.Traits().WritesVersion {
 		return c, own
 	}
 	hidden := unregistered(wc, mc, filled.ClusterAPI)
@@ -125,7 +125,7 @@ func invalidName(t *fleetv1.ClusterAPITarget) policy.Waiting {
 // storableTarget returns the target for a ClusterUpgrade. If its values are missing or invalid, it returns the original one and false.
 func storableTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (fleetv1.Target, bool) {
 	filled, missing := ClusterTarget(t, wc)
-	if len(missing) > 0 || len(t.Values) > 0 && invalidName(filled.ClusterAPI).Reason != "" {
+	if len(missing) > 0 || len(t.ClusterAPI.ValueNames()) > 0 && invalidName(filled.ClusterAPI).Reason != "" {
 		return t, false
 	}
 	return filled, true
