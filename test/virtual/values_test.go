@@ -108,7 +108,7 @@ func (f *fixture) restartNamed(rollout string) {
 var valueScenarios = map[string]func(*fixture){
 	"each cluster gets its entry": func(f *fixture) {
 		f.setValues(newVersion, "b us", "a")
-		f.wantFleet(3*time.Hour, 1, "a", "b")
+		f.wantFleet(time.Hour, 1, "a", "b")
 		want := []fleetv1.VariableChange{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, From: "initial", To: "b"}}
 		if diff := cmp.Diff(want, f.upgrade("us").Spec.Variables); diff != "" {
 			f.t.Errorf("the planned changes (-want +got):\n%s", diff)
@@ -116,37 +116,37 @@ var valueScenarios = map[string]func(*fixture){
 	},
 	"a missing value waits": func(f *fixture) {
 		f.setValues(newVersion, "a eu")
-		f.wantFleet(time.Hour, 0, "initial", "initial")
+		f.wantFleet(15*time.Minute, 0, "initial", "initial")
 		f.wantAdvice(`^ValueMissing; v1.33.9 has no value "image" for mgmt/shop/us; windlass catalog add upstream v1.33.9 -n \S+ --value image=…;`)
 		f.setValues(newVersion, "a eu", "b")
-		f.wantFleet(3*time.Hour, 1, "a", "b")
+		f.wantFleet(time.Hour, 1, "a", "b")
 	},
 	"new values wait for the running rollout": func(f *fixture) {
 		f.awaitStart("eu-cp")
 		f.setValues(newVersion, "b")
 		f.RunUntil(3*time.Hour, func() bool { return f.started("us-md") > 0 })
 		f.wantFleet(0, 1, "a", "a+initial")
-		f.wantFleet(3*time.Hour, 2, "b", "b")
+		f.wantFleet(time.Hour, 2, "b", "b")
 		if got := f.policy(policyName).Status.Verified; len(got) != 2 {
 			f.t.Errorf("verified: %+v, want both images", got)
 		}
 		f.setValues(newVersion, "a")
-		f.wantFleet(3*time.Hour, 3, "a", "a")
+		f.wantFleet(time.Hour, 3, "a", "a")
 	},
 	"going back after a cancellation half-way": func(f *fixture) {
-		f.wantFleet(3*time.Hour, 1, "a", "a")
+		f.wantFleet(time.Hour, 1, "a", "a")
 		f.Created = nil
 		f.setValues(newVersion, "b")
 		f.awaitStart("eu-md")
 		f.cancel()
-		f.wantFleet(time.Hour, 2, "a+b", "a")
+		f.wantFleet(15*time.Minute, 2, "a+b", "a")
 		f.setValues(newVersion, "c ap", "b")
-		f.wantFleet(time.Hour, 2, "a+b", "a")
+		f.wantFleet(15*time.Minute, 2, "a+b", "a")
 		f.setValues(newVersion, "a")
-		f.wantFleet(3*time.Hour, 3, "a", "a")
+		f.wantFleet(time.Hour, 3, "a", "a")
 	},
 	"going back before any change": func(f *fixture) {
-		f.wantFleet(3*time.Hour, 1, "a", "a")
+		f.wantFleet(time.Hour, 1, "a", "a")
 		freeze := f.freeze()
 		f.setValues(newVersion, "b")
 		f.Run(time.Minute)
@@ -154,7 +154,7 @@ var valueScenarios = map[string]func(*fixture){
 		f.cancel()
 		f.Run(time.Minute)
 		f.Delete(freeze)
-		f.wantFleet(time.Hour, 3, "a", "a")
+		f.wantFleet(15*time.Minute, 3, "a", "a")
 	},
 	"a deleted rollout stays cancelled": func(f *fixture) {
 		freeze := f.freeze()
@@ -163,13 +163,13 @@ var valueScenarios = map[string]func(*fixture){
 		f.Delete(deleted)
 		f.Run(time.Minute)
 		f.Delete(freeze)
-		f.wantFleet(time.Hour, 0, "initial", "initial")
+		f.wantFleet(15*time.Minute, 0, "initial", "initial")
 		f.restartNamed(deleted.Name)
-		f.wantFleet(3*time.Hour, 1, "a", "a")
+		f.wantFleet(time.Hour, 1, "a", "a")
 		f.Delete(f.rollout())
-		f.wantFleet(time.Hour, 0, "a", "a")
+		f.wantFleet(15*time.Minute, 0, "a", "a")
 		f.setValues(newVersion, "b")
-		f.wantFleet(3*time.Hour, 1, "b", "b")
+		f.wantFleet(time.Hour, 1, "b", "b")
 	},
 	"a re-created policy stays cancelled": func(f *fixture) {
 		freeze := f.freeze()
@@ -179,59 +179,59 @@ var valueScenarios = map[string]func(*fixture){
 		f.Run(time.Minute)
 		f.Delete(freeze)
 		f.apply(target)
-		f.wantFleet(time.Hour, 1, "initial", "initial")
+		f.wantFleet(15*time.Minute, 1, "initial", "initial")
 		f.Delete(f.rollout())
 		f.setValues(newVersion, "b")
-		f.wantFleet(3*time.Hour, 1, "b", "b")
+		f.wantFleet(time.Hour, 1, "b", "b")
 	},
 	"an old image is behind": func(f *fixture) {
-		f.wantFleet(3*time.Hour, 1, "a", "a")
+		f.wantFleet(time.Hour, 1, "a", "a")
 		f.Owner(mgmt, "us").SetVariable("", "amiID", "old")
-		f.wantFleet(time.Hour, 1, "a", "old")
+		f.wantFleet(15*time.Minute, 1, "a", "old")
 		f.wantAdvice("^LeftBehind; windlass restart")
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
-		f.wantFleet(3*time.Hour, 2, "a", "a")
+		f.wantFleet(time.Hour, 2, "a", "a")
 	},
 	"removed values are neither restarted nor caught up": func(f *fixture) {
-		f.wantFleet(3*time.Hour, 1, "a", "a")
+		f.wantFleet(time.Hour, 1, "a", "a")
 		f.setValues(newVersion)
 		f.Owner(mgmt, "us").SetVariable("", "amiID", "old")
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
 		f.restartNamed(f.rollout().Name)
-		f.wantFleet(3*time.Hour, 1, "a", "old")
+		f.wantFleet(90*time.Minute, 1, "a", "old")
 		f.setValues(newVersion, "b")
-		f.wantFleet(3*time.Hour, 2, "b", "b")
+		f.wantFleet(time.Hour, 2, "b", "b")
 	},
 	"a later cluster lacks its value": func(f *fixture) {
 		f.setValues(newVersion, "a eu", "a us")
-		f.wantFleet(3*time.Hour, 1, "a", "a")
+		f.wantFleet(time.Hour, 1, "a", "a")
 		f.AddCluster(mgmt, regional("za"))
-		f.Run(time.Hour)
+		f.Run(5 * time.Minute)
 		f.wantAdvice("^ValueMissing.* for mgmt/shop/za; windlass catalog add")
 		f.restartNamed(f.rollout().Name)
-		f.Run(time.Hour)
+		f.Run(5 * time.Minute)
 		f.wantAdvice("^ValueMissing.* for mgmt/shop/za; windlass catalog add")
 		f.setValues(newVersion, "a eu", "a us", "b")
-		f.wantFleet(3*time.Hour, 3, "a", "a", "b")
+		f.wantFleet(time.Hour, 3, "a", "a", "b")
 	},
 	"a block withholds and halts": func(f *fixture) {
 		f.block(newVersion)
-		f.wantFleet(time.Hour, 0, "initial", "initial")
+		f.wantFleet(15*time.Minute, 0, "initial", "initial")
 		f.setValues(newVersion, "a")
 		f.awaitStart("eu-cp")
 		f.block(newVersion)
-		f.wantFleet(time.Hour, 1, "a+initial", "initial")
+		f.wantFleet(15*time.Minute, 1, "a+initial", "initial")
 		f.Delete(virtual.List[*fleetv1.VersionCatalog](f.Env)[0])
 		f.setValues(newVersion, "a")
 		f.request("refused", fleetv1.VerbResume)
-		f.wantFleet(time.Hour, 1, "a+initial", "initial")
+		f.wantFleet(15*time.Minute, 1, "a+initial", "initial")
 		f.wantAdvice("^VersionBlocked.*kubectl edit versioncatalog upstream")
 		virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[1].Accepted = true })
 		f.request("resume", fleetv1.VerbResume)
 	},
 	"a variable is registered later": func(f *fixture) {
 		f.RegisterVariables(mgmt, "other")
-		f.wantFleet(time.Hour, 1, "initial", "initial")
+		f.wantFleet(15*time.Minute, 1, "initial", "initial")
 		f.wantAdvice("; windlass register [^;]* --variables=amiID,other")
 		f.RegisterVariables(mgmt, "amiID", "other")
 	},
@@ -239,14 +239,14 @@ var valueScenarios = map[string]func(*fixture){
 		f.AddClass(mgmt, "a", "amiID")
 		f.setValues(newVersion, "A_1")
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.ClusterAPI.ClusterClass = "${values.image}" })
-		f.wantFleet(time.Hour, 1, "initial", "initial")
+		f.wantFleet(15*time.Minute, 1, "initial", "initial")
 		f.wantAdvice(`ValueInvalid.*clusterClass would be "A_1"`)
 		f.setValues(newVersion, "a")
-		f.wantFleet(3*time.Hour, 2, "a", "a")
+		f.wantFleet(time.Hour, 2, "a", "a")
 	},
 	"a selector is invalid": func(f *fixture) {
 		f.setValues(newVersion, "b -", "a")
-		f.wantFleet(time.Hour, 0, "initial", "initial")
+		f.wantFleet(15*time.Minute, 0, "initial", "initial")
 		f.wantAdvice(`Invalid; spec.versions\[1\].values\[0\].clusters: .*kubectl edit versioncatalog upstream`)
 		f.setValues(newVersion, "a")
 	},
