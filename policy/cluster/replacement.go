@@ -200,7 +200,7 @@ func (replacement) suspend(s *clusterSnapshot, during Step) (Step, bool) {
 // (invariant "Other clients are respected").
 func (s *clusterSnapshot) holdPool(during Step, refills bool) (Step, bool) {
 	for _, o := range slices.Backward(s.planned) {
-		if s.holdable(o) && o.running() && !o.Replacement.Idle && !(refills && o.needsRefill()) {
+		if s.holdable(o) && (o.running() || o.Replacement.Interrupted && !o.Held) && !o.Replacement.Idle && !(refills && o.needsRefill()) {
 			during.Action, during.Owner = WithdrawOwner, o.ID()
 			return during, true
 		}

@@ -60,6 +60,8 @@ type GroupReplacement struct {
 	Queued bool
 	// AwaitsVersion means that it must stay paused until it has the version, or it would get the node image of an earlier upgrade.
 	AwaitsVersion bool
+	// Interrupted means that another client has changed the target while Cluster API still replaces machines for this upgrade.
+	Interrupted bool
 	// ChangesTemplate means that the next write changes the machine template of a control plane.
 	ChangesTemplate bool
 	// TemplateSince is the earliest time at which a control plane can have got the template of the target; zero if it keeps its template.

@@ -86,7 +86,7 @@ func (w *ClusterState) unappliedVariable(r variableRecord, g NodeGroup) string {
 	for _, field := range slices.Sorted(maps.Keys(previous)) {
 		mayUse := func(o NodeGroup) bool {
 			_, changed := r[o.ID()].Values[field]
-			return changed && (r.rotated(o) || w.awaitsVersion(o))
+			return changed && (r.rotated(o) || !o.Deleting && w.awaitsVersion(o))
 		}
 		now := w.effective(g, field)
 		if now.Name != "" && now.Value != previous[field] && !mayUse(g) && (now.Pool != "" || !slices.ContainsFunc(w.Owners, mayUse)) {
@@ -156,13 +156,18 @@ func (w *ClusterState) allMachinesOf(g NodeGroup) []capi.Machine {
 	return w.MachinesOf(g)
 }
 
+// HasPreviousMachines reports whether a node group still has machines to replace for the variables that Windlass has written.
+func (w *ClusterState) HasPreviousMachines(g NodeGroup) bool {
+	r := w.variableRecord()
+	return r.rotated(g) && slices.ContainsFunc(w.allMachinesOf(g), r[g.ID()].includes)
+}
+
 // VariableRecordIsObsolete reports whether the Cluster has PreviousVariablesKey although its variables have reached all machines.
 func (w *ClusterState) VariableRecordIsObsolete() bool {
 	if _, has := w.Cluster.Annotations[PreviousVariablesKey]; !has || w.Cluster.IsPaused() || !w.TopologyApplied() {
 		return false
 	}
-	r := w.variableRecord()
 	return !slices.ContainsFunc(w.Owners, func(g NodeGroup) bool {
-		return !g.Deleting && (g.UnappliedVariable != "" || w.awaitsVersion(g) || r.rotated(g) && slices.ContainsFunc(w.allMachinesOf(g), r[g.ID()].includes))
+		return !g.Deleting && (g.UnappliedVariable != "" || w.awaitsVersion(g) || w.HasPreviousMachines(g))
 	})
 }

@@ -124,6 +124,7 @@ func newGroup(u method.Upgrade, p fleetv1.UpgradeOwner) group {
 	}
 	o.Replacement = g.observeRollout()
 	g.observeHold(hold, &o.Replacement)
+	o.Replacement.Interrupted = g.interrupted()
 	o.Replacement.Spec, o.Ours = g.specState(written)
 	return g
 }

@@ -32,6 +32,11 @@ func wantedVariables(u method.Upgrade) *drive.Variables {
 	return &drive.Variables{Changes: changes, Record: u.State.RecordVariables(changes)}
 }
 
+// interrupted is the value of GroupReplacement.Interrupted. A group that had finished follows the other client.
+func (g group) interrupted() bool {
+	return g.observed.Replacement.Marked && g.versionWritten() && !g.imageWritten() && g.upgrade.State.HasPreviousMachines(g.NodeGroup)
+}
+
 // ignoredVariable describes a variable that has changed no template, although Cluster API has reconciled the topology.
 func ignoredVariable(c capi.Cluster, rolling []group) cluster.Blocker {
 	i := slices.IndexFunc(rolling, func(g group) bool { return g.UnappliedVariable != "" })
