@@ -139,26 +139,22 @@ func VariablePointers(cluster *unstructured.Unstructured, pool, name, path strin
 	return all
 }
 
-// VariableManagers returns the field managers that own a string in the variables of a Cluster, or an atomic value that contains it.
+// VariableManagers returns the field managers that own a string in the variables of a Cluster, or an atomic value that contains it. The
+// owner of a map without its fields looks like that of an atomic value, so only the innermost owners count.
 func VariableManagers(cluster *unstructured.Unstructured, pool, name, path string) (managers []string) {
+	lists := object{cluster.Object}.variableLists()
+	i := slices.IndexFunc(lists, func(l variableList) bool { return l.pool == pool })
+	if i < 0 {
+		return nil
+	}
 	entries, _ := sliceAt(cluster.Object, "metadata", "managedFields")
-	for _, list := range (object{cluster.Object}).variableLists() {
-		field := slices.Concat(list.managed, []string{entryKey(name)}, fieldsPath(valuePath(path))[1:])
+	field := slices.Concat(lists[i].managed, []string{entryKey(name)}, fieldsPath(valuePath(path))[1:])
+	for ; len(field) > 1 && len(managers) == 0; field = field[:len(field)-1] {
 		for _, entry := range entries {
-			if list.pool == pool && asObject(entry).owns(field) {
+			if set, found, _ := unstructured.NestedFieldNoCopy(asObject(entry).fields, field...); found && len(asObject(set).fields) == 0 {
 				managers = append(managers, asObject(entry).text("manager"))
 			}
 		}
 	}
 	return managers
-}
-
-// owns reports whether a path in an entry of managedFields leads to a leaf.
-func (o object) owns(path []string) bool {
-	for _, key := range path {
-		if o = asObject(o.fields[key]); len(o.fields) == 0 {
-			return o.fields != nil
-		}
-	}
-	return true
 }

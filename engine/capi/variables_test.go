@@ -17,6 +17,7 @@ func clusterWithVariables(t *testing.T) *unstructured.Unstructured {
 	t.Helper()
 	u := &unstructured.Unstructured{}
 	err := u.UnmarshalJSON([]byte(`{"kind": "Cluster", "metadata": {"managedFields": [
+		{"manager": "creator", "fieldsV1": {"f:spec": {"f:topology": {"f:variables": {}}}}},
 		{"manager": "leaf", "fieldsV1": {"f:spec": {"f:topology": {"f:variables": {"k:{\"name\":\"node\"}": {"f:value": {"f:image": {"f:name": {}}}}}}}}},
 		{"manager": "sibling", "fieldsV1": {"f:spec": {"f:topology": {"f:variables": {"k:{\"name\":\"node\"}": {"f:value": {".": {}, "f:size": {}}}}}}}},
 		{"manager": "atomic", "fieldsV1": {"f:spec": {"f:topology": {"f:workers": {"f:machinePools": {}}}}}}]},

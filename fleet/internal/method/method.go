@@ -100,7 +100,8 @@ func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, clust
 // Subject returns a node group as package evidence needs it.
 func (u *Upgrade) Subject(g workload.NodeGroup, p fleetv1.UpgradeOwner) evidence.Subject {
 	s := evidence.Subject{State: &u.State, Group: g, Version: p.Version, NewMachines: u.Observation.Method.Traits().WritesVersion}
-	if t := u.Object.Spec.ClusterAPI; s.NewMachines {
+	if s.NewMachines {
+		t := u.Object.Spec.ClusterAPI
 		s.NewTemplate = p.PreviousTemplate != "" || u.State.Cluster.Class != "" && (t.ClusterClass != "" || len(t.VariableList()) > 0)
 	}
 	return s
