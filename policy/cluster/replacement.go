@@ -51,7 +51,7 @@ func (replacement) conflict(s *clusterSnapshot) policy.Waiting {
 	for _, o := range s.all {
 		r := o.Replacement
 		stuck := r.Stalled || !r.StuckSince.IsZero() && !s.now.Before(r.StuckSince.Add(s.ProgressDeadline))
-		if r.RollsOut && !o.Held && !stuck && !(r.ChangesVersion && o.HasVersion) {
+		if r.RollsOut && !o.Held && !stuck && !o.mayBeContinued() {
 			w := waiting(policy.ReasonForeignUpgrade, "Cluster API is already replacing the machines of %s, in a rollout that this upgrade "+
 				"did not start", o.ID())
 			if o.Role == ControlPlane && o.Summary != nil && !s.Together {
@@ -61,6 +61,11 @@ func (replacement) conflict(s *clusterSnapshot) policy.Waiting {
 		}
 	}
 	return policy.Waiting{}
+}
+
+// mayBeContinued reports whether the rollout of a node group is one to the version of the target, or one that Windlass has started.
+func (o Owner) mayBeContinued() bool {
+	return o.HasVersion && (o.Replacement.ChangesVersion || o.Replacement.ChangesVariables)
 }
 
 func (replacement) methodBlocker(s *clusterSnapshot) policy.Waiting {

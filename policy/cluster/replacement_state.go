@@ -54,6 +54,8 @@ type GroupReplacement struct {
 	// RollsOut means that Cluster API is replacing machines, for this upgrade or another reason. ChangesVersion means that some have
 	// another version than the group.
 	RollsOut, ChangesVersion bool
+	// ChangesVariables means that it has machines from before an upgrade wrote variables, so its rollout is not foreign.
+	ChangesVariables bool
 	// Idle means that Cluster API would replace no machine of it without a hold.
 	Idle bool
 	// Queued means that it is a paused pool for which Cluster API keeps no other pool waiting, since its machines have its version.

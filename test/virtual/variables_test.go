@@ -211,6 +211,22 @@ func TestThePreviousValueUndoesAnImageThatDoesNotBoot(t *testing.T) {
 	})
 }
 
+func TestACorrectedVariableDoesNotWaitForTheRolloutThatItReplaces(t *testing.T) {
+	withAndWithoutNewVersion(t, func(t *testing.T, version string) {
+		f := variableFixture(t)
+		f.apply(variableTarget(version, "bad"))
+		f.awaitStart("-cp")
+		f.cancel()
+		f.Run(time.Minute)
+		f.retarget(variableTarget(version, virtual.InitialImage))
+		if f.Run(5 * time.Minute); f.Owner(mgmt, "eu").Variable("", nodeImageField) != virtual.InitialImage {
+			t.Errorf("the correction is not written: %s", f.state("eu"))
+		}
+		f.wantSuccess()
+		f.wantGroupOrder("cp", "md", "md2")
+	})
+}
+
 func TestHeldPoolsNeverGetTheImageOfACancelledRollout(t *testing.T) {
 	withAndWithoutNewVersion(t, func(t *testing.T, version string) {
 		f := variableFixture(t)

@@ -251,7 +251,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	state := g.upgrade.State
 	r := cluster.GroupReplacement{
 		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
-		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(),
+		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(), ChangesVariables: state.HasPreviousMachines(g.NodeGroup),
 		ChangesTemplate: g.ControlPlane && g.newTemplate().Name != "", TemplateSince: g.templateSince(),
 	}
 	if g.Summary != nil {

@@ -34,7 +34,8 @@ func wantedVariables(u method.Upgrade) *drive.Variables {
 
 // interrupted is the value of GroupReplacement.Interrupted. A group that had finished follows the other client.
 func (g group) interrupted() bool {
-	return g.observed.Replacement.Marked && g.versionWritten() && !g.imageWritten() && g.upgrade.State.HasPreviousMachines(g.NodeGroup)
+	r := g.observed.Replacement
+	return r.Marked && r.ChangesVariables && g.versionWritten() && !g.imageWritten()
 }
 
 // ignoredVariable describes a variable that has changed no template, although Cluster API has reconciled the topology.
