@@ -31,7 +31,8 @@ func newCatalogHistory() catalogHistory {
 
 func (h catalogHistory) record(before, after []fleetv1.ListedVersion, now time.Time) {
 	for _, l := range before {
-		if h.removedAt[l.Version] = now; !slices.Contains(after, l) {
+		blocks := func(next fleetv1.ListedVersion) bool { return next.Version == l.Version && next.Blocked }
+		if h.removedAt[l.Version] = now; !slices.ContainsFunc(after, blocks) {
 			delete(h.blockedAt, l.Version)
 		}
 	}
@@ -101,7 +102,7 @@ func (f *randomFleet) createCatalog() {
 	if len(virtual.List[*fleetv1.VersionCatalog](f.Env)) > 0 {
 		return
 	}
-	h, versions := &f.stops.catalog, []fleetv1.ListedVersion{{Version: f.release("v1.20.0")}, {Version: f.release("v1.33.9")}}
+	h, versions := &f.stops.catalog, []fleetv1.ListedVersion{{Version: f.release("v1.20.0")}, f.withImages(fleetv1.ListedVersion{Version: f.release("v1.33.9")})}
 	if len(h.deleted) > 0 {
 		versions, h.deleted = oneOf(f, "versions", versions, versions, versions[:1], h.deleted), nil
 		f.note("the new catalog has %+v", versions)
@@ -133,7 +134,7 @@ func (f *randomFleet) listed() (all []string) {
 	return all
 }
 
-func (f *randomFleet) list(l fleetv1.ListedVersion) { f.replaceEntry(l.Version, l) }
+func (f *randomFleet) list(l fleetv1.ListedVersion) { f.replaceEntry(l.Version, f.withImages(l)) }
 
 func (f *randomFleet) replaceEntry(version string, with ...fleetv1.ListedVersion) {
 	virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) {

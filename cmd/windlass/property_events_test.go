@@ -36,7 +36,8 @@ func (f *randomFleet) wait() {
 
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
-	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents()))
+	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
+		f.pipelineEvents(), f.variableEvents()))
 }
 
 // happen draws one of some events.
@@ -48,7 +49,8 @@ func (f *randomFleet) happen(events []fleetEvent) {
 	e := oneOf(f, "event", weighted...)
 	f.note("%s", e.name)
 	e.do()
-	if slices.ContainsFunc(slices.Concat(f.ownerEvents(), f.methodEvents()), func(other fleetEvent) bool { return other.name == e.name }) {
+	ofOwners := slices.Concat(f.ownerEvents(), f.methodEvents(), f.variableEvents())
+	if slices.ContainsFunc(ofOwners, func(other fleetEvent) bool { return other.name == e.name }) {
 		f.Run(ratelimit.Interval) // a plan reads the inventory, which takes that long to show a change of a cluster
 	}
 }

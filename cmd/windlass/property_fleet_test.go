@@ -30,6 +30,7 @@ type randomFleet struct {
 	replace, builds bool
 	judge           *virtual.Judge
 	stops           stops
+	pipeline        imagePipeline
 	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
 	rollouts map[string]knownRollout
 	verified map[string]bool
@@ -52,9 +53,9 @@ type randomFleet struct {
 }
 
 type knownRollout struct {
-	policy  string
-	target  fleetv1.Target
-	follows bool
+	policy string
+	// target is its own, and declared that of its policy when it was created.
+	target, declared fleetv1.Target
 }
 
 // replacedKinds have a control plane of each shape.
@@ -101,7 +102,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
 	}
-	f.replace = !f.oneIn(3, "in place")
+	f.replace = *onlyValues || !f.oneIn(3, "in place")
 	f.builds = f.replace && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
@@ -119,6 +120,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	for _, name := range []string{"good", "other", "never-boots", "old-kubelet", "broken-class"} {
 		f.AddImage(mgmt, name, f.images()[name])
 	}
+	f.drawPipeline()
 	for i := range oneOf(f, "clusters", 1, 1, 1, 2, 2, 3) {
 		f.drawCluster(i)
 	}
@@ -150,6 +152,9 @@ func (f *randomFleet) drawCluster(i int) {
 	if f.replace || i == 2 {
 		c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(f.t, "MachinePools"), f.oneIn(2, "with Machines")
 	}
+	if f.pipeline.field != "" {
+		f.drawVariables(&c)
+	}
 	f.note("cluster %+v", c)
 	f.AddCluster(mgmt, c)
 }
@@ -173,7 +178,12 @@ func (f *randomFleet) versions() []string {
 // drawTarget draws a target with one version, with two, or with those of the catalog.
 func (f *randomFleet) drawTarget() fleetv1.Target {
 	t := f.drawVersion()
-	switch shape := oneOf(f, "shape", "one", "one", "one", "one", "several", "follow"); {
+	shapes := []string{"one", "one", "one", "one", "several", "follow"}
+	if f.pipeline.field != "" {
+		shapes = append(shapes, "follow", "follow", "follow")
+		t.Version = oneOf(f, "or only the image", t.Version, t.Version, f.release(virtual.InitialVersion))
+	}
+	switch shape := oneOf(f, "shape", shapes...); {
 	case strings.HasPrefix(t.Version, "v1.34"):
 		t.MinorUpgrade = fleetv1.MinorUpgradeAllow
 	case shape == "several":
@@ -187,6 +197,9 @@ func (f *randomFleet) drawTarget() fleetv1.Target {
 	}
 	if t.Channel != nil && t.Version == "" {
 		t.Channel = new(strings.Replace(*t.Channel, "1.33", "${minor}", 1))
+	}
+	if f.pipeline.field != "" {
+		f.useVariable(&t)
 	}
 	return t
 }
@@ -275,6 +288,9 @@ func (f *randomFleet) repair() {
 	}
 	if len(f.checks) > 0 {
 		f.setChecks(false)
+	}
+	if f.pipeline.field != "" {
+		f.registerVariable()
 	}
 	f.endStops()
 	if f.Hub == nil {

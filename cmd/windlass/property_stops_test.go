@@ -52,7 +52,7 @@ func (f *randomFleet) closed(s virtual.Start) string {
 		return "the calendar excludes this time"
 	case seen(f.stops.pausedAt[ro.policy]):
 		return "policy " + ro.policy + " is paused"
-	case ro.follows:
+	case ro.declared.Follow != nil:
 		return f.catalogForbids(ro, s.Version, seen)
 	}
 	return ""

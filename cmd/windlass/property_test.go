@@ -44,6 +44,7 @@ func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
 			f.finish()
 			f.Run(machineTimeout)
 		}
+		f.checkNewestImage()
 		f.checkLeftovers()
 	})
 }
@@ -75,10 +76,18 @@ func (f *randomFleet) observe(before, after client.Object) {
 		return
 	case *fleetv1.Rollout:
 		if before == nil {
-			follows := slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
-				return p.Name == o.Spec.Policy.Name && p.Spec.Target.Follow != nil
-			})
-			f.rollouts[o.Name] = knownRollout{o.Spec.Policy.Name, o.Spec.Target, follows}
+			known := knownRollout{policy: o.Spec.Policy.Name, target: o.Spec.Target}
+			for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
+				if p.Name == known.policy {
+					known.declared = p.Spec.Target
+				}
+			}
+			f.rollouts[o.Name] = known
+		}
+		f.judgeCopy(o, before == nil)
+	case *fleetv1.WorkloadCluster:
+		if strings.Contains(fmt.Sprint(o.Status.Variables), virtual.Password) {
+			f.lies = append(f.lies, "the inventory has the password of "+o.Name)
 		}
 	case *fleetv1.ClusterUpgrade:
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
