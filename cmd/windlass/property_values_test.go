@@ -49,6 +49,9 @@ func (f *randomFleet) drawVariables(c *virtual.Cluster) {
 	if c.Class = !f.oneIn(8, "no class"); !c.Class {
 		return
 	}
+	if !f.oneIn(10, "keeps its MachinePools") { // with which it is refused
+		c.MachinePools = nil
+	}
 	c.ImageVariable, c.IgnoresVariable = f.pipeline.field, f.oneIn(12, "the class ignores it")
 	if pool := oneOf(f, "override", "", "", "md", "control-plane"); pool != "" {
 		c.Overrides = map[string]string{pool: oneOf(f, "its value", virtual.InitialImage, virtual.InitialImage, "gpu")}
