@@ -149,7 +149,7 @@ func requiredByMetrics(hub client.Reader) map[string]float64 {
 
 // isAction reports whether a step is a complete windlass command that changes the hub.
 func isAction(step advice.Step) bool {
-	return step.Tool == "" && !step.ReadOnly && step.Verb != "register" && step.Verb != "policy new"
+	return step.Tool == "" && !step.ReadOnly && step.Verb != "register" && step.Verb != "policy new" && step.Verb != "catalog add"
 }
 
 // checkSteps runs each step against a copy of the hub. A rollout needs more than cancel, unless its plan or its canaries are lost.

@@ -61,6 +61,7 @@ func (f *randomFleet) awaitWays() []string {
 		f.RunUntil(settleTime, ended)
 		f.checkJudges()
 		f.checkStops()
+		f.addMissingValues()
 		if ended() {
 			return nil
 		}

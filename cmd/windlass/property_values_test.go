@@ -13,6 +13,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -191,6 +192,35 @@ func (f *randomFleet) variableEvents() []fleetEvent {
 		})},
 		{"remove an override", 2, withPool(virtual.Owner.RemoveOverrides)},
 	}
+}
+
+// addMissingValues completes the commands that status lists for missing values with a new image, and runs them.
+func (f *randomFleet) addMissingValues() {
+	if f.pipeline.field == "" {
+		return
+	}
+	var added []string
+	for step, found := f.missingValue(); found; step, found = f.missingValue() {
+		version := step.Args[1]
+		if slices.Contains(added, version) {
+			f.violates("dead end", "%s has no effect", step.Command("", ""))
+		}
+		added = append(added, version)
+		f.runCommand(strings.Replace(step.Command("", ""), "…", f.buildImage("").Value, 1))
+		entry, values := f.catalogEntry(version)
+		f.stops.catalog.record(nil, []fleetv1.ListedVersion{entry}, f.Clock.Now())
+		f.pipeline.published[version] = append(f.pipeline.published[version], values)
+		f.Run(time.Minute)
+	}
+}
+
+func (f *randomFleet) missingValue() (advice.Step, bool) {
+	for _, item := range f.required() {
+		if len(item.Steps) > 0 && item.Steps[0].Verb == "catalog add" {
+			return item.Steps[0], true
+		}
+	}
+	return advice.Step{}, false
 }
 
 // judgeCopy requires that a new Rollout has the values of the catalog, and that they never change.
