@@ -41,3 +41,22 @@ func TestEachWaitForValuesIsListedUntilItsStepResolvesIt(t *testing.T) {
 	s.expect(time.Hour)
 	golden.Equal(t, "testdata/stop-values.txt", s.transcript.String())
 }
+
+func TestARolloutWhoseValuesWereRemovedAsksForThem(t *testing.T) {
+	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
+	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
+	for _, name := range []string{"eu-1", "eu-2"} {
+		e.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
+	}
+	e.StartHub()
+	s := newSession(t, e)
+	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.4, values: [{name: image, value: ami-1}]}]}}")
+	s.addPolicy("prod", "target: {clusterAPI: {variables: [{name: amiID, value: '${values.image}'}]}, follow: {catalog: upstream}}", "clusters: {all: true}", oneWave)
+	e.Run(time.Minute)
+	s.windlass("skip prod eu-2 --reason=test")
+	s.expect(time.Hour, "LeftBehind: restart")
+	virtual.Edit(e, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].Values = nil })
+	add := s.expect(time.Minute, "ValueMissing: catalog add edit", "LeftBehind: catalog add")["catalog add"]
+	s.windlass(strings.ReplaceAll(strings.Join(add.Words(), " "), "…", "ami-2"))
+	s.expect(time.Hour)
+}

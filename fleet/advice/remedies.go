@@ -149,7 +149,7 @@ func restartOrNewPolicy(s subject) []Step {
 		return act("upgrade the remaining clusters in a new rollout", "restart")(s)
 	}
 	if s.valuesReplaced(s.Rollout(s.namespace, s.rollout)) {
-		return []Step{{When: "the catalog has new values, whose rollout includes these clusters. See its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true}}
+		return awaitCurrentValues(s)
 	}
 	return []Step{{When: "it cannot be restarted. Draft a policy for the remaining clusters", Verb: "policy new"}}
 }

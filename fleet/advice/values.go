@@ -25,6 +25,16 @@ func addValues(s subject) []Step {
 	return stepsIf(len(names) > 0, step)
 }
 
+// awaitCurrentValues leads to the rollout that follows one whose values the catalog has replaced or lost.
+func awaitCurrentValues(s subject) []Step {
+	s.version = s.Rollout(s.namespace, s.rollout).Spec.Target.Version
+	if steps := addValues(s); len(steps) > 0 {
+		return steps
+	}
+	plan := Step{When: "the catalog has new values, whose rollout includes these clusters. See its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true}
+	return append([]Step{plan}, kubectl("change the policy if it delays that rollout", "edit", []string{"rolloutpolicy", s.policyName})...)
+}
+
 // valuesReplaced reports whether the catalog has other values for the clusters of a rollout, which may be nil.
 func (a advisor) valuesReplaced(ro *fleetv1.Rollout) bool {
 	if ro == nil || len(ro.Spec.Target.ClusterAPI.ValueNames()) == 0 {
