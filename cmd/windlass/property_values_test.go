@@ -65,7 +65,8 @@ func (f *randomFleet) useVariable(t *fleetv1.Target) {
 	v := fleetv1.ClusterVariable{Value: oneOf(f, "value", image, image, image, image+"-${pool}", image+"-${pool}", "ubuntu-${version}")}
 	v.Name, v.Path, _ = strings.Cut(f.pipeline.field, ".")
 	all := []fleetv1.ClusterVariable{v}
-	if t.ClusterAPI = (&fleetv1.ClusterAPITarget{Variables: &all}); !strings.Contains(v.Value, image) {
+	t.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &all}
+	if !strings.Contains(v.Value, image) {
 		return
 	}
 	if f.oneIn(4, "an entry for a pool") {
