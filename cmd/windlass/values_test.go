@@ -55,7 +55,9 @@ func TestARolloutWhoseValuesWereRemovedAsksForThem(t *testing.T) {
 	e.Run(time.Minute)
 	s.windlass("skip prod eu-2 --reason=test")
 	s.expect(time.Hour, "LeftBehind: restart")
-	virtual.Edit(e, "upstream", func(c *fleetv1.VersionCatalog) { c.Spec.Versions[0].Values = nil })
+	e.Delete(virtual.List[*fleetv1.VersionCatalog](e)[0])
+	s.expect(time.Minute, "CatalogUnavailable: apply", "LeftBehind: apply")
+	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.4}]}}")
 	add := s.expect(time.Minute, "ValueMissing: catalog add edit", "LeftBehind: catalog add")["catalog add"]
 	s.windlass(strings.ReplaceAll(strings.Join(add.Words(), " "), "…", "ami-2"))
 	s.expect(time.Hour)

@@ -27,6 +27,9 @@ func addValues(s subject) []Step {
 
 // awaitCurrentValues leads to the rollout that follows one whose values the catalog has replaced or lost.
 func awaitCurrentValues(s subject) []Step {
+	if s.Catalog(s.namespace, s.catalogName()) == nil {
+		return applyCatalog(s)
+	}
 	s.version = s.Rollout(s.namespace, s.rollout).Spec.Target.Version
 	if steps := addValues(s); len(steps) > 0 {
 		return steps
@@ -35,13 +38,13 @@ func awaitCurrentValues(s subject) []Step {
 	return append([]Step{plan}, kubectl("change the policy if it delays that rollout", "edit", []string{"rolloutpolicy", s.policyName})...)
 }
 
-// valuesReplaced reports whether the catalog has other values for the clusters of a rollout, which may be nil.
+// valuesReplaced reports whether the catalog is missing, or has other values for the clusters of a rollout, which may be nil.
 func (a advisor) valuesReplaced(ro *fleetv1.Rollout) bool {
 	if ro == nil || len(ro.Spec.Target.ClusterAPI.ValueNames()) == 0 {
 		return false
 	}
 	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
-	return p != nil && a.Catalog(p.Namespace, p.Spec.Target.Catalog()) != nil && a.Series(p).ValuesChanged(ro.Spec.Target)
+	return p != nil && p.Spec.Target.Catalog() != "" && a.Unread["VersionCatalog"] == nil && a.Series(p).ValuesChanged(ro.Spec.Target)
 }
 
 // unverifiableValues finds values that the policy in follow.after is never going to verify, because they change nothing in its clusters.
