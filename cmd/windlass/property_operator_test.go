@@ -121,10 +121,14 @@ func (f *randomFleet) needlessStops() (all []*fleetv1.ClusterUpgrade) {
 }
 
 // asksOperator reports whether an upgrade has stopped for a decision that the hub leaves to the operator: whether to overwrite an image
-// that another rollout has written since it failed, or whether a pool that its owner has added gets the template of the others.
+// that another rollout or the owner has written since it failed, or whether a pool that its owner has added gets the template of the others.
 func (f *randomFleet) asksOperator(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Status.Reason == policy.ReasonChangedByOther {
-		return cu.Status.Retries > 0 && slices.ContainsFunc(slices.Concat(virtual.List[*fleetv1.ClusterUpgrade](f.Env), f.deletedUpgrades), func(other *fleetv1.ClusterUpgrade) bool {
+		if cu.Status.Retries > 0 && slices.Contains(f.pipeline.edited, cu.Spec.Cluster.Name) && f.failures[cu.Name+" "+cu.Status.Reason] == 1 {
+			return true
+		}
+		all := slices.Concat(virtual.List[*fleetv1.ClusterUpgrade](f.Env), f.deletedUpgrades)
+		return cu.Status.Retries > 0 && slices.ContainsFunc(all, func(other *fleetv1.ClusterUpgrade) bool {
 			return other.UID != cu.UID && other.Spec.Cluster == cu.Spec.Cluster && slices.ContainsFunc(other.Status.Owners, func(o fleetv1.OwnerProgress) bool {
 				return slices.ContainsFunc(cu.Status.Owners, func(own fleetv1.OwnerProgress) bool { return own.GrantedAt.Before(o.GrantedAt) })
 			})

@@ -92,6 +92,7 @@ func (f *randomFleet) observe(before, after client.Object) {
 	case *fleetv1.ClusterUpgrade:
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
 			f.failedAt[o.Name] = f.Clock.Now()
+			f.failures[o.Name+" "+o.Status.Reason]++
 		}
 	}
 	f.judgeResult(before, after)

@@ -29,6 +29,8 @@ type imagePipeline struct {
 	published map[string][][]fleetv1.ReleaseValue
 	// last is the newest Rollout.
 	last string
+	// edited are the clusters whose owners have changed a variable.
+	edited []string
 }
 
 func (f *randomFleet) drawPipeline() {
@@ -179,14 +181,18 @@ func (f *randomFleet) variableEvents() []fleetEvent {
 	clusters := func() []string {
 		return slices.DeleteFunc(f.clusters(), func(name string) bool { return f.Owner(mgmt, name).Variable("", field) == "" })
 	}
+	owner := func(name string) virtual.Owner {
+		f.pipeline.edited = append(f.pipeline.edited, name)
+		return f.Owner(mgmt, name)
+	}
 	withPool := func(do func(o virtual.Owner, pool string)) func() {
 		return f.with(clusters, func(name string) {
-			o := f.Owner(mgmt, name)
+			o := owner(name)
 			f.with(o.TopologyPools, func(pool string) { do(o, pool) })()
 		})
 	}
 	return []fleetEvent{
-		{"revert a variable", 7, f.with(clusters, func(name string) { f.Owner(mgmt, name).SetVariable("", field, virtual.InitialImage) })},
+		{"revert a variable", 7, f.with(clusters, func(name string) { owner(name).SetVariable("", field, virtual.InitialImage) })},
 		{"add an override", 7, withPool(func(o virtual.Owner, pool string) {
 			o.SetVariable(pool, field, oneOf(f, "value", virtual.InitialImage, "gpu", o.Variable("", field)))
 			f.note("  %s", o.Variable(pool, field))

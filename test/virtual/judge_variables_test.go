@@ -24,6 +24,7 @@ func newImageForger(t *testing.T, c virtual.Cluster) (forger, fleetv1.Target) {
 		Version: virtual.InitialVersion, Values: []fleetv1.ReleaseValue{{Name: "image", Value: "ami-1"}},
 		ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, Value: "${values.image}"}}},
 	}
+	ro.Spec.Policy.Name, ro.Spec.Policy.UID, ro.Spec.Number = "k8s", "uid", 1
 	f.Create(ro)
 	f.RegisterVariables(mgmt, "amiID")
 	f.Annotate(mgmt, "Cluster", "eu", map[string]string{claimKey: `{"rollout":"fleet/image",` + f.claim("first")[1:]})
