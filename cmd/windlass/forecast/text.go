@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -203,7 +204,7 @@ func (c Cluster) text() string {
 func days(d time.Duration) string {
 	const day = 24 * time.Hour
 	if d < 2*day {
-		return format.Duration(d.Round(time.Minute))
+		return cmp.Or(format.Duration(d.Round(time.Minute)), "less than a minute")
 	}
 	return fmt.Sprintf("%d days", int(d/day))
 }

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/golden"
+)
+
+func TestImageVariablesAreDrafted(t *testing.T) {
+	with := func(name, kubelet string, variables ...[4]string) *fleetv1.WorkloadCluster {
+		wc := cluster(name, kubelet, "unknown", nil)
+		wc.Status.ControlPlane.Version, wc.Status.NotInPlace, wc.Status.ClusterClass = kubelet, "kubeadm", "base"
+		for _, v := range variables {
+			ref := fleetv1.VariableRef{Name: v[0], Path: v[1], Pool: v[2]}
+			wc.Status.Variables = append(wc.Status.Variables, fleetv1.ClusterVariable{VariableRef: ref, Value: v[3]})
+		}
+		return wc
+	}
+	ubuntu := [4]string{"node", "os", "", "ubuntu-v1.33.4"}
+	var all strings.Builder
+	for _, c := range []struct {
+		name string
+		hub  *files.Objects
+	}{
+		{"derived from the version", hub(
+			with("a", "v1.33.4", ubuntu, [4]string{"node", "os", "gpu", "gpu-v1.33.4"}, [4]string{"node", "os", "md", ubuntu[3]}),
+			with("b", "v1.33.5", [4]string{"node", "os", "", "ubuntu-v1.33.5"}),
+		)},
+		{"an ID", hub(with("a", "v1.33.4", [4]string{"amiID", "", "", "ami-1"}, [4]string{"flavor", "", "", "large"}))},
+		{"different names", hub(with("a", "v1.33.4", ubuntu), with("b", "v1.33.4", [4]string{"node", "os", "", "flatcar-v1.33.4"}))},
+		{"only in one cluster", hub(with("a", "v1.33.4", ubuntu), with("b", "v1.33.4"))},
+		{"an invalid name", hub(with("a", "v1.33.4", [4]string{"x\npaused: image", "", "", "ami-1"}))},
+	} {
+		got, err := draft.Policy(c.hub, "fleet", "", now)
+		if err != nil {
+			t.Fatalf("%s: %v", c.name, err)
+		}
+		_, target, _ := strings.Cut(got, "this version.\n")
+		target, _, _ = strings.Cut(target, "    version:")
+		fmt.Fprintf(&all, "%s:\n%s", c.name, target)
+	}
+	golden.Fits(t, 80, all.String())
+	golden.Equal(t, "testdata/variables.txt", all.String())
+}

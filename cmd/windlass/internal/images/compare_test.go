@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package images
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func TestCompare(t *testing.T) {
+	type status = fleetv1.WorkloadClusterStatus
+	ami := func(pool, value string) fleetv1.ClusterVariable {
+		return fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: "amiID", Pool: pool}, Value: value}
+	}
+	for name, c := range map[string]struct {
+		change func(*status, *fleetv1.Target)
+		want   Status
+	}{
+		"up to date":      {func(*status, *fleetv1.Target) {}, Status{Image: "ami-2", Newest: "ami-2"}},
+		"an old variable": {func(s *status, _ *fleetv1.Target) { s.Variables[0].Value = "ami-1" }, Status{Image: "ami-1", Newest: "ami-2", Old: true}},
+		"old machines":    {func(s *status, _ *fleetv1.Target) { s.ControlPlane.Outdated = 1 }, Status{Image: "ami-2", Newest: "ami-2", Old: true}},
+		"an old override": {
+			func(s *status, _ *fleetv1.Target) { s.Variables = append(s.Variables, ami("md", "ami-1")) },
+			Status{Image: "ami-2, ami-1", Newest: "ami-2", Old: true},
+		},
+		"not in the inventory":         {func(s *status, _ *fleetv1.Target) { s.Variables = nil }, Status{Newest: "ami-2", Unknown: true}},
+		"a policy for another version": {func(_ *status, t *fleetv1.Target) { t.Version = "v1.34.1" }, Status{Image: "ami-2"}},
+		"an old template": {
+			func(s *status, t *fleetv1.Target) {
+				s.Variables, s.ClusterClass, t.ClusterAPI.Templates.ControlPlane = nil, "", "cp-${values.image}"
+			},
+			Status{Image: "cp-ami-1", Newest: "cp-ami-2", Old: true},
+		},
+		"only a catalog": {func(_ *status, t *fleetv1.Target) { t.ClusterAPI = nil }, Status{Image: "ami-2", Newest: "ami-2"}},
+		"only a catalog, and a longer ID": {
+			func(s *status, t *fleetv1.Target) { s.Variables[0].Value, t.ClusterAPI = "ami-20", nil },
+			Status{Image: "ami-20", Newest: "ami-2", Old: true},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			wc, p, catalog := &fleetv1.WorkloadCluster{}, &fleetv1.RolloutPolicy{}, &fleetv1.VersionCatalog{}
+			wc.Status.ClusterClass, wc.Status.Variables = "base", []fleetv1.ClusterVariable{ami("", "ami-2")}
+			wc.Status.ControlPlane = &fleetv1.OwnerStatus{Version: "v1.33.4", MachineTemplate: "cp-ami-1"}
+			p.Spec.Clusters.All, p.Spec.Target, catalog.Name = new(true), fleetv1.Target{Version: "v1.33.4", ValuesFrom: "images"}, "images"
+			p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{ami("", "${values.image}")}}
+			catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.4", Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: "ami-2"}}}}
+			c.change(&wc.Status, &p.Spec.Target)
+			got := Compare(&files.Objects{
+				Clusters: []*fleetv1.WorkloadCluster{wc}, Members: []*fleetv1.ManagementCluster{{}},
+				Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{catalog},
+			})
+			if diff := cmp.Diff(c.want, got[wc]); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestLabelsDifferByAnOmittedValue(t *testing.T) {
+	label := func(last string) string {
+		return Label(fleetv1.Target{Values: []fleetv1.ReleaseValue{{Value: "a"}, {Value: "b"}, {Value: last}}})
+	}
+	if c, d := label("c"), label("d"); c == d || !strings.HasPrefix(c, "a and 2 more") {
+		t.Errorf("the labels are %q and %q", c, d)
+	}
+}
