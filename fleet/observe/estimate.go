@@ -155,12 +155,20 @@ func (e workEstimator) machinesLeft(
 	kubelets := count(seen.ByKubelet, func(name string) bool { return e.fits(name, o.Version) })
 	switch {
 	case Traits(cu).InstallsSnap:
+	case changesImage(cu, *seen, wc):
+		return seen.Replicas
 	case version.Fits(seen.Version, o.Version) && !version.SpecFits(seen.Version, o.Version):
 		return seen.Replicas // Only the build differs, which kubelets do not report.
 	default:
 		return max(seen.Replicas-kubelets, seen.Outdated) // A replaced machine has no release.
 	}
 	return seen.Replicas - min(releases, kubelets)
+}
+
+// changesImage reports whether an upgrade may replace the machines of a node group regardless of their version.
+func changesImage(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus, wc *fleetv1.WorkloadCluster) bool {
+	t := fleetv1.Target{ClusterAPI: cu.Spec.ClusterAPI}
+	return NewTemplate(&wc.Status, o, Target(t)) != "" || wc.Status.ClusterClass != "" && !HasImages(t, wc)
 }
 
 func (e workEstimator) fits(kubelet, want string) bool {
