@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Hold keeps Cluster API from replacing machines. An upgrade that stops leaves it on purpose.
@@ -23,6 +24,8 @@ type Hold struct {
 	Command string `json:"command"`
 	// Version is installed by Cluster API once the hold is released. It is empty if unknown.
 	Version string `json:"version,omitempty"`
+	// Variables lists the variables that are installed with it, such as the node image.
+	Variables string `json:"variables,omitempty"`
 	// BlockedBy is a VersionCatalog that blocks that version.
 	BlockedBy string `json:"blockedBy,omitempty"`
 }
@@ -40,7 +43,11 @@ func (h Hold) Effect() string {
 	if h.BlockedBy != "" {
 		return "WARNING: releasing the hold installs " + h.Version + ", which VersionCatalog " + h.BlockedBy + " blocks"
 	}
-	return "Releasing the hold installs " + cmp.Or(h.Version, "the version of the stopped upgrade")
+	effect := "Releasing the hold installs " + cmp.Or(h.Version, "the version of the stopped upgrade")
+	if h.Variables != "" {
+		effect += " with " + h.Variables
+	}
+	return effect
 }
 
 // HoldsOf returns the holds on a cluster that no upgrade is working on.
@@ -50,6 +57,7 @@ func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (a
 		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Namespace == wc.Namespace && c.Blocks(hold.Version) }); i >= 0 {
 			hold.BlockedBy = catalogs[i].Name
 		}
+		hold.Variables = heldVariables(wc.Status)
 		all = append(all, hold)
 	}
 	return all
@@ -75,6 +83,16 @@ func heldVersion(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 		}
 	}
 	return ""
+}
+
+func heldVariables(s fleetv1.WorkloadClusterStatus) string {
+	var all []string
+	for _, v := range s.Variables {
+		if v.Pool != fleetv1.ControlPlanePool {
+			all = append(all, v.Label()+"="+v.Value)
+		}
+	}
+	return policy.JoinNames(all)
 }
 
 // holds returns an item for each hold of a cluster, unless a rollout is going to continue there.
