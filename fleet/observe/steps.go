@@ -62,8 +62,11 @@ type step struct {
 
 func (s *step) running() bool { return s.last != nil && s.last.Status.EndedAt == nil }
 
-// busy reports whether the last Rollout must end before another one starts. New values replace one that has no plan, which may be for lack of them.
-func (s *step) busy() bool { return s.running() && (s.last.Status.Plan != nil || !s.newValues) }
+// busy reports whether the last Rollout must end before another one starts. New values replace one that has no plan, which may be for lack
+// of them, and a cancelled one, which may wait for a machine whose image does not boot.
+func (s *step) busy() bool {
+	return s.running() && (s.last.Status.Plan != nil && s.Phase != fleetv1.RolloutCancelled || !s.newValues)
+}
 
 func (s *step) wait(reason, format string, args ...any) {
 	s.Reason, s.Message = reason, fleetv1.Bound(fmt.Sprintf(format, args...))

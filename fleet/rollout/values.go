@@ -22,12 +22,13 @@ func readValues(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy
 }
 
 // keepsRollout reports whether the newest Rollout of a policy with one version stays its current one. New values wait for the end
-// of a Rollout that has a plan, and until they can start.
+// or the cancellation of a Rollout that has a plan, and until they can start.
 func keepsRollout(s observe.Series, newest *fleetv1.Rollout) bool {
 	if newest == nil || newest.Spec.Number < s.Policy.Status.Number || !observe.Wants(s.Policy, newest.Spec) {
 		return false
 	}
-	return isOpen(newest) && newest.Status.Plan != nil || !s.ValuesChanged(newest.Spec.Target) || s.WhyWithheld(newest.Spec.Target.Version).Reason != ""
+	continues := isOpen(newest) && newest.Status.Plan != nil && newest.Status.Phase != fleetv1.RolloutCancelled
+	return continues || !s.ValuesChanged(newest.Spec.Target) || s.WhyWithheld(newest.Spec.Target.Version).Reason != ""
 }
 
 // withheld returns why the catalog keeps a policy with one version from starting a Rollout, or nil. An unfinished Rollout reports its own

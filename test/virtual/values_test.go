@@ -140,10 +140,22 @@ var valueScenarios = map[string]func(*fixture){
 		f.awaitStart("eu-md")
 		f.cancel()
 		f.wantFleet(15*time.Minute, 2, "a+b", "a")
+		items := f.wantAdvice("PoolHeld")
+		if diff := cmp.Diff("Releasing the hold installs v1.33.9 with amiID=b", items[len(items)-1].Hold.Effect()); diff != "" {
+			f.t.Errorf("(-want +got):\n%s", diff)
+		}
 		f.setValues(newVersion, "c ap", "b")
 		f.wantFleet(15*time.Minute, 2, "a+b", "a")
 		f.setValues(newVersion, "a")
 		f.wantFleet(time.Hour, 3, "a", "a")
+	},
+	"going back from an image that does not boot": func(f *fixture) {
+		f.wantFleet(time.Hour, 1, "a", "a")
+		f.setValues(newVersion, "bad")
+		f.Run(2 * time.Minute)
+		f.setValues(newVersion, "a")
+		f.cancel()
+		f.wantFleet(20*time.Minute, 3, "a", "a") // less than machine.timeout
 	},
 	"going back before any change": func(f *fixture) {
 		f.wantFleet(time.Hour, 1, "a", "a")
