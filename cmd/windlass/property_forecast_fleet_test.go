@@ -131,7 +131,7 @@ func (c *forecastCase) drawPolicy(several bool) {
 
 // drawCalendar creates a calendar whose windows end well between two machines, so that a delay of seconds does not decide whether one fits.
 func (c *forecastCase) drawCalendar() string {
-	length := oneOf[time.Duration](c.randomFleet, "machines per window", 3, 4, 5)*machineTime + machineTime*3/4
+	length := time.Duration(oneOf(c.randomFleet, "machines per window", 3, 4, 5))*machineTime + machineTime*3/4
 	spec := fmt.Sprintf("{timeZone: UTC, windows: [{schedule: '%s * * * *', duration: %s}]}", oneOf(c.randomFleet, "opens", "0,32", "4,32"), length)
 	c.note("calendar %s", spec)
 	calendar := &fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: "windows"}}
