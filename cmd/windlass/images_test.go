@@ -125,3 +125,17 @@ func TestImagesArePlannedFromFiles(t *testing.T) {
 	}
 	golden.Equal(t, "testdata/images.txt", strings.ReplaceAll(s.transcript.String(), s.dir, "."))
 }
+
+func TestPlanWarnsAboutAVariableWithTheCurrentVersion(t *testing.T) {
+	s := imageSession(t)
+	s.env.Owner(mgmt, "eu-1").SetVariable("", "disk", "ubuntu-1.33.4")
+	s.env.Run(time.Hour)
+	writeInventory(t, s.env, filepath.Join(s.dir, "fleet.yaml"))
+	for target, want := range map[string]bool{"{}": true, `{variables: [{name: disk, value: "ubuntu-${version}"}]}`: false} {
+		s.write("policy.yaml", "---\n"+imagePolicy("version: v1.33.7, clusterAPI: "+target))
+		out := s.windlass("plan -f ./fleet.yaml -f ./policy.yaml")
+		if got := strings.Contains(out, "mgmt/shop/eu-1: variable disk contains the current version"); got != want {
+			t.Errorf("clusterAPI %s: warns is %t, want %t:\n%s", target, got, want, out)
+		}
+	}
+}
