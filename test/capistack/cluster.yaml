@@ -70,6 +70,10 @@ spec:
       jsonPatches:
       - {op: add, path: /spec/template/metadata, value: {}}
       - {op: add, path: /spec/template/metadata/annotations, valueFrom: {variable: node}}
+      - op: add
+        path: /spec/template/spec/backend/inMemory/vm
+        valueFrom:
+          template: 'provisioning: {startupDuration: {{`{{if hasSuffix "-broken" .node.image}}24h{{else}}0s{{end}}`}} }'
   {{- end}}
   {{- with .ClassVersions}}
   kubernetesVersions: [{{join . ", "}}]

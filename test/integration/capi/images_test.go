@@ -6,6 +6,7 @@ package capi_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -30,13 +31,13 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 	inOrder := []string{"control-plane created", "control-plane deleted", "md created", "md deleted", "more created", "more deleted"}
 
 	// The status only tells when to check: the cluster must be complete as soon as the hub reports success.
-	expectRollout := func(ctx context.Context, number int, build string) {
+	expectRollout := func(ctx context.Context, number int, build string, events []string) {
 		GinkgoHelper()
-		Eventually(ctx, hub.upgrades).WithTimeout(6 * time.Minute).Should(And(HaveLen(number), HaveEach(HavePrefix("Succeeded"))))
+		Eventually(ctx, hub.upgrades).WithTimeout(6 * time.Minute).Should(ContainElements(slices.Repeat([]OmegaMatcher{HavePrefix("Succeeded")}, number)))
 		Expect(describeMachines(ctx, imaged)).To(ConsistOf(
 			"control-plane "+version+" small base-"+build, "md "+version+" small base-"+build, "more "+version+" large gpu-"+build))
-		Eventually(log.events).Should(ContainElements(inOrder))
-		Expect(log.events()).To(Equal(inOrder))
+		Eventually(log.events).Should(ContainElements(events))
+		Expect(log.events()).To(Equal(events))
 		expectNoHoldsOrAnnotations(ctx, imaged)
 	}
 
@@ -61,7 +62,7 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 	It("changes together with the version, so that each machine is replaced once", func(ctx SpecContext) {
 		hub.publish(ctx, "feb")
 		hub.follow(ctx)
-		expectRollout(ctx, 1, "feb")
+		expectRollout(ctx, 1, "feb", inOrder)
 	})
 
 	It("changes without the version in the same order, and stops between the pools for a Freeze", func(ctx SpecContext) {
@@ -82,12 +83,15 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 
 		By("lifting the Freeze")
 		Expect(hub.Hub.Delete(ctx, freeze)).To(Succeed())
-		expectRollout(ctx, 2, "mar")
+		expectRollout(ctx, 2, "mar", inOrder)
 	})
 
-	It("goes back to the previous image", func(ctx SpecContext) {
-		hub.publish(ctx, "feb")
-		expectRollout(ctx, 3, "feb")
+	It("goes back to the previous image from one that does not boot, which no worker gets", func(ctx SpecContext) {
+		hub.publish(ctx, "broken")
+		Eventually(log.events).Should(ContainElement("control-plane created"))
+		hub.publish(ctx, "mar")
+		hub.cancel(ctx)
+		expectRollout(ctx, 3, "mar", append([]string{"control-plane created", "control-plane deleted"}, inOrder...))
 	})
 })
 
@@ -137,6 +141,18 @@ func (h imageHub) follow(ctx context.Context) {
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: imaged}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
+	}})).To(Succeed())
+}
+
+// cancel cancels the only Rollout that has not ended.
+func (h imageHub) cancel(ctx context.Context) {
+	GinkgoHelper()
+	var list fleetv1.RolloutList
+	Expect(h.Hub.List(ctx, &list)).To(Succeed())
+	var open fleetv1.Rollout
+	Expect(list.Items).To(ContainElement(HaveField("Status.EndedAt", BeNil()), &open))
+	Expect(h.Hub.Create(ctx, &fleetv1.RolloutAction{ObjectMeta: inHub(), Spec: fleetv1.RolloutActionSpec{
+		Rollout: open.Name, Verb: fleetv1.VerbCancel, By: "admin", Reason: "test", Reference: "CHG2",
 	}})).To(Succeed())
 }
 
