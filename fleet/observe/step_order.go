@@ -76,10 +76,11 @@ func (s Series) inStartOrder(steps []*step) []*step {
 // inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such, and would miss its next step.
 func (s Series) inventoryLags(now time.Time) bool {
 	const longest = 5 * time.Minute
-	recent := map[string]string{}
+	recent, started := map[string]string{}, s.Inventory.startedAt()
 	for _, cu := range s.Inventory.Upgrades {
 		isOwn := slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.UID == cu.Spec.Rollout.UID && ro.Status.EndedAt != nil })
-		if isOwn && cu.Status.Phase == fleetv1.UpgradeSucceeded && now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < longest && len(cu.Spec.Owners) > 0 {
+		isLast := !started[cu.Spec.WorkloadCluster.Name].After(fleetv1.Instant(cu.Status.StartedAt))
+		if isOwn && isLast && cu.Status.Phase == fleetv1.UpgradeSucceeded && now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < longest && len(cu.Spec.Owners) > 0 {
 			recent[cu.Spec.WorkloadCluster.Name] = max(recent[cu.Spec.WorkloadCluster.Name], cu.Spec.Owners[0].Version)
 		}
 	}

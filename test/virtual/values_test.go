@@ -150,12 +150,20 @@ var valueScenarios = map[string]func(*fixture){
 		f.wantFleet(time.Hour, 3, "a", "a")
 	},
 	"going back from an image that does not boot": func(f *fixture) {
-		f.wantFleet(time.Hour, 1, "a", "a")
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu")}} })
+		f.Run(time.Minute)
+		f.RunUntil(time.Hour, func() bool { return f.rollout().Status.EndedAt != nil })
 		f.setValues(newVersion, "bad")
 		f.Run(2 * time.Minute)
 		f.setValues(newVersion, "a")
 		f.cancel()
-		f.wantFleet(20*time.Minute, 3, "a", "a") // less than machine.timeout
+		if f.Run(30 * time.Second); len(virtual.List[*fleetv1.Rollout](f.Env)) != 3 {
+			f.t.Errorf("the previous image has no Rollout yet: %+v", f.policy(policyName).Status)
+		}
+		f.wantFleet(20*time.Minute, 3, "a", "initial") // less than machine.timeout
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Clusters = fleetv1.ClusterSelection{All: new(true)} })
+		f.setValues(newVersion, "b")
+		f.wantFleet(time.Hour, 4, "b", "b")
 	},
 	"going back before any change": func(f *fixture) {
 		f.wantFleet(time.Hour, 1, "a", "a")
