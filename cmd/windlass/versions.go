@@ -40,7 +40,7 @@ func versionsCommand(o *options) *cobra.Command {
 		Use: "versions", Short: "List the fleet by version, with patches behind and end of life",
 		Long: "versions groups clusters by their oldest kubelet, and compares each version with the first VersionCatalog that has\n" +
 			"releases of its minor version and distribution. Blocked releases do not count as newer.\n" +
-			"A cluster is also behind if its node image is not the one that its policy, or else the value image, gives its version.\n" +
+			"A cluster is also behind if the catalog has another node image for its version.\n" +
 			"With --member-context, or files that contain an inventory, no hub is used. If a management cluster cannot be read,\n" +
 			"it prints the others and exits with code 1.",
 		Example: "  windlass versions\n  windlass versions --catalog upstream -o json\n" +
