@@ -206,7 +206,7 @@ verify-tidy:
 verify-generate: $(CONTROLLER_GEN)
 	@scratch=$$(mktemp -d)
 	trap 'rm -rf "$$scratch"' EXIT
-	cp -rp --parents Makefile go.mod go.sum cmd config docs engine fleet policy test/golden "$$scratch/"
+	cp -rp --parents Makefile go.mod go.sum cmd config docs engine fleet policy test/fakeapi test/golden "$$scratch/"
 	$(MAKE) --no-print-directory -C "$$scratch" generate TOOLS=$(TOOLS)
 	diff -ru cmd "$$scratch/cmd"
 	diff -ru config "$$scratch/config"
