@@ -53,7 +53,7 @@ func TestForecastsMatchTheControllers(t *testing.T) {
 		forecasts := map[time.Time][]rolloutOutcome{start: c.forecast(file, c.policy)}
 		c.Create(c.policy)
 		for range 2 {
-			wait := time.Duration(oneOf(c.randomFleet, "machines", 0, 1, 2, 3, 5))*machineTime + oneOf[time.Duration](c.randomFleet, "seconds", 5, 70, 200)*time.Second
+			wait := time.Duration(oneOf(c.randomFleet, "machines", 0, 1, 2, 3, 5))*machineTime + time.Duration(oneOf(c.randomFleet, "seconds", 5, 70, 200))*time.Second
 			if !c.RunUntil(wait, c.finished) {
 				forecasts[c.Clock.Now()] = c.forecast(file)
 			}
