@@ -105,7 +105,7 @@ func TestAnApprovalWithAMisspelledFieldDoesNotCount(t *testing.T) {
 	w := newFixture(t, append(installed(t), planned())...)
 	a := newApproval("a", "jane")
 	a.Spec.Unknown = []string{"spec.expires"}
-	// The fake client cannot store such a field.
+	// The in-memory API server cannot store such a field.
 	if got := statusOf(t, w, a); got != "False UnknownField: unknown field spec.expires; see kubectl explain approval.spec" {
 		t.Errorf("status %q", got)
 	}

@@ -4,7 +4,7 @@
 // Package fakeapi is the in-memory API server of unit tests and of test/virtual. Client serves requests from a Storage. For unit
 // tests, New simulates a management cluster, Hub the hub, and NewBuilder any other cluster.
 //
-// It replaces controller-runtime's fake client, which serializes objects on every request and is too slow for the property test.
+// It does not use controller-runtime's fake client, which serializes objects on every request and is too slow for the property test.
 package fakeapi
 
 import (

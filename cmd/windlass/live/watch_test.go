@@ -89,7 +89,7 @@ func halt(ro *fleetv1.Rollout) {
 // kinds is the number of watched kinds.
 const kinds = 5
 
-// fakeHub is a hub that a test can write to. Unlike an API server, the fake client loses writes between a list and a
+// fakeHub is a hub that a test can write to. Unlike an API server, test/fakeapi loses writes between a list and a
 // watch, so writers wait until every kind is watched.
 type fakeHub struct {
 	client.WithWatch
