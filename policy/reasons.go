@@ -245,6 +245,14 @@ var (
 		"another client reverts the hub's annotations or version; the message names the field manager", ReleasesSlot, ShowsAtWork)
 	ReasonVersionRefused = declare(OfCluster, "VersionRefused", ByPerson,
 		"Cluster API rejects the version, or the upgrade could not work or be verified; the message has the cause", ReleasesSlot)
+	ReasonCommitRefused = declare(OfCluster, "CommitRefused", ByPerson,
+		"its path or markers in the ClusterRepository are missing or invalid, or Git differs from the cluster; the message names the file and line", ReleasesSlot)
+	ReasonRepositoryRefused = declare(OfCluster, "RepositoryRefused", ByPerson,
+		"the hub cannot read its ClusterRepository because of the credentials, the host key, the branch or the size; it retries every minute", ReleasesSlot)
+	ReasonRepositoryUnreachable = declare(OfCluster, "RepositoryUnreachable", ByEvent,
+		"the server of its ClusterRepository is unreachable; the hub retries every minute", ReleasesSlot)
+	ReasonPushRejected = declare(OfCluster, "PushRejected", ByPerson,
+		"the Git server rejects the push, for example to a protected branch; the hub retries for ten minutes, and then hourly", ReleasesSlot, ShowsAtWork)
 	ReasonCheckBlocked = declare(OfCluster, "CheckBlocked", ByEvent,
 		"a `BeforeCluster` check fails or has no result; the cluster continues when it passes", ReleasesSlot)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
@@ -311,6 +319,13 @@ var (
 	ReasonUpgrading          = declare(OfUpgrade, "Upgrading", ByEvent, "a machine is in progress")
 	ReasonReplacementBlocked = declare(OfUpgrade, "ReplacementBlocked", ByEvent,
 		"Cluster API cannot continue; the message names the cause and the fix. The cluster fails if that lasts for `machine.timeout`")
+	ReasonReadingRepository = declare(OfUpgrade, "ReadingRepository", ByEvent, "the hub is reading its files in the ClusterRepository")
+	ReasonCommitting        = declare(OfUpgrade, "Committing", ByEvent,
+		"the hub is pushing the commit, or checking whether a push without a response succeeded")
+	ReasonWaitingForSync = declare(OfUpgrade, "WaitingForSync", AtInstant,
+		"the commit is pushed, and Flux or Argo CD has not applied it yet. The cluster keeps its slot and its holds, also after a cancel")
+	ReasonSyncTimedOut = declare(OfUpgrade, "SyncTimedOut", ByPerson,
+		"the commit was not applied within `syncTimeout`: fix the GitOps tool, revert the commit, or skip the cluster")
 	ReasonWindowUnknown = declare(OfUpgrade, "WindowUnknown", ByEvent,
 		"the hub is computing the start deadline for the next node group")
 	ReasonWaitingForOwner = declare(OfUpgrade, "WaitingForOwner", ByEvent,

@@ -6,6 +6,7 @@ resources:
 - bases/fleet.windlass.dev_approvals.yaml
 - bases/fleet.windlass.dev_checkruns.yaml
 - bases/fleet.windlass.dev_checks.yaml
+- bases/fleet.windlass.dev_clusterrepositories.yaml
 - bases/fleet.windlass.dev_clusterupgrades.yaml
 - bases/fleet.windlass.dev_freezes.yaml
 - bases/fleet.windlass.dev_maintenancecalendars.yaml

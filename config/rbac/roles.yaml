@@ -219,6 +219,7 @@ rules:
   resources:
   - approvals
   - checks
+  - clusterrepositories
   - freezes
   - maintenancecalendars
   - managementclusters

@@ -34,7 +34,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// +kubebuilder:rbac:groups=fleet.windlass.dev,resources=clusterupgrades,verbs=get;list;watch
+// +kubebuilder:rbac:groups=fleet.windlass.dev,resources=clusterupgrades;clusterrepositories,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=clusterupgrades/status,verbs=patch
 
 // Reconciler executes ClusterUpgrades.
@@ -53,6 +53,10 @@ type Reconciler struct {
 	Outbound outbound.Rules
 	// Connect replaces the connections to workload clusters in simulations. It is nil in the hub.
 	Connect func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
+	// Secrets reads the credentials of ClusterRepositories, which the hub may not list or cache. Default: Hub.
+	Secrets client.Reader
+	// OpenBranch replaces the connections to Git servers in simulations, which are then used within Reconcile. It is nil in the hub.
+	OpenBranch func(url, branch string) Branch
 
 	uncachedStore uncachedStore
 	workloads     workloadReader

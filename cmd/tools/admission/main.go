@@ -24,7 +24,10 @@ const header = `# SPDX-FileCopyrightText: The Windlass Authors
 
 // written returns the plural names of the resources that users write.
 func written() []string {
-	return []string{"approvals", "checks", "freezes", "maintenancecalendars", "managementclusters", "rolloutactions", "rolloutpolicies", "versioncatalogs"}
+	return []string{
+		"approvals", "checks", "clusterrepositories", "freezes", "maintenancecalendars", "managementclusters", "rolloutactions", "rolloutpolicies",
+		"versioncatalogs",
+	}
 }
 
 func main() {

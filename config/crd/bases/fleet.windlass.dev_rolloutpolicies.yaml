@@ -674,6 +674,18 @@ spec:
                             for controlPlane, workers or both, for example {workers:
                             ''ubuntu-${version}''}; omit it to keep the templates'
                           rule: has(self.controlPlane) || has(self.workers)
+                      values:
+                        description: |-
+                          values names values of the release that markers in a ClusterRepository use, such as image, if no other field here refers to them.
+                          Default: none.
+                        items:
+                          maxLength: 32
+                          pattern: ^[A-Za-z][A-Za-z0-9]*$
+                          type: string
+                        maxItems: 64
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: set
                       variables:
                         description: |-
                           variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in

@@ -26,6 +26,23 @@ type ClusterAPITarget struct {
 	// +kubebuilder:validation:items:XValidation:rule=`self.value.matches('^[A-Za-z0-9/$]') && self.value.matches('^([-A-Za-z0-9._:/@+]|[$][{](version|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')`,message="target.clusterAPI.variables[].value: must be a plain name, for example ami-0a1b2c3d",messageExpression=`'target.clusterAPI.variables[].value: "' + self.value + '" must be a plain name, for example ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'`
 	// +kubebuilder:validation:items:XValidation:rule=`self.name.matches('^[-A-Za-z0-9_]+$') && (!has(self.path) || self.path.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,2}$'))`,message="target.clusterAPI.variables: name must be that of a variable, and path up to three keys inside it, for example {name: node, path: image.name}",messageExpression=`'target.clusterAPI.variables: name "' + self.name + '" must be that of a variable, and path' + (has(self.path) ? ' "' + self.path + '"' : '') + ' up to three keys inside it, for example {name: node, path: image.name}'`
 	Variables *[]ClusterVariable `json:"variables,omitempty"`
+	// values names values of the release that markers in a ClusterRepository use, such as image, if no other field here refers to them.
+	// Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=32
+	// +kubebuilder:validation:items:Pattern=`^[A-Za-z][A-Za-z0-9]*$`
+	Values *[]string `json:"values,omitempty"`
+}
+
+// MarkedValues returns the field values; nil for nil.
+func (t *ClusterAPITarget) MarkedValues() []string {
+	if t == nil || t.Values == nil {
+		return nil
+	}
+	return *t.Values
 }
 
 // MachineTemplates names infrastructure machine templates in the cluster's namespace, of the same kind as its current ones.

@@ -117,7 +117,7 @@ const (
 // ClusterUpgradeSpec is written by the rollout controller. It is immutable, except for intent, notAfter, notAfterFor, notAfterPool, windowEnd,
 // hold, predicted and the effects of actions (retries, skip, urgent, action).
 //
-// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.laterSteps) == has(oldSelf.laterSteps) && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip, urgent and action"
+// +kubebuilder:validation:XValidation:rule=`self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster && self.managementCluster == oldSelf.managementCluster && self.cluster == oldSelf.cluster && self.wave == oldSelf.wave && self.canary == oldSelf.canary && self.position == oldSelf.position && self.upgrade == oldSelf.upgrade && has(self.repository) == has(oldSelf.repository) && (!has(self.repository) || self.repository == oldSelf.repository) && has(self.laterSteps) == has(oldSelf.laterSteps) && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI) && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)`,message="a ClusterUpgrade's spec is immutable except for intent, notAfter, notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip, urgent and action"
 type ClusterUpgradeSpec struct {
 	// rollout identifies the Rollout of this upgrade.
 	// +required
@@ -159,6 +159,9 @@ type ClusterUpgradeSpec struct {
 	// clusterAPI is set if Cluster API replaces the machines. Otherwise they are upgraded in place.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`
+	// repository is set if the target is committed to Git instead of written to the management cluster.
+	// +optional
+	Repository *UpgradeRepository `json:"repository,omitempty"`
 	// laterSteps are the ClusterClasses and templates of later versions, which must exist before this upgrade starts.
 	// +optional
 	// +listType=atomic

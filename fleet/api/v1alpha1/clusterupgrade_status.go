@@ -38,6 +38,9 @@ type ClusterUpgradeStatus struct {
 	// summary holds values for printer columns.
 	// +optional
 	Summary *UpgradeSummary `json:"summary,omitempty"`
+	// commit reports the commit for a cluster that Git declares.
+	// +optional
+	Commit *CommitStatus `json:"commit,omitempty"`
 	// owners reports the progress of each node group.
 	// +optional
 	// +listType=atomic

@@ -30,6 +30,7 @@ func addKnownTypes(scheme *runtime.Scheme) error {
 		&RolloutAction{}, &RolloutActionList{},
 		&RolloutRecord{}, &RolloutRecordList{},
 		&VersionCatalog{}, &VersionCatalogList{},
+		&ClusterRepository{}, &ClusterRepositoryList{},
 		&Check{}, &CheckList{},
 		&CheckRun{}, &CheckRunList{},
 	)

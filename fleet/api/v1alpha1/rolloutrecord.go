@@ -308,6 +308,14 @@ type RecordedCluster struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4
 	Variables []VariableChange `json:"variables,omitempty"`
+	// repository is the name of the ClusterRepository that declares the cluster, if one does.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Repository string `json:"repository,omitempty"`
+	// commit is the hash of the commit that gave it the target.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit,omitempty"`
 	// to lists the kubelet versions at the end. It is absent if the cluster did not start.
 	// +optional
 	// +listType=atomic

@@ -73,6 +73,18 @@ func (s *VersionCatalogSpec) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
+// UnmarshalJSON reads a spec and keeps the paths of the fields that it does not know in Unknown.
+func (s *ClusterRepositorySpec) UnmarshalJSON(data []byte) error {
+	type plain ClusterRepositorySpec
+	s.Unknown = decode(data, (*plain)(s))
+	return nil
+}
+
+// WhyUnknown reports which fields of the ClusterRepository are unknown, and where the known ones are listed; "" when none is.
+func (s *ClusterRepositorySpec) WhyUnknown() string {
+	return unknownFieldsMessage("clusterrepository", s.Unknown)
+}
+
 // WhyUnknown reports which fields of the catalog are unknown, and where the known ones are listed; "" when none is.
 func (s *VersionCatalogSpec) WhyUnknown() string {
 	return unknownFieldsMessage("versioncatalog", s.Unknown)

@@ -111,6 +111,7 @@ func (t Target) Catalog() string {
 
 // ValueNames returns the sorted names of the values that a target uses.
 func (t *ClusterAPITarget) ValueNames() (names []string) {
+	names = slices.Clone(t.MarkedValues())
 	for _, text := range t.expandable() {
 		for _, match := range valueReference.FindAllStringSubmatch(*text, -1) {
 			names = append(names, match[1])

@@ -137,6 +137,64 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: unknown-fields.clusterrepositories.fleet.windlass.dev
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.operation == "CREATE" || object.spec != oldObject.spec
+    name: changes-spec
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - fleet.windlass.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - clusterrepositories
+  validations:
+  - expression: variables.spec == ""
+    messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
+      authorEmail, branch, clusters, path, secretRef, syncTimeout, url"'
+  - expression: variables.spec_clusters == ""
+    messageExpression: '"spec.clusters: unknown field " + variables.spec_clusters
+      + "; known fields: matchExpressions, matchLabels"'
+  - expression: variables.spec_clusters_matchExpressions_each == ""
+    messageExpression: '"spec.clusters.matchExpressions[]: unknown field " + variables.spec_clusters_matchExpressions_each
+      + "; known fields: key, operator, values"'
+  - expression: variables.spec_secretRef == ""
+    messageExpression: '"spec.secretRef: unknown field " + variables.spec_secretRef
+      + "; known fields: name"'
+  variables:
+  - expression: dyn(object.spec).map(k, !(k in ["authorEmail", "branch", "clusters",
+      "path", "secretRef", "syncTimeout", "url"]), "\"" + k + "\"").join(", ")
+    name: spec
+  - expression: 'has(object.spec.clusters) ? dyn(object.spec.clusters).map(k, !(k
+      in ["matchExpressions", "matchLabels"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_clusters
+  - expression: 'has(object.spec.clusters) && has(object.spec.clusters.matchExpressions)
+      ? object.spec.clusters.matchExpressions.map(e0, dyn(e0).map(k, !(k in ["key",
+      "operator", "values"]), "\"" + k + "\"").join(", ")).filter(s, s != "").join(",
+      ") : ""'
+    name: spec_clusters_matchExpressions_each
+  - expression: 'has(object.spec.secretRef) ? dyn(object.spec.secretRef).map(k, !(k
+      in ["name"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_secretRef
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: unknown-fields.clusterrepositories.fleet.windlass.dev
+spec:
+  policyName: unknown-fields.clusterrepositories.fleet.windlass.dev
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: unknown-fields.freezes.fleet.windlass.dev
 spec:
   failurePolicy: Fail
@@ -431,7 +489,7 @@ spec:
       onMoved, refreshedAfter, revision, values, valuesFrom, version, versions"'
   - expression: variables.spec_target_clusterAPI == ""
     messageExpression: '"spec.target.clusterAPI: unknown field " + variables.spec_target_clusterAPI
-      + "; known fields: clusterClass, templates, variables"'
+      + "; known fields: clusterClass, templates, values, variables"'
   - expression: variables.spec_target_clusterAPI_templates == ""
     messageExpression: '"spec.target.clusterAPI.templates: unknown field " + variables.spec_target_clusterAPI_templates
       + "; known fields: controlPlane, mergePools, workers"'
@@ -548,7 +606,7 @@ spec:
       ") : ""'
     name: spec_target
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) ? dyn(object.spec.target.clusterAPI).map(k,
-      !(k in ["clusterClass", "templates", "variables"]), "\"" + k + "\"").join(",
+      !(k in ["clusterClass", "templates", "values", "variables"]), "\"" + k + "\"").join(",
       ") : ""'
     name: spec_target_clusterAPI
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) &&

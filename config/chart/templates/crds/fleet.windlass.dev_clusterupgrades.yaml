@@ -170,6 +170,18 @@ spec:
                         for controlPlane, workers or both, for example {workers: ''ubuntu-${version}''};
                         omit it to keep the templates'
                       rule: has(self.controlPlane) || has(self.workers)
+                  values:
+                    description: |-
+                      values names values of the release that markers in a ClusterRepository use, such as image, if no other field here refers to them.
+                      Default: none.
+                    items:
+                      maxLength: 32
+                      pattern: ^[A-Za-z][A-Za-z0-9]*$
+                      type: string
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: set
                   variables:
                     description: |-
                       variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in
@@ -348,6 +360,18 @@ spec:
                           for controlPlane, workers or both, for example {workers:
                           ''ubuntu-${version}''}; omit it to keep the templates'
                         rule: has(self.controlPlane) || has(self.workers)
+                    values:
+                      description: |-
+                        values names values of the release that markers in a ClusterRepository use, such as image, if no other field here refers to them.
+                        Default: none.
+                      items:
+                        maxLength: 32
+                        pattern: ^[A-Za-z][A-Za-z0-9]*$
+                        type: string
+                      maxItems: 64
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
                     variables:
                       description: |-
                         variables are set together with the version in clusters with a ClusterClass, and so are their overrides. Each must be in
@@ -505,6 +529,30 @@ spec:
                 description: recheck is true if the cluster was at the target at planning,
                   and had not passed the checks after its last upgrade.
                 type: boolean
+              repository:
+                description: repository is set if the target is committed to Git instead
+                  of written to the management cluster.
+                properties:
+                  name:
+                    description: name of the ClusterRepository.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  syncTimeout:
+                    description: syncTimeout of the ClusterRepository at planning.
+                    maxLength: 32
+                    type: string
+                  values:
+                    additionalProperties:
+                      type: string
+                    description: values are those of the release for this cluster,
+                      with which markers are filled.
+                    maxProperties: 64
+                    type: object
+                required:
+                - name
+                - syncTimeout
+                type: object
               retries:
                 description: retries counts the Retry actions for the cluster. Each
                   one resets its attempts.
@@ -751,9 +799,11 @@ spec:
                 && self.managementCluster == oldSelf.managementCluster && self.cluster
                 == oldSelf.cluster && self.wave == oldSelf.wave && self.canary ==
                 oldSelf.canary && self.position == oldSelf.position && self.upgrade
-                == oldSelf.upgrade && has(self.laterSteps) == has(oldSelf.laterSteps)
-                && has(self.ineligible) == has(oldSelf.ineligible) && (!has(self.ineligible)
-                || self.ineligible == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners)
+                == oldSelf.upgrade && has(self.repository) == has(oldSelf.repository)
+                && (!has(self.repository) || self.repository == oldSelf.repository)
+                && has(self.laterSteps) == has(oldSelf.laterSteps) && has(self.ineligible)
+                == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible
+                == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners)
                 && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone)
                 == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone
                 == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from)
@@ -783,6 +833,59 @@ spec:
                 description: claimed is true while this upgrade holds the claim on
                   the cluster.
                 type: boolean
+              commit:
+                description: commit reports the commit for a cluster that Git declares.
+                properties:
+                  adopted:
+                    description: adopted is true if another author pushed the same
+                      change first. hash is then a commit that contains it.
+                    type: boolean
+                  appliedAt:
+                    description: appliedAt is when the hub first saw the commit applied
+                      in the management cluster.
+                    format: date-time
+                    type: string
+                  base:
+                    description: base is the head of the branch before the first push.
+                      After a restart, the hub searches the later commits for its
+                      own.
+                    maxLength: 64
+                    type: string
+                  hash:
+                    description: hash of the commit. It is absent until the push is
+                      known to have succeeded.
+                    maxLength: 64
+                    type: string
+                  onlyTemplates:
+                    description: onlyTemplates is true if only a new template shows
+                      that the commit was applied, as with a new node image in Helm
+                      values.
+                    type: boolean
+                  replaces:
+                    description: replaces lists the previous release values, which
+                      the machine templates must no longer contain.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  since:
+                    description: since is when the push was confirmed, or without
+                      hash when it was started.
+                    format: date-time
+                    type: string
+                  templates:
+                    additionalProperties:
+                      type: string
+                    description: templates are the names of each node group's templates
+                      before the commit.
+                    maxProperties: 101
+                    type: object
+                required:
+                - base
+                - since
+                type: object
               conditions:
                 description: conditions contains Ready, Reconciling and Stalled, which
                   follow kstatus.

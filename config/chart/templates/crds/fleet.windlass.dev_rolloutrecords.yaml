@@ -382,6 +382,11 @@ spec:
                       maxItems: 10
                       type: array
                       x-kubernetes-list-type: atomic
+                    commit:
+                      description: commit is the hash of the commit that gave it the
+                        target.
+                      maxLength: 64
+                      type: string
                     endedAt:
                       description: endedAt is when its upgrade ended.
                       format: date-time
@@ -411,6 +416,11 @@ spec:
                     reason:
                       description: reason of the result.
                       maxLength: 64
+                      type: string
+                    repository:
+                      description: repository is the name of the ClusterRepository
+                        that declares the cluster, if one does.
+                      maxLength: 253
                       type: string
                     result:
                       description: result is Succeeded, Failed, Deferred, Ineligible,

@@ -68,6 +68,7 @@ rules:
   resources:
   - approvals
   - checks
+  - clusterrepositories
   - freezes
   - maintenancecalendars
   - managementclusters

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	"cmp"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// ClusterRepository is a Git branch that declares workload clusters of its namespace. For those clusters the hub commits a new version
+// instead of writing it, and a GitOps tool applies the commit. It has no status, because the hub connects only for a rollout.
+//
+// +kubebuilder:object:root=true
+// +kubebuilder:resource:shortName=crepo,categories=windlass
+// +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=4"
+// +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
+// +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.spec.url`
+// +kubebuilder:printcolumn:name="Branch",type=string,JSONPath=`.spec.branch`
+// +kubebuilder:printcolumn:name="Path",type=string,JSONPath=`.spec.path`
+// +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+type ClusterRepository struct {
+	metav1.TypeMeta `json:",inline"`
+	// metadata is the standard object metadata.
+	// +optional
+	metav1.ObjectMeta `json:"metadata,omitempty,omitzero"`
+	// spec is the desired state.
+	// +required
+	Spec ClusterRepositorySpec `json:"spec"`
+}
+
+// ClusterRepositoryList is a list of ClusterRepositories.
+//
+// +kubebuilder:object:root=true
+type ClusterRepositoryList struct {
+	metav1.TypeMeta `json:",inline"`
+	// metadata is the standard list metadata.
+	// +optional
+	metav1.ListMeta `json:"metadata,omitempty,omitzero"`
+	// items contains the listed objects.
+	Items []ClusterRepository `json:"items"`
+}
+
+// ClusterRepositorySpec locates the manifests or Helm values of clusters.
+type ClusterRepositorySpec struct {
+	// url of the repository, with the scheme ssh or https.
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^(https://|ssh://([^:@/?# ]+@)?)[^@/?# ]+/[^?# ]+$')`,message="spec.url: must be an ssh or https URL without a password or a query, for example ssh://git@git.example.com/platform/clusters.git"
+	URL string `json:"url"`
+	// branch to which the hub pushes, and which the GitOps tool applies.
+	// +required
+	// +kubebuilder:validation:MaxLength=200
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_]([./]?[-A-Za-z0-9_+])*$') && !self.startsWith('refs/')`,message="spec.branch: must be the name of a branch, for example main",messageExpression=`'spec.branch: "' + self + '" must be the name of a branch, for example main'`
+	Branch string `json:"branch"`
+	// secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
+	// HTTPS they are username and password or bearerToken, and optionally ca.crt.
+	// +required
+	SecretRef SecretRef `json:"secretRef"`
+	// clusters matches the labels of the WorkloadClusters that the repository declares. {} matches all.
+	// +required
+	Clusters *metav1.LabelSelector `json:"clusters"`
+	// path is the file or directory of each cluster, relative to the root of the repository. It can contain ${cluster.name},
+	// ${cluster.namespace}, ${cluster.labels.KEY} and ${managementCluster}.
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([^$]|[$][{](cluster[.](name|namespace|labels[.][-A-Za-z0-9_./]+)|managementCluster)[}])+$') && !self.matches('^/|(^|/)[.][.](/|$)')`,message="spec.path: must be a path inside the repository, for example clusters/${cluster.namespace}/${cluster.name}",messageExpression=`'spec.path: "' + self + '" must be a path inside the repository, for example clusters/${cluster.namespace}/${cluster.name}'`
+	Path string `json:"path"`
+	// syncTimeout is how long the GitOps tool may take to apply a commit before action is required. It must fit into a maintenance
+	// window together with the control plane. Default 15m.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="spec.syncTimeout: must be a duration from 1s to 24h, for example 15m"
+	SyncTimeout *metav1.Duration `json:"syncTimeout,omitempty"`
+	// authorEmail is the address in commits, for servers that verify it. Default: hub@windlass.invalid.
+	// +optional
+	// +kubebuilder:validation:MaxLength=254
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[^<>@[:space:]]+@[^<>@[:space:]]+$')`,message="spec.authorEmail: must be an email address, for example platform@example.com"
+	AuthorEmail string `json:"authorEmail,omitempty"`
+
+	// Unknown lists the paths of unknown fields found during decoding. Nothing is committed to such a repository.
+	Unknown []string `json:"-"`
+}
+
+// TimeoutOfSync returns syncTimeout or its default.
+func (s *ClusterRepositorySpec) TimeoutOfSync() time.Duration {
+	return cmp.Or(s.SyncTimeout, &metav1.Duration{Duration: 15 * time.Minute}).Duration
+}
+
+// Author returns authorEmail or its default.
+func (s *ClusterRepositorySpec) Author() string { return cmp.Or(s.AuthorEmail, "hub@windlass.invalid") }

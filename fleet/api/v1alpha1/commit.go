@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+)
+
+// CommittedValuesAnnotation holds the release values with which a cluster that Git declares was last verified, as NAME=VALUE separated by commas.
+// +windlass:annotation=Windlass;WorkloadCluster
+const CommittedValuesAnnotation = "fleet.windlass.dev/committed-values"
+
+// UpgradeRepository is the ClusterRepository through which a cluster is upgraded.
+type UpgradeRepository struct {
+	// name of the ClusterRepository.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// syncTimeout of the ClusterRepository at planning.
+	// +required
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	SyncTimeout metav1.Duration `json:"syncTimeout"`
+	// values are those of the release for this cluster, with which markers are filled.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=64
+	Values map[string]string `json:"values,omitempty"`
+}
+
+// ValuesText returns the values in the format of CommittedValuesAnnotation.
+func (r *UpgradeRepository) ValuesText() string { return labels.Set(r.Values).String() }
+
+// CommitStatus is the progress of the commit of an upgrade. It is stored before the push.
+type CommitStatus struct {
+	// base is the head of the branch before the first push. After a restart, the hub searches the later commits for its own.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Base string `json:"base"`
+	// hash of the commit. It is absent until the push is known to have succeeded.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Hash string `json:"hash,omitempty"`
+	// adopted is true if another author pushed the same change first. hash is then a commit that contains it.
+	// +optional
+	Adopted bool `json:"adopted,omitempty"`
+	// since is when the push was confirmed, or without hash when it was started.
+	// +required
+	Since metav1.Time `json:"since"`
+	// appliedAt is when the hub first saw the commit applied in the management cluster.
+	// +optional
+	AppliedAt *metav1.Time `json:"appliedAt,omitempty"`
+	// templates are the names of each node group's templates before the commit.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=101
+	Templates map[string]string `json:"templates,omitempty"`
+	// onlyTemplates is true if only a new template shows that the commit was applied, as with a new node image in Helm values.
+	// +optional
+	OnlyTemplates bool `json:"onlyTemplates,omitempty"`
+	// replaces lists the previous release values, which the machine templates must no longer contain.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=253
+	Replaces []string `json:"replaces,omitempty"`
+}

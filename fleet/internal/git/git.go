@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package git reads and commits files on one branch of a remote repository, without a working tree.
+package git
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// Branch is a local copy of a remote branch. It is not safe for concurrent use.
+type Branch interface {
+	// Fetch updates the copy and returns its head. secret has the keys of Flux, and is also used by later calls.
+	Fetch(ctx context.Context, secret map[string][]byte) (head string, err error)
+	// Read returns the file at a path of the head, or all files below a directory, in order. It makes no request.
+	Read(path string) ([]File, error)
+	// Find returns the commit after base whose message has the given line; empty if there is none.
+	Find(ctx context.Context, base, line string) (hash string, err error)
+	// Push adds a commit to the head, which it then becomes. After ErrMoved or a RefusedError the remote branch does not have it.
+	// After any other error it may.
+	Push(ctx context.Context, c Commit) (hash string, err error)
+}
+
+// File is a regular file, with its path from the root of the repository.
+type File struct {
+	Path string
+	Data []byte
+}
+
+// Commit changes existing files.
+type Commit struct {
+	Files          []File
+	Message, Email string
+	Time           time.Time
+}
+
+// ErrMoved means that the remote branch has changed since it was fetched.
+var ErrMoved = errors.New("another commit was pushed first")
+
+// RefusedError is a failure that a retry does not fix, such as a wrong key, a protected branch or a repository that is too large.
+type RefusedError struct{ Message string }
+
+func (e *RefusedError) Error() string { return e.Message }
