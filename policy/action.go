@@ -17,7 +17,7 @@ type Verb string
 
 // These are the supported verbs.
 const (
-	// VerbRetry retries failed clusters.
+	// VerbRetry retries failed clusters, and those that were deferred after a rejected push.
 	VerbRetry Verb = "Retry"
 	// VerbSkip skips clusters.
 	VerbSkip Verb = "Skip"
@@ -153,8 +153,16 @@ func (a *action) retry() Outcome {
 		return a.refuseEnded()
 	}
 	ids, refused := a.selectClusters(func(c *Cluster) string {
-		if c.Phase == Failed {
+		switch {
+		case c.Phase == Failed:
 			return ""
+		case c.Reason != ReasonPushRejected:
+		case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
+			return "has not failed, and the rollout is halted: resume it first"
+		case c.Phase == Deferred && c.settled(): // Its next attempt may be an hour away.
+			return ""
+		default:
+			return "has not failed: the hub is still repeating the push"
 		}
 		return "has not failed: it is " + string(cmp.Or(c.Phase, Pending))
 	})
@@ -172,12 +180,14 @@ func (a *action) skip() Outcome {
 	case a.status.phase == PhasePlanning:
 		return refuse("the rollout is being planned: exclude clusters in spec.clusters of its policy")
 	case a.status.phase.final():
-		return a.refuseEnded()
+		return a.skipPendingCommits()
 	}
 	suffix := ""
 	ids, refused := a.selectClusters(func(c *Cluster) string {
-		if c.InFlight() {
-			suffix = "; a machine that is being upgraded finishes first"
+		if c.PendingCommit {
+			suffix = commitStays
+		} else if c.InFlight() {
+			suffix = cmp.Or(suffix, "; a machine that is being upgraded finishes first")
 		}
 		switch {
 		case c.final() && c.Phase != Failed:
@@ -196,6 +206,25 @@ func (a *action) skip() Outcome {
 		Clusters: ids, Retrying: a.status.phase == PhaseHalted,
 		Message: "skipped: " + JoinNames(a.affected) + suffix,
 	}
+}
+
+const commitStays = "; the hub stops waiting after syncTimeout, but a pushed commit stays in Git and upgrades the control plane whenever it is applied"
+
+// skipPendingCommits lets a rollout end that only waits for commits, for example after a cancel.
+func (a *action) skipPendingCommits() Outcome {
+	if a.Ended || !slices.ContainsFunc(a.Fleet.Clusters, func(c Cluster) bool { return c.PendingCommit || c.Skip && c.Action == a.Name }) {
+		return a.refuseEnded()
+	}
+	ids, refused := a.selectClusters(func(c *Cluster) string {
+		if c.PendingCommit {
+			return ""
+		}
+		return "waits for no commit, and the rollout is " + string(a.status.phase)
+	})
+	if refused != nil {
+		return *refused
+	}
+	return Outcome{Clusters: ids, Message: "skipped: " + JoinNames(a.affected) + commitStays}
 }
 
 // canaryLeft reports whether a canary that the action does not name has succeeded, or still can.

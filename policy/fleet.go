@@ -230,6 +230,8 @@ type Cluster struct {
 	EndedAt time.Time
 	// Settled means that the hub has cleaned up in the management cluster. Until then, an ended cluster keeps its slot.
 	Settled bool
+	// PendingCommit means that a GitOps tool may still apply a commit of this upgrade, which is therefore not settled.
+	PendingCommit bool
 	// NotAfter is the start deadline that was last written with the intent, if any.
 	NotAfter time.Time
 	// Calendars are keys of Fleet.Calendars. If empty, the cluster may be upgraded at any time.
@@ -273,6 +275,8 @@ type Work struct {
 	WorkersWithin time.Duration
 	// Pool means that the unit described by Whole is a MachinePool.
 	Pool bool
+	// Sync is the part of Each that a GitOps tool may take to apply a commit, before the first machine starts.
+	Sync time.Duration
 }
 
 // Health is the health status of a cluster. The zero value is HealthUnknown.

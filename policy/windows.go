@@ -51,7 +51,8 @@ type schedule struct {
 
 // workUnit is work that cannot be interrupted: a machine, or a control plane or MachinePool that Cluster API replaces.
 type workUnit struct {
-	takes       time.Duration
+	// takes includes sync.
+	takes, sync time.Duration
 	whole, pool bool
 }
 
@@ -59,6 +60,9 @@ type workUnit struct {
 func (p workUnit) String() string {
 	if p.pool {
 		return fmt.Sprintf("a MachinePool that takes %s", text.Duration(p.takes))
+	}
+	if p.sync > 0 {
+		return fmt.Sprintf("a control plane that takes %s after a syncTimeout of %s", text.Duration(p.takes-p.sync), text.Duration(p.sync))
 	}
 	if p.whole {
 		return fmt.Sprintf("a control plane that takes %s", text.Duration(p.takes))
@@ -326,7 +330,7 @@ func roundUpToSecond(d time.Duration) time.Duration {
 func nextUnit(work []Work) workUnit {
 	for _, w := range work {
 		if w.Machines > 0 {
-			return workUnit{roundUpToSecond(w.Each), w.Whole, w.Pool}
+			return workUnit{roundUpToSecond(w.Each), roundUpToSecond(w.Sync), w.Whole, w.Pool}
 		}
 	}
 	return workUnit{}

@@ -53,6 +53,7 @@ func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
 	}
 	r.required = false
 	list(ctx, r, &s.Catalogs)
+	list(ctx, r, &s.Repositories)
 	list(ctx, r, &s.Checks)
 	list(ctx, r, &s.Calendars)
 	list(ctx, r, &s.Freezes)

@@ -117,7 +117,7 @@ func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
 		Policy: p, Catalog: s.Catalog(p.Namespace, p.Spec.Target.Catalog()),
 		Rollouts: slices.DeleteFunc(in(s.Rollouts, p.Namespace), func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }),
 		Inventory: observe.Inventory{
-			Members:  observe.ByName(in(s.ManagementClusters, p.Namespace)),
+			Members: observe.ByName(in(s.ManagementClusters, p.Namespace)), Repositories: in(s.Repositories, p.Namespace),
 			Clusters: in(s.WorkloadClusters, p.Namespace), Upgrades: in(s.ClusterUpgrades, p.Namespace),
 		},
 	}

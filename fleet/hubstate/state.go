@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -28,6 +29,7 @@ type Objects struct {
 	Rollouts           []*fleetv1.Rollout
 	ClusterUpgrades    []*fleetv1.ClusterUpgrade
 	Catalogs           []*fleetv1.VersionCatalog
+	Repositories       []*fleetv1.ClusterRepository
 	Checks             []*fleetv1.Check
 	CheckRuns          []*fleetv1.CheckRun
 	Calendars          []*fleetv1.MaintenanceCalendar
@@ -114,6 +116,11 @@ func (s *State) Rollout(namespace, name string) *fleetv1.Rollout {
 // Catalog returns the named VersionCatalog, or nil.
 func (s *State) Catalog(namespace, name string) *fleetv1.VersionCatalog {
 	return s.catalogs.find(s.Catalogs, key{namespace, name})
+}
+
+// RepositoryOf returns the ClusterRepository that declares a cluster, or nil.
+func (s *State) RepositoryOf(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterRepository {
+	return observe.RepositoryOf(in(s.Repositories, wc.Namespace), wc)
 }
 
 // ClusterOf returns the cluster of an upgrade, or nil if it was deleted, even if another one has its name now.

@@ -26,9 +26,9 @@ func Behind(h Hub, inv Inventory) ([]string, error) {
 	for _, cu := range OwnUpgrades(h) {
 		upgrades[cu.Spec.WorkloadCluster] = cu
 	}
-	left := Inventory{Members: inv.Members}
+	left, repos := Inventory{Members: inv.Members, Repositories: inv.Repositories}, indexRepositories(inv.Repositories)
 	for _, wc := range h.withVerifiedPools(inv).Clusters {
-		if cu := upgrades[fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}]; !h.willUpgrade(wc, cu) && needsUpgrade(wc, cu, h) {
+		if cu := upgrades[fleetv1.LocalRef{Name: wc.Name, UID: wc.UID}]; !h.willUpgrade(wc, cu) && needsUpgrade(wc, repos.of(wc) != nil, cu, h) {
 			left.Clusters = append(left.Clusters, wc)
 		}
 	}
@@ -135,11 +135,11 @@ func (h Hub) willUpgrade(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade
 
 // needsUpgrade reports whether a machine is not at the target, or must be refreshed because of refreshedAfter. An
 // unhealthy cluster does not need an upgrade for that alone.
-func needsUpgrade(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade, h Hub) bool {
+func needsUpgrade(wc *fleetv1.WorkloadCluster, declared bool, cu *fleetv1.ClusterUpgrade, h Hub) bool {
 	target := h.Rollout.Spec.Target
 	t, order := Target(target), policy.Order(h.Policy.Spec.Upgrade.Settings().Order)
 	again := target.RefreshedAfter != nil && (cu == nil || cu.Status.Phase != fleetv1.UpgradeSucceeded)
-	return again || !HasImages(target, wc) || slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
+	return again || !HasImages(target, wc, declared) || slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
 		return !hasRelease(o, t) ||
 			!all(o.ByKubelet, func(kubelet string) bool { return version.Fits(kubelet, target.Version) })
 	})
@@ -152,6 +152,7 @@ func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 	return !maps.Equal(before.Labels, after.Labels) || a.TimeZone != b.TimeZone || a.Unsupported != b.Unsupported ||
 		a.ClusterClass != b.ClusterClass || !slices.Equal(a.Variables, b.Variables) ||
 		(a.ObservedTime == nil) != (b.ObservedTime == nil) ||
+		before.Annotations[fleetv1.CommittedValuesAnnotation] != after.Annotations[fleetv1.CommittedValuesAnnotation] ||
 		healthOf(before) != healthOf(after) ||
 		!equality.Semantic.DeepEqual(a.ControlPlane, b.ControlPlane) ||
 		!equality.Semantic.DeepEqual(a.Pools, b.Pools) ||

@@ -30,6 +30,8 @@ const unknown = "unknown"
 type Inventory struct {
 	Members  map[string]*fleetv1.ManagementCluster
 	Clusters []*fleetv1.WorkloadCluster
+	// Repositories declare some of the clusters in Git.
+	Repositories []*fleetv1.ClusterRepository
 	// Upgrades show where the inventory may lag behind a change. They may be nil.
 	Upgrades []*fleetv1.ClusterUpgrade
 }
@@ -80,13 +82,14 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		in.Waves = append(in.Waves, w)
 	}
 	selected, started, contradicted := map[string]bool{}, inv.startedAt(), inv.contradicted(target.Version)
+	repos := indexRepositories(inv.Repositories)
 	for _, wc := range inv.Clusters {
 		mc, path := inv.Members[wc.Spec.ManagementCluster], wc.Path()
 		if mc == nil || !match.selects(wc, mc, path) {
 			continue
 		}
 		selected[path] = true
-		c, own := candidateFor(wc, mc, target, in.Order)
+		c, own := candidateFor(wc, mc, repos.of(wc) != nil, target, in.Order)
 		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)
 		if at, found := started[wc.Name]; found && !fleetv1.Instant(wc.Status.ObservedTime).After(at) {
 			c.AtTarget, c.Kubelets = false, nil

@@ -17,6 +17,10 @@ import (
 // ClusterTarget fills the values of a cluster into the target of a Rollout, and returns the names of those that are missing. A cluster needs
 // no value for a field that does not apply to it.
 func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv1.Target, missing []string) {
+	if len(t.ClusterAPI.MarkedValues()) > 0 {
+		t.ClusterAPI = new(*t.ClusterAPI)
+		t.ClusterAPI.Values = nil
+	}
 	if filled, missing = t.ForCluster(wc.Labels); len(missing) > 0 {
 		if wc.Status.ClusterClass != "" {
 			t.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: t.ClusterAPI.ClusterClass, Variables: t.ClusterAPI.Variables}
@@ -27,6 +31,13 @@ func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv
 	}
 	filled.Values = nil
 	return filled, missing
+}
+
+func targetFor(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) (filled fleetv1.Target, missing []string) {
+	if declared && Method(t.ClusterAPI).Traits().WritesVersion {
+		return DeclaredTarget(t, wc)
+	}
+	return ClusterTarget(t, wc)
 }
 
 func namesTemplates(t *fleetv1.ClusterAPITarget) bool {
@@ -41,10 +52,15 @@ func VariableChanges(t fleetv1.Target, wc *fleetv1.WorkloadCluster) []fleetv1.Va
 	return changes
 }
 
-// HasImages reports whether the inventory shows a cluster with the ClusterClass, the templates and the variables of a Rollout's target.
-func HasImages(t fleetv1.Target, wc *fleetv1.WorkloadCluster) bool {
-	filled, missing := ClusterTarget(t, wc)
-	return len(missing) == 0 && hasTemplates(wc, Target(filled)) && hasVariables(wc, filled.ClusterAPI)
+// HasImages reports whether the inventory shows a cluster with the ClusterClass, the templates, the variables and the committed values
+// of a Rollout's target. declared means that a repository declares it.
+func HasImages(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) bool {
+	filled, missing := targetFor(t, wc, declared)
+	return len(missing) == 0 && hasTemplates(wc, Target(filled)) && hasValues(wc, filled)
+}
+
+func hasValues(wc *fleetv1.WorkloadCluster, filled fleetv1.Target) bool {
+	return hasVariables(wc, filled.ClusterAPI) && hasCommitted(wc, filled.ClusterAPI, valuesByName(filled))
 }
 
 func hasVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) bool {
@@ -56,22 +72,24 @@ func hasVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) bool
 }
 
 // candidateFor converts a selected cluster, and returns the target with its values.
-func candidateFor(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, t fleetv1.Target, order policy.Order) (plan.Candidate, plan.Target) {
-	filled, missing := ClusterTarget(t, wc)
+func candidateFor(
+	wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, declared bool, t fleetv1.Target, order policy.Order,
+) (plan.Candidate, plan.Target) {
+	filled, missing := targetFor(t, wc, declared)
 	own := Target(filled)
 	c := candidate(wc, own, order)
 	if !c.Known || !own.Traits().WritesVersion {
 		return c, own
 	}
 	hidden := unregistered(wc, mc, filled.ClusterAPI)
-	c.MissingValues, c.Refusal = missing, cmp.Or(c.Refusal, withoutClass(wc, t.ClusterAPI))
+	c.MissingValues, c.Refusal = missing, cmp.Or(c.Refusal, withoutClass(wc, filled.ClusterAPI))
 	if len(missing) == 0 {
 		c.Refusal = cmp.Or(c.Refusal, variableRefusal(wc, filled.ClusterAPI, hidden))
 	}
 	if len(missing) == 0 && len(t.Values) > 0 {
 		c.Refusal = cmp.Or(c.Refusal, invalidName(filled.ClusterAPI))
 	}
-	if len(missing)+len(hidden) > 0 || !hasVariables(wc, filled.ClusterAPI) {
+	if len(missing)+len(hidden) > 0 || !hasValues(wc, filled) {
 		c.AtTarget, c.Kubelets = false, nil
 	}
 	return c, own
@@ -123,8 +141,8 @@ func invalidName(t *fleetv1.ClusterAPITarget) policy.Waiting {
 }
 
 // storableTarget returns the target for a ClusterUpgrade. If its values are missing or invalid, it returns the original one and false.
-func storableTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (fleetv1.Target, bool) {
-	filled, missing := ClusterTarget(t, wc)
+func storableTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) (fleetv1.Target, bool) {
+	filled, missing := targetFor(t, wc, declared)
 	if len(missing) > 0 || len(t.ClusterAPI.ValueNames()) > 0 && invalidName(filled.ClusterAPI).Reason != "" {
 		return t, false
 	}

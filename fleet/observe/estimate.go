@@ -74,7 +74,8 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		case p.role == fleetv1.RoleWorkers:
 			w.AtOnce = int(cu.Spec.Upgrade.MaxConcurrentMachines)
 		case Traits(cu).AtomicControlPlane:
-			w.Each *= time.Duration(w.Machines)
+			w.Sync = syncAhead(cu)
+			w.Each = w.Sync + w.Each*time.Duration(w.Machines)
 			w.Machines, w.Whole = 1, true
 		}
 		// Once a control plane is half upgraded, waiting longer only prolongs that state.
@@ -84,6 +85,15 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		list = append(list, w)
 	}
 	return list
+}
+
+// syncAhead returns how long a GitOps tool may take to apply a commit that is not pushed yet. Pools are held meanwhile, so only
+// the control plane needs a window for it.
+func syncAhead(cu *fleetv1.ClusterUpgrade) time.Duration {
+	if c := cu.Status.Commit; cu.Spec.Repository == nil || c != nil && c.Hash != "" && !cu.TriedAgain() {
+		return 0
+	}
+	return cu.Spec.Repository.SyncTimeout.Duration
 }
 
 // groupWork is the remaining work of one node group.
@@ -168,7 +178,8 @@ func (e workEstimator) machinesLeft(
 // changesImage reports whether an upgrade may replace the machines of a node group regardless of their version.
 func changesImage(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus, wc *fleetv1.WorkloadCluster) bool {
 	t := fleetv1.Target{ClusterAPI: cu.Spec.ClusterAPI}
-	return NewTemplate(&wc.Status, o, Target(t)) != "" || wc.Status.ClusterClass != "" && !HasImages(t, wc)
+	return NewTemplate(&wc.Status, o, Target(t)) != "" || wc.Status.ClusterClass != "" && !HasImages(t, wc, false) ||
+		cu.Spec.Repository != nil && !hasCommitted(wc, t.ClusterAPI, cu.Spec.Repository.Values)
 }
 
 func (e workEstimator) fits(kubelet, want string) bool {

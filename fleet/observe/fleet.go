@@ -319,7 +319,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 		Intent: policy.Intent(cu.Spec.Intent), ReleasingSlot: releasingSlot(cu),
 		Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason, Message: cu.Status.Message,
 		Since: fleetv1.Instant(cu.Status.Since), LastError: cu.Status.LastError, Versions: Proven(cu.Status.Versions),
-		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled,
+		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled, PendingCommit: PendingCommit(cu),
 		NotAfter: fleetv1.Instant(cu.Spec.NotAfter), LastProgressAt: fleetv1.Instant(cu.Status.LastProgressAt),
 		Retries: int(cu.Spec.Retries), Skip: cu.Spec.Skip, Action: cu.Spec.Action, Urgent: urgent(cu.Spec.Urgent),
 	}

@@ -20,8 +20,8 @@ func Traits(cu *fleetv1.ClusterUpgrade) method.Traits { return Method(cu.Spec.Cl
 
 // GitOpsWarning returns the warning that a GitOps tool owns the version of a cluster.
 func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
-	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade unless it ignores that field (docs/gitops.md)",
-		wc.Path(), wc.Status.GitOpsManager)
+	return fmt.Sprintf("%s: field manager %q owns its version, and reverts an upgrade: declare the cluster in a ClusterRepository, "+
+		"or make the tool ignore that field (docs/gitops.md)", wc.Path(), wc.Status.GitOpsManager)
 }
 
 // SupportsInPlace reports whether the machines of a cluster can be upgraded in place.

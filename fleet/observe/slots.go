@@ -25,10 +25,16 @@ func InFlight(cu *fleetv1.ClusterUpgrade) bool {
 }
 
 // releasingSlot reports whether the intent went back to Wait and the upgrade controller has not confirmed it. Deferring
-// a cluster whose claim cannot be released yet also counts as confirmation.
+// a cluster whose claim cannot be released yet also counts as confirmation, unless a commit may still start it.
 func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Spec.Intent == fleetv1.IntentWait && !NotStarted(cu) &&
-		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred)
+		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred || PendingCommit(cu))
+}
+
+// PendingCommit reports whether an upgrade waits for a commit that a GitOps tool may still apply.
+func PendingCommit(cu *fleetv1.ClusterUpgrade) bool {
+	s := &cu.Status
+	return s.Commit != nil && s.Commit.AppliedAt == nil && !s.Settled && s.Phase != fleetv1.UpgradeRemoved
 }
 
 // PredictionAnnotation holds the last generation in which only the prediction or the reason for waiting changed.

@@ -130,10 +130,10 @@ func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
 }
 
 // laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout, if their values are known.
-func laterSteps(h Hub, wc *fleetv1.WorkloadCluster, own fleetv1.Target) (later []fleetv1.ClusterAPITarget) {
+func laterSteps(h Hub, wc *fleetv1.WorkloadCluster, declared bool, own fleetv1.Target) (later []fleetv1.ClusterAPITarget) {
 	t := h.Policy.Spec.Target
 	for _, v := range t.Versions {
-		next, known := storableTarget(withValues(t.ForVersion(v), h.Catalog), wc)
+		next, known := storableTarget(withValues(t.ForVersion(v), h.Catalog), wc, declared)
 		if known && own.MinorUpgrade == fleetv1.MinorUpgradeAllow && version.LaterMinor(v, own.Version) && !equality.Semantic.DeepEqual(next.ClusterAPI, own.ClusterAPI) {
 			later = append(later, *next.ClusterAPI)
 		}

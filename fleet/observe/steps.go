@@ -233,7 +233,7 @@ func (s Series) behind(last *fleetv1.Rollout) *fleetv1.ClustersBehind {
 	if last == nil || last.Status.Plan == nil {
 		return nil
 	}
-	paths, _ := Behind(s.hub(last), Inventory{Members: s.Inventory.Members, Clusters: s.Inventory.Clusters}) // The policy has been validated.
+	paths, _ := Behind(s.hub(last), s.Inventory) // The policy has been validated.
 	return &fleetv1.ClustersBehind{Count: int32(len(paths)), Clusters: paths[:min(len(paths), 10)]}
 }
 

@@ -48,19 +48,19 @@ func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) 
 
 // Upgrades returns the ClusterUpgrades of a plan in order; those that are not eligible come last.
 func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
-	byID := ByName(inv.Clusters)
+	byID, repos := ByName(inv.Clusters), indexRepositories(inv.Repositories)
 	var list []*fleetv1.ClusterUpgrade
 	last := int32(0)
 	for _, w := range p.Waves {
 		for _, placed := range w.Clusters {
-			cu := upgradeOf(h, inv, byID[placed.ID], w.Name)
+			cu := upgradeOf(h, inv, repos, byID[placed.ID], w.Name)
 			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
 		}
 	}
 	for _, refused := range p.Ineligible {
-		cu := upgradeOf(h, inv, byID[refused.ID], noWave)
+		cu := upgradeOf(h, inv, repos, byID[refused.ID], noWave)
 		last++
 		cu.Spec.Position = last
 		cu.Spec.Ineligible = &fleetv1.Ineligible{Reason: refused.Reason, Message: fleetv1.Bound(refused.Message)}
@@ -70,9 +70,9 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 }
 
 // upgradeOf returns the ClusterUpgrade of a cluster in a wave.
-func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
-	ro, settings := h.Rollout, h.Policy.Spec.Settings()
-	target, _ := storableTarget(ro.Spec.Target, wc) // Only an ineligible cluster lacks valid values.
+func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.WorkloadCluster, wave string) *fleetv1.ClusterUpgrade {
+	ro, settings, repo := h.Rollout, h.Policy.Spec.Settings(), repos.of(wc)
+	target, _ := storableTarget(ro.Spec.Target, wc, repo != nil) // Only an ineligible cluster lacks valid values.
 	cu := &fleetv1.ClusterUpgrade{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
@@ -85,8 +85,8 @@ func upgradeOf(h Hub, inv Inventory, wc *fleetv1.WorkloadCluster, wave string) *
 			Rollout:           fleetv1.LocalRef{Name: ro.Name, UID: ro.UID},
 			WorkloadCluster:   fleetv1.LocalRef{Name: wc.Name, UID: wc.UID},
 			ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster,
-			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: target.ClusterAPI, LaterSteps: laterSteps(h, wc, target),
-			Variables: VariableChanges(target, wc),
+			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: target.ClusterAPI, LaterSteps: laterSteps(h, wc, repo != nil, target),
+			Variables: VariableChanges(target, wc), Repository: upgradeRepository(ro.Spec.Target, wc, repo),
 		},
 	}
 	if zone := Zone(wc, inv.Members[wc.Spec.ManagementCluster]); len(zone) <= maxZoneLength {

@@ -108,11 +108,12 @@ func (s Series) ValuesChanged(last fleetv1.Target) bool {
 	if Fingerprint(current) == Fingerprint(last) {
 		return false
 	}
-	clusters := ByName(s.Inventory.Clusters)
+	clusters, repos := ByName(s.Inventory.Clusters), indexRepositories(s.Inventory.Repositories)
 	return slices.ContainsFunc(s.input(last.Version).Candidates, func(c plan.Candidate) bool {
-		before, _ := ClusterTarget(last, clusters[c.ID])
-		after, _ := ClusterTarget(current, clusters[c.ID])
-		return !equality.Semantic.DeepEqual(before.ClusterAPI, after.ClusterAPI)
+		declared := repos.of(clusters[c.ID]) != nil
+		before, _ := targetFor(last, clusters[c.ID], declared)
+		after, _ := targetFor(current, clusters[c.ID], declared)
+		return !equality.Semantic.DeepEqual(before.ClusterAPI, after.ClusterAPI) || !slices.Equal(before.Values, after.Values)
 	})
 }
 

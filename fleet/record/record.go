@@ -108,6 +108,9 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		return c
 	}
 	c.Variables = boundVariables(cu.Spec.Variables)
+	if repo := cu.Spec.Repository; repo != nil {
+		c.Repository, c.Commit = repo.Name, cmp.Or(s.Commit, &fleetv1.CommitStatus{}).Hash
+	}
 	if s.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
 		var kubelets []string
 		for _, m := range s.Machines {

@@ -15,15 +15,22 @@ const (
 	partSize = 100 << 10
 	// maxVariables is the limit of RecordedCluster.Variables.
 	maxVariables = 4
+	// commitSize is the size of the longest commit hash, with the keys of the commit and its repository.
+	commitSize = 64 + len(`"repository":"","commit":"",`)
 )
 
-// clustersPerPart leaves room for variables. It depends only on the plan, so that a repeated write produces the same parts.
+// clustersPerPart leaves room for variables and commits. It depends only on the plan, so that a repeated write produces the same parts.
 func clustersPerPart(clusters []fleetv1.RecordedCluster) int {
 	largest := 0
 	for _, c := range clusters {
-		if text, err := json.Marshal(c.Variables); err == nil && len(c.Variables) > 0 {
-			largest = max(largest, len(text))
+		size := 0
+		if c.Repository != "" {
+			size = len(c.Repository) + commitSize
 		}
+		if text, err := json.Marshal(c.Variables); err == nil && len(c.Variables) > 0 {
+			size += len(text)
+		}
+		largest = max(largest, size)
 	}
 	return max(1, partSize/(partSize/fleetv1.MaxRecordedClusters+largest))
 }

@@ -121,7 +121,7 @@ func (r *Reconciler) verifiedAuthors(ctx context.Context, approvals []*fleetv1.A
 func inventory(ctx context.Context, hub client.Reader, namespace string) (inv observe.Inventory, err error) {
 	members, err := objects.Shared[fleetv1.ManagementCluster](ctx, hub, namespace)
 	inv.Members = observe.ByName(members)
-	err = cmp.Or(err, readAll(ctx, hub, namespace, &inv.Clusters))
+	err = cmp.Or(err, readAll(ctx, hub, namespace, &inv.Clusters), readAll(ctx, hub, namespace, &inv.Repositories))
 	return inv, err
 }
 

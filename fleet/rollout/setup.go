@@ -53,6 +53,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.Freeze{}, handler.EnqueueRequestsFromMapFunc(r.inputs().rolloutsOfFreeze), edited).
 		Watches(&fleetv1.Approval{}, enqueueReferenced(func(a *fleetv1.Approval) string { return a.Spec.Rollout })).
 		Watches(&fleetv1.RolloutAction{}, enqueueReferenced(rolloutOfAction)).
+		Watches(&fleetv1.ClusterRepository{}, handler.EnqueueRequestsFromMapFunc(r.inputs().unplannedRollouts), edited).
 		Watches(&fleetv1.WorkloadCluster{}, handler.EnqueueRequestsFromMapFunc(r.inputs().unplannedRollouts)).
 		Watches(&fleetv1.WorkloadCluster{}, open,
 			builder.WithPredicates(objects.Changed(observe.AffectsRollout))).

@@ -25,7 +25,7 @@ func (rc *rolloutCluster) runBatch(start time.Time, machines int) {
 	next := rc.work[0]
 	machineDuration := next.Each
 	if rc.machineDuration > 0 {
-		machineDuration = rc.machineDuration
+		machineDuration = next.Sync + rc.machineDuration
 	}
 	rc.running = &Batch{
 		At: start, Until: policy.Later(now, start.Add(machineDuration)), ID: rc.result.ID, Work: rc.workIndex, Count: min(max(1, machines), next.Machines),

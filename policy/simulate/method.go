@@ -85,7 +85,7 @@ func (clusterAPI) fail(rc *rolloutCluster, batch Batch) {
 		rc.failure += ": " + text
 	}
 	o := &rc.stored
-	o.ProgressDeadline, o.Worked = cmp.Or(rc.in.MachineTimeout, defaultMachineTimeout), policy.Clock{Since: batch.At}
+	o.ProgressDeadline, o.Worked = cmp.Or(rc.in.MachineTimeout, defaultMachineTimeout), policy.Clock{Since: policy.Earlier(batch.At.Add(rc.work[0].Sync), rc.now)}
 	o.Replacement.Blocker = cluster.Blocker{Cause: rc.failure, Advice: "Check its node image", Machine: rc.nextMachine(), Routine: true}
 }
 

@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// DeclaredTarget is ClusterTarget for a cluster that Git declares. Markers decide what changes there, so the result only has
+// expectations: a ClusterClass and variables, and in clusterAPI.values the names of the values that the inventory does not show.
+// Its values are the cluster's own. The target must have clusterAPI.
+func DeclaredTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv1.Target, missing []string) {
+	expected, hasClass := &fleetv1.ClusterAPITarget{}, wc.Status.ClusterClass != ""
+	if hasClass {
+		expected.ClusterClass, expected.Variables = t.ClusterAPI.ClusterClass, t.ClusterAPI.Variables
+	}
+	var own []fleetv1.ReleaseValue
+	var unseen []string
+	seen := expected.ValueNames()
+	for _, name := range t.ClusterAPI.ValueNames() {
+		v, found := fleetv1.ValueFor(t.Values, name, wc.Labels)
+		if found {
+			own = append(own, fleetv1.ReleaseValue{Name: name, Value: v})
+		}
+		// Like any cluster with a ClusterClass, it does not wait for a value that only machine templates refer to.
+		if !slices.Contains(seen, name) && (found || !hasClass || slices.Contains(t.ClusterAPI.MarkedValues(), name)) {
+			unseen = append(unseen, name)
+		}
+	}
+	if len(unseen) > 0 {
+		expected.Values = &unseen
+	}
+	t.ClusterAPI, t.Values = expected, own
+	return t.ForCluster(wc.Labels)
+}
+
+// valuesByName returns the values of a result of DeclaredTarget, or nil.
+func valuesByName(filled fleetv1.Target) map[string]string {
+	if len(filled.Values) == 0 {
+		return nil
+	}
+	all := make(map[string]string, len(filled.Values))
+	for _, v := range filled.Values {
+		all[v.Name] = v.Value
+	}
+	return all
+}
+
+// hasCommitted reports whether a cluster was last verified with those of its values that the inventory does not show.
+func hasCommitted(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget, values map[string]string) bool {
+	return !slices.ContainsFunc(t.MarkedValues(), func(name string) bool {
+		return !slices.Contains(strings.Split(wc.Annotations[fleetv1.CommittedValuesAnnotation], ","), name+"="+values[name])
+	})
+}
+
+// upgradeRepository returns spec.repository of a ClusterUpgrade. An in-place upgrade has none, because it changes no spec.
+func upgradeRepository(t fleetv1.Target, wc *fleetv1.WorkloadCluster, repo *fleetv1.ClusterRepository) *fleetv1.UpgradeRepository {
+	if repo == nil || !Method(t.ClusterAPI).Traits().WritesVersion {
+		return nil
+	}
+	filled, _ := DeclaredTarget(t, wc)
+	return &fleetv1.UpgradeRepository{Name: repo.Name, SyncTimeout: metav1.Duration{Duration: repo.Spec.TimeoutOfSync()}, Values: valuesByName(filled)}
+}
