@@ -160,6 +160,7 @@ rules:
   resourceNames:
   - unknown-fields.approvals.fleet.windlass.dev
   - unknown-fields.checks.fleet.windlass.dev
+  - unknown-fields.clusterrepositories.fleet.windlass.dev
   - unknown-fields.freezes.fleet.windlass.dev
   - unknown-fields.maintenancecalendars.fleet.windlass.dev
   - unknown-fields.managementclusters.fleet.windlass.dev
@@ -193,6 +194,7 @@ rules:
   - approvals.fleet.windlass.dev
   - checkruns.fleet.windlass.dev
   - checks.fleet.windlass.dev
+  - clusterrepositories.fleet.windlass.dev
   - clusterupgrades.fleet.windlass.dev
   - freezes.fleet.windlass.dev
   - maintenancecalendars.fleet.windlass.dev

@@ -82,3 +82,6 @@ func (p *Program) Ended() error {
 func (p *Program) WaitFor(ctx context.Context, url string) error {
 	return p.process.waitFor(ctx, http.DefaultClient, url)
 }
+
+// PID returns the ID of the process.
+func (p *Program) PID() int { return p.process.cmd.Process.Pid }

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For fleet operators. ManagementClusters require windlass-registrar. Only the hub writes WorkloadClusters, Rollouts,
+# For fleet operators. ManagementClusters and ClusterRepositories require windlass-registrar. Only the hub writes WorkloadClusters, Rollouts,
 # ClusterUpgrades and RolloutRecords; to end a Rollout, create a Cancel action. Approvals and RolloutActions are immutable. No
 # shipped role has the verb attest, which allows acting on behalf of another user (docs/approvals.md).
 apiVersion: rbac.authorization.k8s.io/v1
@@ -19,5 +19,5 @@ rules:
   resources: [rolloutactions]
   verbs: [get, list, watch, create, delete, retry, skip, resume, cancel, promote, restart]
 - apiGroups: [fleet.windlass.dev]
-  resources: [managementclusters, workloadclusters, rollouts, clusterupgrades, rolloutrecords]
+  resources: [managementclusters, clusterrepositories, workloadclusters, rollouts, clusterupgrades, rolloutrecords]
   verbs: [get, list, watch]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# For users who register management clusters and set their access and minApprovals. Do not bind it to policy authors, who could
+# For users who register Git repositories and management clusters, and set access and minApprovals. Do not bind it to policy authors, who could
 # lower minApprovals for their own changes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -9,7 +9,7 @@ metadata:
   name: windlass-registrar
 rules:
 - apiGroups: [fleet.windlass.dev]
-  resources: [managementclusters]
+  resources: [managementclusters, clusterrepositories]
   verbs: [get, list, watch, create, update, patch, delete]
 - apiGroups: [""]
   resources: [secrets] # the hub's credentials; update and patch would also show those of others

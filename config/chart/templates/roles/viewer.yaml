@@ -12,6 +12,7 @@ rules:
 - apiGroups: [fleet.windlass.dev]
   resources:
   - managementclusters
+  - clusterrepositories
   - workloadclusters
   - rolloutpolicies
   - maintenancecalendars
