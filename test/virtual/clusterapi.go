@@ -26,7 +26,7 @@ const HookAnnotation = "before-upgrade.hook.cluster.cluster.x-k8s.io/backup"
 const topologyPoolLabel, topologyMachinePoolLabel = "topology.cluster.x-k8s.io/deployment-name", "topology.cluster.x-k8s.io/pool-name"
 
 func isModel(controller string) bool {
-	return controller == "Cluster API" || controller == "provider" || controller == "Jobs"
+	return controller == "Cluster API" || controller == "provider" || controller == "Jobs" || controller == "GitOps"
 }
 
 // triggerModels enqueues the models for an object that has changed.

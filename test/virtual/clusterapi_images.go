@@ -41,7 +41,7 @@ func (e *Env) topologyImage(server string, cluster *unstructured.Unstructured, g
 // imageOf returns the node image of a machine template.
 func (e *Env) imageOf(server, template string) string {
 	if o := e.Object(server, templateKind.Kind, template); o != nil {
-		return cmp.Or(text(o, "spec", "image"), template)
+		return cmp.Or(text(o, "spec", "template", "spec", "image"), template)
 	}
 	return template
 }
@@ -58,14 +58,19 @@ func (g *group) topologyTemplate(cluster *unstructured.Unstructured) string {
 
 // rotateTemplate creates a template with a new name, even for an image that the group has had before.
 func (g *group) rotateTemplate(image string) string {
-	e, counter, spec := g.env, key{"", "templates", "", g.object.GetName()}, fields{"image": image}
+	e, counter := g.env, key{"", "templates", "", g.object.GetName()}
+	e.incarnations[counter]++
+	name := fmt.Sprintf("%s-t%d", g.object.GetName(), e.incarnations[counter])
+	g.createTemplate(name, image)
+	return name
+}
+
+func (g *group) createTemplate(name, image string) {
+	e, spec := g.env, fields{"template": fields{"spec": fields{"image": image}}}
 	if known := e.Object(g.cluster.server, templateKind.Kind, image); known != nil {
 		maps.Copy(spec, known.Object["spec"].(fields))
 	}
-	e.incarnations[counter]++
-	name := fmt.Sprintf("%s-t%d", g.object.GetName(), e.incarnations[counter])
 	e.create(g.cluster.server, object(templateKind, name, nil, spec))
-	return name
 }
 
 // startWithImage sets the template of a group that is about to be created from a variable.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package virtual runs the real controllers of the hub and of its engine in one goroutine and in virtual time. API servers are in
-// memory. Cluster API, the Canonical Kubernetes provider and the nodes are models, and the connection to management clusters is
+// memory. Cluster API, the Canonical Kubernetes provider, Git and the nodes are models, and the connection to management clusters is
 // simulated. Nothing happens except in Run and Settle.
 //
 // The engine is triggered by its own watches, through a cache that a test may delay. A hub controller is triggered when anything that
@@ -62,6 +62,7 @@ type Env struct {
 	Settings
 
 	Clock *clocktesting.FakeClock
+	Git   Git
 	// Hub is nil while no hub runs. Engines are those that run in management clusters or in the hub.
 	Hub     *Hub
 	Engines []*Engine
@@ -109,7 +110,7 @@ func New(t T, now time.Time) *Env {
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
 			AnswerTime: 40 * time.Second, User: "oncall@example.com",
 		},
-		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{},
+		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Git: Git{applied: map[key]string{}},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
 		repeats: map[string]repeat{}, responses: map[string]response{}, storages: map[string]*fakeapi.Storage{},
@@ -127,12 +128,13 @@ func (e *Env) Fork(t T) *Env {
 	c.objects, c.cached, c.incarnations = e.objects.snapshot(), e.cached.snapshot(), maps.Clone(e.incarnations)
 	clear(c.storages) // they refer to the objects that New created
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
-	c.responses = maps.Clone(e.responses)
+	c.responses, c.Git = maps.Clone(e.responses), e.Git.fork()
+	c.triggerGitOps()
 	c.objects.each(c.triggerModels)
 	return c
 }
 
-// Revision changes with each write and each refresh.
+// Revision changes with each write, refresh and commit.
 func (e *Env) Revision() int { return e.version }
 
 // changed updates the caches and triggers the controllers after a write. o is nil if the object was removed.

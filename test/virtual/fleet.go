@@ -141,6 +141,8 @@ type Cluster struct {
 	Overrides map[string]string
 	// IgnoresVariable gives it the variables, but a class with a fixed image.
 	IgnoresVariable bool
+	// Git declares it in the repository. Without a ClusterClass, a chart renders it and changes all node groups at once.
+	Git Markers
 }
 
 func initialTemplate() fields {
@@ -193,6 +195,7 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 		e.addVariables(managementCluster, c, cluster)
 	}
 	cluster.Object["status"] = fields{"conditions": []any{connected()}}
+	e.declare(managementCluster, c, cluster)
 	e.create(managementCluster, cluster)
 	e.SettleModels()
 	e.probe(managementCluster)
@@ -212,6 +215,9 @@ func (e *Env) addGroup(managementCluster string, c Cluster, o *unstructured.Unst
 	g := &group{env: e, cluster: key{managementCluster, "Cluster", ClusterNamespace, c.Name}, object: o}
 	if c.ImageVariable != "" && !c.IgnoresVariable {
 		g.startWithImage(cmp.Or(c.Overrides[topologyName(c.Name, o.GetName())], InitialImage))
+	}
+	if c.Git != NotInGit && !c.Class {
+		g.startFromChart(InitialImage)
 	}
 	e.create(managementCluster, o)
 	for len(g.machines) < g.replicas() {

@@ -172,6 +172,14 @@ func (f forger) retry() {
 	f.Create(a)
 }
 
+// violated returns the invariant of each violation.
+func (f forger) violated() (all []string) {
+	for _, line := range f.judge.Violations {
+		all = append(all, strings.TrimSuffix(strings.Fields(line)[1], ":"))
+	}
+	return all
+}
+
 func TestTheJudgeFindsForgedWrites(t *testing.T) {
 	t.Parallel()
 	for name, tt := range forgeries {
@@ -179,11 +187,7 @@ func TestTheJudgeFindsForgedWrites(t *testing.T) {
 			t.Parallel()
 			f := newForger(t, tt.cluster)
 			tt.forge(f)
-			var got []string
-			for _, line := range f.judge.Violations {
-				got = append(got, strings.TrimSuffix(strings.Fields(line)[1], ":"))
-			}
-			if diff := cmp.Diff(tt.want, strings.Join(got, " ")); diff != "" {
+			if diff := cmp.Diff(tt.want, strings.Join(f.violated(), " ")); diff != "" {
 				t.Errorf("violated invariants (-want +got):\n%s\n%s", diff, strings.Join(f.judge.Violations, "\n"))
 			}
 		})

@@ -55,6 +55,8 @@ func (c clusterView) wantedImage(g *group, t fleetv1.Target) string {
 	switch hasClass := specVersion(c.object) != ""; {
 	case g.isHosted():
 		return ""
+	case c.isChart(), c.owner().IsDeclared() && class == "" && !hasVariables(t):
+		return c.markedImage(t)
 	case hasClass && field != "":
 		return c.fill(patternFor(t, effectiveVariable(c.object, topologyName(c.name, name), field)), t)
 	case g.isMachinePool():
@@ -69,7 +71,7 @@ func (c clusterView) wantedImage(g *group, t fleetv1.Target) string {
 
 // oldVariables describes the variables and overrides that differ from a target.
 func (c clusterView) oldVariables(t fleetv1.Target) (problems []string) {
-	if hasVariables(t) && specVersion(c.object) == "" && t.ClusterAPI.Templates == (fleetv1.MachineTemplates{}) {
+	if hasVariables(t) && specVersion(c.object) == "" && t.ClusterAPI.Templates == (fleetv1.MachineTemplates{}) && !c.isChart() {
 		return []string{"it has no ClusterClass, and keeps its image"}
 	}
 	for at, value := range variablesOf(c.object) {
@@ -181,10 +183,10 @@ func (j *Judge) replacing(c clusterView, groupName string) bool {
 	return moves && j.started[groupName] == startedGroup{holder.String(), c.env.imageOf(c.server, wanted.template)}
 }
 
-// breaksOrder finds a pool that a rollout with variables starts before the control plane has finished, or beside another pool.
+// breaksOrder finds a pool that a rollout with variables or through Git starts before the control plane has finished, or beside another pool.
 func (j *Judge) breaksOrder(w judgedWrite) string {
 	c := w.is
-	if t, _ := w.was.claimedTarget(); !hasVariables(t) {
+	if t, _ := w.was.claimedTarget(); !hasVariables(t) && !c.owner().IsDeclared() {
 		return ""
 	}
 	holder, _ := w.was.claim()

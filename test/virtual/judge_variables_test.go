@@ -79,10 +79,7 @@ func TestTheJudgeFindsForgedImages(t *testing.T) {
 			f, target := newImageForger(t, tt.cluster)
 			tt.forge(f)
 			f.Run(time.Hour)
-			var got []string
-			for _, line := range f.judge.Violations {
-				got = append(got, strings.TrimSuffix(strings.Fields(line)[1], ":"))
-			}
+			got := f.violated()
 			if len(f.NotAtTarget(mgmt, "eu", target)) > 0 {
 				got = append(got, "behind")
 			}

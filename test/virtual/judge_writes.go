@@ -30,8 +30,8 @@ const (
 	byWindlass = "windlass"
 )
 
-// Judge checks the invariants of docs/laws.md at each write of Windlass to one management cluster, and at each refresh of its nodes. It
-// reads that cluster and the nodes, and of the hub only the targets of Rollouts, the registered variables and requested retries.
+// Judge checks the invariants of docs/laws.md at each write of Windlass to one management cluster, and at each push or refresh for it. It
+// reads that cluster, Git and the nodes, and of the hub only the targets of Rollouts, the registered variables and requested retries.
 type Judge struct {
 	// Closed returns what forbids a start at this instant, such as a closed window or a Freeze; empty if nothing does.
 	Closed func(Start) string
@@ -45,9 +45,11 @@ type Judge struct {
 	// variables has when each was last written, and started the last start of each node group in a rollout with variables.
 	variables map[writtenVariable]time.Time
 	started   map[string]startedGroup
+	// committed is the time of the last commit of each upgrade.
+	committed map[string]time.Time
 }
 
-// Start is a write or a refresh with which Windlass makes a machine start its upgrade.
+// Start is a write, a push or a refresh with which Windlass makes a machine start its upgrade.
 type Start struct {
 	// Rollout is the name of the one that has claimed the cluster.
 	Cluster, Rollout, Version string
@@ -63,7 +65,7 @@ type writtenVersion struct {
 // StartJudge starts the judge of a management cluster. It wraps OnRefresh. A fork needs a judge of its own.
 func (e *Env) StartJudge(managementCluster string) *Judge {
 	j := &Judge{env: e, server: managementCluster, Closed: func(Start) string { return "" }, written: map[types.UID]writtenVersion{}}
-	j.variables, j.started = map[writtenVariable]time.Time{}, map[string]startedGroup{}
+	j.variables, j.started, j.committed = map[writtenVariable]time.Time{}, map[string]startedGroup{}, map[string]time.Time{}
 	mc, next := e.members[managementCluster], e.OnRefresh
 	mc.judge = j
 	e.members[managementCluster] = mc
@@ -113,12 +115,12 @@ func (j *Judge) report(effect string, all ...finding) {
 func (j *Judge) write(w judgedWrite, late bool) {
 	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
 	j.report(effect, finding{19, w.lowersSpec()}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
-	j.report(effect, finding{16, j.rewritesVariable(w)})
+	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{16, w.bypassesGit()})
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
 	}
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
-		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)})
+		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{10, w.releasesBeforeSync()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}

@@ -68,7 +68,11 @@ func (o Owner) SetPaused(paused bool) {
 func (o Owner) AddPool(kind, name string, replicas int) {
 	if !o.hasClass() {
 		c := Cluster{Name: o.cluster.name, Version: o.env.groupsOf(o.cluster)[0].version()}
-		o.env.create(o.cluster.server, c.pool(poolKinds[kind].gvk, name, replicas))
+		g := &group{env: o.env, cluster: o.cluster, object: c.pool(poolKinds[kind].gvk, name, replicas)}
+		if o.IsDeclared() {
+			g.startFromChart(valuesIn(o.env.Git.applied[o.cluster])["image"])
+		}
+		o.env.create(o.cluster.server, g.object)
 		return
 	}
 	o.setEntries(kind, append(o.entries(kind), fields{"name": o.entryName(name), "replicas": int64(replicas)}))

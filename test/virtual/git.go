@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+)
+
+// The URL of the only repository, and the name of its ClusterRepository and Secret.
+const RepositoryURL, RepositoryName = "https://git.example.com/clusters.git", "clusters"
+
+// Git is a server with one branch, and the GitOps tool that applies it.
+type Git struct {
+	// Unreachable is the error of all requests, and Protected the message with which pushes of Windlass are rejected.
+	Unreachable, Protected string
+	// Timeouts apply to the next pushes of Windlass, one to each. Their field Matches is ignored.
+	Timeouts []WriteTimeout
+	// BeforePush is called when a push of Windlass arrives, if it is set. A fork does not have it.
+	BeforePush func()
+	// Requests counts the fetches and pushes of Windlass.
+	Requests int
+	// SyncDelay is how long the GitOps tool takes to apply each later commit.
+	SyncDelay time.Duration
+
+	log       []GitCommit
+	suspended bool
+	// applied has the file of each declared cluster as it was last applied.
+	applied map[key]string
+}
+
+// GitCommit is a commit of the branch.
+type GitCommit struct {
+	// Email is empty unless Windlass is the author.
+	Hash, Message, Email string
+	At                   time.Time
+
+	files  map[string]string
+	syncAt time.Time
+}
+
+func (g *Git) fork() Git {
+	c := *g
+	c.log, c.Timeouts, c.applied, c.BeforePush = slices.Clip(g.log), slices.Clip(g.Timeouts), maps.Clone(g.applied), nil
+	return c
+}
+
+func (g *Git) head() GitCommit {
+	if len(g.log) == 0 {
+		return GitCommit{files: map[string]string{}}
+	}
+	return g.log[len(g.log)-1]
+}
+
+// File returns the content of a file at the head.
+func (g *Git) File(path string) string { return g.head().files[path] }
+
+// History returns the commits that have changed a file, oldest first.
+func (g *Git) History(path string) (all []GitCommit) {
+	last := ""
+	for _, c := range g.log {
+		if c.files[path] != last {
+			all, last = append(all, c), c.files[path]
+		}
+	}
+	return all
+}
+
+// Pushed returns the commits of Windlass, oldest first.
+func (g *Git) Pushed() []GitCommit {
+	return slices.DeleteFunc(slices.Clone(g.log), func(c GitCommit) bool { return c.Email == "" })
+}
+
+// CommitFile pushes a commit of another author. Empty content deletes the file.
+func (e *Env) CommitFile(path, content string) {
+	e.commit(upgrade.Commit{Files: []upgrade.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path})
+}
+
+func (e *Env) commit(c upgrade.Commit) {
+	files, now := maps.Clone(e.Git.head().files), e.Clock.Now()
+	for _, f := range c.Files {
+		if files[f.Path] = string(f.Data); len(f.Data) == 0 {
+			delete(files, f.Path)
+		}
+	}
+	hash := fmt.Sprintf("%.20x", sha256.Sum256([]byte(e.Git.head().Hash+c.Message)))
+	e.Git.log = append(e.Git.log, GitCommit{hash, c.Message, c.Email, now, files, now.Add(e.Git.SyncDelay)})
+	e.version++
+	e.triggerGitOps()
+}
+
+// branch is the hub's copy of the branch.
+type branch struct {
+	process   *Process
+	url, name string
+	password  string
+	fetched   Git
+}
+
+// OpenBranch implements upgrade.Reconciler.OpenBranch.
+func (p *Process) OpenBranch(url, name string) upgrade.Branch {
+	return &branch{process: p, url: url, name: name}
+}
+
+func (b *branch) request() error {
+	if b.process.BeforeCall(); b.process.killed {
+		return errKilled
+	}
+	server := &b.process.env.Git
+	switch server.Requests++; {
+	case b.url != RepositoryURL:
+		return errors.New("no such host")
+	case server.Unreachable != "":
+		return errors.New(server.Unreachable)
+	case b.password != Password:
+		return &upgrade.RefusedError{Message: "invalid credentials"}
+	case b.name != "main":
+		return &upgrade.RefusedError{Message: "there is no branch " + b.name}
+	}
+	return nil
+}
+
+// Fetch implements upgrade.Branch.
+func (b *branch) Fetch(_ context.Context, secret map[string][]byte) (string, error) {
+	b.password = string(secret["password"])
+	if err := b.request(); err != nil {
+		return "", err
+	}
+	b.fetched.log = b.process.env.Git.log
+	return b.fetched.head().Hash, nil
+}
+
+// Read implements upgrade.Branch.
+func (b *branch) Read(path string) (all []upgrade.File, err error) {
+	for _, name := range slices.Sorted(maps.Keys(b.fetched.head().files)) {
+		if name == path || strings.HasPrefix(name, path+"/") {
+			all = append(all, upgrade.File{Path: name, Data: []byte(b.fetched.File(name))})
+		}
+	}
+	if len(all) == 0 {
+		return nil, fmt.Errorf("%s does not exist", path)
+	}
+	return all, nil
+}
+
+// Find implements upgrade.Branch.
+func (b *branch) Find(_ context.Context, base, line string) (string, error) {
+	for _, c := range slices.Backward(b.fetched.log) {
+		if c.Hash == base {
+			break
+		}
+		if slices.Contains(strings.Split(c.Message, "\n"), line) {
+			return c.Hash, nil
+		}
+	}
+	return "", nil
+}
+
+// Push implements upgrade.Branch. The process can be killed before and after it.
+func (b *branch) Push(_ context.Context, c upgrade.Commit) (string, error) {
+	if err := b.request(); err != nil {
+		return "", err
+	}
+	e := b.process.env
+	if err := b.process.effect("pushes to", b.name, func() error { return e.receive(b.fetched.head().Hash, c) }); err != nil {
+		return "", err
+	}
+	b.fetched.log = e.Git.log[:len(b.fetched.log)+1]
+	return b.fetched.head().Hash, nil
+}
+
+// receive adds a commit of Windlass if its parent is still the head.
+func (e *Env) receive(parent string, c upgrade.Commit) error {
+	if e.Git.BeforePush != nil {
+		e.Git.BeforePush()
+	}
+	switch {
+	case e.Git.head().Hash != parent:
+		return upgrade.ErrMoved
+	case e.Git.Protected != "":
+		return &upgrade.RefusedError{Message: e.Git.Protected}
+	}
+	landed := e.judgePush(c)
+	land := func() {
+		if e.Git.head().Hash == parent {
+			landed()
+			e.commit(c)
+		}
+	}
+	if len(e.Git.Timeouts) == 0 {
+		land()
+		return nil
+	}
+	_ = e.timeOut(e.Git.Timeouts[0], land)
+	e.Git.Timeouts = e.Git.Timeouts[1:]
+	return context.DeadlineExceeded
+}

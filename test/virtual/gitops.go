@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"context"
+	"fmt"
+	"hash/crc32"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Markers selects the values that are marked in the file of a cluster.
+type Markers int
+
+// The image is marked with the release value of that name. It is the variable of a ClusterClass that has one, the name of any other
+// ClusterClass, or without a ClusterClass a value of the chart.
+const (
+	NotInGit Markers = iota
+	MarkVersion
+	MarkVersionAndImage
+)
+
+// GitLabel is "true" on the Clusters that the ClusterRepository selects.
+const GitLabel = "gitops"
+
+const imageReference = "${values.image}"
+
+// FileOf returns the path of the file that declares a cluster.
+func FileOf(cluster string) string {
+	return "clusters/" + ClusterNamespace + "/" + cluster + "/values.yaml"
+}
+
+// AddRepository creates the ClusterRepository and its Secret, unless they exist.
+func (e *Env) AddRepository() {
+	meta := metav1.ObjectMeta{Namespace: Namespace, Name: RepositoryName}
+	for _, o := range []client.Object{
+		&corev1.Secret{ObjectMeta: meta, Data: map[string][]byte{"username": []byte("git"), "password": []byte(Password)}},
+		&fleetv1.ClusterRepository{ObjectMeta: meta, Spec: fleetv1.ClusterRepositorySpec{
+			URL: RepositoryURL, Branch: "main", SecretRef: fleetv1.SecretRef{Name: RepositoryName}, Path: "clusters/${cluster.namespace}/${cluster.name}",
+			Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{GitLabel: "true"}},
+		}},
+	} {
+		if e.objects.get(keyOf(hubServer, o)) == nil {
+			e.create(hubServer, o)
+		}
+	}
+}
+
+// declare commits the file of a Cluster that is about to be created. Its version is on line 3, and its image on line 4.
+func (e *Env) declare(server string, c Cluster, cluster *unstructured.Unstructured) {
+	if c.Git == NotInGit {
+		return
+	}
+	version := c.Version + "   # windlass: ${version}"
+	if !c.Class {
+		version = c.Version[1:] + "   # windlass: ${version.number}"
+	}
+	line := func(name, image string) string {
+		if c.Git == MarkVersionAndImage && image == InitialImage {
+			return fmt.Sprintf("%s: %q # windlass: %s\n", name, image, imageReference)
+		}
+		return name + ": " + image + "\n"
+	}
+	lines := []string{"# Created with " + c.Version + ".\n\nversion: " + version + "\n", line("image", InitialImage)}
+	for _, pool := range slices.Sorted(maps.Keys(c.Overrides)) {
+		lines = append(lines, line("image-"+pool, c.Overrides[pool]))
+	}
+	e.must(unstructured.SetNestedField(cluster.Object, "true", "metadata", "labels", GitLabel))
+	e.Git.applied[keyOf(server, cluster)] = strings.Join(lines, "")
+	e.CommitFile(FileOf(c.Name), strings.Join(lines, ""))
+	e.AddRepository()
+}
+
+var valueLine = regexp.MustCompile(`(?m)^([-\w]+): "?([^"\s]+)`)
+
+// valuesIn parses the file of a cluster. The version has a leading v.
+func valuesIn(file string) map[string]string {
+	all := map[string]string{}
+	for _, match := range valueLine.FindAllStringSubmatch(file, -1) {
+		if all[match[1]] = match[2]; match[1] == "version" {
+			all["version"] = "v" + strings.TrimPrefix(match[2], "v")
+		}
+	}
+	return all
+}
+
+// IsDeclared reports whether Git declares the cluster.
+func (o Owner) IsDeclared() bool { return o.env.Git.applied[o.cluster] != "" }
+
+// Committed returns the version or the image at the head.
+func (o Owner) Committed(name string) string {
+	return valuesIn(o.env.Git.File(FileOf(o.cluster.name)))[name]
+}
+
+// Commit changes the version or the image in Git.
+func (o Owner) Commit(name, value string) {
+	if name == "version" && !o.hasClass() {
+		value = value[1:]
+	}
+	path := FileOf(o.cluster.name)
+	o.env.CommitFile(path, regexp.MustCompile(`(?m)^(`+name+`: "?)[^"\s]+`).ReplaceAllString(o.env.Git.File(path), "${1}"+value))
+}
+
+// Revert undoes the last change to the file of the cluster, if there is one.
+func (o Owner) Revert() {
+	path := FileOf(o.cluster.name)
+	if history := o.env.Git.History(path); len(history) > 1 {
+		o.env.CommitFile(path, history[len(history)-2].files[path])
+	}
+}
+
+// SuspendSync suspends or resumes the GitOps tool. When it resumes, it applies only the newest commit that is due.
+func (e *Env) SuspendSync(suspended bool) {
+	e.Git.suspended = suspended
+	e.triggerGitOps()
+}
+
+func (e *Env) triggerGitOps() {
+	for _, k := range slices.SortedFunc(maps.Keys(e.Git.applied), func(a, b key) int { return strings.Compare(a.name, b.name) }) {
+		e.tasks.add(taskID{"GitOps", k}, func() (reconcile.Result, error) { return reconcile.Result{RequeueAfter: Owner{e, k}.sync()}, nil })
+	}
+}
+
+// sync applies the newest commit that is due, and returns when the next one is. Like Helm, it does not correct drift.
+func (o Owner) sync() time.Duration {
+	e, now := o.env, o.env.Clock.Now()
+	file, next := "", now
+	for _, c := range slices.Backward(e.Git.log) {
+		if !c.syncAt.After(now) {
+			file = c.files[FileOf(o.cluster.name)]
+			break
+		}
+		next = c.syncAt
+	}
+	switch {
+	case e.Git.suspended, file == "", file == e.Git.applied[o.cluster]:
+	case o.applyValues(valuesIn(file)):
+		e.Git.applied[o.cluster] = file
+	default: // It retries when the cluster changes.
+		e.tasks.read(o.cluster)
+	}
+	return next.Sub(now)
+}
+
+// applyValues fails if the webhook of Cluster API refuses the values, or if the cluster may be moving.
+func (o Owner) applyValues(values map[string]string) bool {
+	e := o.env
+	if o.object() == nil || flag(o.object(), "spec", "paused") {
+		return false
+	}
+	if o.hasClass() {
+		return e.Client(o.cluster.server).Update(context.Background(), o.rendered(values), client.FieldOwner("kustomize-controller")) == nil
+	}
+	for _, g := range e.groupsOf(o.cluster) {
+		if !deleting(g.object) {
+			g.setSpec(values["version"], g.chartTemplate(values["image"]))
+		}
+	}
+	return true
+}
+
+// rendered returns a Cluster with a ClusterClass as the values declare it.
+func (o Owner) rendered(values map[string]string) *unstructured.Unstructured {
+	e, c := o.env, o.object().DeepCopy()
+	e.must(unstructured.SetNestedField(c.Object, values["version"], "spec", "topology", "version"))
+	field := text(c, "spec", "imageVariable")
+	if field == "" {
+		e.must(unstructured.SetNestedField(c.Object, values["image"], "spec", "topology", "classRef", "name"))
+		return c
+	}
+	e.setVariable(c, "", field, values["image"])
+	for _, pool := range o.TopologyPools() {
+		if image := values["image-"+pool]; image != "" {
+			e.setVariable(c, pool, field, image)
+		}
+	}
+	return c
+}
+
+// chartTemplate returns the machine template that a chart renders for an image. Its name has a checksum, so that an earlier image gets
+// its earlier name again.
+func (g *group) chartTemplate(image string) string {
+	name := fmt.Sprintf("%s-%08x", g.object.GetName(), crc32.ChecksumIEEE([]byte(image)))
+	if g.env.Object(g.cluster.server, templateKind.Kind, name) == nil {
+		g.createTemplate(name, image)
+	}
+	return name
+}
+
+// startFromChart sets the template of a group that is about to be created.
+func (g *group) startFromChart(image string) {
+	if _, path := g.paths(); !g.isHosted() {
+		g.env.must(unstructured.SetNestedField(g.object.Object, g.chartTemplate(image), path...))
+	}
+}

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+)
+
+func (c clusterView) owner() Owner { return c.env.Owner(c.server, c.name) }
+
+func (c clusterView) isChart() bool { return c.owner().IsDeclared() && specVersion(c.object) == "" }
+
+// markedImage returns the image with which a target fills the marker of a cluster; empty if either has none.
+func (c clusterView) markedImage(t fleetv1.Target) string {
+	if len(t.Values) == 0 || !strings.Contains(c.env.Git.File(FileOf(c.name)), imageReference) {
+		return ""
+	}
+	return c.fill(imageReference, t)
+}
+
+// GitLacks returns the part of a target that the head lacks for a declared cluster; empty if there is none.
+func (o Owner) GitLacks(t fleetv1.Target) string {
+	switch image := o.env.view(o.cluster.server, o.cluster.name).markedImage(t); {
+	case !o.IsDeclared():
+	case CompareVersions(o.Committed("version"), t.Version) < 0:
+		return fmt.Sprintf("Git has %s instead of %s", o.Committed("version"), t.Version)
+	case image != "" && o.Committed("image") != image:
+		return fmt.Sprintf("Git has the image %s instead of %s", o.Committed("image"), image)
+	}
+	return ""
+}
+
+// DiffersFromGit reports whether applying the head would change a declared cluster.
+func (o Owner) DiffersFromGit() bool {
+	values := valuesIn(o.env.Git.File(FileOf(o.cluster.name)))
+	switch {
+	case !o.IsDeclared() || o.object() == nil:
+		return false
+	case o.hasClass():
+		return !reflect.DeepEqual(o.rendered(values), o.object())
+	}
+	return slices.ContainsFunc(o.env.groupsOf(o.cluster), func(g *group) bool { return g.changesWith(values) })
+}
+
+// changesWith reports whether the values of a file give the group another version or image.
+func (g *group) changesWith(values map[string]string) bool {
+	return !deleting(g.object) && (g.version() != values["version"] || !g.isHosted() && g.env.imageOf(g.cluster.server, g.template()) != g.imageIn(values))
+}
+
+func (g *group) imageIn(values map[string]string) string {
+	return cmp.Or(values["image-"+topologyName(g.cluster.name, g.object.GetName())], values["image"])
+}
+
+// lastCommitIsOwn reports whether Windlass was the last to change the values of the cluster in Git.
+func (c clusterView) lastCommitIsOwn() bool {
+	path := FileOf(c.name)
+	changes := slices.CompactFunc(c.env.Git.History(path), func(a, b GitCommit) bool { return maps.Equal(valuesIn(a.files[path]), valuesIn(b.files[path])) })
+	return len(changes) > 0 && changes[len(changes)-1].Email != ""
+}
+
+// HasUnappliedCommit reports whether the head has values from Windlass that the cluster lacks.
+func (o Owner) HasUnappliedCommit() bool {
+	return o.DiffersFromGit() && o.env.view(o.cluster.server, o.cluster.name).lastCommitIsOwn()
+}
+
+// gitObstacle returns why a declared cluster cannot be upgraded; empty if it can.
+func (c clusterView) gitObstacle() string {
+	switch {
+	case c.isChart() && slices.ContainsFunc(c.groups, (*group).isMachinePool):
+		return "a MachinePool of a chart cannot be held"
+	case c.owner().DiffersFromGit() && !c.lastCommitIsOwn():
+		return "its owner has committed values that cannot be applied"
+	}
+	return ""
+}
+
+// judgePush shows the judges a push that reaches the server. The result must be called when the commit is added, which may be later.
+func (e *Env) judgePush(c upgrade.Commit) (landed func()) {
+	for k := range e.Git.applied {
+		if len(c.Files) != 1 || c.Files[0].Path != FileOf(k.name) {
+			continue
+		}
+		if j := e.members[k.server].judge; j != nil && j.env == e {
+			return j.push(j.view(k.name), e.Git.File(FileOf(k.name)), string(c.Files[0].Data))
+		}
+		return func() {}
+	}
+	e.t.Fatalf("a commit must change the file of one cluster, but it has %q", c.Files)
+	return nil
+}
+
+func (j *Judge) push(c clusterView, before, after string) (landed func()) {
+	effect, values := "Windlass pushes "+FileOf(c.name), valuesIn(after)
+	if j.start(effect, c, values["version"]); c.object == nil {
+		return func() {}
+	}
+	j.report(effect, finding{19, c.commitBreaksVersions(valuesIn(before)["version"], values["version"])},
+		finding{21, c.commitsUnknownValue(before, after)}, finding{10, c.unheldPool(values)})
+	holder, _ := c.claim()
+	return func() {
+		if last, found := j.committed[holder.String()]; found && !j.retriedSince(last) {
+			j.report(effect, finding{16, "it is the second commit of an upgrade without a retry"})
+		}
+		if now := j.view(c.name); c.unheldPool(values) == "" && len(now.groups) == len(c.groups) {
+			j.report(effect+" late", finding{10, now.unheldPool(values)})
+		}
+		j.committed[holder.String()] = j.env.Clock.Now()
+		j.started[c.name+"-cp"] = startedGroup{holder.String(), c.groups[0].imageIn(values)}
+	}
+}
+
+func (c clusterView) commitBreaksVersions(from, to string) string {
+	specs := []string{from, cmp.Or(specVersion(c.object), from)}
+	for _, g := range c.groups {
+		specs = append(specs, g.version())
+	}
+	if newest := slices.MaxFunc(specs, CompareVersions); CompareVersions(to, newest) < 0 {
+		return fmt.Sprintf("it downgrades Git or a spec from %s to %s", newest, to)
+	}
+	return cmp.Or(c.downgrades(c.nodes(), to), c.breaksSkew(c.name+"-cp", to))
+}
+
+var markedValue = regexp.MustCompile(`[^"\s]+("? +# windlass: )`)
+
+func (c clusterView) commitsUnknownValue(before, after string) string {
+	if before == after || markedValue.ReplaceAllString(before, "$1") != markedValue.ReplaceAllString(after, "$1") {
+		return fmt.Sprintf("it must change marked values and nothing else, but turns %q into %q", before, after)
+	}
+	t, found := c.claimedTarget()
+	for name, value := range valuesIn(after) {
+		known := strings.TrimSuffix(value, "+k0s.0") == t.Version || slices.ContainsFunc(t.Values, func(v fleetv1.ReleaseValue) bool { return v.Value == value })
+		if found && !known && value != valuesIn(before)[name] {
+			return fmt.Sprintf("it sets %s to %q, which its Rollout does not have", name, value)
+		}
+	}
+	return ""
+}
+
+// unheldPool finds a pool whose machines Cluster API would replace once the values are applied.
+func (c clusterView) unheldPool(values map[string]string) string {
+	for _, g := range c.groups {
+		if c.exposes(g, values) {
+			return g.object.GetName() + " is not held"
+		}
+	}
+	return ""
+}
+
+func (c clusterView) exposes(g *group, values map[string]string) bool {
+	deferral, listed := deferrals(c.object)[topologyName(c.name, g.object.GetName())]
+	held := !g.isMachinePool() && (g.paused() || flag(g.object, "spec", "paused")) || deferral != nil && g.version() != values["version"]
+	return !g.isControlPlane() && (listed || c.isChart()) && len(g.machines) > 0 && g.changesWith(values) && !held
+}
+
+// bypassesGit finds a write to the spec of a declared cluster, other than a hold.
+func (w judgedWrite) bypassesGit() string {
+	if w.was.owner().IsDeclared() && !reflect.DeepEqual(specWithoutHolds(w.before), specWithoutHolds(w.after)) {
+		return "it changes the spec of a cluster that Git declares"
+	}
+	return ""
+}
+
+// releasesBeforeSync finds the removal of a hold while the GitOps tool can still apply a commit of Windlass.
+func (w judgedWrite) releasesBeforeSync() string {
+	o := w.is.owner()
+	if !o.HasUnappliedCommit() || deleting(w.is.object) {
+		return ""
+	}
+	values := valuesIn(o.env.Git.File(FileOf(w.is.name)))
+	for i, g := range w.is.groups {
+		if w.is.exposes(g, values) && !w.was.exposes(w.was.groups[i], values) && !maps.Equal(values, valuesIn(o.env.Git.applied[o.cluster])) {
+			return "it releases " + g.object.GetName() + " before its commit is applied"
+		}
+	}
+	return ""
+}
